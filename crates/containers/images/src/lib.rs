@@ -1,7 +1,7 @@
 //! Describes container images: the YAML format, the built-in catalog, references and pull errors.
 //!
 //! The catalog, a scenario's `images` and the Pod annotation all hold a [`Description`].
-//! `docs/reference/image-format.md` documents its fields, and `runtime` turns it into behavior.
+//! `docs/reference/image-format.md` documents its fields, and `software` turns it into behavior.
 
 pub mod address;
 pub mod annotation;

@@ -44,15 +44,11 @@ impl Reference {
     }
 
     fn parse_new(text: &str) -> Result<Reference, String> {
-        let bad = || "invalid reference format".to_string();
+        let invalid = || "invalid reference format".to_string();
         let (rest, digest) = text.split_once('@').unwrap_or((text, ""));
         let (path, tag) = match rest.rsplit_once(':') {
-            Some((path, tag)) if !tag.contains('/') => {
-                if tag.is_empty() {
-                    return Err(bad());
-                }
-                (path, tag)
-            }
+            Some((_, "")) => return Err(invalid()),
+            Some((path, tag)) if !tag.contains('/') => (path, tag),
             _ => (rest, ""),
         };
         let (registry, repository) = match path.split_once('/') {
@@ -62,21 +58,15 @@ impl Reference {
             Some(_) => ("docker.io", path.to_string()),
             None => ("docker.io", format!("library/{path}")),
         };
+
         if repository.chars().any(|c| c.is_ascii_uppercase()) {
-            let why = format!("repository name ({repository}) must be lowercase");
-            return Err(format!("invalid reference format: {why}"));
+            return Err(format!("{}: repository name ({repository}) must be lowercase", invalid()));
         }
-        let part = |part: &str| {
-            let edge = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit();
-            !part.is_empty()
-                && part.starts_with(edge)
-                && part.ends_with(edge)
-                && part.chars().all(|c| edge(c) || "._-".contains(c))
-        };
-        let word = |c: char| c.is_ascii_alphanumeric() || "._-".contains(c);
-        if path.is_empty() || !repository.split('/').all(part) || !tag.chars().all(word) {
-            return Err(bad());
+        let is_tag = tag.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c));
+        if path.is_empty() || !repository.split('/').all(is_path_component) || !is_tag {
+            return Err(invalid());
         }
+
         let tag = if tag.is_empty() && digest.is_empty() { "latest" } else { tag };
         let full = match tag {
             "" => format!("{registry}/{repository}@{digest}"),
@@ -110,6 +100,14 @@ impl Reference {
     pub fn short(&self) -> &str {
         self.repository.strip_prefix("library/").unwrap_or(&self.repository)
     }
+}
+
+/// Returns whether text is valid between two slashes of a repository name.
+fn is_path_component(text: &str) -> bool {
+    let is_alphanumeric = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit();
+    text.starts_with(is_alphanumeric)
+        && text.ends_with(is_alphanumeric)
+        && text.chars().all(|c| is_alphanumeric(c) || "._-".contains(c))
 }
 
 /// Returns a deterministic, non-cryptographic hash of `text` as 64 hexadecimal digits.

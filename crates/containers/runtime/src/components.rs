@@ -8,10 +8,10 @@ use std::sync::Arc;
 
 use base::{Duration, Instant, Str};
 use shell::Files;
+use software::server::{DefaultResponse, Server};
 
 use crate::node_files::{etcd_handshake, server_of, unreachable};
 use crate::program::Program;
-use crate::server::{DefaultResponse, Server};
 
 /// The components that kubeadm runs as static Pods.
 const NAMES: [&str; 4] = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
@@ -25,6 +25,8 @@ const FOLLOWED: [&str; 7] = [
     "secure-port",
     "kubeconfig",
 ];
+/// The endings of the flags whose value is a file.
+const FILE_FLAG_SUFFIXES: [&str; 4] = ["file", "config", "-certificate", "-key"];
 const AUTHORIZERS: [&str; 6] = ["AlwaysAllow", "AlwaysDeny", "ABAC", "Webhook", "RBAC", "Node"];
 
 /// The flags of a command line, as names without dashes and their values.
@@ -65,6 +67,11 @@ impl<'a> Flags<'a> {
     /// Returns the last value of a flag.
     pub fn get(&self, name: &str) -> Option<&'a str> {
         self.0.iter().rfind(|(flag, _)| *flag == name).map(|(_, value)| *value)
+    }
+
+    /// Returns the content of the file that a flag names.
+    fn read(&self, name: &str, files: &Files<'_>) -> Option<Str> {
+        files.read(&clean(self.get(name)?))
     }
 
     /// Returns all flags but those named in `followed`, each as `--name=value`.
@@ -129,63 +136,82 @@ pub fn misconfigured(image: &str, words: &[Str], files: &Files<'_>) -> Option<Pr
     if !NAMES.contains(&image) || program.rsplit('/').next() != Some(image) {
         return None;
     }
+
     let args: Vec<&str> = args.iter().map(Str::as_str).collect();
     let flags = match Flags::parse(image, &args) {
         Ok(flags) => flags,
-        Err(why) if image == "etcd" => return Some(exits(0, format!("{why}\n"), 2)),
-        Err(why) => return Some(exits(0, format!("Error: {why}\n"), 1)),
+        Err(error) if image == "etcd" => return Some(exits(0, format!("{error}\n"), 2)),
+        Err(error) => return Some(exits(0, format!("Error: {error}\n"), 1)),
     };
-    let failed = |why: String| {
-        klog('E', files.now, "run.go:72", &format!("\"command failed\" err={why:?}\n"))
-    };
+
     for (name, path) in &flags.0 {
-        let is_file = ["file", "config", "-certificate", "-key"].iter().any(|e| name.ends_with(e));
-        if let Some(Err(why)) = (is_file && path.starts_with('/')).then(|| files.load(&clean(path)))
+        let is_file = FILE_FLAG_SUFFIXES.iter().any(|suffix| name.ends_with(suffix));
+        if is_file
+            && path.starts_with('/')
+            && let Err(error) = files.load(&clean(path))
         {
-            return Some(exits(0, failed(format!("open {path}: {}", why.to_lowercase())), 1));
+            let error = format!("open {path}: {}", error.to_lowercase());
+            return Some(command_failed(files.now, &error));
         }
     }
-    let read = |flag: &str| flags.get(flag).and_then(|path| files.read(&clean(path)));
+
     match image {
-        "etcd" => {
-            let urls = flags.get("listen-client-urls").unwrap_or("http://localhost:2379");
-            let line =
-                format!(r#"{{"level":"info","msg":"serving client traffic","urls":"{urls}"}}"#);
-            (!urls.split(',').any(is_etcd)).then(|| idles(line))
-        }
-        "kube-apiserver" => {
-            let mut modes = flags.get("authorization-mode").unwrap_or("AlwaysAllow").split(',');
-            if let Some(mode) = modes.find(|mode| !AUTHORIZERS.contains(mode)) {
-                let why = format!("authorization-mode {mode:?} is not a valid mode");
-                return Some(exits(0, failed(why), 1));
-            }
-            let Some(servers) = flags.get("etcd-servers") else {
-                return Some(exits(0, failed("--etcd-servers must be specified".into()), 1));
-            };
-            let (ca, client) =
-                (read("etcd-cafile"), read("etcd-certfile").zip(read("etcd-keyfile")));
-            let client = client.as_ref().map(|(certificate, key)| (&**certificate, &**key));
-            if let Some(why) = etcd_error(servers, ca.as_deref(), client) {
-                let warning = klog('W', files.now, "logging.go:55", &why);
-                let end = "Error creating leases: error creating storage factory: context deadline exceeded";
-                let end = klog('F', files.now + Duration::secs(20), "instance.go:232", end);
-                return Some(exits(20, format!("{warning}\n{end}\n"), 1));
-            }
-            let port = flags.get("secure-port").filter(|port| *port != "6443")?;
-            let line = format!("Serving securely on [::]:{port}");
-            Some(idles(klog('I', files.now, "secure_serving.go:211", &line)))
-        }
-        _ => {
-            let kubeconfig = read("kubeconfig").unwrap_or_default();
-            let Some(server) = server_of(&kubeconfig) else {
-                let why = "invalid configuration: no configuration has been provided";
-                return flags.get("config").is_none().then(|| exits(0, failed(why.into()), 1));
-            };
-            let why = unreachable(&server.replace("127.0.0.1", "172.18.0.2"))?;
-            let line = format!("\"Error retrieving lease lock\" err=\"Get {server}: {why}\"");
-            Some(idles(klog('E', files.now, "leaderelection.go:452", &line)))
-        }
+        "etcd" => misconfigured_etcd(&flags),
+        "kube-apiserver" => misconfigured_api_server(&flags, files),
+        _ => misconfigured_client(&flags, files),
     }
+}
+
+fn misconfigured_etcd(flags: &Flags<'_>) -> Option<Program> {
+    let urls = flags.get("listen-client-urls").unwrap_or("http://localhost:2379");
+    let line = format!(r#"{{"level":"info","msg":"serving client traffic","urls":"{urls}"}}"#);
+    (!urls.split(',').any(is_etcd)).then(|| idles(line))
+}
+
+fn misconfigured_api_server(flags: &Flags<'_>, files: &Files<'_>) -> Option<Program> {
+    let mut modes = flags.get("authorization-mode").unwrap_or("AlwaysAllow").split(',');
+    if let Some(mode) = modes.find(|mode| !AUTHORIZERS.contains(mode)) {
+        let error = format!("authorization-mode {mode:?} is not a valid mode");
+        return Some(command_failed(files.now, &error));
+    }
+
+    let Some(servers) = flags.get("etcd-servers") else {
+        return Some(command_failed(files.now, "--etcd-servers must be specified"));
+    };
+    let authority = flags.read("etcd-cafile", files);
+    let certificate = flags.read("etcd-certfile", files);
+    let key = flags.read("etcd-keyfile", files);
+    let client = certificate.as_deref().zip(key.as_deref());
+    if let Some(error) = etcd_error(servers, authority.as_deref(), client) {
+        let warning = klog('W', files.now, "logging.go:55", &error);
+        let message =
+            "Error creating leases: error creating storage factory: context deadline exceeded";
+        let fatal = klog('F', files.now + Duration::secs(20), "instance.go:232", message);
+        return Some(exits(20, format!("{warning}\n{fatal}\n"), 1));
+    }
+
+    let port = flags.get("secure-port").filter(|port| *port != "6443")?;
+    let line = format!("Serving securely on [::]:{port}");
+    Some(idles(klog('I', files.now, "secure_serving.go:211", &line)))
+}
+
+/// Checks a component that reaches the API server through a kubeconfig.
+fn misconfigured_client(flags: &Flags<'_>, files: &Files<'_>) -> Option<Program> {
+    let kubeconfig = flags.read("kubeconfig", files).unwrap_or_default();
+    let Some(server) = server_of(&kubeconfig) else {
+        let error = "invalid configuration: no configuration has been provided";
+        return flags.get("config").is_none().then(|| command_failed(files.now, error));
+    };
+
+    let error = unreachable(&server.replace("127.0.0.1", "172.18.0.2"))?;
+    let line = format!("\"Error retrieving lease lock\" err=\"Get {server}: {error}\"");
+    Some(idles(klog('E', files.now, "leaderelection.go:452", &line)))
+}
+
+/// Returns a program that logs a component's startup error and exits.
+fn command_failed(now: Instant, error: &str) -> Program {
+    let line = klog('E', now, "run.go:72", &format!("\"command failed\" err={error:?}\n"));
+    exits(0, line, 1)
 }
 
 fn clean(path: &str) -> String {

@@ -15,27 +15,25 @@ use std::sync::Arc;
 use api::evidence::Detail;
 use base::{Duration, Instant, Rng, Str};
 use network::{Call, IpAddr, Protocol, Trace};
+use nodejs::{Programs, Quota, Resources, Sockets};
 use shell::files::{Files, Tree};
-use shell::{Basis, Handle, Processes, Start, Terminal, World};
+use shell::{Basis, Handle, Processes, Script, Start, Terminal, World};
+use software::net::Tool;
+use software::server::{Server, Term, Turns};
 
 use super::cpu::CpuAccount;
 use super::guesses::is_strict;
 use super::log::Log;
-use super::net::Tool;
 use super::node_tools::{ContainerCall, ToolOutput};
-use super::nodejs::{Programs, Quota, Resources};
 use super::process_table::{ContainerHost, NO_COMMAND, ProcessTable, ScheduledCall, ending};
 use super::program::Program;
 use super::rootfs::{RootFs, at};
-use super::server::Turns;
-use super::server::{Server, Term};
-use super::sockets::Sockets;
 use super::streams::Streams;
 
 pub use exec::ExecIo;
 pub use sandbox::{Exit, PreviousInstance, Sandbox, Slot};
-pub use serve::Requests;
 pub use settings::Settings;
+pub use software::server::Requests;
 
 /// One instance of a container.
 #[derive(Clone, Debug)]
@@ -190,23 +188,7 @@ impl Container {
             }
             Program::Script(script, args) => {
                 self.process = Process::Script;
-                let set = self.set.clone();
-                let mut process_table = ProcessTable::seeded(&self.id);
-                let stdin = if set.stdin { Handle::Terminal(0, 0) } else { Handle::Null };
-                process_table.processes.terminals.insert(0, Terminal::new(set.tty, set.stdin));
-                for other in &set.others {
-                    process_table.processes.adopt(other.clone(), host.now);
-                }
-                let start = Start {
-                    script: Some((script.clone(), args.clone())),
-                    streams: [stdin, Handle::Terminal(0, 1), Handle::Terminal(0, 2)],
-                    ..start(&set, set.title.clone(), host.hostname)
-                };
-                process_table.main = process_table.processes.start(start, host.now);
-                if !set.stdin {
-                    process_table.processes.set_unattended(process_table.main);
-                }
-                self.process_table = Some(Box::new(process_table));
+                self.process_table = Some(Box::new(self.start_script(script, args, host)));
             }
             Program::Task { takes, prints, code } => {
                 self.process = Process::Task(prints.clone(), *code);
@@ -215,6 +197,28 @@ impl Container {
             }
         }
         self.step(host, &mut |_, _| {});
+    }
+
+    /// Returns a process table whose main process runs a script.
+    fn start_script(&self, script: &Arc<Script>, args: &[Str], host: &Host<'_>) -> ProcessTable {
+        let set = &*self.set;
+        let mut table = ProcessTable::seeded(&self.id);
+        table.processes.terminals.insert(0, Terminal::new(set.tty, set.stdin));
+        for other in &set.others {
+            table.processes.adopt(other.clone(), host.now);
+        }
+
+        let stdin = if set.stdin { Handle::Terminal(0, 0) } else { Handle::Null };
+        let start = Start {
+            script: Some((script.clone(), args.to_vec())),
+            streams: [stdin, Handle::Terminal(0, 1), Handle::Terminal(0, 2)],
+            ..start(set, set.title.clone(), host.hostname)
+        };
+        table.main = table.processes.start(start, host.now);
+        if !set.stdin {
+            table.processes.set_unattended(table.main);
+        }
+        table
     }
 
     /// Runs the processes when their wake-up time is reached.
@@ -249,6 +253,7 @@ impl Container {
             self.wake = self.due;
             return;
         };
+
         let (set, now) = (self.set.clone(), host.now);
         let (system, cpu_share) = (at(set.system), host.cpu_share(&set));
         let listening = self.listening(&process_table);
@@ -271,6 +276,7 @@ impl Container {
             umask: shell::files::UMASK,
         };
         let tmpfs_before = files.tmpfs_used();
+
         let mut signals = Vec::new();
         let mut launches = Vec::new();
         let code_server = process_table.programs.as_deref().and_then(Programs::server);
@@ -282,6 +288,7 @@ impl Container {
                 .chain(process_table.servers.iter().map(|serving| &*serving.server));
             other_ports.extend(servers.flat_map(|server| &server.ports).chain(host.taken));
         }
+
         let ProcessTable { processes, programs, calls, planned, servers, tool_calls, .. } =
             &mut *process_table;
         let due: Vec<(u32, i32)> = servers
@@ -319,6 +326,7 @@ impl Container {
         if !reach.planned.is_empty() {
             reach.call_planned();
         }
+
         let memory = (set.memory - self.memory).max(1 << 20) as u64;
         let mut world = World { now, files, host: &mut reach, hostname: host.hostname, memory };
         for (pid, code) in due {
@@ -329,13 +337,14 @@ impl Container {
             let mut resources = Resources {
                 ip: host.ip.unwrap_or(network::Ipv4Addr::LOCALHOST.into()),
                 taken: &other_ports,
-                cpu: self.cpu.get_or_insert_default(),
+                cpu: self.cpu.get_or_insert_default().as_mut(),
                 cpu_share,
                 memory: set.memory - usage::beside_code(self.memory, &self.process, &set),
                 quota: host.quota,
             };
             programs.run(processes, &mut world, &mut resources);
         }
+
         let (idle, before) = (CpuAccount::default(), processes.busy);
         let cpu = self.cpu.as_deref().unwrap_or(&idle);
         processes.throttled = cpu.computed(now, shell::REST, cpu_share);
@@ -357,6 +366,7 @@ impl Container {
         if report.is_out_of_memory || tmpfs_growth > 0 && self.memory > set.memory {
             return self.end(now, 137, "OOMKilled");
         }
+
         for (pid, signal) in signals {
             match signal.as_str() {
                 "HUP" => self.reload(pid, &mut process_table, host),
@@ -383,6 +393,7 @@ impl Container {
         if full {
             return self.end(now, 137, "OOMKilled");
         }
+
         // If only the main server process is left, drop the process table.
         let script = matches!(self.process, Process::Script);
         if !script && process_table.processes.all().count() <= 1 && !process_table.follows() {
@@ -450,13 +461,15 @@ impl Container {
         if let Tool::Requires(pid, index) = tool {
             return self.requirement_checked(pid, index, trace, host);
         }
-        host.assumed.extend(tool.assumption(trace, &self.set));
+
+        let context = &self.set.image_context;
+        host.assumed.extend(tool.assumption(trace, &context.name, &context.container));
         if let Some(url) = tool.invented_download(trace) {
-            host.assumed
-                .push(crate::guesses::assumption_of_download(&self.set.image_context, &url));
+            host.assumed.push(crate::guesses::assumption_of_download(context, &url));
             // The files that it would unpack or install are unknown.
             self.has_skipped_program = true;
         }
+
         let mut basis = self.basis_of_call(&tool, trace, host);
         let mut next = None;
         self.step(host, &mut |processes, world| {
@@ -467,6 +480,7 @@ impl Container {
             next = tool.next(trace, &world.files);
             processes.answer(ask, &out, &err, next.is_none().then_some(status), world);
         });
+
         let waits = self
             .process_table
             .as_ref()
@@ -525,14 +539,12 @@ impl Container {
             Process::Task(..) => Term::Ends(143, Duration::millis(5)),
             Process::Ending(_) | Process::Gone => return,
             Process::Script => {
-                let process_table = self.process_table.as_ref();
-                let main = process_table.map_or(1, |process_table| process_table.main);
-                let alone =
-                    process_table.filter(|process_table| process_table.processes.is_alone(main));
-                let main_server = alone.and_then(|process_table| {
-                    process_table.servers.iter().find(|serving| serving.pid == main)
-                });
-                match main_server {
+                let table = self.process_table.as_deref();
+                let main = table.map_or(1, |table| table.main);
+                let table = table.filter(|table| table.processes.is_alone(main));
+                match table
+                    .and_then(|table| table.servers.iter().find(|serving| serving.pid == main))
+                {
                     Some(serving) => serving.server.term,
                     None => {
                         return self.step(host, &mut |processes, world| {
@@ -542,6 +554,7 @@ impl Container {
                 }
             }
         };
+
         match term {
             Term::Ends(code, after) => {
                 (self.process, self.due) = (Process::Ending(code), Some(host.now + after));

@@ -118,6 +118,16 @@ impl CpuAccount {
     }
 }
 
+impl nodejs::Cpu for CpuAccount {
+    fn serve(&mut self, now: Instant, cost: Duration, limit: i64) -> Duration {
+        CpuAccount::serve(self, now, cost, limit)
+    }
+
+    fn compute(&mut self, now: Instant, cost: Duration, limit: i64) {
+        CpuAccount::compute(self, now, cost, limit);
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

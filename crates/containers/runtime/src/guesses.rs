@@ -6,8 +6,8 @@ use api::evidence::{Detail, FileError};
 use shell::{Basis, Files};
 
 use crate::container::Settings;
-use crate::images::ImageContext;
-use crate::images::description::ANNOTATION;
+use crate::resolve::ImageContext;
+use crate::resolve::description::ANNOTATION;
 
 /// The directories that hold only what a container mounts or writes while it runs.
 const RUNTIME_DIRECTORIES: [&str; 10] = [

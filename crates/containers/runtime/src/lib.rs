@@ -1,8 +1,9 @@
 //! Simulates containerd and its CRI plugin: Pod sandboxes and containers as state machines in
 //! virtual time.
 //!
-//! A container's behavior is defined by its image ([`image::ImageRegistry`], [`program`]). Containers
-//! survive a kubelet restart, but not a node power loss.
+//! [`registry`] has the images that can be pulled, and [`resolve`] decides what a command line runs in one:
+//! a shell script, a program of [`software`], or [`nodejs`]. Containers survive a kubelet restart, but not
+//! a node power loss.
 //!
 //! Known deviations:
 //! - A script, probe or hook that fails because of a guess is assumed to work (`container::assumed`).
@@ -14,32 +15,31 @@ pub mod components;
 pub mod container;
 pub mod cpu;
 mod guesses;
-pub mod image;
-pub mod images;
 pub mod log;
 pub mod machine;
-pub mod net;
 pub mod node_files;
 pub mod node_tools;
-pub mod nodejs;
 pub mod probe;
 pub mod process_table;
 pub mod program;
+pub mod registry;
+pub mod resolve;
 pub mod rootfs;
-pub mod server;
-pub mod shell;
-pub mod sockets;
 pub mod spec;
-pub mod stand_in;
-pub mod startup;
 pub mod streams;
 pub mod tokens;
 
 pub use ::images::ScenarioImage;
-pub use ::shell::{bytes, files};
 pub use container::{Container, ExecIo, Exit, Requests, Sandbox, Slot};
-pub use image::{Image, ImageRegistry, Reference};
 pub use log::LogOptions;
 pub use machine::{Disks, LifecycleEvent, Machine, PodEvent, PodIpChange};
 pub use program::Program;
-pub use server::{DefaultResponse, Server, Term};
+pub use registry::{Image, ImageRegistry, Reference};
+pub use shell::{bytes, files};
+pub use software::server::{DefaultResponse, Server, Term};
+
+pub use nodejs;
+pub use nodejs as sockets;
+pub use registry as image;
+pub use resolve as images;
+pub use software::{net, server, stand_in};

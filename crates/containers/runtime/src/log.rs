@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 
 use api::time::{Civil, Time};
 use base::{Duration, Instant, Str};
+use software::server::AccessLog;
 
 /// The maximum number of lines kept of a server's log.
 const LINES_MAX: usize = 2_000;
@@ -68,6 +69,12 @@ impl LogOptions {
 /// A read position in a log: the line number and the byte offset in that line.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Mark(u64, usize);
+
+impl AccessLog for Log {
+    fn line(&mut self, now: Instant, line: Str) {
+        Log::line(self, now, line);
+    }
+}
 
 impl Log {
     /// Appends text, splitting it into lines.

@@ -13,21 +13,20 @@ use std::sync::Arc;
 use api::object::Key;
 use base::{BTreeMap, BTreeSet, Duration, HashMap, Instant, Rng, Str, UidMap};
 use network::{Call, Cidr, IpAddr, PodPool, Protocol, To, Trace, Transfer};
+use nodejs::{Quota, Sockets};
+use software::server::Server;
 
 use shell::Env;
 use shell::files::{Files, Tree};
 
 use super::container::{Container, ExecIo, Host, Sandbox, Settings, Slot};
-use super::image::ImageRegistry;
 use super::node_tools::ContainerCall;
-use super::nodejs::Quota;
 use super::program::Program;
 use super::rootfs::RootFs;
-use super::server::Server;
-use super::sockets::Sockets;
 use super::streams::Streams;
 use super::tokens::Issuer;
 use crate::probe::Probed;
+use crate::registry::ImageRegistry;
 use disks::exchange;
 
 pub use disks::{Disks, HOST};
@@ -109,6 +108,8 @@ pub struct Machine {
     pub outgoing: Vec<(u64, Call)>,
     /// The sockets for pending replies and chunks.
     pub sockets: Sockets,
+    /// The container at this end of each open socket.
+    socket_owners: BTreeMap<u64, sockets::Owner>,
     /// The node's copy of the cluster's limits on guest code.
     pub quota: Quota,
     /// Whether any container has run guest code. Other nodes skip the work that only it needs.
@@ -176,6 +177,7 @@ impl Machine {
             next_call: 1,
             outgoing: Vec::new(),
             sockets: Sockets::default(),
+            socket_owners: BTreeMap::new(),
             quota: Quota::default(),
             has_run_code: false,
             tool_calls: Vec::new(),
@@ -269,7 +271,7 @@ impl Machine {
             && !sandbox.slots.is_empty()
         {
             let taken = taken(sandbox, index);
-            Arc::make_mut(server).yield_guessed_ports(&container.set.image_context, &taken);
+            container.set.image_context.yield_guessed_ports(Arc::make_mut(server), &taken);
         }
 
         let program = match program {
@@ -429,12 +431,12 @@ impl Machine {
     ) -> Option<R> {
         let sandbox = self.pods.get_mut(uid)?;
         exchange(&mut self.disks, sandbox);
-        let current = sandbox.slots.iter().filter_map(|slot| slot.current.as_deref());
-        let mut layer =
-            { current }.find(|container| std::ptr::eq(&*container.set, set)).map_or_else(
-                || set.image_context.image.built_files(),
-                |container| container.files.clone(),
-            );
+
+        let mut containers = sandbox.slots.iter().filter_map(|slot| slot.current.as_deref());
+        let mut layer = match containers.find(|container| std::ptr::eq(&*container.set, set)) {
+            Some(container) => container.files.clone(),
+            None => set.image_context.image.built_files(),
+        };
         let rootfs = RootFs::new(set, &sandbox.hostname, now, "");
         let mut files = Files {
             own: &mut layer,
@@ -448,6 +450,7 @@ impl Machine {
             root: None,
             umask: shell::files::UMASK,
         };
+
         let result = see(&mut files);
         exchange(&mut self.disks, sandbox);
         Some(result)
@@ -553,16 +556,20 @@ impl Machine {
             slot.current = Some(Box::new(new));
         }
         slot.current.as_ref()?;
+
         if sandbox.tokens.as_ref().is_some_and(|shown| shown.renewed <= now) {
             self.issuer.show(uid, sandbox, now);
         }
         let taken = taken(sandbox, index);
         exchange(&mut self.disks, sandbox);
+
         let container = sandbox.slots[index].current.as_mut()?;
-        let (before, ran) = (container.wake, container.exit.is_none());
-        let listened = container.any_server().is_some();
+        let previous_wake = container.wake;
+        let was_running = container.running();
+        let was_listening = container.any_server().is_some();
         let first_call = self.next_call;
-        let first_segment = self.sockets.sent.len();
+        let first_segment = self.sockets.sent().len();
+
         let mut assumed = Vec::new();
         let mut host = Host {
             assumed: &mut assumed,
@@ -585,14 +592,16 @@ impl Machine {
         let result = act(container, &mut host);
         host.quota.claim(container.code_usage());
         self.assumed.extend(assumed.into_iter().map(|message| (uid.clone(), message)));
-        if before != container.wake
-            && let Some(at) = before
+
+        if previous_wake != container.wake
+            && let Some(at) = previous_wake
         {
             self.timers.remove(&(at, uid.clone(), index));
         }
         if let Some(at) = container.wake {
             self.timers.insert((at, uid.clone(), index));
         }
+
         for (id, call) in self.outgoing.iter_mut().rev().take_while(|(id, _)| *id >= first_call) {
             call.host_pod = sandbox.host_network.then(|| uid.clone());
             container.calls_others |= match &call.to {
@@ -611,19 +620,21 @@ impl Machine {
                 ..call
             });
         }
-        let closed = listened && container.any_server().is_none();
+
+        let has_closed = was_listening && container.any_server().is_none();
         self.has_run_code |= container.runs_code();
-        let has_exited = ran && container.exit.is_some();
+        let has_exited = was_running && container.exit.is_some();
         if has_exited {
             self.ended.push((uid.clone(), now));
             self.streams.end_all(&container.id);
         }
         exchange(&mut self.disks, sandbox);
+
         self.track_sockets(uid, index, first_segment);
         if has_exited {
             self.reset_sockets(uid, index);
         }
-        if closed {
+        if has_closed {
             self.record_event(uid, now, LifecycleEvent::Closed);
         }
         Some(result)

@@ -6,10 +6,10 @@ pub mod etcdctl;
 pub mod options;
 
 use base::{BTreeMap, Duration, Str};
-use shell::files::join;
+use shell::files::{base_name, join};
 use shell::{Ask, Env, Files};
 
-use crate::images::{ImageContext, base_name};
+use crate::resolve::ImageContext;
 
 /// The one tool that acts as the Pod, not as its node.
 pub const KUBECTL: &str = "kubectl";

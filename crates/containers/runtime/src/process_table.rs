@@ -3,22 +3,23 @@
 
 mod nodejs;
 
+use ::nodejs::{Launch, Programs};
 use api::evidence::{Detail, FileError};
 use base::{Duration, Instant, Str};
 use network::{Call, IpAddr, Origin, Protocol};
 use shell::{Ask, Basis, Files, Processes, ProgramAction};
+use software::invocation::{self, ProcessEnv};
+use software::net::{self, Tool};
+use software::server::{DefaultResponse, Server, Term};
 
 use super::container::Settings;
 use super::guesses;
-use super::images::tools::may_be_installed;
-use super::images::{self, ImageContext, ProcessEnv};
 use super::log::Log;
-use super::net::{self, Tool};
 use super::node_tools::{self, ContainerCall, ToolCall};
-use super::nodejs::{Launch, Programs};
 use super::rootfs::System;
-use super::server::{DefaultResponse, Server, Term};
 use super::streams::Streams;
+use crate::resolve::ImageContext;
+use crate::resolve::tools::may_be_installed;
 
 /// The command ID of network calls that a server makes, which no shell command waits for.
 pub const NO_COMMAND: u64 = u64::MAX;
@@ -163,10 +164,10 @@ impl ProcessTable {
     }
 }
 
-/// Exposes a container's files to image programs as an [`images::Tree`].
+/// Exposes a container's files to image programs as an [`invocation::Tree`].
 pub(crate) struct FileTree<'a, 'f>(pub &'a Files<'f>);
 
-impl images::Tree for FileTree<'_, '_> {
+impl invocation::Tree for FileTree<'_, '_> {
     fn read(&self, path: &str) -> Option<Str> {
         self.0.read(path)
     }
@@ -188,7 +189,7 @@ impl images::Tree for FileTree<'_, '_> {
 impl ContainerHost<'_> {
     /// Starts a server for process `pid`, or fails if one of its ports is in use.
     fn serve(&mut self, pid: u32, mut server: Server, files: &mut Files<'_>) -> ProgramAction {
-        server.yield_guessed_ports(self.image_context, self.taken);
+        self.image_context.yield_guessed_ports(&mut server, self.taken);
         if self.servers.is_empty() && !matches!(server.says, DefaultResponse::Raw { .. }) {
             server.memory.get_or_insert(self.set.program_memory());
         }
@@ -342,7 +343,7 @@ impl shell::Host for ContainerHost<'_> {
     }
 
     fn command(&mut self, ask: &Ask<'_>, files: &mut Files<'_>) -> Option<ProgramAction> {
-        let name = images::base_name(&ask.words[0]);
+        let name = shell::files::base_name(&ask.words[0]);
         if node_tools::is_available(ask.words, self.image_context, &ask.process.cwd, files) {
             if let Some(action) = node_tools::etcdctl::prepare(ask) {
                 return Some(action);
@@ -404,26 +405,28 @@ impl shell::Host for ContainerHost<'_> {
         // Without a TTY, a client reads all of its input, because a statement can span lines.
         let reads_script = ask.piped || ask.open && !ask.process.has_tty();
         Some(match act {
-            images::ProgramAction::Serves(server) => self.serve(ask.process.pid, *server, files),
-            images::ProgramAction::Runs(..) if reads_script && here.has_client(name) => {
+            invocation::ProgramAction::Serves(server) => {
+                self.serve(ask.process.pid, *server, files)
+            }
+            invocation::ProgramAction::Runs(..) if reads_script && here.has_client(name) => {
                 ProgramAction::Reads
             }
-            images::ProgramAction::Runs(script, args) => ProgramAction::Runs(script, args),
-            images::ProgramAction::Ends { takes, prints, code } => {
+            invocation::ProgramAction::Runs(script, args) => ProgramAction::Runs(script, args),
+            invocation::ProgramAction::Ends { takes, prints, code } => {
                 // The simulator's own note must not end up in a pipe or a variable.
                 let note =
                     prints.split_inclusive('\n').next().filter(|line| line.starts_with("orrery: "));
                 let (note, output) = prints.split_at(note.map_or(0, str::len));
                 ProgramAction::Ends(takes, output.into(), note.into(), code)
             }
-            images::ProgramAction::Fails(why) => {
+            invocation::ProgramAction::Fails(why) => {
                 ProgramAction::Ends(Duration::millis(20), String::new(), why + "\n", 1)
             }
-            images::ProgramAction::Signals(signal) => {
+            invocation::ProgramAction::Signals(signal) => {
                 self.signals.push((self.servers.first().map_or(1, |serving| serving.pid), signal));
                 ProgramAction::Ends(Duration::ZERO, String::new(), String::new(), 0)
             }
-            images::ProgramAction::Asks(question) => {
+            invocation::ProgramAction::Asks(question) => {
                 let ip = self.ip?;
                 let mut call = question.call(Origin::Pod(ip));
                 if matches!(question.host.as_str(), "localhost" | "127.0.0.1") {

@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use base::words::shell_quote;
 use base::{Duration, Str};
+use shell::{Env, Script, compile};
+use software::invocation::{ProcessEnv, Tree};
+use software::server::Server;
 
-use super::image::Image;
-use super::images::{ImageContext, ProcessEnv, Tree};
-use super::server::Server;
-use super::shell::vm::Env;
-use super::shell::{Script, compile};
+use crate::registry::Image;
+use crate::resolve::ImageContext;
 
 /// The program that a container runs.
 #[derive(Clone, Debug, PartialEq)]
@@ -90,7 +90,7 @@ pub fn quoted(words: &[String]) -> Arc<Script> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::image::{ImageRegistry, Reference};
+    use crate::registry::{ImageRegistry, Reference};
 
     fn run(image: &str, command: &[&str], args: &[&str]) -> Result<Program, String> {
         let image_registry = ImageRegistry::default();

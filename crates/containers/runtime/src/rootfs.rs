@@ -7,10 +7,10 @@ use api::evidence::Detail;
 use base::{Duration, Instant, Str};
 use images::bases::{self, Base};
 use shell::files::{Below, Kind, Node, Tree, below};
+use software::server::{DefaultResponse, Server};
 
 use super::container::Settings;
-use super::images::ImageContext;
-use super::server::{DefaultResponse, Server};
+use crate::resolve::ImageContext;
 
 /// The base OS of an image.
 #[derive(Debug, PartialEq)]
@@ -175,100 +175,117 @@ impl<'a> RootFs<'a> {
         if !is_generated(path) {
             return None;
         }
+
         // As on Linux, files outside the cgroup directory describe the node, not the container.
         let (cpu, memory) = self.set.node;
-        let kib = memory / 1_024;
-        let limit = |value: i64, all: i64, scale: i64| match value == all {
+        let limit = |value: i64, capacity: i64, scale: i64| match value == capacity {
             true => "max".to_string(),
             false => (value * scale).to_string(),
         };
-        let up = self.now.since(Instant::START - Duration::mins(90)).as_secs();
+        let uptime = self.now.since(Instant::START - Duration::mins(90)).as_secs();
+
         Some(match path {
             "/etc/hostname" | "/proc/sys/kernel/hostname" => format!("{}\n", self.hostname),
             _ if let Some(name) = path.strip_prefix("/proc/sys/") => {
                 let (_, value) = KERNEL_PARAMETERS.iter().find(|(known, _)| *known == name)?;
                 format!("{value}\n")
             }
-            "/proc/cpuinfo" => {
-                let count = (cpu + 999) / 1_000;
-                (0..count.clamp(1, 64))
-                    .map(|i| {
-                        format!(
-                            "processor\t: {i}\nmodel name\t: Virtual CPU\ncpu MHz\t\t: 2400.000\n\n"
-                        )
-                    })
-                    .collect()
-            }
-            "/proc/meminfo" => format!(
-                "MemTotal:       {kib:>8} kB\nMemFree:        {:>8} kB\nMemAvailable:   {:>8} kB\nCached:         {:>8} kB\n\
-                 SwapTotal:             0 kB\nSwapFree:              0 kB\n",
-                kib * 6 / 10,
-                kib * 8 / 10,
-                kib / 5
-            ),
-            "/proc/uptime" => format!("{up}.00 {up}.00\n"),
+            "/proc/cpuinfo" => cpu_info(cpu),
+            "/proc/meminfo" => memory_info(memory),
+            "/proc/uptime" => format!("{uptime}.00 {uptime}.00\n"),
             "/proc/loadavg" => "0.08 0.03 0.01 1/210 12\n".into(),
             "/proc/version" => {
                 "Linux version 6.1.0-generic (gcc 12.2.0) #1 SMP PREEMPT_DYNAMIC\n".into()
             }
-            "/proc/mounts" | "/proc/self/mounts" | "/etc/mtab" => {
-                let mut out =
-                    String::from("overlay / overlay rw,relatime 0 0\nproc /proc proc rw 0 0\n");
-                for mount in &self.set.mounts {
-                    let flags = if mount.read_only { "ro" } else { "rw" };
-                    let [device, kind] =
-                        if mount.memory { ["tmpfs", "tmpfs"] } else { ["/dev/vda1", "ext4"] };
-                    out += &format!("{device} {} {kind} {flags},relatime 0 0\n", mount.path);
-                }
-                out
-            }
+            "/proc/mounts" | "/proc/self/mounts" | "/etc/mtab" => self.mount_table(),
             "/proc/net/listening" => self.listening.into(),
             "/sys/fs/cgroup/memory.max" => format!("{}\n", limit(self.set.memory, memory, 1)),
             "/sys/fs/cgroup/memory.current" => format!("{}\n", self.used),
             "/sys/fs/cgroup/cpu.max" => format!("{} 100000\n", limit(self.set.cpu, cpu, 100)),
-            _ => {
-                let (pid, file) = path.strip_prefix("/proc/")?.split_once('/')?;
-                // `/proc/PID/root` of another container exposes only its image's files.
-                if let Some(value) = file.strip_prefix("root") {
-                    let pid = pid.parse::<u32>().ok()?;
-                    let (_, set) = self.set.near.iter().find(|(other, _)| *other == pid)?;
-                    let image_file =
-                        set.image_context.files().iter().find(|(path, _)| path == value);
-                    let system = || at(set.system).files.get(value.strip_prefix('/')?)?.text();
-                    return image_file.map(|(_, text)| text).or_else(system).map(Str::to_string);
-                }
-                let pid = if pid == "self" { 1 } else { pid.parse::<u32>().ok()? };
-                match file {
-                    "status" => {
-                        // Non-root processes have no capabilities.
-                        let capabilities =
-                            if self.set.user.uid == 0 { self.set.capabilities } else { 0 };
-                        let sets: String = ["CapPrm", "CapEff", "CapBnd"]
-                            .map(|name| format!("{name}:\t{capabilities:016x}\n"))
-                            .concat();
-                        format!(
-                            "Name:\tmain\nState:\tS (sleeping)\nTgid:\t{pid}\nPid:\t{pid}\nPPid:\t0\nThreads:\t1\n\
-                             CapInh:\t{:016x}\n{sets}CapAmb:\t{:016x}\n",
-                            0, 0
-                        )
-                    }
-                    "mounts" => return self.proc("/proc/mounts"),
-                    "maps" => format!(
-                        "55a000000000-55a000021000 r-xp 00000000 fe:01 131 /usr/sbin/{}\n\
-                         7ffc00000000-7ffc00021000 rw-p 00000000 00:00 0 [stack]\n",
-                        self.set.image_context.name
-                    ),
-                    "cmdline" => format!("{}\0", self.set.title.replace(' ', "\0")),
-                    "comm" => {
-                        let program = self.set.title.split(' ').next().unwrap_or_default();
-                        format!("{}\n", program.rsplit('/').next().unwrap_or_default())
-                    }
-                    "environ" | "limits" | "stat" => String::new(),
-                    _ => return None,
-                }
-            }
+            _ => return self.process_file(path),
         })
     }
+
+    /// Generates `/proc/mounts`.
+    fn mount_table(&self) -> String {
+        let mut table = String::from("overlay / overlay rw,relatime 0 0\nproc /proc proc rw 0 0\n");
+        for mount in &self.set.mounts {
+            let flags = if mount.read_only { "ro" } else { "rw" };
+            let [device, kind] =
+                if mount.memory { ["tmpfs", "tmpfs"] } else { ["/dev/vda1", "ext4"] };
+            table += &format!("{device} {} {kind} {flags},relatime 0 0\n", mount.path);
+        }
+        table
+    }
+
+    /// Generates a file under `/proc/PID`.
+    fn process_file(&self, path: &str) -> Option<String> {
+        let (pid, file) = path.strip_prefix("/proc/")?.split_once('/')?;
+        if let Some(inner) = file.strip_prefix("root") {
+            return self.file_of_neighbor(pid.parse().ok()?, inner);
+        }
+
+        let pid = if pid == "self" { 1 } else { pid.parse().ok()? };
+        Some(match file {
+            "status" => self.process_status(pid),
+            "mounts" => self.mount_table(),
+            "maps" => format!(
+                "55a000000000-55a000021000 r-xp 00000000 fe:01 131 /usr/sbin/{}\n\
+                 7ffc00000000-7ffc00021000 rw-p 00000000 00:00 0 [stack]\n",
+                self.set.image_context.name
+            ),
+            "cmdline" => format!("{}\0", self.set.title.replace(' ', "\0")),
+            "comm" => {
+                let program = self.set.title.split(' ').next().unwrap_or_default();
+                format!("{}\n", program.rsplit('/').next().unwrap_or_default())
+            }
+            "environ" | "limits" | "stat" => String::new(),
+            _ => return None,
+        })
+    }
+
+    /// Reads a file under `/proc/PID/root` of another container, which exposes only its image's files.
+    fn file_of_neighbor(&self, pid: u32, path: &str) -> Option<String> {
+        let (_, set) = self.set.near.iter().find(|(other, _)| *other == pid)?;
+        let image_file = set.image_context.files().iter().find(|(known, _)| known == path);
+        let system_file = || at(set.system).files.get(path.strip_prefix('/')?)?.text();
+        image_file.map(|(_, text)| text).or_else(system_file).map(Str::to_string)
+    }
+
+    /// Generates `/proc/PID/status`.
+    fn process_status(&self, pid: u32) -> String {
+        // Non-root processes have no capabilities.
+        let capabilities = if self.set.user.uid == 0 { self.set.capabilities } else { 0 };
+        let sets = ["CapPrm", "CapEff", "CapBnd"]
+            .map(|name| format!("{name}:\t{capabilities:016x}\n"))
+            .concat();
+        format!(
+            "Name:\tmain\nState:\tS (sleeping)\nTgid:\t{pid}\nPid:\t{pid}\nPPid:\t0\nThreads:\t1\n\
+             CapInh:\t{:016x}\n{sets}CapAmb:\t{:016x}\n",
+            0, 0
+        )
+    }
+}
+
+/// Generates `/proc/cpuinfo` for a node with this many millicores.
+fn cpu_info(millicores: i64) -> String {
+    let count = (millicores + 999) / 1_000;
+    let processor = |index| {
+        format!("processor\t: {index}\nmodel name\t: Virtual CPU\ncpu MHz\t\t: 2400.000\n\n")
+    };
+    (0..count.clamp(1, 64)).map(processor).collect()
+}
+
+/// Generates `/proc/meminfo` for a node with this many bytes.
+fn memory_info(bytes: i64) -> String {
+    let kib = bytes / 1_024;
+    format!(
+        "MemTotal:       {kib:>8} kB\nMemFree:        {:>8} kB\nMemAvailable:   {:>8} kB\nCached:         {:>8} kB\n\
+         SwapTotal:             0 kB\nSwapFree:              0 kB\n",
+        kib * 6 / 10,
+        kib * 8 / 10,
+        kib / 5
+    )
 }
 
 /// Returns the path and content of a server's default `index.html`.

@@ -9,16 +9,17 @@ use std::sync::Arc;
 use base::Instant;
 use network::{IpAddr, Outcome, Protocol, Response, Trace};
 use shell::{Basis, Ended};
+use software::database::{is_denied, is_gap, is_missing_object};
+use software::invocation::ProcessEnv;
+use software::net::Tool;
+use software::server::{DefaultResponse, Server};
+use software::stand_in;
 
 use super::{Container, Host};
 use crate::guesses::{assumption, is_strict};
-use crate::images::store::{is_denied, is_gap, is_missing_object};
-use crate::images::{ProcessEnv, unknown};
-use crate::net::Tool;
 use crate::process_table::{ProcessTable, RunningServer};
 use crate::program::Program;
-use crate::server::{DefaultResponse, Server};
-use crate::stand_in;
+use crate::resolve::unknown;
 
 impl Container {
     /// Returns the exit code to report for a command that ran through `exec`.

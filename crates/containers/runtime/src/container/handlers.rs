@@ -2,11 +2,11 @@
 
 use base::Duration;
 use network::{HttpResponse, Payload, Reply, Response, Segment};
+use nodejs::{Handler, Launch, Programs, Report, Usage, Wire};
+use software::server::Requests;
 
-use super::{Container, Host, Requests};
-use crate::nodejs::{Launch, Programs, Report, Usage, Wire};
+use super::{Container, Host};
 use crate::process_table::ProcessTable;
-use crate::sockets::Handler;
 
 impl Container {
     /// Returns the guest code that listens on a TCP port, without running it.

@@ -3,25 +3,24 @@
 use std::sync::Arc;
 
 use shell::files::Files;
+use software::invocation::{ProcessEnv, ProgramAction};
+use software::server::Server;
 
 use super::{Container, Host, Process};
-use crate::images::{ProcessEnv, ProgramAction};
 use crate::process_table::{FileTree, ProcessTable};
 use crate::rootfs::RootFs;
-use crate::server::Server;
 
 impl Container {
     /// Reloads the server of process `pid`. If the new configuration is invalid, it logs the error
     /// and keeps the old one.
     pub(super) fn reload(&mut self, pid: u32, table: &mut ProcessTable, host: &mut Host<'_>) {
-        let server = match (
-            table.servers.iter_mut().find(|running| running.pid == pid),
-            &mut self.process,
-        ) {
+        let running = table.servers.iter_mut().find(|running| running.pid == pid);
+        let server = match (running, &mut self.process) {
             (Some(running), _) => &mut *running.server,
             (None, Process::Server(server)) => Arc::make_mut(server),
             (None, _) => return,
         };
+
         let set = &*self.set;
         let rootfs = RootFs::new(set, host.hostname, host.now, "");
         let mut files = Files {
@@ -34,18 +33,19 @@ impl Container {
         };
         let tree = FileTree(&files);
         let process_env = ProcessEnv::new(&set.env, host.hostname, &tree);
-        let act = set.image_context.command(&server.reload_command, None, true, &process_env);
+        let action = set.image_context.command(&server.reload_command, None, true, &process_env);
         host.assumed.extend(process_env.into_assumptions());
-        match act {
+
+        match action {
             Some(ProgramAction::Serves(mut new)) => match new.open_files(&mut files, &[]) {
                 // Injected faults outlast a reload.
                 Ok(()) => {
                     let Server { errors_per_mille, hangs, starts_in, work, .. } = *server;
                     *server = Server { errors_per_mille, hangs, starts_in, work, ..*new };
                 }
-                Err(why) => self.log.line(host.now, why),
+                Err(error) => self.log.line(host.now, error),
             },
-            Some(ProgramAction::Fails(why)) => self.log.line(host.now, why),
+            Some(ProgramAction::Fails(error)) => self.log.line(host.now, error),
             _ => {}
         }
     }

@@ -1,11 +1,11 @@
 //! Checks a starting server's requirements over the network, one after another.
 
 use network::Trace;
+use software::net::Tool;
+use software::server::Server;
 
 use super::{Container, Host, Process};
-use crate::net::Tool;
 use crate::process_table::{NO_COMMAND, ScheduledCall};
-use crate::server::Server;
 
 impl Container {
     /// Returns the server that a process runs. PID 0 is the main process.

@@ -73,5 +73,5 @@ pub struct Exit {
     /// The termination message, or an empty string.
     pub message: Str,
     /// The error that ended a Node.js program.
-    pub error: Option<Arc<crate::nodejs::UncaughtError>>,
+    pub error: Option<Arc<nodejs::UncaughtError>>,
 }

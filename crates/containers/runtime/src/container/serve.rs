@@ -3,31 +3,16 @@
 use std::sync::Arc;
 
 use base::Instant;
-use network::{IpAddr, Payload, Protocol, Reply, SocketAddr};
+use network::{HttpRequest, Payload, Protocol, Reply};
 use shell::files::{Files, User};
+use software::database::DbProtocol;
+use software::net::{Tool, received_text};
+use software::server::{BatchCache, DefaultResponse, RequestContext, Requests, Row, Server};
+use software::stand_in::Subject;
 
 use super::{Container, Host, Process};
-use crate::images::store::DbProtocol;
-use crate::net::{Tool, received_text};
 use crate::process_table::{NO_COMMAND, ScheduledCall};
 use crate::rootfs::RootFs;
-use crate::server::{BatchCache, DefaultResponse, RequestContext, Row, Server};
-use crate::stand_in::Subject;
-
-/// A batch of identical requests that arrive at the same time. Usually there is just one.
-#[derive(Clone, Copy, Debug)]
-pub struct Requests<'a> {
-    /// The destination address and port.
-    pub at: SocketAddr,
-    /// The transport protocol.
-    pub protocol: Protocol,
-    /// The client's IP address, as the server sees it.
-    pub client: IpAddr,
-    /// The payload of each request.
-    pub payload: &'a Payload,
-    /// The number of requests.
-    pub count: u32,
-}
 
 impl Container {
     /// Handles the requests, passing each reply to `take`. Returns `false` if the container isn't
@@ -80,7 +65,8 @@ impl Container {
                 pod: host.pod,
                 ip: host.ip,
                 image: &self.image,
-                settings: Some(set),
+                config: set.public_config.as_deref(),
+                env: &set.env,
             },
             turns: &mut self.turns,
             cache: BatchCache::default(),
@@ -116,6 +102,22 @@ impl Container {
             self.deliver_to_listener(requests, stays, host);
         }
         true
+    }
+
+    /// Applies the effects of `count` identical requests that the container's server has answered.
+    fn apply_triggers(&mut self, request: &HttpRequest, count: u32, now: Instant) {
+        let Some(trigger) =
+            self.server_mut().and_then(|server| server.pull_trigger(request, count))
+        else {
+            return;
+        };
+
+        if let Some(line) = trigger.log {
+            self.log.line(now, line);
+        }
+        if let Some(code) = trigger.exit_code {
+            self.end(now, code, "");
+        }
     }
 
     /// Makes `nc -l` print what it received, then exit unless `stays` is set.

@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use base::Str;
 use shell::Env;
-use shell::files::{Mount, User};
+use shell::files::{Mount, User, base_name};
+use software::stand_in::PublicConfig;
 
 use crate::guesses::is_strict;
-use crate::images::{ImageContext, base_name};
-use crate::stand_in::PublicConfig;
+use crate::resolve::ImageContext;
 
 /// The memory that a shell uses, in bytes.
 const SHELL_MEMORY: i64 = 12 << 20;

@@ -61,37 +61,15 @@ impl Machine {
     /// Returns the data directories that running servers have locked, as a container of Pod `uid`
     /// with these mounts sees them.
     pub fn locked_dirs(&self, uid: &str, mounts: &[Mount]) -> Vec<Str> {
-        let Some(sandbox) =
-            self.pods.get(uid).filter(|pod| pod.disks.iter().any(|disk| !disk.is_empty()))
-        else {
-            return Vec::new();
-        };
+        let has_disks = |pod: &&Sandbox| pod.disks.iter().any(|disk| !disk.is_empty());
+        let Some(sandbox) = self.pods.get(uid).filter(has_disks) else { return Vec::new() };
+
         let mut locked = Vec::new();
-        for pod in self.pods.values() {
-            for container in pod.slots.iter().filter_map(|slot| slot.current.as_deref()) {
-                let Some(data) = container.any_server().and_then(|server| server.data.as_ref())
-                else {
-                    continue;
-                };
-                if data.locked.is_empty() {
-                    continue;
-                }
-                let held = container.set.mounts.iter().filter_map(|mount| {
-                    let rest = below(&data.path, &mount.path)?;
-                    Some((
-                        pod.disks.get(mount.volume)?,
-                        clean(&format!("/{}{rest}", mount.sub_path)),
-                    ))
-                });
-                for (disk, inner) in held.filter(|(disk, _)| !disk.is_empty()) {
-                    for mount in
-                        mounts.iter().filter(|mount| sandbox.disks.get(mount.volume) == Some(disk))
-                    {
-                        let rest = below(&inner, &clean(&format!("/{}", mount.sub_path)));
-                        locked.extend(
-                            rest.map(|rest| Str::from(clean(&format!("{}/{rest}", mount.path)))),
-                        );
-                    }
+        for (disk, directory) in self.pods.values().flat_map(locks) {
+            let is_on_disk = |mount: &&Mount| sandbox.disks.get(mount.volume) == Some(disk);
+            for mount in mounts.iter().filter(is_on_disk) {
+                if let Some(rest) = below(&directory, &clean(&format!("/{}", mount.sub_path))) {
+                    locked.push(clean(&format!("{}/{rest}", mount.path)).into());
                 }
             }
         }
@@ -116,6 +94,24 @@ impl Machine {
             None => sandbox.volumes.get_mut(volume),
         }
     }
+}
+
+/// Returns the directories that a Pod's servers have locked, each as its disk and its path on that disk.
+fn locks(pod: &Sandbox) -> Vec<(&Str, String)> {
+    let mut locks = Vec::new();
+    for container in pod.slots.iter().filter_map(|slot| slot.current.as_deref()) {
+        let data = container.any_server().and_then(|server| server.data.as_ref());
+        let Some(data) = data.filter(|data| !data.locked.is_empty()) else { continue };
+
+        for mount in &container.set.mounts {
+            if let Some(rest) = below(&data.path, &mount.path)
+                && let Some(disk) = pod.disks.get(mount.volume).filter(|disk| !disk.is_empty())
+            {
+                locks.push((disk, clean(&format!("/{}{rest}", mount.sub_path))));
+            }
+        }
+    }
+    locks
 }
 
 /// Returns the rest of `path` if it is the directory `dir` or inside it.

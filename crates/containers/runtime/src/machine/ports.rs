@@ -1,9 +1,9 @@
 //! Detects port conflicts between containers that share a network namespace.
 
 use network::Protocol;
+use software::server::Server;
 
 use super::Machine;
-use crate::Server;
 
 impl Machine {
     /// Returns a port of `server` that is already in use in the Pod's network namespace, which may

@@ -21,23 +21,11 @@ impl Machine {
             let pod = Some((sandbox.namespace.clone(), sandbox.name.clone()));
             self.changes.push(PodIpChange { ip, pod });
         }
-        for (disk, volume) in sandbox.disks.iter().zip(&mut sandbox.volumes) {
-            // Disk contents are shared by all Pods that mount the disk, and move with it between
-            // nodes.
-            let new = std::mem::take(volume);
-            if disk.is_empty() {
-                *volume = share(&mut self.shared.volumes, new);
-            } else {
-                self.disks.entry(disk.clone()).or_insert(new);
-                if !disk.starts_with(HOST)
-                    && self.cluster_disks.iter().all(|(attached, _)| attached != disk)
-                {
-                    self.cluster_disks.push((disk.clone(), None));
-                }
-            }
-        }
+
+        self.attach_volumes(&mut sandbox);
         sandbox.ready = true;
         sandbox.created = now;
+
         if let Some(old) = self.pods.remove(uid) {
             sandbox.slots = old.slots;
             sandbox.volumes = old.volumes;
@@ -46,6 +34,25 @@ impl Machine {
         }
         self.pods.insert(uid.clone(), sandbox);
         true
+    }
+
+    /// Interns a new sandbox's ephemeral volumes, and hands the others to their disks.
+    fn attach_volumes(&mut self, sandbox: &mut Sandbox) {
+        for (disk, volume) in sandbox.disks.iter().zip(&mut sandbox.volumes) {
+            let contents = std::mem::take(volume);
+            if disk.is_empty() {
+                *volume = share(&mut self.shared.volumes, contents);
+                continue;
+            }
+
+            // All Pods that mount a disk share its contents, which move with it between nodes.
+            self.disks.entry(disk.clone()).or_insert(contents);
+            if !disk.starts_with(HOST)
+                && self.cluster_disks.iter().all(|(attached, _)| attached != disk)
+            {
+                self.cluster_disks.push((disk.clone(), None));
+            }
+        }
     }
 
     /// Stops a sandbox and releases its IP address. Its terminated containers are kept.

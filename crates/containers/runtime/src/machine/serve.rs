@@ -2,9 +2,10 @@
 
 use base::{Instant, Str};
 use network::{IpAddr, Payload, Protocol, Reply, SocketAddr};
+use software::server::Requests;
 
 use super::Machine;
-use crate::container::{Container, Requests};
+use crate::container::Container;
 
 impl Machine {
     /// Delivers a request to the process that listens on an address and port, and returns its

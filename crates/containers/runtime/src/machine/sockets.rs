@@ -2,17 +2,25 @@
 
 use base::{Instant, Str};
 use network::{Protocol, Segment, SocketAddr};
+use nodejs::Handler;
 
 use super::Machine;
 use crate::container::Container;
-use crate::sockets::{Handler, Owner};
+
+/// The container at one end of a connection.
+#[derive(Clone, Debug)]
+pub(super) struct Owner {
+    uid: Str,
+    index: usize,
+    is_server: bool,
+}
 
 impl Machine {
     /// Delivers a segment to the container that owns a socket.
     pub fn received(&mut self, socket: u64, segment: &Segment, now: Instant) {
-        let Some(owner) = self.sockets.open.get(&socket).cloned() else { return };
+        let Some(owner) = self.socket_owners.get(&socket).cloned() else { return };
         if segment.closes(!owner.is_server) {
-            self.sockets.open.remove(&socket);
+            self.socket_owners.remove(&socket);
         }
         self.with_container(&owner.uid, owner.index, now, |container, host| {
             container.received(socket, segment, host);
@@ -42,7 +50,9 @@ impl Machine {
     /// Returns whether guest code may have left segments, calls or an exit to be collected.
     pub fn has_output_of_code(&self) -> bool {
         self.has_run_code
-            && !(self.sockets.sent.is_empty() && self.outgoing.is_empty() && self.ended.is_empty())
+            && !(self.sockets.sent().is_empty()
+                && self.outgoing.is_empty()
+                && self.ended.is_empty())
     }
 
     fn containers_of(&self, uid: &str) -> impl Iterator<Item = &Container> {
@@ -58,7 +68,7 @@ impl Machine {
         });
         match caller.cloned() {
             Some((uid, index, _)) => {
-                self.sockets.open.insert(call, Owner { uid, index, is_server: false });
+                self.socket_owners.insert(call, Owner { uid, index, is_server: false });
             }
             None => self.sockets.send(call, Segment::Reset),
         }
@@ -67,15 +77,14 @@ impl Machine {
     /// Records the sockets that a container has just accepted, and forgets those that it has closed
     /// with the segments from `first_segment` on.
     pub(super) fn track_sockets(&mut self, uid: &Str, index: usize, first_segment: usize) {
-        let sockets = &mut self.sockets;
-        while let Some(socket) = sockets.accepted.pop() {
-            sockets.open.insert(socket, Owner { uid: uid.clone(), index, is_server: true });
+        while let Some(socket) = self.sockets.pop_accepted() {
+            self.socket_owners.insert(socket, Owner { uid: uid.clone(), index, is_server: true });
         }
 
-        for (socket, segment) in &sockets.sent[first_segment..] {
-            let is_server = sockets.open.get(socket).is_some_and(|owner| owner.is_server);
+        for (socket, segment) in &self.sockets.sent()[first_segment..] {
+            let is_server = self.socket_owners.get(socket).is_some_and(|owner| owner.is_server);
             if segment.closes(is_server) {
-                sockets.open.remove(socket);
+                self.socket_owners.remove(socket);
                 self.calls.remove(socket);
             }
         }
@@ -83,14 +92,14 @@ impl Machine {
 
     /// Resets a container's connections, as the kernel does when its processes exit.
     pub(super) fn reset_sockets(&mut self, uid: &str, index: usize) {
-        let open = self.sockets.open.iter().map(|(id, owner)| (*id, &owner.uid, owner.index));
+        let open = self.socket_owners.iter().map(|(id, owner)| (*id, &owner.uid, owner.index));
         let calls = self.calls.iter().map(|(id, (uid, index, _))| (*id, uid, *index));
         let owned = open.chain(calls).filter(|(_, pod, slot)| *pod == uid && *slot == index);
         let mut sockets: Vec<u64> = owned.map(|(socket, ..)| socket).collect();
         base::sort::by_key(&mut sockets, |socket| *socket);
 
         for socket in sockets {
-            self.sockets.open.remove(&socket);
+            self.socket_owners.remove(&socket);
             self.sockets.send(socket, Segment::Reset);
         }
     }

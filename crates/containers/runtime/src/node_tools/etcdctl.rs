@@ -1,10 +1,10 @@
 //! The part of `etcdctl` that runs in the calling shell: reading stdin and repeating a keep-alive.
 
 use base::Str;
+use shell::files::base_name;
 use shell::{Ask, ProgramAction, compile};
 
 use super::options::Options;
-use crate::images::base_name;
 
 /// The options of `etcdctl` and `etcdutl`, for [`Options::parse`].
 pub const OPTIONS: &str = "w|write-out= endpoints= cacert= cert= key= prefix keys-only \

@@ -3,10 +3,11 @@
 use api::evidence::{Detail, FileError};
 use base::Duration;
 use shell::{Ask, Basis, Files, ProgramAction};
+use software::invocation::ProcessEnv;
 
 use super::{ContainerHost, FileTree};
-use crate::images::{ImageContext, ProcessEnv, wrappers};
-use crate::{guesses, nodejs};
+use crate::guesses;
+use crate::resolve::{ImageContext, wrappers};
 
 impl ContainerHost<'_> {
     /// Starts a command if it runs on the simulator's Node.js. `context` has the command's working directory.

@@ -37,6 +37,8 @@ const LAYERS: &[(&str, u8)] = &[
     ("apiserver", 3),
     ("client", 3),
     ("images", 3),
+    ("software", 3),
+    ("nodejs", 3),
     ("runtime", 3),
     ("kubectl", 3),
     ("controller-manager", 4),
@@ -72,7 +74,13 @@ const LAYERS: &[(&str, u8)] = &[
 ];
 
 /// The crates that may depend on another crate of their own layer, each with that crate.
-const WITHIN_LAYER: &[(&str, &str)] = &[("runtime", "images")];
+const WITHIN_LAYER: &[(&str, &str)] = &[
+    ("software", "images"),
+    ("nodejs", "software"),
+    ("runtime", "images"),
+    ("runtime", "software"),
+    ("runtime", "nodejs"),
+];
 
 /// The crates that `web` may depend on. None contains Kubernetes logic.
 const SEEN_BY_WEB: &[&str] = &["base", "i18n", "protocol", "diagram", "version"];
@@ -107,7 +115,7 @@ const FORMATS: &[(&str, &[&str])] = &[
             "apiserver",
             "manifest",
             "kubectl",
-            "runtime",
+            "nodejs",
             "scenario",
             "session",
             "orrery",

@@ -1,0 +1,169 @@
+//! The limits that keep a program from using up the real CPU and memory.
+//!
+//! CPU is counted in the guest's fuel. `docs/reference/limits.md` states these numbers.
+
+use base::{Duration, Instant};
+
+/// The fuel that stands for a microsecond of one core.
+pub const FUEL_PER_MICROSECOND: u64 = 200;
+/// The fuel after which an event counts as an endless loop.
+pub const EVENT_FUEL_MAX: u64 = 100_000_000;
+/// The same, for a program that has hung once, and more often. Otherwise, every replica and every
+/// restart would take seconds of real time.
+const REPEATED_EVENT_FUEL_MAX: [u64; 2] = [20_000_000, 2_000_000];
+/// The number of hangs that a cluster remembers.
+const HANGS_MAX: usize = 128;
+
+/// The fuel of all of a cluster's processes.
+const CLUSTER_FUEL: Rate = Rate { per_second: 4_000_000, burst: 500_000_000 };
+/// The part of it for processes that exceed [`MODEST_FUEL`], so that they can't starve the others.
+const DEMANDING_FUEL: Rate = Rate { burst: 300_000_000, ..CLUSTER_FUEL };
+/// The fuel of a process that answers a few requests.
+pub(super) const MODEST_FUEL: Rate = Rate { per_second: 200_000, burst: 10_000_000 };
+/// The fuel of a process's timers, apart from those that follow a request.
+pub(super) const TIMER_FUEL: Rate = Rate { per_second: 150_000, burst: 20_000_000 };
+/// The fuel for the results of a process's own calls, apart from those that follow a request.
+pub(super) const CLIENT_FUEL: Rate = Rate { per_second: 400_000, burst: 30_000_000 };
+/// The bytes that a process prints.
+pub(super) const OUTPUT: Rate = Rate { per_second: 8 << 10, burst: 2 << 20 };
+
+/// The resident memory of an idle Node.js process, in bytes.
+pub const BASE_MEMORY: i64 = 40 << 20;
+/// The real memory of one process, in bytes.
+pub const PROCESS_MEMORY_MAX: i64 = 256 << 20;
+/// The real memory of all of a cluster's processes, in bytes.
+pub const CLUSTER_MEMORY_MAX: i64 = 640 << 20;
+/// The number of processes above which no container starts another.
+pub const PROCESSES_MAX: i64 = 50;
+/// The number of further processes for `kubectl exec`, probes and hooks.
+pub const EXEC_PROCESSES_MAX: i64 = 10;
+
+/// The size of one write, body or chunk, in bytes.
+pub const MESSAGE_BYTES_MAX: usize = 1 << 20;
+/// The size of a process's unhandled events, and of its unread stdin, in bytes.
+pub const QUEUED_BYTES_MAX: usize = 4 << 20;
+/// The number of a process's connections, requests and listeners.
+pub const SOCKETS_MAX: usize = 256;
+/// The size of a writable layer or volume above which a process can't add to it, in bytes.
+pub const STORED_BYTES_MAX: usize = 32 << 20;
+
+/// The parameters of a [`TokenBucket`].
+#[derive(Clone, Copy)]
+pub(super) struct Rate {
+    per_second: u64,
+    burst: u64,
+}
+
+impl Rate {
+    fn time_for(self, amount: u64) -> Duration {
+        Duration::micros((amount * 1_000_000 / self.per_second) as i64)
+    }
+}
+
+/// A token bucket that can go into debt, because the cost of an event is known only afterward.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct TokenBucket {
+    full_at: Instant,
+}
+
+impl TokenBucket {
+    pub fn spend(&mut self, rate: Rate, amount: u64, now: Instant) {
+        self.full_at = self.full_at.max(now) + rate.time_for(amount);
+    }
+
+    pub fn refund(&mut self, rate: Rate, amount: u64, now: Instant) {
+        self.full_at = now.max(self.full_at - rate.time_for(amount));
+    }
+
+    /// Returns the time from which the bucket has tokens.
+    pub fn ready_at(&self, rate: Rate) -> Instant {
+        self.full_at - rate.time_for(rate.burst)
+    }
+}
+
+/// The real resources that processes hold.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Usage {
+    /// The number of processes.
+    pub processes: i64,
+    /// The size of their linear memories, in bytes.
+    pub memory: i64,
+}
+
+impl Usage {
+    fn add(&mut self, other: Usage) {
+        self.processes += other.processes;
+        self.memory += other.memory;
+    }
+}
+
+/// What a cluster's processes have used of their common limits. Each node works on a copy.
+#[derive(Clone, Debug, Default)]
+pub struct Quota {
+    /// Whether programs are guessed from their literals, as in the releases that couldn't run them.
+    pub guesses_code: bool,
+    usage: Usage,
+    /// The change of `usage` that the cluster doesn't know yet.
+    unreported: Usage,
+    fuel: TokenBucket,
+    /// The fingerprint of the program and the event of each hang.
+    hangs: Vec<u32>,
+}
+
+impl Quota {
+    /// Merges a node's copy with the cluster's. Call it before and after running anything on the node.
+    pub fn sync(&mut self, cluster: &mut Quota) {
+        cluster.usage.add(std::mem::take(&mut self.unreported));
+        cluster.fuel.full_at = cluster.fuel.full_at.max(self.fuel.full_at);
+        if self.hangs.len() > cluster.hangs.len() {
+            cluster.hangs.clone_from(&self.hangs);
+        }
+
+        self.guesses_code = cluster.guesses_code;
+        self.usage = cluster.usage;
+        self.fuel = cluster.fuel;
+        if self.hangs.len() < cluster.hangs.len() {
+            self.hangs.clone_from(&cluster.hangs);
+        }
+    }
+
+    /// Returns what all processes hold.
+    pub fn usage(&self) -> Usage {
+        self.usage
+    }
+
+    /// Starts counting processes.
+    pub fn claim(&mut self, usage: Usage) {
+        self.usage.add(usage);
+        self.unreported.add(usage);
+    }
+
+    /// Stops counting processes that have ended.
+    pub fn release(&mut self, usage: Usage) {
+        self.claim(Usage { processes: -usage.processes, memory: -usage.memory });
+    }
+
+    pub(super) fn spend(&mut self, fuel: u64, now: Instant) {
+        self.fuel.spend(CLUSTER_FUEL, fuel, now);
+    }
+
+    /// Returns the time from which a process may handle another event.
+    pub(super) fn ready_at(&self, is_modest: bool) -> Instant {
+        self.fuel.ready_at(if is_modest { CLUSTER_FUEL } else { DEMANDING_FUEL })
+    }
+
+    pub(super) fn event_fuel(&self, fingerprint: u32) -> u64 {
+        match self.hangs.iter().filter(|hang| **hang == fingerprint).count() {
+            0 => EVENT_FUEL_MAX,
+            1 => REPEATED_EVENT_FUEL_MAX[0],
+            _ => REPEATED_EVENT_FUEL_MAX[1],
+        }
+    }
+
+    pub(super) fn note_hang(&mut self, fingerprint: u32) {
+        if self.hangs.len() < HANGS_MAX && self.event_fuel(fingerprint) > REPEATED_EVENT_FUEL_MAX[1]
+        {
+            self.hangs.push(fingerprint);
+        }
+    }
+}

@@ -1,0 +1,274 @@
+//! Heuristics for unknown application programs, which assume that the manifest is correct.
+//!
+//! An init container or Job succeeds after a short time. A server listens on the declared or probed
+//! ports, answers as [`software::stand_in`] describes, and periodically calls the Services named in its environment variables.
+//! Each guess is recorded as an assumption, unless the Pod describes the image.
+
+use std::sync::Arc;
+
+use base::words::shell_quote;
+use base::{Duration, Str};
+use images::address::default_port;
+use network::Protocol;
+use shell::{Env, compile};
+use software::invocation::{ProcessEnv, ProgramAction, ends};
+use software::loopback;
+use software::server::{Answer, DefaultResponse, Row, Server, Term};
+
+use super::context::ImageContext;
+use super::description::ANNOTATION;
+use super::language;
+use crate::program::Program;
+
+/// The internal command with which a script starts the container's server. The real command line
+/// follows it.
+pub const SERVER: &str = "own-server";
+
+/// The time that a stand-in takes to exit after SIGTERM. Real servers take from milliseconds to the
+/// whole grace period. This is long enough to see a Pod terminating.
+const SHUTDOWN_SECONDS: i64 = 3;
+
+/// Simulates an unknown program.
+pub fn act(
+    image_context: &ImageContext,
+    words: &[String],
+    last: bool,
+    process_env: &ProcessEnv<'_>,
+) -> ProgramAction {
+    let is_query =
+        |word: &String| matches!(word.as_str(), "--version" | "-v" | "--help" | "version");
+    let ImageContext { container, name, description, .. } = image_context;
+    let only_asks = words.len() == 2 && is_query(&words[1]);
+    if !only_asks {
+        process_env.skip_program();
+    }
+    if !last || only_asks {
+        process_env.assume(not_run(container, words));
+        return ends(20, language::skipped_note(image_context, words, process_env), 0);
+    }
+
+    let listens = description.as_ref().is_some_and(|description| description.listens.is_some());
+    let mut action = if image_context.runs_to_completion && !listens {
+        let text = language::prints(image_context, words, process_env).unwrap_or_default();
+        ends(1_500, format!("orrery: the program of {name} isn't run.\n{text}"), 0)
+    } else {
+        ProgramAction::Serves(Box::new(server(image_context, words, process_env)))
+    };
+
+    match description {
+        Some(description) => {
+            description.apply(&mut action, &image_context.line(words, process_env))
+        }
+        None => process_env.assume(assumption(image_context, &action)),
+    }
+    if let ProgramAction::Serves(server) = &mut action
+        && server.greeting.is_empty()
+    {
+        server.greeting.push(greeting(image_context, &server.ports));
+    }
+    action
+}
+
+/// Returns the assumption for a command that succeeds without being run.
+pub fn not_run(container: &str, words: &[String]) -> String {
+    let program: String = words.first().iter().flat_map(|word| word.chars()).take(80).collect();
+    format!(
+        "The simulator doesn't run {program} in container {container}, and assumes that it succeeds and \
+         changes nothing. To see what a failure does, replace it with a command such as false."
+    )
+}
+
+/// Returns the assumption that an unknown image has the standard tool that a container starts.
+pub fn assumption_of_tool(container: &str, tool: &str) -> String {
+    format!(
+        "The simulator doesn't know the image of container {container}, and assumes that it has {tool}. \
+         A minimal image may not, and its container would fail to start."
+    )
+}
+
+/// Returns what is assumed about a stand-in that takes over from a script.
+pub fn assumption_of_server(image_context: &ImageContext, server: &Server) -> String {
+    assumption(image_context, &ProgramAction::Serves(Box::new(server.clone())))
+}
+
+/// Returns what is assumed about the main program of a container that isn't described.
+fn assumption(image_context: &ImageContext, act: &ProgramAction) -> String {
+    let ImageContext { container, declared_ports, .. } = image_context;
+    let list = |ports: &[(u16, Protocol)], separator| {
+        ports.iter().map(|(port, _)| port.to_string()).collect::<Vec<_>>().join(separator)
+    };
+    let (mut behavior, example) = match act {
+        ProgramAction::Serves(server) if server.any_port => {
+            let ports =
+                if image_context.alone { "port" } else { "port that no other container uses" };
+            (format!("answers with 200 on every {ports}"), "listens: [8080], startsIn: 5s".into())
+        }
+        ProgramAction::Serves(server) if !server.ports.is_empty() => {
+            let (declared, probed) = server.ports.split_at(server.ports.len().min(*declared_ports));
+            let mut text = format!("answers with 200 on port {}", list(&server.ports, " and "));
+            if !declared.is_empty() && !probed.is_empty() {
+                text += &format!(
+                    ", although only a probe or hook names port {}",
+                    list(probed, " and ")
+                );
+            }
+            let listens = list(if declared.is_empty() { probed } else { declared }, ", ");
+            (text, format!("listens: [{listens}], startsIn: 5s"))
+        }
+        ProgramAction::Serves(_) => (
+            "keeps running without listening on a port".into(),
+            "listens: [], memory: 100Mi".into(),
+        ),
+        _ => ("exits with code 0 after 1.5s".into(), "runsFor: 30s, exitCode: 1".into()),
+    };
+
+    if matches!(act, ProgramAction::Serves(server) if !server.loopback.is_empty()) {
+        behavior += ". Its arguments suggest that it listens on 127.0.0.1, where only the Pod itself reaches it";
+    }
+    if image_context.is_operator_image {
+        behavior += ". As an operator, it reconciles nothing";
+    }
+
+    format!(
+        "The simulator doesn't run the program of container {container}, and assumes that it {behavior}. \
+         To state its real behavior, add the annotation {ANNOTATION} to the Pod template, such as \
+         '{container}: {{{example}}}'."
+    )
+}
+
+/// Builds the server for a long-running container.
+pub fn server(
+    image_context: &ImageContext,
+    words: &[String],
+    process_env: &ProcessEnv<'_>,
+) -> Server {
+    let mut server = Server::new(&[], DefaultResponse::Fine);
+    server.ports.clone_from(&image_context.ports);
+    let source = language::source(image_context, words, process_env);
+    if server.ports.is_empty() {
+        let option = words.iter().find_map(|word| word.strip_prefix("--port="));
+        let named = option.or(process_env.env.get("PORT").map(Str::as_str));
+        let port = named.and_then(|port| port.parse().ok());
+        let port = port.or_else(|| image_context.image.built.as_ref()?.tcp_ports().next());
+        let port = port.or_else(|| language::port(source.as_ref()?));
+        server.ports.extend(port.map(|port| (port, Protocol::Tcp)));
+    }
+
+    let is_described = image_context.description.is_some();
+    server.any_port = server.ports.is_empty() && (image_context.alone || !is_described);
+    server.sibling_ports.clone_from(&image_context.sibling_ports);
+
+    if let Some(text) = source.as_ref().and_then(|source| language::answer(source, image_context)) {
+        let answer = Answer::Text(200, text.into());
+        server.rows = Arc::new([Row::new(base::lit!("*"), answer)]);
+    }
+    loopback::apply(&mut server, words, process_env.env, source.as_deref());
+
+    server.starts_in = Duration::millis(200);
+    server.startup_cpu = image_context.image.startup_cpu;
+    server.is_stand_in = true;
+    server.each = software::stand_in::ACCESS_LOG.into();
+    let shutdown =
+        if is_described { Duration::millis(100) } else { Duration::secs(SHUTDOWN_SECONDS) };
+    server.term = Term::Ends(0, shutdown);
+    server
+}
+
+/// Returns the startup log line of a server that substitutes for an unknown program.
+pub fn greeting(image_context: &ImageContext, ports: &[(u16, Protocol)]) -> Str {
+    let start = format!("orrery: the program of {} isn't run.", image_context.name);
+    match ports.first() {
+        Some((port, _)) => format!("{start} A stand-in listens on port {port}.").into(),
+        None => start.into(),
+    }
+}
+
+/// Wraps a server in a script that periodically calls the Services named in its environment, if
+/// there are any.
+pub fn with_calls(server: Server, words: &[String], env: &Env) -> Program {
+    let calls = calls(env);
+    if calls.is_empty() {
+        return Program::Server(Arc::new(server));
+    }
+    let words: Vec<String> = words.iter().map(|word| shell_quote(word)).collect();
+    let text = format!(
+        "trap 'kill -9 $server; sleep {SHUTDOWN_SECONDS}; exit 0' TERM\n{SERVER} {} &\nserver=$!\n\
+         while true; do sleep 30\n{}done >/dev/null 2>&1 &\nwait\n",
+        words.join(" "),
+        calls.concat()
+    );
+    match compile(&text) {
+        Ok(script) => Program::Script(script, Vec::new()),
+        Err(_) => Program::Server(Arc::new(server)),
+    }
+}
+
+/// The maximum number of Services that a program calls.
+const CALLS_MAX: usize = 8;
+
+/// Returns shell commands that call the Services named in environment variables.
+fn calls(env: &Env) -> Vec<String> {
+    let mut all = Vec::new();
+    for (name, value) in env {
+        let names_host = ["HOST", "ADDR", "ADDRESS", "SERVER", "URL", "URI", "ENDPOINT"];
+        let base::Url { scheme, host, port, .. } = base::Url::parse(value);
+        let scheme = scheme.unwrap_or_default();
+        let port = port.unwrap_or_default();
+        let is_address =
+            !scheme.is_empty() || !port.is_empty() || names_host.iter().any(|e| name.ends_with(e));
+        if !is_address || !service(host) {
+            continue;
+        }
+        let words = format!("{scheme} {name} {host}").to_lowercase();
+        let usual = default_port(&words);
+        let companion =
+            name.strip_suffix("HOST").and_then(|start| env.get(format!("{start}PORT").as_str()));
+        let port = port.parse().ok().or_else(|| companion?.parse().ok()).or(usual);
+        let Some(port) = port.filter(|port| *port >= 80) else { continue };
+        all.push(match scheme {
+            "http" | "https" => format!("fetch {host}:{port}/\n"),
+            _ => format!("reach {host} {port}\n"),
+        });
+    }
+    base::sort::naturally(&mut all);
+    all.dedup();
+    all.truncate(CALLS_MAX);
+    all
+}
+
+/// Returns whether a host could be a Service: a single label or a `.svc` name.
+fn service(host: &str) -> bool {
+    let sound =
+        host.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || "-.".contains(c));
+    let near = !host.contains('.') || host.contains(".svc");
+    sound && near && host.starts_with(|c: char| c.is_ascii_lowercase()) && host != "localhost"
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn check(env: &[(&str, &str)], want: &str) {
+        let env = env.iter().map(|(name, value)| (Str::from(*name), Str::from(*value))).collect();
+        assert_eq!(calls(&env).concat(), want);
+    }
+
+    #[test]
+    fn addresses_of_services_are_called() {
+        check(&[("CATALOG", "http://catalog:8080/v1")], "fetch catalog:8080/\n");
+        check(&[("DATABASE_URL", "postgres://me:secret@db/shop")], "reach db 5432\n");
+        check(&[("CARTS_SERVICE_ADDR", "carts:7070")], "reach carts 7070\n");
+        check(&[("DB_HOST", "store"), ("DB_PORT", "3307")], "reach store 3307\n");
+        check(
+            &[("CART_ADDR", "cart.shop.svc.cluster.local:7070")],
+            "reach cart.shop.svc.cluster.local 7070\n",
+        );
+    }
+
+    #[test]
+    fn other_values_are_left_alone() {
+        check(&[("SHOP_SERVICE_HOST", "10.96.0.7"), ("SHOP_PORT", "tcp://10.96.0.7:80")], "");
+        check(&[("API", "https://api.example.com"), ("MODE", "fast"), ("LEVEL", "info:7")], "");
+        check(&[("GREETING", "hello"), ("SELF_HOST", "localhost")], "");
+    }
+}

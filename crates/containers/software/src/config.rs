@@ -1,0 +1,110 @@
+//! Applies a server's configuration. Larger formats have a module each. This one reads the parts of
+//! `redis.conf` and `my.cnf` that tutorials use, and the variables of agnhost's `porter`.
+
+mod coredns;
+mod haproxy;
+mod mongod;
+pub(crate) mod nginx;
+
+use std::sync::Arc;
+
+use base::Str;
+use images::address::is_loopback;
+use network::Protocol;
+
+use crate::invocation::Line;
+use crate::server::{Answer, Row, Server};
+
+const TRAEFIK_ASSUMPTION: &str = "The simulator doesn't run Traefik's routing, so Traefik responds with 404 to requests for \
+    any Ingress or IngressRoute. To route Ingresses, use the ingress add-on.";
+
+/// Applies configuration files and flags in the given format to a server. Returns the error that
+/// the server exits with.
+pub fn read(server: &mut Server, format: &str, line: &Line<'_>) -> Result<(), String> {
+    match format {
+        "nginx" => return nginx::configure(server, line),
+        "redis" => redis(server, line),
+        "mysql" => mysql(server, line),
+        "coredns" => coredns::configure(server, line),
+        "mongod" => mongod::configure(server, line),
+        "haproxy" => haproxy::configure(server, line),
+        "traefik" => line.process_env.assume(TRAEFIK_ASSUMPTION.into()),
+        "porter" => porter(server, line),
+        _ => {}
+    }
+    Ok(())
+}
+
+/// Returns whether [`read`] takes the ports from configuration in this format.
+pub fn sets_ports(format: &str) -> bool {
+    !matches!(format, "" | "mysql" | "haproxy" | "traefik")
+}
+
+/// Applies `SERVE_PORT_80=text` variables, each of which defines a port and its response.
+fn porter(server: &mut Server, line: &Line<'_>) {
+    let json = line.words.iter().any(|word| word == "--json-response");
+    let (mut ports, mut rows) = (Vec::new(), Vec::new());
+    for (name, value) in line.process_env.env {
+        let port = ["SERVE_PORT_", "SERVE_TLS_PORT_"].iter().find_map(|p| name.strip_prefix(p));
+        let Some(port) = port.and_then(|port| port.parse::<u16>().ok()) else { continue };
+        let text = match json {
+            true => format!(r#"{{"Method":"{{{{method}}}}","Body":"{value}"}}"#).into(),
+            false => value.clone(),
+        };
+        ports.push((port, Protocol::Tcp));
+        let (path, answer) = (format!(":{port}/*").into(), Answer::Text(200, text));
+        rows.push(Row::new(path, answer));
+    }
+    (server.ports, server.rows) = (ports, rows.into());
+}
+
+/// Applies MySQL replication settings from `conf.d` and the command line.
+fn mysql(server: &mut Server, line: &Line<'_>) {
+    let Some(store) = &mut server.store else { return };
+    let (files, folder) = (line.process_env.files, "/etc/mysql/conf.d");
+    let names = files.list(folder).into_iter().filter(|name| name.ends_with(".cnf"));
+    let texts: Vec<Str> =
+        names.filter_map(|name| files.read(&format!("{folder}/{name}"))).collect();
+    let options = line.words.iter().filter_map(|word| word.strip_prefix("--"));
+    for setting in texts.iter().flat_map(|text| text.lines()).chain(options) {
+        let (name, value) = setting.split_once('=').unwrap_or((setting, "on"));
+        let name = name.trim().replace('_', "-");
+        if name == "bind-address" && is_loopback(value.trim()) {
+            server.loopback = server.ports.iter().map(|(port, _)| *port).collect();
+        }
+        if matches!(name.as_str(), "server-id" | "read-only" | "super-read-only") {
+            Arc::make_mut(store).set.push(format!("{name} {}", value.to_lowercase()).into());
+        }
+    }
+}
+
+/// Applies the Redis configuration file and `--name value` flags.
+fn redis(server: &mut Server, line: &Line<'_>) {
+    let Some(store) = &mut server.store else { return };
+    let store = Arc::make_mut(store);
+    let file = line.words.get(1).filter(|word| !word.starts_with('-'));
+    let text = file.and_then(|path| line.process_env.files.read(path)).unwrap_or_default();
+    let kept =
+        text.lines().map(str::trim).filter(|line| !line.starts_with('#') && line.contains(' '));
+    store.set.extend(kept.map(Str::from));
+    let rest = line.words.join(" ");
+    store.set.extend(rest.split(" --").skip(1).map(Str::from));
+    let last = |name: &str| {
+        let pairs = store.set.iter().rev().filter_map(|line| line.split_once(' '));
+        pairs
+            .filter(|(setting_name, _)| *setting_name == name)
+            .map(|(_, value)| value.trim())
+            .next()
+    };
+    if let Some(port) = last("port").and_then(|port| port.parse().ok()) {
+        server.ports = vec![(port, Protocol::Tcp)];
+    }
+    if last("bind").is_some_and(|all| {
+        all.split(' ').all(|address| is_loopback(address.trim_start_matches('-')))
+    }) {
+        server.loopback = server.ports.iter().map(|(port, _)| *port).collect();
+    }
+    if let Some(folder) = last("dir").filter(|dir| dir.starts_with('/')) {
+        store.folder = folder.trim_end_matches('/').into();
+    }
+}

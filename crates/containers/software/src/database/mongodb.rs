@@ -1,0 +1,200 @@
+//! Simulates MongoDB collections. Documents are stored as text.
+//!
+//! Known deviations:
+//! - Filters support only exact field equality, with no query operators.
+
+use base::Rng;
+
+use super::{BYTES_MAX, Question, Store, WORD};
+use crate::server::RequestContext;
+
+/// The fields of a document, each with its value as written.
+type Document = Vec<(String, String)>;
+
+pub fn answer(store: &Store, question: &Question, at: &mut RequestContext<'_>) -> String {
+    let database = if question.database.is_empty() { "test" } else { &question.database };
+    let mut database = database.to_string();
+    let mut out = String::new();
+    for line in cut(&question.text, ';') {
+        let line = line.trim();
+        match line.split_whitespace().collect::<Vec<_>>()[..] {
+            [] => {}
+            ["use", name] => {
+                out += &format!("switched to db {name}\n");
+                database = name.into();
+            }
+            ["show", subject] => out += &list(subject, &database, &at.files.list(&store.folder)),
+            ["db"] => out += &format!("{database}\n"),
+            _ => match call(store, &database, line, at) {
+                Ok(text) => out += &format!("{text}\n"),
+                Err(why) => return format!("{out}{WORD}{why}\n"),
+            },
+        }
+    }
+    out
+}
+
+/// Runs `show dbs` or `show collections`, given the files in the data directory.
+fn list(subject: &str, database: &str, files: &[String]) -> String {
+    let stems =
+        files.iter().filter(|file| file.ends_with(".wt")).map(|file| file.trim_end_matches(".wt"));
+    let collections = stems.filter_map(|stem| stem.split_once('.'));
+    let mut names: Vec<&str> = if subject.starts_with('d') {
+        collections.map(|(owner, _)| owner).chain(["admin", "config", "local"]).collect()
+    } else {
+        collections.filter(|(owner, _)| *owner == database).map(|(_, name)| name).collect()
+    };
+
+    base::sort::naturally(&mut names);
+    names.dedup();
+    names.iter().map(|name| format!("{name}\n")).collect()
+}
+
+/// Splits text at a separator, ignoring separators inside brackets and quotes.
+fn cut(text: &str, at: char) -> Vec<&str> {
+    let (mut parts, mut from, mut depth, mut quote) = (Vec::new(), 0, 0, None);
+    for (place, c) in text.char_indices() {
+        match (quote, c) {
+            (Some(open), _) if open == c => quote = None,
+            (None, '\'' | '"') => quote = Some(c),
+            (None, _) if c == at && depth == 0 => {
+                parts.push(&text[from..place]);
+                from = place + c.len_utf8();
+            }
+            (None, '{' | '[' | '(') => depth += 1,
+            (None, '}' | ']' | ')') => depth -= 1,
+            _ => {}
+        }
+    }
+    parts.push(&text[from..]);
+    parts
+}
+
+/// Parses a document such as `{ name: 'a', n: 1 }` into fields and values.
+fn fields(document: &str) -> Document {
+    let inner = document.trim().trim_start_matches('{').trim_end_matches('}');
+    let field = |part: &&str| {
+        let (name, value) = part.split_once(':')?;
+        let name = name.trim().trim_matches(['"', '\'']);
+        Some((name.to_string(), value.trim().replace('"', "'")))
+    };
+    cut(inner, ',').iter().filter_map(field).collect()
+}
+
+fn show(document: &[(String, String)]) -> String {
+    let all: Vec<String> =
+        document.iter().map(|(name, value)| format!("{name}: {value}")).collect();
+    if all.is_empty() { "{}".into() } else { format!("{{ {} }}", all.join(", ")) }
+}
+
+/// Runs a method call such as `db.things.insertOne({…})`.
+fn call(
+    store: &Store,
+    database: &str,
+    line: &str,
+    at: &mut RequestContext<'_>,
+) -> Result<String, String> {
+    let unknown = || {
+        format!("ReferenceError: {} is not defined", line.split(['.', '(']).next().unwrap_or(line))
+    };
+    let (path, rest) = line.split_once('(').ok_or_else(unknown)?;
+    let arguments = cut(rest, ')')[0];
+    let words: Vec<&str> = path.split('.').collect();
+
+    match words[..] {
+        ["rs", "status"] => Ok(format!(
+            "{{ set: 'rs0', members: [ {{ name: '{}:27017', stateStr: 'PRIMARY' }} ], ok: 1 }}",
+            at.hostname
+        )),
+        ["print"] => Ok(arguments.trim_matches(['"', '\'']).into()),
+        ["db", "version"] => Ok("8.0.15".into()),
+        ["db", "getName"] => Ok(database.into()),
+        ["rs" | "sh" | "db", _] => Ok("{ ok: 1 }".into()),
+        ["db", collection, method] => {
+            let file = format!("{}/{database}.{collection}.wt", store.folder);
+            call_collection(collection, &file, method, arguments, at)
+        }
+        _ => Err(unknown()),
+    }
+}
+
+/// Runs a method of the collection that is stored in `file`.
+fn call_collection(
+    collection: &str,
+    file: &str,
+    method: &str,
+    arguments: &str,
+    at: &mut RequestContext<'_>,
+) -> Result<String, String> {
+    let text = at.files.read(file).unwrap_or_default();
+    let mut documents: Vec<Document> = text.lines().map(fields).collect();
+    let count_before = documents.len();
+    let filter = fields(cut(arguments, ',')[0]);
+    let is_match = |document: &&Document| filter.iter().all(|field| document.contains(field));
+
+    let answer = match method {
+        "insertOne" | "insertMany" | "insert" | "save" => {
+            insert(&mut documents, method, arguments, at.rng)
+        }
+        "find" => {
+            let matches = documents.iter().filter(is_match);
+            let lines: Vec<String> =
+                matches.map(|document| format!("  {}", show(document))).collect();
+            if lines.is_empty() { String::new() } else { format!("[\n{}\n]", lines.join(",\n")) }
+        }
+        "findOne" => {
+            documents.iter().find(is_match).map_or("null".into(), |document| show(document))
+        }
+        "countDocuments" | "count" | "estimatedDocumentCount" => {
+            documents.iter().filter(is_match).count().to_string()
+        }
+        "deleteMany" | "deleteOne" | "remove" => {
+            let mut remaining = if method == "deleteOne" { 1 } else { usize::MAX };
+            documents.retain(|document| {
+                let is_deleted = remaining > 0 && is_match(&document);
+                remaining -= usize::from(is_deleted);
+                !is_deleted
+            });
+            format!("{{ acknowledged: true, deletedCount: {} }}", count_before - documents.len())
+        }
+        "drop" => {
+            // Dropping a missing collection is not an error.
+            let _ = at.files.remove(file);
+            return Ok("true".into());
+        }
+        _ => return Err(format!("TypeError: db.{collection}.{method} is not a function")),
+    };
+
+    if documents.len() != count_before {
+        let text: String =
+            documents.iter().map(|document| show(document).replace('\n', " ") + "\n").collect();
+        if text.len() > BYTES_MAX {
+            return Err("MongoServerError: No space left on device".into());
+        }
+        at.files.write(file, &text, false).map_err(|why| format!("MongoServerError: {why}"))?;
+    }
+    Ok(answer)
+}
+
+/// Appends the document or the list of documents in `arguments`, and returns the acknowledgment.
+fn insert(documents: &mut Vec<Document>, method: &str, arguments: &str, rng: &mut Rng) -> String {
+    let list = arguments.trim().trim_start_matches('[').trim_end_matches(']');
+    let texts = if arguments.trim().starts_with('[') { cut(list, ',') } else { vec![arguments] };
+
+    let mut ids = Vec::new();
+    for text in texts {
+        let mut document = fields(text);
+        if !document.iter().any(|(name, _)| name == "_id") {
+            document.insert(0, ("_id".into(), format!("ObjectId('{:024x}')", rng.next_u64())));
+        }
+        ids.push(document[0].1.clone());
+        documents.push(document);
+    }
+
+    if method != "insertMany" {
+        return format!("{{ acknowledged: true, insertedId: {} }}", ids.join(", "));
+    }
+    let ids: Vec<String> =
+        ids.iter().enumerate().map(|(index, id)| format!("'{index}': {id}")).collect();
+    format!("{{ acknowledged: true, insertedIds: {{ {} }} }}", ids.join(", "))
+}

@@ -1,0 +1,150 @@
+//! Runs `SELECT` statements: filtering, projection and aggregates.
+
+use super::super::sql::{Cell, Reader, Token, order};
+use super::{Answer, Failure, Outcome, Session, Table, column, near};
+
+impl Session<'_, '_> {
+    pub fn select(&mut self, r: &mut Reader<'_>) -> Answer {
+        r.take("distinct");
+        let picks = select_list(r);
+        let table = if r.take("from") {
+            let place = self.path(r)?;
+            self.load(&place)?
+        } else {
+            Table { columns: Vec::new(), rows: vec![Vec::new()] }
+        };
+
+        let hits = self.hits(r, &table)?;
+        let mut rows: Vec<&Vec<Cell>> =
+            table.rows.iter().zip(hits).filter(|(_, hit)| *hit).map(|(row, _)| row).collect();
+
+        if r.take("order by") {
+            let name = r.name().map_err(|at| near(r.tokens, at))?;
+            let at = table.position(&name).ok_or_else(|| column(&name))?;
+            let text = |row: &&Vec<Cell>| row[at].clone().unwrap_or_default();
+            base::sort::by(&mut rows, |a, b| order(&text(a), &text(b)));
+            if r.take("desc") {
+                rows.reverse();
+            }
+            r.take("asc");
+        }
+        if r.take("limit")
+            && let Some(Token::Number(count)) = r.tokens.get(r.at)
+        {
+            rows.truncate(count.parse().unwrap_or(usize::MAX));
+            r.at += 1;
+        }
+
+        if !r.done() {
+            return Err(near(r.tokens, r.at));
+        }
+        self.pick(&picks, &table, &rows)
+    }
+
+    /// Evaluates the select list for the matching rows.
+    fn pick(&self, picks: &[&[Token]], table: &Table, rows: &[&Vec<Cell>]) -> Answer {
+        let (mut heads, mut out) = (Vec::new(), vec![Vec::new(); rows.len()]);
+        let mut single = None;
+        for tokens in picks {
+            if matches!(tokens, [Token::Word(star)] if star == "*") {
+                heads.extend(table.columns.iter().map(|(name, _)| name.clone()));
+                out.iter_mut().zip(rows).for_each(|(out, row)| out.extend(row.iter().cloned()));
+                continue;
+            }
+            let (tokens, head) = self.head(tokens);
+            heads.push(head);
+            if let Some(cell) = self.total(tokens, table, rows)? {
+                single.get_or_insert_with(Vec::new).push(cell);
+                continue;
+            }
+            for (out, row) in out.iter_mut().zip(rows) {
+                let mut r = Reader { tokens, at: 0 };
+                out.push(self.value(&mut r, Some((table, row)))?);
+                if !r.done() {
+                    return Err(near(tokens, r.at));
+                }
+            }
+        }
+        Ok(Outcome::Rows(heads, single.map_or(out, |row| vec![row])))
+    }
+
+    /// Splits a select item into its expression and its column header.
+    fn head<'t>(&self, tokens: &'t [Token]) -> (&'t [Token], String) {
+        if let [rest @ .., Token::Word(word), Token::Word(name) | Token::Name(name)] = tokens
+            && word.eq_ignore_ascii_case("as")
+        {
+            return (rest, name.clone());
+        }
+        let text = |token: &Token| match token {
+            Token::Word(text) | Token::Name(text) | Token::Number(text) | Token::Text(text) => {
+                text.clone()
+            }
+        };
+        let words: Vec<String> = tokens.iter().map(text).collect();
+        let call = matches!(tokens, [Token::Word(_), Token::Word(open), ..] if open == "(");
+        let head = match tokens {
+            [single @ (Token::Word(_) | Token::Name(_))] => text(single),
+            _ if call && !self.mysql => words[0].to_lowercase(),
+            _ if self.mysql => words.concat(),
+            _ => "?column?".into(),
+        };
+        (tokens, head)
+    }
+
+    /// Evaluates an aggregate such as `count(*)`. Returns `None` for other expressions.
+    fn total(
+        &self,
+        tokens: &[Token],
+        table: &Table,
+        rows: &[&Vec<Cell>],
+    ) -> Result<Option<Cell>, Failure> {
+        let [Token::Word(name), Token::Word(open), inner @ .., Token::Word(_)] = tokens else {
+            return Ok(None);
+        };
+        let name = name.to_lowercase();
+        if open != "(" || !matches!(name.as_str(), "count" | "sum" | "avg" | "min" | "max") {
+            return Ok(None);
+        }
+        if matches!(inner, [Token::Word(star)] if star == "*") {
+            return Ok(Some(Some(rows.len().to_string())));
+        }
+        let mut cells = Vec::new();
+        for row in rows {
+            cells.extend(self.value(&mut Reader { tokens: inner, at: 0 }, Some((table, row)))?);
+        }
+        let sum: f64 = cells.iter().filter_map(|cell| cell.parse::<f64>().ok()).sum();
+        Ok(Some(match name.as_str() {
+            "count" => Some(cells.len().to_string()),
+            _ if cells.is_empty() => None,
+            "sum" => Some(sum.to_string()),
+            "avg" => Some((sum / cells.len() as f64).to_string()),
+            "min" => cells.into_iter().min_by(|a, b| order(a, b)),
+            _ => cells.into_iter().max_by(|a, b| order(a, b)),
+        }))
+    }
+}
+
+/// Consumes the items between `SELECT` and `FROM`, and returns the tokens of each.
+fn select_list<'t>(r: &mut Reader<'t>) -> Vec<&'t [Token]> {
+    let tokens = r.tokens;
+    let mut items = Vec::new();
+    let mut start = r.at;
+    let mut depth = 0;
+
+    while let Some(token) = tokens.get(r.at) {
+        match token {
+            Token::Word(word) if word == "(" => depth += 1,
+            Token::Word(word) if word == ")" => depth -= 1,
+            Token::Word(word) if word == "," && depth == 0 => {
+                items.push(&tokens[start..r.at]);
+                start = r.at + 1;
+            }
+            Token::Word(word) if depth == 0 && word.eq_ignore_ascii_case("from") => break,
+            _ => {}
+        }
+        r.at += 1;
+    }
+
+    items.push(&tokens[start..r.at]);
+    items
+}

@@ -1,0 +1,285 @@
+//! How a program is started (its command line, environment and files), and what it then does.
+
+use std::cell::{Cell, RefCell};
+use std::sync::Arc;
+
+use api::evidence::{Detail, FileError};
+use base::{Duration, Str};
+use images::address::is_loopback;
+use images::fill::{Known, fill};
+use images::tags::version;
+use images::{Condition, Listener};
+use shell::files::base_name;
+use shell::{Env, Script};
+
+use crate::database::client::Ask;
+use crate::server::Server;
+
+/// The most named texts that one template can include. A text could include itself.
+const INCLUDES_MAX: u32 = 64;
+
+/// The invocation of a program.
+pub struct Line<'a> {
+    /// The command line.
+    pub words: &'a [String],
+    /// Whether the image's entrypoint script starts the program.
+    pub uses_entrypoint: bool,
+    /// The image tag.
+    pub tag: &'a str,
+    /// The working directory.
+    pub folder: &'a str,
+    /// The environment variables, files and hostname.
+    pub process_env: &'a ProcessEnv<'a>,
+}
+
+impl Line<'_> {
+    /// Returns the value of a flag given as `--port=80` or `--port 80`.
+    pub fn option(&self, name: &str) -> Option<&str> {
+        self.words.iter().enumerate().skip(1).find_map(|(at, word)| {
+            match word.strip_prefix(name)? {
+                "" => self.words.get(at + 1).map(String::as_str),
+                rest => rest.strip_prefix('='),
+            }
+        })
+    }
+
+    /// Returns the value of a flag, or of an environment variable if `name` starts with `$`.
+    pub fn value(&self, name: &str) -> Option<&str> {
+        match name.strip_prefix('$') {
+            Some(name) => self.process_env.env.get(name).map(Str::as_str).filter(|v| !v.is_empty()),
+            None => self.option(name),
+        }
+    }
+
+    /// Returns whether the arguments and the environment meet a condition.
+    pub fn meets(&self, condition: &Condition) -> bool {
+        let env = self.process_env.env;
+        condition
+            .holds(self.words.get(1..).unwrap_or_default(), &|name| env.get(name).map(Str::as_str))
+    }
+
+    /// Returns the program's output if the command line only asks for its version.
+    pub fn version(&self, template: &str) -> Option<ProgramAction> {
+        let [_, flag] = self.words else { return None };
+        let template =
+            if template.is_empty() { "{{name}} {{semver|(unknown version)}}" } else { template };
+        let asks = matches!(flag.as_str(), "--version" | "-version" | "-V" | "-v" | "version");
+        asks.then(|| ends(20, format!("{}\n", self.fill(template, 0)), 0))
+    }
+
+    /// Expands the template placeholders that are known at startup.
+    pub fn fill(&self, text: &str, port: u16) -> Str {
+        self.fill_with(text, port, &[])
+    }
+
+    /// Like [`Line::fill`], but also includes the named `texts`.
+    pub(crate) fn fill_with(&self, text: &str, port: u16, texts: &[(Str, Str)]) -> Str {
+        self.include(text, port, texts, &Cell::new(INCLUDES_MAX))
+    }
+
+    fn include(
+        &self,
+        text: &str,
+        port: u16,
+        texts: &[(Str, Str)],
+        includes_left: &Cell<u32>,
+    ) -> Str {
+        if !text.contains("{{") {
+            return text.into();
+        }
+
+        let known = |name: &str| {
+            Known::Value(match name {
+                "tag" => self.tag.into(),
+                "version" => version(self.tag).into(),
+                "major" => version(self.tag).split('.').next().unwrap_or_default().into(),
+                "semver" => match version(self.tag) {
+                    "" => String::new(),
+                    short => format!(
+                        "{short}{}",
+                        ".0".repeat(2usize.saturating_sub(short.matches('.').count()))
+                    ),
+                },
+                "name" => base_name(&self.words[0]).into(),
+                "words" => self.words.join(" "),
+                "args" => self.words[1..].join(" "),
+                "env" => self.variables(""),
+                "port" => port.to_string(),
+                _ if name.starts_with('$') && name.ends_with('*') => {
+                    self.variables(&name[1..name.len() - 1])
+                }
+                _ if name.starts_with(['$', '-']) => self.value(name).unwrap_or_default().into(),
+                _ if name.starts_with('+') => {
+                    if self.words.iter().any(|word| *word == name[1..]) { "true" } else { "" }
+                        .into()
+                }
+                _ if name.starts_with('=') => {
+                    let Some(left) = includes_left.get().checked_sub(1) else {
+                        return Known::Value(String::new());
+                    };
+                    includes_left.set(left);
+
+                    let name = self.include(&name[1..], port, &[], includes_left);
+                    let found = texts.iter().find(|(known, _)| *known == name);
+                    found.map_or(String::new(), |(_, text)| {
+                        self.include(text, port, texts, includes_left).to_string()
+                    })
+                }
+                _ => return Known::Later,
+            })
+        };
+        fill(text, &known).into()
+    }
+
+    /// Expands a line of output. No later pass follows, so it also gets the hostname.
+    pub(crate) fn fill_output(&self, text: &str, port: u16) -> Str {
+        let text = self.fill(text, port);
+        let known = |name: &str| match name {
+            "host" => Known::Value(self.process_env.hostname().into()),
+            _ => Known::Value(String::new()),
+        };
+        if text.contains("{{") { fill(&text, &known).into() } else { text }
+    }
+
+    /// Lists the environment variables whose names start with `prefix`, as `NAME=value` lines.
+    fn variables(&self, prefix: &str) -> String {
+        let variables = self.process_env.env.iter().filter(|(name, _)| name.starts_with(prefix));
+        variables.map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join("\n")
+    }
+
+    /// Returns the number of a port after its overrides, and whether it's bound to loopback.
+    pub(crate) fn port(&self, listener: &Listener) -> (u16, bool) {
+        let Some(address) = listener.from.iter().find_map(|name| self.value(name)) else {
+            return (listener.number, listener.is_loopback);
+        };
+        let number = address.rsplit(':').next().and_then(|number| number.parse().ok());
+        (number.unwrap_or(listener.number), listener.is_loopback || is_loopback(address))
+    }
+}
+
+/// Read-only filesystem access for image programs.
+pub trait Tree {
+    /// Returns the content of a file.
+    fn read(&self, path: &str) -> Option<Str>;
+    /// Lists the entries of a directory.
+    fn list(&self, folder: &str) -> Vec<String>;
+    /// Returns whether a file comes unchanged from the image.
+    fn is_from_image(&self, _path: &str) -> bool {
+        false
+    }
+    /// Returns why a file can't be read.
+    fn error(&self, _path: &str) -> FileError {
+        FileError::NotFound
+    }
+}
+
+/// The environment that a program starts in.
+pub struct ProcessEnv<'a> {
+    /// The environment variables.
+    pub env: &'a Env,
+    hostname: &'a str,
+    has_read_hostname: Cell<bool>,
+    /// The container's filesystem.
+    pub files: &'a dyn Tree,
+    assumed: RefCell<Vec<String>>,
+    cause: Cell<Option<Detail>>,
+    has_skipped_program: Cell<bool>,
+}
+
+impl<'a> ProcessEnv<'a> {
+    /// Creates the environment of a program.
+    pub fn new(env: &'a Env, hostname: &'a str, files: &'a dyn Tree) -> ProcessEnv<'a> {
+        ProcessEnv {
+            env,
+            hostname,
+            files,
+            has_read_hostname: Cell::new(false),
+            assumed: RefCell::default(),
+            cause: Cell::new(None),
+            has_skipped_program: Cell::new(false),
+        }
+    }
+
+    /// Returns the Pod's hostname.
+    pub fn hostname(&self) -> &'a str {
+        self.has_read_hostname.set(true);
+        self.hostname
+    }
+
+    /// Returns whether the program has read the hostname.
+    pub fn has_read_hostname(&self) -> bool {
+        self.has_read_hostname.get()
+    }
+
+    /// Notes what was guessed about the program.
+    pub fn assume(&self, message: String) {
+        self.assumed.borrow_mut().push(message);
+    }
+
+    /// Notes that a program's real work isn't done.
+    pub fn skip_program(&self) {
+        self.has_skipped_program.set(true);
+    }
+
+    /// Returns whether [`ProcessEnv::skip_program`] was called.
+    pub fn has_skipped_program(&self) -> bool {
+        self.has_skipped_program.get()
+    }
+
+    /// Notes that the program fails because it can't read a file.
+    pub fn fail_on_file(&self, path: &str) {
+        let error = self.files.error(path);
+        self.cause.set(Some(Detail::File { path: shell::files::clean(path).into(), error }));
+    }
+
+    /// Notes what makes the program fail.
+    pub fn fail(&self, cause: Detail) {
+        self.cause.set(Some(cause));
+    }
+
+    /// Like [`ProcessEnv::take_cause`], but keeps the cause.
+    pub fn cause(&self) -> Option<Detail> {
+        let cause = self.cause.take();
+        self.cause.set(cause.clone());
+        cause
+    }
+
+    /// Returns what makes the program fail, if that is known.
+    pub fn take_cause(&self) -> Option<Detail> {
+        self.cause.take()
+    }
+
+    /// Returns the messages that [`ProcessEnv::assume`] noted.
+    pub fn into_assumptions(self) -> Vec<String> {
+        self.assumed.into_inner()
+    }
+}
+
+/// The simulated behavior of a command.
+#[derive(Debug)]
+pub enum ProgramAction {
+    /// Runs until terminated, possibly listening on ports.
+    Serves(Box<Server>),
+    /// Runs a script with positional parameters.
+    Runs(Arc<Script>, Vec<Str>),
+    /// Runs for a fixed time, prints its output and exits.
+    Ends {
+        /// The run time.
+        takes: Duration,
+        /// The output, printed on exit.
+        prints: Str,
+        /// The exit code.
+        code: i32,
+    },
+    /// Sends a request to a server and prints the response.
+    Asks(Box<Ask>),
+    /// Prints this error and exits with code 1.
+    Fails(String),
+    /// Sends a signal to the container's server.
+    Signals(Str),
+}
+
+/// Creates a task with the given run time, output and exit code.
+pub fn ends(millis: i64, prints: impl Into<Str>, code: i32) -> ProgramAction {
+    ProgramAction::Ends { takes: Duration::millis(millis), prints: prints.into(), code }
+}

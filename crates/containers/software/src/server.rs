@@ -1,0 +1,653 @@
+//! Simulated servers: their responses, latency and shutdown behavior.
+
+pub mod dependencies;
+mod files;
+mod proxy;
+pub mod triggers;
+
+use std::sync::Arc;
+
+use api::time::Civil;
+use base::{Duration, Instant, Rng, Str};
+use images::Condition;
+use images::fill::{Known, fill};
+use network::{
+    HttpRequest, HttpResponse, IpAddr, Payload, Protocol, Reply, Response, SocketAddr, To,
+};
+use shell::files::Files;
+
+use super::stand_in::{self, GuessedPaths, Subject};
+use super::startup::{DataDir, Requirement};
+use crate::config::nginx::Filter;
+use crate::database::{DbProtocol, Store, is_query};
+use crate::server::dependencies::{Dependency, DependentRoute};
+use crate::server::triggers::Trigger;
+pub use proxy::Turns;
+
+/// The size in bytes at which an access log file is rotated.
+const LOG_FILE_MAX: u64 = 32 << 10;
+
+/// A program that listens on ports and runs until it is terminated.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Server {
+    /// The listening ports.
+    pub ports: Vec<(u16, Protocol)>,
+    /// Whether to accept any TCP port that the Pod doesn't otherwise use, because the real port is
+    /// unknown.
+    pub any_port: bool,
+    /// The ports that `any_port` leaves to the Pod's other containers.
+    pub sibling_ports: Vec<u16>,
+    /// The ports that are bound to the loopback interface, so that only the Pod itself reaches them.
+    /// 0 stands for all ports.
+    pub loopback: Vec<u16>,
+    /// The HTTP routes. The first match wins.
+    pub rows: Arc<[Row]>,
+    /// The headers and caches of nginx's locations.
+    pub filters: Vec<Filter>,
+    /// The requests that change the server's behavior.
+    pub triggers: Vec<Trigger>,
+    /// The response when no route matches.
+    pub says: DefaultResponse,
+    /// The template of the access log line. Empty to disable access logging.
+    pub each: Str,
+    /// The log files, access log first. The image links them to stdout, unless a volume hides them.
+    pub logs: Vec<Str>,
+    /// Whether the access log is a real file even without a volume.
+    pub logs_to_file: bool,
+    /// The paths that the server creates at startup, each with the error if it can't.
+    pub writes: Vec<(Str, Str)>,
+    /// The error if a port is in use, with `{{port}}`.
+    pub bind_error: Str,
+    /// The command line, if the server reads its configuration again on SIGHUP.
+    pub reload_command: Vec<String>,
+    /// The database, if the server is one.
+    pub store: Option<Arc<Store>>,
+    /// The delay between starting and listening.
+    pub starts_in: Duration,
+    /// The CPU time that starting takes. A low CPU limit stretches the delay.
+    pub startup_cpu: Duration,
+    /// The data directory, if the server has one.
+    pub data: Option<Arc<DataDir>>,
+    /// The hosts that the server contacts before it listens.
+    pub requires: Vec<Requirement>,
+    /// The lines logged once the server is listening.
+    pub greeting: Vec<Str>,
+    /// The reaction to SIGTERM.
+    pub term: Term,
+    /// The run time and exit code, if the server exits on its own.
+    pub ends: Option<(Duration, i32)>,
+    /// The number of requests per thousand that fail with HTTP 500.
+    pub errors_per_mille: u32,
+    /// The minimum and maximum processing time of a request.
+    pub work: (Duration, Duration),
+    /// The CPU time per request.
+    pub cost: Duration,
+    /// The memory usage in bytes, overriding the image's default.
+    pub memory: Option<i64>,
+    /// The constant CPU load in millicores.
+    pub load: i64,
+    /// Whether the server stands in for an unknown program.
+    pub is_stand_in: bool,
+    /// The paths that get a stand-in's response instead of 403 or 404.
+    pub guessed_paths: Vec<GuessedPaths>,
+    /// An injected fault: the server accepts connections but never responds.
+    pub hangs: bool,
+}
+
+/// A program's reaction to SIGTERM.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Term {
+    /// Exits with this code after this delay.
+    Ends(i32, Duration),
+    /// Keeps serving for this long, and then exits with code 0.
+    Drains(Duration),
+    /// Ignores the signal and has to be killed.
+    Ignores,
+}
+
+/// An HTTP route of a server.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Row {
+    /// The path, without a query. A trailing `*` matches any suffix, and `:80/path` matches only on
+    /// that port.
+    pub path: Str,
+    /// The route is active only once the server has run for this long.
+    pub after: Duration,
+    /// The method. Empty matches any.
+    pub method: Str,
+    /// How the server must have been started. Rows for which it doesn't hold are dropped at startup.
+    pub when: Condition,
+    /// Overrides [`Server::work`].
+    pub work: Option<(Duration, Duration)>,
+    /// Overrides [`Server::cost`].
+    pub cost: Option<Duration>,
+    /// The action for matching requests.
+    pub answer: Answer,
+}
+
+impl Row {
+    /// Creates a route that matches every request for a path.
+    pub fn new(path: Str, answer: Answer) -> Row {
+        Row {
+            path,
+            after: Duration::ZERO,
+            method: Str::new(),
+            when: Condition::default(),
+            work: None,
+            cost: None,
+            answer,
+        }
+    }
+
+    /// Returns whether the response depends on another server.
+    pub fn relays(&self) -> bool {
+        !matches!(self.answer, Answer::Text(..))
+    }
+}
+
+/// The action of an HTTP route.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Answer {
+    /// Responds with a status code and a body template.
+    Text(u16, Str),
+    /// Proxies to a host, port and path. An empty path keeps the request's path, and one that ends in
+    /// `*` replaces the prefix that the route matched.
+    Pass(Str, u16, Str),
+    /// Proxies to each of these URL templates in turn. There is at least one.
+    Proxy(Vec<Str>),
+    /// Proxies any kind of request to each of these hosts and ports in turn.
+    Balance(Arc<[(Str, u16)]>),
+    /// Calls other services, and then responds.
+    Calls(Arc<DependentRoute>),
+}
+
+/// A server's response when no route matches.
+#[derive(Clone, Debug, PartialEq)]
+pub enum DefaultResponse {
+    /// Responds to every HTTP request with the same text.
+    Text(Str),
+    /// Serves static files. Holds the document root, the default welcome page and the server name.
+    Files(Str, Str, Str),
+    /// Responds to everything with HTTP 200.
+    Fine,
+    /// Accepts connections but serves nothing.
+    Connects,
+    /// Sends fixed text and prints whatever it receives, like `nc -l`.
+    Raw {
+        /// The text to send.
+        text: Str,
+        /// Whether to keep listening after the first connection.
+        stays: bool,
+    },
+    /// Responds to gRPC health checks with `SERVING`.
+    Grpc,
+}
+
+impl Server {
+    /// Creates a server that listens on the given TCP ports.
+    pub fn new(ports: &[u16], says: DefaultResponse) -> Server {
+        Server {
+            ports: ports.iter().map(|port| (*port, Protocol::Tcp)).collect(),
+            any_port: false,
+            sibling_ports: Vec::new(),
+            loopback: Vec::new(),
+            startup_cpu: Duration::ZERO,
+            data: None,
+            requires: Vec::new(),
+            rows: Arc::new([]),
+            filters: Vec::new(),
+            triggers: Vec::new(),
+            says,
+            each: Str::new(),
+            logs: Vec::new(),
+            logs_to_file: false,
+            writes: Vec::new(),
+            bind_error: base::lit!("listen tcp :{{port}}: bind: address already in use"),
+            reload_command: Vec::new(),
+            store: None,
+            starts_in: Duration::millis(50),
+            greeting: Vec::new(),
+            term: Term::Ends(0, Duration::millis(60)),
+            ends: None,
+            errors_per_mille: 0,
+            work: (Duration::micros(300), Duration::micros(1_500)),
+            cost: Duration::micros(800),
+            memory: None,
+            load: 0,
+            is_stand_in: false,
+            guessed_paths: Vec::new(),
+            hangs: false,
+        }
+    }
+
+    /// Sets the startup delay.
+    pub fn starts(mut self, millis: i64) -> Server {
+        self.starts_in = Duration::millis(millis);
+        self
+    }
+
+    /// Sets the lines logged at startup.
+    pub fn with_startup_log(mut self, lines: &[&str]) -> Server {
+        self.greeting = lines.iter().map(|line| Str::from(*line)).collect();
+        self
+    }
+
+    /// Sets the reaction to SIGTERM.
+    pub fn on_term(mut self, term: Term) -> Server {
+        self.term = term;
+        self
+    }
+
+    /// Stretches the startup delay to the time that its work takes at a CPU limit in millicores.
+    pub fn throttle_startup(&mut self, limit: i64) {
+        let takes = Duration(self.startup_cpu.0.saturating_mul(1_000) / limit.clamp(1, 1_000));
+        self.starts_in = self.starts_in.max(takes);
+    }
+
+    /// Returns the error for a port that is in use.
+    pub fn cannot_bind(&self, port: u16) -> String {
+        fill(&self.bind_error, &|_| Known::Value(port.to_string())) + "\n"
+    }
+
+    /// Returns whether the server listens on a port.
+    pub fn listens(&self, port: u16, protocol: Protocol) -> bool {
+        let is_guessed = self.any_port && !self.sibling_ports.contains(&port);
+        is_guessed && protocol == Protocol::Tcp || self.ports.contains(&(port, protocol))
+    }
+
+    /// Returns the server's database if it uses the given protocol.
+    pub fn store_of(&self, speaks: DbProtocol) -> Option<&Arc<Store>> {
+        self.store.as_ref().filter(|store| store.speaks == speaks)
+    }
+
+    /// Returns whether a probe would always get the same result.
+    pub fn steady(&self) -> bool {
+        let changes = |row: &Row| row.after > Duration::ZERO;
+        !matches!(self.says, DefaultResponse::Raw { .. })
+            && self.errors_per_mille == 0
+            && !self.hangs
+            && self.triggers.is_empty()
+            && !self.rows.iter().any(changes)
+    }
+
+    /// Handles a request and writes the access log line.
+    pub fn answer(&self, payload: &Payload, at: &mut RequestContext<'_>) -> Reply {
+        if let Payload::Relayed(exchange) = payload {
+            return self.relay(&exchange.0, exchange.1.clone(), at);
+        }
+
+        let reply = self.unfiltered_answer(payload, at);
+        match payload {
+            Payload::Http(request) => self.filter(request, reply, at),
+            _ => reply,
+        }
+    }
+
+    fn unfiltered_answer(&self, payload: &Payload, at: &mut RequestContext<'_>) -> Reply {
+        if self.hangs {
+            return Reply::Hang;
+        }
+
+        let work = self.costly_route(payload, at).and_then(|row| row.work).unwrap_or(self.work);
+        let (low, high) = (work.0.as_micros(), work.1.as_micros());
+        let after = Duration::micros(at.rng.between(low, high.max(low)));
+        if let DefaultResponse::Raw { text, .. } = &self.says {
+            return Reply::Respond { after, response: super::net::answer(text, payload) };
+        }
+        if let Some((to, port)) = self.next_backend(payload, at) {
+            let payload = payload.clone();
+            return Reply::Forward { after, to, port, payload, sees_response: false };
+        }
+
+        let response = match payload {
+            Payload::Http(request) => return self.answer_http(request, after, at),
+            Payload::Text(text) => return self.answer_text(text, after, at),
+            Payload::Relayed(_) => return Reply::Reset,
+            Payload::Connect => match self.store_of(DbProtocol::Backup) {
+                Some(store) => Response::Text(store.backup(&at.files).into()),
+                None => Response::Connected,
+            },
+            Payload::GrpcHealth(_) => match self.says {
+                DefaultResponse::Grpc | DefaultResponse::Fine => {
+                    Response::GrpcHealth(base::lit!("SERVING"))
+                }
+                _ => return Reply::Reset,
+            },
+        };
+        Reply::Respond { after, response }
+    }
+
+    /// Handles an HTTP request whose processing takes `after`.
+    fn answer_http(
+        &self,
+        request: &HttpRequest,
+        after: Duration,
+        at: &mut RequestContext<'_>,
+    ) -> Reply {
+        let is_failing =
+            self.errors_per_mille > 0 && at.rng.below(1_000) < u64::from(self.errors_per_mille);
+        if !is_failing
+            && let Some(Row { answer: Answer::Calls(route), .. }) = self.route_of(request, at)
+        {
+            let route = route.expanded(&|text| at.fill(text, request, route.response.0));
+            self.print(request, route.response.0, 0, at);
+            let calls = route.calls.iter().filter_map(Dependency::request).collect();
+            return Reply::Calls { after, calls, responder: Arc::new(route) };
+        }
+
+        let response = if is_failing {
+            HttpResponse::new(500, "Internal Server Error\n")
+        } else {
+            match self.http(request, at) {
+                Some(Ok(response)) if self.guesses(request, &response, at) => {
+                    at.stand_in_response(request)
+                }
+                Some(Ok(response)) => response,
+                Some(Err((to, port, next))) => {
+                    self.print(request, 200, 0, at);
+                    let payload = Payload::Http(next);
+                    return Reply::Forward { after, to, port, payload, sees_response: false };
+                }
+                None => return Reply::Reset,
+            }
+        };
+
+        self.print(request, response.status, response.body.len(), at);
+        Reply::Respond { after, response: Response::Http(response) }
+    }
+
+    /// Handles a database query or other plain text, whose processing takes `after`.
+    fn answer_text(&self, text: &Str, after: Duration, at: &mut RequestContext<'_>) -> Reply {
+        let answer = match &self.store {
+            Some(store) => match store.answer(text, at) {
+                Ok(answer) => answer.into(),
+                Err((host, port)) => {
+                    let to = To::Name(host);
+                    let payload = Payload::Text(text.clone());
+                    return Reply::Forward { after, to, port, payload, sees_response: false };
+                }
+            },
+            None if is_query(text) && self.may_be_database() => stand_in::NO_DATABASE.into(),
+            // Follows the UDP commands of agnhost's `netexec`.
+            None if text.trim().eq_ignore_ascii_case("hostname") => at.hostname.into(),
+            None => text.strip_prefix("echo ").unwrap_or_default().into(),
+        };
+        Reply::Respond { after, response: Response::Text(answer) }
+    }
+
+    /// Returns whether every HTTP request gets a 404.
+    pub fn answers_not_found(&self) -> bool {
+        matches!(&self.rows[..], [Row { path, answer: Answer::Text(404, _), .. }] if path == "*")
+    }
+
+    /// Returns whether the real server might understand a database client.
+    fn may_be_database(&self) -> bool {
+        matches!(self.says, DefaultResponse::Fine | DefaultResponse::Connects)
+    }
+
+    /// Returns whether a response is an error that the real server might not give.
+    fn guesses(
+        &self,
+        request: &HttpRequest,
+        response: &HttpResponse,
+        at: &mut RequestContext<'_>,
+    ) -> bool {
+        let is_guessed =
+            || self.guessed_paths.iter().any(|paths| paths.contain(request.bare_path()));
+        matches!(response.status, 403 | 404) && *at.cache.is_guessed.get_or_insert_with(is_guessed)
+    }
+
+    /// Returns the route of a request, unless no route has a latency or CPU cost of its own.
+    pub fn costly_route(&self, payload: &Payload, at: &RequestContext<'_>) -> Option<&Row> {
+        let is_costly = |row: &Row| row.work.is_some() || row.cost.is_some();
+        match payload {
+            Payload::Http(request) if self.rows.iter().any(is_costly) => self.route_of(request, at),
+            _ => None,
+        }
+    }
+
+    fn route_of(&self, request: &HttpRequest, at: &RequestContext<'_>) -> Option<&Row> {
+        self.route(&request.method, request.bare_path(), at.port, at.now.since(at.started))
+    }
+
+    /// Returns the first route that matches a request, once the server has run for `age`.
+    pub fn route(&self, method: &str, path: &str, port: u16, age: Duration) -> Option<&Row> {
+        let by_port = self.rows.iter().any(|row| row.path.starts_with(':'));
+        let full = if by_port { format!(":{port}{path}") } else { String::new() };
+        let fits = |row: &&Row| {
+            let path = if row.path.starts_with(':') { full.as_str() } else { path };
+            let hit = match row.path.strip_suffix('*') {
+                Some(start) => path.starts_with(start),
+                None => path == row.path,
+            };
+            let has_method = row.method.is_empty() || row.method.eq_ignore_ascii_case(method);
+            hit && has_method && (row.after == Duration::ZERO || age > row.after)
+        };
+        self.rows.iter().find(fits)
+    }
+
+    /// Handles an HTTP request. Returns a response, an upstream request to proxy (`Err`), or `None`
+    /// to reset the connection.
+    fn http(
+        &self,
+        request: &HttpRequest,
+        at: &mut RequestContext<'_>,
+    ) -> Option<Result<HttpResponse, Next>> {
+        let row = self.route_of(request, at);
+        match row.map(|row| &row.answer) {
+            Some(Answer::Text(status, text)) if text.contains("{{") => {
+                return Some(Ok(typed(*status, at.fill(text, request, *status))));
+            }
+            Some(Answer::Text(status, text)) => return Some(Ok(typed(*status, text.clone()))),
+            Some(Answer::Pass(host, port, path)) => {
+                return Some(Err(row?.forward(request, host, *port, path)));
+            }
+            Some(Answer::Proxy(urls)) => {
+                let url = row?.next_target(urls, at.turns);
+                let (host, port, path) = proxy::target(&at.fill(url, request, 200));
+                return Some(Err(row?.forward(request, &host, port, &path)));
+            }
+            Some(Answer::Calls(_) | Answer::Balance(_)) | None => {}
+        }
+
+        if let Some(store) = self.store_of(DbProtocol::Guestbook) {
+            return Some(store.guestbook(request, at).map_err(|next| *next));
+        }
+
+        Some(Ok(match &self.says {
+            DefaultResponse::Text(text) => typed(200, text.clone()),
+            DefaultResponse::Files(root, welcome, name) => {
+                self.file(request, root, welcome, name, at)
+            }
+            DefaultResponse::Fine if self.is_stand_in => at.stand_in_response(request),
+            DefaultResponse::Fine => stand_in::response(base::lit!("OK\n")),
+            DefaultResponse::Connects | DefaultResponse::Grpc | DefaultResponse::Raw { .. } => {
+                return None;
+            }
+        }))
+    }
+
+    fn print(&self, request: &HttpRequest, status: u16, bytes: usize, at: &mut RequestContext<'_>) {
+        // Probes would bury the requests that a user looks for.
+        if self.each.is_empty() || self.is_stand_in && stand_in::is_probe(request) {
+            return;
+        }
+        let know = |name: &str| Known::Value(at.know(name, request, status, bytes));
+        if let Some(path) = self.logs.first().filter(|_| self.logs_to_file) {
+            // A log that can't be written doesn't stop the server.
+            let line = fill(&self.each, &know) + "\n";
+            let is_full = at.files.node(path).is_some_and(|node| node.size() > LOG_FILE_MAX);
+            let _ = at.files.write(path, &line, !is_full);
+            return;
+        }
+        if let Some((_, line)) = at.cache.line.as_ref().filter(|(of, _)| *of == (status, bytes)) {
+            return at.log.line(at.now, line.clone());
+        }
+        let line = Str::from(fill(&self.each, &know));
+        at.cache.line = Some(((status, bytes), line.clone()));
+        at.log.line(at.now, line);
+    }
+}
+
+/// A request to proxy: the upstream host, port and request.
+pub type Next = (To, u16, HttpRequest);
+
+/// Returns the value of a query parameter, or an empty string.
+pub(super) fn field<'a>(request: &'a HttpRequest, name: &str) -> &'a str {
+    let fields = request.path.split_once('?').map_or("", |(_, fields)| fields);
+    let mut pairs = fields.split('&').filter_map(|field| field.split_once('='));
+    pairs.find(|(key, _)| *key == name).map_or("", |(_, value)| value)
+}
+
+/// Builds a response, inferring its `Content-Type` from the body. The body of a redirect is its
+/// `Location`.
+pub(super) fn typed(status: u16, body: Str) -> HttpResponse {
+    let kind = match body.as_bytes().first() {
+        Some(b'{' | b'[') => base::lit!("application/json"),
+        Some(b'<') => base::lit!("text/html; charset=utf-8"),
+        _ => base::lit!("text/plain; charset=utf-8"),
+    };
+    let mut response = HttpResponse::new(status, body);
+    response.headers.push((base::lit!("Content-Type"), kind));
+    if matches!(status, 301 | 302 | 307 | 308) && !response.body.is_empty() {
+        response.headers.push((base::lit!("Location"), response.body.trim().into()));
+    }
+    response
+}
+
+/// A batch of identical requests that arrive at the same time. Usually there is just one.
+#[derive(Clone, Copy, Debug)]
+pub struct Requests<'a> {
+    /// The destination address and port.
+    pub at: SocketAddr,
+    /// The transport protocol.
+    pub protocol: Protocol,
+    /// The client's IP address, as the server sees it.
+    pub client: IpAddr,
+    /// The payload of each request.
+    pub payload: &'a Payload,
+    /// The number of requests.
+    pub count: u32,
+}
+
+/// Where a server logs its requests, unless it writes them to a file.
+pub trait AccessLog {
+    /// Appends a complete line.
+    fn line(&mut self, now: Instant, line: Str);
+}
+
+/// The context in which a server handles a request, or a batch of identical requests.
+pub struct RequestContext<'a> {
+    /// The current virtual time.
+    pub now: Instant,
+    /// The container's start time.
+    pub started: Instant,
+    /// The client's IP address.
+    pub client: IpAddr,
+    /// The destination port.
+    pub port: u16,
+    /// The random number generator.
+    pub rng: &'a mut Rng,
+    /// The container's filesystem.
+    pub files: Files<'a>,
+    /// The container log.
+    pub log: &'a mut dyn AccessLog,
+    /// The Pod's hostname.
+    pub hostname: &'a str,
+    /// The Pod's IP address.
+    pub ip: Option<IpAddr>,
+    /// The container, as a stand-in describes it.
+    pub subject: Subject<'a>,
+    /// Whose turn it is on the routes that have several URLs.
+    pub turns: &'a mut Turns,
+    /// Values cached from the previous request in the batch.
+    pub cache: BatchCache,
+}
+
+/// Values cached across a batch of identical requests.
+#[derive(Default)]
+pub struct BatchCache {
+    /// The result of looking up the requested file.
+    file: Option<Option<Str>>,
+    /// The access log line, keyed by response status and length.
+    line: Option<((u16, usize), Str)>,
+    /// The body of a stand-in's response.
+    page: Option<Str>,
+    /// Whether the path is one of [`Server::guessed_paths`].
+    is_guessed: Option<bool>,
+}
+
+impl RequestContext<'_> {
+    /// Returns the response of a stand-in.
+    fn stand_in_response(&mut self, request: &HttpRequest) -> HttpResponse {
+        if stand_in::is_probe(request) {
+            return stand_in::response(base::lit!("OK\n"));
+        }
+        let page = || self.subject.page(request, self.client, &self.files);
+        let page = self.cache.page.get_or_insert_with(page);
+        stand_in::response(page.clone())
+    }
+
+    /// Expands the placeholders of a response template, except for the results of dependencies.
+    pub(crate) fn fill(&self, text: &str, request: &HttpRequest, status: u16) -> Str {
+        let know = |name: &str| match name.starts_with('@') {
+            true => Known::Later,
+            false => Known::Value(self.know(name, request, status, 0)),
+        };
+        fill(text, &know).into()
+    }
+
+    /// Returns the value of a template placeholder.
+    fn know(&self, name: &str, request: &HttpRequest, status: u16, bytes: usize) -> String {
+        let text = |text: Option<&Str>| text.map(Str::to_string).unwrap_or_default();
+        match name {
+            "host" => self.hostname.into(),
+            "ip" => self.ip.map(|ip| ip.to_string()).unwrap_or_default(),
+            "client" => self.client.to_string(),
+            "method" => request.method.to_string(),
+            "path" => request.path.to_string(),
+            "server_name" => request.hostname().into(),
+            "server_port" => self.port.to_string(),
+            "scheme" => if request.tls { "https" } else { "http" }.into(),
+            "authority" => request.host.to_string(),
+            "agent" => request.header("User-Agent").map_or("-", |agent| agent.as_str()).into(),
+            "body" => request.body.to_string(),
+            "headers" => {
+                let lines = request.headers.iter().map(|(name, value)| format!("{name}: {value}"));
+                lines.collect::<Vec<_>>().join("\n")
+            }
+            "now" => format!("{}Z", Civil::from(self.now)),
+            "age" => self.now.since(self.started).as_secs_f64().to_string(),
+            "clock" => clock(self.now),
+            "status" => status.to_string(),
+            "bytes" => bytes.to_string(),
+            _ if name.starts_with('?') => field(request, &name[1..]).into(),
+            _ if name.starts_with('/') => text(self.files.read(name).as_ref()).trim_end().into(),
+            _ => text(request.header(name)),
+        }
+    }
+}
+
+/// Formats a time for an access log, as in `02/Jan/2026:15:04:05 +0000`.
+fn clock(now: Instant) -> String {
+    const MONTHS: [&str; 12] =
+        ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
+    let time = Civil::from(now);
+    let push_two_digits = |text: &mut String, number: u8| {
+        text.push(char::from(b'0' + number / 10));
+        text.push(char::from(b'0' + number % 10));
+    };
+
+    // Every request logs this, and padding with `format!` is slow.
+    let mut text = String::with_capacity(32);
+    push_two_digits(&mut text, time.day as u8);
+    text.push('/');
+    text.push_str(MONTHS[(time.month as usize + 11) % 12]);
+    text.push('/');
+    text.push_str(&time.year.to_string());
+    for number in [time.hour, time.minute, time.second] {
+        text.push(':');
+        push_two_digits(&mut text, number as u8);
+    }
+    text + " +0000"
+}

@@ -1,0 +1,56 @@
+//! What the unit tests of servers and clients share.
+
+use base::{Duration, Instant, Rng, Str};
+use shell::Env;
+use shell::files::{Anything, Files, Tree};
+
+use crate::invocation;
+use crate::server::{AccessLog, BatchCache, RequestContext, Turns};
+use crate::stand_in::Subject;
+
+/// Calls `act` with a request context that has the given files.
+pub fn with_request_context<R>(
+    layer: &mut Tree,
+    act: impl FnOnce(&mut RequestContext<'_>) -> R,
+) -> R {
+    act(&mut RequestContext {
+        now: Instant::START + Duration::secs(5),
+        started: Instant::START,
+        client: "10.244.0.9".parse().expect("an address"),
+        port: 80,
+        rng: &mut Rng::stream(1, "desk"),
+        files: Files { below: &Anything, ..Files::of(layer, Instant::START) },
+        log: &mut Discard,
+        hostname: "web-0",
+        ip: "10.244.1.2".parse().ok(),
+        subject: Subject {
+            pod: "web-0",
+            ip: None,
+            image: "example.com/app:1",
+            config: None,
+            env: &Env::new(),
+        },
+        turns: &mut Turns::new(),
+        cache: BatchCache::default(),
+    })
+}
+
+/// A log that keeps nothing.
+struct Discard;
+
+impl AccessLog for Discard {
+    fn line(&mut self, _: Instant, _: Str) {}
+}
+
+/// An empty filesystem.
+pub struct EmptyTree;
+
+impl invocation::Tree for EmptyTree {
+    fn read(&self, _: &str) -> Option<Str> {
+        None
+    }
+
+    fn list(&self, _: &str) -> Vec<String> {
+        Vec::new()
+    }
+}
