@@ -117,3 +117,11 @@ pub fn server_of(kubeconfig: &str) -> Option<&str> {
     let value = kubeconfig.lines().find_map(|line| line.trim().strip_prefix("server:"))?;
     Some(value.trim().trim_matches(['"', '\'']))
 }
+
+/// Returns the error of a CRI client whose socket has no container runtime.
+pub fn no_runtime(socket: &str) -> String {
+    format!(
+        "validate service connection: validate CRI v1 runtime API for endpoint \"unix://{socket}\": \
+         rpc error: code = Unavailable desc = dial unix {socket}: connect: no such file or directory"
+    )
+}

@@ -9,6 +9,7 @@ use client::Elector;
 use cloud_controller_manager::LocalBalancer;
 use network::{Fabric, IpAddr, Ipv4Addr, NodeLocation};
 use sim::Queue;
+use terminal::workstation;
 
 use crate::cloud::CloudProvider;
 use crate::command::Command;
@@ -73,25 +74,18 @@ pub(crate) fn cluster(config: Config) -> Cluster {
         pod_events: Default::default(),
 
         services: BTreeMap::new(),
-        node_mounts: Default::default(),
         user_keys: Default::default(),
-        docker: None,
-        docker_wake: None,
-        local_programs: None,
-        terminals: Default::default(),
+        workstation: Default::default(),
         has_lenient_tools: false,
-        pagers: Default::default(),
-        files: BTreeMap::new(),
-        printed: Vec::new(),
         config,
     };
 
-    cluster.provide_kubeconfig();
-    cluster.provide_authority();
+    workstation::provide_kubeconfig(&mut cluster);
+    workstation::provide_authority(&mut cluster);
     cluster.start_components();
     cluster.schedule_timeline();
     for (name, text) in cluster.config.files.clone() {
-        cluster.put_file(&name, &text);
+        workstation::put_file(&mut cluster, &name, &text);
     }
     cluster
 }

@@ -6,6 +6,7 @@ use api::core::v1::{PersistentVolume, ServiceAccount};
 use client::Input;
 use network::Segment;
 use runtime::Machine;
+use terminal::workstation;
 
 use crate::process::{Body, Pid};
 use crate::traffic::Socket;
@@ -14,8 +15,10 @@ use crate::{Cluster, ComponentKind};
 impl Cluster {
     /// Delivers a segment to the container that owns a socket.
     pub(crate) fn deliver_segment(&mut self, socket: Socket, segment: &Segment) {
-        if socket.pid == crate::terminal::TERMINAL_PID {
-            return self.deliver_to_terminal(&|programs| programs.received(socket.id, segment));
+        if socket.pid == crate::workstation::access::TERMINAL_PID {
+            return workstation::deliver_to_programs(self, &|programs| {
+                programs.received(socket.id, segment)
+            });
         }
 
         let now = self.now;
@@ -44,7 +47,7 @@ impl Cluster {
     /// Calls `act` with the runtime of a node that hosts code, and sends what its containers wrote.
     fn run_containers(&mut self, pid: Pid, act: &dyn Fn(&mut Machine)) {
         if pid == crate::local_engine::PID {
-            return self.run_local_containers(act);
+            return workstation::run_containers(self, act);
         }
         if !self.hosts_code(pid) {
             return;

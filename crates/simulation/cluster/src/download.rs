@@ -4,8 +4,8 @@
 //! until it needs nothing new, and the results enter the log as [`Command::Download`]. So a replay
 //! has the same bytes, and makes no request.
 
-pub use ::terminal::download::*;
 use base::{BTreeMap, Str};
+pub use terminal::download::*;
 
 use crate::{Cluster, Command};
 
@@ -13,29 +13,6 @@ use crate::{Cluster, Command};
 const TRIALS_MAX: usize = 60;
 /// The most downloads for one line, which a recursive `grep` can exceed.
 const DOWNLOADS_MAX: usize = 300;
-
-/// The result of a download, as the log has it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Downloaded {
-    /// The contents, encoded by [`base::bytes::text`].
-    Bytes(Str),
-    /// The reason for a failure.
-    Failed(DownloadError),
-    /// What a link holds instead of a repository's bytes. A host that can't restore them replays
-    /// this as a failure.
-    Omitted {
-        /// The [`digest`] of the contents.
-        digest: Str,
-        /// The [header](Listing::header) of a listing, which has the commit. Empty for a file.
-        header: Str,
-    },
-}
-
-impl From<Result<Str, DownloadError>> for Downloaded {
-    fn from(result: Result<Str, DownloadError>) -> Downloaded {
-        result.map_or_else(Downloaded::Failed, Downloaded::Bytes)
-    }
-}
 
 /// Returns a [`Resource`] by name, or `None` while it's on its way.
 pub type Fetch<'a> = dyn FnMut(&str) -> Option<Result<Str, DownloadError>> + 'a;
@@ -123,16 +100,4 @@ impl Preparation {
             _ => None,
         })
     }
-}
-
-/// Returns whether a line has a URL, or a variable, script or kustomization that can hide one.
-pub(crate) fn may_have_url(line: &str) -> bool {
-    const WORDS: [&str; 10] =
-        ["curl", "wget", "git", "helm", "kustomize", "-k", "sh", "bash", "source", "."];
-
-    let mut words = line.split(|c: char| c.is_whitespace() || ";|&(`".contains(c));
-    line.contains("://")
-        || line.contains('$')
-        || words
-            .any(|word| WORDS.contains(&word) || word.starts_with("./") || word.ends_with(".sh"))
 }

@@ -5,11 +5,12 @@ use apiserver::WatchId;
 use apiserver::http::{Forward, HttpRequest, Response};
 use base::{Instant, Str};
 use runtime::LogOptions;
+use terminal::workstation;
 
 use crate::parked::{ApiRequest, ParkedId, Recipient};
 use crate::traffic::Client;
 use crate::webhooks::Admission;
-use crate::{Body, Cluster, Command, ComponentKind, Entry, Fault, Pid, RequestId, download, proxy};
+use crate::{Body, Cluster, Command, ComponentKind, Entry, Fault, Pid, RequestId, proxy};
 
 /// The result of an HTTP request to the API server.
 #[derive(Debug)]
@@ -112,7 +113,9 @@ impl Cluster {
     ) -> Result<WatchId, kubectl::Response> {
         match self.http_now(request) {
             Ok(HttpAnswer::Watch(watch)) => Ok(watch.id),
-            Ok(HttpAnswer::Response(response)) => Err(crate::journal::kubectl_response(response)),
+            Ok(HttpAnswer::Response(response)) => {
+                Err(crate::workstation::access::kubectl_response(response))
+            }
             Err(parked) => {
                 // Only a `proxy` path makes a GET request wait, and that can't be watched.
                 self.cancel_parked(parked);
@@ -284,12 +287,6 @@ impl Cluster {
         }))
     }
 
-    /// Returns whether a line is worth a [`download::Preparation`], whose trial runs cost as much as
-    /// the line.
-    pub fn may_download(&self, line: &str) -> bool {
-        !self.checkouts().is_empty() || download::may_have_url(line)
-    }
-
     /// Records a command in the input log and runs it.
     pub fn command(&mut self, command: Command) {
         let number = self.inputs.record(self.now, command.clone());
@@ -342,18 +339,22 @@ impl Cluster {
         if self.inputs.is_current_omitted() {
             // An empty session takes its place, so that later sessions keep their numbers.
             if matches!(command, Command::Apply(_) | Command::Terminal(_)) {
-                self.open_session("true");
+                workstation::open_session(self, "true");
             }
             return;
         }
 
         match command {
-            Command::Apply(yaml) => self.open_session(&format!("kubectl apply -f -\n{yaml}")),
-            Command::Terminal(line) => self.open_session(line),
-            Command::File { name, text } => self.put_file(name, text),
-            Command::Download { resource, result } => self.put_download(resource, result),
-            Command::Interrupt(session) => self.interrupt(*session),
-            Command::Input { session, text } => self.type_into(*session, text),
+            Command::Apply(yaml) => {
+                workstation::open_session(self, &format!("kubectl apply -f -\n{yaml}"))
+            }
+            Command::Terminal(line) => workstation::open_session(self, line),
+            Command::File { name, text } => workstation::put_file(self, name, text),
+            Command::Download { resource, result } => {
+                self.workstation.put_download(resource, result)
+            }
+            Command::Interrupt(session) => workstation::interrupt(self, *session),
+            Command::Input { session, text } => workstation::type_into(self, *session, text),
             Command::Panic(reason) => panic!("{reason}"),
             Command::Fault(fault) => {
                 self.apply_fault(fault);

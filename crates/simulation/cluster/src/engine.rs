@@ -6,6 +6,7 @@ use base::{Duration, Instant};
 use client::{CloudReply, CloudRequest};
 use client::{Input, Outbox};
 use network::{Call, Journey, Segment, Trace};
+use terminal::workstation;
 
 use crate::command::TIMELINE;
 use crate::decisions::Topic;
@@ -59,7 +60,7 @@ pub(crate) enum Event {
     /// A kubectl command in a container resumes.
     PodKubectl(Box<crate::node::PodKubectl>),
     /// Terminal sessions resume.
-    Session(usize),
+    Sessions,
     /// The containers of `docker run` are due.
     LocalContainers,
     /// metrics-server scrapes all kubelets.
@@ -169,14 +170,11 @@ impl Cluster {
                     self.start(pid);
                 }
             }
-            Event::PodKubectl(command) => self.advance_pod_kubectl(command),
+            Event::PodKubectl(command) => command.advance(self),
             Event::Tool { pid, call } => self.answer_tool_call(pid, &call),
             Event::Measure => self.scrape_metrics(),
-            Event::Session(number) => self.advance_session(number),
-            Event::LocalContainers => {
-                self.docker_wake = None;
-                self.run_local_containers(&|_| {});
-            }
+            Event::Sessions => workstation::advance_sessions(self),
+            Event::LocalContainers => workstation::resume_containers(self),
             Event::ServerTick => self.tick_server(),
             Event::Members => self.advance_members(),
             Event::Replace(config) => self.replace_cluster(*config),

@@ -17,7 +17,6 @@ mod engine;
 mod evidence;
 pub mod faults;
 mod input_log;
-mod journal;
 mod local_engine;
 mod metrics;
 mod node;
@@ -30,12 +29,12 @@ mod proxy;
 mod quorum;
 mod renewals;
 mod streams;
-mod terminal;
 mod timer;
 mod trace_hash;
 mod traffic;
 mod watches;
 mod webhooks;
+mod workstation;
 
 use api::Kind as _;
 use api::core::v1::Pod;
@@ -59,7 +58,7 @@ pub use platform::{Platform, Preset};
 pub use process::{Body, Pid, Process};
 pub use quorum::Later;
 pub use streams::{StreamId, refused_late};
-pub use terminal::{
+pub use terminal::workstation::{
     Asked, Checkout, EDITOR_CLOSED, EDITOR_OPENED, EditRequest, FileTrial, FileUse, FileWatch,
     TerminalOutput,
 };
@@ -116,19 +115,12 @@ pub struct Cluster {
 
     /// The systemd state of the nodes whose services have been stopped or started.
     services: BTreeMap<Str, node::Services>,
-    node_mounts: terminal::NodeMounts,
-    user_keys: node::UserKeys,
-    /// The container engine on the user's machine, once a command has used it.
-    docker: Option<Shared<docker::Engine>>,
-    docker_wake: Option<(Instant, sim::Ticket)>,
-    /// The terminal's Node.js processes, once it has had any.
-    local_programs: Option<Box<terminal::LocalPrograms>>,
-    terminals: terminal::Terminals,
+    user_keys: terminal::programs::UserKeys,
+
+    /// The user's machine.
+    workstation: terminal::Workstation,
     /// See [`kubectl::Server::is_lenient`].
     has_lenient_tools: bool,
-    pagers: terminal::Pagers,
-    files: BTreeMap<Str, Str>,
-    printed: Vec<TerminalOutput>,
 }
 
 impl Cluster {

@@ -11,6 +11,7 @@ use api::wire::{Request, failure};
 use apiserver::http::{HttpRequest, Response};
 use base::{BTreeMap, Duration, Instant};
 use network::Trace;
+use terminal::workstation;
 
 use crate::process::Pid;
 use crate::traffic::{Client, ExchangeId, Side};
@@ -24,7 +25,7 @@ const RESULTS_MAX: usize = 1_000;
 
 /// Identifies a parked request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct ParkedId(u64);
+pub(crate) struct ParkedId(pub u64);
 
 /// The result of a parked HTTP request: the stream that it has opened, or else its response.
 pub(crate) type ParkedResult = Result<StreamId, Response>;
@@ -182,7 +183,7 @@ impl Cluster {
         match (parked.recipient, result) {
             (Recipient::Polling, result) => {
                 self.parked.keep_result(parked.admission.id, result);
-                self.resume_waiting_commands();
+                workstation::resume_waiting_commands(self);
             }
             (Recipient::Exchange(exchange), Err(response)) => {
                 self.send_api_response(exchange, response)

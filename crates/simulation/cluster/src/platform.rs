@@ -6,7 +6,6 @@
 //!   own system Pods, such as `kindnet` and `aws-node`.
 //! - ingress-nginx stands in for k3d's Traefik.
 
-mod ports;
 mod preset;
 mod replace;
 
@@ -17,10 +16,10 @@ use cloud_controller_manager::{LocalBalancer, NodeNames};
 use controller_manager::local_path_provisioner::{self, LocalPathProvisioner};
 use kubectl::json_ext::JsonExt;
 use kubectl::kubeconfig::{self, Access};
+use terminal::access::{NodeSettings, PortMapping};
 
 use crate::Config;
 
-pub(crate) use ports::PortMapping;
 pub use preset::Preset;
 
 /// A cluster's platform. The default is Orrery's own.
@@ -44,13 +43,6 @@ pub struct Platform {
     pub(crate) storage_class: StorageClass,
     pub(crate) balancer: Option<LocalBalancer>,
     pub(crate) ports: Vec<PortMapping>,
-}
-
-/// What a cluster tool has set for one node.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct NodeSettings {
-    pub labels: Vec<(Str, Str)>,
-    pub pods_max: Option<i64>,
 }
 
 /// The StorageClass of the `storage` add-on.

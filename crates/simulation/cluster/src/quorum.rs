@@ -17,6 +17,7 @@ use apiserver::{Needs, Probed};
 use base::{BTreeMap, Duration, Instant, lit};
 use etcd::members::{MemberState, Members, NoAnswer};
 use sim::Queue;
+use terminal::workstation;
 
 use crate::decisions::Topic;
 use crate::edge::{HttpAnswer, refused};
@@ -178,11 +179,6 @@ impl Cluster {
         self.quorum.as_ref().is_none_or(|quorum| quorum.members.answers())
     }
 
-    /// Returns whether etcd has several members, so that requests may have to wait.
-    pub(crate) fn may_wait(&self) -> bool {
-        self.quorum.is_some()
-    }
-
     /// Returns the kind of etcd access that a request needs, if it has to wait.
     pub(crate) fn must_wait(&self, needs: impl FnOnce() -> Needs) -> Option<Needs> {
         let quorum = self.quorum.as_ref()?;
@@ -262,7 +258,7 @@ impl Cluster {
                 }
                 Err(id) => self.parked.set_recipient(id, Recipient::Nobody),
             },
-            Waits::Command(id) => self.resume_command(id, etcd_result),
+            Waits::Command(id) => workstation::resume_command(self, id, etcd_result),
         }
     }
 

@@ -24,6 +24,8 @@ use network::{
     Call, Fabric, HostPort, HttpRequest, IpAddr, NodeState, NodeTables, Origin, Payload, Place,
     PodLocation, Protocol, SocketAddr, Tables, Trace, WithHostPorts, World,
 };
+use terminal::access::EXTERNAL_CLIENT_IP;
+use terminal::workstation;
 
 use crate::Cluster;
 use crate::faults::ComponentKind;
@@ -36,12 +38,8 @@ pub use clients::RequestId;
 pub(crate) use exchanges::{ExchangeEvent, ExchangeId, Side, Socket};
 pub(crate) use records::PodEvents;
 pub use records::RequestRecord;
-pub(crate) use resolver::HOSTS_FILE;
 pub(crate) use system_pods::SystemPod;
 pub use trace::text as trace_text;
-
-/// The default IP address of external clients.
-pub(crate) const EXTERNAL_CLIENT_IP: IpAddr = IpAddr::V4(network::Ipv4Addr::new(203, 0, 113, 7));
 
 /// The state of the requests on the cluster network.
 #[derive(Clone)]
@@ -122,8 +120,8 @@ impl Cluster {
         let mut rng = std::mem::replace(&mut self.traffic.rng, Rng::new(0));
         let disks = std::mem::take(&mut self.disks);
         let quota = std::mem::take(&mut self.quota);
-        let local_programs = self.local_programs.take();
-        let docker = self.docker.take();
+        let local_programs = self.workstation.local_programs.take();
+        let docker = self.workstation.docker.take();
 
         let first = processes.first_kubelet();
         let (control, kubelets) = processes.split_at_mut(first);
@@ -165,17 +163,18 @@ impl Cluster {
         let result = act(&mut all_hosts, &mut tables, &mut rng);
 
         let hosts::Hosts { disks, quota, local_programs, docker, rescheduled, .. } = all_hosts;
-        self.docker = docker;
+        self.workstation.docker = docker;
         self.disks = disks;
         self.quota = quota;
-        self.local_programs = local_programs;
+        self.workstation.local_programs = local_programs;
         self.processes = processes;
         self.traffic.conntrack = conntrack;
         self.traffic.rng = rng;
 
         for pid in rescheduled {
             if pid == crate::local_engine::PID {
-                self.wake_local_containers(self.now);
+                let now = self.now;
+                workstation::wake_containers(self, now);
             } else if self.processes[pid].running || self.hosts_code(pid) {
                 self.wake_at(pid, Some(self.now));
             }

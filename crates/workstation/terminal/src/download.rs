@@ -9,6 +9,7 @@ mod resolver;
 
 use std::fmt;
 
+use base::Str;
 use sha2::{Digest as _, Sha256};
 
 pub use address::{is_folder_address, is_pinned_address};
@@ -64,4 +65,27 @@ impl fmt::Display for Resource<'_> {
 /// Returns the first 96 bits of a text's SHA-256 hash, which links hold instead of the text.
 pub fn digest(text: &str) -> String {
     base::bytes::hex(&Sha256::digest(text.as_bytes())[..12])
+}
+
+/// The result of a download, as the log has it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Downloaded {
+    /// The contents, encoded by [`base::bytes::text`].
+    Bytes(Str),
+    /// The reason for a failure.
+    Failed(DownloadError),
+    /// What a link holds instead of a repository's bytes. A host that can't restore them replays
+    /// this as a failure.
+    Omitted {
+        /// The [`digest`] of the contents.
+        digest: Str,
+        /// The [header](Listing::header) of a listing, which has the commit. Empty for a file.
+        header: Str,
+    },
+}
+
+impl From<Result<Str, DownloadError>> for Downloaded {
+    fn from(result: Result<Str, DownloadError>) -> Downloaded {
+        result.map_or_else(Downloaded::Failed, Downloaded::Bytes)
+    }
 }

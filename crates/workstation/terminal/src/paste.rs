@@ -122,7 +122,7 @@ const WORDS: &[&str] = &[
 
 /// Returns whether a word names a program that is often typed into the terminal.
 pub fn is_known(word: &str) -> bool {
-    WORDS.contains(&word) || crate::knows(word) || crate::unavailable::knows(word)
+    WORDS.contains(&word) || crate::programs::is_recognized(word)
 }
 
 fn without_prompt(line: &str) -> Option<&str> {

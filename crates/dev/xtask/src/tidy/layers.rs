@@ -80,6 +80,7 @@ const WITHIN_LAYER: &[(&str, &str)] = &[
     ("runtime", "images"),
     ("runtime", "software"),
     ("runtime", "nodejs"),
+    ("terminal", "docker"),
 ];
 
 /// The crates that `web` may depend on. None contains Kubernetes logic.
@@ -171,7 +172,9 @@ fn fault(name: &str, on: &str, for_tests: bool) -> Option<String> {
     if !lower {
         return Some(format!("is in layer {layer} but imports {on} from layer {other}"));
     }
-    if layer == LAYER_OF_PARTS && !for_tests && HIDDEN_FROM_PARTS.contains(&on) {
+    // The terminal's `etcdctl` is a client of etcd itself.
+    let is_etcd_client = name == "terminal" && on == "etcd";
+    if layer == LAYER_OF_PARTS && !for_tests && !is_etcd_client && HIDDEN_FROM_PARTS.contains(&on) {
         return Some(format!("imports {on}; components must use the API through client"));
     }
     None

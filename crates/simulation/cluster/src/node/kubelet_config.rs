@@ -9,8 +9,9 @@ use api::Json;
 use base::{BTreeMap, Str};
 use kubelet::NodeConfig;
 use runtime::components::Flags;
-use runtime::node_files::{SOCKET, server_of, unreachable};
+use runtime::node_files::{SOCKET, no_runtime, server_of, unreachable};
 use shell::files::{Kind, Tree, below, join};
+use terminal::access::UnitFiles;
 
 const UNIT: &str = "/usr/lib/systemd/system/kubelet.service";
 const DROP_INS: [&str; 2] =
@@ -41,9 +42,6 @@ const KNOWN_FIELDS: [&str; 11] = [
     "rotateCertificates",
     "staticPodPath",
 ];
-
-/// The paths and contents of the kubelet's unit file and its drop-ins, in the order they apply.
-pub(super) type UnitFiles = Vec<(String, Str)>;
 
 /// Why the kubelet didn't start.
 #[derive(Clone, Debug)]
@@ -86,12 +84,14 @@ pub(super) fn unit_files(tree: &Tree) -> UnitFiles {
 
 /// Returns the unit's `ExecStart` with its variables expanded.
 pub(super) fn command_line(unit: &UnitFiles, tree: &Tree) -> String {
-    let (mut variables, mut command) = (BTreeMap::<String, String>::new(), "");
+    let mut variables = BTreeMap::<String, String>::new();
+    let mut command = "";
     let mut assign = |line: &str| {
         if let Some((name, value)) = line.trim().trim_matches('"').split_once('=') {
             variables.insert(name.into(), value.trim_matches(['"', '\'']).into());
         }
     };
+
     for line in unit.iter().flat_map(|(_, text)| text.lines()) {
         match line.trim().split_once('=') {
             Some(("Environment", assignment)) => assign(assignment),
@@ -103,6 +103,7 @@ pub(super) fn command_line(unit: &UnitFiles, tree: &Tree) -> String {
             _ => {}
         }
     }
+
     let words = command.split_whitespace().flat_map(|word| match word.strip_prefix('$') {
         Some(name) => {
             let value = variables.get(name.trim_matches(['{', '}']));
@@ -141,6 +142,7 @@ fn configure(
         })?,
         None => Json::object(),
     };
+
     let setting = |flag: &str, path: &[&str]| {
         flags.get(flag).or_else(|| file.at(path).and_then(Json::as_str))
     };
@@ -153,11 +155,13 @@ fn configure(
         Some(path) => kubeconfig_error(tree, path)?,
         None => Some("no API client: running in standalone mode without --kubeconfig".into()),
     };
+
     let endpoint = setting("container-runtime-endpoint", &["containerRuntimeEndpoint"]);
     let socket = endpoint.map_or(SOCKET, |endpoint| endpoint.trim_start_matches("unix://"));
     if socket.trim_start_matches("/var") != SOCKET || !runtime_runs {
         return Err(format!("failed to run Kubelet: {}", no_runtime(socket)));
     }
+
     let pods = match flags.get("max-pods") {
         Some(value) => value.parse().ok(),
         None => file.get("maxPods").map_or(Some(110), Json::as_i64),
@@ -213,12 +217,4 @@ fn kubeconfig_error(tree: &Tree, path: &str) -> Result<Option<String>, String> {
     parsed.map_err(|why| invalid(format!("error loading config file {path:?}: {why}")))?;
     let server = server_of(&text).ok_or_else(|| invalid("no server found for cluster".into()))?;
     Ok(unreachable(server).map(|why| format!("Post \"{server}/api/v1/nodes\": {why}")))
-}
-
-/// Returns the error of a CRI client whose socket has no container runtime.
-pub(super) fn no_runtime(socket: &str) -> String {
-    format!(
-        "validate service connection: validate CRI v1 runtime API for endpoint \"unix://{socket}\": \
-         rpc error: code = Unavailable desc = dial unix {socket}: connect: no such file or directory"
-    )
 }

@@ -4,17 +4,21 @@
 //! - It can't write files, read a kubeconfig or read from a terminal.
 //! - The network path to the API server is checked once, when the command starts.
 
-use apiserver::WatchId;
 use apiserver::http::HttpRequest;
 use base::{Duration, Str};
-use kubectl::{Headers, Home, Response, Session};
+use kubectl::{Headers, Home, Progress, Response, Session};
 use network::{Origin, Payload, To};
 use runtime::node_tools::{ContainerCall, KUBECTL, SERVICE_ACCOUNT, ToolOutput};
 use shell::files::{Kind, Node, join};
+use terminal::ClusterAccess;
+use terminal::access::{ApiAccess as _, WatchId};
+use terminal::workstation::journal::{Journal, Journaled};
 
 use crate::Cluster;
 use crate::engine::Event;
-use crate::journal::{Journal, Journaled, kubectl_response};
+use crate::workstation::access::{
+    connect_for_kubectl, kubectl_response, send_for_kubectl, with_kubectl_headers,
+};
 
 /// The minimum interval between the steps of a command that waits.
 const STEP_MIN: Duration = Duration::millis(100);
@@ -45,17 +49,56 @@ impl Client {
     fn credential(&self, name: &str) -> Option<&Str> {
         self.call.call.files.get(&format!("{SERVICE_ACCOUNT}/{name}"))
     }
+
+    /// Checks that the Pod has a token and reaches the `kubernetes` Service. Returns how long that took.
+    fn connect(&mut self, cluster: &mut Cluster, node: &str) -> Duration {
+        let (uid, _) = &self.call.container;
+        let ip = cluster.kubelet(node).and_then(|kubelet| kubelet.runtime().pod(uid)?.ip);
+        let Some(ip) = ip.filter(|_| self.credential("token").is_some()) else {
+            self.unreachable = Some(REFUSED.replace("kubernetes.default:6443", "localhost:8080"));
+            return Duration::ZERO;
+        };
+
+        let service = cluster.server.options().service_range.api_server();
+        let call =
+            network::Call::new(Origin::Pod(ip), To::Ip(service.into()), 443, Payload::Connect);
+        let trace = cluster.request(&network::Call { detail: false, ..call });
+        self.unreachable =
+            trace.outcome.error().map(|error| format!("Unable to connect to the server: {error}"));
+        trace.latency
+    }
+
+    /// Returns a step's output as the container gets it.
+    fn output(&self, progress: &Progress) -> ToolOutput {
+        let mut output = ToolOutput {
+            status: progress.done.unwrap_or(0),
+            continues: progress.done.is_none(),
+            ..ToolOutput::default()
+        };
+        for (stream, text) in &progress.printed {
+            match stream {
+                1 => output.out += text,
+                _ => output.err += text,
+            }
+        }
+
+        if let Some(error) = &self.unreachable {
+            output.err = output.err.replace(REFUSED, error);
+        }
+        output
+    }
 }
 
-impl Cluster {
+impl PodKubectl {
     /// Starts kubectl for a container on a node.
-    pub(super) fn start_pod_kubectl(&mut self, node: Str, call: &ContainerCall) {
+    pub(super) fn start(cluster: &mut Cluster, node: Str, call: &ContainerCall) {
         let tool = &call.call;
         let words = [KUBECTL.to_string()].into_iter().chain(tool.args.iter().cloned()).collect();
         let env = tool.env.iter().map(|(name, value)| (name.clone(), value.clone())).collect();
         let stdin = Some(tool.stdin.clone().unwrap_or_default());
         let session =
             Session::start(kubectl::Call { words, stdin, env, ..kubectl::Call::default() });
+
         let mut client = Client {
             call: call.clone(),
             unreachable: None,
@@ -64,90 +107,63 @@ impl Cluster {
         };
         let home =
             Home::in_namespace(client.credential("namespace").map_or("default", Str::as_str));
-        let took = self.connect_to_api(&node, &mut client);
+        let latency = client.connect(cluster, &node);
+
         let command = PodKubectl { node, session, home, client };
-        self.queue.schedule(self.now + took, Event::PodKubectl(Box::new(command)));
+        cluster.queue.schedule(cluster.now + latency, Event::PodKubectl(Box::new(command)));
     }
 
-    /// Checks that the Pod has a token and reaches the `kubernetes` Service. Returns how long that took.
-    fn connect_to_api(&mut self, node: &str, client: &mut Client) -> Duration {
-        let ip = self
-            .kubelet(node)
-            .and_then(|kubelet| kubelet.runtime().pod(&client.call.container.0)?.ip);
-        let Some(ip) = ip.filter(|_| client.credential("token").is_some()) else {
-            client.unreachable = Some(REFUSED.replace("kubernetes.default:6443", "localhost:8080"));
-            return Duration::ZERO;
+    /// Runs one step, and delivers its output to the container.
+    pub fn advance(mut self: Box<Self>, cluster: &mut Cluster) {
+        let now = cluster.now;
+        let kubelet = cluster.kubelet(&self.node);
+        let is_wanted = kubelet.is_some_and(|kubelet| kubelet.awaits_tool(&self.client.call));
+        let progress = if is_wanted { self.step(cluster) } else { Some(self.interrupt(cluster)) };
+        let Some(progress) = progress else {
+            cluster.queue.schedule(now + STEP_MIN, Event::PodKubectl(self));
+            return;
         };
-        let service = self.server.options().service_range.api_server();
-        let call =
-            network::Call::new(Origin::Pod(ip), To::Ip(service.into()), 443, Payload::Connect);
-        let trace = self.request(&network::Call { detail: false, ..call });
-        client.unreachable =
-            trace.outcome.error().map(|why| format!("Unable to connect to the server: {why}"));
-        trace.latency
+
+        let continues = progress.done.is_none();
+        if is_wanted && !(continues && progress.printed.is_empty()) {
+            let output = self.client.output(&progress);
+            let call = &self.client.call;
+            cluster.change_kubelet(&self.node, |kubelet| kubelet.answer_tool(call, &output, now));
+        }
+
+        if continues {
+            let next = progress.next.unwrap_or(now).max(now + STEP_MIN);
+            cluster.queue.schedule(next, Event::PodKubectl(self));
+        } else {
+            self.client.watches.iter().flatten().for_each(|watch| cluster.close_watch(*watch));
+        }
     }
 
-    /// Attempts a command's current step. Returns `None` while that waits for guest code.
-    fn step_pod_kubectl(
-        &mut self,
-        session: &mut Session,
-        home: &mut Home,
-        client: &mut Client,
-    ) -> Option<kubectl::Progress> {
-        client.journal.poll(self);
+    /// Attempts the current step. Returns `None` while that waits for guest code.
+    fn step(&mut self, cluster: &mut Cluster) -> Option<Progress> {
+        let PodKubectl { session, home, client, .. } = self;
+        client.journal.poll(cluster);
         if client.journal.is_waiting() {
             return None;
         }
 
-        let step_began = client.journal.begin(self);
-        let before = step_began.map(|_| (session.clone(), home.clone()));
-        let now = step_began.unwrap_or(self.now);
-        let progress = session.advance(now, &mut Connection { cluster: self, client }, home);
-        if let Some(before) = before.filter(|_| client.journal.is_waiting()) {
-            (*session, *home) = before;
+        let first_attempt = client.journal.begin(cluster);
+        let checkpoint = first_attempt.map(|_| (session.clone(), home.clone()));
+        let now = first_attempt.unwrap_or(cluster.now);
+        let progress = session.advance(now, &mut Connection { cluster, client }, home);
+        if let Some(checkpoint) = checkpoint.filter(|_| client.journal.is_waiting()) {
+            (*session, *home) = checkpoint;
             return None;
         }
 
-        client.journal.end(self);
+        client.journal.end(cluster);
         Some(progress)
     }
 
-    /// Runs one step of a command, and delivers its output to the container.
-    pub(crate) fn advance_pod_kubectl(&mut self, mut command: Box<PodKubectl>) {
-        let PodKubectl { node, session, home, client } = &mut *command;
-        let is_wanted = self.kubelet(node).is_some_and(|kubelet| kubelet.awaits_tool(&client.call));
-        let now = self.now;
-        let progress = if is_wanted {
-            self.step_pod_kubectl(session, home, client)
-        } else {
-            client.journal.end(self);
-            Some(session.interrupt(now, &mut Connection { cluster: self, client }, home))
-        };
-        let Some(progress) = progress else {
-            self.queue.schedule(now + STEP_MIN, Event::PodKubectl(command));
-            return;
-        };
-
-        let text = |wanted: u8| -> String {
-            let chunks = progress.printed.iter().filter(|(stream, _)| *stream == wanted);
-            chunks.map(|(_, text)| text.as_str()).collect()
-        };
-        let err = client
-            .unreachable
-            .as_ref()
-            .map_or_else(|| text(2), |why| text(2).replace(REFUSED, why));
-        let (status, continues) = (progress.done.unwrap_or(0), progress.done.is_none());
-        if is_wanted && !(continues && progress.printed.is_empty()) {
-            let output =
-                ToolOutput { out: text(1), err, status, continues, ..ToolOutput::default() };
-            self.change_kubelet(node, |kubelet| kubelet.answer_tool(&client.call, &output, now));
-        }
-        if continues {
-            let next = progress.next.unwrap_or(now).max(now + STEP_MIN);
-            self.queue.schedule(next, Event::PodKubectl(command));
-        } else {
-            client.watches.iter().flatten().for_each(|watch| self.close_external_watch(*watch));
-        }
+    fn interrupt(&mut self, cluster: &mut Cluster) -> Progress {
+        let PodKubectl { session, home, client, .. } = self;
+        client.journal.end(cluster);
+        session.interrupt(cluster.now, &mut Connection { cluster, client }, home)
     }
 }
 
@@ -168,10 +184,8 @@ impl Connection<'_> {
         let is_up = self.cluster.server_running && self.client.unreachable.is_none();
         let token =
             self.client.credential("token").filter(|_| is_up).ok_or_else(Response::default)?;
-        let mut request = HttpRequest::new(method, path).header("user-agent", "kubectl/v1.36.2");
-        for (name, value) in headers {
-            request = request.header(name, value);
-        }
+
+        let request = with_kubectl_headers(HttpRequest::new(method, path), headers);
         // A token from `--token` comes first, and wins.
         let request = request.header("Authorization", &format!("Bearer {}", token.trim()));
         self.cluster.refused_by_store(&request).map(kubectl_response).map_or(Ok(request), Err)
@@ -187,24 +201,27 @@ impl Journaled for Connection<'_> {
         &mut self.client.journal
     }
 
-    fn cluster(&mut self) -> &mut Cluster {
+    fn cluster(&mut self) -> &mut dyn ClusterAccess {
         self.cluster
     }
 }
 
 impl kubectl::Server for Connection<'_> {
     fn http(&mut self, method: &str, path: &str, headers: Headers<'_>, body: &[u8]) -> Response {
-        match self.request(method, path, headers) {
-            Ok(request) => self.request_once(&request.body(body)),
-            Err(response) => response,
-        }
+        let request = match self.request(method, path, headers) {
+            Ok(request) => request.body(body),
+            Err(response) => return response,
+        };
+        self.request_once(method, &request.path, &|context| {
+            send_for_kubectl(context.cluster, &request)
+        })
     }
 
     fn watch(&mut self, path: &str, headers: Headers<'_>) -> Result<u64, Response> {
         let request = self.request("GET", path, headers)?;
         let opened = self.once(["watch", path], &mut |context| {
             Some(context.cluster.open_kubectl_watch(&request).map(|watch| {
-                context.client.watches.push(Some(watch));
+                context.client.watches.push(Some(WatchId(watch.0)));
                 context.client.watches.len() as u64 - 1
             }))
         });
@@ -214,7 +231,7 @@ impl kubectl::Server for Connection<'_> {
     fn poll_watch(&mut self, id: u64) -> Vec<Vec<u8>> {
         let watch = self.client.watches.get(id as usize).copied().flatten();
         self.once(["poll", "watch"], &mut |context| {
-            watch.map(|watch| context.cluster.take_lines(watch)).unwrap_or_default()
+            watch.map(|watch| context.cluster.poll_watch(watch)).unwrap_or_default()
         })
     }
 
@@ -222,13 +239,15 @@ impl kubectl::Server for Connection<'_> {
         if !self.client.journal.is_waiting()
             && let Some(watch) = self.client.watches.get_mut(id as usize).and_then(Option::take)
         {
-            self.cluster.close_external_watch(watch);
+            self.cluster.close_watch(watch);
         }
     }
 
     fn open(&mut self, path: &str, headers: Headers<'_>) -> Result<u32, Response> {
         let request = self.request("POST", path, headers)?;
-        self.open_once(&request).ok_or_else(Response::default)?.map_err(kubectl_response)
+        let opened = self
+            .open_once(&request.path, &|context| connect_for_kubectl(context.cluster, &request));
+        opened.ok_or_else(Response::default)?
     }
 
     fn feed(&mut self, stream: u32, channel: u8, bytes: &[u8]) {

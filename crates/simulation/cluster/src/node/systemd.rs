@@ -1,4 +1,4 @@
-//! Simulates systemd and `systemctl` for a node's two services, the kubelet and containerd.
+//! Simulates systemd for a node's two services, the kubelet and containerd.
 //!
 //! Known deviations:
 //! - Stopping containerd also ends the kubelet, which then fails to restart. A real kubelet keeps
@@ -7,44 +7,16 @@
 
 use base::{Duration, Instant, Str};
 use runtime::components::klog;
-use runtime::node_tools::ToolOutput;
+use runtime::node_files::SERVER;
+use terminal::access::{JournalLine, SystemdAccess, Unit, UnitFiles, UnitStatus};
 
 use super::journal::Journal;
-use super::kubelet_config::{self, StartError, UnitFiles};
-use super::options::Options;
-use super::{ToolResult, in_words};
+use super::kubelet_config::{self, StartError};
 use crate::engine::Event;
 use crate::{Cluster, Pid};
 
 /// The unit's `RestartSec`.
 const RESTART: Duration = Duration::secs(10);
-
-/// One of a node's services.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Unit {
-    Containerd,
-    Kubelet,
-}
-
-impl Unit {
-    pub const ALL: [Unit; 2] = [Unit::Containerd, Unit::Kubelet];
-
-    pub fn parse(name: &str) -> Option<Unit> {
-        Unit::ALL.into_iter().find(|unit| unit.name() == name.trim_end_matches(".service"))
-    }
-
-    pub fn name(self) -> &'static str {
-        ["containerd", "kubelet"][self as usize]
-    }
-
-    /// Returns the unit's name and description, as systemd prints them.
-    pub fn title(self) -> &'static str {
-        [
-            "containerd.service - containerd container runtime",
-            "kubelet.service - kubelet: The Kubernetes Node Agent",
-        ][self as usize]
-    }
-}
 
 /// The state of a node's systemd. A node that no one has worked on has the default.
 #[derive(Clone, Debug, Default)]
@@ -59,13 +31,102 @@ pub(crate) struct Services {
     /// Why the kubelet's last start failed, and the process epoch in which systemd retries.
     failure: Option<(StartError, u32)>,
     /// The error of a running kubelet that can't reach the API server.
-    pub(super) server_error: Option<String>,
-    pub(super) journal: Journal,
+    server_error: Option<String>,
+    journal: Journal,
+}
+
+impl Services {
+    /// Boots with these unit files. Returns whether the kubelet starts.
+    fn boot(&mut self, unit_files: UnitFiles) -> bool {
+        self.unit_files = Some(unit_files);
+        self.containerd_stopped = self.disabled[Unit::Containerd as usize];
+        !self.disabled[Unit::Kubelet as usize]
+    }
+
+    /// Records that a unit was `Started` or `Stopped`.
+    fn note_change(&mut self, now: Instant, unit: Unit, verb: &str) {
+        self.changed[unit as usize] = Some(now);
+        self.journal.systemd(now, unit, format!("{verb} {}.", unit.title()));
+    }
+
+    fn start_containerd(&mut self, now: Instant) {
+        self.containerd_stopped = false;
+        self.note_change(now, Unit::Containerd, "Started");
+    }
+
+    fn note_kubelet_start(&mut self, now: Instant, server_error: Option<String>) {
+        self.failure = None;
+        self.server_error = server_error;
+
+        let message = klog('I', now, "server.go:1262", "\"Started kubelet\"");
+        self.journal.program(now, Unit::Kubelet, message);
+    }
+
+    fn note_kubelet_failure(&mut self, now: Instant, error: StartError, retry_epoch: u32) {
+        let unit = Unit::Kubelet;
+        match &error {
+            StartError::Exec(path) => {
+                let reason =
+                    format!("Failed at step EXEC spawning {path}: No such file or directory");
+                self.journal.systemd(now, unit, format!("kubelet.service: {reason}"));
+            }
+            StartError::Exit(reason) => {
+                let message = format!("\"command failed\" err={reason:?}");
+                self.journal.program(now, unit, klog('E', now, "run.go:72", &message));
+            }
+        }
+
+        let exited = format!("kubelet.service: Main process exited, {}", exit_status(&error));
+        self.journal.systemd(now, unit, exited);
+        self.journal.systemd(now, unit, "kubelet.service: Failed with result 'exit-code'.".into());
+        self.failure = Some((error, retry_epoch));
+    }
 }
 
 impl Cluster {
+    /// Configures a kubelet from its node's files before a restart. If they are invalid, logs the
+    /// error, schedules another attempt and returns `false`.
+    pub(crate) fn configure_kubelet(&mut self, pid: Pid) -> bool {
+        let now = self.now;
+        let node = self.processes[pid].node.clone();
+        let Some(kubelet) = self.kubelet(&node) else { return true };
+
+        let files = kubelet.host_files();
+        let command = kubelet_config::command_line(&self.loaded_unit(&node), &files);
+        let runtime_runs = self.is_unit_running(&node, Unit::Containerd);
+        let loaded = kubelet_config::load(&command, &files, kubelet.config(), runtime_runs);
+        self.services(&node).note_change(now, Unit::Kubelet, "Started");
+
+        match loaded {
+            Ok(loaded) => {
+                self.processes[pid].is_misdirected = loaded.server_error.is_some();
+                self.processes.with_kubelet(pid, |kubelet| kubelet.set_config(loaded.config));
+                self.services(&node).note_kubelet_start(now, loaded.server_error);
+                true
+            }
+            Err(error) => {
+                // A new epoch cancels the previous retry.
+                self.processes[pid].epoch += 1;
+                let epoch = self.processes[pid].epoch;
+                self.queue.schedule(now + RESTART, Event::Restart { pid, epoch });
+                self.services(&node).note_kubelet_failure(now, error, epoch);
+                false
+            }
+        }
+    }
+
+    /// Boots a node's systemd, and returns whether it starts the kubelet.
+    pub(crate) fn boot_services(&mut self, node: &Str) -> bool {
+        let unit_files = self.unit_on_disk(node);
+        self.services(node).boot(unit_files)
+    }
+
     fn services(&mut self, node: &Str) -> &mut Services {
         self.services.entry(node.clone()).or_default()
+    }
+
+    fn kubelet_pid(&self, node: &str) -> Pid {
+        self.nodes.pid(node).expect("the node exists")
     }
 
     /// Returns the kubelet's unit files as systemd has loaded them.
@@ -80,104 +141,103 @@ impl Cluster {
         files.map(|files| kubelet_config::unit_files(&files)).unwrap_or_default()
     }
 
-    /// Configures a kubelet from its node's files before a restart. If they are invalid, logs the
-    /// error, schedules another attempt and returns `false`.
-    pub(crate) fn configure_kubelet(&mut self, pid: Pid) -> bool {
-        let (node, now) = (self.processes[pid].node.clone(), self.now);
-        let Some(kubelet) = self.kubelet(&node) else { return true };
-        let files = kubelet.host_files();
-        let command = kubelet_config::command_line(&self.loaded_unit(&node), &files);
-        let runtime_runs = self.is_active(&node, Unit::Containerd);
-        let loaded = kubelet_config::load(&command, &files, kubelet.config(), runtime_runs);
-        self.note_change(&node, Unit::Kubelet, "Started");
-        let error = match loaded {
-            Ok(loaded) => {
-                self.processes[pid].is_misdirected = loaded.server_error.is_some();
-                self.processes.with_kubelet(pid, |kubelet| kubelet.set_config(loaded.config));
-                let services = self.services(&node);
-                (services.failure, services.server_error) = (None, loaded.server_error);
-                let started = klog('I', now, "server.go:1262", "\"Started kubelet\"");
-                services.journal.program(now, Unit::Kubelet, started);
-                return true;
-            }
-            Err(error) => error,
-        };
-        // A new epoch cancels the previous retry.
-        self.processes[pid].epoch += 1;
-        let epoch = self.processes[pid].epoch;
-        self.queue.schedule(now + RESTART, Event::Restart { pid, epoch });
-        let Services { journal, failure, .. } = self.services(&node);
-        match &error {
-            StartError::Exec(path) => {
-                let why = format!("Failed at step EXEC spawning {path}: No such file or directory");
-                journal.systemd(now, Unit::Kubelet, format!("kubelet.service: {why}"));
-            }
-            StartError::Exit(why) => {
-                let message = format!("\"command failed\" err={why:?}");
-                journal.program(now, Unit::Kubelet, klog('E', now, "run.go:72", &message));
-            }
-        }
-        let exited = format!("kubelet.service: Main process exited, {}", exit_status(&error));
-        journal.systemd(now, Unit::Kubelet, exited);
-        journal.systemd(
-            now,
-            Unit::Kubelet,
-            "kubelet.service: Failed with result 'exit-code'.".into(),
-        );
-        *failure = Some((error, epoch));
-        false
-    }
-
-    /// Boots a node's systemd, and returns whether it starts the kubelet.
-    pub(crate) fn boot_services(&mut self, node: &Str) -> bool {
-        let on_disk = self.unit_on_disk(node);
-        let services = self.services(node);
-        services.unit_files = Some(on_disk);
-        services.containerd_stopped = services.disabled[Unit::Containerd as usize];
-        !services.disabled[Unit::Kubelet as usize]
-    }
-
-    pub(super) fn is_active(&self, node: &str, unit: Unit) -> bool {
-        match unit {
-            Unit::Containerd => self.services.get(node).is_none_or(|all| !all.containerd_stopped),
-            Unit::Kubelet => self.nodes.pid(node).is_some_and(|pid| self.processes[pid].running),
-        }
-    }
-
     /// Returns why a unit's last start failed, while systemd keeps retrying.
-    fn failure(&self, node: &str, unit: Unit) -> Option<&StartError> {
+    fn unit_failure(&self, node: &str, unit: Unit) -> Option<&StartError> {
         let (error, epoch) = self.services.get(node)?.failure.as_ref()?;
-        let retries = self.processes[self.nodes.pid(node)?].epoch == *epoch;
+        let retries = self.processes[self.kubelet_pid(node)].epoch == *epoch;
         (unit == Unit::Kubelet && retries).then_some(error)
     }
 
-    /// Returns a unit's active state and substate.
-    fn state(&self, node: &str, unit: Unit) -> (&'static str, &'static str) {
-        match self.failure(node, unit) {
-            Some(_) => ("activating", "auto-restart"),
-            None if self.is_active(node, unit) => ("active", "running"),
-            None => ("inactive", "dead"),
+    /// Returns the errors that a running kubelet would log now.
+    fn current_kubelet_errors(&self, node: &str) -> Journal {
+        let mut journal = Journal::default();
+        let kubelet = self.kubelet(node).filter(|_| self.is_unit_running(node, Unit::Kubelet));
+        let Some(kubelet) = kubelet else { return journal };
+
+        let mut errors = kubelet.current_errors();
+        let services = self.services.get(node);
+        if let Some(error) = services.and_then(|services| services.server_error.as_ref()) {
+            let message = format!("\"Unable to register node with API server\" err={error:?}");
+            errors.push(("kubelet_node_status.go:106", message));
+        } else if !self.server_running {
+            let address = SERVER.trim_start_matches("https://");
+            let error = format!("dial tcp {address}: connect: connection refused");
+            let message = format!("\"Failed to ensure lease exists, will retry\" err={error:?}");
+            errors.push(("controller.go:145", message));
+        }
+
+        for (source, message) in errors {
+            journal.program(self.now, Unit::Kubelet, klog('E', self.now, source, &message));
+        }
+        journal
+    }
+}
+
+impl SystemdAccess for Cluster {
+    fn is_unit_running(&self, node: &str, unit: Unit) -> bool {
+        match unit {
+            Unit::Containerd => {
+                self.services.get(node).is_none_or(|services| !services.containerd_stopped)
+            }
+            Unit::Kubelet => self.processes[self.kubelet_pid(node)].running,
         }
     }
 
-    fn enablement(&self, node: &str, unit: Unit) -> &'static str {
-        let is_disabled = self.services.get(node).is_some_and(|all| all.disabled[unit as usize]);
-        if is_disabled { "disabled" } else { "enabled" }
+    fn unit_status(&self, node: &str, unit: Unit) -> UnitStatus {
+        let services = self.services.get(node);
+        let changed = services.and_then(|services| services.changed[unit as usize]);
+        let mut status = UnitStatus {
+            is_running: self.is_unit_running(node, unit),
+            failure: self.unit_failure(node, unit).map(exit_status),
+            is_enabled: services.is_none_or(|services| !services.disabled[unit as usize]),
+            since: changed.unwrap_or(self.config.start),
+            loaded_files: UnitFiles::new(),
+            files_on_disk: UnitFiles::new(),
+            command: "/usr/bin/containerd".into(),
+        };
+
+        if let Some(kubelet) = self.kubelet(node).filter(|_| unit == Unit::Kubelet) {
+            status.loaded_files = self.loaded_unit(node);
+            status.files_on_disk = self.unit_on_disk(node);
+            status.command =
+                kubelet_config::command_line(&status.loaded_files, &kubelet.host_files());
+        }
+        status
     }
 
-    fn note_change(&mut self, node: &Str, unit: Unit, verb: &str) {
+    fn journal(&self, node: &str) -> Vec<JournalLine> {
+        let mut boot = Journal::default();
+        for unit in Unit::ALL {
+            boot.systemd(self.config.start, unit, format!("Started {}.", unit.title()));
+        }
+
+        let current = self.current_kubelet_errors(node);
+        let stored =
+            self.services.get(node).into_iter().flat_map(|services| services.journal.lines());
+        boot.lines().chain(stored).chain(current.lines()).cloned().collect()
+    }
+
+    fn reload_units(&mut self, node: &Str) {
+        self.services(node).unit_files = Some(self.unit_on_disk(node));
+    }
+
+    fn start_unit(&mut self, node: &Str, unit: Unit) {
         let now = self.now;
-        let services = self.services(node);
-        services.changed[unit as usize] = Some(now);
-        services.journal.systemd(now, unit, format!("{verb} {}.", unit.title()));
+        match unit {
+            Unit::Kubelet => self.start(self.kubelet_pid(node)),
+            Unit::Containerd if self.is_unit_running(node, unit) => {}
+            Unit::Containerd => self.services(node).start_containerd(now),
+        }
     }
 
     fn stop_unit(&mut self, node: &Str, unit: Unit) {
-        let pid = self.nodes.pid(node).expect("the node exists");
-        if self.state(node, unit).0 == "inactive" {
+        if !self.is_unit_running(node, unit) && self.unit_failure(node, unit).is_none() {
             return;
         }
-        self.note_change(node, unit, "Stopped");
+
+        let now = self.now;
+        let pid = self.kubelet_pid(node);
+        self.services(node).note_change(now, unit, "Stopped");
         match unit {
             Unit::Kubelet => self.stop(pid),
             Unit::Containerd => {
@@ -190,161 +250,24 @@ impl Cluster {
         }
     }
 
-    fn start_unit(&mut self, node: &Str, unit: Unit) {
+    fn restart_unit(&mut self, node: &Str, unit: Unit) {
+        let now = self.now;
         match unit {
-            Unit::Kubelet => self.start(self.nodes.pid(node).expect("the node exists")),
-            Unit::Containerd if !self.is_active(node, unit) => {
-                self.services(node).containerd_stopped = false;
-                self.note_change(node, unit, "Started");
-            }
-            Unit::Containerd => {}
-        }
-    }
-
-    /// Runs `systemctl`.
-    pub(super) fn systemctl(&mut self, node: &Str, args: &[&str]) -> ToolResult {
-        let spec = "now q|quiet n|lines= no-pager l|full a|all t|type=";
-        let options = Options::parse("systemctl", spec, args)?;
-        let (verb, names) = options.words.split_first().unwrap_or((&"list-units", &[]));
-        match *verb {
-            "daemon-reload" | "daemon-reexec" => {
-                self.services(node).unit_files = Some(self.unit_on_disk(node));
-                return Ok(ToolOutput::default());
-            }
-            "list-units" | "list-unit-files" => return Ok(self.list_units(node, verb)),
-            "status" | "start" | "stop" | "restart" | "enable" | "disable" | "is-active"
-            | "is-enabled" | "cat" => {}
-            _ => {
-                let why = format!("systemctl: the command {verb:?} is unknown or not simulated");
-                return Err(ToolOutput::error(why, 1));
-            }
-        }
-        if names.is_empty() {
-            return Err(ToolOutput::error("Too few arguments.", 1));
-        }
-        let mut output = ToolOutput::default();
-        for name in names {
-            let Some(unit) = Unit::parse(name) else {
-                let name = name.trim_end_matches(".service");
-                return Err(ToolOutput::error(
-                    format!("Unit {name}.service could not be found."),
-                    4,
-                ));
-            };
-            let is_stale =
-                unit == Unit::Kubelet && self.loaded_unit(node) != self.unit_on_disk(node);
-            if is_stale && matches!(*verb, "status" | "start" | "stop" | "restart") {
-                output.err += "Warning: The unit file, source configuration file or drop-ins of \
-                    kubelet.service changed on disk. Run 'systemctl daemon-reload' to reload units.\n";
-            }
-            let (text, status) = self.unit_command(node, unit, verb, &options)?;
-            output.out += if options.has("quiet") { "" } else { &text };
-            output.status = output.status.max(status);
-        }
-        Ok(output)
-    }
-
-    /// Runs a `systemctl` command on one unit. Returns its stdout and exit status.
-    fn unit_command(
-        &mut self,
-        node: &Str,
-        unit: Unit,
-        verb: &str,
-        options: &Options<'_>,
-    ) -> Result<(String, i32), ToolOutput> {
-        let inactive = if self.is_active(node, unit) { 0 } else { 3 };
-        let enablement = self.enablement(node, unit);
-        let mut text = String::new();
-        match verb {
-            "status" => return Ok((self.status(node, unit, options.number("lines")?), inactive)),
-            "is-active" => return Ok((format!("{}\n", self.state(node, unit).0), inactive)),
-            "is-enabled" => {
-                return Ok((format!("{enablement}\n"), (enablement != "enabled").into()));
-            }
-            "cat" if unit == Unit::Containerd => {
-                return Err(ToolOutput::error("No files found for containerd.service.", 1));
-            }
-            "cat" => {
-                let files = self.unit_on_disk(node).into_iter();
-                text = files.map(|(path, text)| format!("# {path}\n{text}\n")).collect();
-            }
-            "enable" | "disable" if !enablement.starts_with(verb) => {
-                self.services(node).disabled[unit as usize] = verb == "disable";
-                let (name, wants) = (unit.name(), "/etc/systemd/system/multi-user.target.wants");
-                text = match verb {
-                    "disable" => format!("Removed \"{wants}/{name}.service\".\n"),
-                    _ => format!(
-                        "Created symlink {wants}/{name}.service → /usr/lib/systemd/system/{name}.service.\n"
-                    ),
-                };
-            }
-            _ => {}
-        }
-        if verb == "restart" && unit == Unit::Containerd {
             // The kubelet survives the short gap.
-            self.services(node).containerd_stopped = true;
-        } else if matches!((verb, options.has("now")), ("stop" | "restart", _) | ("disable", true))
-        {
-            self.stop_unit(node, unit);
-        }
-        if matches!((verb, options.has("now")), ("start" | "restart", _) | ("enable", true)) {
-            self.start_unit(node, unit);
-        }
-        Ok((text, 0))
-    }
-
-    fn list_units(&self, node: &str, verb: &str) -> ToolOutput {
-        let row = |unit: Unit| {
-            let (name, description) = unit.title().split_once(" - ").unwrap_or_default();
-            let (active, sub) = self.state(node, unit);
-            match verb {
-                "list-units" => format!("{name:18} loaded {active:10} {sub:12} {description}\n"),
-                _ => format!("{name:18} {}\n", self.enablement(node, unit)),
+            Unit::Containerd => self.services(node).start_containerd(now),
+            Unit::Kubelet => {
+                self.stop_unit(node, unit);
+                self.start_unit(node, unit);
             }
-        };
-        let head = match verb {
-            "list-units" => "UNIT               LOAD   ACTIVE     SUB          DESCRIPTION\n",
-            _ => "UNIT FILE          STATE\n",
-        };
-        ToolOutput::of(head.to_string() + &Unit::ALL.map(row).concat())
+        }
     }
 
-    /// Returns the output of `systemctl status`.
-    fn status(&self, node: &Str, unit: Unit, lines: Option<usize>) -> String {
-        let (active, sub) = self.state(node, unit);
-        let mut text = format!(
-            "{} {}\n     Loaded: loaded (/usr/lib/systemd/system/{}.service; {}; preset: enabled)\n",
-            if active == "inactive" { '○' } else { '●' },
-            unit.title(),
-            unit.name(),
-            self.enablement(node, unit),
-        );
-        let files = if unit == Unit::Kubelet { self.loaded_unit(node) } else { Vec::new() };
-        for (directory, name) in files.iter().skip(1).filter_map(|(path, _)| path.rsplit_once('/'))
-        {
-            text += &format!("    Drop-In: {directory}\n             └─{name}\n");
-        }
-        let changed = self.services.get(node).and_then(|all| all.changed[unit as usize]);
-        let since = changed.unwrap_or(self.config.start);
-        text += &format!(
-            "     Active: {active} ({sub}) since {}; {} ago\n",
-            shell::commands::date(since, "%a %Y-%m-%d %H:%M:%S UTC"),
-            in_words(self.now.since(since)),
-        );
-        let command = match self.kubelet(node).filter(|_| unit == Unit::Kubelet) {
-            Some(kubelet) => kubelet_config::command_line(&files, &kubelet.host_files()),
-            None => "/usr/bin/containerd".into(),
-        };
-        if let Some(error) = self.failure(node, unit) {
-            text += &format!("    Process: ExecStart={command} ({})\n", exit_status(error));
-        } else if active == "active" {
-            let name = unit.name();
-            text +=
-                &format!("     CGroup: /system.slice/{name}.service\n             └─{command}\n");
-        }
-        let log = self.journal_lines(node, &[unit]);
-        let tail = &log[log.len().saturating_sub(lines.unwrap_or(10))..];
-        text + "\n" + &tail.iter().map(|line| line.render(node)).collect::<String>()
+    fn enable_unit(&mut self, node: &Str, unit: Unit) {
+        self.services(node).disabled[unit as usize] = false;
+    }
+
+    fn disable_unit(&mut self, node: &Str, unit: Unit) {
+        self.services(node).disabled[unit as usize] = true;
     }
 }
 

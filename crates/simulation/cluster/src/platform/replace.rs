@@ -5,6 +5,7 @@
 
 use base::Instant;
 use sim::Queue;
+use terminal::workstation;
 
 use super::{Platform, Preset};
 use crate::cloud::CloudProvider;
@@ -55,21 +56,21 @@ impl Cluster {
         (0..self.processes.len()).for_each(|pid| self.stop(pid));
         self.drop_events();
         self.config = config;
-        self.note_stopped_clusters();
+        workstation::note_stopped_clusters(self);
         self.reset_state();
-        self.provide_authority();
+        workstation::provide_authority(self);
         self.server.reset(self.now);
         self.pump();
 
         // The add-ons are applied silently and by no command, as at startup.
-        let printed = std::mem::take(&mut self.printed);
+        let printed = std::mem::take(&mut self.workstation.printed);
         let commands = std::mem::take(&mut self.inputs.current);
         let first_session = self.sessions();
-        self.resume_sessions();
+        workstation::resume_sessions(self);
         self.start_components();
-        let mut resumed = std::mem::replace(&mut self.printed, printed);
+        let mut resumed = std::mem::replace(&mut self.workstation.printed, printed);
         resumed.retain(|output| output.session < first_session);
-        self.printed.extend(resumed);
+        self.workstation.printed.extend(resumed);
         self.inputs.current = commands;
     }
 
@@ -83,8 +84,7 @@ impl Cluster {
         }
 
         self.server_timer.clear();
-        self.docker_wake = None;
-        self.wake_local_containers(self.now);
+        workstation::restart_container_timer(self);
     }
 
     fn reset_state(&mut self) {
@@ -106,6 +106,6 @@ impl Cluster {
 
         self.user_keys = Default::default();
         self.fabric = Default::default();
-        self.connect_local_containers();
+        crate::local_engine::connect(&mut self.workstation, &mut self.fabric);
     }
 }

@@ -4,6 +4,7 @@ use api::Json;
 use base::{BTreeMap, Duration, Instant};
 use network::journey::Step;
 use network::{Call, Journey, Origin, Outcome, Trace};
+use terminal::workstation;
 
 use super::batch::{Batch, Tally};
 use super::exchanges::{Server, Side, Socket};
@@ -12,7 +13,7 @@ use crate::decisions::Sender;
 use crate::engine::Event;
 use crate::parked::ParkedId;
 use crate::process::{Body, Pid};
-use crate::terminal::TERMINAL_PID;
+use crate::workstation::access::TERMINAL_PID;
 use crate::{Cluster, local_engine};
 
 /// How long a Pod's call takes if the network adds no delay, as when iptables rejects it. Otherwise, a
@@ -48,7 +49,7 @@ impl Client {
 
 /// Identifies a request that waits for a handler. See [`Cluster::begin_request`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct RequestId(u64);
+pub struct RequestId(pub(crate) u64);
 
 /// The requests of polling clients, each with its trace once it has ended.
 #[derive(Clone, Debug, Default)]
@@ -240,7 +241,7 @@ impl Cluster {
                 Step::Waits { node, socket, wait } => {
                     let pid = if node.is_empty() {
                         // The terminal's process has only queued the request.
-                        self.queue.schedule(self.now, Event::Session(0));
+                        self.queue.schedule(self.now, Event::Sessions);
                         TERMINAL_PID
                     } else if node == local_engine::NODE {
                         local_engine::PID
@@ -311,11 +312,11 @@ impl Cluster {
     pub(crate) fn called(&mut self, client: Client, trace: Box<Trace>) {
         match client {
             Client::Process { pid: TERMINAL_PID, id, .. } => {
-                self.deliver_to_terminal(&|programs| programs.called(id, &trace));
+                workstation::deliver_to_programs(self, &|programs| programs.called(id, &trace));
             }
             Client::Process { pid: local_engine::PID, id, .. } => {
                 let now = self.now;
-                self.run_local_containers(&|machine| _ = machine.called(id, &trace, now));
+                workstation::run_containers(self, &|machine| _ = machine.called(id, &trace, now));
             }
             Client::Process { pid, epoch, id } => {
                 self.input(pid, epoch, client::Input::Called(id, trace));
@@ -325,7 +326,7 @@ impl Cluster {
                     self.inputs.outcomes.end_request(command, Some(&trace));
                 }
                 if self.traffic.polled.finish(id, trace) {
-                    self.resume_waiting_commands();
+                    workstation::resume_waiting_commands(self);
                 }
             }
             Client::Webhook { request, number } => self.webhook_responded(request, number, &trace),

@@ -95,8 +95,8 @@ impl Cluster {
             ingress: ingress.as_deref_mut(),
             disks: self.disks.clone(),
             quota: self.quota.clone(),
-            local_programs: self.local_programs.clone(),
-            docker: self.docker.clone(),
+            local_programs: self.workstation.local_programs.clone(),
+            docker: self.workstation.docker.clone(),
             rescheduled: Vec::new(),
         };
         let mut conntrack = ConntrackState::default();

@@ -18,6 +18,7 @@ use network::{
     Protocol, Reply, ResolvConf, Response, SocketAddr,
 };
 use runtime::sockets::Handler;
+use terminal::workstation;
 
 use super::system_pods::{SystemPod, SystemPods};
 use crate::local_engine;
@@ -58,7 +59,7 @@ pub(super) struct Hosts<'a> {
     pub ingress: Option<&'a mut IngressController>,
     pub disks: runtime::Disks,
     pub quota: runtime::nodejs::Quota,
-    pub local_programs: Option<Box<crate::terminal::LocalPrograms>>,
+    pub local_programs: Option<Box<workstation::LocalPrograms>>,
     pub docker: Option<base::Shared<docker::Engine>>,
     /// The kubelets that have to wake up after the requests that they handled.
     pub rescheduled: Vec<Pid>,

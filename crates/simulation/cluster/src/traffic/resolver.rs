@@ -13,12 +13,11 @@ use cloud_controller_manager::LocalBalancer;
 use network::wildcard_dns::embedded_address;
 use network::{Call, IpAddr, Ipv4Addr, Origin, To};
 use shell::Files;
+use terminal::access::{EXTERNAL_CLIENT_IP, HOSTS_FILE};
 
-use super::EXTERNAL_CLIENT_IP;
 use super::ingress_hosts::is_ingress_host;
 use crate::{Cluster, Preset};
 
-pub(crate) const HOSTS_FILE: &str = "/etc/hosts";
 const LOOPBACK: IpAddr = IpAddr::V4(Ipv4Addr::LOCALHOST);
 const NODE_PORTS: RangeInclusive<u16> = 30_000..=32_767;
 const INGRESS_PORTS: [u16; 2] = [80, 443];
@@ -121,7 +120,7 @@ impl Cluster {
             return forwarded;
         }
 
-        if let Some(engine) = &self.docker
+        if let Some(engine) = &self.workstation.docker
             && let Some((ip, port)) = engine.containers.published(call.port)
         {
             return redirect(Call { from: Origin::Pod(docker::GATEWAY), port, ..call }, ip);

@@ -25,8 +25,6 @@ const READING_TIME: Duration = Duration::secs(3);
 /// How long to wait for a Pod to become ready or to terminate.
 const SETTLE_MAX: Duration = Duration::secs(75);
 const OUTPUT_BYTES_MAX: usize = 256 << 10;
-/// Programs that run on the student's machine, even while a shell in a container is open.
-const LOCAL_PROGRAMS: &str = "kubectl k helm minikube kind k3d docker podman git";
 /// Prints the last exit code after [`STATUS_MARKER`]. The quotes keep an echo of the input from matching.
 const STATUS_COMMAND: &str = "echo orrery-'status'=$?";
 const STATUS_MARKER: &str = "orrery-status=";
@@ -449,5 +447,5 @@ fn starts_cluster(command: &str) -> bool {
 
 fn is_local(command: &str) -> bool {
     let mut words = command.split(|c: char| c.is_whitespace() || "(|".contains(c));
-    words.any(|word| is_among(word, LOCAL_PROGRAMS))
+    words.any(terminal::programs::is_local_only)
 }

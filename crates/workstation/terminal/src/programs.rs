@@ -1,0 +1,327 @@
+//! The table of the terminal's programs, and how a command line finds its way to one.
+//!
+//! To add a program, write its module and add a row to `PROGRAMS`. The shell's own tools, such as
+//! `grep`, are in the `shell` crate.
+
+mod builtins;
+mod cluster_tools;
+mod crictl;
+mod editor;
+mod etcdctl;
+mod git;
+mod helm;
+mod http;
+mod journalctl;
+mod network_tools;
+mod node_js;
+mod node_tools;
+mod ssh;
+mod systemctl;
+#[cfg(test)]
+mod tests;
+mod unavailable;
+mod watch;
+mod yq;
+
+use base::{Duration, Instant, Str};
+use kubectl::commands::{self, Outcome};
+use kubectl::cx::Cx;
+use kubectl::failure::Failure;
+use kubectl::{Call, Choices, Completion, Home, Server, Session};
+use runtime::node_tools::{ToolCall, ToolOutput};
+use shell::{Ask, Files, ProgramAction};
+
+pub use etcdctl::UserKeys;
+
+use crate::ClusterAccess;
+use crate::workstation::shells::ShellRequests;
+use cluster_tools::{docker, k3d, kind, minikube};
+use node_tools::ToolResult;
+
+/// Every program. `help` lists them in this order.
+const PROGRAMS: &[Program] = &[
+    Program::session(&["kubectl", "k"], commands::run)
+        .help("kubectl COMMAND", "manage the cluster (alias: `k`)")
+        .local_only(),
+    Program::session(&["helm"], helm::run)
+        .help("helm COMMAND", "install and manage Helm charts")
+        .subcommands(helm::subcommands)
+        .local_only(),
+    Program::session(&["curl", "wget"], http::run).reads_input(http::reads_input).help(
+        "curl URL",
+        "send an HTTP request from outside the cluster, or from a Pod for cluster-internal hosts",
+    ),
+    Program::session(&["git"], git::run)
+        .help("git clone URL", "get the files of a GitHub repository or an archive")
+        .local_only(),
+    Program::action(&["node", "nodejs", "npm", "yarn"], node_js::run)
+        .help("node FILE", "run a Node.js program (also `npm` and `yarn`)"),
+    Program::action(&["docker", "podman"], docker::run)
+        .help("docker COMMAND", "build, push and run images (also `podman`)")
+        .local_only(),
+    Program::action(&["minikube"], minikube::run)
+        .help("minikube COMMAND", "create and use a local cluster (also `kind` and `k3d`)")
+        .lookup(Lookup::WithPlatform)
+        .local_only(),
+    Program::action(&["kind"], kind::run).lookup(Lookup::WithPlatform).local_only(),
+    Program::action(&["k3d"], k3d::run).lookup(Lookup::WithPlatform).local_only(),
+    Program::session(&["clear", "cls"], builtins::clear).help("clear", "clear the screen"),
+    Program::session(&["help"], builtins::help),
+    Program::session(&["yq"], yq::run).reads_input(yq::reads_input),
+    Program::action(&["watch"], watch::run),
+    Program::action(&["vi", "vim", "nvim", "view"], editor::run_vim),
+    Program::action(&["nano", "pico", "emacs", "code", "notepad"], editor::run),
+    Program::action(&["less", "more"], editor::run_pager),
+    Program::action(&["openssl", "nc", "netcat", "telnet"], network_tools::run)
+        .lookup(Lookup::AfterShell),
+    Program::action(&["ssh"], ssh::run),
+    Program::action(&["scp"], ssh::run_scp),
+    Program::action(&["su"], ssh::run_su).lookup(Lookup::OnNode),
+    Program::node_tool(&["systemctl"], systemctl::run),
+    Program::node_tool(&["service"], systemctl::run_service),
+    Program::node_tool(&["journalctl"], journalctl::run),
+    Program::node_tool(&["crictl"], crictl::run),
+    Program::node_tool(&["etcdctl", "etcdutl"], etcdctl::run),
+];
+
+/// The shell's tools that are completed like programs.
+const COMPLETED_SHELL_TOOLS: [&str; 4] = ["cat", "grep", "jq", "ls"];
+
+/// A row of [`PROGRAMS`].
+#[derive(Clone, Copy)]
+struct Program {
+    /// Its name, and any others that run the same entry point.
+    names: &'static [&'static str],
+    entry: Entry,
+    lookup: Lookup,
+    help: Option<HelpLine>,
+    /// Returns the completions for its first argument. Without it, those are kubectl's or filenames.
+    subcommands: Option<fn() -> Choices>,
+    /// For [`Entry::Session`], returns whether a command needs the whole of stdin before it starts.
+    reads_input: fn(&[String]) -> bool,
+    /// Whether a course means it for the user's machine, even while a shell in a container is open.
+    is_local_only: bool,
+}
+
+/// How a program runs.
+#[derive(Clone, Copy)]
+enum Entry {
+    /// In steps, as a [`Session`] that reaches the cluster and files through [`Server`].
+    Session(SessionEntry),
+    /// At once, with the shell's files and the whole of [`ClusterAccess`].
+    Action(ActionEntry),
+    /// At once, for a shell or a container, on the given node or with `None` in the terminal.
+    NodeTool(NodeToolEntry),
+}
+
+type SessionEntry = fn(&mut Cx<'_>, &Call) -> Result<Outcome, Failure>;
+/// Returns `None` if the program isn't available to this shell.
+type ActionEntry = fn(&mut Launch<'_, '_>) -> Option<ProgramAction>;
+type NodeToolEntry = fn(&mut dyn ClusterAccess, Option<&Str>, &ToolCall) -> ToolResult;
+
+/// When the shell finds a program.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Lookup {
+    /// Always, and before any of its own tools.
+    First,
+    /// Likewise, except in a lesson without a platform, whose cluster the program could discard.
+    WithPlatform,
+    /// Only if it has no tool of that name.
+    AfterShell,
+    /// Likewise, and only while it's logged in to a node.
+    OnNode,
+}
+
+/// A program's line in `help`.
+#[derive(Clone, Copy)]
+struct HelpLine {
+    usage: &'static str,
+    summary: &'static str,
+}
+
+/// A shell command that is about to start.
+pub(crate) struct Launch<'a, 'f> {
+    /// The program's name, without a directory.
+    pub name: &'a str,
+    pub ask: &'a Ask<'a>,
+    pub files: &'a mut Files<'f>,
+    pub cluster: &'a mut dyn ClusterAccess,
+    pub requests: &'a mut ShellRequests,
+}
+
+impl Program {
+    const fn new(names: &'static [&'static str], entry: Entry) -> Program {
+        Program {
+            names,
+            entry,
+            lookup: Lookup::First,
+            help: None,
+            subcommands: None,
+            reads_input: commands::reads_input,
+            is_local_only: false,
+        }
+    }
+
+    const fn session(names: &'static [&'static str], run: SessionEntry) -> Program {
+        Program::new(names, Entry::Session(run))
+    }
+
+    const fn action(names: &'static [&'static str], run: ActionEntry) -> Program {
+        Program::new(names, Entry::Action(run))
+    }
+
+    const fn node_tool(names: &'static [&'static str], run: NodeToolEntry) -> Program {
+        Program::new(names, Entry::NodeTool(run))
+    }
+
+    const fn lookup(self, lookup: Lookup) -> Program {
+        Program { lookup, ..self }
+    }
+
+    const fn help(self, usage: &'static str, summary: &'static str) -> Program {
+        Program { help: Some(HelpLine { usage, summary }), ..self }
+    }
+
+    const fn subcommands(self, subcommands: fn() -> Choices) -> Program {
+        Program { subcommands: Some(subcommands), ..self }
+    }
+
+    const fn reads_input(self, reads_input: fn(&[String]) -> bool) -> Program {
+        Program { reads_input, ..self }
+    }
+
+    const fn local_only(self) -> Program {
+        Program { is_local_only: true, ..self }
+    }
+}
+
+impl Launch<'_, '_> {
+    /// Returns whether the command names its program with a directory, as in `/bin/watch`.
+    fn has_directory(&self) -> bool {
+        self.ask.words[0] != self.name
+    }
+}
+
+fn find(name: &str) -> Option<&'static Program> {
+    PROGRAMS.iter().find(|program| program.names.contains(&name))
+}
+
+fn find_session(name: &str) -> Option<&'static Program> {
+    find(name).filter(|program| matches!(program.entry, Entry::Session(_)))
+}
+
+/// Returns whether a program is meant for the user's machine, even while a shell in a container is open.
+pub fn is_local_only(name: &str) -> bool {
+    find(name).is_some_and(|program| program.is_local_only)
+}
+
+/// Returns whether a name is that of an [`Entry::Session`], or of a missing program that has a hint.
+pub(crate) fn is_recognized(name: &str) -> bool {
+    find_session(name).is_some() || unavailable::knows(name)
+}
+
+/// Returns whether a program takes the place of any shell tool of that name.
+pub(crate) fn overrides_shell(name: &str, cluster: &dyn ClusterAccess) -> bool {
+    find(name).is_some_and(|program| match program.lookup {
+        Lookup::First => true,
+        Lookup::WithPlatform => has_platform_tools(cluster),
+        Lookup::AfterShell | Lookup::OnNode => false,
+    })
+}
+
+fn has_platform_tools(cluster: &dyn ClusterAccess) -> bool {
+    !cluster.is_cluster_fixed() || cluster.current_cluster().preset.is_some()
+}
+
+/// Starts a shell command. Returns `None` if there is no such program, and no hint for it.
+pub(crate) fn launch(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
+    let program = find(launch.name).filter(|program| match program.lookup {
+        Lookup::First | Lookup::AfterShell => true,
+        Lookup::WithPlatform => has_platform_tools(launch.cluster),
+        Lookup::OnNode => launch.files.root.is_some(),
+    });
+
+    let action = match program.map(|program| program.entry) {
+        Some(Entry::Session(_)) => return launch_session(launch),
+        Some(Entry::Action(run)) => run(launch),
+        Some(Entry::NodeTool(_)) => Some(node_tools::run_in_shell(launch)),
+        None => None,
+    };
+    action.or_else(|| node_js::reject_package_program(launch)).or_else(|| launch_session(launch))
+}
+
+/// Starts a command as a [`Session`], which also handles a bare `get` and the hints for missing programs.
+fn launch_session(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
+    let ask = launch.ask;
+    let name = ask.words[0].as_str();
+    if !is_recognized(name) && !commands::exists(name) {
+        return None;
+    }
+
+    if ask.stdin.is_none() && ask.piped && reads_input(ask.words) {
+        return Some(ProgramAction::Reads);
+    }
+    launch.requests.start(ask, launch.files)
+}
+
+fn reads_input(words: &[String]) -> bool {
+    match find_session(&words[0]) {
+        Some(program) => (program.reads_input)(words),
+        None => commands::reads_input(words),
+    }
+}
+
+/// Creates the session for a command. It doesn't run until [`Session::advance`].
+pub fn start(call: Call) -> Session {
+    Session::start_program(run_session, call)
+}
+
+fn run_session(cx: &mut Cx<'_>, call: &Call) -> Result<Outcome, Failure> {
+    let Some(name) = call.words.first() else { return Ok(Outcome::Done) };
+    match find(name).map(|program| program.entry) {
+        Some(Entry::Session(run)) => run(cx, call),
+        // Accept a kubectl subcommand without the leading `kubectl`.
+        _ if commands::exists(name) => commands::run(cx, call),
+        _ => unavailable::run(cx, name),
+    }
+}
+
+/// Runs one of [`runtime::node_tools::NAMES`] on a node, or with `None` in the terminal.
+pub fn run_node_tool(
+    cluster: &mut dyn ClusterAccess,
+    node: Option<&Str>,
+    call: &ToolCall,
+) -> ToolOutput {
+    let Some(Entry::NodeTool(run)) = find(&call.name).map(|program| program.entry) else {
+        unreachable!("{} is not a node tool", call.name);
+    };
+    run(cluster, node, call).unwrap_or_else(|failure| failure)
+}
+
+/// Returns the completions for the last word of `line`.
+pub(crate) fn complete(
+    line: &str,
+    now: Instant,
+    server: &mut dyn Server,
+    home: &Home,
+) -> Completion {
+    kubectl::complete(line, now, server, home, choices)
+}
+
+/// Returns the candidates for the word after `words`, if the table has them.
+fn choices(words: &[&str]) -> Option<Choices> {
+    match words {
+        [] => {
+            let programs = PROGRAMS.iter().filter(|program| program.lookup != Lookup::OnNode);
+            let names = programs.flat_map(|program| program.names).chain(&COMPLETED_SHELL_TOOLS);
+            Some(names.map(|name| (name.to_string(), String::new())).collect())
+        }
+        [name] => find(name)?.subcommands.map(|subcommands| subcommands()),
+        _ => None,
+    }
+}
+
+/// Ends a command at once with a message on stderr.
+fn failed(message: String, status: i32) -> ProgramAction {
+    ProgramAction::Ends(Duration::ZERO, String::new(), message, status)
+}

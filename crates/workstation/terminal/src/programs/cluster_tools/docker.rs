@@ -1,0 +1,117 @@
+//! Runs `docker` and `podman` in the terminal, where a local cluster's nodes are containers too and
+//! may share the engine's images.
+
+use api::Kind as _;
+use api::core::v1::Node;
+use base::words::shell_quote;
+use base::{Duration, Str};
+use docker::NodeContainer;
+use kubectl::failure::{Result, fail};
+use runtime::Reference;
+use shell::ProgramAction;
+
+use super::{Invocation, invoke};
+use crate::programs::Launch;
+use crate::workstation::containers::{take_engine, wake_containers};
+
+/// The variable by which `minikube docker-env` marks a shell.
+pub(super) const ACTIVE_DAEMON: &str = "MINIKUBE_ACTIVE_DOCKERD";
+/// How long the engine takes to respond to a command that waits. A loop of them must let time pass.
+const LATENCY: Duration = Duration::millis(20);
+
+/// Runs `docker` or `podman`.
+pub(crate) fn run(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
+    Some(invoke("docker", launch, &dispatch))
+}
+
+fn dispatch(call: &mut Invocation<'_, '_>) -> Result<ProgramAction> {
+    let words = &call.ask.words[1..];
+    let texts: Vec<&str> = words.iter().map(String::as_str).collect();
+    match texts.strip_prefix(&["container"]).unwrap_or(&texts) {
+        ["exec", args @ ..] if let Some(action) = exec_on_node(call, args) => return Ok(action),
+        ["ps" | "ls", ..] if call.files.root.is_some() => {
+            return fail(
+                "a node's containers are not simulated in Docker; list them with `crictl ps`",
+            );
+        }
+        _ => {}
+    }
+
+    let is_shared = call.cluster.current_cluster().is("docker-desktop")
+        || call.variable(ACTIVE_DAEMON).is_some();
+    let nodes = if is_shared { call.nodes() } else { Vec::new() };
+    Ok(run_engine(call, words, &nodes))
+}
+
+/// Runs a command of the engine, and puts the images that it tags on `nodes`.
+pub(super) fn run_engine(
+    call: &mut Invocation<'_, '_>,
+    words: &[String],
+    nodes: &[Str],
+) -> ProgramAction {
+    let now = call.cluster.now();
+    let mut engine = take_engine(call.cluster);
+    let action = engine.run(docker::Invocation {
+        words,
+        ask: call.ask,
+        nodes: node_containers(call),
+        files: call.files,
+        now,
+        internet: call.cluster.internet(),
+        may_assume_build: !nodes.is_empty(),
+        assumes_every_build: call.cluster.guesses_code(),
+    });
+
+    call.cluster.publish_images(&mut engine);
+    for name in engine.take_tagged() {
+        if let Ok(reference) = Reference::parse(&name) {
+            call.load_image(&reference, engine.tags().get(&name), nodes);
+        }
+    }
+    if let Some(terminal) = call.ask.process.terminal
+        && engine.containers.reads(terminal)
+    {
+        // The page learns from the next output that the line reads input.
+        call.cluster.workstation_mut().print(terminal as usize, "");
+    }
+
+    call.cluster.workstation_mut().docker = Some(engine);
+    call.cluster.connect_local_containers();
+    wake_containers(call.cluster, now + LATENCY);
+    action
+}
+
+fn node_containers(call: &Invocation<'_, '_>) -> Vec<NodeContainer> {
+    let (image, command) = match call.cluster.current_cluster().preset {
+        Some("kind") => ("kindest/node", "/usr/local/bin/entrypoint /sbin/init"),
+        Some("k3d") => ("rancher/k3s", "/bin/k3d-entrypoint.sh"),
+        Some("minikube") if call.variable(ACTIVE_DAEMON).is_none() => {
+            ("gcr.io/k8s-minikube/kicbase", "/usr/local/bin/entrypoint /sbin/init")
+        }
+        _ => return Vec::new(),
+    };
+
+    let container = |name: Str| {
+        let node = call.cluster.get_object(Node::INFO, "", &name);
+        let registered = node.and_then(|node| node.meta().creation_timestamp);
+        let created = registered.map_or(call.cluster.now(), |time| time.instant());
+        NodeContainer { is_running: call.cluster.has_power(&name), name, image, command, created }
+    };
+    call.nodes().into_iter().map(container).collect()
+}
+
+fn exec_on_node(call: &mut Invocation<'_, '_>, args: &[&str]) -> Option<ProgramAction> {
+    if !matches!(call.cluster.current_cluster().preset, Some("minikube" | "kind" | "k3d")) {
+        return None;
+    }
+
+    let is_switch = |word: &&&str| matches!(**word, "-i" | "-t" | "-it" | "-ti" | "--privileged");
+    let (node, command) = args[args.iter().take_while(is_switch).count()..].split_first()?;
+    let node = call.node(node).ok()?;
+    let command: Vec<String> = match command {
+        [] => return None,
+        ["sh" | "bash" | "/bin/sh" | "/bin/bash"] => Vec::new(),
+        words => words.iter().map(|word| shell_quote(word)).collect(),
+    };
+    Some(call.ssh(&node, &command))
+}

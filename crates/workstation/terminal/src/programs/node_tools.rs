@@ -1,0 +1,64 @@
+//! What the tools that an administrator runs on a node have in common.
+
+use base::{Duration, Str};
+use runtime::node_tools::{ToolCall, ToolOutput};
+use shell::ProgramAction;
+
+use super::{Launch, run_node_tool};
+use crate::ClusterAccess;
+use crate::workstation::node_mounts::with_stored_files;
+
+/// The output of a tool. A failure is an `Err`, so that `?` ends the tool.
+pub(super) type ToolResult = Result<ToolOutput, ToolOutput>;
+
+/// Runs a tool on the node that the shell is logged in to.
+pub(super) fn run_in_shell(launch: &mut Launch<'_, '_>) -> ProgramAction {
+    if let Some(action) = runtime::node_tools::etcdctl::prepare(launch.ask) {
+        return action;
+    }
+
+    let call = ToolCall::new(launch.ask, launch.files);
+    let login = launch.files.root.as_ref().filter(|root| root.is_login);
+    let node = login.map(|root| root.hostname.clone());
+    let output = with_stored_files(launch.cluster, launch.files, |cluster| {
+        run_node_tool(cluster, node.as_ref(), &call)
+    });
+
+    let ToolOutput { out, err, status, takes, .. } = output.written(&call.cwd, launch.files);
+    ProgramAction::Ends(takes, out, err, status)
+}
+
+/// Returns the node that a tool acts on. In the terminal, that is the control plane node.
+pub(super) fn running_node(
+    cluster: &dyn ClusterAccess,
+    node: Option<&Str>,
+    call: &ToolCall,
+) -> Result<Str, ToolOutput> {
+    let name = &call.name;
+    let default = cluster.has_static_control_plane().then(|| cluster.control_plane_host());
+    let Some(node) = node.or(default) else {
+        let message = format!("{name} runs on a node: log in with `ssh NODE`");
+        return Err(ToolOutput::error(message, 127));
+    };
+
+    if !cluster.has_node(node) || !cluster.has_power(node) {
+        return Err(ToolOutput::error(format!("{name}: {node} is powered off"), 255));
+    }
+    Ok(node.clone())
+}
+
+/// Returns a tool's arguments.
+pub(super) fn arguments(call: &ToolCall) -> Vec<&str> {
+    call.args.iter().map(String::as_str).collect()
+}
+
+/// Formats a duration as systemd's and Docker's tools do, such as `5 minutes`.
+pub(super) fn in_words(duration: Duration) -> String {
+    const UNITS: [(i64, &str); 3] = [(86_400, "day"), (3_600, "hour"), (60, "minute")];
+
+    let seconds = duration.as_secs().max(0);
+    let (size, unit) =
+        UNITS.into_iter().find(|(size, _)| seconds >= *size).unwrap_or((1, "second"));
+    let count = seconds / size;
+    format!("{count} {unit}{}", if count == 1 { "" } else { "s" })
+}

@@ -1,0 +1,137 @@
+//! Lends the nodes' filesystems to the terminal's shells, and gives back what they change.
+
+use std::sync::Arc;
+
+use base::{BTreeMap, Str};
+use shell::files::{Mount, Root, Tree};
+use shell::{Files, Processes};
+
+use crate::ClusterAccess;
+
+/// The number of nodes that shells can use at once. The process table is full before that.
+const SLOTS: usize = 40;
+/// The directories of the control plane node that the terminal itself has, as in an exam.
+const SHARED: [&str; 3] = ["/etc/kubernetes", "/var/lib/etcd", "/var/lib/kubelet"];
+
+/// The node filesystems that shells use, by their index in [`Files::volumes`]. The first is always
+/// the control plane node's.
+#[derive(Clone, Default)]
+pub(super) struct NodeMounts {
+    slots: BTreeMap<usize, Slot>,
+    /// The slot that was assigned last.
+    last: usize,
+}
+
+#[derive(Clone)]
+struct Slot {
+    node: Str,
+    /// The files as they were handed to the shells.
+    files: Arc<Tree>,
+    /// Whether a process was using the slot when the shells last blocked.
+    is_held: bool,
+}
+
+/// The terminal's mounts, and the volumes with the files of the nodes in use.
+pub(super) struct NodeVolumes {
+    pub mounts: Vec<Mount>,
+    pub volumes: Vec<Arc<Tree>>,
+}
+
+impl Slot {
+    fn new(node: Str) -> Slot {
+        Slot { node, files: Arc::default(), is_held: false }
+    }
+}
+
+impl NodeMounts {
+    /// Frees the slots that no process uses.
+    pub fn release(&mut self, processes: &Processes) {
+        let roots = || processes.all().filter_map(|process| process.root.as_ref());
+        self.slots.retain(|index, slot| {
+            slot.is_held = roots().any(|root| root.mount.volume == *index);
+            slot.is_held
+        });
+    }
+
+    /// Returns the slot that a node has, or else the next free one.
+    fn assign(&mut self, node: &Str) -> Option<usize> {
+        if let Some((index, _)) = self.slots.iter().find(|(_, slot)| slot.node == *node) {
+            return Some(*index);
+        }
+
+        let mut candidates = (self.last + 1..SLOTS).chain(1..=self.last);
+        self.last =
+            candidates.find(|index| self.slots.get(index).is_none_or(|slot| !slot.is_held))?;
+        self.slots.insert(self.last, Slot::new(node.clone()));
+        Some(self.last)
+    }
+}
+
+/// Returns the current files of the nodes in use.
+pub(super) fn load(cluster: &mut dyn ClusterAccess) -> NodeVolumes {
+    let node = cluster.control_plane_host().clone();
+    let mut mounts = Vec::new();
+    if cluster.has_static_control_plane() && cluster.has_node(&node) && cluster.has_power(&node) {
+        cluster.workstation_mut().node_mounts.slots.insert(0, Slot::new(node));
+        mounts.extend(SHARED.map(|path| mount(path, 0)));
+    }
+
+    let mut volumes = vec![Arc::default(); SLOTS];
+    refresh(cluster, &mut volumes);
+    NodeVolumes { mounts, volumes }
+}
+
+fn refresh(cluster: &mut dyn ClusterAccess, volumes: &mut [Arc<Tree>]) {
+    let mut slots = std::mem::take(&mut cluster.workstation_mut().node_mounts.slots);
+    for (index, slot) in &mut slots {
+        if let Some(files) = cluster.node_files(&slot.node) {
+            slot.files = files;
+        }
+        volumes[*index] = slot.files.clone();
+    }
+    cluster.workstation_mut().node_mounts.slots = slots;
+}
+
+/// Gives the nodes the files that shells changed.
+pub(super) fn store(cluster: &mut dyn ClusterAccess, volumes: &[Arc<Tree>]) {
+    let mut changed = Vec::new();
+    for (index, slot) in &mut cluster.workstation_mut().node_mounts.slots {
+        if !Arc::ptr_eq(&slot.files, &volumes[*index]) {
+            slot.files = volumes[*index].clone();
+            changed.push(slot.clone());
+        }
+    }
+
+    for slot in changed {
+        cluster.set_node_files(&slot.node, slot.files);
+    }
+}
+
+/// Calls `act` while the nodes have the shells' latest files, and picks up what it changed.
+pub(crate) fn with_stored_files<R>(
+    cluster: &mut dyn ClusterAccess,
+    files: &mut Files<'_>,
+    act: impl FnOnce(&mut dyn ClusterAccess) -> R,
+) -> R {
+    store(cluster, files.volumes);
+    let result = act(cluster);
+    refresh(cluster, files.volumes);
+    result
+}
+
+/// Returns the root directory for a login on a node, or `None` if too many nodes are in use.
+pub(crate) fn log_in(
+    cluster: &mut dyn ClusterAccess,
+    files: &mut Files<'_>,
+    node: Str,
+) -> Option<Arc<Root>> {
+    let slot = with_stored_files(cluster, files, |cluster| {
+        cluster.workstation_mut().node_mounts.assign(&node)
+    })?;
+    Some(Arc::new(Root { mount: mount("", slot), hostname: node, is_login: true }))
+}
+
+fn mount(path: &str, volume: usize) -> Mount {
+    let sub_path = path.trim_start_matches('/').into();
+    Mount { path: path.into(), volume, sub_path, read_only: false, memory: false, capacity: None }
+}

@@ -1,0 +1,101 @@
+//! What the terminal's sessions print.
+
+use base::{Instant, Str};
+
+use crate::{ClusterAccess, Workstation};
+
+/// Output from a terminal session.
+#[derive(Clone, Debug, Default)]
+pub struct TerminalOutput {
+    /// The session number, starting at 0.
+    pub session: usize,
+    /// The printed text.
+    pub text: String,
+    /// Whether to clear the session's earlier output.
+    pub fresh: bool,
+    /// The number of the pager that shows the text, if any. Pagers are numbered from 1.
+    pub pager: Option<u32>,
+    /// Whether the session is waiting for input.
+    pub reads: bool,
+    /// The exit code, if the session has ended.
+    pub done: Option<i32>,
+    /// The last network request that the session sent since its previous output.
+    pub asked: Option<Box<Asked>>,
+}
+
+/// A request that a terminal command sent over the cluster network.
+#[derive(Clone, Debug)]
+pub struct Asked {
+    /// The time of the request.
+    pub at: Instant,
+    /// The client Pod as `namespace/name`, or empty for the terminal itself, which is outside the
+    /// cluster.
+    pub from: Str,
+    /// The requested URL.
+    pub url: Str,
+    /// The request's path and outcome.
+    pub trace: network::Trace,
+}
+
+impl Workstation {
+    /// Drains the output of all sessions.
+    pub fn take_printed(&mut self) -> Vec<TerminalOutput> {
+        let mut printed = std::mem::take(&mut self.printed);
+        for output in &mut printed {
+            output.reads = self.is_reading(output.session);
+        }
+        printed
+    }
+
+    fn is_reading(&self, session: usize) -> bool {
+        let terminal = session as u32;
+        self.sessions.lines.get(session).is_some_and(|line| line.reads)
+            || self.sessions.processes.is_at_prompt(terminal).is_some()
+            || self.docker.as_ref().is_some_and(|engine| engine.containers.reads(terminal))
+    }
+
+    /// Prints text. Even an empty one tells the host application whether the session reads input.
+    pub(crate) fn print(&mut self, session: usize, text: &str) {
+        self.print_paged(session, text, None);
+    }
+
+    /// Prints text that a pager may show. Returns the output that it has become part of.
+    pub(super) fn print_paged(
+        &mut self,
+        session: usize,
+        text: &str,
+        pager: Option<u32>,
+    ) -> &mut TerminalOutput {
+        let continues = self.printed.last().is_some_and(|last| {
+            last.session == session && last.pager == pager && last.done.is_none()
+        });
+        if !continues {
+            self.printed.push(TerminalOutput { session, pager, ..TerminalOutput::default() });
+        }
+
+        let output = self.printed.last_mut().expect("there is an output to continue");
+        output.text.push_str(text);
+        output
+    }
+
+    /// Clears a session's earlier output.
+    pub(super) fn clear_screen(&mut self, session: usize) {
+        self.printed.push(TerminalOutput { session, fresh: true, ..TerminalOutput::default() });
+    }
+
+    /// Attaches a network request to a session's output.
+    pub(super) fn note_asked(&mut self, session: usize, asked: Asked) {
+        self.print_paged(session, "", None).asked = Some(Box::new(asked));
+    }
+}
+
+/// Prints a session's last text, with its exit code.
+pub(super) fn end_session(
+    cluster: &mut dyn ClusterAccess,
+    session: usize,
+    text: &str,
+    status: i32,
+) {
+    cluster.note_session_end(session, status);
+    cluster.workstation_mut().print_paged(session, text, None).done = Some(status);
+}
