@@ -173,7 +173,7 @@ fn read_folder(
             read_folder(&path, &format!("{name}/"), ignore, files, room)?;
         } else if about.is_file() {
             let bytes = fs::read(&path).with_context(|| format!("reading {}", path.display()))?;
-            files.insert(name.into(), shell::bytes::text(&bytes).into());
+            files.insert(name.into(), base::bytes::text(&bytes).into());
         }
     }
     Ok(())

@@ -16,7 +16,7 @@ pub fn escape(text: &str) -> String {
     let text = text.replace(|c: char| c.is_control() && c != '\n' && c != '\t', "");
     // XML forbids these even as character references.
     let text = text.replace(['\u{fffe}', '\u{ffff}'], "\u{fffd}");
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+    base::xml::escape(&text)
 }
 
 /// Describes findings that share a cause, by their indexes. Without `page`, there are no links.

@@ -78,8 +78,7 @@ fn fill_nested(text: &str, know: &dyn Fn(&str) -> Known, depth: usize) -> String
         let (name, other) = split_default(inner);
         match know(name.strip_prefix('&').unwrap_or(name)) {
             Known::Value(value) if !value.is_empty() && name.starts_with('&') => {
-                let escaped = value.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
-                out.push_str(&escaped.replace('"', "&quot;").replace("{{", "&#123;&#123;"));
+                out.push_str(&base::xml::escape(&value).replace("{{", "&#123;&#123;"));
             }
             Known::Value(value) if !value.is_empty() => out.push_str(&value),
             Known::Value(_) => out.push_str(&fill_nested(other, know, depth + 1)),

@@ -1,6 +1,7 @@
 //! Which tags of an image exist, and patterns that select tags.
 
 use base::Str;
+use base::glob::{self, Wildcards};
 use base::words::edit_distance;
 
 use crate::names;
@@ -62,7 +63,7 @@ pub fn matches(pattern: &str, tag: &str) -> bool {
 
 /// Returns whether `text` equals a pattern, in which a trailing `*` stands for any suffix.
 pub(crate) fn matches_wildcard(pattern: &str, text: &str) -> bool {
-    pattern.strip_suffix('*').map_or(pattern == text, |prefix| text.starts_with(prefix))
+    glob::matches_with(Wildcards::TrailingStar, pattern, text)
 }
 
 /// Returns the version in a tag (`1.27` for `v1.27-alpine`), or an empty string.

@@ -1,8 +1,9 @@
 //! Reads the command lines of `node`, `npm` and `yarn`.
 
 use api::json::Json;
+use base::path::base_name;
 use base::{Duration, Str};
-use shell::files::{Files, base_name, join};
+use shell::files::{Files, join};
 use shell::{Ask, Env, ProgramAction};
 
 use super::message::Message;

@@ -9,8 +9,9 @@
 mod install;
 
 use api::json::Json;
+use base::path::base_name;
 use base::words::shell_quote;
-use shell::files::{Files, Why, base_name, join};
+use shell::files::{Files, Why, join};
 use shell::{Ask, Env, ProgramAction};
 
 use super::command::{fails, prints};

@@ -5,8 +5,9 @@
 pub mod etcdctl;
 pub mod options;
 
+use base::path::base_name;
 use base::{BTreeMap, Duration, Str};
-use shell::files::{base_name, join};
+use shell::files::join;
 use shell::{Ask, Env, Files};
 
 use crate::resolve::ImageContext;

@@ -343,7 +343,7 @@ impl shell::Host for ContainerHost<'_> {
     }
 
     fn command(&mut self, ask: &Ask<'_>, files: &mut Files<'_>) -> Option<ProgramAction> {
-        let name = shell::files::base_name(&ask.words[0]);
+        let name = base::path::base_name(&ask.words[0]);
         if node_tools::is_available(ask.words, self.image_context, &ask.process.cwd, files) {
             if let Some(action) = node_tools::etcdctl::prepare(ask) {
                 return Some(action);

@@ -9,12 +9,12 @@ use std::sync::Arc;
 
 use api::core::v1::Container;
 use api::evidence::PullError;
+use base::path::base_name;
 use base::{BTreeMap, Duration, Str};
 use images::ScenarioImage;
 use images::pull::Repository;
 use images::tags::Tags;
 pub use images::{Reference, hex};
-use shell::files::base_name;
 use software::behavior::Behavior;
 
 use super::program::Program;

@@ -4,12 +4,12 @@ use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 
 use api::evidence::{Detail, FileError};
+use base::path::base_name;
 use base::{Duration, Str};
 use images::address::is_loopback;
 use images::fill::{Known, fill};
 use images::tags::version;
 use images::{Condition, Listener};
-use shell::files::base_name;
 use shell::{Env, Script};
 
 use crate::database::client::Ask;

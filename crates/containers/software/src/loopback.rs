@@ -1,8 +1,8 @@
 //! Recognizes a command line or source file that binds an unknown server to the loopback interface.
 
+use base::path::base_name;
 use images::address::is_loopback;
 use shell::Env;
-use shell::files::base_name;
 
 use crate::server::Server;
 

@@ -12,6 +12,7 @@ mod wget;
 
 use std::sync::Arc;
 
+use base::path::base_name;
 use base::{Duration, Str};
 use network::resolver::{ResolvConf, in_hosts_file};
 use network::trace::HopKind;
@@ -19,7 +20,7 @@ use network::{
     Call, HttpRequest, HttpResponse, IpAddr, Origin, Outcome, Payload, Protocol, Response,
     SocketAddr, To, Trace, Trust,
 };
-use shell::files::{Files, base_name, join};
+use shell::files::{Files, join};
 use shell::parse::CONNECT;
 use shell::{Ask, Script, tools};
 
@@ -181,7 +182,7 @@ pub fn raw(response: &network::HttpResponse, head_only: bool) -> String {
     let mut out = format!("HTTP/1.1 {} {}\r\n", response.status, response.reason());
     response.headers.iter().for_each(|(name, value)| out += &format!("{name}: {value}\r\n"));
     if response.header("Content-Length").or(response.header("Transfer-Encoding")).is_none() {
-        out += &format!("Content-Length: {}\r\n", shell::bytes::len(&response.body));
+        out += &format!("Content-Length: {}\r\n", base::bytes::len(&response.body));
     }
     out += "\r\n";
     if !head_only {

@@ -4,10 +4,10 @@
 //! changed ConfigMap are visible with any image. It never shows anything that came from a Secret.
 
 use base::Str;
+use base::posix_regex::Regex;
 use network::{HttpRequest, HttpResponse, IpAddr};
 use shell::Env;
 use shell::files::Files;
-use shell::regex::Regex;
 
 use crate::server::typed;
 

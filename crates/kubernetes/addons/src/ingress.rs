@@ -188,8 +188,7 @@ impl IngressController {
         self.note_rule("Ingress", &route.ingress, &route.host, &route.path);
 
         let declared = request.header("Content-Length").and_then(|size| size.parse().ok());
-        if declared.unwrap_or_else(|| shell::bytes::len(&request.body) as u64)
-            > route.body_bytes_max
+        if declared.unwrap_or_else(|| base::bytes::len(&request.body) as u64) > route.body_bytes_max
         {
             return respond(page::error(413));
         }

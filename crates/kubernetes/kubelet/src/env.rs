@@ -7,13 +7,12 @@
 //!   which get the Services that existed when the container started.
 //! - `fileKeyRef` is not supported.
 
-use base::BTreeSet;
+use base::{BTreeSet, Instant, Str};
 
 use api::core::v1::{ConfigMap, Container, EnvVar, Pod, ResourceFieldSelector, Secret, Service};
 use api::expansion::expand;
 use api::object::Key;
 use api::{Map, Quantity};
-use base::{Instant, Str};
 
 use crate::refs::{Known, Name, References};
 use crate::worker::container;
@@ -217,7 +216,7 @@ fn reference(source: &Source<'_>, spec: &Container, var: &EnvVar) -> Result<Opti
 
 /// Converts bytes to the shell's text representation.
 pub(crate) fn text(bytes: &[u8]) -> Str {
-    shell::bytes::text(bytes).into()
+    base::bytes::text(bytes).into()
 }
 
 /// Resolves a downward API `fieldRef`.

@@ -194,7 +194,7 @@ impl Kubelet {
 
         if let Some(victim) = victim {
             let name =
-                runtime::images::base_name(victim.set.title.split(' ').next().unwrap_or_default());
+                base::path::base_name(victim.set.title.split(' ').next().unwrap_or_default());
             let pid = 2_000 + base::fnv::fnv64a(victim.id.as_bytes()) % 30_000;
             let text = format!("System OOM encountered, victim process: {name}, pid: {pid}");
             self.node_event_of("Warning", "SystemOOM", text);

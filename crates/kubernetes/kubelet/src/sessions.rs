@@ -8,9 +8,8 @@
 
 use api::json::Json;
 use api::object::Key;
-use base::{Instant, Str};
+use base::{Instant, Str, bytes};
 use network::{Call, IpAddr, Origin, Outcome, Payload, Response, To, Trace};
-use shell::bytes;
 
 use crate::env;
 use crate::kubelet::Kubelet;

@@ -132,9 +132,10 @@ fn escape(style: &str, text: &str) -> String {
     let mut out = String::new();
     for c in text.chars() {
         let _ = match (style, c) {
-            ("html", '<') => out.write_str("&lt;"),
-            ("html", '>') => out.write_str("&gt;"),
-            ("html", '&') => out.write_str("&amp;"),
+            ("html", '<' | '>' | '&') => {
+                base::xml::push_escaped(&mut out, c);
+                Ok(())
+            }
             ("html", '"' | '\'') => write!(out, "&#{};", c as u32),
             ("js", '\\' | '"' | '\'') => write!(out, "\\{c}"),
             ("js", '<' | '>' | '&' | '=' | '\0'..' ') => write!(out, "\\u{:04X}", c as u32),

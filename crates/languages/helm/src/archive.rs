@@ -1,9 +1,9 @@
 //! Converts between a chart's files and an archive.
 
+use archives::tar::{self, Member};
+use archives::{Error, gzip, zip};
+use base::inode::{Kind, Node};
 use base::{Str, bytes};
-use shell::archive::tar::{self, Member};
-use shell::archive::{Error, gzip, zip};
-use shell::files::{Kind, Node};
 
 use crate::{Files, Ignore};
 

@@ -169,7 +169,7 @@ impl Args<'_> {
     }
 
     fn bytes(&self, at: usize) -> Result<Vec<u8>, String> {
-        self.text(at).map(shell::bytes::bytes)
+        self.text(at).map(base::bytes::bytes)
     }
 
     fn int(&self, at: usize) -> Result<i64, String> {

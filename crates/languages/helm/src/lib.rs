@@ -28,12 +28,12 @@ use std::fmt;
 
 use base::{BTreeMap, Str};
 
+pub use base::bytes;
 pub use capabilities::{Capabilities, HELM_VERSION};
 pub use chart::Chart;
 pub use ignore::Ignore;
 pub use manifests::{Manifest, split};
 pub use render::{Lookup, Options, Rendered, check_release_name, computed_values, crds, render};
-pub use shell::bytes;
 pub use values::{SetKind, Values};
 
 /// File contents by relative path, such as `templates/service.yaml`. Binary contents are encoded

@@ -3,6 +3,7 @@
 //! Known deviations:
 //! - Unicode classes such as `\pL` match only ASCII characters.
 
+use base::glob::{self, Dialect};
 use regex_lite::Regex;
 
 const COMPILED_BYTES_MAX: usize = 1 << 20;
@@ -14,23 +15,7 @@ pub fn regex(pattern: &str) -> Result<Regex, String> {
 
 /// Compiles a glob for whole paths. `*` and `?` stop at slashes, `**` doesn't, and `{a,b}` is a choice.
 pub fn glob(pattern: &str) -> Result<Regex, String> {
-    let (mut out, mut chars, mut depth) = (String::from("^"), pattern.chars().peekable(), 0);
-    while let Some(c) = chars.next() {
-        depth += i32::from(c == '{') - i32::from(c == '}');
-        match c {
-            '*' if chars.next_if_eq(&'*').is_some() => out.push_str(".*"),
-            '*' => out.push_str("[^/]*"),
-            '?' => out.push_str("[^/]"),
-            '{' => out.push_str("(?:"),
-            '}' => out.push(')'),
-            ',' if depth > 0 => out.push('|'),
-            '[' if chars.next_if_eq(&'!').is_some() => out.push_str("[^"),
-            '\\' => out.extend(chars.next().map(|c| regex_lite::escape(&c.to_string()))),
-            '.' | '+' | '(' | ')' | '|' | '$' => out.extend(['\\', c]),
-            _ => out.push(c),
-        }
-    }
-    regex(&(out + "$"))
+    regex(&glob::to_regex(Dialect::Helm, pattern))
 }
 
 #[cfg(test)]

@@ -1,11 +1,10 @@
 //! One revision of a release, in the format in which Helm stores it in a Secret.
 
 use api::Json;
-use base::Instant;
+use archives::gzip;
+use base::{Instant, bytes};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use shell::archive::gzip;
-use shell::bytes;
 
 use crate::{Chart, Files, Manifest, Rendered, Values, archive, items, text};
 

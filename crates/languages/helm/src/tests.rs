@@ -173,7 +173,7 @@ fn archives_round_trip_and_dangerous_ones_are_rejected() {
     let chart = files(&[("templates/a.yaml", "kind: Pod")]);
     assert_eq!(archive::unpack(&archive::pack("demo", &chart)), Ok(chart.clone()));
     assert!(archive::unpack(&archive::pack("demo/..", &chart)).unwrap_err().contains("outside"));
-    let huge = shell::archive::gzip::compress(&vec![0; archive::UNPACKED_BYTES_MAX + 1]);
+    let huge = archives::gzip::compress(&vec![0; archive::UNPACKED_BYTES_MAX + 1]);
     assert!(archive::unpack(&huge).unwrap_err().contains("32 MiB"));
 }
 

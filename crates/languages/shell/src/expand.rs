@@ -1,13 +1,13 @@
 //! Word expansion: parameters, command substitution, arithmetic, field splitting and globbing.
 
-use base::Str;
+use base::{Str, glob};
 
 use crate::arithmetic::{ArithmeticVariables, sum};
 use crate::braces::expand_braces;
 use crate::files::{MISSING, join};
 use crate::parse::{Piece, Var, Word};
 use crate::process::{Process, Value};
-use crate::text::{EXPANSION_BYTES_MAX, fits, has_wildcard, literal, replace, strip, unquoted};
+use crate::text::{EXPANSION_BYTES_MAX, replace, strip};
 use crate::vm::World;
 
 /// The maximum number of words that a command can expand to.
@@ -102,7 +102,7 @@ impl Process {
     pub(crate) fn pattern(&mut self, word: &Word, world: &mut World<'_>) -> String {
         let expand_piece = |process: &mut Process, piece: &Piece, world: &mut World<'_>| {
             let text = process.values(piece, world).join(" ");
-            if is_quoted(piece) { literal(&text) } else { text }
+            if is_quoted(piece) { glob::escape(&text) } else { text }
         };
         word.iter().map(|piece| expand_piece(self, piece, world)).collect()
     }
@@ -311,14 +311,14 @@ impl Process {
                     self.fatal_error("sh", "Argument list too long");
                     return Vec::new();
                 }
-                if has_wildcard(&pattern) && !self.flags.no_glob {
+                if glob::has_wildcard(&pattern) && !self.flags.no_glob {
                     let found = self.glob(&pattern, world);
                     if !found.is_empty() || self.flags.null_glob {
                         out.extend(found);
                         continue;
                     }
                 }
-                out.push(unquoted(&pattern));
+                out.push(glob::unescape(&pattern));
             }
         }
         out
@@ -344,7 +344,7 @@ impl Process {
             match piece {
                 Piece::Text(text, true) => {
                     fields.some |= !has_all || !text.is_empty();
-                    fields.add(&literal(text));
+                    fields.add(&glob::escape(text));
                 }
                 Piece::Text(text, false) if splits_text => fields.split(text, separators),
                 Piece::Text(text, false) if i == 0 && text.starts_with('~') => {
@@ -364,7 +364,7 @@ impl Process {
                         }
                         if is_quoted(piece) {
                             fields.some = true;
-                            fields.add(&literal(value));
+                            fields.add(&glob::escape(value));
                         } else {
                             fields.split(value, separators);
                         }
@@ -400,8 +400,8 @@ impl Process {
             let mut next = Vec::new();
             for dir in &found {
                 let glue = if dir.is_empty() || dir.ends_with('/') { "" } else { "/" };
-                if !has_wildcard(part) {
-                    let path = format!("{dir}{glue}{}", unquoted(part));
+                if !glob::has_wildcard(part) {
+                    let path = format!("{dir}{glue}{}", glob::unescape(part));
                     if world.files.link(&join(&self.cwd, &path)).is_some() {
                         next.push(path);
                     }
@@ -409,7 +409,7 @@ impl Process {
                 }
                 let hidden = part.starts_with('.');
                 for name in world.files.list(&world.files.real_path(&join(&self.cwd, dir))) {
-                    if fits(part, &name) && name.starts_with('.') == hidden {
+                    if glob::matches(part, &name) && name.starts_with('.') == hidden {
                         next.push(format!("{dir}{glue}{name}"));
                     }
                 }

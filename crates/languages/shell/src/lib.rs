@@ -8,7 +8,6 @@
 //! - A command substitution runs before the rest of its command is expanded, even in a default value that isn't used.
 //! - Job control is limited to `&`, `wait` and `kill`.
 
-pub mod archive;
 mod arithmetic;
 mod braces;
 mod cause;
@@ -20,7 +19,6 @@ mod guess;
 mod lex;
 pub mod parse;
 pub mod process;
-pub mod regex;
 mod step;
 pub mod terminal;
 pub mod text;
@@ -31,7 +29,8 @@ mod vm;
 #[cfg(test)]
 mod tests;
 
-pub use base::bytes;
+pub use archives as archive;
+pub use base::{bytes, posix_regex as regex};
 pub use files::Files;
 pub use getopt::parse_options;
 pub use guess::Basis;

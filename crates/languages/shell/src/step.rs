@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use base::Str;
+use base::{Str, glob};
 
 use crate::arithmetic::sum;
 use crate::commands::{condition, load};
@@ -10,7 +10,6 @@ use crate::expand::ProcessVariables;
 use crate::files::join;
 use crate::parse::{Code, Fork, Part, Redirect, Simple, Target, Var, Word, compile};
 use crate::process::{Handle, Process, Running, Until, Value, Variable, Wait};
-use crate::text::fits;
 use crate::vm::{BYTES_PER_INSTRUCTION, Processes, ReadResult, World};
 
 impl Processes {
@@ -139,7 +138,7 @@ impl Processes {
             }
             Code::Unless(word, patterns, way) => {
                 let word = process.text(word, world);
-                let hit = patterns.iter().any(|p| fits(&process.pattern(p, world), &word));
+                let hit = patterns.iter().any(|p| glob::matches(&process.pattern(p, world), &word));
                 process.guesses.end_test();
                 process.guesses.branch();
                 if !hit {
@@ -644,7 +643,7 @@ impl Test<'_, '_> {
             }
             "=" | "==" | "!=" => {
                 let pattern = self.process.pattern(&third, self.world);
-                fits(&pattern, &first) == (op != "!=")
+                glob::matches(&pattern, &first) == (op != "!=")
             }
             "=~" => {
                 let pattern = self.process.expression(&third, self.world);
@@ -658,7 +657,7 @@ impl Test<'_, '_> {
     }
 
     fn matches(&mut self, text: &str, pattern: &str) -> bool {
-        let regex = crate::regex::Regex::new(pattern, false)
+        let regex = base::posix_regex::Regex::new(pattern, false)
             .map_err(|why| self.regex_error = Some(why))
             .ok();
         let found = regex.and_then(|regex| regex.find(text));

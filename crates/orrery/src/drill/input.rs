@@ -115,7 +115,7 @@ fn kustomize(folder: &Path) -> Result<String> {
     let mut config = Config { nodes: 0, parts: Components::API_SERVER, ..Config::default() };
     for file in found.iter().filter(|path| path.is_file()) {
         // A generator copies its files byte for byte.
-        let contents = shell::bytes::text(&files::read_bytes(file)?);
+        let contents = base::bytes::text(&files::read_bytes(file)?);
         config.files.push((inside(file).into(), contents.into()));
     }
     let mut cluster = Cluster::new(config);

@@ -70,7 +70,7 @@ impl<'a> CourseFiles<'a> {
 
     /// Returns a file's bytes, if it has been downloaded.
     pub fn bytes(&self, path: &str) -> Option<Vec<u8>> {
-        self.contents(path).map(|contents| shell::bytes::bytes(&contents).to_vec())
+        self.contents(path).map(|contents| base::bytes::bytes(&contents).to_vec())
     }
 
     /// Returns a file in the workspace's byte encoding, if it has been downloaded.
@@ -89,7 +89,7 @@ impl course::Files for CourseFiles<'_> {
 
     fn read(&self, path: &str) -> Option<String> {
         let contents = self.contents(path)?;
-        Some(manifest::read_text(&shell::bytes::bytes(&contents)).unwrap_or(contents))
+        Some(manifest::read_text(&base::bytes::bytes(&contents)).unwrap_or(contents))
     }
 
     fn failure(&self, path: &str) -> Option<String> {

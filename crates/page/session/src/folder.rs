@@ -59,7 +59,7 @@ impl Folder {
                 && [".tgz", ".gz", ".tar", ".zip"].iter().any(|end| path.ends_with(end))
         });
         if let Some((path, packed)) = archive {
-            match archive::unpack_as_folder(&helm::bytes::bytes(packed)) {
+            match archive::unpack_as_folder(&base::bytes::bytes(packed)) {
                 Ok(files) => {
                     let stem = path.split('.').next().unwrap_or_default().into();
                     folder.name = Chart::load(&files).map_or(stem, |chart| chart.name().into());
@@ -371,7 +371,7 @@ mod tests {
     #[test]
     fn an_archive_opens_at_its_values() {
         let files = Folder::from(dropped(&[CHART, ("values.yaml", "")])).files;
-        let packed = helm::bytes::text(&archive::pack("x", &files));
+        let packed = base::bytes::text(&archive::pack("x", &files));
         let (folder, first) = Folder::open(dropped(&[("x-1.0.0.tgz", &packed)])).unwrap();
         assert_eq!(
             (folder.name.as_str(), folder.files.len(), first.as_str()),

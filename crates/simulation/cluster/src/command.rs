@@ -74,7 +74,7 @@ pub enum Command {
         stream: u32,
         /// The channel number.
         channel: u8,
-        /// The bytes, encoded as text by [`runtime::bytes`].
+        /// The bytes, encoded as text by [`base::bytes`].
         text: Str,
     },
     /// Closes a stream from the client side.
@@ -357,7 +357,7 @@ mod tests {
     #[test]
     fn downloads_round_trip() {
         for result in [
-            Downloaded::Bytes(runtime::bytes::text(b"a\n\xff").into()),
+            Downloaded::Bytes(base::bytes::text(b"a\n\xff").into()),
             Downloaded::Failed(DownloadError::Status(404)),
             Downloaded::Failed(DownloadError::Cors),
             Downloaded::Omitted { digest: "0f".into(), header: Str::new() },
@@ -413,7 +413,7 @@ mod tests {
     fn stream_commands_round_trip() {
         let path = "/api/v1/namespaces/a/pods/b/exec?command=sh&tty=true".into();
         check(Command::Open { path, who: Str::new() });
-        let text = runtime::bytes::text(b"ls\n\x04\xff\0");
+        let text = base::bytes::text(b"ls\n\x04\xff\0");
         check(Command::Feed { stream: 3, channel: 0, text: text.into() });
         check(Command::Close(3));
     }

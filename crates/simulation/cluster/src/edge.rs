@@ -378,7 +378,7 @@ impl Cluster {
                 }
             }
             Command::Feed { stream, channel, text } => {
-                self.write_stream(*stream, *channel, &runtime::bytes::bytes(text));
+                self.write_stream(*stream, *channel, &base::bytes::bytes(text));
             }
             Command::Close(stream) => self.end_stream(*stream),
             Command::Http { method, path, content_type, body, who } => {

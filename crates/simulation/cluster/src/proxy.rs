@@ -38,7 +38,7 @@ pub(crate) fn call_to_target(request: &HttpRequest, forward: &Forward) -> Result
         outgoing.tls = url.starts_with("https:");
         outgoing.headers =
             request.headers.iter().filter(|(name, _)| is_forwarded(name)).cloned().collect();
-        outgoing.body = runtime::bytes::text(&request.body).into();
+        outgoing.body = base::bytes::text(&request.body).into();
     }
     Ok(call)
 }
@@ -74,7 +74,7 @@ pub(crate) fn response_of(request: &HttpRequest, trace: &Trace) -> Response {
 pub(crate) fn api_response(response: &HttpResponse) -> Response {
     let mut headers = response.headers.clone();
     headers.retain(|(name, _)| !name.eq_ignore_ascii_case("transfer-encoding"));
-    Response { code: response.status, headers, body: runtime::bytes::bytes(&response.body) }
+    Response { code: response.status, headers, body: base::bytes::bytes(&response.body) }
 }
 
 fn unreachable(request: &HttpRequest, reason: &str) -> Response {

@@ -4,9 +4,8 @@
 //! recorded in the input log for replay. Reading output has no effect on the simulation.
 
 use apiserver::http::{HttpAnswer, HttpRequest, Response};
-use base::{BTreeMap, Str};
+use base::{BTreeMap, Str, bytes};
 use client::{Input, Outbox};
-use runtime::bytes;
 
 use crate::edge::{plain, refused};
 use crate::parked::{ApiRequest, ParkedId, ParkedResult};

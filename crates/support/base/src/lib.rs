@@ -4,10 +4,14 @@
 pub mod bytes;
 pub mod diff;
 pub mod fnv;
+pub mod glob;
 pub mod go_regex;
+pub mod inode;
 pub mod intern;
 mod list;
 pub mod ordered;
+pub mod path;
+pub mod posix_regex;
 pub mod rng;
 mod sharded;
 pub mod shared;
@@ -18,6 +22,7 @@ pub mod time;
 mod uid_map;
 pub mod url;
 pub mod words;
+pub mod xml;
 
 pub use arcstr::{ArcStr as Str, literal as lit};
 pub use intern::intern;

@@ -110,8 +110,3 @@ pub fn written_file(command: &str) -> Option<&str> {
     let (path, _) = command.lines().next()?.split_once("cat > ")?.1.split_once(" <<")?;
     Some(path.trim_start_matches("~/").trim_matches('\''))
 }
-
-/// Returns the last component of a path.
-pub(crate) fn file_name(path: &str) -> &str {
-    path.rsplit('/').next().unwrap_or(path)
-}

@@ -12,13 +12,14 @@ mod verdict;
 
 use std::collections::VecDeque;
 
+use base::path::base_name;
 use base::{BTreeMap, BTreeSet};
 use i18n::t;
 use protocol::{ChapterEntry, ChapterReport, CommandReport, CommandResult};
 use scenario::Scenario;
 
 use crate::commands::{self, Interaction};
-use crate::files::{Files, MemoryFiles, file_name, has_extension};
+use crate::files::{Files, MemoryFiles, has_extension};
 use crate::markdown::has_exercises;
 use crate::settings::has_both_files;
 use actions::Action;
@@ -182,10 +183,10 @@ impl Check {
     /// Returns a note for each image or other media file that a command names.
     fn media_assumptions(&self, command: &str) -> Vec<String> {
         let words = command.split(|c: char| c.is_whitespace() || "='\"<@".contains(c));
-        let mut names: Vec<&str> = words.map(file_name).collect();
+        let mut names: Vec<&str> = words.map(base_name).collect();
         names.retain(|name| {
             has_extension(name, &MEDIA_EXTENSIONS)
-                && self.files.paths().iter().any(|path| file_name(path) == *name)
+                && self.files.paths().iter().any(|path| base_name(path) == *name)
         });
         names.into_iter().map(|name| t!("course-check-empty-media", name)).collect()
     }
@@ -196,9 +197,9 @@ impl Check {
 
     fn save(&mut self, name: &str, text: &str) {
         if self.count_placeholders(text) > 0 {
-            self.student_files.insert(file_name(name).to_owned());
+            self.student_files.insert(base_name(name).to_owned());
         } else {
-            self.student_files.remove(file_name(name));
+            self.student_files.remove(base_name(name));
             self.player.save(name, text);
         }
     }
@@ -216,12 +217,12 @@ impl Check {
         self.output.clear();
         self.count_placeholders(&command);
         if let Some(name) = commands::edited_file(&command) {
-            self.student_files.insert(file_name(&name).to_owned());
+            self.student_files.insert(base_name(&name).to_owned());
         }
 
         let interaction = commands::interaction(&command);
         let unwritten = commands::applied_file(&command).filter(|name| {
-            self.student_files.contains(file_name(name)) && !self.player.has_file(name)
+            self.student_files.contains(base_name(name)) && !self.player.has_file(name)
         });
         let is_dropped = terminal::paste::script(&command).is_ok_and(|script| script.is_empty());
         let obstacle = match interaction {

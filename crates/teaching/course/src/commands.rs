@@ -4,6 +4,7 @@ mod placeholder;
 mod transcript;
 
 use api::Json;
+use base::path::base_name;
 use terminal::paste::{self, Open};
 
 pub(crate) use placeholder::is_random_suffix;
@@ -11,7 +12,7 @@ pub use placeholder::{has_placeholder, named_placeholders};
 pub use transcript::Transcript;
 pub(crate) use transcript::{is_output, strip_prompt};
 
-use crate::files::{file_name, is_among, is_yaml};
+use crate::files::{is_among, is_yaml};
 
 /// Programs that courses often use, besides those that the terminal has or has a hint for.
 const OTHER_PROGRAMS: &str = "oc kustomize docker podman docker-compose kops ibmcloud vagrant skaffold tilt velero \
@@ -157,7 +158,7 @@ pub(crate) fn opens_shell(command: &str) -> bool {
     let is_attached = words.iter().any(|word| is_among(word, "-it -ti -i --stdin --tty"));
     let program = words.iter().skip_while(|word| **word != "--").nth(1).or(words.last());
     let has_script = words.iter().skip_while(|word| **word != "--").any(|word| *word == "-c");
-    let runs_shell = program.is_some_and(|program| is_among(file_name(program), SHELLS));
+    let runs_shell = program.is_some_and(|program| is_among(base_name(program), SHELLS));
 
     match words[..] {
         ["ssh", _] | ["ssh", "-i", _, _] | ["minikube", "ssh"] => true,

@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 
 use base::BTreeMap;
+use base::path::base_name;
 use i18n::t;
 
 /// The names of a folder's own page, without the extension, in lowercase.
@@ -169,13 +170,9 @@ pub(crate) fn parent(path: &str) -> &str {
     path.rsplit_once('/').map_or("", |(folder, _)| folder)
 }
 
-pub(crate) fn file_name(path: &str) -> &str {
-    path.rsplit_once('/').map_or(path, |(_, name)| name)
-}
-
 /// Returns the file name without its extension.
 pub(crate) fn stem(path: &str) -> &str {
-    let name = file_name(path);
+    let name = base_name(path);
     name.rsplit_once('.').map_or(name, |(stem, _)| stem)
 }
 

@@ -1,12 +1,11 @@
 //! Finds the directories that a course's commands expect, from the paths that they name.
 
+use base::path::base_name;
 use protocol::TextNode;
 
 use crate::chapter::leaves;
 use crate::commands;
-use crate::files::{
-    FileIndex, Files, ancestors, file_name, is_markdown, is_yaml, join, page_path, parent,
-};
+use crate::files::{FileIndex, Files, ancestors, is_markdown, is_yaml, join, page_path, parent};
 
 /// The most paths and candidate folders that are compared.
 const COMPARED_MAX: usize = 100;
@@ -99,7 +98,7 @@ fn candidates(index: &FileIndex<'_>, path: &str, mentions: &[String]) -> Vec<Str
 /// Returns whether `kubectl apply -f .` would find something in a folder.
 fn has_manifests(index: &FileIndex<'_>, folder: &str) -> bool {
     let is_manifest = |path: &&str| {
-        let is_configuration = file_name(path).starts_with(['.', '_'])
+        let is_configuration = base_name(path).starts_with(['.', '_'])
             || *path == "mkdocs.yml"
             || crate::SETTINGS_FILES.contains(path);
         parent(path) == folder && is_yaml(path) && !is_configuration

@@ -4,10 +4,11 @@ mod file_order;
 mod inferences;
 mod tables;
 
+use base::path::base_name;
 use i18n::t;
 use protocol::ChapterEntry;
 
-use crate::files::{FileIndex, Files, file_name, page_path};
+use crate::files::{FileIndex, Files, page_path};
 use crate::generator::Generator;
 use crate::markdown::Templates;
 use crate::settings::Settings;
@@ -111,7 +112,7 @@ fn inferred_contents(index: &FileIndex<'_>) -> Vec<ChapterEntry> {
 
 /// Converts a path such as `labs/03-rolling_updates/README.md` to "Rolling updates".
 pub(crate) fn title_from_path(path: &str) -> String {
-    let page = file_name(page_path(path));
+    let page = base_name(page_path(path));
     if page.is_empty() {
         return t!("course-overview").into();
     }

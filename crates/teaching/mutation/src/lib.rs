@@ -17,6 +17,7 @@ mod widen;
 
 use api::Json;
 use base::BTreeSet;
+use base::glob::{self, Wildcards};
 use scenario::{Finding, Invalid, Scenario, Step, TimelineEvent, catalog};
 
 use statement::Statement;
@@ -166,7 +167,11 @@ impl Report {
             };
 
             reported.push(name);
-            match step.accepted.iter().position(|entry| matches_pattern(&entry.change, name)) {
+            match step
+                .accepted
+                .iter()
+                .position(|entry| glob::matches_with(Wildcards::Star, &entry.change, name))
+            {
                 Some(index) => {
                     self.accepted += 1;
                     self.matched.insert((step.name.clone(), index));
@@ -265,15 +270,4 @@ fn is_part_of(name: &str, whole: &str) -> bool {
     name.strip_prefix(whole).is_some_and(|rest| {
         rest.is_empty() || (whole.starts_with("drop ") && rest.starts_with(['.', '[', ' ']))
     })
-}
-
-/// Matches a name against a pattern in which `*` stands for any text.
-fn matches_pattern(pattern: &str, name: &str) -> bool {
-    let Some((prefix, pattern)) = pattern.split_once('*') else { return pattern == name };
-    let (middle, suffix) = pattern.rsplit_once('*').unwrap_or(("", pattern));
-    let rest = name.strip_prefix(prefix).and_then(|rest| rest.strip_suffix(suffix));
-    rest.and_then(|rest| {
-        middle.split('*').try_fold(rest, |rest, part| Some(rest.split_once(part)?.1))
-    })
-    .is_some()
 }

@@ -380,7 +380,7 @@ fn register_files(image: &mut Image, parent: &Image) -> u64 {
             continue;
         }
 
-        let name = runtime::images::base_name(path);
+        let name = base::path::base_name(path);
         if shell::commands::knows(name) || runtime::net::knows(name) {
             image.tools.insert(0, (name.into(), true));
         } else {

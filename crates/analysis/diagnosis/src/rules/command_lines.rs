@@ -2,6 +2,7 @@
 
 use api::core::v1::Container;
 use base::Str;
+use base::path::base_name;
 use i18n::t;
 
 const SHELLS: [&str; 6] = ["sh", "bash", "ash", "dash", "zsh", "ksh"];
@@ -93,10 +94,6 @@ fn flaw_of(container: &Container, command: &[Str], args: &[Str]) -> Option<Flaw>
         let index = words.iter().position(|word| refers_to(word, &variable.name))?;
         at(index, t!("why-command-variable", name, variable = variable.name))
     })
-}
-
-fn base_name(path: &str) -> &str {
-    path.rsplit('/').next().unwrap_or(path)
 }
 
 /// Returns the index of the first word after the script of `sh -c`, if the script reads none of them.

@@ -3,8 +3,9 @@
 use std::sync::Arc;
 
 use base::Str;
+use base::path::base_name;
 use shell::Env;
-use shell::files::{Mount, User, base_name};
+use shell::files::{Mount, User};
 use software::stand_in::PublicConfig;
 
 use crate::guesses::is_strict;

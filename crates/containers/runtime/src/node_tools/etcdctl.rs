@@ -1,7 +1,7 @@
 //! The part of `etcdctl` that runs in the calling shell: reading stdin and repeating a keep-alive.
 
 use base::Str;
-use shell::files::base_name;
+use base::path::base_name;
 use shell::{Ask, ProgramAction, compile};
 
 use super::options::Options;

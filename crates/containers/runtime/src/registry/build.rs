@@ -5,10 +5,10 @@
 
 use std::sync::Arc;
 
+use base::path::base_name;
 use base::{Duration, Str};
 use images::tags::Tags;
 use images::{Contents, Description, RequiredEnv};
-use shell::files::base_name;
 use software::behavior::{Behavior, ProgramKind};
 use software::server::{DefaultResponse, Server};
 

@@ -1,9 +1,10 @@
 //! Starts the programs that a Dockerfile has added to an image.
 
 use api::evidence::{Detail, FileError};
+use base::path::base_name;
 use base::{Duration, Str};
 use shell::commands::{INSTALLED, is_shell, script_file};
-use shell::files::{Node, base_name, join};
+use shell::files::{Node, join};
 use software::invocation::ProcessEnv;
 
 use super::context::{BINARY, ImageContext, not_found, wrappers};

@@ -1,6 +1,6 @@
 //! Runs an image's entrypoint script when a command or another script calls it.
 
-use shell::files::base_name;
+use base::path::base_name;
 use software::invocation::Tree;
 
 use super::context::{ImageContext, wrappers};

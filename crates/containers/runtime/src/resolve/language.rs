@@ -5,7 +5,7 @@
 //! - JavaScript gets here only if it's described, or for an old submission (`guesses_code`).
 
 use base::Str;
-use shell::files::base_name;
+use base::path::base_name;
 use software::file_server;
 use software::invocation::{ProcessEnv, ProgramAction, ends};
 

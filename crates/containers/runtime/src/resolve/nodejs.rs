@@ -1,8 +1,9 @@
 //! Decides whether a command line runs on the simulator's Node.js, or stays described or assumed.
 
 use base::Str;
+use base::path::base_name;
 use nodejs::Installation;
-use shell::files::{base_name, join};
+use shell::files::join;
 use software::invocation::{ProcessEnv, ProgramAction, Tree};
 
 use super::context::ImageContext;

@@ -1,7 +1,8 @@
 //! Finds which of an image's own programs a command line starts.
 
+use base::path::base_name;
 use shell::commands::{is_shell, knows};
-use shell::files::{base_name, join};
+use shell::files::join;
 use software::behavior::Behavior;
 use software::invocation::{Line, ProcessEnv, Tree};
 

@@ -4,8 +4,7 @@
 //! - There are no scripts, streams or subscriptions. Blocking commands return immediately.
 //! - A transaction must arrive in one message, and keys expire at whole seconds.
 
-use base::{BTreeMap, Str};
-use shell::text::fits;
+use base::{BTreeMap, Str, glob};
 
 use super::{BYTES_MAX, Question, Store, WORD, escape, resp, unescape};
 use crate::server::RequestContext;
@@ -254,7 +253,9 @@ impl Instance<'_> {
                     Some(index) => arg(index + 1),
                     None => "*",
                 };
-                Reply::List(keys.keys().filter(|key| fits(pattern, key)).cloned().collect())
+                Reply::List(
+                    keys.keys().filter(|key| glob::matches(pattern, key)).cloned().collect(),
+                )
             }
             "exists" | "del" | "unlink" => {
                 let count = args.iter().filter(|key| keys.contains_key(*key)).count();
@@ -578,7 +579,7 @@ fn config(store: &Store, pattern: &str) -> Reply {
             all.insert(name, size(value.trim().trim_matches('"')));
         }
     }
-    let found = all.into_iter().filter(|(name, _)| fits(&pattern, name));
+    let found = all.into_iter().filter(|(name, _)| glob::matches(&pattern, name));
     Reply::List(found.flat_map(|(name, value)| [name.to_string(), value]).collect())
 }
 

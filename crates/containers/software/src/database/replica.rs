@@ -6,11 +6,10 @@
 //! - After a restart, replication resumes when the replica accepts its first connection.
 //! - A backup is a tar archive.
 
-use base::{Duration, Str};
+use archives::tar::{self, Member};
+use base::{Duration, Str, bytes};
 use images::hex;
 use network::{Call, IpAddr, Origin, Outcome, Payload, Response, To, Trace};
-use shell::archive::tar::{self, Member};
-use shell::bytes;
 use shell::files::{Files, Kind, Node};
 
 use super::{DbProtocol, Question, Store, WORD, escape, unescape};

@@ -1,6 +1,6 @@
 //! SQL tokenizer and expression evaluator.
 
-use shell::text::fits;
+use base::glob;
 
 /// A SQL token.
 #[derive(Clone, Debug, PartialEq)]
@@ -239,7 +239,9 @@ fn compared(r: &mut Reader<'_>, row: &dyn Row) -> Value {
     let is_negated = r.take("not");
     if r.take("like") || r.take("ilike") {
         let pattern = sum(r, row)?.unwrap_or_default().replace('%', "*").replace('_', "?");
-        return Ok(left.map(|text| i32::from(fits(&pattern, &text) != is_negated).to_string()));
+        return Ok(
+            left.map(|text| i32::from(glob::matches(&pattern, &text) != is_negated).to_string())
+        );
     }
     if r.take("in") {
         r.expect("(")?;

@@ -15,6 +15,7 @@ const LAYER_OF_PARTS: u8 = 4;
 /// Every crate and its layer. Other crates in layer 0 may also depend on `base`.
 const LAYERS: &[(&str, u8)] = &[
     ("base", 0),
+    ("archives", 0),
     ("assets", 0),
     ("i18n", 0),
     ("version", 0),

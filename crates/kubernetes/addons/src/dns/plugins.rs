@@ -7,10 +7,10 @@
 //!   all know the same names. A query to any other address fails at once instead of timing out.
 
 use base::Str;
+use base::posix_regex::Regex;
 use network::IpAddr;
 use network::corefile::{Corefile, Plugin, ServerBlock, in_zone, upstream};
 use network::dns::{Answer, Code, Question, Record, Type};
-use shell::regex::Regex;
 
 use super::name::normal;
 use super::{Dns, Zone};

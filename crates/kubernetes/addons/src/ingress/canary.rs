@@ -1,8 +1,8 @@
 //! Canary Ingresses, which take some requests from the Ingress with the same host and path.
 
 use base::Str;
+use base::posix_regex::Regex;
 use network::HttpRequest;
-use shell::regex::Regex;
 
 use super::annotations::Annotations;
 use super::gateway::table::STRIDE;

@@ -1,7 +1,7 @@
 //! Path rewriting for the `rewrite-target` annotation.
 
 use base::Str;
-use shell::regex::Regex;
+use base::posix_regex::Regex;
 
 use super::routes::Route;
 

@@ -3,9 +3,9 @@
 use api::Key;
 use api::core::v1::{ServicePort, ServiceSpec};
 use api::networking::v1::{HTTPIngressPath, Ingress, IngressBackend};
+use base::posix_regex::Regex;
 use base::{BTreeMap, Str};
 use network::Cidr;
-use shell::regex::Regex;
 
 use super::annotations::{Annotations, NextUpstream};
 use super::auth::BasicAuth;

@@ -34,7 +34,7 @@ pub const FUNCTIONS: &[Entry] = &[
             pairs.flat_map(|(previous, block)| xor(&aes.decrypt(block), previous)).collect();
         let length =
             plain.len().checked_sub(plain.last().map_or(0, |padding| usize::from(*padding)));
-        ok(shell::bytes::text(&plain[..length.ok_or("wrong password")?]))
+        ok(base::bytes::text(&plain[..length.ok_or("wrong password")?]))
     }),
     ("derivePassword", 5, derive_password),
 ];

@@ -6,10 +6,10 @@
 //! - `bcrypt` and `htpasswd` return a hash of the right form that no real program accepts.
 
 use base::Duration;
+use base::bytes::{self, hex};
 use gotemplate::Value;
 use pki::generate::{self, Pair};
 use sha2::Digest as _;
-use shell::bytes::{self, hex};
 
 use super::encoding::{base64, from_base64};
 use super::{Args, Entry, Outcome, ok, strings};

@@ -1,10 +1,10 @@
 //! Functions that convert to and from YAML, JSON, TOML, Base64 and Base32.
 
 use api::Json;
+use base::bytes;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use gotemplate::Value;
-use shell::bytes;
 
 use super::{Args, Entry, Outcome, ok, toml};
 

@@ -81,9 +81,9 @@ fn files_method(files: &Dict, a: &Args<'_>) -> Found {
             for (path, content) in files.entries() {
                 let mut text = content.to_string();
                 if a.name == "AsSecrets" {
-                    text = encoding::base64(&shell::bytes::bytes(&text));
+                    text = encoding::base64(&base::bytes::bytes(&text));
                 }
-                object.set(paths::base_name(&path), text);
+                object.set(paths::last_element(&path), text);
             }
             encoding::to_yaml(&object).into()
         }

@@ -3,12 +3,13 @@
 //! Known deviations:
 //! - `urlParse` and `urlJoin` leave percent-encoding as it is.
 
+use base::path::base_name;
 use gotemplate::Value;
 
 use super::{Args, Entry, Outcome, ok};
 
 pub const FUNCTIONS: &[Entry] = &[
-    ("base osBase", 1, |a| ok(base_name(a.text(0)?))),
+    ("base osBase", 1, |a| ok(last_element(a.text(0)?))),
     ("dir osDir", 1, |a| {
         let path = a.text(0)?;
         ok(clean(&path[..path.rfind('/').map_or(0, |at| at + 1)]))
@@ -24,10 +25,13 @@ pub const FUNCTIONS: &[Entry] = &[
     ("urlJoin", 1, join_url),
 ];
 
-/// Returns the last element of a path, like Go's `path.Base`.
-pub fn base_name(path: &str) -> &str {
-    let fallback = if path.is_empty() { "." } else { "/" };
-    path.rsplit('/').find(|part| !part.is_empty()).unwrap_or(fallback)
+/// Returns the last element of a path, like Go's `path.Base`, which ignores trailing slashes.
+pub fn last_element(path: &str) -> &str {
+    match path.trim_end_matches('/') {
+        "" if path.is_empty() => ".",
+        "" => "/",
+        trimmed => base_name(trimmed),
+    }
 }
 
 fn clean(path: &str) -> String {

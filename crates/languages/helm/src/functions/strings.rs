@@ -136,9 +136,9 @@ fn regex_replace(a: &Args<'_>) -> Outcome {
 
 /// Returns a range of bytes, limited to the text.
 fn substring(text: &str, start: i64, end: i64) -> Outcome {
-    let bytes = shell::bytes::bytes(text);
+    let bytes = base::bytes::bytes(text);
     let range = limit(start.max(0))..limit(end).min(bytes.len());
-    ok(shell::bytes::text(bytes.get(range).ok_or("slice bounds out of range")?))
+    ok(base::bytes::text(bytes.get(range).ok_or("slice bounds out of range")?))
 }
 
 fn abbreviate(text: &str, offset: i64, width: i64) -> Outcome {

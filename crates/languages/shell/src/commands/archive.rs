@@ -3,13 +3,14 @@
 //! Known deviations:
 //! - Only gzip compression works. With `-j` and `-J`, archives are written and read uncompressed.
 
+use archives::gzip;
+use archives::tar::{self, Member};
+use base::{bytes, glob};
+
 use super::disk::below;
 use super::gzip::gunzip;
 use super::listing::format_mode;
 use super::{Cx, Step};
-use crate::archive::gzip;
-use crate::archive::tar::{self, Member};
-use crate::bytes;
 use crate::files::{Kind, MISSING, Node, join};
 
 /// The options of `tar`. Owners and permissions are always preserved as far as the user is allowed to.
@@ -109,7 +110,7 @@ fn write(
             let inner = &path[full.len().min(path.len())..];
             let member = format!("{}{inner}", name.trim_end_matches('/'));
             let member = member.trim_start_matches('/');
-            if skips.iter().any(|pattern| crate::text::fits(pattern, member)) {
+            if skips.iter().any(|pattern| glob::matches(pattern, member)) {
                 continue;
             }
             if let Err(why) = cx.world.files.open(&node) {

@@ -52,7 +52,7 @@ fn formatted(cx: &Cx<'_, '_>, text: &str) -> String {
             number += 1;
             out.extend(format!("{number:>6}\t").bytes());
         }
-        for byte in crate::bytes::bytes(line) {
+        for byte in base::bytes::bytes(line) {
             match byte {
                 b'\n' if shows_ends => out.extend(b"$\n"),
                 b'\t' if shows_tabs => out.extend(b"^I"),
@@ -67,5 +67,5 @@ fn formatted(cx: &Cx<'_, '_>, text: &str) -> String {
             }
         }
     }
-    crate::bytes::text(&out)
+    base::bytes::text(&out)
 }

@@ -1,10 +1,10 @@
 //! Commands that list and signal processes.
 
+use base::posix_regex::Regex;
 use base::{Duration, Str};
 
 use super::{Cx, Step};
 use crate::process::{Running, Wait};
-use crate::regex::Regex;
 use crate::vm::{Processes, World, signal_name};
 
 pub(super) const NAMES: &[&str] =

@@ -3,11 +3,13 @@
 //! Known deviations:
 //! - The commands of `-exec` run after the search, so their status can't be tested.
 
+use base::glob;
+use base::posix_regex::Regex;
+
 use super::disk::walk;
 use super::{Cx, Step, commands};
 use crate::files::{Kind, MISSING, Node};
-use crate::regex::Regex;
-use crate::text::{count, fits};
+use crate::text::count;
 
 /// The tests, options and actions that take a value, and those that don't.
 const WITH_VALUE: &str = "-name -iname -path -ipath -wholename -regex -type -size -mmin -mtime -user -group \
@@ -235,10 +237,10 @@ impl Found<'_> {
         };
         let age = cx.world.now.since(node.time).as_secs().max(0) as u64;
         match test {
-            "-name" => fits(value, self.name()),
-            "-iname" => fits(&value.to_lowercase(), &self.name().to_lowercase()),
-            "-path" | "-wholename" => fits(value, self.path),
-            "-ipath" => fits(&value.to_lowercase(), &self.path.to_lowercase()),
+            "-name" => glob::matches(value, self.name()),
+            "-iname" => glob::matches(&value.to_lowercase(), &self.name().to_lowercase()),
+            "-path" | "-wholename" => glob::matches(value, self.path),
+            "-ipath" => glob::matches(&value.to_lowercase(), &self.path.to_lowercase()),
             "-regex" => {
                 let pattern = format!("^\\({}\\)$", value.replace('+', "\\+").replace('?', "\\?"));
                 Regex::basic(&pattern, false).is_ok_and(|regex| regex.is_match(self.path))

@@ -3,9 +3,10 @@
 //! Known deviations:
 //! - There is only one compression level, and decompressed data is limited to 16 MiB.
 
+use archives::{Error, gzip};
+use base::bytes;
+
 use super::{Cx, Step};
-use crate::archive::{Error, gzip};
-use crate::bytes;
 
 const UNPACKED_BYTES_MAX: usize = 16 << 20;
 

@@ -6,7 +6,7 @@ use base::Duration;
 
 use super::disk::{below, walk};
 use super::output::formatted;
-use super::{Cx, Step, shown};
+use super::{Cx, Step};
 use crate::files::{Kind, MISSING, Node, size};
 use crate::process::Handle;
 
@@ -144,7 +144,7 @@ fn entries(cx: &mut Cx<'_, '_>, mut found: Vec<(String, Node)>) {
             };
             let links = if node.is_dir() { 2 } else { 1 };
             let size = human(node.size(), cx.has('h'));
-            let time = shown(node.time);
+            let time = node.modified();
             let old = cx.world.now.since(time) > Duration::mins(60 * 24 * 180);
             let time = formatted(time, if old { "%b %e  %Y" } else { "%b %e %H:%M" });
             let to = match &node.kind {
@@ -188,7 +188,7 @@ pub(super) fn stat(cx: &mut Cx<'_, '_>) -> Step {
             Kind::Link(_) => "symbolic link",
             _ => "regular file",
         };
-        let time = shown(node.time);
+        let time = node.modified();
         let form = format.clone().unwrap_or_else(|| {
             "  File: %n\n  Size: %s\t\tBlocks: %b\t%F\nAccess: (%04a/%A)  Uid: (%u/%U)   Gid: (%g/%G)\n\
              Modify: %y"

@@ -24,10 +24,11 @@ pub use output::formatted as date;
 use std::sync::Arc;
 
 use api::evidence::{Detail, FileError};
-use base::{Duration, Instant, Str};
+use base::path::base_name;
+use base::{Duration, Str};
 
 use crate::cause::Causes;
-use crate::files::{Kind, MISSING, Root, base_name, join};
+use crate::files::{Kind, MISSING, Root, join};
 use crate::getopt::{Options, supported};
 use crate::parse::{Script, command, compile};
 use crate::process::{Handle, Process, Running, Until, Value, Variable, Wait};
@@ -185,11 +186,11 @@ pub(crate) fn load(path: &str, process: &Process, world: &World<'_>) -> Result<S
     match path {
         "/dev/null" => Ok(Str::new()),
         "/dev/zero" => Ok("\0".repeat(4_096).into()),
-        "/dev/urandom" | "/dev/random" => Ok(crate::bytes::text(&chance(8_192)).into()),
+        "/dev/urandom" | "/dev/random" => Ok(base::bytes::text(&chance(8_192)).into()),
         "/proc/sys/kernel/random/uuid" => {
             let mut id = chance(16);
             (id[6], id[8]) = (id[6] & 0x0f | 0x40, id[8] & 0x3f | 0x80);
-            let parts = [0..4, 4..6, 6..8, 8..10, 10..16].map(|part| crate::bytes::hex(&id[part]));
+            let parts = [0..4, 4..6, 6..8, 8..10, 10..16].map(|part| base::bytes::hex(&id[part]));
             Ok(format!("{}\n", parts.join("-")).into())
         }
         path if !process.may_invent(path) && world.files.node(path).is_none() => {
@@ -658,9 +659,4 @@ impl Process {
 pub(crate) fn commands(lists: &[Vec<String>]) -> Arc<Script> {
     let code = lists.iter().flat_map(|words| command(words).code.clone()).collect();
     Arc::new(Script { code, ..Script::default() })
-}
-
-/// Returns the time to show for a file: its modification time, or the image's build time.
-pub(crate) fn shown(time: Instant) -> Instant {
-    if time.0 == 0 { Instant::START - Duration::mins(60 * 24 * 78) } else { time }
 }

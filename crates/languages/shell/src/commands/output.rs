@@ -186,7 +186,7 @@ pub(super) fn chosen_time(cx: &mut Cx<'_, '_>) -> Option<Instant> {
         (Some(text), _) => (parse_date(&text, cx.world.now), format!("invalid date '{text}'")),
         (_, Some(path)) => {
             let node = cx.world.files.node(&cx.path(&path));
-            (node.map(|node| super::shown(node.time)), format!("can't stat '{path}'"))
+            (node.map(|node| node.modified()), format!("can't stat '{path}'"))
         }
         _ => return Some(cx.world.now),
     };
@@ -308,7 +308,7 @@ pub fn formatted(at: Instant, format: &str) -> String {
 pub(super) fn expr(cx: &mut Cx<'_, '_>) -> Step {
     let value = match cx.args.as_slice() {
         [text, ":", pattern] | ["match", text, pattern] => {
-            let found = match crate::regex::Regex::basic(
+            let found = match base::posix_regex::Regex::basic(
                 &format!("^{}", pattern.trim_start_matches('^')),
                 false,
             ) {

@@ -5,16 +5,6 @@ pub fn join(dir: &str, path: &str) -> String {
     if path.starts_with('/') { clean(path) } else { clean(&format!("{dir}/{path}")) }
 }
 
-/// Returns what follows the last slash of a path.
-pub fn base_name(path: &str) -> &str {
-    // Every command needs this several times, and `rsplit` is slow to set up.
-    let mut start = path.len();
-    while start > 0 && path.as_bytes()[start - 1] != b'/' {
-        start -= 1;
-    }
-    &path[start..]
-}
-
 /// Normalizes an absolute path by resolving `.`, `..` and repeated slashes.
 pub fn clean(path: &str) -> String {
     if is_plain(path) {

@@ -30,7 +30,7 @@ impl Files<'_> {
         }
 
         let released = old.as_ref().filter(|node| !add && !node.is_dir()).map_or(0, Node::size);
-        let needed = more.saturating_add(crate::bytes::len(text) as u64);
+        let needed = more.saturating_add(base::bytes::len(text) as u64);
         let tmpfs_free = self.mounted(&path).and_then(|(mount, _)| self.tmpfs_free(mount));
         let free = tmpfs_free.unwrap_or(self.free).saturating_add(released).checked_sub(needed);
         let free = free.filter(|_| path != "/dev/full").ok_or(FULL)?;

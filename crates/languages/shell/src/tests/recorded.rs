@@ -40,7 +40,7 @@ fn real(script: &str) -> String {
         .output()
         .expect("bash runs");
     std::fs::remove_dir_all(&directory).expect("the directory can be removed");
-    result(output.status.code().unwrap_or(-1), &crate::bytes::text(&output.stdout))
+    result(output.status.code().unwrap_or(-1), &base::bytes::text(&output.stdout))
 }
 
 #[test]

@@ -6,8 +6,9 @@
 use std::cmp::Ordering;
 use std::fmt::Write as _;
 
+use base::bytes::bytes;
+
 use super::{Done, Invocation};
-use crate::bytes::bytes;
 
 /// The maximum number of lines per file.
 const LINES_MAX: usize = 4_000;

@@ -6,10 +6,10 @@
 
 use std::fmt::Write as _;
 
+use base::bytes::{bytes, hex, text};
 use sha2::Digest as _;
 
 use super::{Done, Invocation, ended};
-use crate::bytes::{bytes, hex, text};
 
 /// The number of bytes per output line.
 const ROW: usize = 16;

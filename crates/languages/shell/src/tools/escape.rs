@@ -23,11 +23,11 @@ pub(crate) fn expand_escapes(text: &str, dialect: Escapes) -> (String, bool) {
     }
     let (mut out, mut rest) = (Vec::with_capacity(text.len()), text);
     while let Some((before, after)) = rest.split_once('\\') {
-        out.extend(crate::bytes::bytes(before));
+        out.extend(base::bytes::bytes(before));
         rest = after;
         // For a numeric escape: the prefix length, the maximum number of digits and the radix.
         let (skip, most, radix) = match rest.chars().next() {
-            Some('c') if dialect == Escapes::Echo => return (crate::bytes::text(&out), true),
+            Some('c') if dialect == Escapes::Echo => return (base::bytes::text(&out), true),
             Some('x') => (1, 2, 16),
             Some('u') => (1, 4, 16),
             Some('U') => (1, 8, 16),
@@ -54,6 +54,6 @@ pub(crate) fn expand_escapes(text: &str, dialect: Escapes) -> (String, bool) {
         out.push(known.unwrap_or(b'\\'));
         rest = &rest[usize::from(known.is_some())..];
     }
-    out.extend(crate::bytes::bytes(rest));
-    (crate::bytes::text(&out), false)
+    out.extend(base::bytes::bytes(rest));
+    (base::bytes::text(&out), false)
 }

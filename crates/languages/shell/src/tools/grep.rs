@@ -3,9 +3,10 @@
 //! Known deviations:
 //! - With `-P`, a lookbehind must start the pattern and a lookahead must end it, and neither can be negative.
 
+use base::glob;
+use base::posix_regex::{self, Regex, Syntax};
+
 use super::{Done, Invocation};
-use crate::regex::Regex;
-use crate::text::fits;
 
 pub(super) const OPTIONS: &str = "i=ignore-case y v=invert-match c=count n=line-number q=quiet q=silent \
     o=only-matching E=extended-regexp P=perl-regexp F=fixed-strings G=basic-regexp w=word-regexp x=line-regexp \
@@ -100,13 +101,16 @@ fn files(invocation: &Invocation<'_>, operands: &[&str]) -> (Vec<String>, bool) 
         has_directory = true;
         let is_excluded = |path: &str| {
             let mut directories = path[operand.len()..].rsplit('/').skip(1);
-            directories.any(|name| invocation.long("exclude-dir").any(|glob| fits(glob, name)))
+            directories
+                .any(|name| invocation.long("exclude-dir").any(|glob| glob::matches(glob, name)))
         };
         files.extend(found.into_iter().filter(|path| !is_excluded(path)));
     }
     files.retain(|path| {
         let matches = |option| {
-            invocation.long(option).any(|glob| fits(glob, path.rsplit('/').next().unwrap_or(path)))
+            invocation
+                .long(option)
+                .any(|glob| glob::matches(glob, path.rsplit('/').next().unwrap_or(path)))
         };
         path == "-"
             || !matches("exclude")
@@ -215,25 +219,25 @@ impl Search<'_> {
 
 /// Compiles a pattern, anchored to a whole line for `-x` or to the end of a word for `-w`.
 fn compile(invocation: &Invocation<'_>, pattern: &str) -> Result<Regex, Done> {
-    let extended = invocation.has('E') || invocation.name == "egrep";
+    let ignore_case = invocation.has('i') || invocation.has('y');
     let source = if invocation.has('F') || invocation.name == "fgrep" {
         Ok(regex_lite::escape(pattern))
+    } else if invocation.has('P') {
+        posix_regex::translate(&with_marks(pattern), Syntax::Extended, ignore_case)
+    } else if invocation.has('E') || invocation.name == "egrep" {
+        posix_regex::translate(pattern, Syntax::Extended, ignore_case)
     } else {
-        let pattern = if invocation.has('P') { with_marks(pattern) } else { pattern.into() };
-        Regex::translate(
-            &pattern,
-            !extended && !invocation.has('P'),
-            invocation.has('i') || invocation.has('y'),
-        )
+        posix_regex::translate(pattern, Syntax::Basic, ignore_case)
     };
+
     let source = source.map(|source| match (invocation.has('x'), invocation.has('w')) {
         (true, _) => format!("^(?:{source})$"),
         (_, true) if !source.contains(END) => format!("(?:{source})(?<{END}>)(?:\\W|$)"),
         _ => source,
     });
-    let regex =
-        source.and_then(|source| Regex::build(&source, invocation.has('i') || invocation.has('y')));
-    regex.map_err(|why| Done::fail(format!("grep: {why}\n"), 2))
+
+    let regex = source.and_then(|source| Regex::build(&source, ignore_case));
+    regex.map_err(|error| Done::fail(format!("grep: {error}\n"), 2))
 }
 
 /// Replaces Perl's `\K`, a leading lookbehind and a trailing lookahead with marks.

@@ -1,7 +1,8 @@
 //! Line-oriented tools: `head`, `tail`, `wc`, `nl`, `rev`, `tac`, `fold` and `shuf`.
 
+use base::bytes;
+
 use super::{Done, Invocation, ended, per_line};
-use crate::bytes;
 
 /// The maximum number of values that `shuf -i` chooses from.
 const RANGE_MAX: u64 = 100_000;

@@ -6,7 +6,7 @@
 mod parse;
 
 use super::{Done, Invocation, OUTPUT_BYTES_MAX, TOO_LARGE};
-use crate::regex::Regex;
+use base::posix_regex::Regex;
 use parse::{Action, Address, Command, Substitution};
 
 pub(super) const OPTIONS: &str = "n=quiet n=silent e:=expression f:=file E=regexp-extended r i?=in-place \
@@ -429,5 +429,5 @@ fn unambiguous(line: &str) -> String {
         b' '..=b'~' => char::from(byte).to_string(),
         _ => format!("\\{byte:03o}"),
     };
-    crate::bytes::bytes(line).into_iter().map(escaped).collect::<String>() + "$"
+    base::bytes::bytes(line).into_iter().map(escaped).collect::<String>() + "$"
 }

@@ -199,7 +199,7 @@ fn jq_walks_documents() {
 fn small_tools_match_coreutils() {
     check("base64", "hello\n", "aGVsbG8K\n");
     check("base64 -d", "aGVsbG8K", "hello\n");
-    check("base64", &crate::bytes::text(&[0xde, 0xad, 0xbe, 0xef]), "3q2+7w==\n");
+    check("base64", &base::bytes::text(&[0xde, 0xad, 0xbe, 0xef]), "3q2+7w==\n");
     check("seq 3", "", "1\n2\n3\n");
     check("seq -w 8 2 10", "", "08\n10\n");
     check("basename /a/b.yaml .yaml", "", "b\n");

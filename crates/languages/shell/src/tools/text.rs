@@ -1,7 +1,8 @@
 //! `cut`, `tr`, `column`, `paste`, `base64`, `seq`, `basename` and `dirname`.
 
+use base::posix_regex::CLASSES;
+
 use super::{Done, Invocation, OUTPUT_BYTES_MAX, TOO_LARGE, ended, per_line, unescape};
-use crate::regex::CLASSES;
 use crate::text::{count, zero_padded};
 
 /// The length at which a `tr` set is truncated.
@@ -179,7 +180,7 @@ pub(super) fn base64(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
                 if invocation.has('i') {
                     continue;
                 }
-                let out = crate::bytes::text(&bytes);
+                let out = base::bytes::text(&bytes);
                 return Ok(Done { out, ..Done::fail("base64: invalid input\n", 1) });
             };
             (bits, count) = (bits << 6 | value as u32, count + 6);
@@ -188,10 +189,10 @@ pub(super) fn base64(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
                 bytes.push((bits >> count) as u8);
             }
         }
-        return Ok(ended(crate::bytes::text(&bytes), missing));
+        return Ok(ended(base::bytes::text(&bytes), missing));
     }
     let mut out = String::new();
-    for part in crate::bytes::bytes(&text).chunks(3) {
+    for part in base::bytes::bytes(&text).chunks(3) {
         let byte = |at: usize| u32::from(part.get(at).copied().unwrap_or(0));
         let bits = byte(0) << 16 | byte(1) << 8 | byte(2);
         let digit = |at: usize| match at <= part.len() {

@@ -1,6 +1,7 @@
 //! Killercoda's `assets`: files that are copied to the VM before the scenario starts.
 
 use api::Json;
+use base::glob;
 
 use super::Source;
 
@@ -26,10 +27,8 @@ pub fn read(assets: &Json, source: &dyn Source, skipped: &mut Vec<String>) -> Ve
         for entry in entries.items() {
             let field = |name| entry.get(name).and_then(Json::as_str);
             let pattern = field("file").unwrap_or_default();
-            let parts: Vec<&str> = pattern.split('/').collect();
-            let matching =
-                names.iter().filter(|name| matches(&parts, &name.split('/').collect::<Vec<_>>()));
-            let matching: Vec<_> = matching.collect();
+            let matching: Vec<_> =
+                names.iter().filter(|name| glob::matches_path(pattern, name)).collect();
             if matching.is_empty() {
                 skipped.push(format!("the asset {pattern:?}: no file in assets/ matches"));
             }
@@ -45,33 +44,4 @@ pub fn read(assets: &Json, source: &dyn Source, skipped: &mut Vec<String>) -> Ve
         }
     }
     found
-}
-
-/// Matches a path against a glob, both split at slashes. `**` matches any number of directories.
-fn matches(pattern: &[&str], path: &[&str]) -> bool {
-    match (pattern, path) {
-        (["**"], _) => true,
-        (["**", rest @ ..], _) => (0..path.len()).any(|skip| matches(rest, &path[skip..])),
-        ([glob, globs @ ..], [name, names @ ..]) => {
-            shell::text::fits(glob, name) && matches(globs, names)
-        }
-        _ => pattern.is_empty() && path.is_empty(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn globs_match_by_directory() {
-        let check = |glob: &str, path: &str| {
-            matches(&glob.split('/').collect::<Vec<_>>(), &path.split('/').collect::<Vec<_>>())
-        };
-        assert!(check("*", "a.txt") && !check("*", "dir/a.txt"));
-        assert!(check("**", "dir/a.txt") && check("**/*.txt", "a.txt"));
-        assert!(
-            check("app*/**/*.json", "app1/x/y/a.json") && !check("app*/*.json", "app1/x/a.json")
-        );
-    }
 }

@@ -18,7 +18,7 @@ impl Host {
                 false => Err(DownloadError::NoNetwork),
             };
             let text = result.map_err(|error| explain(url, error))?;
-            Ok(shell::bytes::bytes(&text).to_vec())
+            Ok(base::bytes::bytes(&text).to_vec())
         })
     }
 

@@ -108,7 +108,7 @@ fn a_kustomization_names_files_only_when_it_is_built() {
 #[test]
 fn an_archive_follows_its_rules_and_opens_at_an_allowed_file() {
     let files = [(".gitignore", "a.yaml"), (".git/config", ""), ("a.yaml", ""), ("b.yaml", "")];
-    let packed = helm::bytes::text(&archive::pack("x", &Folder::from(dropped(&files)).files));
+    let packed = base::bytes::text(&archive::pack("x", &Folder::from(dropped(&files)).files));
     let (folder, first) = Folder::open(dropped(&[("shop.tgz", &packed)])).unwrap();
 
     assert_eq!(first, "b.yaml");

@@ -238,7 +238,7 @@ impl Workspace {
 
 /// Converts the bytes of an uploaded file to text, whatever its encoding.
 fn decode_upload(contents: &str) -> Result<String, String> {
-    manifest::read_text(&shell::bytes::bytes(contents)).map_err(|error| match error {
+    manifest::read_text(&base::bytes::bytes(contents)).map_err(|error| match error {
         manifest::DecodeError::Binary => t!("file-binary").into(),
         manifest::DecodeError::Truncated => t!("file-truncated").into(),
     })

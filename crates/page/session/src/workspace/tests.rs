@@ -173,7 +173,7 @@ fn added_and_migrated_files_replace_no_other() {
     let mut page = Page::with_files(Start::File(SCENARIO.into()), stored);
     page.file(FileCommand::Upload {
         name: "note.txt".into(),
-        text: shell::bytes::text(b"\xff\xfe!\0"),
+        text: base::bytes::text(b"\xff\xfe!\0"),
     });
     assert_eq!(page.prints("cat note.txt note-2.txt note-3.txt"), "one\nold!");
 }
@@ -186,7 +186,7 @@ fn several_dropped_files_all_open_or_are_named() {
         ("team.yaml", TEAM),
         ("run.txt", &page.saved),
         ("pod.yaml", POD),
-        ("logo.png", &shell::bytes::text(b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0")),
+        ("logo.png", &base::bytes::text(b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0")),
         ("server.js", "listen(80);"),
     ];
     let files = files.map(|(name, text)| (name.to_owned(), text.to_owned()));

@@ -1,6 +1,7 @@
 //! Suggests checks for what a solution does besides writing objects: tests, faults and files.
 
 use api::json::Json;
+use base::path::base_name;
 use i18n::t;
 use scenario::{Ask, CheckContext, Fault, History, TimelineEvent, World as _};
 
@@ -165,7 +166,7 @@ pub(super) fn suggest_files(solution: &[TimelineEvent], suggester: &mut Suggeste
         let path = suggester.after.terminal_path(word);
         let Some(contents) = suggester.after.read_file(&path) else { continue };
 
-        let name = commands::file_name(&path);
+        let name = base_name(&path);
         let is_input = commands::stdin(line).is_some()
             || contents.contains("kind:")
             || lines.iter().map(|line| line.matches(name).count()).sum::<usize>() > 1;

@@ -2,6 +2,7 @@
 
 use api::json::Json;
 use api::{Key, KindInfo, Object};
+use base::path::base_name;
 use base::{BTreeSet, Str};
 use cluster::Cluster;
 
@@ -91,15 +92,14 @@ fn input_files(line: &str, cluster: &Cluster) -> Vec<(String, Str)> {
     let mut files = Vec::new();
     for word in line.lines().next().unwrap_or_default().split([' ', '=', ',']) {
         let path = cluster.terminal_path(word.trim_matches(['\'', '"']));
-        files
-            .extend(cluster.read_file(&path).map(|text| (commands::file_name(&path).into(), text)));
+        files.extend(cluster.read_file(&path).map(|text| (base_name(&path).into(), text)));
     }
 
     if let Some(directory) = commands::flag(line, "-f --filename -k --kustomize") {
         let prefix = cluster.terminal_path(directory) + "/";
         for (name, text) in cluster.home_files() {
             if cluster.terminal_path(&format!("~/{name}")).starts_with(&prefix) {
-                files.push((commands::file_name(&name).into(), text));
+                files.push((base_name(&name).into(), text));
             }
         }
     }

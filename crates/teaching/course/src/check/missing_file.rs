@@ -2,14 +2,16 @@
 //!
 //! Such a command is an illustration, or follows a step that the check can't do.
 
+use base::path::base_name;
+
 use crate::commands;
-use crate::files::{file_name, is_among, is_yaml, stem};
+use crate::files::{is_among, is_yaml, stem};
 
 /// Returns the missing file. If the course has it in another folder, the command is a real mistake.
 pub(super) fn find<'a>(command: &'a str, error: &'a str, paths: &[String]) -> Option<&'a str> {
     if let Some(name) = of_build(error) {
         let is_provided =
-            paths.iter().flat_map(|path| path.split('/')).any(|part| part == file_name(name));
+            paths.iter().flat_map(|path| path.split('/')).any(|part| part == base_name(name));
         return (!is_provided).then_some(name);
     }
 
@@ -35,7 +37,7 @@ pub(super) fn find<'a>(command: &'a str, error: &'a str, paths: &[String]) -> Op
     let operands = words.into_iter().skip(1).filter_map(|word| word.rsplit('=').next());
     let name = operands.map(|word| word.trim_matches(['"', '\''])).find(is_missing)?;
 
-    let wanted = file_name(name.trim_end_matches('/'));
+    let wanted = base_name(name.trim_end_matches('/'));
     let is_meant = |path: &String| {
         path.split('/').any(|part| part == wanted)
             || is_yaml(path) && is_yaml(wanted) && stem(path) == stem(wanted)

@@ -1,8 +1,10 @@
 //! Finds the name under which the student saves a code block.
 
+use base::path::base_name;
+
 use super::html::Arguments;
 use crate::commands::has_ellipsis;
-use crate::files::{file_name, has_extension, is_among, is_yaml};
+use crate::files::{has_extension, is_among, is_yaml};
 
 /// A list, because hostnames, fields and versions have dots too.
 const EXTENSIONS: [&str; 21] = [
@@ -54,7 +56,7 @@ pub(super) fn to_save(arguments: &Arguments<'_>, code: &str, introduction: &str)
 
     let mut candidates = names(instruction).chain(names(title));
     let name = candidates.next()?;
-    let is_clear = candidates.all(|other| file_name(other) == file_name(name));
+    let is_clear = candidates.all(|other| base_name(other) == base_name(name));
     (is_clear && !has_ellipsis(code)).then(|| name.to_owned())
 }
 
@@ -88,7 +90,7 @@ fn names(text: &str) -> impl DoubleEndedIterator<Item = &str> {
 
     words.filter(|word| {
         (has_extension(word, &EXTENSIONS)
-            || is_among(file_name(word), "Dockerfile Containerfile .dockerignore"))
+            || is_among(base_name(word), "Dockerfile Containerfile .dockerignore"))
             && (!word.starts_with(['.', '/']) || is_among(word, ".env .dockerignore"))
             && !word.contains("..")
             && word.chars().all(|c| c.is_alphanumeric() || "-_./".contains(c))

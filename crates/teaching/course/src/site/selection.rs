@@ -1,9 +1,10 @@
 //! Decides which of a directory's files belong to a course, as Git and Helm would.
 
+use base::path::base_name;
 use helm::Ignore;
 
 use super::{LISTING_FILE, SKIPPED_FOLDERS};
-use crate::files::{FileIndex, Files, ancestors, file_name, parent};
+use crate::files::{FileIndex, Files, ancestors, parent};
 
 /// How many paths a note names.
 const NOTE_PATHS_MAX: usize = 20;
@@ -37,9 +38,9 @@ impl Selection {
         let mut selection = Selection { published: Vec::new(), ignored: Vec::new() };
         for path in index.paths().iter().filter(|path| **path != LISTING_FILE) {
             let is_excluded = |&(entry, is_folder): &(&str, bool)| {
-                SKIPPED_FOLDERS.contains(&file_name(entry))
+                SKIPPED_FOLDERS.contains(&base_name(entry))
                     || is_ignored(&helm_rules, entry, is_folder)
-                        && file_name(entry) != ".helmignore"
+                        && base_name(entry) != ".helmignore"
                     || is_ignored(&git_rules, entry, is_folder)
                         && !is_dependency(&index, entry, path)
             };
@@ -83,7 +84,7 @@ struct Rules {
 /// Returns the rules of the course's ignore files with this name, the deepest first.
 fn inner_rules(index: &FileIndex<'_>, name: &str) -> Vec<Rules> {
     let mut rules = Vec::new();
-    for path in index.paths().iter().filter(|path| file_name(path) == name) {
+    for path in index.paths().iter().filter(|path| base_name(path) == name) {
         rules.push(Rules {
             folder: path[..path.len() - name.len()].to_owned(),
             course_prefix: String::new(),

@@ -1,9 +1,9 @@
 //! `COPY` and `ADD`.
 
+use archives::{gzip, tar};
+use base::path::base_name;
 use runtime::Image;
-use runtime::images::base_name;
 use shell::Files;
-use shell::archive::{gzip, tar};
 use shell::commands::INSTALLED;
 use shell::files::{Kind, Node, Tree, clean, join};
 
@@ -201,7 +201,7 @@ fn unpack(tree: &Tree) -> Result<Option<Tree>> {
 
     let (members, is_complete) = tar::members(&data);
     if !is_complete {
-        return Err(shell::archive::Error::Truncated.to_string());
+        return Err(archives::Error::Truncated.to_string());
     }
     Ok(Some(
         members.into_iter().map(|member| (relative(&member.name).into(), member.node)).collect(),

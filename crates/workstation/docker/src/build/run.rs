@@ -101,7 +101,7 @@ impl Builder<'_, '_> {
             }
             "secret" => {
                 let id = option(&["id"])
-                    .or(option(&["target"]).map(runtime::images::base_name))
+                    .or(option(&["target"]).map(base::path::base_name))
                     .unwrap_or_default();
                 let Some(secret) = self.options.secrets.get(id) else {
                     let is_required = option(&["required"]) == Some("true");

@@ -2,6 +2,7 @@
 //!
 //! Only the files that an instruction selects are opened, so no other draft enters the run's log.
 
+use base::glob::{self, Dialect};
 use regex_lite::Regex;
 use shell::Files;
 use shell::files::{Kind, Tree, clean};
@@ -50,23 +51,7 @@ impl Ignore {
 
 /// Compiles a pattern that matches a path and everything below it.
 fn glob(pattern: &str) -> Result<Regex> {
-    let mut regex = String::from("^");
-    let mut characters = pattern.chars().peekable();
-    while let Some(character) = characters.next() {
-        match character {
-            '*' if characters.next_if_eq(&'*').is_some() => {
-                regex += if characters.next_if_eq(&'/').is_some() { "(?:.*/)?" } else { ".*" };
-            }
-            '*' => regex += "[^/]*",
-            '?' => regex += "[^/]",
-            '[' | ']' | '-' | '^' => regex.push(character),
-            '\\' => {
-                regex.extend(characters.next().map(|next| regex_lite::escape(&next.to_string())))
-            }
-            _ => regex += &regex_lite::escape(&character.to_string()),
-        }
-    }
-    base::go_regex::compile_within(&(regex + "(?:/|$)"), "", PATTERN_BYTES_MAX)
+    base::go_regex::compile_within(&glob::to_regex(Dialect::Docker, pattern), "", PATTERN_BYTES_MAX)
         .map_err(|_| format!("syntax error in pattern \"{pattern}\""))
 }
 

@@ -6,10 +6,10 @@
 use std::sync::Arc;
 
 use api::Json;
+use archives::gzip;
+use archives::tar::{self, Member};
 use kubectl::json_ext::{JsonExt, object};
 use runtime::{Image, Reference};
-use shell::archive::gzip;
-use shell::archive::tar::{self, Member};
 use shell::files::Node;
 
 use super::{Args, Command, inspect};
@@ -113,7 +113,7 @@ fn read(store: &Store, contents: &str) -> Result<Vec<Archived>> {
 
     let mut images = Vec::new();
     for entry in manifest.items() {
-        let image = store.saved.get(runtime::images::base_name(entry.text("Config")));
+        let image = store.saved.get(base::path::base_name(entry.text("Config")));
         let image = image
             .ok_or("the simulator loads only archives that `docker save` wrote in this run")?;
         let names = entry.list("RepoTags").iter().filter_map(Json::as_str).map(store::reference);

@@ -3,7 +3,7 @@
 //! As upstream, symlinks are copied in but not out, because one could point anywhere on the local
 //! machine.
 
-use shell::archive::tar::{self, Member};
+use archives::tar::{self, Member};
 use shell::files::{Kind, Node, join};
 
 use super::stream::{Input, Stream, StreamTarget};
@@ -181,7 +181,7 @@ fn upload(cx: &mut Cx<'_>, to: &StreamTarget, files: &[Member], path: &str) -> R
         folder => command.extend(["-C", folder]),
     }
     let command: Vec<String> = command.into_iter().map(String::from).collect();
-    let input = Input::Text(shell::bytes::text(&tar::pack(&members)));
+    let input = Input::Text(base::bytes::text(&tar::pack(&members)));
     Stream::open(cx, &StreamTarget { input, ..to.clone() }, &command)
 }
 

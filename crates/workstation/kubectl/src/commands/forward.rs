@@ -5,7 +5,7 @@ use core::net::IpAddr;
 
 use api::Json;
 use base::Duration;
-use shell::regex::Regex;
+use base::posix_regex::Regex;
 
 use super::{Command, Follow, Outcome, Pause, exec};
 use crate::cx::Cx;

@@ -84,7 +84,7 @@ impl Stream {
         let path = resource::path(&resource::known("pods"), &to.namespace, &to.pod)?;
         let id = cx.open(&resource::with_query(&format!("{path}/{what}"), &query))?;
         if let Input::Text(text) = &to.input {
-            cx.server.feed(id, 0, &shell::bytes::bytes(text));
+            cx.server.feed(id, 0, &base::bytes::bytes(text));
             cx.server.feed(id, 255, &[0]);
         }
         Ok(Stream {

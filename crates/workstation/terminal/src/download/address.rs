@@ -1,6 +1,7 @@
 //! Recognizes the addresses that open as a folder.
 
 use base::Url;
+use base::path::base_name;
 use base::url::percent_encode;
 
 /// The name of the listing that a static site has beside its files.
@@ -49,7 +50,7 @@ impl<'a> Address<'a> {
             Some(Address::GitHub(repository))
         } else if archive_stem(url.path).is_some() {
             Some(Address::Archive(address))
-        } else if file_name(url.path) == LISTING_NAME {
+        } else if base_name(url.path) == LISTING_NAME {
             Some(Address::Listing(address))
         } else {
             is_markdown(url.path).then_some(Address::Markdown(address))
@@ -101,10 +102,6 @@ pub(super) fn is_commit(text: &str) -> bool {
 
 pub(super) fn archive_stem(path: &str) -> Option<&str> {
     ARCHIVE_ENDINGS.iter().find_map(|ending| path.strip_suffix(ending))
-}
-
-pub(super) fn file_name(path: &str) -> &str {
-    path.rsplit('/').next().unwrap_or_default()
 }
 
 /// Percent-encodes each segment of a path.

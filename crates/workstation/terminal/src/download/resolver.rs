@@ -5,14 +5,14 @@
 //! one to find the commit. Files come from `raw.githubusercontent.com`, which has a limit of its own.
 
 use api::Json;
+use base::path::base_name;
 use base::url::percent_encode;
 use base::{BTreeMap, Str, Url, bytes};
 use helm::Files;
 use kubectl::json_ext::JsonExt;
 
 use super::address::{
-    Address, GitHubAddress, archive_stem, encode_path, file_name, is_commit, is_markdown,
-    percent_decode,
+    Address, GitHubAddress, archive_stem, encode_path, is_commit, is_markdown, percent_decode,
 };
 use super::listing::{FILES_MAX, directory_name};
 use super::{DownloadError, Listing, Resource};
@@ -172,7 +172,7 @@ impl Resolver {
         // The unpacked files may be those of an earlier version.
         self.get(url, ARCHIVE_BYTES_MAX, false)?;
 
-        let name = archive_stem(file_name(Url::parse(url).path)).unwrap_or_default();
+        let name = archive_stem(base_name(Url::parse(url).path)).unwrap_or_default();
         let mut listing = Listing { base: format!("{url}#"), ..listing_at(url, name) };
         for (path, text) in self.archive(url)? {
             listing.add(path, bytes::len(text) as u64)?;
@@ -199,7 +199,7 @@ impl Resolver {
     }
 
     fn markdown_listing(&self, url: &str) -> Result<Listing> {
-        let start = percent_decode(file_name(Url::parse(url).path));
+        let start = percent_decode(base_name(Url::parse(url).path));
         let name = start.rsplit_once('.').unwrap_or_default().0;
         let mut listing = listing_at(url, name);
 
@@ -246,7 +246,7 @@ impl Resolver {
             true => commit[..7].to_owned(),
             false => format!("{reference} at {}", &commit[..7]),
         };
-        let name = if folder.is_empty() { address.repository } else { file_name(folder) };
+        let name = if folder.is_empty() { address.repository } else { base_name(folder) };
         let listing = Listing {
             name: directory_name(name),
             label: format!("{} · {version}", format!("{source}/{folder}").trim_end_matches('/')),
@@ -349,7 +349,7 @@ fn directory_prefix(folder: &str) -> String {
 }
 
 fn unpack_error(message: &str) -> DownloadError {
-    let too_large = shell::archive::Error::TooLarge { bytes_max: ARCHIVE_BYTES_MAX as usize };
+    let too_large = archives::Error::TooLarge { bytes_max: ARCHIVE_BYTES_MAX as usize };
     if message == too_large.to_string() {
         DownloadError::TooLarge
     } else if message.starts_with(helm::archive::PATH_OUTSIDE) {

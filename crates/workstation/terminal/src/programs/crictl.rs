@@ -6,13 +6,13 @@
 
 use api::Json;
 use api::time::Time;
+use base::posix_regex::Regex;
 use base::{Instant, Rng, Str};
 use runtime::log::Log;
 use runtime::node_files::{SOCKET, no_runtime};
 use runtime::node_tools::options::Options;
 use runtime::node_tools::{ToolCall, ToolOutput};
 use runtime::{Exit, LogOptions, Machine, Sandbox};
-use shell::regex::Regex;
 
 use super::node_tools::{ToolResult, arguments, in_words, running_node};
 use crate::ClusterAccess;

@@ -3,10 +3,10 @@
 //! Known deviations:
 //! - `--follow` prints the last lines and exits.
 
+use base::posix_regex::Regex;
 use base::{Duration, Instant, Str};
 use runtime::node_tools::options::Options;
 use runtime::node_tools::{ToolCall, ToolOutput};
-use shell::regex::Regex;
 
 use super::node_tools::{ToolResult, arguments, running_node};
 use crate::ClusterAccess;

@@ -102,7 +102,7 @@ impl Body {
 
     /// Returns the `Content-Length`, if a server can't tell it from the text.
     pub fn declared_length(&self) -> Option<String> {
-        let stored_bytes = shell::bytes::len(&self.text()) as u64;
+        let stored_bytes = base::bytes::len(&self.text()) as u64;
         (self.unstored_bytes > 0)
             .then(|| self.unstored_bytes.saturating_add(stored_bytes).to_string())
     }
@@ -116,7 +116,7 @@ fn option_error(option: &str, problem: &str, status: i32) -> Output {
 /// Encodes `TEXT`, `NAME=TEXT` or `NAME@FILE`.
 fn encoded_field(value: &str, contents: Option<&str>) -> String {
     let (name, text) = value.split_once('=').or(value.split_once('@')).unwrap_or(("", value));
-    let bytes = shell::bytes::bytes(contents.unwrap_or(text));
+    let bytes = base::bytes::bytes(contents.unwrap_or(text));
     let encoded = percent_encode(&bytes).replace("%20", "+");
     if name.is_empty() { encoded } else { format!("{name}={encoded}") }
 }

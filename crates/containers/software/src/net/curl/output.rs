@@ -63,7 +63,7 @@ impl Curl {
         let HttpUrl { host, port, .. } = &self.url;
         let millis = trace.latency.as_millis();
         let received = match &trace.transfer {
-            Transfer::Partial(response) => shell::bytes::len(&response.body),
+            Transfer::Partial(response) => base::bytes::len(&response.body),
             _ => 0,
         };
 

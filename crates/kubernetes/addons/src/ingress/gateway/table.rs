@@ -7,9 +7,9 @@ use api::Key;
 use api::json::Json;
 use api::meta::v1::ObjectMeta;
 use api::selector::Selector;
+use base::posix_regex::Regex;
 use base::{BTreeMap, Str, lit};
 use network::HttpRequest;
-use shell::regex::Regex;
 
 use super::filter::Filter;
 use super::references::{References, target};

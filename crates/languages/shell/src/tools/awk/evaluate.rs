@@ -1,11 +1,11 @@
 //! Runs awk statements, expressions and user-defined functions.
 
 use base::BTreeMap;
+use base::posix_regex::Regex;
 
 use super::input::FIELDS_MAX;
 use super::syntax::{Expr, Print, Stmt};
 use super::{Awk, BYTES_MAX, EXCEEDED, STEPS_MAX, Value};
-use crate::regex::Regex;
 
 /// The maximum nesting of statements, expressions and calls, which bounds the stack.
 const DEPTH_MAX: usize = 400;

@@ -3,10 +3,10 @@
 use std::collections::VecDeque;
 
 use base::BTreeMap;
+use base::posix_regex::Regex;
 
 use super::syntax::Expr;
 use super::{Awk, Value};
-use crate::regex::Regex;
 
 /// The maximum number of fields that an assignment can create.
 pub(super) const FIELDS_MAX: usize = 10_000;

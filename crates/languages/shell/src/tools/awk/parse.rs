@@ -1,9 +1,10 @@
 //! Parses awk programs into syntax trees.
 
+use base::posix_regex::Regex;
+
 use super::builtins;
 use super::syntax::{Expr, Function, Print, Program, Redirection, Rule, Stmt, When};
 use super::value::leading_number;
-use crate::regex::Regex;
 use crate::tools::unescape;
 
 type Parsed<T> = Result<T, String>;

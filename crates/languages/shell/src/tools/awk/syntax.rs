@@ -3,8 +3,7 @@
 use std::rc::Rc;
 
 use base::BTreeMap;
-
-use crate::regex::Regex;
+use base::posix_regex::Regex;
 
 #[derive(Default)]
 pub struct Program {

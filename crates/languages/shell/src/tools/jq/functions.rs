@@ -3,6 +3,7 @@
 use std::sync::OnceLock;
 
 use api::Json;
+use base::posix_regex::Regex;
 use jaq_core::box_iter::box_once;
 use jaq_core::data::JustLut;
 use jaq_core::load::parse::Def;
@@ -11,7 +12,6 @@ use jaq_core::{Bind, Cv, Exn, Native, RunPtr, ValXs};
 
 use super::value::Value;
 use super::{dates, limits, operations as ops, print};
-use crate::regex::Regex;
 
 pub(super) type Data = JustLut<Value>;
 

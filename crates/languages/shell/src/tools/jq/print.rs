@@ -112,9 +112,7 @@ pub(super) fn format(name: &str, value: &Json) -> Result<String, String> {
         ),
         "sh" => row(base::words::shell_quote, " ", "null"),
         "uri" => base::url::percent_encode(raw(value).as_bytes()),
-        "html" => [("&", "&amp;"), ("<", "&lt;"), (">", "&gt;"), ("'", "&#39;"), ("\"", "&quot;")]
-            .iter()
-            .fold(raw(value), |text, (from, to)| text.replace(from, to)),
+        "html" => base::xml::escape(&raw(value)).replace('\'', "&#39;"),
         other => return Err(format!("{other} is not a valid format")),
     })
 }

@@ -207,11 +207,11 @@ impl jaq_std::ValT for Value {
     }
 
     fn as_sub_str(&self, part: &[u8]) -> Value {
-        Value::new(crate::bytes::text(part))
+        Value::new(base::bytes::text(part))
     }
 
     fn from_utf8_bytes(bytes: impl AsRef<[u8]> + Send + 'static) -> Value {
-        Value::new(crate::bytes::text(bytes.as_ref()))
+        Value::new(base::bytes::text(bytes.as_ref()))
     }
 }
 

@@ -1,6 +1,6 @@
 //! Parses sed scripts.
 
-use crate::regex::Regex;
+use base::posix_regex::{self, Regex, Syntax};
 
 /// A command and the lines that it applies to.
 pub(super) struct Command {
@@ -237,7 +237,8 @@ impl Parser {
         if pattern.is_empty() {
             return Ok(None);
         }
-        let source = Regex::translate(pattern, !self.extended, flags.contains('i'))?;
+        let syntax = if self.extended { Syntax::Extended } else { Syntax::Basic };
+        let source = posix_regex::translate(pattern, syntax, flags.contains('i'))?;
         let mode = if flags.contains('m') { "(?m-s)" } else { "" };
         Regex::build(&format!("{mode}{source}"), flags.contains('i')).map(Some)
     }

@@ -1,12 +1,12 @@
 //! Finds charts, and runs the subcommands that work on them without a cluster.
 
 use api::Json;
+use base::bytes;
 use helm::{Chart, Files, Ignore, Options, archive, repository};
 use kubectl::cx::Cx;
 use kubectl::failure::{Result, fail};
 use kubectl::flags::Args;
 use kubectl::json_ext::JsonExt;
-use shell::bytes;
 
 use super::{Outcome, plain, prepare, print, print_table, repositories, unknown_choice, word};
 

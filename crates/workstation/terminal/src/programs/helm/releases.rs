@@ -53,7 +53,7 @@ pub fn list(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     }
     let statuses: Vec<&str> = STATUS_FLAGS.into_iter().filter(|flag| args.is(flag)).collect();
     let filter =
-        shell::regex::Regex::new(args.text("filter").unwrap_or("."), false).map_err(plain)?;
+        base::posix_regex::Regex::new(args.text("filter").unwrap_or("."), false).map_err(plain)?;
     releases.retain(|release| {
         let has_status = statuses.iter().any(|status| release.status().starts_with(status));
         (statuses.is_empty() || has_status) && filter.find(release.name()).is_some()

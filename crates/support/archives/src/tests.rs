@@ -1,7 +1,8 @@
 //! The ZIP samples were written by Info-ZIP. Each holds `a.yaml`, with 100 equal lines.
 
+use base::inode::{Kind, Node};
+
 use super::*;
-use crate::files::{Kind, Node};
 
 const BYTES_MAX: usize = 1 << 20;
 const PLAIN_ZIP: &[u8] = include_bytes!("samples/plain.zip");

@@ -1,7 +1,8 @@
 //! Reads the ZIP format, including Zip64. The offsets are those of PKWARE's APPNOTE.TXT, section 4.3.
 
+use base::bytes;
+
 use super::{Error, field, inflate, number, skip, verify_crc};
-use crate::bytes;
 
 const DIRECTORY_RECORD: &[u8] = b"PK\x01\x02";
 const DIRECTORY_END: &[u8] = b"PK\x05\x06";

@@ -2,11 +2,8 @@
 
 use std::ops::Range;
 
-use base::Instant;
-
-use crate::bytes;
-use crate::commands::shown;
-use crate::files::{Kind, Node};
+use base::inode::{Kind, Node};
+use base::{Instant, bytes};
 
 const BLOCK: usize = 512;
 const RECORD: usize = 20 * BLOCK;
@@ -81,7 +78,7 @@ fn append(archive: &mut Vec<u8>, entry_type: u8, name: &str, node: &Node, conten
     put(&mut header[UID], &format!("{:07o}", node.uid));
     put(&mut header[GID], &format!("{:07o}", node.gid));
     put(&mut header[SIZE], &format!("{:011o}", content.len()));
-    put(&mut header[MODIFIED], &format!("{:011o}", shown(node.time).unix_seconds()));
+    put(&mut header[MODIFIED], &format!("{:011o}", node.modified().unix_seconds()));
     put(&mut header[MAGIC], "ustar\u{0}00");
     put(&mut header[USER], "root");
     put(&mut header[GROUP], "root");
