@@ -100,8 +100,6 @@ impl Usage {
 /// What a cluster's processes have used of their common limits. Each node works on a copy.
 #[derive(Clone, Debug, Default)]
 pub struct Quota {
-    /// Whether programs are guessed from their literals, as in the releases that couldn't run them.
-    pub guesses_code: bool,
     usage: Usage,
     /// The change of `usage` that the cluster doesn't know yet.
     unreported: Usage,
@@ -119,7 +117,6 @@ impl Quota {
             cluster.hangs.clone_from(&self.hangs);
         }
 
-        self.guesses_code = cluster.guesses_code;
         self.usage = cluster.usage;
         self.fuel = cluster.fuel;
         if self.hangs.len() < cluster.hangs.len() {

@@ -59,7 +59,7 @@ pub fn program(start: &Start<'_>) -> Result<Program, String> {
         alone: false,
         is_operator_image: false,
         is_open: start.image.open,
-        guesses_code: false,
+        compat: Default::default(),
         container: Str::new(),
         declared_ports: start.ports.len(),
         description: None,

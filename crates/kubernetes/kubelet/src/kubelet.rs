@@ -12,6 +12,7 @@ use base::{BTreeMap, BTreeSet, Duration, HashMap, Instant, Rng, Str, UidMap, int
 use client::component::{Component, Input, Outbox};
 use client::decision::{Decided, PodStep};
 use client::{EventSpec, Recorder};
+use compat::Compat;
 use network::Trace;
 
 use crate::config::NodeConfig;
@@ -27,6 +28,7 @@ use runtime::{ImageRegistry, Machine};
 #[derive(Clone, Debug)]
 pub struct Kubelet {
     pub(crate) config: Arc<NodeConfig>,
+    pub(crate) compat: Compat,
     pub(crate) machine: Machine,
     pub(crate) agent: KubeletState,
     pub(crate) now: Instant,
@@ -167,6 +169,7 @@ impl Kubelet {
         let boot_id = rng.uuid().into();
         Kubelet {
             config: Arc::new(config),
+            compat: Compat::default(),
             machine,
             agent,
             now,
@@ -182,6 +185,11 @@ impl Kubelet {
     /// Returns the node's configuration.
     pub fn config(&self) -> &NodeConfig {
         &self.config
+    }
+
+    /// Turns on behaviors of earlier releases, for the containers that start from now on.
+    pub fn set_compat(&mut self, compat: Compat) {
+        self.compat = compat;
     }
 
     /// Returns whether a Pod has running containers and none of them serves the TCP port.

@@ -165,7 +165,7 @@ impl Kubelet {
         let pod = &worker.pod;
         let spec = worker.spec(index);
         let mut image_context = ImageContext::described(&self.machine.image_registry, pod, index);
-        image_context.guesses_code = self.machine.quota.guesses_code;
+        image_context.compat = self.compat;
         for (name, value) in image_context.env() {
             // These two already have the runtime's defaults, which a Dockerfile overrides.
             let is_default = matches!(name.as_str(), "PATH" | "HOME")

@@ -76,7 +76,6 @@ pub(crate) fn cluster(config: Config) -> Cluster {
         services: BTreeMap::new(),
         user_keys: Default::default(),
         workstation: Default::default(),
-        has_lenient_tools: false,
         config,
     };
 
@@ -255,7 +254,8 @@ impl Cluster {
         config.platform.configure_node(number, &mut node);
 
         self.fabric.set_node(name.clone(), NodeLocation { ips: vec![ip], zone });
-        let kubelet = kubelet::Kubelet::new(node, self.image_registry.clone(), config.seed);
+        let mut kubelet = kubelet::Kubelet::new(node, self.image_registry.clone(), config.seed);
+        kubelet.set_compat(config.compat);
         let body = Body::Kubelet(crate::process::TrackedKubelet::new(kubelet));
         let pid = match self.nodes.take_free_slot() {
             Some(pid) => self.replace(pid, name.clone(), body),

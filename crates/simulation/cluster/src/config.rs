@@ -2,6 +2,7 @@
 
 use base::{Instant, Str};
 pub use cloud_controller_manager::{NodeGroup, Provider};
+use compat::Compat;
 pub use scheduler::Config as SchedulerConfig;
 
 use crate::command::Entry;
@@ -65,6 +66,9 @@ pub struct Config {
     pub timeline: Vec<Entry>,
     /// The names and contents of the files that the terminal's home directory starts with.
     pub files: Vec<(Str, Str)>,
+    /// The behaviors of earlier releases that are turned on. They also apply to every cluster that
+    /// replaces this one.
+    pub compat: Compat,
 }
 
 /// The enabled control plane components and add-ons.
@@ -217,6 +221,7 @@ impl Default for Config {
             pull: None,
             timeline: Vec::new(),
             files: Vec::new(),
+            compat: Compat::default(),
         }
     }
 }

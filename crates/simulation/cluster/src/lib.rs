@@ -48,6 +48,7 @@ use sim::Queue;
 
 pub use cloud_controller_manager::Cloud;
 pub use command::{Command, Entry, LogError, read_log, write_log};
+pub use compat::Compat;
 pub use config::{Components, Config, NodeGroup, Provider, SchedulerConfig};
 pub use edge::{HttpAnswer, HttpWatch};
 pub use etcd::members::{MEMBERS_MAX, MemberState};
@@ -119,8 +120,6 @@ pub struct Cluster {
 
     /// The user's machine.
     workstation: terminal::Workstation,
-    /// See [`kubectl::Server::is_lenient`].
-    has_lenient_tools: bool,
 }
 
 impl Cluster {
@@ -137,6 +136,16 @@ impl Cluster {
     /// Returns the cluster's configuration.
     pub fn config(&self) -> &Config {
         &self.config
+    }
+
+    /// Changes [`Config::compat`] for the rest of the run. The input log doesn't record this.
+    pub fn set_compat(&mut self, compat: Compat) {
+        self.config.compat = compat;
+        for process in self.processes.iter_mut() {
+            if let Body::Kubelet(kubelet) = &mut process.body {
+                kubelet.untracked().set_compat(compat);
+            }
+        }
     }
 
     /// Returns the API server.

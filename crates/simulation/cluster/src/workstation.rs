@@ -164,17 +164,6 @@ impl Cluster {
         self.user_keys.writes()
     }
 
-    /// Makes the terminal's tools accept what earlier releases accepted, so that an old submission
-    /// keeps its grade.
-    pub fn make_tools_lenient(&mut self) {
-        self.has_lenient_tools = true;
-    }
-
-    /// Makes containers guess what their JavaScript does, as earlier releases did, so that an old submission keeps its grade.
-    pub fn guess_code(&mut self) {
-        self.quota.guesses_code = true;
-    }
-
     /// Returns the real resources that guest code holds in containers.
     pub fn code_usage(&self) -> runtime::nodejs::Usage {
         self.quota.usage()

@@ -20,6 +20,7 @@ pub mod exam;
 mod file;
 mod import;
 mod input;
+pub mod legacy;
 mod link;
 mod markdown;
 mod names;

@@ -3,16 +3,14 @@
 //! Links, run files, crash reports, stored runs and submissions all become a [`Share`], and every
 //! host runs a share's commands through a [`Replayer`].
 
-mod migration;
-
 use std::borrow::Cow;
 
 use base::{BTreeMap, Duration, Str};
 use cluster::{Cluster, Command, CommandOutcome, Entry};
 use i18n::t;
 
-use crate::Share;
 use crate::names::Names;
+use crate::{Share, legacy};
 
 /// How much later than the recorded run a command may finish without counting as different.
 const SETTLE_MAX: Duration = Duration::secs(10);
@@ -71,10 +69,7 @@ impl Replayer {
             self.guesses.insert(cluster.log().len(), guess);
         }
 
-        let is_from_early_release = self.trace.is_some() && self.outcomes.is_empty();
-        if is_from_early_release && let Command::Terminal(line) = &mut entry.command {
-            *line = migration::without_ignored_words(line).into();
-        }
+        legacy::migrate(&mut entry.command, self.trace, &self.outcomes);
         cluster.command(entry.command);
     }
 

@@ -122,7 +122,9 @@ fn read_kustomization(folder: &mut Folder<'_, '_>) -> Result<Json> {
         "Component" => "kustomize.config.k8s.io/v1alpha1",
         _ => return folder.invalid("kind should be Kustomization or Component"),
     };
-    if !["", version].contains(&kustomization.text("apiVersion")) && !folder.is_lenient() {
+    if !["", version].contains(&kustomization.text("apiVersion"))
+        && !folder.compat().lenient_kustomize
+    {
         let kind = kustomization.look("kind").as_str().unwrap_or("Kustomization");
         return folder.invalid(&format!("apiVersion for {kind} should be {version}"));
     }
@@ -161,7 +163,7 @@ impl Accumulator {
     fn add_entry(&mut self, folder: &mut Folder<'_, '_>, entry: &str) -> Result<()> {
         if !folder.is_directory(entry) {
             let mut resources = Resource::from_documents(folder.documents(entry)?, entry)?;
-            if folder.is_lenient() {
+            if folder.compat().lenient_kustomize {
                 resources.retain(|resource| !self.contains(resource));
             }
             return self.append(resources);

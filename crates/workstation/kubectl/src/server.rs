@@ -77,9 +77,9 @@ pub trait Server {
         false
     }
 
-    /// Returns whether Kustomize should accept the mistakes that releases up to 529e93fd accepted.
-    fn is_lenient(&self) -> bool {
-        false
+    /// Returns the behaviors of earlier releases that are turned on.
+    fn compat(&self) -> compat::Compat {
+        compat::Compat::default()
     }
 
     /// Returns whether a call from outside the cluster is meant for the real internet.

@@ -67,11 +67,8 @@ pub trait ClusterAccess:
     /// Records that guest code has run on the user's machine.
     fn note_code_run(&mut self);
 
-    /// See [`kubectl::Server::is_lenient`].
-    fn has_lenient_tools(&self) -> bool;
-
-    /// Returns whether programs and image builds are only assumed to work, as in earlier releases.
-    fn guesses_code(&self) -> bool;
+    /// Returns the behaviors of earlier releases that are turned on.
+    fn compat(&self) -> compat::Compat;
 }
 
 /// What the cluster calls when a timer expires.

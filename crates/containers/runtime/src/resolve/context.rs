@@ -51,8 +51,8 @@ pub struct ImageContext {
     pub is_operator_image: bool,
     /// Whether the image may have any file or program, beyond those that are known.
     pub is_open: bool,
-    /// See [`nodejs::Quota::guesses_code`].
-    pub guesses_code: bool,
+    /// The behaviors of earlier releases that are turned on.
+    pub compat: compat::Compat,
     /// The container's name.
     pub container: Str,
     /// How many of `ports` the container declares. The others follow them.
@@ -66,7 +66,7 @@ impl PartialEq for ImageContext {
         Arc::ptr_eq(&self.image, &other.image)
             && (&self.name, &self.tag, &self.folder) == (&other.name, &other.tag, &other.folder)
             && self.config_mounts == other.config_mounts
-            && self.guesses_code == other.guesses_code
+            && self.compat == other.compat
             && self.sibling_ports == other.sibling_ports
             && (&self.ports, self.runs_to_completion, self.alone)
                 == (&other.ports, other.runs_to_completion, other.alone)
@@ -116,7 +116,7 @@ impl ImageContext {
 
         ImageContext {
             is_open: image.open || is_repackaged,
-            guesses_code: false,
+            compat: Default::default(),
             folder: image.folder_of(spec),
             image,
             name: short.rsplit('/').next().unwrap_or_default().into(),

@@ -2,7 +2,7 @@
 //!
 //! Known deviations:
 //! - A program's port, response, output and exit code are guessed from its plain literals.
-//! - JavaScript gets here only if it's described, or for an old submission (`guesses_code`).
+//! - JavaScript gets here only if it's described, or for an old submission (`Compat::guessed_programs`).
 
 use base::Str;
 use base::path::base_name;
@@ -55,7 +55,7 @@ pub fn act(
          its literals. Shell scripts and Node.js programs do run.",
         image_context.container
     ));
-    let note = match image_context.guesses_code {
+    let note = match image_context.compat.guessed_programs {
         true => String::new(),
         false => format!(
             "orrery: {name} code isn't run. The output shows only the plain text that it prints.\n"
@@ -121,7 +121,7 @@ fn quoted_after<'t>(text: &'t str, words: &[&str], is_lenient: bool) -> Option<&
 fn printed(text: &str, image_context: &ImageContext) -> String {
     const WORDS: &[&str] =
         &["print(", "console.log(", "Println(", "println(", "puts ", "echo ", "print ", "say "];
-    if image_context.guesses_code {
+    if image_context.compat.guessed_programs {
         let literals = text.split(['\n', ';']).filter_map(|line| quoted_after(line, WORDS, true));
         return literals.map(|literal| format!("{literal}\n")).collect();
     }
@@ -182,7 +182,7 @@ pub fn skipped_note(
 ) -> String {
     let name = words.first().map_or("", |word| base_name(word));
     let is_interpreter = NAMES.contains(&name) && words.get(1).is_some_and(|word| word != "build");
-    if image_context.guesses_code
+    if image_context.compat.guessed_programs
         || !is_interpreter
         || source(image_context, words, process_env).is_none()
     {
@@ -213,5 +213,6 @@ pub fn answer(source: &str, image_context: &ImageContext) -> Option<String> {
         "Fprintln(w, ",
         "return ",
     ];
-    quoted_after(source, WORDS, image_context.guesses_code).map(|text| text.replace("\\n", "\n"))
+    quoted_after(source, WORDS, image_context.compat.guessed_programs)
+        .map(|text| text.replace("\\n", "\n"))
 }

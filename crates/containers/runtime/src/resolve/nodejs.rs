@@ -17,7 +17,7 @@ impl ImageContext {
     /// the container's main program.
     pub(crate) fn runs_nodejs(&self, words: &[String], is_main: bool, files: &dyn Tree) -> bool {
         let name = words.first().map_or("", |word| base_name(word));
-        if !nodejs::knows(name) || self.guesses_code || !self.is_unknown_program(name) {
+        if !nodejs::knows(name) || self.compat.guessed_programs || !self.is_unknown_program(name) {
             return false;
         }
 
@@ -68,7 +68,7 @@ impl ImageContext {
             .filter(|path| path.ends_with("js") || !files.is_from_image(path))
             .and_then(|path| files.read(&path));
         let has_shebang =
-            !self.guesses_code && text.is_some_and(|text| images::is_javascript(&text));
+            !self.compat.guessed_programs && text.is_some_and(|text| images::is_javascript(&text));
         if !has_shebang && !self.runs_nodejs(words, true, files) {
             return None;
         }

@@ -26,7 +26,7 @@ impl ImageContext {
         }
 
         // Some catalog servers start as `node`, which says nothing about another image's program.
-        if nodejs::knows(name) && !self.guesses_code {
+        if nodejs::knows(name) && !self.compat.guessed_programs {
             return None;
         }
 

@@ -17,6 +17,7 @@ const LAYERS: &[(&str, u8)] = &[
     ("base", 0),
     ("archives", 0),
     ("assets", 0),
+    ("compat", 0),
     ("i18n", 0),
     ("version", 0),
     ("sim", 0),

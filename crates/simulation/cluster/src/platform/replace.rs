@@ -55,7 +55,7 @@ impl Cluster {
     pub(crate) fn replace_cluster(&mut self, config: Config) {
         (0..self.processes.len()).for_each(|pid| self.stop(pid));
         self.drop_events();
-        self.config = config;
+        self.config = Config { compat: self.config.compat, ..config };
         workstation::note_stopped_clusters(self);
         self.reset_state();
         workstation::provide_authority(self);

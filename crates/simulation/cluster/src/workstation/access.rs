@@ -84,12 +84,8 @@ impl ClusterAccess for Cluster {
         self.has_run_code = true;
     }
 
-    fn has_lenient_tools(&self) -> bool {
-        self.has_lenient_tools
-    }
-
-    fn guesses_code(&self) -> bool {
-        self.quota.guesses_code
+    fn compat(&self) -> crate::Compat {
+        self.config.compat
     }
 }
 

@@ -150,9 +150,19 @@ fn cluster_tools_put_built_images_on_the_nodes() {
 }
 
 #[test]
+fn the_behaviors_of_earlier_releases_outlast_the_cluster() {
+    let compat = cluster::Compat { guessed_programs: true, ..Default::default() };
+    let mut terminal = terminal();
+    terminal.cluster.set_compat(compat);
+
+    terminal.succeeds("kind create cluster --name dev", "kind-dev");
+    assert_eq!(terminal.cluster.config().compat, compat);
+}
+
+#[test]
 fn an_old_submission_keeps_the_image_that_it_never_pushed() {
     let mut terminal = with_site(terminal());
-    terminal.cluster.guess_code();
+    terminal.cluster.set_compat(cluster::Compat { guessed_programs: true, ..Default::default() });
     terminal
         .succeeds("docker build -t kim/site:1 . && kubectl run site --image=kim/site:1", "assumes");
     terminal.succeeds("kubectl wait --for=condition=Ready pod/site", "met");

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use api::Json;
 use base::{Duration, Instant, Str};
-use cluster::{Cluster, Entry};
+use cluster::{Cluster, Compat, Entry};
 use i18n::t;
 
 use super::transcript::Transcript;
@@ -271,13 +271,9 @@ impl Replay {
         self.cluster.events_done()
     }
 
-    /// Accepts the commands that earlier releases accepted, although the real tools don't.
-    /// With `guesses_code`, so are the programs that they didn't run.
-    pub fn relax_tools(&mut self, guesses_code: bool) {
-        self.cluster.make_tools_lenient();
-        if guesses_code {
-            self.cluster.guess_code();
-        }
+    /// Turns on behaviors of earlier releases for the rest of the replay.
+    pub fn set_compat(&mut self, compat: Compat) {
+        self.cluster.set_compat(compat);
     }
 
     /// Adds a pause before each command, and lets the final step open as soon as the previous one

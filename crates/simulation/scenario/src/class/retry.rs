@@ -5,15 +5,17 @@
 //! the copy, and the remaining commands run that much later. Otherwise the copy is discarded.
 
 use base::Duration;
+use cluster::Compat;
 
 use super::replay::Replay;
+use crate::legacy::{GUESSED_PROGRAMS, LENIENT_TOOLS};
 
 /// The extra time of each retry. The smallest comes first, because some steps need quick action.
 pub const ALLOWANCES: [Allowance; 4] = [
-    Allowance { pause: Duration::ZERO, wait: Duration::secs(30), guesses_code: false },
-    Allowance { pause: Duration::secs(5), wait: Duration::secs(30), guesses_code: false },
-    Allowance { pause: Duration::secs(30), wait: WAIT_MAX, guesses_code: false },
-    Allowance { pause: Duration::ZERO, wait: Duration::secs(30), guesses_code: true },
+    Allowance { pause: Duration::ZERO, wait: Duration::secs(30), compat: LENIENT_TOOLS },
+    Allowance { pause: Duration::secs(5), wait: Duration::secs(30), compat: LENIENT_TOOLS },
+    Allowance { pause: Duration::secs(30), wait: WAIT_MAX, compat: LENIENT_TOOLS },
+    Allowance { pause: Duration::ZERO, wait: Duration::secs(30), compat: GUESSED_PROGRAMS },
 ];
 
 /// The longest wait. A fix that now just misses a restart takes effect after the kubelet's backoff,
@@ -32,8 +34,8 @@ pub struct Allowance {
     pause: Duration,
     /// How long a command waits for the open step's checks to become true.
     wait: Duration,
-    /// Whether programs are guessed, as in the releases that couldn't run them.
-    guesses_code: bool,
+    /// The behaviors of earlier releases that the cluster has after the lesson has opened.
+    compat: Compat,
 }
 
 /// A replay with extra time.
@@ -50,7 +52,7 @@ impl Retry {
     /// Takes a replay that hasn't run yet. Only the first `steps_claimed` steps are waited for.
     pub fn new(mut replay: Replay, allowance: Allowance, steps_claimed: usize) -> Retry {
         replay.relax_timing(allowance.pause);
-        replay.relax_tools(allowance.guesses_code);
+        replay.set_compat(allowance.compat);
         Retry { replay, fork: None, wait: allowance.wait, wait_events: 0, steps_claimed }
     }
 

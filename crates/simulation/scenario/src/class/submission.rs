@@ -13,13 +13,14 @@ use protocol::Locks;
 
 use super::assignment::PARTS_MAX;
 use super::{mail, plain_name};
+use crate::legacy::SubmissionFormat;
 use crate::link::{CHECKSUM_CHARS, checksum};
 
 /// The prefix of every code.
 pub(super) const MARK: &str = "handin:";
 /// Separates the links of a code. No link contains it.
 const LINK_SEPARATOR: &str = "..";
-/// The line of the metadata that legacy codes lack.
+/// The line of the metadata that [`SubmissionFormat::V1`] lacks.
 const FORMAT: &str = "2";
 /// Maximum length of a code.
 pub(super) const CODE_CHARS_MAX: usize = 900_000;
@@ -45,9 +46,8 @@ pub struct HandIn {
     pub link: String,
     /// The links to the runs of an assignment's further lessons.
     pub other_links: Vec<String>,
-    /// Whether the code is from release 8ddf9770 or earlier, and so is graded by their rules: checks
-    /// compare literally, inherited steps count, and an exam task stays solved.
-    pub is_legacy: bool,
+    /// The format of the code, which selects the grading rules.
+    pub format: SubmissionFormat,
 }
 
 /// A submission code that can't be decoded.
@@ -62,10 +62,10 @@ pub struct DecodeError {
 impl HandIn {
     /// Encodes the submission.
     pub fn to_code(&self) -> String {
-        let HandIn { name, locks, build, answer, link, other_links, is_legacy } = self;
+        let HandIn { name, locks, build, answer, link, other_links, format } = self;
         let answer = answer.map_or_else(String::new, |answer| answer.to_string());
         let mut about = format!("{}\n{locks}\n{build}\n{answer}", plain_name(name));
-        if !is_legacy {
+        if *format == SubmissionFormat::V2 {
             about.extend(["\n", FORMAT]);
         }
 
@@ -150,7 +150,7 @@ fn read(text: &str) -> Option<Result<HandIn, DecodeError>> {
         locks,
         build: lines.next().unwrap_or_default().to_owned(),
         answer: lines.next().and_then(|answer| answer.parse().ok()),
-        is_legacy: lines.next().is_none(),
+        format: lines.next().map_or(SubmissionFormat::V1, |_| SubmissionFormat::V2),
         link: links.next()?,
         other_links: links.collect(),
     }))

@@ -53,9 +53,9 @@ impl<'a, 'b> Folder<'a, 'b> {
         Folder { cx, path: path.into(), depth: 0, limits }
     }
 
-    /// See [`crate::Server::is_lenient`].
-    pub fn is_lenient(&self) -> bool {
-        self.cx.server.is_lenient()
+    /// Returns the behaviors of earlier releases that are turned on.
+    pub fn compat(&self) -> compat::Compat {
+        self.cx.server.compat()
     }
 
     /// Opens the directory of a base or component.
@@ -106,8 +106,8 @@ impl<'a, 'b> Folder<'a, 'b> {
 
         let path = self.resolve(name);
         let Some(text) = self.cx.server.file(&path) else { return remote_text(self.cx, name) };
-        let is_restricted =
-            self.limits.restriction == LoadRestriction::RootOnly && !self.is_lenient();
+        let is_restricted = self.limits.restriction == LoadRestriction::RootOnly
+            && !self.compat().lenient_kustomize;
         if is_restricted && self.is_outside(name) {
             return fail(format!("security; file '{name}' is not in or below '{}'", self.path));
         }

@@ -42,7 +42,7 @@ pub(super) fn apply(
     };
 
     for patch in &patches {
-        let positions = targets(patch, entry.look("target"), resources, folder.is_lenient())?;
+        let positions = targets(patch, entry.look("target"), resources, folder.compat())?;
 
         // From the end, so that deleting an object doesn't move the other targets.
         for position in positions.into_iter().rev() {
@@ -65,7 +65,7 @@ fn targets(
     patch: &Json,
     target: &Json,
     resources: &[Resource],
-    is_lenient: bool,
+    compat: compat::Compat,
 ) -> Result<Vec<usize>> {
     if target.is_null() && !patch.is_object() {
         return fail("must specify a target for JSON patch");
@@ -75,7 +75,7 @@ fn targets(
     let mut positions = Vec::new();
     for (position, resource) in resources.iter().enumerate() {
         let is_target = match target {
-            Json::Null if is_lenient => {
+            Json::Null if compat.lenient_kustomize => {
                 resource.ids().any(|other| other.kind == id.kind && other.name == id.name)
             }
             Json::Null => resource.has_id(&id),

@@ -37,5 +37,5 @@ pub(super) fn reject_package_program(launch: &Launch<'_, '_>) -> Option<ProgramA
 }
 
 fn is_installed(launch: &Launch<'_, '_>) -> bool {
-    launch.files.root.is_none() && !launch.cluster.guesses_code()
+    launch.files.root.is_none() && !launch.cluster.compat().guessed_programs
 }

@@ -214,8 +214,8 @@ impl kubectl::Server for KubectlContext<'_, '_> {
         self.files.root.is_some() || self.cluster.is_terminal_on_node()
     }
 
-    fn is_lenient(&self) -> bool {
-        self.cluster.has_lenient_tools()
+    fn compat(&self) -> compat::Compat {
+        self.cluster.compat()
     }
 
     fn is_internet(&mut self, call: &network::Call) -> bool {

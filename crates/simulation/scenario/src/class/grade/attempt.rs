@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use cluster::Compat;
 use i18n::t;
 use protocol::{Graded, StepResult};
 
@@ -22,6 +23,7 @@ const VERSION_CHARS_MAX: usize = 40;
 /// One lesson of a submission.
 pub(super) struct Attempt {
     submission: Rc<HandIn>,
+    compat: Compat,
     pub run: Share,
     pub lesson: Rc<Scenario>,
     /// Whether the student worked on another text of the lesson, so that the replay may differ.
@@ -55,8 +57,9 @@ impl Grading {
 
 impl Attempt {
     pub fn new(submission: Rc<HandIn>, run: Share, mut lesson: Scenario) -> Attempt {
+        let compat = submission.format.compat();
         let mut help = Vec::new();
-        if submission.is_legacy {
+        if compat.early_grading {
             lesson.compare_literally();
         } else {
             help.extend(run.standing.iter().flat_map(|progress| &progress.help));
@@ -79,7 +82,7 @@ impl Attempt {
             graded,
             ..Row::default()
         };
-        Attempt { submission, run, lesson: Rc::new(lesson), is_regraded: false, row }
+        Attempt { submission, compat, run, lesson: Rc::new(lesson), is_regraded: false, row }
     }
 
     /// Gives the lesson its weight among several: a task's points, or else the number of steps.
@@ -90,19 +93,19 @@ impl Attempt {
 
     /// Returns false for a lesson that is only listed in the submission.
     pub fn is_started(&self) -> bool {
-        self.submission.is_legacy || self.run.moment.is_some() || !self.run.log.is_empty()
+        self.compat.early_grading || self.run.moment.is_some() || !self.run.log.is_empty()
     }
 
     /// Returns the quiz option chosen in the open step.
     pub fn answer(&self) -> Option<usize> {
-        let saved = self.run.standing.as_ref().filter(|_| !self.submission.is_legacy);
+        let saved = self.run.standing.as_ref().filter(|_| !self.compat.early_grading);
         self.submission.answer.or(saved.and_then(|progress| progress.answer))
     }
 
     /// Starts grading with a replay that hasn't run yet.
     pub fn grading(&self, mut replay: Replay, version: &str) -> Grading {
         let is_task = catalog::task(&self.lesson.name).is_some() && self.lesson.steps.len() == 1;
-        let grades_final_state = is_task && !self.submission.is_legacy;
+        let grades_final_state = is_task && !self.compat.early_grading;
         replay.evaluates_checks = !grades_final_state;
 
         // A cluster that gets time to settle needs no retries.
@@ -126,7 +129,7 @@ impl Attempt {
         let Grading { assessment, final_state } = grading;
         let progress = self.run.standing.clone().unwrap_or_default();
         let inherited =
-            if self.submission.is_legacy { 0 } else { progress.inherited.max(progress.first) };
+            if self.compat.early_grading { 0 } else { progress.inherited.max(progress.first) };
 
         let graded = &mut self.row.graded;
         graded.results = assessment.results(inherited);

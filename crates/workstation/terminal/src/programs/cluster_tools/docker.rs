@@ -59,7 +59,7 @@ pub(super) fn run_engine(
         now,
         internet: call.cluster.internet(),
         may_assume_build: !nodes.is_empty(),
-        assumes_every_build: call.cluster.guesses_code(),
+        assumes_every_build: call.cluster.compat().guessed_programs,
     });
 
     call.cluster.publish_images(&mut engine);

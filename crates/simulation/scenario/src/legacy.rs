@@ -1,0 +1,72 @@
+//! Decides which behaviors of earlier releases apply to a recorded run.
+//!
+//! Every [`Compat`] other than the default is chosen here. A submission's format selects the grading
+//! rules. It doesn't tell what the simulator accepted at the time, so the grader turns on
+//! [`LENIENT_TOOLS`] and [`GUESSED_PROGRAMS`] only when it retries a submission from another version.
+
+use cluster::{Command, CommandOutcome};
+use compat::Compat;
+
+/// Accepts the commands that earlier releases accepted, although the real tools don't.
+pub const LENIENT_TOOLS: Compat =
+    Compat { lenient_kustomize: true, guessed_programs: false, early_grading: false };
+
+/// Also accepts the programs and image builds that earlier releases didn't run.
+pub const GUESSED_PROGRAMS: Compat = Compat { guessed_programs: true, ..LENIENT_TOOLS };
+
+/// The kubectl commands whose words after `--` are a container's command.
+const TAKES_COMMAND: [&str; 4] = ["exec", "run", "debug", "create"];
+
+/// The format of a submission code.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum SubmissionFormat {
+    /// The format of release 8ddf9770 and earlier, whose metadata has no format number.
+    V1,
+    /// The current format.
+    #[default]
+    V2,
+}
+
+impl SubmissionFormat {
+    /// Returns the behaviors with which a submission in this format is graded.
+    pub fn compat(self) -> Compat {
+        Compat { early_grading: self == SubmissionFormat::V1, ..Compat::default() }
+    }
+}
+
+/// Rewrites a command so that it keeps its effect, if it's from one of the releases that recorded a
+/// trace hash but no outcomes.
+pub(crate) fn migrate(command: &mut Command, trace: Option<u64>, outcomes: &[CommandOutcome]) {
+    let is_from_early_release = trace.is_some() && outcomes.is_empty();
+    if is_from_early_release && let Command::Terminal(line) = command {
+        *line = without_ignored_words(line).into();
+    }
+}
+
+/// Removes the words after `--` that those releases' kubectl ignored. Their lessons could wrap a
+/// line between `--` and `wait=false`, and a student who typed that space passed the step.
+fn without_ignored_words(line: &str) -> &str {
+    let Some((command, _)) = line.split_once(" -- ") else { return line };
+
+    let mut words = command.split_whitespace();
+    let is_kubectl = matches!(words.next(), Some("kubectl" | "k"));
+    let takes_command = words.any(|word| TAKES_COMMAND.contains(&word));
+    let is_simple = !line.contains(['|', ';', '&', '<', '>', '$', '`', '"', '\'', '\n']);
+
+    if is_kubectl && is_simple && !takes_command { command } else { line }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn removes_only_the_words_that_had_no_effect() {
+        let typed = "kubectl delete pod -l app=web -- wait=false";
+        assert_eq!(without_ignored_words(typed), "kubectl delete pod -l app=web");
+
+        for line in ["kubectl -n a exec web -- ls", "rm -- a", "kubectl get pods | grep -- a"] {
+            assert_eq!(without_ignored_words(line), line);
+        }
+    }
+}

@@ -1,0 +1,19 @@
+//! The behaviors of earlier releases that can be turned on, so that old submissions keep their grades.
+//!
+//! `scenario::legacy` chooses a [`Compat`], and `cluster::Config` carries it to the components.
+
+/// The behaviors of earlier releases that are turned on. The default has none.
+///
+/// This value is never saved. Links and submissions record facts, such as their format, and the
+/// value is derived from those.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Compat {
+    /// Whether Kustomize accepts the mistakes that releases up to 529e93fd accepted.
+    pub lenient_kustomize: bool,
+    /// Whether programs are guessed from their literals and image builds are assumed to work, as in
+    /// the releases that couldn't run them.
+    pub guessed_programs: bool,
+    /// Whether the grading rules of release 8ddf9770 apply: checks compare literally, inherited
+    /// steps count, and an exam task stays solved.
+    pub early_grading: bool,
+}
