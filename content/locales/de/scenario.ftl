@@ -137,41 +137,13 @@ replay-error-crash = der Lauf enthält einen Befehl, der den Simulator absichtli
 replay-error-too-long = der Lauf ist länger als 24 Stunden simulierter Zeit
 replay-error-order = die Befehle stehen nicht in zeitlicher Reihenfolge
 
-## Student submissions
-
-submission-bad-checksum = Der Code wurde verändert oder beschädigt: Die Prüfsumme stimmt nicht.
-submission-too-many-lessons = Der Code enthält mehr als { $max } Lektionen.
-submission-too-long = Der Code ist länger als { $max } Zeichen.
-submission-truncated = Der Code ist abgeschnitten: Nur { $arrived } von { $expected } Zeichen sind vorhanden.
-submission-too-expensive = Der Lauf hat zu viele Ereignisse, um ihn abzuspielen.
-
 ## Why objects from a real cluster can't be imported. Each message follows a colon.
 
 import-truncated = die Datei ist abgeschnitten: Die Liste endet vor ihrer Zeile „kind: List“
 import-no-objects = der Text enthält keine Kubernetes-Objekte
 import-too-many-objects = der Text enthält { $count } Objekte, das Limit liegt bei { $max }
 
-## Notes in the class report
-
-grade-other-version = Die Abgabe wurde mit einer anderen Version von Orrery ({ $version }) erstellt und konnte nicht geprüft werden. Möglicherweise wurden mehr Schritte gelöst als angezeigt.
-grade-copied = Dieselben Befehle zu denselben Zeiten wie { $names }.
-grade-unreadable = Die Abgabe lässt sich nicht öffnen: { $why }.
-grade-no-run = Die Abgabe enthält keinen Lauf.
-grade-manifests-rejected = Die Manifeste der Lektion wurden abgelehnt: { $why }
-grade-no-lesson = Die Abgabe gehört zu keiner Lektion.
-grade-hints-unlocked = Hinweise waren verfügbar, für andere aber gesperrt.
-grade-solutions-unlocked = Lösungen waren verfügbar, für andere aber gesperrt.
-grade-other-run = Unter diesem Namen wurde ein weiterer Lauf abgegeben. Diese Zeile zeigt den mit dem größten Fortschritt.
-grade-other-rejected = Eine weitere Abgabe unter diesem Namen wurde abgelehnt. { $why }
-grade-edited-state = Die Abgabe wurde verändert: Ihre Befehle führen nicht zum angegebenen Zustand.
-grade-edited-step = Die Abgabe wurde verändert: Ihre Befehle erreichen den angegebenen Schritt nicht.
-grade-step-failed = Der Schritt ließ sich nicht mehr abschließen.
-grade-step-unfinished = Der Schritt war bei der Abgabe noch nicht abgeschlossen.
-grade-quiz-wrong = Die Frage wurde nicht richtig beantwortet.
-
-exam-unavailable = Diese Aufgabe konnte nicht geladen werden und ist deshalb nicht bewertet. Prüfe deine Verbindung und lade die Seite neu.
-grade-rebuilt = Der Cluster wurde bei Schritt { $step } neu aufgebaut. Die Befehle der früheren Schritte sind daher die Lösungen der Lektion.
-grade-steps-skipped = Übersprungene Schritte: { $steps }.
+## Advice about a manifest
 
 advice-api-version = { $kind } braucht `apiVersion: { $version }`.
 advice-kind-case = Bei `kind` zählt die Groß- und Kleinschreibung. Schreibe `{ $kind }`.

@@ -125,41 +125,13 @@ replay-error-crash = the run contains a command that deliberately crashes the si
 replay-error-too-long = the run is longer than 24 hours of simulated time
 replay-error-order = the commands aren't in chronological order
 
-## Student submissions
-
-submission-bad-checksum = The code was edited or corrupted: its checksum doesn't match.
-submission-too-many-lessons = The code has more than { $max } lessons.
-submission-too-long = The code is longer than { $max } characters.
-submission-truncated = The code is truncated: only { $arrived } of { $expected } characters are present.
-submission-too-expensive = The run has too many events to replay.
-
 ## Why objects from a real cluster can't be imported. Each message follows a colon.
 
 import-truncated = the file is truncated: the list ends before its "kind: List" line
 import-no-objects = the text contains no Kubernetes objects
 import-too-many-objects = the text contains { $count } objects, and the limit is { $max }
 
-## Notes in the class report
-
-grade-other-version = The submission was made with another version of Orrery ({ $version }) and couldn't be verified. The student may have completed more steps than shown.
-grade-copied = Same commands at the same times as { $names }.
-grade-unreadable = The submission can't be opened: { $why }.
-grade-no-run = The submission doesn't contain a run.
-grade-manifests-rejected = The lesson's manifests were rejected: { $why }
-grade-no-lesson = The submission isn't for a lesson.
-grade-hints-unlocked = Hints were available, but were locked for other students.
-grade-solutions-unlocked = Solutions were available, but were locked for other students.
-grade-other-run = Another run was submitted under this name. This row shows the one with the most progress.
-grade-other-rejected = Another submission under this name was rejected. { $why }
-grade-edited-state = The submission was edited: its commands don't produce the state it claims.
-grade-edited-step = The submission was edited: its commands don't reach the step it claims.
-grade-step-failed = The step could no longer be completed.
-grade-step-unfinished = The step wasn't complete when the student submitted.
-grade-quiz-wrong = The question wasn't answered correctly.
-
-exam-unavailable = This task couldn't be downloaded, so it isn't scored. Check your connection and reload the page.
-grade-rebuilt = The cluster was rebuilt at step { $step }, so the commands of earlier steps are the lesson's solutions.
-grade-steps-skipped = Skipped steps: { $steps }.
+## Advice about a manifest
 
 advice-api-version = The kind { $kind } needs `apiVersion: { $version }`.
 advice-kind-case = Kinds are case-sensitive. Write `{ $kind }`.

@@ -6,7 +6,8 @@ use api::Json;
 use base::{Duration, Instant};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use scenario::{Fragment, HandIn, Scenario};
+use grading::HandIn;
+use scenario::{Fragment, Scenario};
 use shell::{Ask, Files, Handle, Host, Processes, ProgramAction, Start, World};
 
 use crate::corpus::{self, lines, texts};

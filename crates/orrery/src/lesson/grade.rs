@@ -5,8 +5,9 @@ use std::process::ExitCode;
 
 use anyhow::{Result, anyhow, ensure};
 use cluster::download::Request;
+use grading::{Assignment, Grader, HandIn, Rows, Unavailable, table, transcripts};
 use protocol::{ClassReport, FROM};
-use scenario::{Assignment, Grader, HandIn, Rows, Unavailable, catalog, table, transcripts};
+use scenario::catalog;
 
 /// Arguments of `orrery lesson grade`.
 #[derive(clap::Args)]

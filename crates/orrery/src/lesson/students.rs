@@ -7,8 +7,9 @@ use std::time::Instant as WallInstant;
 use anyhow::{Context as _, Result, anyhow, ensure};
 use base::{Duration, Instant};
 use cluster::{Cluster, Command};
+use grading::{HandIn, seat};
 use protocol::Locks;
-use scenario::{HandIn, Origin, Scenario, Share, Way, catalog, format_span, seat, way_to};
+use scenario::{Origin, Scenario, Share, Way, catalog, format_span, way_to};
 
 /// Typical commands that students try before they find the solution.
 const DETOURS: &[&str] = &[

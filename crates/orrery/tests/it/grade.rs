@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::process::Command;
 
-use scenario::HandIn;
+use grading::HandIn;
 
 #[test]
 fn every_submission_gets_a_row_and_a_file_without_one_is_named() {

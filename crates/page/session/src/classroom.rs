@@ -2,10 +2,11 @@
 
 use cluster::Cluster;
 use diagnosis::problems::{self, Watchlist};
+use grading::exam::ExamGrader;
+use grading::{Assignment, Grader, HandIn, Unavailable};
 use i18n::t;
 use protocol::{ClassCommand, ClassLink, ClassMessage, Exam, HelpUsed, Locks, Message};
-use scenario::exam::ExamGrader;
-use scenario::{Assignment, Grader, HandIn, Share, Unavailable};
+use scenario::Share;
 
 use crate::Host;
 use crate::run::{Run, StartError};
@@ -122,7 +123,7 @@ impl Host {
                 self.out.push(Message::Class(ClassMessage::Outline(outline)));
             }
             ClassCommand::ListTasks => {
-                self.out.push(Message::Class(ClassMessage::Outline(scenario::exam::outline())))
+                self.out.push(Message::Class(ClassMessage::Outline(grading::exam::outline())))
             }
             ClassCommand::Submit { link, name, runs } => {
                 let code = self.assignment(link)?.submit(name, self.version, runs)?;

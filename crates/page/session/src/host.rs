@@ -231,7 +231,7 @@ impl Host {
             Command::Files(command) => self.files(command, wall),
             Command::Resources(query) => self.query_resources(query),
             Command::DrawExam { mix, minutes, began } => {
-                let exam = scenario::exam::draw(&mix, minutes, began);
+                let exam = grading::exam::draw(&mix, minutes, began);
                 self.out.push(Message::ExamDrawn(exam.to_string()));
             }
             Command::Class(command) => self.class(command),

@@ -140,8 +140,8 @@ impl Run {
             Start::Lesson(name) => Run::lesson(name, 1),
             Start::Pupil { lesson, name } => {
                 // Only a host can download.
-                let assignment = scenario::Assignment::resolve(lesson, &mut |_| {
-                    Err(scenario::Unavailable::Pending)
+                let assignment = grading::Assignment::resolve(lesson, &mut |_| {
+                    Err(grading::Unavailable::Pending)
                 });
                 Run::for_student(assignment, lesson, name)
             }

@@ -19,7 +19,7 @@ use base::Str;
 use protocol::LessonCard;
 
 use crate::file::{Scenario, is_name};
-pub(crate) use tasks::{Task, task, tasks};
+pub use tasks::{Task, task, tasks};
 
 /// Returns the names of all built-in lessons and incidents.
 pub fn names() -> impl Iterator<Item = &'static str> {
@@ -102,7 +102,7 @@ pub fn for_link(address: &str) -> String {
 
 /// Resolves an address stored in a link. `first` marks links from the first release, which had no
 /// editions.
-pub(crate) fn from_link(address: &str, first: bool) -> String {
+pub fn from_link(address: &str, first: bool) -> String {
     let name = Address::parse(address).map_or("", |address| address.name);
     let oldest = format!("{name}@0");
     match address.strip_prefix(name) {
@@ -133,7 +133,7 @@ fn resolve_edition(address: &str, name: &str, former: Option<u32>) -> String {
 }
 
 /// Adds a variant number to an address, unless it already has one.
-pub(crate) fn with_variant(text: &str, number: u64) -> Str {
+pub fn with_variant(text: &str, number: u64) -> Str {
     match Address::parse(text) {
         Some(Address { variant: None, .. }) => {
             let (name, language) = text.split_at(text.find('.').unwrap_or(text.len()));

@@ -14,9 +14,7 @@ mod actions;
 pub mod advice;
 pub mod catalog;
 mod check;
-mod class;
 pub mod credentials;
-pub mod exam;
 mod file;
 mod import;
 mod input;
@@ -39,7 +37,7 @@ mod terminal;
 mod validation;
 mod world;
 
-i18n::catalog!("../../..", "scenario", "scenario-checks", "scenario-class");
+i18n::catalog!("../../..", "scenario", "scenario-checks");
 
 pub use actions::remedy;
 pub use base::span::{format_span, parse_span};
@@ -47,9 +45,6 @@ pub use catalog as catalogue;
 pub use check::{
     Access, Check, Connections, Failure, Goal, Grant, Mismatch, Peers, Port, Progress, Replacement,
     Subject, Verdict, equivalence,
-};
-pub use class::{
-    Assignment, Grader, HandIn, Rows, Unavailable, plain_name, seat, table, transcripts,
 };
 pub use file::{
     AcceptedChange, Addon, ClusterSpec, Event, Failed, Fault, Feedback, Hint, Image, Kind, Predict,
@@ -59,11 +54,12 @@ pub use file::{
 pub use file::{is_relative_path, parse_course};
 pub use import::{ImportedCluster, copy, make_portable};
 pub use input::{InputKind, classify, explain_mistake, has_workloads, is_scenario};
+pub use link::{CHECKSUM_CHARS, checksum};
 pub use link::{Fragment, LinkError, LinkSize, Origin, ReplayError, Share, Talk, parse_fragment};
 pub use markdown::blocks;
 pub use markdown::yaml::highlight as highlight_yaml;
 pub use names::{generated_names, places};
-pub use outcome::{HistoryRecorder, Outcome, assumptions, replay, run};
+pub use outcome::{HistoryRecorder, Outcome, assumptions, is_high_churn, replay, run};
 pub use read::{Invalid, Problem};
 pub use replayer::{Difference, Replayer, Verification};
 pub use report::{Report, ReportError, Seen};

@@ -36,7 +36,9 @@ pub const LINK_CHARS_MAX: usize = 200_000;
 pub const UNPACKED_BYTES_MAX: usize = 1 << 20;
 
 const VERSION: char = '1';
-pub(crate) const CHECKSUM_CHARS: usize = 6;
+
+/// The length of a [`checksum`].
+pub const CHECKSUM_CHARS: usize = 6;
 
 /// A parsed URL fragment.
 #[derive(Clone, Debug, PartialEq)]
@@ -406,7 +408,7 @@ fn share(text: &str) -> Result<Share, LinkError> {
 }
 
 /// Returns the six-character checksum of `text`: its CRC-32 in base64url.
-pub(crate) fn checksum(text: &str) -> String {
+pub fn checksum(text: &str) -> String {
     URL_SAFE_NO_PAD.encode(crc32(text.as_bytes()).to_be_bytes())
 }
 

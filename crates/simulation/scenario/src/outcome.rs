@@ -34,7 +34,7 @@ const LOOK_EVERY: Duration = Duration::millis(200);
 const HIGH_CHURN: &[&str] = &["Event", "Lease"];
 
 /// Returns whether objects of `kind` change constantly, even in an idle cluster.
-pub(crate) fn is_high_churn(kind: &str) -> bool {
+pub fn is_high_churn(kind: &str) -> bool {
     HIGH_CHURN.contains(&kind)
 }
 

@@ -163,13 +163,13 @@ impl Session {
 
     /// Evaluates only what decides when the current step completes. Its messages, hints and
     /// prediction are out of date until the next [`Session::look`].
-    pub(crate) fn update_completion(&mut self, world: &dyn World) {
+    pub fn update_completion(&mut self, world: &dyn World) {
         self.steps[self.at].update_completion(&self.scenario.steps[self.at], world);
     }
 
     /// Treats the current step's checks as having been true for `by` longer, to make up for
     /// infrequent evaluation.
-    pub(crate) fn backdate(&mut self, by: Duration) {
+    pub fn backdate(&mut self, by: Duration) {
         self.steps[self.at].backdate(by);
     }
 

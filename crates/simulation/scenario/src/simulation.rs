@@ -203,7 +203,7 @@ pub struct CheckContext<'a> {
 
 impl CheckContext<'_> {
     /// Like [`World::requests`], but sends no more after an immediate result that `is_last` accepts.
-    pub(crate) fn requests_until(
+    pub fn requests_until(
         &self,
         ask: Ask<'_>,
         times: u32,

@@ -60,6 +60,7 @@ const LAYERS: &[(&str, u8)] = &[
     ("authoring", 8),
     ("bench", 8),
     ("drill", 7),
+    ("grading", 7),
     ("mutation", 7),
     ("course", 7),
     ("wasm-split", 9),

@@ -1,8 +1,8 @@
 //! Downloads the lesson and course files that a class link assigns by address.
 
 use cluster::download::DownloadError;
+use grading::{Assignment, Unavailable};
 use protocol::Start;
-use scenario::{Assignment, Unavailable};
 
 use super::{Downloads, Opening, explain};
 use crate::Host;

@@ -4,8 +4,9 @@ use std::rc::Rc;
 
 use base::Instant;
 use cluster::{Command as Input, Entry, write_log};
+use grading::seat;
 use protocol::{ClassCommand, Command, LessonCommand, TimeCommand, TimeMessage};
-use scenario::{Rehearsal, Scenario, catalog, seat};
+use scenario::{Rehearsal, Scenario, catalog};
 
 use super::*;
 use crate::tests::classroom::open_step;

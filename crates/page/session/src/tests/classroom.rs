@@ -4,8 +4,9 @@
 mod assignments;
 pub(crate) mod exams;
 
+use grading::HandIn;
 use protocol::{ClassReport, Command, LessonCommand, Locks, Message, Start, TimeCommand};
-use scenario::{Fragment, HandIn, parse_fragment};
+use scenario::{Fragment, parse_fragment};
 
 use crate::tests::page::{Page, VERSION};
 use crate::{Host, Next};

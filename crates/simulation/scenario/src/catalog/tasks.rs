@@ -6,7 +6,7 @@ use api::json::Json;
 
 /// A task of the practice exam.
 #[derive(Debug)]
-pub(crate) struct Task {
+pub struct Task {
     /// The file name, without the extension.
     pub name: String,
     /// One of [`protocol::EXAM_DOMAINS`].
@@ -18,13 +18,13 @@ pub(crate) struct Task {
 }
 
 /// Returns all tasks.
-pub(crate) fn tasks() -> &'static [Task] {
+pub fn tasks() -> &'static [Task] {
     static TASKS: OnceLock<Vec<Task>> = OnceLock::new();
     TASKS.get_or_init(|| parse(lessons::exam()).expect("content/exam.yaml is valid"))
 }
 
 /// Returns the task with this name.
-pub(crate) fn task(name: &str) -> Option<&'static Task> {
+pub fn task(name: &str) -> Option<&'static Task> {
     tasks().iter().find(|task| task.name == name)
 }
 

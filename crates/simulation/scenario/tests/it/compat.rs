@@ -1,8 +1,6 @@
 //! Backward compatibility: files, logs, crash reports and share links written by earlier releases
 //! must still open. Fixtures in `tests/compat` are never rewritten. A new format gets new fixtures.
 
-mod submissions;
-
 use api::Kind as _;
 use api::apps::v1::Deployment;
 use base::{Duration, Instant, Str, lit};
@@ -260,17 +258,4 @@ fn a_stored_run_keeps_its_answer_and_recording() {
     let standing = lesson.standing.as_ref().expect("it is a lesson");
     assert_eq!((standing.checked, standing.answer), (true, Some(1)));
     assert!(records.recording.contains("kubectl create configmap a"));
-}
-
-/// Submission codes from the release that called its build `dev`: an incident, and a lesson with a
-/// quiz.
-const SUBMISSIONS: &str = include_str!("../../../../../tests/compat/submissions.txt");
-
-#[test]
-fn submissions_keep_their_grade() {
-    let mut grader = scenario::Grader::new(SUBMISSIONS, "1.0.0+test");
-    while grader.work() {}
-    let report = grader.report();
-    let grades: Vec<_> = report.all.iter().map(|row| (row.done, row.steps, row.deeds)).collect();
-    assert_eq!(grades, [(1, 1, 6), (3, 3, 6)]);
 }

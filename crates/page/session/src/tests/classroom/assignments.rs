@@ -163,7 +163,7 @@ fn a_transcript_has_commands_output_and_manifests_as_plain_text() {
 
     let report = grade(&hand_in(&mut page, "Anna"));
     assert_eq!(report.all[0].transcript[0].status, 1);
-    let text = scenario::transcripts(&report);
+    let text = grading::transcripts(&report);
     for part in [
         "$ kubectl get configmap a\n    Error from server (NotFound)",
         "{name: a}}\n    configmap/a created",

@@ -3,17 +3,17 @@
 use base::{BTreeMap, Str};
 use i18n::t;
 use protocol::{ClassReport, Graded, Locks, StepResult, Stopped, StudentTotal};
+use scenario::Share;
 
-use super::table;
-use crate::link::Share;
+use crate::table;
 
 /// The results of grading, in submission order.
 #[derive(Default)]
-pub struct Rows(pub(super) Vec<Row>);
+pub struct Rows(pub(crate) Vec<Row>);
 
 /// The result for one lesson of a submission, with the data needed to compare it with the others.
 #[derive(Default)]
-pub(super) struct Row {
+pub(crate) struct Row {
     pub graded: Graded,
     /// The submission's position in the text.
     pub position: usize,
@@ -31,7 +31,7 @@ pub(super) struct Row {
 }
 
 impl Rows {
-    /// Merges the results of all [parts](super::Grader::part) back into submission order.
+    /// Merges the results of all [parts](crate::Grader::part) back into submission order.
     pub fn join(parts: Vec<Rows>) -> Rows {
         let mut all: Vec<Row> = parts.into_iter().flat_map(|part| part.0).collect();
         base::sort::by_key(&mut all, |row| row.position);

@@ -5,15 +5,14 @@ use std::rc::Rc;
 use cluster::Compat;
 use i18n::t;
 use protocol::{Graded, StepResult};
+use scenario::{Scenario, Share, catalog};
 
-use crate::class::HandIn;
-use crate::class::assessment::Assessment;
-use crate::class::final_state::{self, FinalState};
-use crate::class::identity::{lesson_id, name_in};
-use crate::class::replay::Replay;
-use crate::class::report::Row;
-use crate::link::Share;
-use crate::{Scenario, catalog};
+use crate::HandIn;
+use crate::assessment::Assessment;
+use crate::final_state::{self, FinalState};
+use crate::identity::{lesson_id, name_in};
+use crate::replay::Replay;
+use crate::report::Row;
 
 /// The version that all early releases reported. It doesn't identify a build.
 const UNVERSIONED: &str = "dev";

@@ -10,20 +10,20 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use i18n::t;
 use protocol::Locks;
+use scenario::legacy::SubmissionFormat;
+use scenario::{CHECKSUM_CHARS, checksum};
 
-use super::assignment::PARTS_MAX;
-use super::{mail, plain_name};
-use crate::legacy::SubmissionFormat;
-use crate::link::{CHECKSUM_CHARS, checksum};
+use crate::assignment::PARTS_MAX;
+use crate::{mail, plain_name};
 
 /// The prefix of every code.
-pub(super) const MARK: &str = "handin:";
+pub(crate) const MARK: &str = "handin:";
 /// Separates the links of a code. No link contains it.
 const LINK_SEPARATOR: &str = "..";
 /// The line of the metadata that [`SubmissionFormat::V1`] lacks.
 const FORMAT: &str = "2";
 /// Maximum length of a code.
-pub(super) const CODE_CHARS_MAX: usize = 900_000;
+pub(crate) const CODE_CHARS_MAX: usize = 900_000;
 /// Maximum number of digits in the length field.
 const DIGITS_MAX: usize = 6;
 /// Minimum length of a code. A smaller number after the prefix is a date or other ordinary text.

@@ -3,7 +3,7 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
-use super::submission::MARK;
+use crate::submission::MARK;
 
 /// Invisible characters that can appear inside a word. NULs come from UTF-16 that was read as
 /// UTF-8.
@@ -18,7 +18,7 @@ const BASE64_LINE_MIN: usize = 40;
 
 /// Removes base64 and quoted-printable encoding, HTML and invisible characters. Characters that can't
 /// be part of a code may become spaces.
-pub(super) fn plain(text: &str) -> String {
+pub(crate) fn plain(text: &str) -> String {
     without_escapes(&decode_bodies(text))
 }
 

@@ -3,7 +3,9 @@
 use base::{Duration, Instant};
 use cluster::{Command, Entry, read_log, write_log};
 use protocol::{Graded, Locks};
-use scenario::{Fragment, Grader, HandIn, LessonProgress, Origin, Share, parse_fragment};
+use scenario::{Fragment, LessonProgress, Origin, Share, parse_fragment};
+
+use crate::{Grader, HandIn};
 
 const VERSION: &str = "1.0.0+test";
 const OTHER_VERSION: &str = "0.9.0+other";
@@ -16,11 +18,11 @@ struct Fixtures {
 }
 
 const OF_6A373D20: Fixtures = Fixtures {
-    lines: include_str!("../../../../../../tests/compat/6a373d20/submissions.txt"),
+    lines: include_str!("../../../../tests/compat/6a373d20/submissions.txt"),
     sample: &["self-heal", "configmap", "does-not-start", "exam-rolling-update"],
 };
 const OF_F2B31C35: Fixtures = Fixtures {
-    lines: include_str!("../../../../../../tests/compat/f2b31c35/submissions.txt"),
+    lines: include_str!("../../../../tests/compat/f2b31c35/submissions.txt"),
     sample: &["containerize", "helm", "kustomize", "exam-helm-upgrade", "exam-multi-stage"],
 };
 
@@ -76,6 +78,19 @@ fn halve_intervals(code: &str) -> String {
     submission.to_code()
 }
 
+/// Submission codes from the release that called its build `dev`: an incident, and a lesson with a
+/// quiz.
+const SUBMISSIONS: &str = include_str!("../../../../tests/compat/submissions.txt");
+
+#[test]
+fn submissions_keep_their_grade() {
+    let mut grader = Grader::new(SUBMISSIONS, VERSION);
+    while grader.work() {}
+    let report = grader.report();
+    let grades: Vec<_> = report.all.iter().map(|row| (row.done, row.steps, row.deeds)).collect();
+    assert_eq!(grades, [(1, 1, 6), (3, 3, 6)]);
+}
+
 #[test]
 fn submissions_of_6a373d20_keep_their_grade() {
     check_fixtures(OF_6A373D20, str::to_owned);
@@ -93,7 +108,7 @@ fn submissions_of_a_faster_release_keep_their_grade() {
 
 #[test]
 fn a_submission_of_ce14ed4_passes_although_its_pod_now_starts_later() {
-    let graded = grade(include_str!("../../../../../../tests/compat/ce14ed4/submission.txt"));
+    let graded = grade(include_str!("../../../../tests/compat/ce14ed4/submission.txt"));
     assert_eq!((graded.done, graded.steps, &*graded.missing), (1, 1, ""));
 }
 

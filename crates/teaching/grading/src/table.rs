@@ -4,15 +4,14 @@ use std::fmt::Write as _;
 
 use base::Duration;
 use protocol::{ClassReport, Graded, Micros, StepResult, StudentTotal};
-
-use crate::format_span;
+use scenario::format_span;
 
 /// Scripts read the columns by position, so new ones go at the end.
 const HEAD: &str = "Name,Lesson,Steps done,Steps,Minutes,Commands,Missing,Notes,\
     Hints,Solutions,Quiz attempts,Step results,Percent,Total percent,Lesson ID\r\n";
 
 /// Formats the results as CSV.
-pub(super) fn csv(all: &[Graded], totals: &[StudentTotal]) -> String {
+pub(crate) fn csv(all: &[Graded], totals: &[StudentTotal]) -> String {
     let row = |graded: &Graded| {
         let Graded { name, lesson, steps, done, missing, deeds, took, notes, .. } = graded;
         let minutes = *took as f64 / 6e7;

@@ -8,15 +8,14 @@ use std::rc::Rc;
 use base::Instant;
 use i18n::t;
 use protocol::{ClassReport, Graded};
+use scenario::{Origin, Scenario, Share, catalog};
 
-use super::assignment::{Assignment, Part};
-use super::identity::{lesson_id, name_in};
-use super::linked_run;
-use super::replay::{Plan, Replay, StartState};
-use super::report::{Row, Rows};
-use super::submission::{DecodeError, HandIn};
-use crate::link::{Origin, Share};
-use crate::{Scenario, catalog};
+use crate::assignment::{Assignment, Part};
+use crate::identity::{lesson_id, name_in};
+use crate::linked_run;
+use crate::replay::{Plan, Replay, StartState};
+use crate::report::{Row, Rows};
+use crate::submission::{DecodeError, HandIn};
 use attempt::{Attempt, Grading};
 
 /// Maximum number of prepared lesson clusters cached for reuse between students.

@@ -5,16 +5,18 @@ use std::rc::Rc;
 use base::{Duration, Instant, Str};
 use i18n::t;
 use protocol::{Assigned, AssignmentOutline, ClassLink, FROM, LessonCard, Locks};
+use scenario::{
+    Fragment, InputKind, LessonProgress, LinkError, Origin, Scenario, Share, catalog, classify,
+    parse_course, parse_fragment,
+};
 
-use super::identity::name_in;
-use super::replay::Replay;
-use super::submission::CODE_CHARS_MAX;
-use super::{HandIn, seat};
-use crate::link::{Fragment, Origin, Share, parse_fragment};
-use crate::{InputKind, LessonProgress, Scenario, catalog, classify, parse_course};
+use crate::identity::name_in;
+use crate::replay::Replay;
+use crate::submission::CODE_CHARS_MAX;
+use crate::{HandIn, saved_run, seat};
 
 /// Maximum number of lessons in an assignment, as in a course file.
-pub(super) const PARTS_MAX: usize = 500;
+pub(crate) const PARTS_MAX: usize = 500;
 /// How long the commands in a class link get to complete its open step.
 const INHERITED_WAIT: Duration = Duration::secs(420);
 
@@ -22,15 +24,15 @@ const INHERITED_WAIT: Duration = Duration::secs(420);
 #[derive(Clone, Debug, Default)]
 pub struct Assignment {
     title: String,
-    pub(super) locks: Locks,
-    pub(super) parts: Vec<Part>,
+    pub(crate) locks: Locks,
+    pub(crate) parts: Vec<Part>,
     /// Whether the link opens a list, rather than its only lesson.
     is_list: bool,
 }
 
 /// One assigned lesson or task.
 #[derive(Clone, Debug)]
-pub(super) struct Part {
+pub(crate) struct Part {
     /// Identifies the part in URLs. Reordering or correcting a course doesn't change it.
     key: String,
     /// The lesson's `metadata.name`.
@@ -184,7 +186,7 @@ impl Assignment {
         let mut links = Vec::new();
         for part in &self.parts {
             let share = match runs.iter().find(|(key, run)| *key == part.key && !run.is_empty()) {
-                Some((_, run)) => super::saved_run(run)?,
+                Some((_, run)) => saved_run(run)?,
                 None => Share::new(part.start.origin.clone()),
             };
             let link = Share { talk: None, view: None, ..share }.to_link();
@@ -285,6 +287,6 @@ fn fetch_text(url: &str, fetch: Fetch<'_>) -> Result<String, Unavailable> {
     manifest::read_text(&fetch(url)?).map_err(|_| t!("assignment-not-a-lesson", url).into())
 }
 
-fn invalid_link(error: crate::LinkError) -> String {
+fn invalid_link(error: LinkError) -> String {
     t!("assignment-invalid-link", error)
 }

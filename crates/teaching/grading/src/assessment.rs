@@ -9,8 +9,8 @@ use base::Duration;
 use i18n::t;
 use protocol::StepResult;
 
-use super::replay::Replay;
-use super::retry::{ALLOWANCES, Retry};
+use crate::replay::Replay;
+use crate::retry::{ALLOWANCES, Retry};
 
 /// The grading of one submission.
 pub struct Assessment {

@@ -4,8 +4,7 @@ mod results;
 
 use base::Rng;
 use protocol::{AssignmentOutline, EXAM_DOMAINS, Exam, ExamTask, exam_domain_title};
-
-use crate::catalog::{self, Task};
+use scenario::catalog::{self, Task};
 
 pub use results::ExamGrader;
 

@@ -4,7 +4,7 @@
 use base::{Duration, Instant};
 use protocol::CheckResult;
 
-use super::replay::Replay;
+use crate::replay::Replay;
 
 /// How long nothing must change. A failing probe with default settings acts within this time.
 const QUIET: Duration = Duration::secs(60);

@@ -8,12 +8,12 @@ use i18n::t;
 use protocol::{
     Block, CheckResult, EXAM_DOMAINS, Exam, ExamResults, ExamTask, Span, TaskResult, UserAction,
 };
+use scenario::{Check, Origin, Scenario, Session, Share, catalog};
 
 use super::weighted_mean;
-use crate::class::final_state::{FinalState, percent};
-use crate::class::replay::Replay;
-use crate::class::{saved_run, seat};
-use crate::{Check, Origin, Scenario, Session, Share, catalog};
+use crate::final_state::{FinalState, percent};
+use crate::replay::Replay;
+use crate::{saved_run, seat};
 
 /// The weight and domain of an incident, which only exams from an earlier release contain.
 const INCIDENT_WEIGHT: u32 = 5;

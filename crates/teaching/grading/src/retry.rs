@@ -6,9 +6,9 @@
 
 use base::Duration;
 use cluster::Compat;
+use scenario::legacy::{GUESSED_PROGRAMS, LENIENT_TOOLS};
 
-use super::replay::Replay;
-use crate::legacy::{GUESSED_PROGRAMS, LENIENT_TOOLS};
+use crate::replay::Replay;
 
 /// The extra time of each retry. The smallest comes first, because some steps need quick action.
 pub const ALLOWANCES: [Allowance; 4] = [

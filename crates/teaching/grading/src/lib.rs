@@ -1,13 +1,19 @@
-//! Classroom support without accounts or a server. Each student gets a variant of the lesson and
-//! submits a code that contains their whole run. The teacher grades the codes by replaying them.
+//! Classes and practice exams, without accounts or a server.
+//!
+//! A class link resolves to an [`Assignment`], which gives each student a variant of its lessons. The
+//! student sends back a [`HandIn`]: a code that contains their whole run. The teacher's [`Grader`]
+//! replays the codes and builds the class report. [`exam`] draws and scores a practice exam.
 
 mod assessment;
 mod assignment;
-pub(crate) mod final_state;
+#[cfg(test)]
+mod compat_tests;
+pub mod exam;
+mod final_state;
 mod grade;
 mod identity;
 mod mail;
-pub(crate) mod replay;
+mod replay;
 mod report;
 mod retry;
 mod submission;
@@ -16,17 +22,15 @@ mod transcript;
 
 use base::Str;
 use i18n::t;
-
-use crate::catalog;
-use crate::file::Scenario;
-use crate::link::{Fragment, Origin, Share, parse_fragment};
-use crate::report::Report;
+use scenario::{Fragment, Origin, Report, Scenario, Share, catalog, parse_fragment};
 
 pub use assignment::{Assignment, Unavailable};
 pub use grade::Grader;
 pub use report::Rows;
 pub use submission::HandIn;
 pub use table::{table, transcripts};
+
+i18n::catalog!("../../..", "grading");
 
 /// Normalizes a student's name for display: one line of at most 60 characters, without invisible or
 /// bidirectional control characters.
@@ -65,7 +69,7 @@ fn linked_run(link: &str) -> Result<Share, String> {
 }
 
 /// Reads a run as the page saves it: a link, or a run file if it's too long for one.
-pub(crate) fn saved_run(text: &str) -> Result<Share, String> {
+fn saved_run(text: &str) -> Result<Share, String> {
     if !Report::is_saved(text) {
         return linked_run(text);
     }

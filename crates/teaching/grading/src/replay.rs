@@ -7,15 +7,12 @@ use api::Json;
 use base::{Duration, Instant, Str};
 use cluster::{Cluster, Compat, Entry};
 use i18n::t;
+use scenario::{
+    Answer, Ask, Change, CheckContext, HistoryRecorder, Query, ReplayError, Replayer, Scenario,
+    Session, Share, Verification, World, is_high_churn,
+};
 
-use super::transcript::Transcript;
-use crate::CheckContext;
-use crate::file::Scenario;
-use crate::link::{ReplayError, Share};
-use crate::outcome::{HistoryRecorder, is_high_churn};
-use crate::replayer::{Replayer, Verification};
-use crate::session::Session;
-use crate::world::{Answer, Ask, Change, Query, World};
+use crate::transcript::Transcript;
 
 /// The minimum interval between evaluations.
 const INTERVAL_MIN: Duration = Duration::millis(120);

@@ -2,9 +2,7 @@
 //! its own copy of a lesson file.
 
 use base::Str;
-
-use crate::catalog;
-use crate::link::Origin;
+use scenario::{Origin, catalog};
 
 /// Returns an ID that is the same for all variants and translations of a lesson: a built-in
 /// lesson's name and edition, or the hash of a file.
@@ -26,7 +24,7 @@ pub fn name_in(address: &str) -> Str {
     address.split(['@', '~', '.']).next().unwrap_or_default().into()
 }
 
-/// Recognizes the line that [`seat`](super::seat) adds.
+/// Recognizes the line that [`seat`](crate::seat) adds.
 fn is_variant_line(line: &str) -> bool {
     line.strip_prefix("variant: ").is_some_and(|number| number.parse::<u64>().is_ok())
 }
