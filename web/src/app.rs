@@ -129,7 +129,7 @@ pub fn App() -> Html {
     html! {
         <ContextProvider<Bus> context={bus.clone()}>
             <div class={classes!("app", presenting.then_some("present"), page.run.story.is_some().then_some("follows"),
-                ((page.talk.is_some() || page.guest.is_some()) && !presenting).then_some("talks"))} hidden={crashed}
+                ((page.question.is_some() || page.guest.is_some()) && !presenting).then_some("talks"))} hidden={crashed}
                 data-show={page.view.row().name} style={page.layout.panels.style()} {onkeydown} onclick={Callback::from(close_other_menus)}>
                 <Header version={page.simulator.version.clone()} screen={page.screen} outline={page.layout.outline} faults={groups.clone()}
                     stopped={!page.simulator.reports.is_empty()} {workbench} lesson={lesson.map(|lesson| lesson.card.clone())}
@@ -137,8 +137,8 @@ pub fn App() -> Html {
                     author={page.shown_author().cloned()} is_viewing={page.guest.is_some()} />
                 if let Some(visit) = page.guest.as_ref().filter(|_| !presenting) {
                     { deferred::html(|| html! { <VisitBar name={visit.name.clone()} is_from_editor={visit.is_from_editor()} /> }) }
-                } else if let Some(talk) = page.talk.clone().filter(|_| !presenting) {
-                    { deferred::html(|| html! { <QuestionBar {talk} look={page.run.time.look.clone()} track={page.run.time.track.clone()} is_comparing={page.run.time.compared.is_some()} /> }) }
+                } else if let Some(question) = page.question.clone().filter(|_| !presenting) {
+                    { deferred::html(|| html! { <QuestionBar {question} look={page.run.time.look.clone()} track={page.run.time.track.clone()} is_comparing={page.run.time.compared.is_some()} /> }) }
                 }
                 if presenting {
                     // The row keeps its place while the heading's code loads.
@@ -227,7 +227,7 @@ pub fn App() -> Html {
             </div>
             <Announce log={page.run.time.log.clone()} logged={page.simulator.logged} />
             { deferred::html(|| html! { <Dialogs dialog={page.dialogs.open} address={page.dialogs.address.clone()} share={page.dialogs.share.clone()} version={page.simulator.version.clone()}
-                about={selected.and_then(|key| page.item(key))} talk={page.talk.clone()} lessons={page.learn.lessons.clone()}
+                about={selected.and_then(|key| page.item(key))} question={page.question.clone()} lessons={page.learn.lessons.clone()}
                 view={page.view} has_lesson={page.learn.lesson.is_some()} found={page.dialogs.found.clone()}
                 scope={if is_finding { find::Scope::of(&page) } else { find::Scope::default() }}
                 report={page.simulator.reports.last().cloned()} /> }) }

@@ -26,7 +26,7 @@ mod tutorial;
 
 use std::rc::Rc;
 
-use protocol::{GridOptions, Key, Message, Talk, View};
+use protocol::{GridOptions, Key, Message, Question, View};
 use yew::{AttrValue, Reducible};
 
 use crate::panel::inspector::GuideState;
@@ -86,7 +86,7 @@ pub struct Page {
     /// The progress through the guide for a first visit.
     pub guide: GuideState,
     /// The question or answer from the opened link. It outlasts a restart of the link's lesson.
-    pub talk: Option<Rc<Talk>>,
+    pub question: Option<Rc<Question>>,
     /// Set while viewing another user's cluster.
     pub guest: Option<Visit>,
 }
@@ -109,7 +109,7 @@ impl Default for Page {
             learn: LearnState::default(),
             present: PresentState::default(),
             guide: GuideState::default(),
-            talk: None,
+            question: None,
             guest: None,
         }
     }

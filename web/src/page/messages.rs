@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use protocol::{FollowCommand, Frame, Message, Talk};
+use protocol::{FollowCommand, Frame, Message, Question};
 
 use super::{Applied, Notice, Page, Phase};
 use crate::panel::crash::Report;
@@ -21,7 +21,7 @@ impl Page {
                 self.run_replayed(&moment, same, &differences);
             }
             Message::LinkSteps(steps) => self.set_link_steps(steps),
-            Message::Talk(talk) => self.set_talk(talk.map(|talk| *talk)),
+            Message::Question(question) => self.set_question(question.map(|question| *question)),
             Message::Bench { json } => self.simulator.bench = Some(Rc::from(json)),
             Message::Crashed { message, seed, log } => {
                 self.simulator.phase = Phase::Crashed(Rc::new(Report { message, seed, log }));
@@ -71,7 +71,7 @@ impl Page {
             Message::ExamDrawn(_) => self.learn.class.exam_results = None,
             Message::Class(message) => self.class_changed(message),
             Message::Author(message) => self.author_changed(message),
-            Message::HandIn { code } => self.run.submission = Some(Rc::from(code)),
+            Message::Submission { code } => self.run.submission = Some(Rc::from(code)),
 
             // The connection's message handler downloads the file, follows the link or keeps the
             // replaced run.
@@ -94,11 +94,13 @@ impl Page {
     }
 
     /// Stores a link's question or answer. A new question selects the object that it refers to.
-    fn set_talk(&mut self, talk: Option<Talk>) {
-        let is_new = talk.as_ref().map(|talk| &talk.asks) != self.talk.as_ref().map(|t| &t.asks);
-        if let Some(about) = talk.as_ref().filter(|_| is_new).and_then(|talk| talk.about.clone()) {
+    fn set_question(&mut self, question: Option<Question>) {
+        if let Some(new) = &question
+            && self.question.as_ref().is_none_or(|old| old.asks != new.asks)
+            && let Some(about) = new.about.clone()
+        {
             self.run.side.selected = Some(about);
         }
-        self.talk = talk.map(Rc::new);
+        self.question = question.map(Rc::new);
     }
 }

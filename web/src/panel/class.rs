@@ -23,7 +23,7 @@ pub fn link() -> Option<ClassLink> {
 /// Returns how to start a class link's lesson: the student's variant, or any one until a
 /// name is known.
 pub fn start(link: ClassLink) -> Start {
-    Start::Pupil { lesson: link.lesson, name: student::name().unwrap_or_default() }
+    Start::Student { lesson: link.lesson, name: student::name().unwrap_or_default() }
 }
 
 /// Starts the lesson for the student called `name`, or resumes the run saved under that name.
@@ -123,11 +123,11 @@ pub fn StudentBadge(props: &StudentBadgeProps) -> Html {
 }
 
 /// Returns a click handler that requests a submission code from the worker.
-pub fn hand_in(bus: &Bus, link: &ClassLink) -> Callback<MouseEvent> {
+pub fn submit(bus: &Bus, link: &ClassLink) -> Callback<MouseEvent> {
     let (send, locks) = (bus.send.clone(), link.locks);
     Callback::from(move |_| {
         let name = student::name().unwrap_or_default();
-        send.emit(Command::Lesson(LessonCommand::HandIn { name, locks }));
+        send.emit(Command::Lesson(LessonCommand::Submit { name, locks }));
     })
 }
 

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use i18n::t;
 use js_sys::Reflect;
-use protocol::{Found, Item, LessonCard, Talk, View};
+use protocol::{Found, Item, LessonCard, Question, View};
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
@@ -69,7 +69,7 @@ pub struct DialogsProps {
     /// The selected item.
     pub about: Option<Rc<Item>>,
     /// The question from the opened link.
-    pub talk: Option<Rc<Talk>>,
+    pub question: Option<Rc<Question>>,
     /// The available lessons.
     pub lessons: Rc<Vec<LessonCard>>,
     /// The current diagram.
@@ -121,8 +121,7 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
             (t!("web-dialog-share"), form)
         }
         Some(Dialog::Answer) => {
-            let form =
-                html! { <AnswerForm share={props.share.clone()} talk={props.talk.clone()} /> };
+            let form = html! { <AnswerForm share={props.share.clone()} question={props.question.clone()} /> };
             (t!("web-dialog-answer"), form)
         }
         Some(Dialog::Fidelity) => (t!("web-fidelity"), fidelity(&props.version)),

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Command, LinkCommand, Look, Reply, Talk, TimeCommand};
+use protocol::{Command, LinkCommand, Look, Question, Reply, TimeCommand};
 use yew::prelude::*;
 
 use crate::app::close_menus;
@@ -17,7 +17,7 @@ use crate::track::Track;
 #[derive(Clone, PartialEq, Properties)]
 pub struct QuestionBarProps {
     /// The question, the answer and the actions taken.
-    pub talk: Rc<Talk>,
+    pub question: Rc<Question>,
     /// The point in history being viewed, or `None` for the present.
     pub look: Option<Look>,
     /// The run's branches.
@@ -30,12 +30,12 @@ pub struct QuestionBarProps {
 #[component]
 pub fn QuestionBar(props: &QuestionBarProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let talk = &props.talk;
+    let question = &props.question;
     let close = {
         let bus = bus.clone();
         Callback::from(move |_: MouseEvent| bus.send.emit(Command::Link(LinkCommand::Close)))
     };
-    let about = talk.about.clone().map(|key| {
+    let about = question.about.clone().map(|key| {
         let act = bus.act.clone();
         let name = key.rsplit('/').next().unwrap_or_default().to_owned();
         let onclick = Callback::from(move |_: MouseEvent| act.emit(Action::Select(Some(key.clone()))));
@@ -45,20 +45,20 @@ pub fn QuestionBar(props: &QuestionBarProps) -> Html {
         let bus = bus.clone();
         Callback::from(move |_: MouseEvent| answer(&bus, String::new(), String::new()))
     };
-    let asked = t!("web-question-asked", time = moment(talk.at));
+    let asked = t!("web-question-asked", time = moment(question.at));
     html! {
-        <section class="talk" aria-label={if talk.answer.is_some() { t!("web-question-answer-label") } else { t!("web-question-label") }}>
-            if let Some(reply) = &talk.answer {
+        <section class="talk" aria-label={if question.answer.is_some() { t!("web-question-answer-label") } else { t!("web-question-label") }}>
+            if let Some(reply) = &question.answer {
                 <p>
                     <strong>{ reply_text(reply) }</strong>{ " " }
-                    <span class="quiet">{ t!("web-question-in-reply", question = talk.asks) }</span>
+                    <span class="quiet">{ t!("web-question-in-reply", question = question.asks) }</span>
                 </p>
             } else {
-                <p><strong>{ &talk.asks }</strong>{ " " }<span class="quiet">{ asked }</span></p>
+                <p><strong>{ &question.asks }</strong>{ " " }<span class="quiet">{ asked }</span></p>
             }
             { about.unwrap_or_default() }
-            { done(talk) }
-            if let Some(reply) = &talk.answer {
+            { done(question) }
+            if let Some(reply) = &question.answer {
                 { sides(reply, props, &bus) }
             } else {
                 <button type="button" class="button primary" onclick={reply}>{ t!("web-question-answer") }</button>
@@ -79,8 +79,8 @@ fn reply_text(reply: &Reply) -> String {
 }
 
 /// Renders the menu of actions taken since the question. Each can be run again.
-fn done(talk: &Talk) -> Html {
-    let words = match talk.done.len() {
+fn done(question: &Question) -> Html {
+    let words = match question.done.len() {
         0 => return Html::default(),
         count => t!("web-question-commands", count),
     };
@@ -88,7 +88,7 @@ fn done(talk: &Talk) -> Html {
         <details class="menu done-since">
             <summary class="button more">{ words }</summary>
             <div class="popup">
-                <ol class="did">{ for talk.done.iter().map(|done| html! { <li>{ remedy(done) }</li> }) }</ol>
+                <ol class="did">{ for question.done.iter().map(|done| html! { <li>{ remedy(done) }</li> }) }</ol>
             </div>
         </details>
     }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use i18n::{Message, msg, t};
-use protocol::{Command, Item, LinkCommand, Moment, Talk, View};
+use protocol::{Command, Item, LinkCommand, Moment, Question, View};
 use qrcodegen::{QrCode, QrCodeEcc};
 use web_sys::{HtmlFormElement, HtmlInputElement};
 use yew::prelude::*;
@@ -66,7 +66,7 @@ pub fn ShareForm(props: &ShareProps) -> Html {
                 { choice(false, here) }{ choice(true, t!("web-share-from-start").into()) }
             </p>
             <LinkDetails share={share.clone()} view={props.view} has_lesson={props.has_lesson} />
-            <Question about={props.about.clone()} />
+            <QuestionForm about={props.about.clone()} />
         </>
     }
 }
@@ -84,13 +84,13 @@ pub fn answer(bus: &Bus, says: String, by: String) {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct QuestionProps {
+struct QuestionFormProps {
     about: Option<Rc<Item>>,
 }
 
 /// Renders the form that adds a question to the link.
 #[component]
-fn Question(props: &QuestionProps) -> Html {
+fn QuestionForm(props: &QuestionFormProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let about = props.about.clone();
     let onsubmit = {
@@ -129,14 +129,14 @@ pub struct AnswerProps {
     /// The state of the requested share link.
     pub share: ShareState,
     /// The question and the actions taken since it was asked.
-    pub talk: Option<Rc<Talk>>,
+    pub question: Option<Rc<Question>>,
 }
 
 /// Renders the answer dialog: the actions taken since the question, a comment form and the link.
 #[component]
 pub fn AnswerForm(props: &AnswerProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let done = props.talk.iter().flat_map(|talk| &talk.done);
+    let done = props.question.iter().flat_map(|question| &question.done);
     let onsubmit = {
         let bus = bus.clone();
         Callback::from(move |event: SubmitEvent| {

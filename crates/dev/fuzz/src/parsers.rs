@@ -6,7 +6,7 @@ use api::Json;
 use base::{Duration, Instant};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use grading::HandIn;
+use grading::Submission;
 use scenario::{Fragment, Scenario};
 use shell::{Ask, Files, Handle, Host, Processes, ProgramAction, Start, World};
 
@@ -163,8 +163,14 @@ fn run_link(input: &[u8]) {
 fn submissions() -> Vec<Vec<u8>> {
     let samples = |link: String| {
         let name = "Zoë Müller".into();
-        let code = HandIn { name, build: "dev".into(), answer: Some(1), link, ..HandIn::default() }
-            .to_code();
+        let code = Submission {
+            name,
+            build: "dev".into(),
+            answer: Some(1),
+            link,
+            ..Submission::default()
+        }
+        .to_code();
         let lines: Vec<String> = code.as_bytes().chunks(72).map(text).collect();
         let quoted = format!("On Monday, Zoë wrote:\n> {}\nBye", lines.join("\n> "));
         let printable =
@@ -178,7 +184,7 @@ fn run_submission(input: &[u8]) {
     // The input is both a pasted text and the fields of a code with a valid checksum.
     let body = format!("{}.lesson/service", URL_SAFE_NO_PAD.encode(&input[..input.len().min(200)]));
     let pasted = format!("handin:{}.{body}.{}\n{}", body.len(), checksum(&body), text(input));
-    for submission in HandIn::read_all(&pasted).into_iter().flatten() {
+    for submission in Submission::read_all(&pasted).into_iter().flatten() {
         let _ = scenario::parse_fragment(&submission.link);
     }
 }

@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use anyhow::{Result, anyhow, ensure};
 use cluster::download::Request;
-use grading::{Assignment, Grader, HandIn, Rows, Unavailable, table, transcripts};
+use grading::{Assignment, Grader, Rows, Submission, Unavailable, table, transcripts};
 use protocol::{ClassReport, FROM};
 use scenario::catalog;
 
@@ -36,7 +36,7 @@ pub fn main(args: &Args) -> Result<ExitCode> {
     for file in &args.files {
         // Codes have their own checksums, and may be in a binary file such as a saved email.
         let contents = manifest::decode(&crate::files::read_bytes(file)?);
-        if args.files.len() > 1 && HandIn::read_all(&contents).is_empty() {
+        if args.files.len() > 1 && Submission::read_all(&contents).is_empty() {
             eprintln!("warning: {} has no submission code", file.display());
         }
         text.extend([&contents, "\n"]);

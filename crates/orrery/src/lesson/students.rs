@@ -7,7 +7,7 @@ use std::time::Instant as WallInstant;
 use anyhow::{Context as _, Result, anyhow, ensure};
 use base::{Duration, Instant};
 use cluster::{Cluster, Command};
-use grading::{HandIn, seat};
+use grading::{Submission, seat};
 use protocol::Locks;
 use scenario::{Origin, Scenario, Share, Way, catalog, format_span, way_to};
 
@@ -74,7 +74,7 @@ pub fn main(args: &Args) -> Result<ExitCode> {
 }
 
 /// Generates the submission of a student who tries other commands before solving the last step.
-fn submission(args: &Args, lesson: &Scenario, name: String) -> Result<HandIn> {
+fn submission(args: &Args, lesson: &Scenario, name: String) -> Result<Submission> {
     let origin = seat(&Origin::Lesson(args.lesson.as_str().into()), lesson, &name);
     let variant = Rc::new(Share::new(origin.clone()).scenario()?);
     let last = variant.steps.last().context("the lesson has no steps")?;
@@ -107,13 +107,13 @@ fn submission(args: &Args, lesson: &Scenario, name: String) -> Result<HandIn> {
         opened: Some(at - Instant::START),
         ..Share::of_run(origin, &cluster)
     };
-    Ok(HandIn {
+    Ok(Submission {
         name,
         locks: Locks::default(),
         build: version::VERSION.to_owned(),
         answer: last.quiz.as_ref().map(|quiz| quiz.answer),
         link: share.to_fragment(),
-        ..HandIn::default()
+        ..Submission::default()
     })
 }
 

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::process::Command;
 
-use grading::HandIn;
+use grading::Submission;
 
 #[test]
 fn every_submission_gets_a_row_and_a_file_without_one_is_named() {
@@ -13,7 +13,7 @@ fn every_submission_gets_a_row_and_a_file_without_one_is_named() {
     // A submission with an unreadable run gets its row without a replay.
     let code = |number| {
         let link = format!("#1.{}", "a".repeat(30));
-        HandIn { name: format!("S{number}"), link, ..HandIn::default() }.to_code() + "\n"
+        Submission { name: format!("S{number}"), link, ..Submission::default() }.to_code() + "\n"
     };
     std::fs::write(dir.join("codes.txt"), (1..=520).map(code).collect::<String>()).unwrap();
     std::fs::write(dir.join("empty.eml"), "I forgot the code.").unwrap();

@@ -21,7 +21,8 @@ pub enum Start {
     /// A built-in lesson, by name.
     Lesson(String),
     /// A class lesson for one student. The student's name selects the lesson variant.
-    Pupil {
+    #[serde(rename = "Pupil")]
+    Student {
         /// See [`ClassLink::lesson`](crate::ClassLink::lesson).
         lesson: String,
         /// The student's name.

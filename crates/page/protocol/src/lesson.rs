@@ -275,7 +275,8 @@ pub enum LessonCommand {
     /// Restarts the lesson from its first step.
     Anew,
     /// Creates a submission code for the teacher.
-    HandIn {
+    #[serde(rename = "HandIn")]
+    Submit {
         /// The student's name.
         name: String,
         /// The features that the class link hid.

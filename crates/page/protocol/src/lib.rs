@@ -29,11 +29,11 @@ mod lesson;
 mod message;
 pub mod model;
 mod problems;
+mod question;
 mod reader;
 mod resilience;
 mod resources;
 mod scene;
-mod talk;
 mod terminal;
 mod time;
 mod trace;
@@ -83,6 +83,7 @@ pub use message::{
 };
 pub use model::{Listing, Model, Overflow};
 pub use problems::{ClusterProblem, Impact, ProblemList};
+pub use question::{LinkCommand, LinkContents, Question, Reply, Talk};
 pub use reader::{
     ChapterText, CourseCheck, TutorialCommand, TutorialContents, TutorialMessage, TutorialProgress,
 };
@@ -92,7 +93,6 @@ pub use scene::{
     COMPONENT_SCENES, SCENE, SCENES, SceneAddress, SceneCommand, SceneMessage, SceneOutline,
     SceneStatus, StepOutline,
 };
-pub use talk::{LinkCommand, LinkContents, Reply, Talk};
 pub use terminal::{Completion, EditorProgram, Mention, TerminalCommand, TerminalMessage};
 pub use time::{
     Branch, Compared, Difference, Differs, Look, Milestone, Requests, Sort, TimeCommand,

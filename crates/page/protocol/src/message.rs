@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     Answer, ClassReport, EditorMessage, FollowState, Found, Grid, Inspection, Key, LessonCard,
-    LessonState, LinkContents, Micros, Op, Requests, Subscription, Talk, TerminalMessage,
+    LessonState, LinkContents, Micros, Op, Question, Requests, Subscription, TerminalMessage,
     TimeMessage, Trace, View,
 };
 
@@ -263,7 +263,8 @@ pub enum Message {
     },
     /// The question or answer from a link. Sent whenever it changes, and as `None` once it is
     /// dismissed.
-    Talk(Option<Box<Talk>>),
+    #[serde(rename = "Talk")]
+    Question(Option<Box<Question>>),
     /// The serialized run. [`Start::File`](crate::Start::File) loads it again.
     Saved {
         /// The file contents.
@@ -289,7 +290,8 @@ pub enum Message {
     /// An update for the lesson editor.
     Author(crate::AuthorMessage),
     /// A submission code for the teacher.
-    HandIn {
+    #[serde(rename = "HandIn")]
+    Submission {
         /// The code.
         code: String,
     },

@@ -11,7 +11,7 @@ use std::path::PathBuf;
 
 use diagram::{Board, STYLE, Size, svg, whole};
 use protocol::{ROWS, SCENES, SceneAddress, Start, View};
-use scenario::catalogue;
+use scenario::catalog;
 use session::still;
 
 /// The size of an embedded diagram, without the timeline bar and the summary line.
@@ -45,7 +45,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             still::play(Start::Default, Some(row.view), FIRST_S, &mut |it| board.apply(it))
         })?;
     }
-    for name in catalogue::names() {
+    for name in catalog::names() {
         write(&format!("lesson/{name}"), &|board| {
             still::play(Start::Lesson(name.into()), None, LESSON_S, &mut |it| board.apply(it))
         })?;

@@ -9,7 +9,7 @@ use base::{BTreeMap, Duration, Instant};
 use cluster::{Cluster, Entry};
 use history::{BranchId, Seek};
 use protocol::LessonState;
-use scenario::{CheckContext, History, Session};
+use scenario::{CheckContext, History, LessonSession};
 use viewmodel::HistorySnapshot;
 
 use crate::actions::{self, UserAction};
@@ -42,9 +42,9 @@ pub struct BranchState {
     /// The object changes that lesson checks query.
     pub history: History,
     /// The active lesson.
-    pub session: Option<Session>,
+    pub session: Option<LessonSession>,
     /// Snapshots of the lesson, oldest first.
-    pub lessons: VecDeque<(Instant, Session)>,
+    pub lessons: VecDeque<(Instant, LessonSession)>,
     /// The user's actions, oldest first.
     pub actions: Vec<UserAction>,
     /// The diagrams' accumulated state, saved while another branch is live.
@@ -55,7 +55,7 @@ pub struct BranchState {
 
 impl BranchState {
     /// Returns the lesson's state at time `at`.
-    pub fn lesson(&self, at: Instant) -> Option<&Session> {
+    pub fn lesson(&self, at: Instant) -> Option<&LessonSession> {
         let then = self.lessons.iter().rev().find(|(seen, _)| *seen <= at);
         then.map(|(_, session)| session).or(self.session.as_ref())
     }

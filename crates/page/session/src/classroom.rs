@@ -3,7 +3,7 @@
 use cluster::Cluster;
 use diagnosis::problems::{self, Watchlist};
 use grading::exam::ExamGrader;
-use grading::{Assignment, Grader, HandIn, Unavailable};
+use grading::{Assignment, Grader, Submission, Unavailable};
 use i18n::t;
 use protocol::{ClassCommand, ClassLink, ClassMessage, Exam, HelpUsed, Locks, Message};
 use scenario::Share;
@@ -73,7 +73,7 @@ impl Run {
         let Some(session) = &mut self.branch_state.session else { return };
         let Some(quiz) = &session.scenario().steps[session.at()].quiz else { return };
         let is_attempt =
-            session.standing().answer.is_none_or(|last| last != option && last != quiz.answer);
+            session.progress().answer.is_none_or(|last| last != option && last != quiz.answer);
         session.answer(option);
 
         if is_attempt && let Some(help) = self.help_used() {
@@ -82,17 +82,17 @@ impl Run {
     }
 
     /// Returns the submission code for the run's current state.
-    pub(crate) fn hand_in(&self, name: &str, locks: Locks, version: &str) -> String {
+    pub(crate) fn submission_code(&self, name: &str, locks: Locks, version: &str) -> String {
         let share = Share { talk: None, ..self.kept() };
-        let hand_in = HandIn {
+        let submission = Submission {
             name: name.to_owned(),
             locks,
             build: version.to_owned(),
-            answer: self.standing().and_then(|standing| standing.answer),
+            answer: self.lesson_progress().and_then(|progress| progress.answer),
             link: share.to_fragment(),
-            ..HandIn::default()
+            ..Submission::default()
         };
-        hand_in.to_code()
+        submission.to_code()
     }
 }
 
@@ -127,7 +127,7 @@ impl Host {
             }
             ClassCommand::Submit { link, name, runs } => {
                 let code = self.assignment(link)?.submit(name, self.version, runs)?;
-                self.out.push(Message::HandIn { code });
+                self.out.push(Message::Submission { code });
             }
             ClassCommand::Grade { link, text } => {
                 let assignment = self.assignment(link)?;

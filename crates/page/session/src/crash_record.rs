@@ -25,7 +25,7 @@ pub struct CrashRecord {
     seen: Option<Seen>,
     /// The current lesson step (1-based) and when it was opened.
     step: Option<(u32, Duration)>,
-    standing: Option<LessonProgress>,
+    progress: Option<LessonProgress>,
     places: Vec<u32>,
     /// Number of log entries that `places` covers.
     placed: usize,
@@ -80,7 +80,7 @@ impl CrashRecord {
 
         let lesson = run.last_lesson();
         self.step = lesson.map(|lesson| (lesson.at() as u32 + 1, lesson.opened() - Instant::START));
-        self.standing = run.standing();
+        self.progress = run.lesson_progress();
         self.draft = run.editor.as_ref().map(|editor| editor.stored.clone());
         self.seen = Some(Seen {
             at: cluster.now() - Instant::START,
@@ -113,7 +113,7 @@ impl CrashRecord {
             message: message.into(),
             seen: self.seen.filter(|seen| seen.at > Duration::ZERO),
             step: self.step,
-            standing: self.standing.clone(),
+            progress: self.progress.clone(),
             scenario: self.scenario.clone(),
             log: format!("{}{}", self.log, self.pending_command),
             places: self.places.clone(),

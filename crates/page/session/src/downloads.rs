@@ -46,7 +46,7 @@ pub(crate) struct Downloads {
 enum Opening {
     Folder(Box<folders::OpeningFolder>),
     Link(Box<links::OpeningLink>),
-    /// A [`Start::Pupil`].
+    /// A [`Start::Student`].
     Assignment(Start),
 }
 
@@ -141,7 +141,7 @@ impl Host {
     /// Boots a cluster for the page, after downloading what its link leaves out.
     pub(crate) fn open_start(&mut self, start: &Start, wall: f64) {
         self.cancel_opening();
-        if matches!(start, Start::Pupil { .. }) {
+        if matches!(start, Start::Student { .. }) {
             return self.begin_opening(Opening::Assignment(start.clone()), wall);
         }
         match links::OpeningLink::of(start).filter(|_| self.downloads.is_enabled) {

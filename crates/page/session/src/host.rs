@@ -9,10 +9,10 @@ use std::collections::VecDeque;
 use base::{Duration, Instant};
 use cluster::Command as Input;
 use protocol::{
-    Clock, Command, FollowCommand, Inspection, LessonCommand, LessonState, LogLine, Message, Start,
-    Subscription, Talk,
+    Clock, Command, FollowCommand, Inspection, LessonCommand, LessonState, LogLine, Message,
+    Question, Start, Subscription,
 };
-use scenario::catalogue;
+use scenario::catalog;
 
 use crate::browser::Browser;
 use crate::comparison::Comparison;
@@ -78,7 +78,7 @@ pub struct Host {
     /// When seek progress was last sent, in wall-clock milliseconds.
     pub(crate) progress_sent_ms: f64,
     /// The question or answer last sent to the page.
-    pub(crate) sent_talk: Option<Talk>,
+    pub(crate) sent_question: Option<Question>,
     pub(crate) classroom: crate::classroom::Classroom,
     /// The run's drafts, opened folders and editor tabs.
     pub(crate) workspace: Workspace,
@@ -134,7 +134,7 @@ impl Default for Host {
             requests: RecentRequests::default(),
             browser: Browser::default(),
             progress_sent_ms: 0.0,
-            sent_talk: None,
+            sent_question: None,
             classroom: Default::default(),
             workspace: Workspace::default(),
             downloads: Downloads::default(),
@@ -175,7 +175,7 @@ impl Host {
 
     /// Does all the work of opening the default cluster that doesn't depend on the page.
     pub fn preload(&mut self) {
-        catalogue::cards();
+        catalog::cards();
         self.expect();
         while self.slice(&|| 0.0) == Next::Now {}
     }
@@ -348,7 +348,7 @@ impl Host {
     pub(crate) fn boot(&mut self, start: &Start, wall: f64) {
         let expected = self.expected.take();
         let run = match start {
-            Start::Pupil { lesson, name } => {
+            Start::Student { lesson, name } => {
                 Run::for_student(self.assignment(lesson), lesson, name)
             }
             _ => expected.map_or_else(|| Run::new(start), |run| run.reuse_for(start)),
@@ -382,7 +382,7 @@ impl Host {
         self.out.push(Message::Ready {
             version: "v1.36".into(),
             seed: run.seed.to_string(),
-            lessons: catalogue::cards(),
+            lessons: catalog::cards(),
             show: run.show.clone(),
             scene: run.scene_address(),
         });

@@ -162,5 +162,5 @@ fn is_untouched_sample(run: &Run) -> bool {
 fn is_untouched(run: &Run) -> bool {
     let has_commands =
         !run.live().log().is_empty() || !run.replay.is_empty() || !run.others.is_empty();
-    !has_commands && run.talk.is_none() && run.editor.is_none()
+    !has_commands && run.question.is_none() && run.editor.is_none()
 }

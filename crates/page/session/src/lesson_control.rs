@@ -5,7 +5,7 @@ use base::{Duration, Instant};
 use cluster::{Entry, write_log};
 use i18n::t;
 use protocol::{Message, Start};
-use scenario::{LessonProgress, Rehearsal, Session, Share};
+use scenario::{LessonProgress, LessonSession, Rehearsal, Share};
 
 use crate::Host;
 use crate::run::Run;
@@ -25,7 +25,7 @@ impl StepStart {
     }
 
     /// Returns the state that the solutions of the steps before `step` lead to, if it's solvable.
-    fn rebuilt(session: &Session, step: usize) -> Option<StepStart> {
+    fn rebuilt(session: &LessonSession, step: usize) -> Option<StepStart> {
         let rehearsal =
             Rehearsal::from_solutions(session.scenario(), step).filter(Rehearsal::is_solvable)?;
         Some(StepStart { is_rebuilt: true, ..StepStart::new(&rehearsal) })
@@ -47,7 +47,7 @@ impl Host {
         let start =
             is_broken.then(|| StepStart::rebuilt(session, step)).flatten().unwrap_or(rewound);
 
-        let mut progress = session.standing().at_start();
+        let mut progress = session.progress().at_start();
         progress.skipped.retain(|index| *index != step);
         progress.inherited = progress.inherited.min(step);
         self.open_step_at(step, &start, progress, wall);
@@ -71,7 +71,7 @@ impl Host {
         }
 
         let start = run.start_of_next_step(&session);
-        self.open_step_at(next, &start, session.standing().at_start(), wall);
+        self.open_step_at(next, &start, session.progress().at_start(), wall);
         if start.is_rebuilt {
             self.out.push(Message::Notice { text: t!("lesson-skipped-rebuilt", number = next) });
         }
@@ -96,38 +96,38 @@ impl Host {
             standing: Some(LessonProgress { rebuilt, help: run.help.clone(), ..progress }),
             ..Share::new(run.origin.clone())
         };
-        let talk = run.talk.take();
+        let question = run.question.take();
         self.out.extend(start.is_rebuilt.then_some(Message::Rebuilding));
         self.boot(&Start::Share(link.to_fragment()), wall);
 
         let Some(run) = &mut self.run else { return };
         // The link is internal, so don't report whether its replay matched.
         run.skip_link_check();
-        run.talk = talk;
+        run.question = question;
         self.send_question();
     }
 }
 
 impl Run {
     /// Returns a copy of the lesson as it is now.
-    pub(crate) fn rehearse(&self, session: &Session) -> Rehearsal {
+    pub(crate) fn rehearse(&self, session: &LessonSession) -> Rehearsal {
         Rehearsal::new(self.live().clone(), self.branch_state.history.clone(), session.clone())
     }
 
     /// Returns a copy of the lesson as it was when the current step opened, if that is in reach.
-    fn rehearse_from_step_start(&self, session: &Session) -> Option<Rehearsal> {
+    fn rehearse_from_step_start(&self, session: &LessonSession) -> Option<Rehearsal> {
         let opened = session.opened();
         let seek = self.past.seek(self.live(), self.past.live(), opened - Duration::micros(1))?;
         let mut cluster = seek.finish();
         cluster.run_until(opened);
 
-        let mut restarted = Session::start(session.scenario().clone(), opened)?;
+        let mut restarted = LessonSession::start(session.scenario().clone(), opened)?;
         restarted.open(session.at(), opened);
         Some(Rehearsal::new(cluster, self.branch_state.history.until(opened), restarted))
     }
 
     /// Solves the current step, and keeps as much of the learner's work as the next one allows.
-    fn start_of_next_step(&self, session: &Session) -> StepStart {
+    fn start_of_next_step(&self, session: &LessonSession) -> StepStart {
         let present = self.rehearse(session);
         let solved = present.clone().into_next_step();
         let rewound = || {

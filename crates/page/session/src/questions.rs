@@ -11,7 +11,7 @@ use cluster::{Cluster, Entry};
 use history::BranchId;
 use i18n::t;
 use protocol::{LinkCommand, Message, Remedy, Reply};
-use scenario::{Session, Share, Talk, TimelineEvent, remedy};
+use scenario::{LessonSession, Question, Share, TimelineEvent, remedy};
 
 use crate::Host;
 use crate::feed::micros;
@@ -26,7 +26,7 @@ const DONE_MAX: usize = 60;
 /// The question, and possibly the answer, that came with a link.
 #[derive(Clone, Debug)]
 pub struct QuestionThread {
-    exchange: Talk,
+    exchange: Question,
     by: Str,
     /// When the question was asked.
     at: Instant,
@@ -47,7 +47,7 @@ impl QuestionThread {
         let done = share.done_since(log);
         let before = log[..log.len() - done.len()].to_vec();
         let done = if exchange.says.is_some() { done.to_vec() } else { Vec::new() };
-        let exchange = Talk {
+        let exchange = Question {
             asks: sanitize(&exchange.asks),
             says: exchange.says.as_deref().map(sanitize),
             ..exchange
@@ -76,10 +76,10 @@ impl QuestionThread {
     }
 
     /// Returns the question and its position in `log`, to include in a new share link.
-    fn placed(&self, log: &[Entry], says: Option<Str>) -> Talk {
+    fn placed(&self, log: &[Entry], says: Option<Str>) -> Question {
         let done = self.shared(log);
         let at = log.get(done).map_or(self.at, |next| next.at.min(self.at));
-        Talk { asked: Some((at - Instant::START, done as u32)), says, ..self.exchange.clone() }
+        Question { asked: Some((at - Instant::START, done as u32)), says, ..self.exchange.clone() }
     }
 
     /// Returns whether a second replay is still needed. An answer link is replayed twice, with and
@@ -88,9 +88,9 @@ impl QuestionThread {
         !self.done.is_empty() && self.with.is_none()
     }
 
-    fn state(&self, cluster: &Cluster) -> protocol::Talk {
+    fn state(&self, cluster: &Cluster) -> protocol::Question {
         let done = self.since(cluster.log()).iter().filter_map(done);
-        protocol::Talk {
+        protocol::Question {
             asks: self.exchange.asks.to_string(),
             about: self.exchange.about.as_deref().map(str::to_owned),
             at: micros(self.at),
@@ -134,14 +134,14 @@ impl Run {
             share.outcomes.clear();
             (share.moment, share.trace) = (Some(self.fast_forward_to - Instant::START), None);
         }
-        let open = self.talk.as_ref().filter(|talk| talk.exchange.says.is_none());
-        let talk = open.map(|talk| talk.placed(cluster.log(), None));
+        let open = self.question.as_ref().filter(|question| question.exchange.says.is_none());
+        let question = open.map(|question| question.placed(cluster.log(), None));
         let session = self.last_lesson();
         Share {
-            talk,
+            talk: question,
             step: session.map(|session| session.at() as u32 + 1),
             opened: session.map(|session| session.opened() - Instant::START),
-            standing: self.standing(),
+            standing: self.lesson_progress(),
             recording: self.editor.as_ref().map(|editor| editor.stored.clone()).unwrap_or_default(),
             ..share
         }
@@ -157,26 +157,32 @@ impl Host {
         let here = Share { view, ..run.share_at(&run.cluster) };
         let share = match command {
             LinkCommand::Save => {
-                let standing = run.branch_state.lesson(run.cluster.now()).map(Session::standing);
-                return self.out.push(match run_file(&Share { standing, ..here }, self.version) {
-                    Ok(text) => Message::Saved { text },
-                    Err(text) => Message::Notice { text },
-                });
+                let progress =
+                    run.branch_state.lesson(run.cluster.now()).map(LessonSession::progress);
+                return self.out.push(
+                    match run_file(&Share { standing: progress, ..here }, self.version) {
+                        Ok(text) => Message::Saved { text },
+                        Err(text) => Message::Notice { text },
+                    },
+                );
             }
             LinkCommand::Export(stored, files) => return self.export(stored, &files),
             LinkCommand::Close => {
-                run.talk = None;
+                run.question = None;
                 return self.send_question();
             }
             LinkCommand::Ask { asks, about } => {
                 let about = about.map(Str::from);
-                let talk = Talk { asks: sanitize(&asks), about, ..Talk::default() };
-                Share { talk: Some(talk), ..here }
+                let question = Question { asks: sanitize(&asks), about, ..Question::default() };
+                Share { talk: Some(question), ..here }
             }
             LinkCommand::Answer { says, by } => {
                 let log = run.cluster.log();
-                let talk = run.talk.as_ref().map(|talk| talk.placed(log, Some(sanitize(&says))));
-                Share { talk, by: sanitize(&by), ..here }
+                let question = run
+                    .question
+                    .as_ref()
+                    .map(|question| question.placed(log, Some(sanitize(&says))));
+                Share { talk: question, by: sanitize(&by), ..here }
             }
         };
         let share = crate::downloads::without_repositories(share);
@@ -188,10 +194,10 @@ impl Host {
     /// Sends the question or answer to the page if it changed.
     pub(crate) fn send_question(&mut self) {
         let run = self.run.as_ref();
-        let state = run.and_then(|run| Some(run.talk.as_ref()?.state(run.live())));
-        if self.sent_talk != state {
-            self.sent_talk.clone_from(&state);
-            self.out.push(Message::Talk(state.map(Box::new)));
+        let state = run.and_then(|run| Some(run.question.as_ref()?.state(run.live())));
+        if self.sent_question != state {
+            self.sent_question.clone_from(&state);
+            self.out.push(Message::Question(state.map(Box::new)));
         }
     }
 
@@ -200,21 +206,21 @@ impl Host {
     pub(crate) fn compare_answer(&mut self, wall: f64) {
         self.send_question();
         let Some(run) = &mut self.run else { return };
-        let open = |talk: &&mut QuestionThread| !talk.done.is_empty() && !talk.compared;
-        let Some(talk) = run.talk.as_mut().filter(open) else { return };
-        if let Some(with) = talk.with {
-            talk.compared = true;
+        let open = |question: &&mut QuestionThread| !question.done.is_empty() && !question.compared;
+        let Some(question) = run.question.as_mut().filter(open) else { return };
+        if let Some(with) = question.with {
+            question.compared = true;
             self.compare(Some(with), wall);
             return self.send_question();
         }
-        let (number, end) = (talk.before.len() as u32 + 1, run.cluster.now());
+        let (number, end) = (question.before.len() as u32 + 1, run.cluster.now());
         let with = run.past.live();
         let Some(seek) = run.seek_before(number) else { return };
         let then = run.just_before(number, seek.finish());
         let now = then.now();
         run.past.rename(with, t!("branch-name-with-answer"));
         run.show(then, VecDeque::new(), now);
-        run.talk.iter_mut().for_each(|talk| talk.with = Some(with));
+        run.question.iter_mut().for_each(|question| question.with = Some(with));
         self.fork(with, t!("branch-name-without-answer"), wall);
         self.run.iter_mut().for_each(|run| run.fast_forward_to = end);
     }

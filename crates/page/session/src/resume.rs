@@ -2,7 +2,7 @@
 
 use base::Instant;
 use protocol::Start;
-use scenario::{LessonProgress, Session, Share};
+use scenario::{LessonProgress, LessonSession, Share};
 
 use crate::Host;
 use crate::run::Run;
@@ -11,19 +11,19 @@ use crate::run::Run;
 #[derive(Default)]
 pub struct PendingRestore {
     /// The user's progress in the lesson.
-    pub standing: Option<LessonProgress>,
+    pub progress: Option<LessonProgress>,
 }
 
 impl Run {
     /// Returns the active lesson, or else the one that the user last left.
-    pub(crate) fn last_lesson(&self) -> Option<&Session> {
+    pub(crate) fn last_lesson(&self) -> Option<&LessonSession> {
         self.branch_state.session.as_ref().or_else(|| self.branch_state.lesson(self.live().now()))
     }
 
     /// Returns the lesson progress, including progress that is waiting to be restored.
-    pub(crate) fn standing(&self) -> Option<LessonProgress> {
-        let pending = self.pending_restore.standing.clone();
-        let progress = pending.or_else(|| self.last_lesson().map(Session::standing))?;
+    pub(crate) fn lesson_progress(&self) -> Option<LessonProgress> {
+        let pending = self.pending_restore.progress.clone();
+        let progress = pending.or_else(|| self.last_lesson().map(LessonSession::progress))?;
         Some(LessonProgress { help: self.help.clone(), ..progress })
     }
 
@@ -39,10 +39,10 @@ impl Run {
         if let Some(session) = &mut self.branch_state.session {
             let opens = Instant::START + session.scenario().opens;
             session.set_begun(0, opens.min(session.opened()));
-            if let Some(standing) = &self.pending_restore.standing {
-                session.mark_skipped(&standing.skipped);
-                session.mark_rebuilt(standing.rebuilt);
-                session.mark_inherited(standing.inherited);
+            if let Some(progress) = &self.pending_restore.progress {
+                session.mark_skipped(&progress.skipped);
+                session.mark_rebuilt(progress.rebuilt);
+                session.mark_inherited(progress.inherited);
             }
         }
     }
@@ -52,9 +52,9 @@ impl Host {
     /// Restores the pending state. Called when the replay reaches the opening time.
     pub(crate) fn resume(&mut self) {
         let Some(run) = &mut self.run else { return };
-        let PendingRestore { standing } = std::mem::take(&mut run.pending_restore);
-        if let Some((session, standing)) = run.branch_state.session.as_mut().zip(standing) {
-            session.resume(&standing);
+        let PendingRestore { progress } = std::mem::take(&mut run.pending_restore);
+        if let Some((session, progress)) = run.branch_state.session.as_mut().zip(progress) {
+            session.resume(&progress);
         }
         self.request_refresh();
     }
@@ -62,8 +62,8 @@ impl Host {
     /// Restarts the lesson with the same variant and text.
     pub(crate) fn restart_lesson(&mut self, wall: f64) {
         let Some(run) = &self.run else { return };
-        let standing = Some(LessonProgress { help: run.help.clone(), ..LessonProgress::default() });
-        let start = Share { standing, ..Share::new(run.kept().origin) }.to_fragment();
+        let progress = Some(LessonProgress { help: run.help.clone(), ..LessonProgress::default() });
+        let start = Share { standing: progress, ..Share::new(run.kept().origin) }.to_fragment();
         self.boot(&Start::Share(start), wall);
     }
 }

@@ -11,8 +11,8 @@ use cluster::{Cluster, Entry, read_log};
 use history::{BranchId, RunHistory};
 use protocol::{Key, LogLine, Message, Moment, Start, Subscription, View, ViewFrame};
 use scenario::{
-    Fragment, History, InputKind, LessonProgress, LinkError, Origin, Replayer, Report, Scenario,
-    Session, Share, ViewSpec, Way, catalogue, classify, copy, parse_fragment, way_to,
+    Fragment, History, InputKind, LessonProgress, LessonSession, LinkError, Origin, Replayer,
+    Report, Scenario, Share, ViewSpec, Way, catalog, classify, copy, parse_fragment, way_to,
 };
 use viewmodel::{HistorySnapshot, Views};
 
@@ -62,7 +62,7 @@ pub struct Run {
     /// Runs the recorded commands while a link or a run file opens.
     replayer: Option<Replayer>,
     /// The question or answer that came with the link.
-    pub talk: Option<QuestionThread>,
+    pub question: Option<QuestionThread>,
     /// The step of the lecture that this run plays.
     pub(crate) scene: Option<ScenePlayer>,
     /// The second cluster and the change, while the run is one of two futures.
@@ -138,7 +138,7 @@ impl Run {
             }
             Start::Largest => Run::file(assets::text("largest.yaml")),
             Start::Lesson(name) => Run::lesson(name, 1),
-            Start::Pupil { lesson, name } => {
+            Start::Student { lesson, name } => {
                 // Only a host can download.
                 let assignment = grading::Assignment::resolve(lesson, &mut |_| {
                     Err(grading::Unavailable::Pending)
@@ -186,7 +186,7 @@ impl Run {
 
     /// Opens the built-in lesson at address `name`, at `step` (1-based).
     pub(crate) fn lesson(name: &str, step: usize) -> Result<Run, StartError> {
-        let lesson = catalogue::lesson(name).ok_or_else(|| match catalogue::exists(name) {
+        let lesson = catalog::lesson(name).ok_or_else(|| match catalog::exists(name) {
             true => t!("open-link-error", error = LinkError::Download(name.into())),
             false => t!("open-unknown-lesson", name),
         })?;
@@ -293,7 +293,7 @@ impl Run {
             return Ok(run);
         }
         run.fast_forward_to = end;
-        run.talk = QuestionThread::of(share, &log);
+        run.question = QuestionThread::of(share, &log);
         run.replay = log.into();
         run.replayer = Some(Replayer::new(share));
         run.reports_replay = share.moment.is_some();
@@ -301,7 +301,7 @@ impl Run {
             run.show = Some(shown);
         }
         run.begin(scenario, step, Instant::START + share.opened.unwrap_or_default());
-        run.expect(PendingRestore { standing: share.standing.clone() });
+        run.expect(PendingRestore { progress: share.standing.clone() });
         if !share.recording.is_empty() {
             run.editor = LessonEditor::restore(&share.recording);
             run.branch_state.session.take_if(|_| run.editor.is_some());
@@ -346,7 +346,7 @@ impl Run {
             created_workloads: BTreeMap::new(),
             replay: VecDeque::new(),
             replayer: None,
-            talk: None,
+            question: None,
             scene: None,
             futures: None,
             editor: None,
@@ -372,7 +372,7 @@ impl Run {
     /// Starts a lesson at `step`, as of time `opened`, which may be in the future. A scenario
     /// without steps starts no lesson.
     fn begin(&mut self, lesson: Scenario, step: usize, opened: Instant) {
-        self.branch_state.session = Session::start(Rc::new(lesson), opened);
+        self.branch_state.session = LessonSession::start(Rc::new(lesson), opened);
         if let Some(session) = &mut self.branch_state.session
             && step > 0
         {
@@ -421,7 +421,7 @@ impl Run {
         let session = self.branch_state.lesson(cluster.now());
         // A link has no quiz answers, but it says which steps were skipped or rebuilt.
         let progress = session
-            .map(Session::standing)
+            .map(LessonSession::progress)
             .filter(|progress| !progress.skipped.is_empty() || progress.rebuilt > 0);
         Share {
             standing: progress.map(LessonProgress::at_start),
@@ -450,7 +450,7 @@ impl Run {
     pub fn finish_opening(&mut self) -> Vec<Message> {
         let replayer = self.replayer.take();
         // An answer link is replayed twice, the second time without the answer's commands.
-        if !self.talk.as_ref().is_some_and(QuestionThread::compares_next) {
+        if !self.question.as_ref().is_some_and(QuestionThread::compares_next) {
             self.opening_link = None;
         }
         // A restored step of a scene has recorded only its own actions.

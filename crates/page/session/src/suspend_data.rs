@@ -25,7 +25,7 @@ impl Package {
             },
             _ => None,
         };
-        Package { start: Start::Pupil { lesson: lesson.into(), name: name.into() }, file }
+        Package { start: Start::Student { lesson: lesson.into(), name: name.into() }, file }
     }
 
     /// Returns the actions of a run, if it started from the package's lesson file.

@@ -41,6 +41,7 @@ i18n::catalog!("../../..", "scenario", "scenario-checks");
 
 pub use actions::remedy;
 pub use base::span::{format_span, parse_span};
+#[doc(hidden)]
 pub use catalog as catalogue;
 pub use check::{
     Access, Check, Connections, Failure, Goal, Grant, Mismatch, Peers, Port, Progress, Replacement,
@@ -55,7 +56,9 @@ pub use file::{is_relative_path, parse_course};
 pub use import::{ImportedCluster, copy, make_portable};
 pub use input::{InputKind, classify, explain_mistake, has_workloads, is_scenario};
 pub use link::{CHECKSUM_CHARS, checksum};
-pub use link::{Fragment, LinkError, LinkSize, Origin, ReplayError, Share, Talk, parse_fragment};
+pub use link::{
+    Fragment, LinkError, LinkSize, Origin, Question, ReplayError, Share, Talk, parse_fragment,
+};
 pub use markdown::blocks;
 pub use markdown::yaml::highlight as highlight_yaml;
 pub use names::{generated_names, places};
@@ -65,7 +68,7 @@ pub use replayer::{Difference, Replayer, Verification};
 pub use report::{Report, ReportError, Seen};
 pub use scene::{Scene, SceneStep, Skip, StepFuture, StepFutures, StepReport, without_change};
 pub use script::{Script, ScriptError, ScriptOutput};
-pub use session::{LessonProgress, Session};
+pub use session::{LessonProgress, LessonSession, Session};
 pub use short::short;
 pub use simulation::{CheckContext, History};
 pub use terminal::RunningCommand;

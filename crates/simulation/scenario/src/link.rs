@@ -27,7 +27,7 @@ use crate::file::{ClusterSpec, Scenario, ViewSpec};
 use crate::read::Invalid;
 use crate::session::LessonProgress;
 
-pub use question::Talk;
+pub use question::{Question, Talk};
 
 /// Maximum length of a link, in characters. Longer runs must be shared as files.
 pub const LINK_CHARS_MAX: usize = 200_000;
@@ -78,7 +78,7 @@ pub struct Share {
     /// The outcome of each command in the log at `moment`. Empty if they weren't recorded.
     pub outcomes: Vec<CommandOutcome>,
     /// A question about this moment, and its answer if there is one.
-    pub talk: Option<Talk>,
+    pub talk: Option<Question>,
     /// The author's name. May be empty.
     pub by: Str,
     /// Progress in the current step. Links meant for other people omit it, so that they don't

@@ -29,7 +29,7 @@ pub struct Report {
     /// The current lesson step, starting at 1, and the time at which it opened.
     pub step: Option<(u32, Duration)>,
     /// The learner's progress in that step.
-    pub standing: Option<LessonProgress>,
+    pub progress: Option<LessonProgress>,
     /// The scenario file of the run.
     pub scenario: String,
     /// The commands, in the format of `cluster::write_log`. The last one may have caused the crash.
@@ -100,7 +100,7 @@ impl Report {
             message: String::new(),
             seen: Some(seen),
             step: share.step.map(|step| (step, share.opened.unwrap_or(scenario.opens))),
-            standing: share.standing.clone(),
+            progress: share.standing.clone(),
             scenario: share.origin.file(),
             log: write_log(&log),
             places: share.places.clone(),
@@ -120,7 +120,7 @@ impl Report {
             trace: self.seen.map(|seen| seen.trace).filter(|trace| *trace != 0),
             step: self.step.map(|(step, _)| step),
             opened: self.step.map(|(_, opened)| opened),
-            standing: self.standing.clone(),
+            standing: self.progress.clone(),
             places: self.places.clone(),
             outcomes: self.outcomes.clone(),
             ..self.extras.clone().unwrap_or_else(|| Share::new(Origin::File(Str::new())))
@@ -159,8 +159,8 @@ impl Report {
         if let Some((step, opened)) = self.step {
             headers.push(("step", format!("{step} {}", opened.as_micros())));
         }
-        if let Some(standing) = &self.standing {
-            headers.push(("standing", standing.to_string()));
+        if let Some(progress) = &self.progress {
+            headers.push(("standing", progress.to_string()));
         }
 
         if !self.places.is_empty() {
@@ -242,7 +242,7 @@ impl Report {
                 let (step, opened) = value.split_once(' ')?;
                 self.step = Some((step.parse().ok()?, Duration::micros(opened.parse().ok()?)));
             }
-            "standing" => self.standing = LessonProgress::parse(value),
+            "standing" => self.progress = LessonProgress::parse(value),
             "places" => {
                 self.places = value
                     .split_whitespace()
@@ -302,7 +302,7 @@ mod tests {
             message: "one\ntwo".into(),
             seen,
             step: Some((2, Duration::secs(5))),
-            standing: Some(LessonProgress { answer: Some(1), ..LessonProgress::default() }),
+            progress: Some(LessonProgress { answer: Some(1), ..LessonProgress::default() }),
             scenario: scenario.into(),
             log: log.into(),
             places: vec![2, 0],

@@ -30,7 +30,7 @@ pub use progress::LessonProgress;
 /// times, and its quiz is answered correctly. A completed step stays complete, whatever happens to
 /// the cluster.
 #[derive(Clone, Debug)]
-pub struct Session {
+pub struct LessonSession {
     scenario: Rc<Scenario>,
     at: usize,
     steps: Vec<OpenStep>,
@@ -46,12 +46,15 @@ pub struct Session {
     displays: Rc<OnceCell<Vec<StepDisplay>>>,
 }
 
-impl Session {
+/// An alias of [`LessonSession`].
+pub type Session = LessonSession;
+
+impl LessonSession {
     /// Opens the first step at time `at`, which may be in the future. Returns `None` for a scenario
     /// without steps.
-    pub fn start(scenario: Rc<Scenario>, at: Instant) -> Option<Session> {
+    pub fn start(scenario: Rc<Scenario>, at: Instant) -> Option<LessonSession> {
         let first = OpenStep::new(scenario.steps.first()?, at);
-        Some(Session {
+        Some(LessonSession {
             scenario,
             at: 0,
             steps: vec![first],
@@ -80,7 +83,7 @@ impl Session {
     }
 
     /// Returns the progress that can't be derived from the command log.
-    pub fn standing(&self) -> LessonProgress {
+    pub fn progress(&self) -> LessonProgress {
         let (first, begun) = (self.begun.0, self.begun.1 - Instant::START);
         LessonProgress {
             first,
@@ -88,7 +91,7 @@ impl Session {
             skipped: self.skipped.clone(),
             rebuilt: self.rebuilt,
             inherited: self.inherited,
-            ..self.steps[self.at].standing()
+            ..self.steps[self.at].progress()
         }
     }
 
@@ -154,7 +157,7 @@ impl Session {
     }
 
     /// Evaluates the current step, and returns whether its visible state changed. Call it whenever
-    /// the cluster settles and at [`Session::next_look`].
+    /// the cluster settles and at [`LessonSession::next_look`].
     pub fn look(&mut self, world: &dyn World) -> bool {
         let before = self.steps[self.at].clone();
         self.steps[self.at].look(&self.scenario.steps[self.at], world);
@@ -162,7 +165,7 @@ impl Session {
     }
 
     /// Evaluates only what decides when the current step completes. Its messages, hints and
-    /// prediction are out of date until the next [`Session::look`].
+    /// prediction are out of date until the next [`LessonSession::look`].
     pub fn update_completion(&mut self, world: &dyn World) {
         self.steps[self.at].update_completion(&self.scenario.steps[self.at], world);
     }

@@ -14,7 +14,7 @@ use crate::check::Verdict;
 use crate::file::{Feedback, Scenario, Step};
 use crate::markdown;
 use crate::read::Invalid;
-use crate::session::Session;
+use crate::session::LessonSession;
 use base::span::format_span;
 use learner::{Learner, Speed};
 
@@ -255,7 +255,7 @@ fn wait(
     learner.answer(step);
     let longest = step.hints.iter().map(|hint| hint.after).max().unwrap_or_default();
     let most = WAIT.max(longest.min(HINT_MAX) + Duration::secs(1));
-    let earns = |session: &Session| is_exam_task && session.has_progress();
+    let earns = |session: &LessonSession| is_exam_task && session.has_progress();
     let solved = learner.until(most, |it| it.is_step_done() || it.has_failed() || earns(it));
     seen.extend(&learner.seen);
     let how = match (learner.session.has_failed(), learner.session.is_step_done()) {
@@ -323,7 +323,7 @@ fn check_wrong_solutions(
         let way = wrong.what.words();
         let has_feedback = match wrong.feedback {
             Feedback::Hint(number) => learner.until_hint(FEEDBACK_MAX, number),
-            _ => learner.until(FEEDBACK_MAX, Session::has_failed).is_some(),
+            _ => learner.until(FEEDBACK_MAX, LessonSession::has_failed).is_some(),
         };
         if !has_feedback {
             let aim = match wrong.feedback {
@@ -331,7 +331,7 @@ fn check_wrong_solutions(
                 _ => "the \"failed\" condition".into(),
             };
             findings.push(format!("`{way}` doesn't trigger {aim}. Output:\n{printed}"));
-        } else if learner.until(SETTLE, Session::is_step_done).is_some() {
+        } else if learner.until(SETTLE, LessonSession::is_step_done).is_some() {
             findings.push(format!("`{way}` is listed under \"wrong\" but completes the step"));
         }
         seen.extend(&learner.seen);

@@ -13,7 +13,7 @@ use scenario::{
 use crate::identity::name_in;
 use crate::replay::Replay;
 use crate::submission::CODE_CHARS_MAX;
-use crate::{HandIn, saved_run, seat};
+use crate::{Submission, saved_run, seat};
 
 /// Maximum number of lessons in an assignment, as in a course file.
 pub(crate) const PARTS_MAX: usize = 500;
@@ -194,13 +194,13 @@ impl Assignment {
         }
 
         let mut links = links.into_iter();
-        let submission = HandIn {
+        let submission = Submission {
             name: name.into(),
             locks: self.locks,
             build: version.into(),
             link: links.next().unwrap_or_default(),
             other_links: links.collect(),
-            ..HandIn::default()
+            ..Submission::default()
         };
         let code = submission.to_code();
         match code.len() <= CODE_CHARS_MAX {

@@ -5,7 +5,7 @@ use cluster::{Command, Entry, read_log, write_log};
 use protocol::{Graded, Locks};
 use scenario::{Fragment, LessonProgress, Origin, Share, parse_fragment};
 
-use crate::{Grader, HandIn};
+use crate::{Grader, Submission};
 
 const VERSION: &str = "1.0.0+test";
 const OTHER_VERSION: &str = "0.9.0+other";
@@ -61,7 +61,7 @@ fn check_fixtures(Fixtures { lines, sample }: Fixtures, edit: fn(&str) -> String
 
 /// Halves every interval of a submission, as if its release had been twice as fast.
 fn halve_intervals(code: &str) -> String {
-    let mut submission = HandIn::read_all(code).remove(0).expect("the code is valid");
+    let mut submission = Submission::read_all(code).remove(0).expect("the code is valid");
     let Ok(Fragment::Share(mut share)) = parse_fragment(&submission.link) else { panic!("{code}") };
     let opens = share.scenario().expect("the lesson exists").opens;
     let halve = |time: Duration| Duration::micros((time + opens).as_micros() / 2);
@@ -152,13 +152,13 @@ fn grade_commands(version: &str, lines: &[&str], checked: Option<bool>) -> Grade
         standing: checked.map(|checked| LessonProgress { checked, ..LessonProgress::default() }),
         ..Share::new(Origin::File(LESSON.into()))
     };
-    let submission = HandIn {
+    let submission = Submission {
         name: "Student 1".into(),
         locks: Locks::default(),
         build: version.into(),
         answer: None,
         link: share.to_fragment(),
-        ..HandIn::default()
+        ..Submission::default()
     };
 
     let graded = grade(&submission.to_code());

@@ -15,7 +15,7 @@ use crate::identity::{lesson_id, name_in};
 use crate::linked_run;
 use crate::replay::{Plan, Replay, StartState};
 use crate::report::{Row, Rows};
-use crate::submission::{DecodeError, HandIn};
+use crate::submission::{DecodeError, Submission};
 use attempt::{Attempt, Grading};
 
 /// Maximum number of prepared lesson clusters cached for reuse between students.
@@ -27,7 +27,7 @@ pub struct Grader {
     version: &'static str,
     assignment: Option<Assignment>,
     /// The submissions that wait, each with its position in the text.
-    left: VecDeque<(usize, Result<HandIn, DecodeError>)>,
+    left: VecDeque<(usize, Result<Submission, DecodeError>)>,
     count: usize,
     seats: VecDeque<StartState>,
     /// The lessons of the current submission that wait.
@@ -46,7 +46,7 @@ impl Grader {
     /// Creates a grader for every `of`-th code starting at index `first`, to grade in parallel. See
     /// [`Rows::join`].
     pub fn part(text: &str, version: &'static str, first: usize, of: usize) -> Grader {
-        let all = HandIn::read_all(text).into_iter().enumerate();
+        let all = Submission::read_all(text).into_iter().enumerate();
         let left: VecDeque<_> = all.skip(first).step_by(of).collect();
         Grader {
             version,
@@ -97,7 +97,7 @@ impl Grader {
     }
 
     /// Queues the lessons of a submission.
-    fn unpack(&mut self, submission: &Rc<HandIn>, position: usize) {
+    fn unpack(&mut self, submission: &Rc<Submission>, position: usize) {
         let mut reasons = Vec::new();
         for link in [&submission.link].into_iter().chain(&submission.other_links) {
             match linked_run(link).and_then(|run| self.attempt(submission, run, position)) {
@@ -135,7 +135,7 @@ impl Grader {
     /// Decides which lesson a run is graded against.
     fn attempt(
         &self,
-        submission: &Rc<HandIn>,
+        submission: &Rc<Submission>,
         mut run: Share,
         position: usize,
     ) -> Result<Attempt, String> {

@@ -1,7 +1,7 @@
 //! Classes and practice exams, without accounts or a server.
 //!
 //! A class link resolves to an [`Assignment`], which gives each student a variant of its lessons. The
-//! student sends back a [`HandIn`]: a code that contains their whole run. The teacher's [`Grader`]
+//! student sends back a [`Submission`]: a code that contains their whole run. The teacher's [`Grader`]
 //! replays the codes and builds the class report. [`exam`] draws and scores a practice exam.
 
 mod assessment;
@@ -27,7 +27,7 @@ use scenario::{Fragment, Origin, Report, Scenario, Share, catalog, parse_fragmen
 pub use assignment::{Assignment, Unavailable};
 pub use grade::Grader;
 pub use report::Rows;
-pub use submission::HandIn;
+pub use submission::{HandIn, Submission};
 pub use table::{table, transcripts};
 
 i18n::catalog!("../../..", "grading");

@@ -8,8 +8,8 @@ use base::{Duration, Instant, Str};
 use cluster::{Cluster, Compat, Entry};
 use i18n::t;
 use scenario::{
-    Answer, Ask, Change, CheckContext, HistoryRecorder, Query, ReplayError, Replayer, Scenario,
-    Session, Share, Verification, World, is_high_churn,
+    Answer, Ask, Change, CheckContext, HistoryRecorder, LessonSession, Query, ReplayError,
+    Replayer, Scenario, Share, Verification, World, is_high_churn,
 };
 
 use crate::transcript::Transcript;
@@ -108,8 +108,8 @@ impl Plan {
             replayer: Replayer::new(share),
             log: log.into(),
             step: step.min(lesson.steps.len().saturating_sub(1)),
-            skipped: share.standing.iter().flat_map(|standing| standing.skipped.clone()).collect(),
-            was_checked: share.standing.as_ref().map(|standing| standing.checked),
+            skipped: share.standing.iter().flat_map(|progress| progress.skipped.clone()).collect(),
+            was_checked: share.standing.as_ref().map(|progress| progress.checked),
             opened: share.opened.map_or(opens, |opened| Instant::START + opened),
             end: if share.moment.is_none() { end.max(opens) } else { end },
         })
@@ -131,7 +131,7 @@ fn sentence(why: &ReplayError) -> String {
 /// A replay in progress.
 #[derive(Clone)]
 pub struct Replay {
-    pub session: Session,
+    pub session: LessonSession,
     /// Collects the commands and their output, if it is set.
     pub transcript: Option<Transcript>,
     /// Whether the checks are evaluated along the way.
@@ -156,7 +156,7 @@ impl Replay {
     pub fn new(answer: Option<usize>, seat: StartState, plan: Plan) -> Option<Replay> {
         let opens = Instant::START + seat.lesson.opens;
         let StartState { lesson, cluster, recorder } = seat;
-        let mut session = Session::start(lesson, opens)?;
+        let mut session = LessonSession::start(lesson, opens)?;
         session.mark_skipped(&plan.skipped);
         let revision = cluster.server().revision();
         let mut replay = Replay {
@@ -383,7 +383,7 @@ impl Replay {
 
     /// Returns the number of steps whose checks have passed, whatever the last quiz answer is.
     pub fn steps_checked(&self) -> usize {
-        self.session.at() + usize::from(self.session.standing().checked)
+        self.session.at() + usize::from(self.session.progress().checked)
     }
 
     /// Returns the number of steps whose checks may have passed on the student's page. Call it at

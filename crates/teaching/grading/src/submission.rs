@@ -33,7 +33,7 @@ const LINE_MIN: usize = 20;
 
 /// A student's submission.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct HandIn {
+pub struct Submission {
     /// The student's name.
     pub name: String,
     /// The help that the class link disabled.
@@ -50,6 +50,9 @@ pub struct HandIn {
     pub format: SubmissionFormat,
 }
 
+/// An alias of [`Submission`].
+pub type HandIn = Submission;
+
 /// A submission code that can't be decoded.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DecodeError {
@@ -59,10 +62,10 @@ pub struct DecodeError {
     pub why: String,
 }
 
-impl HandIn {
+impl Submission {
     /// Encodes the submission.
     pub fn to_code(&self) -> String {
-        let HandIn { name, locks, build, answer, link, other_links, format } = self;
+        let Submission { name, locks, build, answer, link, other_links, format } = self;
         let answer = answer.map_or_else(String::new, |answer| answer.to_string());
         let mut about = format!("{}\n{locks}\n{build}\n{answer}", plain_name(name));
         if *format == SubmissionFormat::V2 {
@@ -78,7 +81,7 @@ impl HandIn {
     }
 
     /// Decodes every code in `text`, in order. Duplicates, such as quoted replies, appear once.
-    pub fn read_all(text: &str) -> Vec<Result<HandIn, DecodeError>> {
+    pub fn read_all(text: &str) -> Vec<Result<Submission, DecodeError>> {
         let text = mail::plain(text);
         // Mobile keyboards capitalize the first letter of a line.
         let marks: Vec<usize> =
@@ -108,7 +111,7 @@ impl HandIn {
 }
 
 /// Decodes the text after a prefix. Returns `None` if it isn't a code.
-fn read(text: &str) -> Option<Result<HandIn, DecodeError>> {
+fn read(text: &str) -> Option<Result<Submission, DecodeError>> {
     let mut chars = words(text).flat_map(str::chars).peekable();
     let digits = std::iter::from_fn(|| chars.next_if(char::is_ascii_digit));
     let digits: String = digits.take(DIGITS_MAX).collect();
@@ -145,7 +148,7 @@ fn read(text: &str) -> Option<Result<HandIn, DecodeError>> {
 
     let mut links = links.split(LINK_SEPARATOR).map(|link| format!("#{link}"));
     let (locks, _) = Locks::read(lines.next().unwrap_or_default());
-    Some(Ok(HandIn {
+    Some(Ok(Submission {
         name,
         locks,
         build: lines.next().unwrap_or_default().to_owned(),
@@ -190,19 +193,19 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    fn submission(name: &str) -> HandIn {
-        HandIn {
+    fn submission(name: &str) -> Submission {
+        Submission {
             name: name.into(),
             locks: Locks { hints: true, solution: false },
             build: "dev".into(),
             answer: Some(2),
             link: "#1286.eNqVkl-u81uzAM.aBc-_1".into(),
-            ..HandIn::default()
+            ..Submission::default()
         }
     }
 
     fn why(code: &str) -> (String, String) {
-        let read = HandIn::read_all(code);
+        let read = Submission::read_all(code);
         let [Err(DecodeError { name, why })] = &read[..] else { panic!("{read:?}") };
         (name.clone(), why.clone())
     }
@@ -221,7 +224,7 @@ mod tests {
             wrapped.join("\n> "),
             ben.to_code()
         );
-        assert_eq!(HandIn::read_all(&text), [Ok(anna), Ok(ben)]);
+        assert_eq!(Submission::read_all(&text), [Ok(anna), Ok(ben)]);
     }
 
     #[test]
@@ -261,7 +264,7 @@ mod tests {
         ];
         for text in between.map(|between| lines.join(between)).into_iter().chain(others) {
             assert_eq!(
-                HandIn::read_all(&format!("Hi,\n{text}\nAnna")),
+                Submission::read_all(&format!("Hi,\n{text}\nAnna")),
                 [Ok(anna.clone())],
                 "{text}"
             );
@@ -295,7 +298,7 @@ mod tests {
                 let email =
                     format!("Content-Transfer-Encoding: base64\r\n\r\n{body}\r\n{}", ben.to_code());
                 assert_eq!(
-                    HandIn::read_all(&email),
+                    Submission::read_all(&email),
                     [Ok(anna.clone()), Ok(ben.clone())],
                     "{email}"
                 );
@@ -312,30 +315,30 @@ mod tests {
 
     #[test]
     fn a_wrapped_code_that_looks_like_base64_is_left_alone() {
-        let anna = HandIn { link: format!("#1.{}", "QUJD".repeat(60)), ..submission("Anna") };
+        let anna = Submission { link: format!("#1.{}", "QUJD".repeat(60)), ..submission("Anna") };
         let code = anna.to_code();
         let lines = code.as_bytes().chunks(76).map(|line| str::from_utf8(line).unwrap());
-        assert_eq!(HandIn::read_all(&lines.collect::<Vec<_>>().join("\n")), [Ok(anna)]);
+        assert_eq!(Submission::read_all(&lines.collect::<Vec<_>>().join("\n")), [Ok(anna)]);
     }
 
     #[test]
     fn every_code_of_a_large_class_is_read() {
         let class: Vec<_> = (0..1_200).map(|number| submission(&format!("S{number}"))).collect();
         let text: String = class.iter().map(|student| student.to_code() + "\n").collect();
-        assert_eq!(HandIn::read_all(&text), class.into_iter().map(Ok).collect::<Vec<_>>());
+        assert_eq!(Submission::read_all(&text), class.into_iter().map(Ok).collect::<Vec<_>>());
     }
 
     #[test]
     fn damaged_codes_without_a_name_are_counted_separately() {
         assert_eq!(
-            HandIn::read_all("handin:999999.abc handin:999999.def handin:999999.abc").len(),
+            Submission::read_all("handin:999999.abc handin:999999.def handin:999999.abc").len(),
             2
         );
     }
 
     #[test]
     fn a_code_with_too_many_lessons_is_refused() {
-        let anna = HandIn { other_links: vec!["#1.a".into(); PARTS_MAX], ..submission("Anna") };
+        let anna = Submission { other_links: vec!["#1.a".into(); PARTS_MAX], ..submission("Anna") };
         assert_eq!(why(&anna.to_code()).1, "The code has more than 500 lessons.");
     }
 
@@ -376,7 +379,7 @@ mod tests {
         for at in MARK.len()..code.len() {
             let mut other = code.clone().into_bytes();
             other[at] = if other[at] == b'A' { b'B' } else { b'A' };
-            let read = HandIn::read_all(&String::from_utf8(other).expect("it is ASCII"));
+            let read = Submission::read_all(&String::from_utf8(other).expect("it is ASCII"));
             assert!(!read.iter().any(Result::is_ok), "{at}: {read:?}");
         }
     }
@@ -384,7 +387,7 @@ mod tests {
     proptest! {
         #[test]
         fn no_text_makes_it_panic(text in "(handin:)?[0-9]{0,8}[.]?[-a-zA-Z0-9_.é \n<>=&;]{0,60}") {
-            HandIn::read_all(&text);
+            Submission::read_all(&text);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Runs a solution and its mutants on forks of the cluster, and grades them.
 //!
-//! Evaluating checks costs more than simulating. Unlike a lesson's `Session`, this ignores hints,
+//! Evaluating checks costs more than simulating. Unlike a lesson's `LessonSession`, this ignores hints,
 //! stops at the first check that fails, and evaluates at growing intervals.
 
 use std::cell::Cell;

@@ -360,7 +360,7 @@ impl Panel<'_> {
                     { assignment::overview_button(link, is_over(&props.lesson)) }
                 } else if let Some(link) = &props.class {
                     <button type="button" class={classes!("button", should_submit.then_some("primary"))}
-                        onclick={class::hand_in(bus, link)}>{ t!("web-lesson-submit") }</button>
+                        onclick={class::submit(bus, link)}>{ t!("web-lesson-submit") }</button>
                 }
             </div>
         }

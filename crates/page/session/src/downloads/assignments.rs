@@ -24,7 +24,7 @@ impl Host {
 
     /// Boots a student's lesson once the assignment's files have arrived.
     pub(super) fn advance_assignment(&mut self, start: Start, wall: f64) -> Result<(), String> {
-        let Start::Pupil { lesson, .. } = &start else { return Ok(()) };
+        let Start::Student { lesson, .. } = &start else { return Ok(()) };
         match self.assignment(lesson) {
             Ok(_) => self.boot(&start, wall),
             Err(Unavailable::Pending) => self.downloads.opening = Some(Opening::Assignment(start)),

@@ -187,9 +187,9 @@ impl CommandContext<'_> {
                     session.predict(key);
                 }
             }
-            LessonCommand::HandIn { name, locks } => {
-                let code = self.run.hand_in(name, *locks, self.version);
-                self.out.push(Message::HandIn { code });
+            LessonCommand::Submit { name, locks } => {
+                let code = self.run.submission_code(name, *locks, self.version);
+                self.out.push(Message::Submission { code });
             }
             LessonCommand::Leave => self.run.branch_state.session = None,
             LessonCommand::Return => self.run.return_to_lesson(),

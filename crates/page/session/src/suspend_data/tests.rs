@@ -158,7 +158,7 @@ fn solved_run(file: &str) -> Share {
     Share {
         step: Some(lesson.steps.len() as u32),
         opened: Some(solved.session().opened() - Instant::START),
-        standing: Some(solved.session().standing()),
+        standing: Some(solved.session().progress()),
         ..Share::of_run(origin, solved.cluster())
     }
 }

@@ -4,7 +4,7 @@
 mod assignments;
 pub(crate) mod exams;
 
-use grading::HandIn;
+use grading::Submission;
 use protocol::{ClassReport, Command, LessonCommand, Locks, Message, Start, TimeCommand};
 use scenario::{Fragment, parse_fragment};
 
@@ -15,7 +15,7 @@ const LOCKS: Locks = Locks { hints: true, solution: false };
 
 /// Opens a lesson as the student called `name`.
 fn open_as_student(lesson: &str, name: &str) -> Page {
-    let mut page = Page::open(Start::Pupil { lesson: lesson.into(), name: name.into() });
+    let mut page = Page::open(Start::Student { lesson: lesson.into(), name: name.into() });
     page.until("the lesson has opened", |page| page.lesson.is_some() && page.at >= 20_000_000);
     page
 }
@@ -44,10 +44,10 @@ fn complete_self_heal(name: &str, steps: u32) -> Page {
     page
 }
 
-pub(crate) fn hand_in(page: &mut Page, name: &str) -> String {
+pub(crate) fn submit(page: &mut Page, name: &str) -> String {
     let name = name.to_owned();
-    page.send(Command::Lesson(LessonCommand::HandIn { name, locks: LOCKS }));
-    page.hand_in.clone()
+    page.send(Command::Lesson(LessonCommand::Submit { name, locks: LOCKS }));
+    page.submission.clone()
 }
 
 /// Grades the submissions in `text` on a host without a cluster.
@@ -68,12 +68,12 @@ fn grade_with(version: &'static str, text: &str) -> ClassReport {
 
 #[test]
 fn grading_reports_each_students_progress() {
-    let anna = hand_in(&mut complete_self_heal("Anna", 3), "Anna");
+    let anna = submit(&mut complete_self_heal("Anna", 3), "Anna");
     let mut page = complete_self_heal("Ben", 1);
     page.send(Command::Lesson(LessonCommand::Next));
     page.run("kubectl scale deployment web --replicas=4");
     page.pass(9_000.0);
-    let ben = hand_in(&mut page, "=Ben");
+    let ben = submit(&mut page, "=Ben");
     let report = grade(&format!("{anna}\n{ben}"));
     let [anna, ben] = &report.all[..] else { panic!("{report:?}") };
     assert_eq!((anna.done, anna.steps, &*anna.missing, anna.deeds), (3, 3, "", 3));
@@ -101,7 +101,7 @@ fn submitting_right_after_the_last_step_counts_as_complete() {
             page.pass(10.0);
             open_step(&page)
         }));
-        let report = grade(&hand_in(&mut page, "Anna"));
+        let report = grade(&submit(&mut page, "Anna"));
         assert_eq!((report.all[0].done, &report.all[0].notes), (1, &Vec::new()), "after {wait}");
     }
 }
@@ -132,9 +132,9 @@ fn lesson_progress_survives_a_reload() {
     assert_eq!(outcome(&page), (true, (4, 3)));
     let mut again = reloaded(&mut page);
     assert_eq!(outcome(&again), (true, (4, 3)));
-    assert_eq!(grade(&hand_in(&mut again, "Anna")).all[0].done, 3);
+    assert_eq!(grade(&submit(&mut again, "Anna")).all[0].done, 3);
     let mut early = Page::open(Start::Share(page.fragment.clone()));
-    assert_eq!(grade(&hand_in(&mut early, "Anna")).all[0].done, 3, "before it is repeated");
+    assert_eq!(grade(&submit(&mut early, "Anna")).all[0].done, 3, "before it is repeated");
     page.send(Command::Link(protocol::LinkCommand::Save));
     assert_eq!(outcome(&arrived(Start::File(page.saved.clone()))), (true, (4, 3)));
     let crashed = page.record.report(VERSION, "boom").write();
@@ -174,8 +174,8 @@ fn a_lesson_can_be_left_resumed_and_restarted() {
 
 #[test]
 fn grading_ignores_claimed_check_results() {
-    let code = hand_in(&mut open_as_student("lesson/does-not-start", "Eve"), "Eve");
-    let mut forged = HandIn::read_all(&code).remove(0).expect("it is a code");
+    let code = submit(&mut open_as_student("lesson/does-not-start", "Eve"), "Eve");
+    let mut forged = Submission::read_all(&code).remove(0).expect("it is a code");
     let Ok(Fragment::Share(mut share)) = parse_fragment(&forged.link) else { panic!() };
     share.standing.as_mut().expect("it is a lesson").checked = true;
     forged.link = share.to_fragment();
@@ -185,11 +185,11 @@ fn grading_ignores_claimed_check_results() {
 #[test]
 fn a_student_has_one_row_for_multiple_submissions() {
     let mut page = complete_self_heal("Anna", 1);
-    let first = hand_in(&mut page, "Anna");
+    let first = submit(&mut page, "Anna");
     page.send(Command::Lesson(LessonCommand::Next));
     page.run("kubectl scale deployment web --replicas=5");
     page.until("the step is done", open_step);
-    let second = hand_in(&mut page, "anna");
+    let second = submit(&mut page, "anna");
     let rows = |codes: &[&str]| {
         let all = grade(&codes.join("\n\nShe wrote:\n> ")).all;
         all.into_iter().map(|graded| (graded.done, graded.notes.join(" "))).collect::<Vec<_>>()
@@ -197,11 +197,11 @@ fn a_student_has_one_row_for_multiple_submissions() {
     assert_eq!(rows(&[&second, &first, &second]), [(2, String::new())]);
     // A note flags two students who may share a name, or a rejected submission that may have had
     // more progress.
-    let other = hand_in(&mut complete_self_heal("Anna", 0), "Anna");
+    let other = submit(&mut complete_self_heal("Anna", 0), "Anna");
     assert_eq!(rows(&[&other, &first]), [(1, String::new())]);
     let mut page = complete_self_heal("Anna", 0);
     page.run("kubectl get pods");
-    let graded_rows = rows(&[&hand_in(&mut page, "Anna"), &first]);
+    let graded_rows = rows(&[&submit(&mut page, "Anna"), &first]);
     assert!(
         matches!(&graded_rows[..], [(1, note)] if note.starts_with("Another run")),
         "{graded_rows:?}"
@@ -217,7 +217,7 @@ fn a_student_has_one_row_for_multiple_submissions() {
 fn a_right_solution_needs_the_right_answer() {
     let mut page = complete_self_heal("Anna", 1);
     page.send(Command::Lesson(LessonCommand::Answer(0)));
-    let report = grade(&hand_in(&mut page, "Anna"));
+    let report = grade(&submit(&mut page, "Anna"));
     assert_eq!(
         (report.all[0].done, &*report.all[0].missing),
         (0, "The question wasn't answered correctly.")
@@ -227,19 +227,19 @@ fn a_right_solution_needs_the_right_answer() {
 #[test]
 fn edited_and_copied_submissions_are_flagged() {
     let mut page = complete_self_heal("Anna", 1);
-    let code = hand_in(&mut page, "Anna");
-    let edited = |edit: &dyn Fn(&mut HandIn)| {
-        let mut hand_in = HandIn::read_all(&code).remove(0).expect("it is a code");
-        edit(&mut hand_in);
-        hand_in.to_code()
+    let code = submit(&mut page, "Anna");
+    let edited = |edit: &dyn Fn(&mut Submission)| {
+        let mut submission = Submission::read_all(&code).remove(0).expect("it is a code");
+        edit(&mut submission);
+        submission.to_code()
     };
-    let ben = edited(&|hand_in| hand_in.name = "Ben".into());
-    let cem = edited(&|hand_in| {
-        hand_in.name = "Cem".into();
-        let Ok(Fragment::Share(mut share)) = parse_fragment(&hand_in.link) else { panic!() };
+    let ben = edited(&|submission| submission.name = "Ben".into());
+    let cem = edited(&|submission| {
+        submission.name = "Cem".into();
+        let Ok(Fragment::Share(mut share)) = parse_fragment(&submission.link) else { panic!() };
         share.log = format!("{}{}", share.log, share.log.replace("delete pod", "get pod")).into();
         share.step = Some(3);
-        hand_in.link = share.to_fragment();
+        submission.link = share.to_fragment();
     });
     let report = grade(&[code, ben, cem].join(" "));
     let notes: Vec<&str> = report.all.iter().map(|graded| &*graded.notes[0]).collect();
@@ -254,13 +254,13 @@ fn edited_and_copied_submissions_are_flagged() {
 #[test]
 fn submissions_that_would_crash_or_hang_the_grader_are_rejected() {
     let mut page = open_as_student("lesson/self-heal", "Eve");
-    let code = hand_in(&mut page, "Eve");
+    let code = submit(&mut page, "Eve");
     let with_log = |log: &str| {
-        let mut hand_in = HandIn::read_all(&code).remove(0).expect("it is a code");
-        let Ok(Fragment::Share(mut share)) = parse_fragment(&hand_in.link) else { panic!() };
+        let mut submission = Submission::read_all(&code).remove(0).expect("it is a code");
+        let Ok(Fragment::Share(mut share)) = parse_fragment(&submission.link) else { panic!() };
         share.log = log.into();
-        hand_in.link = share.to_fragment();
-        grade(&hand_in.to_code()).all.remove(0).notes.join(" ")
+        submission.link = share.to_fragment();
+        grade(&submission.to_code()).all.remove(0).notes.join(" ")
     };
     assert_eq!(
         with_log("30000000 panic \"boom\"\n"),
@@ -277,8 +277,10 @@ fn submissions_that_would_crash_or_hang_the_grader_are_rejected() {
 #[test]
 fn students_get_different_variants() {
     let titles = ["Anna", "Ben", "Cem", "Dora"].map(|name| {
-        let page =
-            Page::open(Start::Pupil { lesson: "lesson/never-the-same".into(), name: name.into() });
+        let page = Page::open(Start::Student {
+            lesson: "lesson/never-the-same".into(),
+            name: name.into(),
+        });
         format!("{:?}", page.lesson.expect("it is a lesson").steps[0].text)
     });
     assert!(titles.iter().any(|title| *title != titles[0]));
@@ -286,9 +288,9 @@ fn students_get_different_variants() {
 
 #[test]
 fn a_submission_from_another_version_is_never_reported_as_edited() {
-    let code = hand_in(&mut complete_self_heal("Anna", 1), "Anna");
+    let code = submit(&mut complete_self_heal("Anna", 1), "Anna");
     let notes = |made_with: &str, graded_with, edit: fn(&mut scenario::Share)| {
-        let mut submission = HandIn::read_all(&code).remove(0).expect("the code is valid");
+        let mut submission = Submission::read_all(&code).remove(0).expect("the code is valid");
         assert_eq!(submission.build, VERSION);
         let Ok(Fragment::Share(mut share)) = parse_fragment(&submission.link) else { panic!() };
         edit(&mut share);
@@ -350,13 +352,13 @@ fn saved(page: &mut Page) -> String {
 }
 
 /// Returns Anna's code for an assignment of several lessons.
-fn submit(link: &str, runs: &[(&str, &str)], files: &[(&str, &str)]) -> String {
+fn submit_assignment(link: &str, runs: &[(&str, &str)], files: &[(&str, &str)]) -> String {
     let runs = runs.iter().map(|(key, run)| (key.to_string(), run.to_string())).collect();
     match ask(
         protocol::ClassCommand::Submit { link: link.into(), name: "Anna".into(), runs },
         files,
     ) {
-        Message::HandIn { code } => code,
+        Message::Submission { code } => code,
         other => panic!("{other:?}"),
     }
 }

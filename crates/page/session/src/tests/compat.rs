@@ -64,13 +64,13 @@ fn an_imported_cluster_keeps_the_values_that_its_link_contains() {
 
 #[test]
 fn a_question_and_its_answer_keep_their_text_and_commands() {
-    let question = replay(Start::Share(link("question"))).talk.expect("it has a question");
+    let question = replay(Start::Share(link("question"))).question.expect("it has a question");
     assert_eq!(question.asks, "Why does the Service have no endpoints?");
 
-    let talk = replay(Start::Share(link("answer"))).talk.expect("it has a question");
-    let answer = talk.answer.expect("it has an answer");
+    let question = replay(Start::Share(link("answer"))).question.expect("it has a question");
+    let answer = question.answer.expect("it has an answer");
     assert_eq!((&*answer.says, &*answer.by), ("The Deployment had no replicas.", "Teacher 1"));
-    assert_eq!(talk.done[0].text, "kubectl scale deployment web --replicas=2");
+    assert_eq!(question.done[0].text, "kubectl scale deployment web --replicas=2");
 }
 
 #[test]
@@ -78,7 +78,7 @@ fn a_class_link_keeps_its_locks_and_the_students_variant() {
     let ClassLink { locks, lesson } = ClassLink::parse(&link("class")).expect("a class link");
     assert_eq!(locks, Locks { hints: true, solution: false });
 
-    let mut page = Page::open(Start::Pupil { lesson, name: "Student 1".into() });
+    let mut page = Page::open(Start::Student { lesson, name: "Student 1".into() });
     page.pass(500.0);
     check(&mut page, "kubectl get pods -o name", "pod/shop");
 }

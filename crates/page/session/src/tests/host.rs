@@ -378,7 +378,7 @@ fn incidents_are_solved_by_the_action_that_their_solution_offers() {
         let mut page = Page::open(Start::Share(format!("#lesson/{name}")));
         page.pass(100.0);
         let lesson = page.lesson.clone().unwrap();
-        assert_eq!(lesson.card.title, *scenario::catalogue::lesson(name).unwrap().title);
+        assert_eq!(lesson.card.title, *scenario::catalog::lesson(name).unwrap().title);
         assert!(!lesson.done, "{name} is solved from the start");
 
         match &lesson.steps[0].solution[0].deed {

@@ -8,7 +8,7 @@ use protocol::{
     Clock, Command, LessonCommand, LessonState, Model, Sort, Speed, Start, StepState, View, Wait,
 };
 
-use crate::tests::classroom::{arrived, grade, hand_in, open_step, reloaded};
+use crate::tests::classroom::{arrived, grade, open_step, reloaded, submit};
 use crate::tests::page::Page;
 
 fn open(address: &str) -> Page {
@@ -68,7 +68,7 @@ fn reset_repairs_damage_from_an_earlier_step_and_keeps_the_grade() {
 
     page.finish("kubectl scale deployment web --replicas=5");
     page.until("the second step is done", open_step);
-    assert_eq!(grade(&hand_in(&mut page, "Anna")).all[0].done, 2);
+    assert_eq!(grade(&submit(&mut page, "Anna")).all[0].done, 2);
 }
 
 #[test]
@@ -78,7 +78,7 @@ fn a_grade_notes_a_rebuilt_cluster_even_after_another_reset_and_a_reload() {
         press(&mut page, LessonCommand::Again);
         press(&mut page, LessonCommand::Again);
 
-        let report = grade(&hand_in(&mut reloaded(&mut page), "Anna"));
+        let report = grade(&submit(&mut reloaded(&mut page), "Anna"));
         let notes = report.all[0].notes.join(" ");
         assert_eq!(notes.contains("rebuilt at step 2"), is_rebuilt, "{notes}");
     }
@@ -107,7 +107,7 @@ fn a_skipped_step_earns_nothing_even_after_a_reload_or_in_a_link() {
 
     let mut page = reloaded(&mut page);
     assert_eq!((lesson(&page).at, lesson(&page).steps_earned()), (1, 1));
-    let report = grade(&hand_in(&mut page, "Anna"));
+    let report = grade(&submit(&mut page, "Anna"));
     assert_eq!((report.all[0].done, &*report.all[0].missing), (1, "Skipped steps: 1."));
     assert_eq!((report.all[0].notes.len(), report.stopped[0].step), (0, 1));
 }
@@ -138,7 +138,7 @@ fn steps_without_a_solution_can_be_skipped() {
     press(&mut page, LessonCommand::Again);
     page.finish("date");
     page.until("the second step is done", open_step);
-    assert_eq!(grade(&hand_in(&mut page, "Anna")).all[0].done, 1);
+    assert_eq!(grade(&submit(&mut page, "Anna")).all[0].done, 1);
 }
 
 #[test]

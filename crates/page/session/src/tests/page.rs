@@ -28,10 +28,10 @@ pub(crate) struct Page {
     pub(crate) lesson: Option<LessonState>,
     pub(crate) problems: protocol::ProblemList,
     pub(crate) fragment: String,
-    pub(crate) hand_in: String,
+    pub(crate) submission: String,
     pub(crate) moment: Option<Moment>,
     /// The question or answer that came with the link.
-    pub(crate) talk: Option<protocol::Talk>,
+    pub(crate) question: Option<protocol::Question>,
     /// The lesson editor's draft.
     pub(crate) draft: Option<Box<protocol::DraftView>>,
     pub(crate) edited: String,
@@ -86,9 +86,9 @@ impl Page {
             lesson: None,
             problems: Default::default(),
             fragment: String::new(),
-            hand_in: String::new(),
+            submission: String::new(),
             moment: None,
-            talk: None,
+            question: None,
             draft: None,
             edited: String::new(),
             files: Default::default(),
@@ -179,12 +179,12 @@ impl Page {
                 Message::Share { fragment, moment } => {
                     (self.fragment, self.moment) = (fragment, moment);
                 }
-                Message::HandIn { code } => self.hand_in = code,
+                Message::Submission { code } => self.submission = code,
                 Message::Repeated { moment, same, differences } => {
                     self.repeated = Some((moment, same));
                     self.differences = differences;
                 }
-                Message::Talk(talk) => self.talk = talk.map(|talk| *talk),
+                Message::Question(question) => self.question = question.map(|question| *question),
                 Message::Saved { text } => self.saved = text,
                 Message::Author(protocol::AuthorMessage::Draft(draft)) => self.draft = draft,
                 Message::Terminal(TerminalMessage::Edit { text, .. }) => self.edited = text,

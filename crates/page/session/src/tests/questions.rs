@@ -1,7 +1,7 @@
 //! Tests of share links: questions and answers, saved runs, imports and recovery from bad links.
 
 use protocol::{
-    Block, Command, Fault, LessonCommand, LinkCommand, Message, Start, Subscription, Talk,
+    Block, Command, Fault, LessonCommand, LinkCommand, Message, Question, Start, Subscription,
     TerminalCommand, TimeCommand, View,
 };
 
@@ -14,8 +14,8 @@ fn opened(fragment: &str) -> Page {
     page
 }
 
-fn done(talk: &Talk) -> Vec<&str> {
-    talk.done.iter().map(|done| &*done.text).collect()
+fn done(question: &Question) -> Vec<&str> {
+    question.done.iter().map(|done| &*done.text).collect()
 }
 
 /// Returns a link with a question about an incident.
@@ -38,24 +38,29 @@ fn solution(page: &Page) -> String {
 #[test]
 fn a_question_is_answered_and_the_asker_sees_the_cluster_with_and_without() {
     let mut helper = opened(&question());
-    let talk = helper.talk.clone().unwrap();
+    let question = helper.question.clone().unwrap();
     assert_eq!(
-        (&*talk.asks, talk.about.as_deref(), done(&talk).len(), talk.answer.is_some()),
+        (
+            &*question.asks,
+            question.about.as_deref(),
+            done(&question).len(),
+            question.answer.is_some()
+        ),
         ("Why does nobody answer?", Some("service/default/web"), 0, false)
     );
     let way = solution(&helper);
     helper.run(&way);
     helper.until("it is repaired", |page| page.lesson.as_ref().unwrap().done);
-    assert_eq!(done(helper.talk.as_ref().unwrap()), [&*way]);
+    assert_eq!(done(helper.question.as_ref().unwrap()), [&*way]);
     let (says, by) = ("A typo in the selector.".to_owned(), "Ada".to_owned());
     helper.send(Command::Link(LinkCommand::Answer { says: says.clone(), by: by.clone() }));
 
     let mut asker = opened(&helper.fragment);
     assert_eq!(asker.repeated.take().unwrap().1, Some(true), "the state is that of the answer");
     asker.until("both stand beside each other", |page| page.compared.is_some());
-    let talk = asker.talk.clone().unwrap();
-    let answer = talk.answer.clone().unwrap();
-    assert_eq!((done(&talk), answer.says, answer.by), (vec![&*way], says, by));
+    let question = asker.question.clone().unwrap();
+    let answer = question.answer.clone().unwrap();
+    assert_eq!((done(&question), answer.says, answer.by), (vec![&*way], says, by));
     let (runs, all) = &asker.branches;
     let names: Vec<&str> = all.iter().map(|branch| &*branch.name).collect();
     assert_eq!((names, *runs), (vec!["With the answer", "Without the answer"], 1));
@@ -66,7 +71,7 @@ fn a_question_is_answered_and_the_asker_sees_the_cluster_with_and_without() {
     asker.send(Command::Link(LinkCommand::Close));
     asker.run("curl -s http://web/");
     asker.until("it answers", |page| page.terminal.contains("nginx"));
-    assert_eq!(asker.talk, None);
+    assert_eq!(asker.question, None);
 }
 
 #[test]
@@ -74,9 +79,9 @@ fn an_answer_can_be_text_only() {
     let mut helper = opened(&question());
     helper.send(Command::Link(LinkCommand::Answer { says: "Wait.".into(), by: String::new() }));
     let asker = opened(&helper.fragment);
-    let talk = asker.talk.unwrap();
+    let question = asker.question.unwrap();
     assert_eq!(
-        talk.answer.map(|answer| (answer.says, answer.branch)),
+        question.answer.map(|answer| (answer.says, answer.branch)),
         Some(("Wait.".into(), None))
     );
     assert_eq!(asker.branches.1.len(), 1);
@@ -89,12 +94,15 @@ fn a_question_and_its_actions_survive_a_reload() {
     helper.pass(2_000.0);
     helper.send(Command::Time(TimeCommand::Keep));
     let mut again = opened(&helper.fragment);
-    assert_eq!(again.talk, helper.talk);
+    assert_eq!(again.question, helper.question);
     again.send(Command::Fault(Fault::Unplug("part/kube-scheduler".into())));
     let did = ["kubectl get service web -o yaml", "Unplug kube-scheduler"];
-    assert_eq!(done(again.talk.as_ref().unwrap()), did);
+    assert_eq!(done(again.question.as_ref().unwrap()), did);
     again.send(Command::Lesson(LessonCommand::Again));
-    assert_eq!(again.talk.as_ref().map(|talk| &*talk.asks), Some("Why does nobody answer?"));
+    assert_eq!(
+        again.question.as_ref().map(|question| &*question.asks),
+        Some("Why does nobody answer?")
+    );
 }
 
 #[test]
@@ -192,15 +200,15 @@ fn a_failed_open_keeps_the_current_cluster() {
 }
 
 /// Links and files from earlier versions. `crates/simulation/scenario` tests their parsed contents.
-const TALKS: &str = include_str!("../../../../../tests/compat/talks.txt");
+const QUESTIONS: &str = include_str!("../../../../../tests/compat/talks.txt");
 const RUN: &str = include_str!("../../../../../tests/compat/run.txt");
 
 #[test]
 fn links_from_earlier_versions_open_the_same_state() {
-    let [question, answer, names] = TALKS.lines().collect::<Vec<_>>()[..] else {
-        panic!("{TALKS}")
+    let [question, answer, names] = QUESTIONS.lines().collect::<Vec<_>>()[..] else {
+        panic!("{QUESTIONS}")
     };
-    assert!(opened(question).talk.is_some_and(|talk| talk.asks.contains("nobody")));
+    assert!(opened(question).question.is_some_and(|question| question.asks.contains("nobody")));
     let mut asker = opened(answer);
     asker.until("both stand beside each other", |page| page.compared.is_some());
     // This link deletes the second `web` Pod, which had a different generated name in that version.

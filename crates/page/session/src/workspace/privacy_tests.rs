@@ -115,9 +115,9 @@ fn a_submission_has_no_file_that_was_not_read() {
     let mut page = Page::with_files(Start::Lesson("configmap".into()), StoredFiles::default());
     page.drop_folder(&PROJECT);
     page.prints("cd app; ls -A; kubectl apply -f k8s/app.yaml");
-    let code = crate::tests::classroom::hand_in(&mut page, "a");
+    let code = crate::tests::classroom::submit(&mut page, "a");
 
-    let link = grading::HandIn::read_all(&code).remove(0).unwrap().link;
+    let link = grading::Submission::read_all(&code).remove(0).unwrap().link;
     let Ok(Fragment::Share(share)) = parse_fragment(&link) else { panic!("no link") };
     let submission = share.log;
     assert!(submission.contains("name: shop") && !submission.contains(UNREAD), "{submission}");

@@ -437,7 +437,8 @@ fn in_every_lesson_step_the_learners_file_stays_open() {
     let mut page = scenario();
     for name in scenario::catalog::lesson_names() {
         let lesson = std::rc::Rc::new(scenario::catalog::lesson(name).unwrap());
-        let mut session = scenario::Session::start(lesson.clone(), base::Instant::START).unwrap();
+        let mut session =
+            scenario::LessonSession::start(lesson.clone(), base::Instant::START).unwrap();
         page.writes("mine.yaml", "a: 1");
         let mut workspace = page.host.workspace.clone();
         workspace.mark_edited("mine.yaml", false);

@@ -5,7 +5,7 @@ use api::json::Json;
 use base::{Duration, Str};
 use i18n::t;
 
-use super::{Origin, Share, Talk};
+use super::{Origin, Question, Share};
 use cluster::{MEMBERS_MAX, NodeGroup, Preset, Provider};
 
 use crate::catalog;
@@ -48,7 +48,7 @@ const ABOUT: u8 = 49;
 const ASKED: u8 = 50;
 const DONE: u8 = 51;
 const SAYS: u8 = 52;
-const STANDING: u8 = 56;
+const PROGRESS: u8 = 56;
 const RECORDING: u8 = 57;
 const OUTCOMES: u8 = 58;
 
@@ -142,8 +142,8 @@ pub(crate) fn write(share: &Share) -> Vec<u8> {
 
 /// Writes the state needed to resume a lesson or a recording, and to verify the replay.
 fn write_resume_state(out: &mut Out, share: &Share) {
-    if let Some(standing) = &share.standing {
-        out.text(STANDING, &standing.to_string());
+    if let Some(progress) = &share.standing {
+        out.text(PROGRESS, &progress.to_string());
     }
     if !share.recording.is_empty() {
         out.text(RECORDING, &share.recording);
@@ -159,7 +159,7 @@ fn write_annotations(out: &mut Out, share: &Share) {
     if !share.by.is_empty() {
         out.text(BY, &share.by);
     }
-    let Some(Talk { asks, about, asked, says }) = &share.talk else { return };
+    let Some(Question { asks, about, asked, says }) = &share.talk else { return };
     out.text(ASKS, asks);
     if let Some(about) = about {
         out.text(ABOUT, about);
@@ -185,21 +185,21 @@ fn read_annotation(share: &mut Share, tag: u8, input: &mut Input<'_>) -> Result<
             return Ok(());
         }
         ASKS => {
-            share.talk = Some(Talk { asks: input.text()?, ..Talk::default() });
+            share.talk = Some(Question { asks: input.text()?, ..Question::default() });
             return Ok(());
         }
         _ => {}
     }
     let unknown = || t!("link-reason-unknown-field").to_owned();
-    let talk = share.talk.as_mut().ok_or_else(unknown)?;
+    let question = share.talk.as_mut().ok_or_else(unknown)?;
     match tag {
-        ABOUT => talk.about = Some(input.text()?),
-        ASKED => talk.asked = Some((Duration(input.number(MOMENT_MAX)? as i64), 0)),
+        ABOUT => question.about = Some(input.text()?),
+        ASKED => question.asked = Some((Duration(input.number(MOMENT_MAX)? as i64), 0)),
         DONE => {
             let done = input.number(u32::MAX.into())? as u32;
-            talk.asked = talk.asked.map(|(at, _)| (at, done));
+            question.asked = question.asked.map(|(at, _)| (at, done));
         }
-        SAYS => talk.says = Some(input.text()?),
+        SAYS => question.says = Some(input.text()?),
         _ => return Err(unknown()),
     }
     Ok(())
@@ -321,7 +321,7 @@ pub(crate) fn read(bytes: &[u8]) -> Result<Share, String> {
                 cluster.platform = Some(preset.ok_or(t!("link-reason-platform"))?);
             }
             WILDCARD_DOMAIN => cluster.wildcard_domain = Some(input.text()?),
-            STANDING => share.standing = LessonProgress::parse(&input.text()?),
+            PROGRESS => share.standing = LessonProgress::parse(&input.text()?),
             OUTCOMES => share.outcomes = read_outcomes(&input.text()?).unwrap_or_default(),
             RECORDING => share.recording = input.text()?,
             other => read_annotation(&mut share, other, &mut input)?,

@@ -7,7 +7,7 @@ use super::Share;
 
 /// A question about a moment in a run, and its answer once there is one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Talk {
+pub struct Question {
     /// The question text.
     pub asks: Str,
     /// The key of the diagram item that the question is about.
@@ -19,11 +19,14 @@ pub struct Talk {
     pub says: Option<Str>,
 }
 
+/// An alias of [`Question`].
+pub type Talk = Question;
+
 impl Share {
     /// Returns the entries of `log` that came after the question, or all of them if there is no
     /// question.
     pub fn done_since<'a>(&self, log: &'a [Entry]) -> &'a [Entry] {
-        let asked = self.talk.as_ref().and_then(|talk| talk.asked);
+        let asked = self.talk.as_ref().and_then(|question| question.asked);
         let before = match (&self.talk, asked) {
             (_, Some((_, done))) => done as usize,
             (Some(_), None) => log.len(),

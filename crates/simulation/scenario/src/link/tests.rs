@@ -72,7 +72,7 @@ fn shares_round_trip() {
         places: vec![3, 0, 1],
         outcomes: vec![cluster::CommandOutcome { status: Some(1), objects: 2 }],
         by: lit!("Ada"),
-        talk: Some(Talk {
+        talk: Some(Question {
             asks: lit!("Why?"),
             about: Some(lit!("pod/default/web")),
             asked: Some((Duration::secs(30), 4)),
@@ -270,9 +270,10 @@ fn a_lesson_that_is_shared_from_a_step_has_the_short_form() {
 fn what_was_done_since_a_question_is_the_answer() {
     let log = cluster::read_log("1 terminal \"a\"\n2 terminal \"b\"\n3 terminal \"c\"\n");
     let log = log.expect("it is a log");
-    let done = |talk| Share { talk, ..bare("") }.done_since(&log).len();
-    assert_eq!((done(None), done(Some(Talk::default()))), (3, 0));
-    let asked = |count| Some(Talk { asked: Some((Duration::ZERO, count)), ..Talk::default() });
+    let done = |question| Share { talk: question, ..bare("") }.done_since(&log).len();
+    assert_eq!((done(None), done(Some(Question::default()))), (3, 0));
+    let asked =
+        |count| Some(Question { asked: Some((Duration::ZERO, count)), ..Question::default() });
     assert_eq!((done(asked(1)), done(asked(9))), (2, 0));
 }
 
@@ -321,7 +322,7 @@ fn any_share() -> impl Strategy<Value = Share> {
     (origin, text(), moment, prop::option::of(view), step, prop::option::of(any::<u64>())).prop_map(
         |(origin, log, moment, view, step, trace)| {
             let opened = moment.filter(|_| step.is_some());
-            let talk = moment.map(|at| Talk {
+            let question = moment.map(|at| Question {
                 asks: log.clone(),
                 about: view.as_ref().and_then(|view: &ViewSpec| view.focus.clone()),
                 asked: step.map(|done| (at, done)),
@@ -329,7 +330,7 @@ fn any_share() -> impl Strategy<Value = Share> {
             });
             let places = step.into_iter().chain([0, 7]).collect();
             let by = log.clone();
-            let (standing, recording) = (None, Str::default());
+            let (progress, recording) = (None, Str::default());
             Share {
                 origin,
                 log,
@@ -340,9 +341,9 @@ fn any_share() -> impl Strategy<Value = Share> {
                 trace,
                 places,
                 outcomes: Vec::new(),
-                talk,
+                talk: question,
                 by,
-                standing,
+                standing: progress,
                 recording,
             }
         },

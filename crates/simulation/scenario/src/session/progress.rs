@@ -149,9 +149,9 @@ mod tests {
         let help =
             vec![HelpUsed::default(), HelpUsed { hints: 2, solution: true, quiz_attempts: 3 }];
         let helped = LessonProgress { help, ..far.clone() };
-        for standing in [far, inherited, helped, skipping, rebuilt, both, LessonProgress::default()]
+        for progress in [far, inherited, helped, skipping, rebuilt, both, LessonProgress::default()]
         {
-            assert_eq!(LessonProgress::parse(&standing.to_string()), Some(standing));
+            assert_eq!(LessonProgress::parse(&progress.to_string()), Some(progress));
         }
         assert_eq!(["", "1 2", "0 -5 - - - -"].map(LessonProgress::parse), [None, None, None]);
     }

@@ -77,7 +77,7 @@ impl OpenStep {
     }
 
     /// Returns the progress to save.
-    pub fn standing(&self) -> LessonProgress {
+    pub fn progress(&self) -> LessonProgress {
         let (picked, came) = (self.picked.clone(), self.came.clone());
         LessonProgress {
             checked: self.checked,
@@ -137,7 +137,7 @@ impl OpenStep {
         self.failed = !self.checked && step.failed.as_ref().is_some_and(|f| is_true(&f.when));
     }
 
-    /// See [`Session::update_completion`](super::Session::update_completion).
+    /// See [`LessonSession::update_completion`](super::LessonSession::update_completion).
     pub fn update_completion(&mut self, step: &Step, world: &dyn World) {
         if world.now() < self.at || self.checked {
             return;

@@ -50,8 +50,8 @@ fn world(second: i64, ready: i64, deleted: Option<i64>) -> Fake {
     Fake { now: at(second), objects: vec![web], changes, ..Fake::default() }
 }
 
-fn session() -> Session {
-    Session::start(Rc::new(Scenario::parse(LESSON).unwrap()), at(0)).unwrap()
+fn session() -> LessonSession {
+    LessonSession::start(Rc::new(Scenario::parse(LESSON).unwrap()), at(0)).unwrap()
 }
 
 #[test]
@@ -93,7 +93,7 @@ fn a_step_is_not_done_by_what_was_true_before() {
     assert!(session.answer(1) && session.is_step_done());
 }
 
-fn solved() -> Session {
+fn solved() -> LessonSession {
     let mut session = session();
     session.look(&world(1, 3, Some(1)));
     assert_eq!(session.next_look(at(1)), Some(at(3)));
@@ -152,7 +152,8 @@ fn the_run_resolves_a_prediction() {
     let mut predicted = session();
     assert!(!predicted.predict("node/node-1") && predicted.predict("pod/default/a"));
     predicted.look(&world(2, 3, Some(1)));
-    let prediction = |session: &Session| session.state(at(2)).steps[0].predict.clone().unwrap();
+    let prediction =
+        |session: &LessonSession| session.state(at(2)).steps[0].predict.clone().unwrap();
     let seen = prediction(&predicted);
     assert_eq!(
         (seen.picked.as_deref(), seen.came.as_deref(), seen.right),
@@ -165,7 +166,8 @@ fn the_run_resolves_a_prediction() {
 
 #[test]
 fn nothing_counts_before_the_first_step_is_open() {
-    let mut session = Session::start(Rc::new(Scenario::parse(LESSON).unwrap()), at(20)).unwrap();
+    let mut session =
+        LessonSession::start(Rc::new(Scenario::parse(LESSON).unwrap()), at(20)).unwrap();
     assert!(!session.look(&world(5, 3, Some(4))));
     assert_eq!(session.next_look(at(5)), Some(at(20)));
 }
@@ -187,14 +189,15 @@ fn the_page_sees_the_steps_up_to_the_open_one() {
 #[test]
 fn a_scenario_without_steps_is_no_session() {
     let bare = Scenario::bare(Default::default(), 1, lit!(""));
-    assert!(Session::start(Rc::new(bare), at(0)).is_none());
+    assert!(LessonSession::start(Rc::new(bare), at(0)).is_none());
 }
 
 #[test]
 fn the_diagnosis_is_hidden_until_the_step_is_complete() {
     let lesson = LESSON.replace("- name: kill\n", "- name: kill\n  hideDiagnosis: true\n");
-    let mut session = Session::start(Rc::new(Scenario::parse(&lesson).unwrap()), at(0)).unwrap();
-    let is_hidden = |session: &Session| session.state(at(9)).steps[0].hide_diagnosis;
+    let mut session =
+        LessonSession::start(Rc::new(Scenario::parse(&lesson).unwrap()), at(0)).unwrap();
+    let is_hidden = |session: &LessonSession| session.state(at(9)).steps[0].hide_diagnosis;
     for second in 2..9 {
         session.look(&world(second, 3, Some(1)));
     }

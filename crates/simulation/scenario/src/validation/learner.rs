@@ -8,7 +8,7 @@ use cluster::{Cluster, Command};
 use crate::check::{Check, Verdict};
 use crate::file::{Scenario, Step, TimelineEvent};
 use crate::outcome::HistoryRecorder;
-use crate::session::Session;
+use crate::session::LessonSession;
 use crate::terminal::RunningCommand;
 use crate::{CheckContext, History};
 
@@ -46,7 +46,7 @@ impl Speed {
 pub(super) struct Learner {
     cluster: Cluster,
     recorder: HistoryRecorder,
-    pub session: Session,
+    pub session: LessonSession,
     /// The indexes of the hints shown so far in the current step.
     pub seen: BTreeSet<usize>,
     pace: Speed,
@@ -61,7 +61,7 @@ impl Learner {
         cluster.run_until(Instant::START + lesson.opens);
         recorder.follow(&mut cluster);
         let session =
-            Session::start(lesson.clone(), cluster.now()).ok_or("the lesson has no steps")?;
+            LessonSession::start(lesson.clone(), cluster.now()).ok_or("the lesson has no steps")?;
         Ok(Learner {
             cluster,
             recorder,
@@ -74,7 +74,7 @@ impl Learner {
     }
 
     /// Continues from a real learner's state.
-    pub fn resume(mut cluster: Cluster, history: History, session: Session) -> Learner {
+    pub fn resume(mut cluster: Cluster, history: History, session: LessonSession) -> Learner {
         // Simulator events come before a command of the same instant, as they do in a replay.
         cluster.run_until(cluster.now());
 
@@ -129,7 +129,11 @@ impl Learner {
     }
 
     /// Runs until `holds` is true and returns the elapsed time, or `None` after `most`.
-    pub fn until(&mut self, most: Duration, holds: impl Fn(&Session) -> bool) -> Option<Duration> {
+    pub fn until(
+        &mut self,
+        most: Duration,
+        holds: impl Fn(&LessonSession) -> bool,
+    ) -> Option<Duration> {
         let begun = self.cluster.now();
         loop {
             self.cluster.run_for(self.pace.look);
@@ -190,7 +194,7 @@ impl Learner {
     pub fn solve_with(&mut self, step: &Step, actions: &[TimelineEvent]) -> String {
         self.answer(step);
         let printed = self.perform(actions);
-        self.until(SOLVE_MAX, Session::is_step_done);
+        self.until(SOLVE_MAX, LessonSession::is_step_done);
         printed
     }
 

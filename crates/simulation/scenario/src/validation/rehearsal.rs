@@ -6,7 +6,7 @@ use base::{Duration, Instant};
 use cluster::Cluster;
 
 use super::learner::{Learner, SOLVE_MAX, Speed};
-use crate::{History, Scenario, Session, Step, TimelineEvent};
+use crate::{History, LessonSession, Scenario, Step, TimelineEvent};
 
 /// How long a learner reads a step. Deleted Pods are gone by then, so no solution relies on them.
 const READING_TIME: Duration = Duration::secs(40);
@@ -20,7 +20,7 @@ pub struct Rehearsal(Learner);
 
 impl Rehearsal {
     /// Continues from a learner's state.
-    pub fn new(cluster: Cluster, history: History, session: Session) -> Rehearsal {
+    pub fn new(cluster: Cluster, history: History, session: LessonSession) -> Rehearsal {
         Rehearsal(Learner::resume(cluster, history, session))
     }
 
@@ -37,7 +37,7 @@ impl Rehearsal {
     }
 
     /// Returns the copy of the lesson's progress.
-    pub fn session(&self) -> &Session {
+    pub fn session(&self) -> &LessonSession {
         &self.0.session
     }
 

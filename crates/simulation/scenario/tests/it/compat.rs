@@ -213,7 +213,7 @@ fn a_lesson_without_a_number_opens_the_cluster_that_it_always_opened() {
 
 /// Links with a question and with an answer, and one whose log names Pods that now have different
 /// names.
-const TALKS: &str = include_str!("../../../../../tests/compat/talks.txt");
+const QUESTIONS: &str = include_str!("../../../../../tests/compat/talks.txt");
 /// A saved run file.
 const RUN: &str = include_str!("../../../../../tests/compat/run.txt");
 
@@ -223,12 +223,12 @@ fn questions_and_answers_keep_what_was_said_and_done() {
         Ok(Fragment::Share(share)) => *share,
         other => panic!("{line}: {other:?}"),
     };
-    let all: Vec<Share> = TALKS.lines().map(share).collect();
+    let all: Vec<Share> = QUESTIONS.lines().map(share).collect();
     let [question, answer, names] = &all[..] else { panic!("{} links", all.len()) };
-    let talk = question.talk.as_ref().expect("it asks");
-    assert_eq!((&*talk.asks, talk.says.as_deref()), ("Why does nobody answer?", None));
-    let talk = answer.talk.as_ref().expect("it answers");
-    assert_eq!((talk.says.as_deref(), &*answer.by), (Some("A typo in the selector."), "Ada"));
+    let asked = question.talk.as_ref().expect("it asks");
+    assert_eq!((&*asked.asks, asked.says.as_deref()), ("Why does nobody answer?", None));
+    let answered = answer.talk.as_ref().expect("it answers");
+    assert_eq!((answered.says.as_deref(), &*answer.by), (Some("A typo in the selector."), "Ada"));
     let log = read_log(&answer.log).unwrap_or_else(|why| panic!("{why}"));
     assert_eq!(answer.done_since(&log).len(), 1);
     assert_eq!(names.places, [2]);
@@ -255,7 +255,7 @@ fn a_stored_run_keeps_its_answer_and_recording() {
     };
     let all: Vec<Share> = LEFT.lines().map(share).collect();
     let [lesson, records] = &all[..] else { panic!("{} links", all.len()) };
-    let standing = lesson.standing.as_ref().expect("it is a lesson");
-    assert_eq!((standing.checked, standing.answer), (true, Some(1)));
+    let progress = lesson.standing.as_ref().expect("it is a lesson");
+    assert_eq!((progress.checked, progress.answer), (true, Some(1)));
     assert!(records.recording.contains("kubectl create configmap a"));
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use base::{Duration, Instant, lit};
 use cluster::write_log;
-use scenario::{LinkSize, Origin, Share, Talk, ViewSpec, catalog, way_to};
+use scenario::{LinkSize, Origin, Question, Share, ViewSpec, catalog, way_to};
 
 /// A page URL of typical length.
 const ADDRESS: &str = "https://orrery.example/play/";
@@ -17,7 +17,7 @@ fn links(name: &'static str) -> (usize, usize) {
     let way = way_to(&lesson, 1).unwrap_or_else(|| panic!("{name} cannot be repaired"));
     let view = lesson.view.clone();
     let moment = lesson.opens + Duration::millis(12_345);
-    let talk = Talk { asks: QUESTION.into(), ..Talk::default() };
+    let asked = Question { asks: QUESTION.into(), ..Question::default() };
     let about = view.as_ref().and_then(|view: &ViewSpec| view.focus.clone());
     let question = Share {
         moment: Some(moment),
@@ -25,13 +25,13 @@ fn links(name: &'static str) -> (usize, usize) {
         step: Some(1),
         opened: Some(lesson.opens),
         trace: Some(u64::MAX - 1),
-        talk: Some(Talk { about, ..talk.clone() }),
+        talk: Some(Question { about, ..asked.clone() }),
         ..Share::new(Origin::Lesson(name.into()))
     };
     let answer = Share {
         log: write_log(&way.log).into(),
         moment: Some(way.at - Instant::START),
-        talk: Some(Talk { asked: Some((moment, 0)), says: Some(QUESTION.into()), ..talk }),
+        talk: Some(Question { asked: Some((moment, 0)), says: Some(QUESTION.into()), ..asked }),
         by: lit!("Ada Lovelace"),
         ..question.clone()
     };

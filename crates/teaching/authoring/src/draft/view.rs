@@ -6,7 +6,7 @@ use api::json::Json;
 use base::Instant;
 use i18n::t;
 use protocol::{DraftCheck, DraftField, DraftView};
-use scenario::{Check, Origin, Scenario, Session, Share, Variant};
+use scenario::{Check, LessonSession, Origin, Scenario, Share, Variant};
 
 use super::edit::{LESSON_CONTROLS, STEP_CONTROLS, parse_solution};
 use super::{Draft, OFF, SOURCE, StepText, condition, is_empty};
@@ -61,7 +61,7 @@ impl Draft {
         }
 
         if let Some(mut session) =
-            lesson.and_then(|lesson| Session::start(Rc::new(lesson), Instant::START))
+            lesson.and_then(|lesson| LessonSession::start(Rc::new(lesson), Instant::START))
         {
             session.open(index, Instant::START);
             let mut state = session.state(Instant::START);

@@ -8,7 +8,7 @@ use i18n::t;
 use protocol::{
     Block, CheckResult, EXAM_DOMAINS, Exam, ExamResults, ExamTask, Span, TaskResult, UserAction,
 };
-use scenario::{Check, Origin, Scenario, Session, Share, catalog};
+use scenario::{Check, LessonSession, Origin, Scenario, Share, catalog};
 
 use super::weighted_mean;
 use crate::final_state::{FinalState, percent};
@@ -174,7 +174,9 @@ fn task_result(task: &ExamTask, lesson: &Rc<Scenario>, observed: &[CheckResult])
     }
     result.percent = percent(&result.checks);
 
-    let Some(mut session) = Session::start(lesson.clone(), Instant::START) else { return result };
+    let Some(mut session) = LessonSession::start(lesson.clone(), Instant::START) else {
+        return result;
+    };
     session.open(usize::MAX, Instant::START);
     let mut state = session.state(Instant::START);
     if let Some(step) = state.steps.pop() {

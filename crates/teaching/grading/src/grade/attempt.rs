@@ -7,7 +7,7 @@ use i18n::t;
 use protocol::{Graded, StepResult};
 use scenario::{Scenario, Share, catalog};
 
-use crate::HandIn;
+use crate::Submission;
 use crate::assessment::Assessment;
 use crate::final_state::{self, FinalState};
 use crate::identity::{lesson_id, name_in};
@@ -21,7 +21,7 @@ const VERSION_CHARS_MAX: usize = 40;
 
 /// One lesson of a submission.
 pub(super) struct Attempt {
-    submission: Rc<HandIn>,
+    submission: Rc<Submission>,
     compat: Compat,
     pub run: Share,
     pub lesson: Rc<Scenario>,
@@ -55,7 +55,7 @@ impl Grading {
 }
 
 impl Attempt {
-    pub fn new(submission: Rc<HandIn>, run: Share, mut lesson: Scenario) -> Attempt {
+    pub fn new(submission: Rc<Submission>, run: Share, mut lesson: Scenario) -> Attempt {
         let compat = submission.format.compat();
         let mut help = Vec::new();
         if compat.early_grading {
@@ -181,7 +181,7 @@ fn score_task(graded: &mut Graded, final_state: &FinalState) {
 
 /// Returns whether a submission is known to come from this version. The runs of several lessons
 /// may have been saved by an earlier version than the one that submitted them.
-fn is_made_with(submission: &HandIn, version: &str) -> bool {
+fn is_made_with(submission: &Submission, version: &str) -> bool {
     submission.build == version && version != UNVERSIONED && submission.other_links.is_empty()
 }
 
@@ -189,7 +189,7 @@ fn is_made_with(submission: &HandIn, version: &str) -> bool {
 ///
 /// The same commands can lead to a different state in another version, so a mismatch is evidence of
 /// editing only when both versions are known to be equal.
-fn mismatch(assessment: &Assessment, submission: &HandIn, version: &str) -> Option<String> {
+fn mismatch(assessment: &Assessment, submission: &Submission, version: &str) -> Option<String> {
     let replay = &assessment.exact;
     let edited = match replay.matches_trace() {
         Some(false) => t!("grade-edited-state"),

@@ -50,7 +50,7 @@ fn solve_first_step(page: &mut Page, map: &str) {
 fn first_step_code(lesson: &str, name: &str, map: &str) -> String {
     let mut page = open_as_student(&link_to(lesson), name);
     solve_first_step(&mut page, map);
-    hand_in(&mut page, name)
+    submit(&mut page, name)
 }
 
 fn grade_assigned(link: &str, text: &str) -> ClassReport {
@@ -69,7 +69,7 @@ fn outline(link: &str) -> Result<Vec<(String, String)>, String> {
 }
 
 fn open_from_address(lesson: &str) -> Page {
-    let start = Start::Pupil { lesson: lesson.into(), name: "Anna".into() };
+    let start = Start::Student { lesson: lesson.into(), name: "Anna".into() };
     let mut page = Page::open_on(Host::new(VERSION).with_downloads(), start);
     while let Some(request) = page.fetches.pop() {
         page.send(response(request.url, &FILES));
@@ -93,7 +93,7 @@ fn a_class_link_starts_at_step_1_whatever_the_teacher_has_tried() {
     // Earlier releases used this link, which names the teacher's step.
     teacher.send(Command::Share { from_start: true });
     let mut page = open_as_student(&teacher.fragment, "Anna");
-    assert_eq!(grade(&hand_in(&mut page, "Anna")).all[0].results, [Stuck, Unreached]);
+    assert_eq!(grade(&submit(&mut page, "Anna")).all[0].results, [Stuck, Unreached]);
 }
 
 #[test]
@@ -103,12 +103,12 @@ fn an_old_class_link_opens_whole_but_its_solved_steps_earn_nothing() {
     page.until("the teacher's step is done", open_step);
     let mut page = reloaded(&mut page);
     assert_eq!(page.lesson.as_ref().map(|lesson| (lesson.at, lesson.steps_earned())), Some((1, 0)));
-    assert_eq!(grade(&hand_in(&mut page, "Anna")).all[0].results, [Inherited, Inherited, Stuck]);
+    assert_eq!(grade(&submit(&mut page, "Anna")).all[0].results, [Inherited, Inherited, Stuck]);
 
     press(&mut page, LessonCommand::Again);
     page.finish("kubectl scale deployment web --replicas=5");
     page.until("the student has done it again", open_step);
-    assert_eq!(grade(&hand_in(&mut page, "Anna")).all[0].results, [Inherited, Done, Stuck]);
+    assert_eq!(grade(&submit(&mut page, "Anna")).all[0].results, [Inherited, Done, Stuck]);
 }
 
 #[test]
@@ -138,7 +138,7 @@ fn the_use_of_help_survives_undo_reset_restart_and_reload() {
     press(&mut page, LessonCommand::Next);
     press(&mut page, LessonCommand::Skip);
 
-    let report = grade(&hand_in(&mut page, "Anna"));
+    let report = grade(&submit(&mut page, "Anna"));
     assert_eq!(report.all[0].results, [Done, Skipped]);
     assert_eq!(
         report.all[0].help,
@@ -161,7 +161,7 @@ fn a_transcript_has_commands_output_and_manifests_as_plain_text() {
     });
     page.finish(r"printf '\033[2J'; seq 5000");
 
-    let report = grade(&hand_in(&mut page, "Anna"));
+    let report = grade(&submit(&mut page, "Anna"));
     assert_eq!(report.all[0].transcript[0].status, 1);
     let text = grading::transcripts(&report);
     for part in [
@@ -207,8 +207,8 @@ fn a_course_at_an_address_has_one_code_and_one_total() {
 
     let mut page = open_from_address(&link.with_part(&parts[0].0).lesson);
     solve_first_step(&mut page, "a");
-    let code = submit(&url, &[(&parts[0].0, &saved(&mut page))], &FILES);
-    let without_second_lesson = hand_in(&mut page, "Anna");
+    let code = submit_assignment(&url, &[(&parts[0].0, &saved(&mut page))], &FILES);
+    let without_second_lesson = submit(&mut page, "Anna");
 
     for report in
         [grade(&code), grade_assigned(&url, &code), grade_assigned(&url, &without_second_lesson)]
@@ -237,6 +237,6 @@ fn tracks_and_the_course_list_their_lessons() {
         assert!(outline(link).is_err(), "{link}");
     }
 
-    let report = grade(&submit("#class/track/fundamentals", &[], &[]));
+    let report = grade(&submit_assignment("#class/track/fundamentals", &[], &[]));
     assert_eq!((report.totals[0].percent, report.totals[0].solved), (0, 0));
 }

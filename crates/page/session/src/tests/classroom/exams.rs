@@ -45,8 +45,9 @@ fn grade_task(task: &str, lines: &[&str]) -> TaskResult {
     let run = run_of(task, lines);
     let result = results(&format!("v2 1 900 0 0 60 {task}~0::"), &[&run]).tasks.remove(0);
 
-    let graded =
-        grade(&submit(&format!("#class/exam/15/{task}"), &[(task, &run)], &[])).all.remove(0);
+    let graded = grade(&submit_assignment(&format!("#class/exam/15/{task}"), &[(task, &run)], &[]))
+        .all
+        .remove(0);
     assert_eq!((graded.percent, graded.is_solved()), (result.percent, result.percent == 100));
     assert!(graded.notes.is_empty(), "{:?}", graded.notes);
     result
@@ -126,8 +127,11 @@ fn the_total_is_weighted_for_the_learner_and_the_teacher() {
     let graded = results("v2 1 900 0 0 60 exam-pod~0:: exam-recreate~0::", &[&run, ""]);
     assert_eq!(graded.domains, [("design".into(), 100), ("deployment".into(), 0)]);
 
-    let report =
-        grade(&submit("#class/exam/15/exam-pod,exam-recreate", &[("exam-pod", &run)], &[]));
+    let report = grade(&submit_assignment(
+        "#class/exam/15/exam-pod,exam-recreate",
+        &[("exam-pod", &run)],
+        &[],
+    ));
     assert_eq!((graded.percent, report.totals[0].percent), (40, 40));
     assert_eq!(results(&graded.exam, &[&run_of("exam-pod", &[])]).percent, 40, "marks are final");
 }

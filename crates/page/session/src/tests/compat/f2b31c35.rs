@@ -89,7 +89,7 @@ fn image_descriptions_keep_their_behavior() {
 #[test]
 fn a_class_link_keeps_the_files_of_a_teachers_lesson() {
     let ClassLink { lesson, .. } = ClassLink::parse(&link("own-class")).expect("a class link");
-    let mut page = Page::open(Start::Pupil { lesson, name: "Student 1".into() });
+    let mut page = Page::open(Start::Student { lesson, name: "Student 1".into() });
     page.pass(500.0);
 
     check(&mut page, "cat timetable.txt", "Ferries leave hourly");

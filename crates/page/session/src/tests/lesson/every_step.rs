@@ -7,7 +7,7 @@ use std::rc::Rc;
 use api::json::Json;
 use diagram::{Board, Size};
 use protocol::{Kind, Model, Subscription, View};
-use scenario::{Goal, History, Rehearsal, Session, Step, TimelineEvent, catalog};
+use scenario::{Goal, History, LessonSession, Rehearsal, Step, TimelineEvent, catalog};
 
 use super::listed_problems::ListedProblems;
 use crate::tests::true_pictures::{self, Tally};
@@ -204,7 +204,7 @@ fn without_objects_of(step: &Step, start: &Rehearsal, view: &Subscription) -> Re
     damaged.perform(&checked.chain([shown]).map(delete).collect::<Vec<_>>());
 
     let now = damaged.cluster().now();
-    let mut session = Session::start(start.session().scenario().clone(), now).unwrap();
+    let mut session = LessonSession::start(start.session().scenario().clone(), now).unwrap();
     session.open(start.session().at(), now);
     Rehearsal::new(damaged.cluster().clone(), History::default(), session)
 }

@@ -45,7 +45,7 @@ pub struct LinkContents {
 
 /// A question from a link, with its answer if it has one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Talk {
+pub struct Question {
     /// The question.
     pub asks: String,
     /// The diagram item that the question is about.
@@ -57,6 +57,9 @@ pub struct Talk {
     /// The answer, once there is one.
     pub answer: Option<Reply>,
 }
+
+/// An alias of [`Question`].
+pub type Talk = Question;
 
 /// The answer to a question link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
