@@ -1,5 +1,6 @@
 //! `cargo xtask COMMAND`: the development and CI tasks.
 
+mod archive;
 mod bench;
 mod build;
 mod cases;
@@ -103,6 +104,12 @@ const COMMANDS: &[Command] = &[
         options: "",
         about: "update the screenshots in the docs from the built page",
         run: screens::for_manual,
+    },
+    Command {
+        name: "archive",
+        options: "[COMMIT]",
+        about: "archive the edition in COMMIT (default: HEAD) of every lesson that you have changed",
+        run: archive::run,
     },
     Command {
         name: "cases",

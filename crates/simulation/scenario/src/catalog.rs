@@ -5,9 +5,9 @@
 //! translation (if there is a file for it), and `quota~17.de` both.
 //!
 //! A share link must replay against the lesson it was created with. So when a published lesson
-//! changes, the previous edition is archived: `quota@1.yaml` is the first edition and
-//! `quota@1.de.yaml` its German translation. `quota@0.yaml` predates edition numbers, and is what
-//! links from the first release refer to.
+//! changes, the previous edition is archived: `quota@1` is the first edition and `quota@1.de` its
+//! German translation. `quota@0` predates edition numbers, and is what links from the first release
+//! refer to.
 
 mod course;
 mod tasks;

@@ -2,12 +2,17 @@
 //! editions in `content/archive`. The exam tasks in `content/exam` and the scenes in `content/lecture`
 //! are served the same way.
 //!
+//! An archived edition is stored as a unified diff from the next edition, which the build script
+//! applies. `cargo xtask archive` writes these patches.
+//!
 //! Native builds embed them. The browser worker is built with the `external-assets` feature and
 //! fetches each lesson when it is opened. It gets the metadata for the lesson cards from the
 //! startup bundle of the `assets` crate.
 
+mod edition;
 mod parts;
 
+pub use edition::Edition;
 pub use parts::{SCENE_SEPARATOR, head, join, without_field};
 
 /// The name of the asset that holds the metadata of all lessons.
@@ -112,5 +117,12 @@ mod tests {
             assert_eq!(cards().contains(&card), !is_task, "{name}");
         }
         assert_eq!(lesson("none"), None);
+    }
+
+    #[test]
+    fn every_patch_applies() {
+        for (name, text) in all() {
+            assert!(!text.is_empty(), "{name}.patch doesn't apply. Run `cargo xtask archive`.");
+        }
     }
 }

@@ -16,7 +16,10 @@ fn group() -> cluster::NodeGroup {
     cluster::NodeGroup::from_json(&json, cluster::Provider::Aws).expect("it is a group")
 }
 
-const WEB: &str = include_str!("../../../../../content/archive/self-heal@4.yaml");
+/// Returns a lesson that never changes.
+fn web() -> String {
+    lessons::lesson("self-heal@4").expect("an archived edition")
+}
 
 fn check_round_trip(share: Share) -> usize {
     let link = share.to_fragment();
@@ -86,7 +89,7 @@ fn shares_round_trip() {
         recording: "{}".into(),
     });
     check_round_trip(Share { origin: Origin::Lesson(lit!("self-heal")), ..bare("") });
-    check_round_trip(Share { origin: Origin::File(Str::from(WEB)), ..bare("") });
+    check_round_trip(Share { origin: Origin::File(web().into()), ..bare("") });
 }
 
 #[test]
@@ -118,14 +121,15 @@ fn a_start_can_be_written_as_a_file() {
             Scenario::parse(&origin.file()).unwrap_or_else(|e| panic!("{e}\n{}", origin.file()));
         assert_eq!((file.cluster, file.seed, file.manifests), (cluster, 7, manifests.clone()));
     }
-    assert_eq!(Origin::Lesson(lit!("self-heal@4")).file(), WEB);
+    assert_eq!(Origin::Lesson(lit!("self-heal@4")).file(), web());
 }
 
 #[test]
 fn a_deployment_and_a_command_make_a_short_link() {
-    let start = WEB.find("  apiVersion").unwrap();
-    let end = WEB.find("view:").unwrap();
-    let manifests = WEB[start..end].replace("\n  ", "\n");
+    let lesson = web();
+    let start = lesson.find("  apiVersion").unwrap();
+    let end = lesson.find("view:").unwrap();
+    let manifests = lesson[start..end].replace("\n  ", "\n");
     let mut share = bare(manifests.trim_start());
     share.log = lit!("12345678 terminal \"kubectl delete pod -l app=web --wait=false\"\n");
     share.moment = Some(Duration::secs(20));
@@ -281,7 +285,7 @@ fn what_was_done_since_a_question_is_the_answer() {
 fn a_link_leads_to_a_scenario() {
     let scenario = |origin| Share { origin, ..bare("") }.scenario();
     assert_eq!(scenario(Origin::Lesson(lit!("self-heal"))).unwrap().seed, 7);
-    assert_eq!(scenario(Origin::File(Str::from(WEB))).unwrap().steps.len(), 3);
+    assert_eq!(scenario(Origin::File(web().into())).unwrap().steps.len(), 3);
     assert_eq!(bare("a: 1\n").scenario().unwrap().manifests, "a: 1\n");
     let wrong = scenario(Origin::File(lit!("kind: x\n"))).unwrap_err().to_string();
     assert!(wrong.starts_with("the scenario in the link is invalid: 1:1: "), "{wrong}");

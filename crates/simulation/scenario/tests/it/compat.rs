@@ -104,6 +104,9 @@ fn links_run_up_to_their_moment() {
 /// lesson's starting state.
 const LESSONS: &str = include_str!("../../../../../tests/compat/lessons.txt");
 
+const HOW_TO_ARCHIVE: &str = "To publish a new edition, run `cargo xtask archive`. If your change is \
+    already committed, add the commit before it. Then run this test again, and add the lines that it prints.";
+
 /// Hashes everything in a lesson that a run depends on.
 fn start_of(text: &str) -> String {
     let fields = ["cluster", "seed", "variants", "images", "outside", "manifests", "timeline"];
@@ -128,9 +131,7 @@ fn a_link_to_a_lesson_finds_the_start_that_it_was_made_with() {
         assert_eq!(
             start_of(&share.origin.file()),
             start,
-            "{address} starts otherwise now, and links to it would lead elsewhere. Put its text of before, with its base \
-             joined, into content/archive/{address}@1.yaml (@2 for the next one); then add a line for the \
-             text of today, which this test prints."
+            "{address} starts another cluster now, so links to it would replay differently. {HOW_TO_ARCHIVE}"
         );
         known.push(address.to_string());
     }
@@ -166,12 +167,7 @@ fn a_link_to_a_lesson_opens_the_text_that_it_was_made_for() {
     for line in TEXTS.lines().chain(TASKS.lines()) {
         let (address, text) = line.split_once(' ').unwrap_or_else(|| panic!("{line}"));
         let (opens, says) = opens(address);
-        assert_eq!(
-            says, text,
-            "{address} says something else now. Put its text of before, with its base joined, into \
-             content/archive/{address}.yaml; where only a translation changed, that of the lesson as \
-             well. Then add a line for the text of today, which this test prints."
-        );
+        assert_eq!(says, text, "{address} differs from the published text. {HOW_TO_ARCHIVE}");
         known.push(opens);
     }
     let translated = catalog::cards().into_iter().flat_map(|card| {
@@ -189,6 +185,17 @@ fn a_link_to_a_lesson_opens_the_text_that_it_was_made_for() {
     });
     let lines: String = lines.collect();
     assert!(lines.is_empty(), "add to tests/compat/texts.txt, and change no other line:\n{lines}");
+}
+
+#[test]
+fn every_archived_edition_expands_to_its_published_text() {
+    let hashes: Vec<_> = TEXTS.lines().chain(TASKS.lines()).collect();
+    for (name, text) in lessons::all().iter().filter(|(name, _)| name.contains('@')) {
+        // The hash of a translation also covers its lesson.
+        let lesson = name.split_once('.').and_then(|(lesson, _)| lessons::lesson(lesson));
+        let line = format!("{name} {}", hash(&(lesson.unwrap_or_default() + text)));
+        assert!(hashes.contains(&&*line), "{name} was never published like this. {HOW_TO_ARCHIVE}");
+    }
 }
 
 #[test]
