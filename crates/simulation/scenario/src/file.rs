@@ -178,12 +178,14 @@ fn scenario(root: Fields<'_>, document: &Document, variant: Variant) -> Option<S
     let head = metadata.map(head);
     if root.has("base") {
         root.any("base");
-        let why = "\"base\" refers to another file, so it only works with the `orrery` CLI and in built-in lessons";
-        root.report_error("base", why);
+        let message = "\"base\" refers to another file, so it only works with the `orrery` CLI and in built-in lessons";
+        root.report_error("base", message);
     }
+
     variants::check(&root);
     let manifests = root.text("manifests").unwrap_or_default();
     check_manifests(&root, &manifests, document);
+
     let steps: Vec<Step> = root.objects("steps").into_iter().filter_map(lesson::step).collect();
     match kind {
         Some(Kind::Lesson) if !root.has("steps") => root.report_error("", "a Lesson needs steps"),
@@ -192,30 +194,34 @@ fn scenario(root: Fields<'_>, document: &Document, variant: Variant) -> Option<S
         }
         _ => {}
     }
+
     let cluster = root.object("cluster").map(spec::cluster).unwrap_or_default();
     let seed = root.integer("seed", 0, i64::MAX).unwrap_or(1) as u64;
     let opens = root.span("opens").unwrap_or(OPENS);
     if opens > OPENS_MAX {
         root.report_error("opens", "\"opens\" must be at most 1h");
     }
+
     let images = environment::images(&root);
     let outside = root.objects("outside").into_iter().filter_map(environment::host).collect();
     let timeline = root.objects("timeline").into_iter().filter_map(timeline::event).collect();
     let view = root.object("view").and_then(environment::view);
+
     let next = root.text("next").unwrap_or_default();
     let checks = root.objects("checks").into_iter().filter_map(checks::check).collect();
     let symptom = root.objects("symptom").into_iter().filter_map(checks::check).collect();
     let files = starter_files::read(&root);
     let glossary = root.text_map("glossary");
+
     let handles = root.boolean("handles");
     if handles.is_some() && kind == Some(Kind::Scenario) {
         root.report_error("handles", "only a Lesson can set \"handles\"");
     }
     root.finish();
-    let (name, title, minutes, concepts) = head??;
-    let kind = kind?;
-    let scenario = Scenario {
-        kind,
+
+    let Head { name, title, minutes, concepts } = head??;
+    Some(Scenario {
+        kind: kind?,
         name,
         title,
         minutes,
@@ -236,8 +242,7 @@ fn scenario(root: Fields<'_>, document: &Document, variant: Variant) -> Option<S
         symptom,
         glossary,
         handles,
-    };
-    Some(scenario)
+    })
 }
 
 /// Reports a syntax error in the embedded manifests, with its line number in the outer file.
@@ -252,7 +257,13 @@ fn check_manifests(root: &Fields<'_>, manifests: &Str, document: &Document) {
     );
 }
 
-type Head = (Str, Str, u32, Vec<Str>);
+/// The fields of `metadata`.
+struct Head {
+    name: Str,
+    title: Str,
+    minutes: u32,
+    concepts: Vec<Str>,
+}
 
 fn head(fields: Fields<'_>) -> Option<Head> {
     let name = fields.required_text("name");
@@ -264,12 +275,14 @@ fn head(fields: Fields<'_>) -> Option<Head> {
             format!("{:?} is not a valid name: use a-z, 0-9 and dashes", &**name),
         );
     }
+
     let title = fields.text("title");
     let minutes = fields.integer("minutes", 1, 600).unwrap_or(5) as u32;
     let concepts = fields.texts("concepts");
     fields.finish();
+
     let name = name?;
-    Some((name.clone(), title.unwrap_or(name), minutes, concepts))
+    Some(Head { name: name.clone(), title: title.unwrap_or(name), minutes, concepts })
 }
 
 /// Returns whether `text` is a valid scenario name.

@@ -195,40 +195,52 @@ fn is_user_created(object: &Json) -> bool {
 /// Removes the status and the fields that tie an object to its original cluster.
 pub fn make_portable(mut object: Json) -> Json {
     object.remove("status");
-    if let Some(meta) = object.get_mut("metadata") {
-        SERVER_METADATA.iter().for_each(|field| {
-            meta.remove(field);
-        });
-        if let Some(annotations) = meta.get_mut("annotations").filter(|a| a.is_object()) {
-            let is_server_set =
-                |key: &str| SERVER_ANNOTATIONS.iter().any(|start| key.starts_with(start));
-            annotations.fields_mut().retain(|(key, _)| !is_server_set(key));
-            if annotations.fields().is_empty() {
-                meta.remove("annotations");
-            }
-        }
+    if let Some(metadata) = object.get_mut("metadata") {
+        remove_server_metadata(metadata);
     }
+
     let kind = text_at(&object, &["kind"]).to_owned();
-    let headless = text_at(&object, &["spec", "clusterIP"]) == "None";
-    let Some(spec) = object.get_mut("spec").filter(|spec| spec.is_object()) else { return object };
-    let gone: &[&str] = match &*kind {
+    if let Some(spec) = object.get_mut("spec").filter(|spec| spec.is_object()) {
+        make_spec_portable(&kind, spec);
+    }
+    object
+}
+
+fn remove_server_metadata(metadata: &mut Json) {
+    for field in SERVER_METADATA {
+        metadata.remove(field);
+    }
+
+    let annotations = metadata.get_mut("annotations").filter(|value| value.is_object());
+    let Some(annotations) = annotations else { return };
+    let is_server_set = |key: &str| SERVER_ANNOTATIONS.iter().any(|start| key.starts_with(start));
+    annotations.fields_mut().retain(|(key, _)| !is_server_set(key));
+    if annotations.fields().is_empty() {
+        metadata.remove("annotations");
+    }
+}
+
+fn make_spec_portable(kind: &str, spec: &mut Json) {
+    let is_headless = text_at(spec, &["clusterIP"]) == "None";
+    let assigned_fields: &[&str] = match kind {
         "Namespace" => &["finalizers"],
         "Pod" => &["nodeName"],
         "PersistentVolumeClaim" => &["volumeName", "storageClassName"],
-        "Service" if headless => &["clusterIPs", "healthCheckNodePort"],
+        "Service" if is_headless => &["clusterIPs", "healthCheckNodePort"],
         "Service" => &["clusterIP", "clusterIPs", "healthCheckNodePort", "loadBalancerIP"],
         "Job" if spec.get("manualSelector").is_none() => &["selector"],
         _ => &[],
     };
-    gone.iter().for_each(|field| {
+    for field in assigned_fields {
         spec.remove(field);
-    });
-    match &*kind {
+    }
+
+    match kind {
         "Service" => {
             let ports = spec.get_mut("ports").and_then(Json::as_array_mut);
-            ports.into_iter().flatten().for_each(|port| {
+            for port in ports.into_iter().flatten() {
                 port.remove("nodePort");
-            });
+            }
         }
         "Job" => without_job_labels(spec.get_mut("template")),
         "StatefulSet" => {
@@ -244,7 +256,6 @@ pub fn make_portable(mut object: Json) -> Json {
         }
         _ => {}
     }
-    object
 }
 
 /// Removes the Pod labels that identify the original Job. The API server generates new ones.
@@ -292,34 +303,41 @@ fn namespaces(objects: &[Json]) -> Vec<Json> {
 
 /// Infers the `cluster` section from the Nodes and other objects.
 fn spec_of(objects: &[Json]) -> Json {
-    let of = |kind: &'static str| objects.iter().filter(move |o| text_at(o, &["kind"]) == kind);
-    let is_worker = |node: &&Json| {
-        let taken = "node-role.kubernetes.io/control-plane";
-        node.at(&["metadata", "labels", taken]).is_none()
+    let of_kind = |kind: &'static str| {
+        objects.iter().filter(move |object| text_at(object, &["kind"]) == kind)
     };
-    let nodes: Vec<&Json> = of("Node").filter(is_worker).collect();
+    let is_worker = |node: &&Json| {
+        let label = "node-role.kubernetes.io/control-plane";
+        node.at(&["metadata", "labels", label]).is_none()
+    };
+    let nodes: Vec<&Json> = of_kind("Node").filter(is_worker).collect();
+
     let mut spec = Json::object();
     if let Some(first) = nodes.first() {
         spec.set("nodes", nodes.len().min(OBJECTS_MAX) as i64);
-        for (field, name) in [("cpu", "cpu"), ("memory", "memory")] {
-            if let Some(size) = first.at(&["status", "capacity", name]) {
-                spec.set(field, size.clone());
+        for resource in ["cpu", "memory"] {
+            if let Some(size) = first.at(&["status", "capacity", resource]) {
+                spec.set(resource, size.clone());
             }
         }
+
         let zone = |node: &&Json| {
             text_at(node, &["metadata", "labels", "topology.kubernetes.io/zone"]).to_owned()
         };
-        let zones: BTreeSet<String> = nodes.iter().map(zone).filter(|z| !z.is_empty()).collect();
+        let zones: BTreeSet<String> =
+            nodes.iter().map(zone).filter(|zone| !zone.is_empty()).collect();
         spec.set("zones", Json::Array(zones.into_iter().map(Json::str).collect()));
     }
+
     let wanted = [
         ("dns", true),
-        ("ingress", of("Ingress").next().is_some()),
-        ("gateway", of("Gateway").next().is_some()),
+        ("ingress", of_kind("Ingress").next().is_some()),
+        ("gateway", of_kind("Gateway").next().is_some()),
         ("metrics", true),
         ("storage", true),
     ];
-    let addons = wanted.into_iter().filter(|(_, is)| *is).map(|(name, _)| Json::str(name));
+    let addons =
+        wanted.into_iter().filter(|(_, is_wanted)| *is_wanted).map(|(name, _)| Json::str(name));
     spec.set("addons", Json::Array(addons.collect()));
     spec
 }

@@ -371,7 +371,22 @@ fn no_lesson(name: &str) -> LinkError {
 }
 
 fn share(text: &str) -> Result<Share, LinkError> {
-    let text = text.trim_end_matches('/');
+    let payload = unwrap_payload(text.trim_end_matches('/'))?;
+    let packed = URL_SAFE_NO_PAD.decode(payload).map_err(|_| LinkError::Damaged)?;
+    let unpacked = compress::inflate(&packed, UNPACKED_BYTES_MAX)
+        .map_err(|reason| LinkError::Refused(reason.to_owned()))?;
+
+    let share = fields::read(&unpacked).map_err(LinkError::Refused)?;
+    if let Origin::Lesson(address) = &share.origin
+        && !catalog::is_address(address)
+    {
+        return Err(LinkError::Refused(t!("link-reason-lesson-name").into()));
+    }
+    Ok(share)
+}
+
+/// Checks a link's version, length and checksum, and returns the payload between them.
+fn unwrap_payload(text: &str) -> Result<&str, LinkError> {
     let version = text.chars().next().filter(char::is_ascii_digit).ok_or(LinkError::NotALink)?;
     let digits = text[1..].bytes().take_while(u8::is_ascii_digit).count();
     if digits == 0 || digits > 6 {
@@ -380,31 +395,25 @@ fn share(text: &str) -> Result<Share, LinkError> {
     if version != VERSION {
         return Err(LinkError::Version(version));
     }
+
     let length: usize = text[1..1 + digits].parse().map_err(|_| LinkError::NotALink)?;
     let head = 1 + digits + 1;
     let expected = head + length + 1 + CHECKSUM_CHARS;
     if text.len() < expected {
         return Err(LinkError::Cut { arrived: text.chars().count().min(expected - 1), expected });
     }
+
     let bytes = text.as_bytes();
-    let framed = bytes[head - 1] == b'.' && bytes[head + length] == b'.';
-    if !framed || text.len() > expected || !text.is_ascii() {
+    let is_framed = bytes[head - 1] == b'.' && bytes[head + length] == b'.';
+    if !is_framed || text.len() > expected || !text.is_ascii() {
         return Err(LinkError::Damaged);
     }
-    let (body, sum) = (&text[..head + length], &text[head + length + 1..]);
-    if checksum(body) != sum {
+
+    let body = &text[..head + length];
+    if checksum(body) != text[head + length + 1..] {
         return Err(LinkError::Damaged);
     }
-    let packed = URL_SAFE_NO_PAD.decode(&body[head..]).map_err(|_| LinkError::Damaged)?;
-    let unpacked = compress::inflate(&packed, UNPACKED_BYTES_MAX)
-        .map_err(|reason| LinkError::Refused(reason.to_owned()))?;
-    let share = fields::read(&unpacked).map_err(LinkError::Refused)?;
-    if let Origin::Lesson(address) = &share.origin
-        && !catalog::is_address(address)
-    {
-        return Err(LinkError::Refused(t!("link-reason-lesson-name").into()));
-    }
-    Ok(share)
+    Ok(&body[head..])
 }
 
 /// Returns the six-character checksum of `text`: its CRC-32 in base64url.

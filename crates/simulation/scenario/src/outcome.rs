@@ -56,6 +56,7 @@ pub fn replay(
     let end = Instant::START + until;
     let mut progress = vec![Progress::default(); scenario.checks.len()];
     let mut log = log.iter().peekable();
+
     while cluster.now() < end {
         let next = (cluster.now() + LOOK_EVERY).min(end);
         while let Some(entry) = log.next_if(|entry| entry.at <= next) {
@@ -63,11 +64,13 @@ pub fn replay(
         }
         cluster.run_until(next);
         recorder.follow(&mut cluster);
+
         let world = CheckContext { cluster: &cluster, history: &recorder.history };
         for (progress, check) in progress.iter_mut().zip(&scenario.checks) {
             progress.look(check, &world, Instant::START);
         }
     }
+
     let unmet = progress.iter().zip(&scenario.checks).filter(|(progress, _)| !progress.done);
     let failed = unmet.map(|(progress, check)| format!("{}: {}", check.describe(), progress.why));
     Ok(Outcome {

@@ -116,14 +116,17 @@ impl<'a> Reader<'a> {
         }
         let fail = |line: usize, reason: &str| ScriptError { line, reason: reason.to_string() };
         let Some(last) = last else { return Err(fail(at + 1, "the code block is never closed")) };
+
         if info == "console" {
             let turns = turns(at + 1, &body)?;
             self.blocks.push(Block::Console(turns));
             return Ok(());
         }
+
         self.text(first);
         body.iter().for_each(|line| self.text(line));
         self.text(last);
+
         match info.strip_prefix("yaml ").map(str::trim) {
             Some("cluster") if self.cluster.is_some() => {
                 Err(fail(at + 1, "a script can have only one `yaml cluster` block"))
@@ -161,33 +164,42 @@ impl<'a> Reader<'a> {
 fn turns(first: usize, body: &[&str]) -> Result<Vec<Turn>, ScriptError> {
     let mut turns = Vec::new();
     let mut lines = body.iter().enumerate();
-    while let Some((i, line)) = lines.next() {
+    while let Some((index, line)) = lines.next() {
         let Some(start) = line.strip_prefix("$ ") else {
             if turns.is_empty() {
                 let reason = "a console block must start with a `$ ` command".to_string();
-                return Err(ScriptError { line: first + i + 1, reason });
+                return Err(ScriptError { line: first + index + 1, reason });
             }
             continue;
         };
+
         let mut command = start.trim_end().to_string();
-        // `<<<` starts a here-string, not a heredoc.
-        if let Some((_, end)) = command.replace("<<<", "").split_once("<<") {
-            // The line may continue after the delimiter: `cat <<EOF > FILE`.
-            let word = end.trim_start_matches('-').split_whitespace().next().unwrap_or_default();
-            let end = word.trim_matches(['\'', '"']).to_string();
+        if let Some(delimiter) = heredoc_delimiter(&command) {
             for (_, line) in lines.by_ref() {
                 command.push('\n');
                 command.push_str(line.trim_end_matches('\n'));
-                if line.trim_end() == end {
+                if line.trim_end() == delimiter {
                     break;
                 }
             }
         }
+
         let act = ScriptCommand::of(&command)
-            .map_err(|reason| ScriptError { line: first + i + 1, reason })?;
+            .map_err(|reason| ScriptError { line: first + index + 1, reason })?;
         turns.push(Turn { command, act });
     }
     Ok(turns)
+}
+
+/// Returns the word that ends the heredoc which a command line opens, if it opens one.
+fn heredoc_delimiter(line: &str) -> Option<String> {
+    // `<<<` starts a here-string, not a heredoc.
+    let line = line.replace("<<<", "");
+    let (_, rest) = line.split_once("<<")?;
+
+    // The line may continue after the delimiter: `cat <<EOF > FILE`.
+    let word = rest.trim_start_matches('-').split_whitespace().next().unwrap_or_default();
+    Some(word.trim_matches(['\'', '"']).to_owned())
 }
 
 #[cfg(test)]

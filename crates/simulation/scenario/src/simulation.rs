@@ -28,12 +28,14 @@ impl Scenario {
     pub fn config(&self) -> Config {
         let defaults = Config::default();
         let spec = &self.cluster;
+
         let mut parts = defaults.parts;
         parts.dns = spec.addons.contains(&Addon::Dns);
         parts.ingress = spec.addons.contains(&Addon::Ingress);
         parts.gateway = spec.addons.contains(&Addon::Gateway);
         parts.metrics = spec.addons.contains(&Addon::Metrics);
         parts.storage = spec.addons.contains(&Addon::Storage);
+
         Config {
             platform: spec.platform.map(cluster::Platform::of).unwrap_or_default(),
             is_fixed: self.kind == crate::Kind::Lesson,

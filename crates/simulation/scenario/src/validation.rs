@@ -179,17 +179,16 @@ fn static_findings(step: &Step) -> Vec<Finding> {
 /// Plays the lesson's solutions. With `thorough`, also tests waiting, hints, and the alternative and
 /// wrong solutions.
 fn play(lesson: &Rc<Scenario>, pace: Speed, thorough: bool) -> Vec<Finding> {
-    let mut findings = Vec::new();
     let mut learner = match Learner::start(lesson, pace) {
         Ok(learner) => learner,
-        Err(why) => {
-            return vec![Finding {
-                step: Str::new(),
-                what: format!("the manifests were rejected: {why}"),
-            }];
+        Err(error) => {
+            let what = format!("the manifests were rejected: {error}");
+            return vec![Finding { step: Str::new(), what }];
         }
     };
     let is_exam_task = crate::catalog::task_names().any(|name| lesson.name == name);
+
+    let mut findings = Vec::new();
     for step in &lesson.steps {
         let mut note = |what: String| findings.push(Finding { step: step.name.clone(), what });
         let mut seen = BTreeSet::new();
@@ -200,6 +199,7 @@ fn play(lesson: &Rc<Scenario>, pace: Speed, thorough: bool) -> Vec<Finding> {
             check_rejected_solutions(&learner, step).into_iter().for_each(&mut note);
             check_alternatives(&learner, step).into_iter().for_each(&mut note);
         }
+
         let printed = learner.solve(step);
         if !learner.session.is_step_done() {
             let missing = learner.session.missing().join(" ");
@@ -209,22 +209,30 @@ fn play(lesson: &Rc<Scenario>, pace: Speed, thorough: bool) -> Vec<Finding> {
             ));
             return findings;
         }
+
         if thorough {
             learner.rest(SETTLE);
             seen.extend(&learner.seen);
-            let unseen = (0..step.hints.len()).filter(|number| !seen.contains(number));
-            unseen
-                .map(|number| format!("nothing triggers the hint {:?}", &*step.hints[number].text))
-                .for_each(&mut note);
-            if matches!(&step.predict, Some(p) if p.answer.depends_on_run())
-                && !learner.session.has_outcome()
-            {
-                note("the event that the prediction asks about never happens".into());
-            }
+            check_unused_parts(&learner, step, &seen).into_iter().for_each(&mut note);
         }
         learner.next();
     }
     findings
+}
+
+/// Reports the hints of a solved step that aren't among those `seen`, and a prediction without an
+/// outcome.
+fn check_unused_parts(learner: &Learner, step: &Step, seen: &BTreeSet<usize>) -> Vec<String> {
+    let unseen = step.hints.iter().enumerate().filter(|(index, _)| !seen.contains(index));
+    let mut problems: Vec<String> =
+        unseen.map(|(_, hint)| format!("nothing triggers the hint {:?}", &*hint.text)).collect();
+
+    let needs_outcome =
+        step.predict.as_ref().is_some_and(|predict| predict.answer.depends_on_run());
+    if needs_outcome && !learner.session.has_outcome() {
+        problems.push("the event that the prediction asks about never happens".into());
+    }
+    problems
 }
 
 /// Reports checks that already pass when the step opens, and `keep` checks that don't.

@@ -19,7 +19,7 @@ use crate::submission::{DecodeError, Submission};
 use attempt::{Attempt, Grading};
 
 /// Maximum number of prepared lesson clusters cached for reuse between students.
-const SEATS_MAX: usize = 16;
+const START_STATES_MAX: usize = 16;
 
 /// Replays submissions and collects the results.
 pub struct Grader {
@@ -29,7 +29,7 @@ pub struct Grader {
     /// The submissions that wait, each with its position in the text.
     left: VecDeque<(usize, Result<Submission, DecodeError>)>,
     count: usize,
-    seats: VecDeque<StartState>,
+    start_states: VecDeque<StartState>,
     /// The lessons of the current submission that wait.
     attempts: VecDeque<Attempt>,
     current: Option<(Attempt, Grading)>,
@@ -53,7 +53,7 @@ impl Grader {
             assignment: None,
             count: left.len(),
             left,
-            seats: VecDeque::new(),
+            start_states: VecDeque::new(),
             attempts: VecDeque::new(),
             current: None,
             done: Rows::default(),
@@ -196,17 +196,17 @@ impl Grader {
         let lesson = attempt.lesson.clone();
         let plan = Plan::new(&attempt.run, &lesson)?;
 
-        let seat = if plan.begins() < Instant::START + lesson.opens {
+        let start = if plan.begins() < Instant::START + lesson.opens {
             StartState::new(lesson, plan.begins())?
-        } else if let Some(seat) = self.seats.iter().find(|seat| seat.lesson == lesson) {
-            seat.clone()
+        } else if let Some(start) = self.start_states.iter().find(|start| start.lesson == lesson) {
+            start.clone()
         } else {
-            let seat = StartState::new(lesson, Instant(i64::MAX))?;
-            self.seats.truncate(SEATS_MAX - 1);
-            self.seats.push_front(seat.clone());
-            seat
+            let start = StartState::new(lesson, Instant(i64::MAX))?;
+            self.start_states.truncate(START_STATES_MAX - 1);
+            self.start_states.push_front(start.clone());
+            start
         };
-        Replay::new(attempt.answer(), seat, plan).ok_or_else(|| t!("grade-no-lesson").into())
+        Replay::new(attempt.answer(), start, plan).ok_or_else(|| t!("grade-no-lesson").into())
     }
 
     fn reject(&mut self, name: String, why: String, position: usize) {

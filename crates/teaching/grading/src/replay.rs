@@ -153,9 +153,9 @@ pub struct Replay {
 
 impl Replay {
     /// Starts a replay from a prepared cluster. Returns `None` if the lesson has no steps.
-    pub fn new(answer: Option<usize>, seat: StartState, plan: Plan) -> Option<Replay> {
-        let opens = Instant::START + seat.lesson.opens;
-        let StartState { lesson, cluster, recorder } = seat;
+    pub fn new(answer: Option<usize>, start: StartState, plan: Plan) -> Option<Replay> {
+        let opens = Instant::START + start.lesson.opens;
+        let StartState { lesson, cluster, recorder } = start;
         let mut session = LessonSession::start(lesson, opens)?;
         session.mark_skipped(&plan.skipped);
         let revision = cluster.server().revision();
@@ -333,6 +333,7 @@ impl Replay {
     fn look(&mut self) {
         let now = self.cluster.now();
         self.recorder.follow(&mut self.cluster);
+
         // The page may have seen the checks pass slightly earlier, and the student may have moved
         // on at once.
         if now == self.plan.opened || now >= self.plan.end {
@@ -347,6 +348,7 @@ impl Replay {
                 self.session.look(&world);
             }
         }
+
         // Earlier steps open as soon as the previous one is complete. The link records when the
         // final step opened.
         while self.session.at() < self.plan.step
@@ -358,8 +360,9 @@ impl Replay {
         if self.session.is_done() {
             self.done_at = self.done_at.or(Some(now));
         }
-        let again = now + self.gap;
-        self.look_at = self.session.next_look(now).map_or(again, |due| due.min(again));
+
+        let next_poll = now + self.gap;
+        self.look_at = self.session.next_look(now).map_or(next_poll, |due| due.min(next_poll));
         self.gap = (self.gap + self.gap).min(INTERVAL_MAX);
     }
 

@@ -116,14 +116,15 @@ fn read(text: &str) -> Option<Result<Submission, DecodeError>> {
     let digits = std::iter::from_fn(|| chars.next_if(char::is_ascii_digit));
     let digits: String = digits.take(DIGITS_MAX).collect();
     let length = digits.parse::<usize>().ok().filter(|length| *length >= LENGTH_MIN)?;
-    let unread = |name: String, why: String| Some(Err(DecodeError { name, why }));
+    let error = |name: String, why: String| Some(Err(DecodeError { name, why }));
     if chars.next() != Some('.') {
-        return unread(String::new(), t!("submission-bad-checksum").into())
+        return error(String::new(), t!("submission-bad-checksum").into())
             .filter(|_| text.starts_with(&digits));
     }
     if length > CODE_CHARS_MAX {
-        return unread(String::new(), t!("submission-too-long", max = CODE_CHARS_MAX));
+        return error(String::new(), t!("submission-too-long", max = CODE_CHARS_MAX));
     }
+
     let expected = length + 1 + CHECKSUM_CHARS;
     let code: String = chars.take(expected).collect();
     let (about, rest) = code.split_once('.').unwrap_or_default();
@@ -131,19 +132,20 @@ fn read(text: &str) -> Option<Result<Submission, DecodeError>> {
     let about = about.unwrap_or_default();
     let mut lines = about.lines();
     let name = plain_name(lines.next().unwrap_or_default());
+
     let whole = code.split_at_checked(length);
     if whole.is_none_or(|(body, sum)| sum.strip_prefix('.') != Some(&checksum(body))) {
         let right = whole.map(|(body, _)| format!("{digits}.{body}.{}", checksum(body)));
         if has_end(text, &right.unwrap_or_default()) {
-            return unread(name, t!("submission-bad-checksum").into());
+            return error(name, t!("submission-bad-checksum").into());
         }
         let arrived = arrived(text).saturating_sub(digits.len() + 1).min(expected - 1);
-        return unread(name, t!("submission-truncated", arrived, expected));
+        return error(name, t!("submission-truncated", arrived, expected));
     }
 
     let links = rest.get(..rest.len().checked_sub(1 + CHECKSUM_CHARS)?)?;
     if links.split(LINK_SEPARATOR).count() > PARTS_MAX {
-        return unread(name, t!("submission-too-many-lessons", max = PARTS_MAX));
+        return error(name, t!("submission-too-many-lessons", max = PARTS_MAX));
     }
 
     let mut links = links.split(LINK_SEPARATOR).map(|link| format!("#{link}"));
@@ -233,6 +235,7 @@ mod tests {
         let code = anna.to_code();
         let lines: Vec<&str> =
             code.as_bytes().chunks(25).map(|line| str::from_utf8(line).unwrap()).collect();
+
         let between = [
             "=\r\n",
             "=\n> ",
@@ -262,6 +265,7 @@ mod tests {
             format!("Subject: Handin: 12.03.2026\nMy handin: 2026-03-12, handin: 3 files\n{code}"),
             format!("{code}\n\nOn Monday Anna wrote:\n> {code}"),
         ];
+
         for text in between.map(|between| lines.join(between)).into_iter().chain(others) {
             assert_eq!(
                 Submission::read_all(&format!("Hi,\n{text}\nAnna")),

@@ -18,6 +18,7 @@ impl Goal {
                 if !selector.is_empty() {
                     subject = t!("check-subject-labeled", subject, selector);
                 }
+
                 match event {
                     ChangeKind::Added => t!("check-created", subject, count),
                     ChangeKind::Modified => t!("check-modified", subject, count),
@@ -25,20 +26,12 @@ impl Goal {
                 }
             }
             Goal::Request { url, host, times, status, distinct_pods, .. } => {
-                let url =
-                    if host.is_empty() { url.to_string() } else { format!("{url} (Host: {host})") };
-                let request = if *times == 1 {
-                    format!("GET {url}")
-                } else {
-                    format!("{times} × GET {url}")
-                };
+                let request = request_line(url, host, *times);
                 t!("check-request", request, status, pods = distinct_pods.max(&1))
             }
             Goal::Ran { words, .. } => t!("check-ran", command = words),
             Goal::Script { text, output } => {
-                let mut lines = text.lines().map(str::trim);
-                let line = lines.find(|line| !line.is_empty() && !line.starts_with('#'));
-                let command = line.unwrap_or_default();
+                let command = first_command(text);
                 match output {
                     Some(output) => t!("check-script-prints", command, output = phrase(output)),
                     None => t!("check-script", command),
@@ -54,6 +47,17 @@ impl Goal {
             Goal::Any(checks) => either(checks.iter().map(Check::describe).collect()),
         }
     }
+}
+
+fn request_line(url: &str, host: &str, times: u32) -> String {
+    let target = if host.is_empty() { url.to_owned() } else { format!("{url} (Host: {host})") };
+    if times == 1 { format!("GET {target}") } else { format!("{times} × GET {target}") }
+}
+
+/// Returns a script's first line that isn't empty or a comment.
+fn first_command(script: &str) -> &str {
+    let mut lines = script.lines().map(str::trim);
+    lines.find(|line| !line.is_empty() && !line.starts_with('#')).unwrap_or_default()
 }
 
 /// Describes an `expect` check: how many objects must match, and on which fields.

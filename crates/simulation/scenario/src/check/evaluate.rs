@@ -69,25 +69,20 @@ impl Goal {
             }
             Goal::History { event, kind, selector, namespace, name, at_least } => {
                 let selector = Selector::parse(selector).unwrap_or_default();
-                let fits = |change: &Change| {
+                let is_match = |change: &&Change| {
                     change.event == *event
                         && change.is_in(namespace)
                         && name.as_ref().is_none_or(|name| *name == change.name)
                         && change.matches_selector(&selector)
                 };
-                let count = world.history(kind, opened).iter().filter(|c| fits(c)).count() as u32;
+                let count = world.history(kind, opened).iter().filter(is_match).count() as u32;
+
                 let failure = (count < *at_least).then(|| {
-                    Failure::new(self.describe(), t!("check-changes", count)).saying(t!(
-                        "check-seen",
-                        count,
-                        min = at_least
-                    ))
+                    let message = t!("check-seen", count, min = at_least);
+                    Failure::new(self.describe(), t!("check-changes", count)).saying(message)
                 });
-                return Outcome {
-                    failure,
-                    facts: count_facts(count, *at_least),
-                    ..Outcome::default()
-                };
+                let facts = count_facts(count, *at_least);
+                return Outcome { failure, facts, ..Outcome::default() };
             }
             Goal::Request { url, from, host, times, status, distinct_pods } => {
                 return request(world, Ask { from, url, host }, *times, *status, *distinct_pods);
@@ -115,6 +110,7 @@ impl Goal {
             Goal::All(checks) => checks.iter().find_map(|check| check.evaluate(matcher)),
             Goal::Any(checks) => any(checks, matcher),
         };
+
         Outcome { failure, ..Outcome::default() }
     }
 }

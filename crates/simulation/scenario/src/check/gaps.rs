@@ -89,33 +89,37 @@ fn objects(
     at_most: Option<u32>,
 ) -> Vec<Mismatch> {
     let query = query_of(pattern);
-    let mut found = matcher.world.objects(&query);
+    let mut candidates = matcher.world.objects(&query);
+
     // If the pattern also has a spec or status, its labels select the candidates.
     let asks_more =
         query.name.is_empty() && pattern.get("spec").or(pattern.get("status")).is_some();
     if let Some(labels) = pattern.at(&["metadata", "labels"]).filter(|_| asks_more) {
         let labeled = mapping("metadata", mapping("labels", labels.clone()));
-        found.retain(|object| matcher.difference(&labeled, object).is_none());
+        candidates.retain(|object| matcher.difference(&labeled, object).is_none());
     }
-    let (other, fitting): (Vec<&Json>, Vec<&Json>) =
-        found.iter().partition(|object| matcher.difference(pattern, object).is_some());
-    if let Some(most) = at_most.filter(|most| fitting.len() > *most as usize) {
-        return fitting[most as usize..].iter().map(|object| wrong(&query, object)).collect();
+
+    let (differing, matching): (Vec<&Json>, Vec<&Json>) =
+        candidates.iter().partition(|object| matcher.difference(pattern, object).is_some());
+    if let Some(max) = at_most.filter(|max| matching.len() > *max as usize) {
+        return matching[max as usize..].iter().map(|object| wrong(&query, object)).collect();
     }
-    let missing = at_least.saturating_sub(fitting.len() as u32);
+
+    let shortfall = at_least.saturating_sub(matching.len() as u32);
     // Existing objects that don't match yet may still come to match.
-    let to_come = missing.saturating_sub(other.len() as u32);
+    let to_come = shortfall.saturating_sub(differing.len() as u32);
     let label = text_at(pattern, &["metadata", "labels", "app"]);
     let name = if query.name.is_empty() { Str::from(label) } else { query.name.clone() };
-    let new = Mismatch::Missing {
+    let missing = Mismatch::Missing {
         kind: query.kind.clone(),
         namespace: query.namespace.clone(),
         name,
         count: to_come,
     };
-    let differ = other.iter().take(missing as usize);
-    let differ = differ.filter_map(|object| differs(matcher, &query, pattern, object));
-    differ.chain((to_come > 0).then_some(new)).collect()
+
+    let to_fix = differing.iter().take(shortfall as usize);
+    let mismatches = to_fix.filter_map(|object| differs(matcher, &query, pattern, object));
+    mismatches.chain((to_come > 0).then_some(missing)).collect()
 }
 
 /// Returns what one object lacks: Pods, or a different value in its spec, data or metadata.

@@ -315,39 +315,28 @@ fn the_hold_time_restarts_when_a_check_fails() {
 
 #[test]
 fn checks_describe_themselves() {
-    let describe = |yaml: &str| a_check(yaml).describe();
-    assert_eq!(
-        describe(&expect("status: {readyReplicas: 3}")),
-        "Deployment web with 3 ready replicas"
+    let check = |yaml: &str, expected: &str| assert_eq!(a_check(yaml).describe(), expected);
+
+    check(&expect("status: {readyReplicas: 3}"), "Deployment web with 3 ready replicas");
+    check("expect: {apiVersion: v1, kind: Node, metadata: {name: node-1}}", "Node node-1 exists");
+    check(
+        "expect: {apiVersion: v1, kind: Pod, status: {phase: Failed}}\natLeast: 0\natMost: 0",
+        "No Pod with phase Failed",
     );
-    assert_eq!(
-        describe("expect: {apiVersion: v1, kind: Node, metadata: {name: node-1}}"),
-        "Node node-1 exists"
+    check("expect: {apiVersion: v1, kind: Pod}\ntext: A pod is there", "A pod is there");
+
+    check(
+        "history: {event: Deleted, kind: Pod, selector: app=web}",
+        "A Pod with app=web is deleted",
     );
-    assert_eq!(
-        describe(
-            "expect: {apiVersion: v1, kind: Pod, status: {phase: Failed}}\natLeast: 0\natMost: 0"
-        ),
-        "No Pod with phase Failed"
+    check("history: {event: Added, kind: Pod, atLeast: 2}", "2 × Pod created");
+
+    check(
+        "request: {get: \"http://web/\", times: 10, distinctPods: 2}",
+        "10 × GET http://web/ returns 200 from 2 Pods",
     );
-    assert_eq!(
-        describe("history: {event: Deleted, kind: Pod, selector: app=web}"),
-        "A Pod with app=web is deleted"
-    );
-    assert_eq!(describe("history: {event: Added, kind: Pod, atLeast: 2}"), "2 × Pod created");
-    assert_eq!(
-        describe("request: {get: \"http://web/\", times: 10, distinctPods: 2}"),
-        "10 × GET http://web/ returns 200 from 2 Pods"
-    );
-    assert_eq!(describe("ran: kubectl get pods"), "Run `kubectl get pods`");
-    assert_eq!(
-        describe("part: {name: kubelet, node: node-2, is: stopped}"),
-        "kubelet on node-2 is stopped"
-    );
-    assert_eq!(
-        describe("expect: {apiVersion: v1, kind: Pod}\ntext: A pod is there"),
-        "A pod is there"
-    );
+    check("ran: kubectl get pods", "Run `kubectl get pods`");
+    check("part: {name: kubelet, node: node-2, is: stopped}", "kubelet on node-2 is stopped");
 }
 
 #[test]

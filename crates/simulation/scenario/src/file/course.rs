@@ -27,18 +27,22 @@ fn course(root: Fields<'_>, url: &str) -> Option<Course> {
         metadata.finish();
         title
     });
-    let built_in = catalog::cards();
-    let (mut lessons, mut summaries) = (Vec::<LessonCard>::new(), Vec::new());
+
     let tracks = root.objects("tracks");
     if tracks.is_empty() {
         root.report_error("tracks", "a course needs at least one track in \"tracks\"");
     }
+
+    let built_in = catalog::cards();
+    let mut lessons: Vec<LessonCard> = Vec::new();
+    let mut summaries = Vec::new();
     for track in tracks {
         let title = track.required_text("title").unwrap_or_default().to_string();
-        if lessons.last().is_some_and(|before| before.track == title) {
+        if lessons.last().is_some_and(|previous| previous.track == title) {
             track.report_error("title", format!("the previous track is also titled {title:?}"));
         }
         summaries.push(track.text("summary").unwrap_or_default().to_string());
+
         let entries = track.objects("lessons");
         if entries.is_empty() {
             track.report_error("lessons", "a track needs at least one lesson in \"lessons\"");
@@ -47,6 +51,7 @@ fn course(root: Fields<'_>, url: &str) -> Option<Course> {
         lessons.extend(cards.map(|card| LessonCard { track: title.clone(), ..card }));
         track.finish();
     }
+
     if lessons.len() > LESSONS_MAX {
         root.report_error("tracks", format!("a course can have at most {LESSONS_MAX} lessons"));
     }

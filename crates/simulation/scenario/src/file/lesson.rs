@@ -154,10 +154,12 @@ pub(super) fn step(fields: Fields<'_>) -> Option<Step> {
     let text = fields.required_text("text");
     let view = step_view(&fields);
     let file = fields.text("file");
+
     let checks = fields.objects("checks").into_iter().filter_map(checks::check).collect();
     let hints: Vec<Hint> = fields.objects("hints").into_iter().filter_map(hint).collect();
     let predict = fields.object("predict").and_then(predict);
     let failed = fields.object("failed").and_then(failed);
+
     let solution = solution_actions(fields.entries("solution"));
     let alternatives =
         fields.entry_lists("alternatives").into_iter().map(solution_actions).collect();
@@ -165,6 +167,7 @@ pub(super) fn step(fields: Fields<'_>) -> Option<Step> {
     let wrong =
         wrong.filter_map(|fields| wrong_solution(fields, &hints, failed.is_some())).collect();
     let accepted = fields.objects("accepted").into_iter().filter_map(accepted_change).collect();
+
     let quiz = fields.object("quiz").and_then(quiz);
     let hide_diagnosis = fields.flag("hideDiagnosis");
     let handles = fields.boolean("handles");
@@ -173,6 +176,7 @@ pub(super) fn step(fields: Fields<'_>) -> Option<Step> {
         fields.report_error("unchecked", "a step with \"unchecked: true\" can't have checks");
     }
     fields.finish();
+
     Some(Step {
         name: name?,
         text: text?,
@@ -311,28 +315,19 @@ fn failed(fields: Fields<'_>) -> Option<Failed> {
 
 fn wrong_solution(fields: Fields<'_>, hints: &[Hint], can_fail: bool) -> Option<WrongSolution> {
     let what = action(&fields);
-    let hint = fields.text("hint").map(|start| {
-        let fitting = hints.iter().enumerate().filter(|(_, hint)| hint.text.starts_with(&*start));
-        match &fitting.map(|(at, _)| at).collect::<Vec<_>>()[..] {
-            [at] => Some(Feedback::Hint(*at)),
-            found => {
-                let why = format!("{} hints of this step begin with {:?}", found.len(), &*start);
-                fields.report_error("hint", why);
-                None
-            }
-        }
-    });
+    let hint = fields.text("hint").map(|start| hint_starting_with(&fields, hints, &start));
     let fails = fields.flag("failed");
     let rejected = fields.flag("rejected");
     let after_solution = fields.flag("afterSolution");
+
     if after_solution && !rejected {
         fields.report_error("afterSolution", "\"afterSolution\" needs \"rejected: true\"");
     }
     match (hint.is_some(), fails) {
         (false, false) if rejected => {}
         (true, true) | (false, false) => {
-            let why = "a \"wrong\" entry needs either \"hint\" (the first words of a hint), \"failed: true\" or \"rejected: true\"";
-            fields.report_error("", why);
+            let message = "a \"wrong\" entry needs either \"hint\" (the first words of a hint), \"failed: true\" or \"rejected: true\"";
+            fields.report_error("", message);
         }
         (false, true) if !can_fail => {
             fields.report_error(
@@ -343,9 +338,26 @@ fn wrong_solution(fields: Fields<'_>, hints: &[Hint], can_fail: bool) -> Option<
         _ => {}
     }
     fields.finish();
-    let feedback =
-        hint.unwrap_or(Some(if fails { Feedback::Failed } else { Feedback::Rejected }))?;
+
+    let feedback = match hint {
+        Some(index) => Feedback::Hint(index?),
+        None if fails => Feedback::Failed,
+        None => Feedback::Rejected,
+    };
     Some(WrongSolution { what: what?, after_solution, feedback })
+}
+
+/// Returns the index of the only hint that begins with `start`, or reports an error.
+fn hint_starting_with(fields: &Fields<'_>, hints: &[Hint], start: &str) -> Option<usize> {
+    let indexes: Vec<usize> =
+        (0..hints.len()).filter(|index| hints[*index].text.starts_with(start)).collect();
+    if let [index] = indexes[..] {
+        return Some(index);
+    }
+
+    let message = format!("{} hints of this step begin with {start:?}", indexes.len());
+    fields.report_error("hint", message);
+    None
 }
 
 fn accepted_change(fields: Fields<'_>) -> Option<AcceptedChange> {

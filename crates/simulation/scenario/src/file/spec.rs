@@ -240,8 +240,18 @@ fn autoscale(fields: Fields<'_>, nodes: u32) -> (u32, u32) {
 /// Writes a scenario file with only a cluster, a seed and manifests.
 pub(crate) fn bare_text(cluster: &ClusterSpec, seed: u64, manifests: &str) -> String {
     let text = |text: &str| Json::Str(text.into());
-    let list = |words: Vec<&str>| Json::Array(words.into_iter().map(text).collect());
-    let known = |addon: &Addon| Addon::ALL.iter().find(|(_, a)| a == addon).map(|(name, _)| *name);
+    manifest::to_yaml(&Json::Object(vec![
+        ("apiVersion".into(), text("orrery.dev/v1")),
+        ("kind".into(), text("Scenario")),
+        ("metadata".into(), Json::Object(vec![("name".into(), text("shared"))])),
+        ("cluster".into(), cluster_json(cluster)),
+        ("seed".into(), Json::Int(seed as i64)),
+        ("manifests".into(), text(manifests)),
+    ]))
+}
+
+/// Returns the `cluster` field of a scenario file.
+fn cluster_json(cluster: &ClusterSpec) -> Json {
     // Destructure without `..`, so that a new field can't be forgotten here.
     let ClusterSpec {
         platform,
@@ -261,6 +271,11 @@ pub(crate) fn bare_text(cluster: &ClusterSpec, seed: u64, manifests: &str) -> St
         control_plane_node,
         wildcard_domain,
     } = cluster;
+
+    let text = |text: &str| Json::Str(text.into());
+    let list = |words: Vec<&str>| Json::Array(words.into_iter().map(text).collect());
+    let addon_name =
+        |addon: &Addon| Addon::ALL.iter().find(|(_, other)| other == addon).map(|(name, _)| *name);
     let groups: Vec<Json> = groups.iter().map(NodeGroup::to_json).collect();
     let machines = |(min, max): (u32, u32)| {
         Json::Object(vec![
@@ -269,10 +284,11 @@ pub(crate) fn bare_text(cluster: &ClusterSpec, seed: u64, manifests: &str) -> St
         ])
     };
     let place = if *control_plane_node { "node" } else { "hidden" };
+
     let fields = [
         ("platform", platform.map(|preset| text(preset.name()))),
         ("nodes", Some(Json::Int((*nodes).into()))),
-        ("addons", Some(list(addons.iter().filter_map(known).collect()))),
+        ("addons", Some(list(addons.iter().filter_map(addon_name).collect()))),
         ("cpu", cpu_milli.map(|milli| Json::Str(format!("{milli}m").into()))),
         ("memory", memory.map(Json::Int)),
         ("pods", pods.map(Json::Int)),
@@ -291,13 +307,7 @@ pub(crate) fn bare_text(cluster: &ClusterSpec, seed: u64, manifests: &str) -> St
         ("controlPlane", (*control_plane_node || platform.is_some()).then(|| text(place))),
         ("wildcardDomain", wildcard_domain.as_deref().map(text)),
     ];
-    let spec = fields.into_iter().filter_map(|(name, value)| Some((name.into(), value?))).collect();
-    manifest::to_yaml(&Json::Object(vec![
-        ("apiVersion".into(), text("orrery.dev/v1")),
-        ("kind".into(), text("Scenario")),
-        ("metadata".into(), Json::Object(vec![("name".into(), text("shared"))])),
-        ("cluster".into(), Json::Object(spec)),
-        ("seed".into(), Json::Int(seed as i64)),
-        ("manifests".into(), text(manifests)),
-    ]))
+
+    let set_fields = fields.into_iter().filter_map(|(name, value)| Some((name.into(), value?)));
+    Json::Object(set_fields.collect())
 }

@@ -6,6 +6,9 @@ use cluster::{ComponentKind, MEMBERS_MAX};
 
 use crate::read::Fields;
 
+/// The exit code of a container that is killed with SIGKILL.
+const KILLED: i64 = 137;
+
 /// A timeline entry: an action that runs automatically.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Event {
@@ -80,8 +83,8 @@ pub(super) fn action(fields: &Fields<'_>) -> Option<TimelineEvent> {
     let apply = fields.text("apply").map(TimelineEvent::Apply);
     let run = fields.text("run").map(TimelineEvent::Run);
     let fail = fields.object("fail").and_then(|f| fault(f, false)).map(TimelineEvent::Fail);
-    let mend = fields.object(fix).and_then(|f| fault(f, true)).map(TimelineEvent::Fix);
-    apply.or(run).or(fail).or(mend)
+    let repair = fields.object(fix).and_then(|f| fault(f, true)).map(TimelineEvent::Fix);
+    apply.or(run).or(fail).or(repair)
 }
 
 impl TimelineEvent {
@@ -144,26 +147,26 @@ pub(super) fn members(fields: &Fields<'_>) -> Vec<&'static str> {
     (1..=count).filter(|_| count > 1).map(|number| ComponentKind::Etcd(number).as_str()).collect()
 }
 
-fn fault(fields: Fields<'_>, mend: bool) -> Option<Fault> {
+fn fault(fields: Fields<'_>, is_fix: bool) -> Option<Fault> {
     let component = fields.text("component");
     let link = fields.text("link");
-    let pod = if mend { None } else { fields.text("pod") };
-    let container = if mend { None } else { fields.text("container") };
-    let exit_code = if mend { None } else { fields.integer("exitCode", 0, 255) };
+    let pod = if is_fix { None } else { fields.text("pod") };
+    let container = if is_fix { None } else { fields.text("container") };
+    let exit_code = if is_fix { None } else { fields.integer("exitCode", 0, 255) };
     let node = fields.text("node");
-    if let Some(fault) = cloud_fault(&fields, mend) {
+
+    if let Some(fault) = cloud_fault(&fields, is_fix) {
         fields.finish();
         return Some(fault);
     }
+
     let fault = match (component, link, pod, node) {
         (Some(name), None, None, node) => {
             let known = [COMPONENTS, &members(&fields)].concat();
             if !known.contains(&&*name) {
                 let known = known.join(", ");
-                fields.report_error(
-                    "component",
-                    format!("{:?} is not a component; expected one of {known}", &*name),
-                );
+                let message = format!("{:?} is not a component; expected one of {known}", &*name);
+                fields.report_error("component", message);
             }
             Some(Fault::ComponentKind(name, node.unwrap_or_default()))
         }
@@ -174,15 +177,15 @@ fn fault(fields: Fields<'_>, mend: bool) -> Option<Fault> {
                 namespace: Str::from(namespace),
                 name: Str::from(name),
                 container: container.unwrap_or_default(),
-                exit_code: exit_code.unwrap_or(137) as i32,
+                exit_code: exit_code.unwrap_or(KILLED) as i32,
             })
         }
         (None, None, None, Some(node)) => Some(Fault::Node(node)),
         _ => {
-            let pod = if mend { "" } else { " or pod" };
-            let text =
+            let pod = if is_fix { "" } else { " or pod" };
+            let message =
                 format!("expected exactly one of node, link, component, machine, cloud{pod}");
-            fields.report_error("", text);
+            fields.report_error("", message);
             None
         }
     };
@@ -192,10 +195,10 @@ fn fault(fields: Fields<'_>, mend: bool) -> Option<Fault> {
 
 /// Parses a cloud provider fault: `machine: node-2`, optionally with `how: terminate`, or `cloud:
 /// api`.
-fn cloud_fault(fields: &Fields<'_>, mend: bool) -> Option<Fault> {
+fn cloud_fault(fields: &Fields<'_>, is_fix: bool) -> Option<Fault> {
     let machine = fields.text("machine");
     let cloud = fields.word("cloud", &[("api", ())]);
-    let how = match mend {
+    let how = match is_fix {
         true => None,
         false => fields.word("how", &[("stop", false), ("terminate", true)]),
     };

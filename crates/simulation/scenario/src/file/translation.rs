@@ -6,7 +6,7 @@ use base::Str;
 use crate::read::{Fields, Invalid, Reader};
 
 use super::lesson::explanations;
-use super::{Scenario, Step, paste, single};
+use super::{Quiz, Scenario, Step, paste, single};
 
 impl Scenario {
     /// Applies a translation file. Text that it omits stays unchanged, and on error nothing
@@ -29,20 +29,20 @@ fn lesson(root: Fields<'_>, lesson: &mut Scenario) {
     if let Some(metadata) = root.required_object("metadata") {
         let name = metadata.required_text("name");
         if name.is_some_and(|name| name != lesson.name) {
-            metadata.report_error(
-                "name",
-                format!("the name must match the lesson's name, {}", lesson.name),
-            );
+            let message = format!("the name must match the lesson's name, {}", lesson.name);
+            metadata.report_error("name", message);
         }
         metadata.required_text("language");
         put(&metadata, "title", &mut lesson.title);
         metadata.finish();
     }
+
     put(&root, "next", &mut lesson.next);
     for (term, definition) in root.text_map("glossary") {
         lesson.glossary.retain(|(known, _)| !known.eq_ignore_ascii_case(&term));
         lesson.glossary.push((term, definition));
     }
+
     for fields in root.objects("steps") {
         let name = fields.required_text("name").unwrap_or_default();
         match lesson.steps.iter_mut().find(|step| step.name == name) {
@@ -58,6 +58,7 @@ fn lesson(root: Fields<'_>, lesson: &mut Scenario) {
 
 fn step(fields: &Fields<'_>, step: &mut Step) {
     put(fields, "text", &mut step.text);
+
     let checks = fields.objects("checks");
     if same(fields, "checks", checks.len(), step.checks.len()) {
         for (fields, check) in checks.into_iter().zip(&mut step.checks) {
@@ -66,10 +67,12 @@ fn step(fields: &Fields<'_>, step: &mut Step) {
             fields.finish();
         }
     }
+
     let hints = fields.texts("hints");
     if same(fields, "hints", hints.len(), step.hints.len()) {
         hints.into_iter().zip(&mut step.hints).for_each(|(text, hint)| hint.text = text);
     }
+
     if let Some(predict) = &mut step.predict {
         put(fields, "predict", &mut predict.ask);
     }
@@ -77,16 +80,22 @@ fn step(fields: &Fields<'_>, step: &mut Step) {
         put(fields, "failed", &mut failed.text);
     }
     if let Some((fields, quiz)) = fields.object("quiz").zip(step.quiz.as_mut()) {
-        put(&fields, "ask", &mut quiz.ask);
-        let options = fields.texts("options");
-        if same(&fields, "options", options.len(), quiz.options.len()) {
-            quiz.options = options;
-        }
-        let explain = explanations(&fields, quiz.options.len());
-        if !explain.is_empty() {
-            quiz.explain = explain;
-        }
+        translate_quiz(&fields, quiz);
         fields.finish();
+    }
+}
+
+fn translate_quiz(fields: &Fields<'_>, quiz: &mut Quiz) {
+    put(fields, "ask", &mut quiz.ask);
+
+    let options = fields.texts("options");
+    if same(fields, "options", options.len(), quiz.options.len()) {
+        quiz.options = options;
+    }
+
+    let explain = explanations(fields, quiz.options.len());
+    if !explain.is_empty() {
+        quiz.explain = explain;
     }
 }
 

@@ -72,6 +72,7 @@ pub(crate) fn write(share: &Share) -> Vec<u8> {
             write_cluster(&mut out, cluster);
         }
     }
+
     if !share.log.is_empty() {
         out.text(LOG, &share.log);
     }
@@ -87,57 +88,62 @@ pub(crate) fn write(share: &Share) -> Vec<u8> {
     if let Some(step) = share.step {
         out.number(STEP, step.into());
     }
-    if let Origin::Bare { cluster, .. } = &share.origin {
+
+    // Tags must ascend, and that of the trace hash lies between those of the cluster.
+    let cluster = match &share.origin {
+        Origin::Bare { cluster, .. } => Some(cluster),
+        _ => None,
+    };
+    if let Some(cluster) = cluster {
         write_cloud(&mut out, cluster);
-        if let Some(scheduler) = &cluster.scheduler {
-            out.text(SCHEDULER, &scheduler.to_string());
-        }
-    }
-    if let Origin::Bare { cluster, .. } = &share.origin
-        && cluster.control_plane_replicas != ClusterSpec::default().control_plane_replicas
-    {
-        out.number(REPLICAS, cluster.control_plane_replicas.into());
+        write_control_plane(&mut out, cluster);
     }
     if let Some(trace) = share.trace {
         out.number(TRACE, trace);
     }
-    if let Origin::Bare { cluster, .. } = &share.origin
-        && !cluster.groups.is_empty()
-    {
-        let groups = cluster.groups.iter().map(NodeGroup::to_json).collect();
-        out.text(GROUPS, &Json::Array(groups).to_string());
+    if let Some(cluster) = cluster {
+        write_cluster_options(&mut out, cluster);
     }
-    if let Origin::Bare { cluster, .. } = &share.origin
-        && cluster.proxy_delay > Duration::ZERO
-    {
-        out.number(PROXY_DELAY, cluster.proxy_delay.as_micros() as u64);
-    }
-    if let Origin::Bare { cluster, .. } = &share.origin
-        && cluster.control_plane_node
-    {
-        out.number(CONTROL_PLANE, 1);
-    }
-    if let Origin::Bare { cluster, .. } = &share.origin
-        && cluster.etcd > 1
-    {
-        out.number(ETCD, cluster.etcd.into());
-    }
-    if let Origin::Bare { cluster, .. } = &share.origin
-        && let Some(preset) = cluster.platform
-    {
-        out.text(PLATFORM, preset.name());
-    }
-    if let Origin::Bare { cluster, .. } = &share.origin
-        && let Some(domain) = &cluster.wildcard_domain
-    {
-        out.text(WILDCARD_DOMAIN, domain);
-    }
+
     if let Some(opened) = share.opened {
         out.number(OPENED, opened.as_micros().max(0) as u64);
     }
     write_annotations(&mut out, share);
     write_resume_state(&mut out, share);
     out.0
+}
+
+/// Writes the scheduler's configuration and the number of replicas, unless they're the defaults.
+fn write_control_plane(out: &mut Out, cluster: &ClusterSpec) {
+    if let Some(scheduler) = &cluster.scheduler {
+        out.text(SCHEDULER, &scheduler.to_string());
+    }
+    if cluster.control_plane_replicas != ClusterSpec::default().control_plane_replicas {
+        out.number(REPLICAS, cluster.control_plane_replicas.into());
+    }
+}
+
+/// Writes the cluster's settings whose tags follow [`TRACE`], unless they're the defaults.
+fn write_cluster_options(out: &mut Out, cluster: &ClusterSpec) {
+    if !cluster.groups.is_empty() {
+        let groups = cluster.groups.iter().map(NodeGroup::to_json).collect();
+        out.text(GROUPS, &Json::Array(groups).to_string());
+    }
+    if cluster.proxy_delay > Duration::ZERO {
+        out.number(PROXY_DELAY, cluster.proxy_delay.as_micros() as u64);
+    }
+    if cluster.control_plane_node {
+        out.number(CONTROL_PLANE, 1);
+    }
+    if cluster.etcd > 1 {
+        out.number(ETCD, cluster.etcd.into());
+    }
+    if let Some(preset) = cluster.platform {
+        out.text(PLATFORM, preset.name());
+    }
+    if let Some(domain) = &cluster.wildcard_domain {
+        out.text(WILDCARD_DOMAIN, domain);
+    }
 }
 
 /// Writes the state needed to resume a lesson or a recording, and to verify the replay.
@@ -264,15 +270,21 @@ impl Out {
 pub(crate) fn read(bytes: &[u8]) -> Result<Share, String> {
     let mut input = Input(bytes);
     let mut cluster = ClusterSpec::default();
-    let (mut lesson, mut file, mut seed, mut manifests) = (None, None, None, None);
-    let (mut diagram, mut focus) = (None, None);
+    let mut lesson = None;
+    let mut file = None;
+    let mut seed = None;
+    let mut manifests = None;
+    let mut diagram = None;
+    let mut focus = None;
     let mut share = Share::new(Origin::Lesson(Str::default()));
-    let mut last = 0;
+
+    let mut last_tag = 0;
     while let Some(tag) = input.byte() {
-        if tag < last || tag == last && !LISTS.contains(&tag) {
+        if tag < last_tag || tag == last_tag && !LISTS.contains(&tag) {
             return Err(t!("link-reason-field-order").into());
         }
-        last = tag;
+        last_tag = tag;
+
         match tag {
             LESSON => lesson = Some(input.text()?),
             FILE => file = Some(input.text()?),
@@ -310,8 +322,8 @@ pub(crate) fn read(bytes: &[u8]) -> Result<Share, String> {
                 cluster.groups = groups_of(&groups_json, cluster.provider)?;
             }
             PROXY_DELAY => {
-                let most = PROXY_DELAY_MAX.as_micros() as u64;
-                cluster.proxy_delay = Duration::micros(input.number(most)? as i64);
+                let max = PROXY_DELAY_MAX.as_micros() as u64;
+                cluster.proxy_delay = Duration::micros(input.number(max)? as i64);
             }
             OPENED => share.opened = Some(Duration(input.number(MOMENT_MAX)? as i64)),
             CONTROL_PLANE => cluster.control_plane_node = input.number(1)? == 1,
@@ -327,12 +339,14 @@ pub(crate) fn read(bytes: &[u8]) -> Result<Share, String> {
             other => read_annotation(&mut share, other, &mut input)?,
         }
     }
+
     share.view = diagram.map(|diagram| ViewSpec { diagram, focus });
+
     // Links from the first release don't record when the step opened.
-    let first = share.step.is_some() && share.opened.is_none();
+    let is_first_release = share.step.is_some() && share.opened.is_none();
     share.origin = match (lesson, file, seed, manifests) {
         (Some(address), None, None, None) => {
-            Origin::Lesson(catalog::from_link(&address, first).into())
+            Origin::Lesson(catalog::from_link(&address, is_first_release).into())
         }
         (None, Some(text), None, None) => Origin::File(text),
         (None, None, Some(seed), Some(manifests)) => Origin::Bare { cluster, seed, manifests },

@@ -43,6 +43,7 @@ fn a_link_carries_the_descriptions_of_images() {
 fn shares_round_trip() {
     check_round_trip(bare(""));
     check_round_trip(bare("a:  1 # kept\r\n\n---\n\tb"));
+
     check_round_trip(Share {
         origin: Origin::Bare {
             cluster: ClusterSpec {
@@ -88,6 +89,7 @@ fn shares_round_trip() {
         }),
         recording: "{}".into(),
     });
+
     check_round_trip(Share { origin: Origin::Lesson(lit!("self-heal")), ..bare("") });
     check_round_trip(Share { origin: Origin::File(web().into()), ..bare("") });
 }
@@ -310,6 +312,7 @@ fn any_share() -> impl Strategy<Value = Share> {
             control_plane_replicas,
             ..ClusterSpec::default()
         });
+
     let origin = prop_oneof![
         "[a-z0-9-]{1,20}".prop_map(|name| Origin::Lesson(Str::from(name))),
         text().prop_map(Origin::File),
@@ -319,10 +322,12 @@ fn any_share() -> impl Strategy<Value = Share> {
             manifests
         }),
     ];
+
     let view =
         (text(), prop::option::of(text())).prop_map(|(diagram, focus)| ViewSpec { diagram, focus });
     let moment = prop::option::of((0..1i64 << 40).prop_map(Duration));
     let step = prop::option::of(0..1_000u32);
+
     (origin, text(), moment, prop::option::of(view), step, prop::option::of(any::<u64>())).prop_map(
         |(origin, log, moment, view, step, trace)| {
             let opened = moment.filter(|_| step.is_some());
@@ -334,7 +339,7 @@ fn any_share() -> impl Strategy<Value = Share> {
             });
             let places = step.into_iter().chain([0, 7]).collect();
             let by = log.clone();
-            let (progress, recording) = (None, Str::default());
+
             Share {
                 origin,
                 log,
@@ -347,8 +352,8 @@ fn any_share() -> impl Strategy<Value = Share> {
                 outcomes: Vec::new(),
                 talk: question,
                 by,
-                standing: progress,
-                recording,
+                standing: None,
+                recording: Str::default(),
             }
         },
     )

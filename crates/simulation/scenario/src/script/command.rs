@@ -30,6 +30,7 @@ impl ScriptCommand {
             [node] => Ok(Str::from(*node)),
             _ => Err(usage("NODE")),
         };
+
         Ok(match word {
             "run" => {
                 let span = args.first().and_then(|span| parse_span(span));
@@ -57,15 +58,8 @@ impl ScriptCommand {
                 _ => return Err(usage("partition|reconnect")),
             }]),
             "crash" => {
-                let pod = args.first().ok_or_else(|| usage("POD [CONTAINER [CODE]]"))?;
-                let (namespace, pod) = pod.split_once('/').unwrap_or(("default", pod));
-                let code = args.get(2).map_or(Ok(137), |code| code.parse());
-                ScriptCommand::Faults(vec![Fault::Crash {
-                    namespace: namespace.into(),
-                    pod: pod.into(),
-                    container: args.get(1).copied().unwrap_or_default().into(),
-                    code: code.map_err(|_| usage("POD [CONTAINER [CODE]]"))?,
-                }])
+                let fault = crash(args).ok_or_else(|| usage("POD [CONTAINER [CODE]]"))?;
+                ScriptCommand::Faults(vec![fault])
             }
             "request" => match args {
                 [url] => ScriptCommand::Request { from: Str::new(), url: (*url).into() },
@@ -83,6 +77,18 @@ impl ScriptCommand {
             }
         })
     }
+}
+
+/// Parses the arguments of `crash`. By default, the container exits as if killed with SIGKILL.
+fn crash(args: &[&str]) -> Option<Fault> {
+    let pod = args.first()?;
+    let (namespace, pod) = pod.split_once('/').unwrap_or(("default", pod));
+    Some(Fault::Crash {
+        namespace: namespace.into(),
+        pod: pod.into(),
+        container: args.get(1).copied().unwrap_or_default().into(),
+        code: args.get(2).map_or(Some(137), |code| code.parse().ok())?,
+    })
 }
 
 /// Parses `stop`, `shutdown`, `start` or `restart` of a component.

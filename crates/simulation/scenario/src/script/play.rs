@@ -94,18 +94,17 @@ impl Player {
                 }
             }
             ScriptCommand::Request { from, url } => {
-                let answered = self.cluster.ask(from, url);
-                return self.printed() + &describe_trace(answered);
+                let trace = self.cluster.ask(from, url);
+                return self.printed() + &describe_trace(trace);
             }
             ScriptCommand::Type { line, background } => {
                 let number = self.cluster.sessions();
-                let typing =
-                    RunningCommand::start(&mut self.cluster, Command::Terminal(line.clone()));
-                if *background {
-                    self.background.insert(number);
-                } else {
-                    return self.follow(typing, number);
+                let command = Command::Terminal(line.clone());
+                let running = RunningCommand::start(&mut self.cluster, command);
+                if !*background {
+                    return self.follow(running, number);
                 }
+                self.background.insert(number);
             }
             ScriptCommand::Interrupt => {
                 for number in std::mem::take(&mut self.background) {
@@ -113,6 +112,7 @@ impl Player {
                 }
             }
         }
+
         self.printed()
     }
 

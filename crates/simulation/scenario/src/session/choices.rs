@@ -24,13 +24,34 @@ const CLOUD: &str = "cloud-controller-manager";
 /// Returns the diagram keys of the options. A fixed answer is always included, in a position that
 /// doesn't give it away.
 pub(super) fn of(predict: &Predict, world: &dyn World) -> Vec<Str> {
+    let mut keys = candidates(predict, world);
+
+    if let PredictionAnswer::Given(answer) = &predict.answer {
+        let position = keys.iter().position(|key| refers_to(key, answer));
+        if position.is_none_or(|position| position >= CHOICES_MAX) {
+            let answer_key = match position {
+                Some(position) => keys[position].clone(),
+                None => format!("{}/{answer}", predict.pick).into(),
+            };
+            keys.truncate(CHOICES_MAX - 1);
+            keys.push(answer_key);
+            base::sort::by_key(&mut keys, |key| key.rsplit('/').next().map(str::to_owned));
+        }
+    }
+
+    keys.truncate(CHOICES_MAX);
+    keys
+}
+
+/// Returns the diagram keys of everything that could be the answer.
+fn candidates(predict: &Predict, world: &dyn World) -> Vec<Str> {
     let pick = &*predict.pick;
-    let mut keys = match (&predict.answer, pick) {
+    match (&predict.answer, pick) {
         (PredictionAnswer::Given(answer), "part") => components(answer, world),
         (PredictionAnswer::Given(answer), _) => {
-            let all = objects(world, pick, "");
-            let meant = all.iter().find(|object| text(object, "name") == &**answer);
-            let namespace = meant.map_or("default", |object| text(object, "namespace"));
+            let everywhere = objects(world, pick, "");
+            let named = everywhere.iter().find(|object| text(object, "name") == &**answer);
+            let namespace = named.map_or("default", |object| text(object, "namespace"));
             objects(world, pick, namespace).iter().map(|object| key(pick, object)).collect()
         }
         (PredictionAnswer::First { kind, selector, namespace, .. }, _) => {
@@ -38,24 +59,14 @@ pub(super) fn of(predict: &Predict, world: &dyn World) -> Vec<Str> {
             // options.
             let selector = if kind.eq_ignore_ascii_case(pick) { &**selector } else { "" };
             let selector = Selector::parse(selector).unwrap_or_default();
-            let mut all = objects(world, pick, namespace);
-            all.retain(|object| {
+
+            let mut selected = objects(world, pick, namespace);
+            selected.retain(|object| {
                 selector.matches(|label| object.at(&["metadata", "labels", label])?.as_str())
             });
-            all.iter().map(|object| key(pick, object)).collect()
-        }
-    };
-    if let PredictionAnswer::Given(answer) = &predict.answer {
-        let at = keys.iter().position(|key| refers_to(key, answer));
-        if at.is_none_or(|at| at >= CHOICES_MAX) {
-            let right = at.map_or_else(|| format!("{pick}/{answer}").into(), |at| keys[at].clone());
-            keys.truncate(CHOICES_MAX - 1);
-            keys.push(right);
-            base::sort::by_key(&mut keys, |key| key.rsplit('/').next().map(str::to_owned));
+            selected.iter().map(|object| key(pick, object)).collect()
         }
     }
-    keys.truncate(CHOICES_MAX);
-    keys
 }
 
 /// Returns whether `key` refers to an item called `name`, or to a component on the node called

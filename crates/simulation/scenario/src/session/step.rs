@@ -262,8 +262,11 @@ impl OpenStep {
                 false => progress.feedback(check),
             },
         });
-        let hints =
-            self.hints(step, now).into_iter().map(|at| render::spans(lesson, &step.hints[at].text));
+
+        let shown_hints = self.hints(step, now).into_iter();
+        let hints = shown_hints.map(|index| render::spans(lesson, &step.hints[index].text));
+        let failed = step.failed.as_ref().filter(|_| self.failed);
+
         StepState {
             name: step.name.to_string(),
             text: render::blocks(lesson, &step.text),
@@ -273,11 +276,7 @@ impl OpenStep {
             hints_left: self.pending_hints(step, now).len() as u32,
             skipped: false,
             predict: step.predict.as_ref().map(|predict| self.prediction(predict)),
-            failed: step
-                .failed
-                .as_ref()
-                .filter(|_| self.failed)
-                .map(|f| render::spans(lesson, &f.text)),
+            failed: failed.map(|failed| render::spans(lesson, &failed.text)),
             solution: step.solution.iter().map(actions::remedy).collect(),
             quiz: step.quiz.as_ref().map(|quiz| render::quiz(lesson, quiz, self.answered)),
             hide_diagnosis: step.hide_diagnosis && !self.is_done(step),

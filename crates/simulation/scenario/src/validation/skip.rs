@@ -56,10 +56,12 @@ mod tests {
             let Some(last) = lesson.steps.iter().rposition(|step| step.predict.is_some()) else {
                 continue;
             };
+
             let mut learner = Learner::start(&lesson, Speed::SKIP).unwrap();
             let prediction_of = |learner: &Learner| {
                 learner.session.state(learner.cluster().now()).steps.pop().unwrap().predict
             };
+
             for step in &lesson.steps[..=last] {
                 learner.rest(base::Duration::secs(1));
                 let choices = prediction_of(&learner).map(|predict| predict.choices);
@@ -75,6 +77,7 @@ mod tests {
                     let right = choices.iter().filter(is_right).count();
                     assert!(right == 1 && choices.len() > 1, "{name}: {right} of {choices:?}");
                 }
+
                 learner.solve(step);
                 learner.next();
             }

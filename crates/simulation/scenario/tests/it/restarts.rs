@@ -49,6 +49,14 @@ const COMPONENTS: &[ComponentKind] = &[
     ComponentKind::CloudControllerManager,
 ];
 
+/// What a replay does next. At the same instant, they happen in this order.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Next {
+    Fault,
+    Rest,
+    Command,
+}
+
 /// The baseline run of a scenario, without a restart.
 struct Run {
     name: String,
@@ -109,29 +117,33 @@ impl Run {
     /// Stops the component `part` at `moment` and restarts it after the duration `away`. Returns
     /// the first difference from the baseline.
     fn restarted(&self, part: ComponentKind, moment: Instant, away: Duration) -> Option<String> {
-        let before = self.checkpoints.iter().rev().find(|(at, ..)| *at <= moment)?;
-        let (mut cluster, back) = (before.2.clone(), moment + away);
+        let (_, logged, checkpoint) = self.checkpoints.iter().rfind(|(at, ..)| *at <= moment)?;
+        let mut cluster = checkpoint.clone();
+        let back = moment + away;
+
         let mut faults =
             [(moment, Fault::Unplug(part, Str::new())), (back, Fault::Plug(part, Str::new()))]
                 .into_iter()
                 .peekable();
         let mut rests = self.rests.iter().filter(|(at, _)| *at > moment).peekable();
-        let mut entries = self.log[before.1..].iter().peekable();
+        let mut entries = self.log[*logged..].iter().peekable();
         let mut known = None;
+
         loop {
-            let next = [
-                faults.peek().map(|(at, _)| (*at, 0)),
-                rests.peek().map(|(at, _)| (*at, 1)),
-                entries.peek().map(|entry| (entry.at, 2)),
+            let due = [
+                faults.peek().map(|(at, _)| (*at, Next::Fault)),
+                rests.peek().map(|(at, _)| (*at, Next::Rest)),
+                entries.peek().map(|entry| (entry.at, Next::Command)),
             ];
-            let (at, what) = next.into_iter().flatten().min()?;
+            let (at, next) = due.into_iter().flatten().min()?;
             cluster.run_until(at);
-            match what {
-                0 => {
+
+            match next {
+                Next::Fault => {
                     known.get_or_insert_with(|| settled::ranges(&cluster));
                     cluster.command(Command::Fault(faults.next()?.1));
                 }
-                1 => {
+                Next::Rest => {
                     let (at, expected) = rests.next()?;
                     let is_end = *at == self.end;
                     let is_quiet = self.last_command(*at) + RECOVERY_TIME <= *at
@@ -144,7 +156,7 @@ impl Run {
                         }
                     }
                 }
-                _ => cluster.command(entries.next()?.command.clone()),
+                Next::Command => cluster.command(entries.next()?.command.clone()),
             }
         }
     }

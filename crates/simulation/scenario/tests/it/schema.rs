@@ -31,6 +31,7 @@ fn resolve<'a>(root: &'a Json, schema: &'a Json) -> &'a Json {
 fn validate(root: &Json, schema: &Json, value: &Json, path: &str) -> Result<(), String> {
     let schema = resolve(root, schema);
     let number = |limit: &Json| value.as_f64().zip(limit.as_f64());
+
     for (keyword, rule) in schema.fields() {
         let is_valid = match &**keyword {
             "type" => matches!(
@@ -86,6 +87,7 @@ fn validate(root: &Json, schema: &Json, value: &Json, path: &str) -> Result<(), 
             return Err(format!("{path}: {keyword}"));
         }
     }
+
     if schema.as_bool() == Some(false) { Err(format!("{path}: unknown field")) } else { Ok(()) }
 }
 
@@ -142,6 +144,7 @@ fn compare(root: &Json, schema: &Json, template: &str) -> usize {
     count +=
         schema.get("items").map_or(0, |items| compare(root, items, &template.replace('*', "[*]")));
     let Some(properties) = schema.get("properties") else { return count };
+
     // The parser reads these fields only if they're set, and `atLeast` only next to `expect`.
     let set = [
         ("expect", "expect: {kind: Pod}, "),
@@ -150,6 +153,7 @@ fn compare(root: &Json, schema: &Json, template: &str) -> usize {
     ];
     let context = set.iter().find(|(key, _)| properties.get(key).is_some()).map_or("", |set| set.1);
     let template = template.replace('*', &format!("{{{context}*}}"));
+
     let known =
         complaint(&template, &format!("{PROBE}: 1"), &["; expected one of ", "valid fields are "]);
     let mut known: Vec<&str> = known.iter().flat_map(|known| known.split(", ")).collect();
@@ -160,6 +164,7 @@ fn compare(root: &Json, schema: &Json, template: &str) -> usize {
     known.dedup();
     listed.sort_unstable();
     assert_eq!(listed, known, "the fields of {template}");
+
     // A pattern has any fields, and `all` and `any` contain checks again.
     let is_compared = |key: &str| !matches!(key, "expect" | "all" | "any");
     for (key, rule) in properties.fields().iter().filter(|(key, _)| is_compared(key)) {

@@ -76,15 +76,19 @@ pub fn difference(expected: &Settled, found: &Settled) -> Option<String> {
         lines.iter().for_each(|line| *counts.entry(line.clone()).or_default() += 1);
         counts
     };
-    let (a, b) = (count(&expected.0), count(&found.0));
     let only = |here: &BTreeMap<String, i64>, there: &BTreeMap<String, i64>| -> Vec<String> {
         let missing = here.iter().filter(|(line, n)| there.get(*line).unwrap_or(&0) < n);
         missing.map(|(line, _)| line.clone()).collect()
     };
-    let (gone, new) = (only(&a, &b), only(&b, &a));
+
+    let expected = count(&expected.0);
+    let found = count(&found.0);
+    let gone = only(&expected, &found);
+    let new = only(&found, &expected);
     if gone.is_empty() && new.is_empty() {
         return None;
     }
+
     let mut text = String::new();
     for (gone, new) in gone.iter().zip(&new).take(2) {
         let at = gone.bytes().zip(new.bytes()).take_while(|(a, b)| a == b).count();
@@ -95,6 +99,7 @@ pub fn difference(expected: &Settled, found: &Settled) -> Option<String> {
         };
         text.push_str(&format!("\n  - {}\n  + {}", around(gone), around(new)));
     }
+
     let rest = |lines: &[String], from: usize, sign: char| -> String {
         let heads = lines.iter().skip(from).take(3);
         heads
@@ -113,40 +118,50 @@ struct Names(Vec<(String, String)>);
 impl Names {
     fn of(objects: &[Json], ranges: &Ranges) -> Names {
         let mut drawn: BTreeSet<(usize, String, String)> = BTreeSet::new();
+        let mut mask = |name: &str, placeholder: &str| {
+            drawn.insert((usize::MAX - name.len(), name.to_owned(), placeholder.to_owned()));
+        };
+
         for object in objects {
             let Some(meta) = object.get("metadata") else { continue };
             let text =
                 |key: &str| meta.get(key).and_then(Json::as_str).unwrap_or_default().to_string();
-            let (name, prefix, uid) = (text("name"), text("generateName"), text("uid"));
+            let name = text("name");
+            let prefix = text("generateName");
+            let uid = text("uid");
+
             if object.get("kind").and_then(Json::as_str) == Some("Node") {
-                drawn.insert((usize::MAX - name.len(), name.clone(), "NODE".to_string()));
+                mask(&name, "NODE");
                 let spec = |key: &str| object.get("spec")?.get(key)?.as_str().map(str::to_string);
                 let machine = spec("providerID").unwrap_or_default();
                 if let Some((_, id)) = machine.rsplit_once('/') {
-                    drawn.insert((usize::MAX - id.len(), id.to_string(), "MACHINE".to_string()));
+                    mask(id, "MACHINE");
                 }
                 // A new node's Pod CIDR depends on the allocations since kube-controller-manager
                 // started. Only its uniqueness is stable.
                 if let Some(range) = spec("podCIDR")
                     && ranges.iter().filter(|(_, known)| **known == range).count() == 1
                 {
-                    drawn.insert((usize::MAX - range.len(), range, "RANGE".to_string()));
+                    mask(&range, "RANGE");
                 }
             }
+
             // A disk's ID is random, and its attachment is named after a hash of it.
             if let Some(id) = object.at(&["spec", "csi", "volumeHandle"]).and_then(Json::as_str) {
-                drawn.insert((usize::MAX - id.len(), id.to_string(), "DISK".to_string()));
+                mask(id, "DISK");
             }
             if object.get("kind").and_then(Json::as_str) == Some("VolumeAttachment") {
-                drawn.insert((usize::MAX - name.len(), name.clone(), "ATTACHMENT".to_string()));
+                mask(&name, "ATTACHMENT");
             }
+
             if !uid.is_empty() {
-                drawn.insert((usize::MAX - uid.len(), uid, "UID".to_string()));
+                mask(&uid, "UID");
             }
             if !prefix.is_empty() && name.starts_with(&prefix) {
-                drawn.insert((usize::MAX - name.len(), name, format!("{prefix}?")));
+                mask(&name, &format!("{prefix}?"));
             }
         }
+
         Names(drawn.into_iter().map(|(_, name, mask)| (name, mask)).collect())
     }
 
