@@ -55,20 +55,22 @@ impl Cursor<'_> {
             // In a document without a kind, offer the manifest templates.
             let is_new = indent == 0 && structure::root(self.lines, "kind").is_empty();
             let offered = templates().into_iter().filter(|_| is_new);
-            let offer = |one: protocol::Template| Hint {
-                label: one.kind,
-                text: one.text,
+            let offer = |template: protocol::Template| Hint {
+                label: template.kind,
+                text: template.text,
                 detail: t!("completion-template").into(),
-                about: one.about,
+                about: template.about,
             };
             return offered.map(offer).collect();
         };
-        let there = structure::sibling_keys(self.lines, self.at, indent);
+
+        let present = structure::sibling_keys(self.lines, self.at, indent);
         let mut hints = Vec::new();
-        for field in schema.fields.iter().filter(|field| !there.contains(&field.name)) {
+        for field in schema.fields.iter().filter(|field| !present.contains(&field.name)) {
             if field.name.is_empty() || fields::values(schema, field.name) == NOT_WRITTEN {
                 continue;
             }
+
             let inner = match field.ty {
                 Ty::Struct(_) | Ty::Map(_) => format!("\n{}", " ".repeat(indent + 2)),
                 Ty::List(_) => format!("\n{}- ", " ".repeat(indent)),

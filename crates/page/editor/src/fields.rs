@@ -50,29 +50,31 @@ mod tests {
 
     #[test]
     fn every_entry_names_an_existing_field() {
-        fn walk(schema: &'static Schema, all: &mut Vec<&'static Schema>) {
-            if all.iter().any(|known| std::ptr::eq(*known, schema)) {
+        fn walk(schema: &'static Schema, schemas: &mut Vec<&'static Schema>) {
+            if schemas.iter().any(|known| std::ptr::eq(*known, schema)) {
                 return;
             }
-            all.push(schema);
+            schemas.push(schema);
             for field in schema.fields {
                 let mut ty = field.ty;
                 while let Ty::List(inner) | Ty::Map(inner) = ty {
                     ty = *inner;
                 }
                 if let Ty::Struct(inner) = ty {
-                    walk(inner, all);
+                    walk(inner, schemas);
                 }
             }
         }
-        let mut all = Vec::new();
-        api::KINDS.iter().for_each(|info| walk(info.schema, &mut all));
+
+        let mut schemas = Vec::new();
+        api::KINDS.iter().for_each(|info| walk(info.schema, &mut schemas));
+
         for line in assets::text("values.txt").lines() {
             let (name, values) = line.split_once(": ").unwrap();
             let (kind, field) = name.split_once('.').unwrap_or(("", name));
             let is_own = |schema: &&&Schema| kind.is_empty() || schema.name() == kind;
             assert!(
-                all.iter().filter(is_own).any(|schema| schema.field(field).is_some()),
+                schemas.iter().filter(is_own).any(|schema| schema.field(field).is_some()),
                 "{line}"
             );
             let resource = values.strip_prefix('@');

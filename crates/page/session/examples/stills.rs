@@ -25,12 +25,13 @@ fn main() -> Result<(), Box<dyn Error>> {
     guest_native::install();
     let dir = PathBuf::from(std::env::args().nth(1).ok_or("name the folder for the pictures")?);
     std::fs::create_dir_all(&dir)?;
+
     // The URL fragment selects the color theme: `cluster.svg#dark`.
     let style = STYLE.replace(":root[data-theme=\"dark\"]", ":root:target");
     let mut list = String::new();
     let mut write = |name: &str, record: &dyn Fn(&mut Board) -> Result<View, String>| {
         let mut board = Board::default();
-        let view = record(&mut board).map_err(|why| format!("{name}: {why}"))?;
+        let view = record(&mut board).map_err(|error| format!("{name}: {error}"))?;
         if board.is_empty() && board.grid.blocks.is_empty() {
             return Ok::<_, Box<dyn Error>>(());
         }
@@ -40,20 +41,22 @@ fn main() -> Result<(), Box<dyn Error>> {
         writeln!(list, "{name}\t{}\t{}", view.row().name, board.answer.text)?;
         Ok(())
     };
+
     for row in &ROWS {
         write(row.name, &|board| {
-            still::play(Start::Default, Some(row.view), FIRST_S, &mut |it| board.apply(it))
+            still::play(Start::Default, Some(row.view), FIRST_S, &mut |frame| board.apply(frame))
         })?;
     }
     for name in catalog::names() {
         write(&format!("lesson/{name}"), &|board| {
-            still::play(Start::Lesson(name.into()), None, LESSON_S, &mut |it| board.apply(it))
+            still::play(Start::Lesson(name.into()), None, LESSON_S, &mut |frame| board.apply(frame))
         })?;
     }
     for (index, name) in SCENES.iter().enumerate() {
         write(&format!("scene/{}-{name}", index + 1), &|board| {
-            still::scene(SceneAddress::start_of(index), &mut |it| board.apply(it))
+            still::scene(SceneAddress::start_of(index), &mut |frame| board.apply(frame))
         })?;
     }
+
     Ok(std::fs::write(dir.join("list.txt"), list)?)
 }

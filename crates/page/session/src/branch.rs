@@ -15,8 +15,8 @@ use viewmodel::HistorySnapshot;
 use crate::actions::{self, UserAction};
 use crate::feed::{Feed, instant, micros};
 use crate::goal_markers;
-use crate::replica::Replica;
 use crate::run::{OutputTarget, Run};
+use crate::second_cluster::SecondCluster;
 
 /// How often the diagrams sample the cluster while it replays toward a target time.
 const SAMPLE_INTERVAL: Duration = Duration::millis(250);
@@ -214,7 +214,7 @@ impl Run {
         lines(ended)
     }
 
-    /// Starts a branch at the live cluster's time, for a [`Replica`] to run.
+    /// Starts a branch at the live cluster's time, for a [`SecondCluster`] to run.
     pub(crate) fn branch_off(&mut self) -> BranchId {
         let id = self.past.branch_off(&self.cluster);
         self.others.insert(id, self.branch_state.until(&self.cluster));
@@ -222,15 +222,15 @@ impl Run {
         id
     }
 
-    /// Suspends a replica in its branch, so that it can be viewed and resumed like any other.
-    pub(crate) fn store_branch(&mut self, replica: &Replica, name: &str) {
-        self.past.store(replica.branch, &replica.cluster);
-        self.past.rename(replica.branch, name);
+    /// Suspends a second cluster in its branch, so that it can be viewed and resumed like any other.
+    pub(crate) fn store_branch(&mut self, second: &SecondCluster, name: &str) {
+        self.past.store(second.branch, &second.cluster);
+        self.past.rename(second.branch, name);
 
-        if let Some(state) = self.others.get_mut(&replica.branch) {
-            state.actions = actions::all(&replica.cluster);
-            state.memory = replica.views.memory();
-            state.feed = replica.feed.clone();
+        if let Some(state) = self.others.get_mut(&second.branch) {
+            state.actions = actions::all(&second.cluster);
+            state.memory = second.views.memory();
+            state.feed = second.feed.clone();
         }
     }
 

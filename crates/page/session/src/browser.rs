@@ -48,13 +48,14 @@ impl Host {
     /// Handles a command from the Browser tab.
     pub(crate) fn browse(&mut self, command: BrowserCommand) {
         let Some(run) = &mut self.run else { return };
-        let state = (run.cluster.now(), run.cluster.trace_hash());
+        let moment = (run.cluster.now(), run.cluster.trace_hash());
         let is_live = run.copy_ends().is_none() && !run.is_fast_forwarding();
         let is_real = is_live && matches!(command, BrowserCommand::Open(_));
+
         match command {
             BrowserCommand::Open(text) => {
-                self.browser.url = Url::parse(&text, self.browser.url.as_ref());
-                if self.browser.url.is_none() {
+                self.state.browser.url = Url::parse(&text, self.state.browser.url.as_ref());
+                if self.state.browser.url.is_none() {
                     let page = WebPage {
                         url: text.chars().take(url::CHARS_MAX).collect(),
                         status: t!("browser-invalid-url").into(),
@@ -64,21 +65,23 @@ impl Host {
                     return self.out.push(Message::WebPage(Box::new(page)));
                 }
             }
-            BrowserCommand::Client(client) => self.browser.client = client,
-            BrowserCommand::Refresh if self.browser.loaded == Some(state) => return,
+            BrowserCommand::Client(client) => self.state.browser.client = client,
+            BrowserCommand::Refresh if self.state.browser.loaded == Some(moment) => return,
             BrowserCommand::Refresh => {}
         }
+
         if is_real {
             run.decisions.release(&mut run.views);
             // Run simulator events with the same timestamp first, as a replay of the log will.
             run.cluster.run_until(run.cluster.now());
-            self.timer_lookahead = None;
+            self.state.timer_lookahead = None;
         }
-        let mut browser = std::mem::take(&mut self.browser);
-        browser.loaded = Some(state);
+
+        let mut browser = std::mem::take(&mut self.state.browser);
+        browser.loaded = Some(moment);
         let page = self.context().and_then(|mut context| browser.load(&mut context, is_real));
         self.out.extend(page.map(|page| Message::WebPage(Box::new(page))));
-        self.browser = browser;
+        self.state.browser = browser;
         if is_real {
             self.request_refresh();
         }
@@ -90,6 +93,7 @@ impl Browser {
     fn load(&mut self, context: &mut CommandContext<'_>, is_real: bool) -> Option<WebPage> {
         let mut url = self.url.clone()?;
         self.loads = self.loads.wrapping_add(1);
+
         let mut redirects = 0;
         let (route, sent) = loop {
             let route = client::route(&context.run.cluster, &self.client, &url);
@@ -104,6 +108,7 @@ impl Browser {
                 _ => break (route, sent),
             }
         };
+
         let cluster = &context.run.cluster;
         let mut page = WebPage {
             url: url.to_string(),
@@ -125,6 +130,7 @@ impl Browser {
                 page.cause = t!("browser-client-gone-cause", client = page.client);
             }
         }
+
         self.url = Some(url);
         Some(page)
     }

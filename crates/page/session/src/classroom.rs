@@ -8,7 +8,7 @@ use i18n::t;
 use protocol::{ClassCommand, ClassLink, ClassMessage, Exam, HelpUsed, Locks, Message};
 use scenario::Share;
 
-use crate::Host;
+use crate::downloads::Downloads;
 use crate::run::{Run, StartError};
 use crate::suspend_data::Package;
 
@@ -21,6 +21,8 @@ const STEPS_PER_CLOCK_READ: u32 = 16;
 /// The classroom work in progress.
 #[derive(Default)]
 pub(crate) struct Classroom {
+    /// The version of the running binary, which submissions record.
+    version: &'static str,
     grader: Option<Grader>,
     exam_grader: Option<ExamGrader>,
     /// The commands that wait for an assignment's files.
@@ -96,53 +98,75 @@ impl Run {
     }
 }
 
-impl Host {
+impl Classroom {
+    pub fn new(version: &'static str) -> Classroom {
+        Classroom { version, ..Classroom::default() }
+    }
+
     /// Executes a command, or holds it until the assignment's files have arrived.
     #[inline(never)]
-    pub(crate) fn class(&mut self, command: ClassCommand) {
-        match self.try_class(&command) {
+    pub fn handle(
+        &mut self,
+        command: ClassCommand,
+        run: Option<&mut Run>,
+        downloads: &mut Downloads,
+        out: &mut Vec<Message>,
+    ) {
+        match self.execute(&command, run, downloads, out) {
             Ok(()) => {}
-            Err(Unavailable::Pending) => self.classroom.waiting.push(command),
+            Err(Unavailable::Pending) => self.waiting.push(command),
             Err(Unavailable::Failed(reason)) => {
-                self.out.push(Message::Class(ClassMessage::Failed(reason)))
+                out.push(Message::Class(ClassMessage::Failed(reason)))
             }
         }
     }
 
     /// Repeats the commands that wait for downloads.
-    pub(crate) fn advance_class_commands(&mut self) {
-        for command in std::mem::take(&mut self.classroom.waiting) {
-            self.class(command);
+    pub fn retry_waiting(
+        &mut self,
+        mut run: Option<&mut Run>,
+        downloads: &mut Downloads,
+        out: &mut Vec<Message>,
+    ) {
+        for command in std::mem::take(&mut self.waiting) {
+            self.handle(command, run.as_deref_mut(), downloads, out);
         }
     }
 
-    fn try_class(&mut self, command: &ClassCommand) -> Result<(), Unavailable> {
+    fn execute(
+        &mut self,
+        command: &ClassCommand,
+        run: Option<&mut Run>,
+        downloads: &mut Downloads,
+        out: &mut Vec<Message>,
+    ) -> Result<(), Unavailable> {
         match command {
             ClassCommand::Outline(link) => {
-                let outline = self.assignment(link)?.outline();
-                self.out.push(Message::Class(ClassMessage::Outline(outline)));
+                let outline = downloads.assignment(link, out)?.outline();
+                out.push(Message::Class(ClassMessage::Outline(outline)));
             }
             ClassCommand::ListTasks => {
-                self.out.push(Message::Class(ClassMessage::Outline(grading::exam::outline())))
+                out.push(Message::Class(ClassMessage::Outline(grading::exam::outline())))
             }
             ClassCommand::Submit { link, name, runs } => {
-                let code = self.assignment(link)?.submit(name, self.version, runs)?;
-                self.out.push(Message::Submission { code });
+                let code = downloads.assignment(link, out)?.submit(name, self.version, runs)?;
+                out.push(Message::Submission { code });
             }
+
             ClassCommand::Grade { link, text } => {
-                let assignment = self.assignment(link)?;
-                self.grade(text, Some(assignment));
+                let assignment = downloads.assignment(link, out)?;
+                self.grade(text, Some(assignment), out);
             }
             ClassCommand::GradeExam { exam, runs, student } => {
                 let exam = Exam::parse(exam).unwrap_or_default();
-                self.classroom.exam_grader =
-                    Some(ExamGrader::new(exam, runs.clone(), student.clone()));
+                self.exam_grader = Some(ExamGrader::new(exam, runs.clone(), student.clone()));
             }
+
             ClassCommand::Package { lesson, name } => {
-                self.classroom.package = Some(Package::new(lesson, name));
+                self.package = Some(Package::new(lesson, name));
             }
             ClassCommand::SolutionShown => {
-                if let Some(help) = self.run.as_mut().and_then(Run::help_used) {
+                if let Some(help) = run.and_then(Run::help_used) {
                     help.solution = true;
                 }
             }
@@ -150,9 +174,45 @@ impl Host {
         Ok(())
     }
 
-    /// Grades an exam for one time slice. Returns true while work remains.
-    pub(crate) fn advance_exam_grading(&mut self, clock: &dyn Fn() -> f64) -> bool {
-        let Some(grader) = &mut self.classroom.exam_grader else { return false };
+    /// Starts grading the submission codes in `text`.
+    pub fn grade(&mut self, text: &str, assignment: Option<Assignment>, out: &mut Vec<Message>) {
+        let grader = Grader::new(text, self.version).with_assignment(assignment);
+        out.push(progress(&grader));
+        self.grader = Some(grader);
+    }
+
+    /// Grades submissions or an exam for one time slice. Returns true while work remains.
+    pub fn advance(&mut self, clock: &dyn Fn() -> f64, out: &mut Vec<Message>) -> bool {
+        self.advance_grading(clock, out) || self.advance_exam_grading(clock, out)
+    }
+
+    fn advance_grading(&mut self, clock: &dyn Fn() -> f64, out: &mut Vec<Message>) -> bool {
+        let Some(grader) = &mut self.grader else { return false };
+        let begun = clock();
+        let before = grader.progress();
+
+        let mut step_count = 0;
+        while grader.work() {
+            step_count += 1;
+            // Report each submission, so that the page knows which one caused a crash.
+            if grader.progress() != before {
+                out.push(progress(grader));
+                return true;
+            }
+            if step_count % STEPS_PER_CLOCK_READ == 0 && clock() - begun >= SLICE_MS {
+                return true;
+            }
+        }
+
+        let (done, of) = grader.progress();
+        let report = Some(Box::new(grader.report()));
+        out.push(Message::Graded { done: done as u32, of: of as u32, report });
+        self.grader = None;
+        false
+    }
+
+    fn advance_exam_grading(&mut self, clock: &dyn Fn() -> f64, out: &mut Vec<Message>) -> bool {
+        let Some(grader) = &mut self.exam_grader else { return false };
         let begun = clock();
         while grader.work(first_problem) {
             if clock() - begun >= SLICE_MS {
@@ -160,38 +220,8 @@ impl Host {
             }
         }
 
-        let results = self.classroom.exam_grader.take().map(ExamGrader::into_results);
-        self.out.extend(results.map(ClassMessage::ExamResults).map(Message::Class));
-        false
-    }
-
-    /// Starts grading the submission codes in `text`.
-    pub(crate) fn grade(&mut self, text: &str, assignment: Option<Assignment>) {
-        let grader = Grader::new(text, self.version).with_assignment(assignment);
-        self.out.push(progress(&grader));
-        self.classroom.grader = Some(grader);
-    }
-
-    /// Grades for one time slice. Returns true while work remains.
-    pub(crate) fn advance_grading(&mut self, clock: &dyn Fn() -> f64) -> bool {
-        let Some(grader) = &mut self.classroom.grader else { return false };
-        let (begun, before) = (clock(), grader.progress());
-        let mut pieces = 0;
-        while grader.work() {
-            pieces += 1;
-            // Report each submission, so that the page knows which one caused a crash.
-            if grader.progress() != before {
-                self.out.push(progress(grader));
-                return true;
-            }
-            if pieces % STEPS_PER_CLOCK_READ == 0 && clock() - begun >= SLICE_MS {
-                return true;
-            }
-        }
-        let (done, of) = grader.progress();
-        let report = Some(Box::new(grader.report()));
-        self.out.push(Message::Graded { done: done as u32, of: of as u32, report });
-        self.classroom.grader = None;
+        let results = self.exam_grader.take().map(ExamGrader::into_results);
+        out.extend(results.map(ClassMessage::ExamResults).map(Message::Class));
         false
     }
 }

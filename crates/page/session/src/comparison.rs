@@ -11,8 +11,8 @@ use scenario::History;
 use viewmodel::{key_of, who};
 
 use crate::feed::micros;
-use crate::replica::Replica;
 use crate::run::Run;
+use crate::second_cluster::SecondCluster;
 use crate::sliced_seek::SlicedSeek;
 use crate::why::shown;
 use crate::{Host, faults};
@@ -24,7 +24,7 @@ const DIFFERENCES_MAX: usize = 100;
 
 /// The branch that is compared with the displayed one.
 pub struct Comparison {
-    pub(crate) replica: Replica,
+    pub(crate) second: SecondCluster,
     /// The seek to the displayed time, while one is in progress.
     pub(crate) seek: Option<SlicedSeek>,
     /// When the branches diverged, and the request counts at that time.
@@ -43,87 +43,99 @@ impl Comparison {
         let cluster = begun.or_else(|| Some(seek()?.finish()))?;
 
         let parted = (parted, requests(&cluster));
-        let mut replica = Replica::new(of, cluster, &run.feed, views);
-        replica.follow_log(run.newest(of)?.log());
-        Some(Comparison { replica, seek: None, parted, sent: None })
+        let mut second = SecondCluster::new(of, cluster, &run.feed, views);
+        second.follow_log(run.newest(of)?.log());
+        Some(Comparison { second, seek: None, parted, sent: None })
     }
 
     /// Advances to the displayed time, or to the end of this branch if that is earlier. Starts a
     /// seek if that time is in the past or far ahead.
     fn advance_to(&mut self, run: &Run) {
-        let replica = &mut self.replica;
-        let Some(end) = run.newest(replica.branch).map(Cluster::now) else { return };
+        let second = &mut self.second;
+        let Some(end) = run.newest(second.branch).map(Cluster::now) else { return };
         let at = run.cluster.now().min(end);
-        let now = replica.cluster.now();
+        let now = second.cluster.now();
         if at < now || at.since(now) > NEAR {
-            let seek = run.past.seek(run.live(), replica.branch, at);
+            let seek = run.past.seek(run.live(), second.branch, at);
             self.seek = seek.map(SlicedSeek::new);
             return;
         }
         self.seek = None;
-        while history::step(&mut replica.cluster, &mut replica.left, at) {}
-        replica.cluster.run_until(at);
-        replica.drain(&mut History::default());
+        while history::step(&mut second.cluster, &mut second.left, at) {}
+        second.cluster.run_until(at);
+        second.drain(&mut History::default());
     }
 
     /// Completes the seek and shows its cluster.
     fn finish_seek(&mut self, run: &Run) {
-        let newest = run.newest(self.replica.branch);
+        let newest = run.newest(self.second.branch);
         let (Some(seek), Some(newest)) = (self.seek.take(), newest) else { return };
-        self.replica.show(seek.finish());
-        self.replica.follow_log(newest.log());
+        self.second.show(seek.finish());
+        self.second.follow_log(newest.log());
     }
 
     /// Lists the differences between the two branches at the current time.
     fn compare(&self, run: &Run) -> Compared {
-        let history::Comparison { parted, only_one, only_other, differ } =
-            history::compare(&run.cluster, &self.replica.cluster);
-        let row = |(kind, key): &(&'static KindInfo, ObjectKey), field: String, sides| Differs {
-            about: key_of(kind, key),
-            title: format!("{} {}", kind.kind, key.name),
-            field,
-            sides,
-        };
-        let sides = |first_side: &str, other: &str| [first_side.to_owned(), other.to_owned()];
-        let exists = t!("branch-object-exists");
-        let ones =
-            only_one.first.iter().map(|unmatched| row(unmatched, String::new(), sides(exists, "")));
-        let others = only_other
-            .first
-            .iter()
-            .map(|unmatched| row(unmatched, String::new(), sides("", exists)));
-        let fields = differ.first.iter().flat_map(|object| {
-            let name = (object.kind, object.key.clone());
-            object.fields.iter().filter(|field| is_listed(field)).map(move |field| {
-                let both = [&field.before, &field.after].map(|value| shown(value.as_ref()));
-                row(&name, field.path.to_string(), both)
-            })
-        });
-        let first = parted.and_then(|(first_side, other)| {
-            let earliest = first_side.iter().chain(&other).min_by_key(|write| write.time)?;
+        let clusters = [&run.cluster, &self.second.cluster];
+        let found = history::compare(clusters[0], clusters[1]);
+
+        let first_write = found.parted.as_ref().and_then(|(displayed, other)| {
+            let earliest = displayed.iter().chain(other).min_by_key(|write| write.time)?;
             let about = key_of(earliest.kind, &earliest.key);
-            Some((micros(earliest.time), about, [&first_side, &other].map(describe_write)))
+            Some((micros(earliest.time), about, [displayed, other].map(describe_write)))
         });
-        let added = only_one.first.iter().map(|(kind, key)| (key_of(kind, key), Difference::Added));
-        let removed =
-            only_other.first.iter().map(|(kind, key)| (key_of(kind, key), Difference::Removed));
-        let changed = differ.first.iter().filter(|object| object.fields.iter().any(is_listed));
-        let changed = changed.map(|object| (key_of(object.kind, &object.key), Difference::Changed));
-        let marks = added.chain(removed).chain(changed).collect();
+        let first =
+            first_fault(clusters).into_iter().chain(first_write).min_by_key(|first| first.0);
+
         Compared {
-            branch: self.replica.branch.0,
+            branch: self.second.branch.0,
             parted: micros(self.parted.0),
-            first: first_fault([&run.cluster, &self.replica.cluster])
-                .into_iter()
-                .chain(first)
-                .min_by_key(|first| first.0),
-            differs: ones.chain(others).chain(fields).take(DIFFERENCES_MAX).collect(),
-            marks,
-            count: (only_one.count + only_other.count + differ.count) as u32,
-            requests: [&run.cluster, &self.replica.cluster]
-                .map(|cluster| requests(cluster).since(self.parted.1)),
+            first,
+            differs: rows(&found),
+            marks: marks(&found),
+            count: (found.only_one.count + found.only_other.count + found.differ.count) as u32,
+            requests: clusters.map(|cluster| requests(cluster).since(self.parted.1)),
         }
     }
+}
+
+/// Lists the objects that only one side has, and then the fields that differ.
+fn rows(found: &history::Comparison) -> Vec<Differs> {
+    let exists = t!("branch-object-exists");
+    let only_displayed = found
+        .only_one
+        .first
+        .iter()
+        .map(|(kind, key)| row(kind, key, String::new(), [exists.into(), String::new()]));
+    let only_other = found
+        .only_other
+        .first
+        .iter()
+        .map(|(kind, key)| row(kind, key, String::new(), [String::new(), exists.into()]));
+
+    let fields = found.differ.first.iter().flat_map(|object| {
+        object.fields.iter().filter(|field| is_listed(field)).map(|field| {
+            let values = [&field.before, &field.after].map(|value| shown(value.as_ref()));
+            row(object.kind, &object.key, field.path.to_string(), values)
+        })
+    });
+    only_displayed.chain(only_other).chain(fields).take(DIFFERENCES_MAX).collect()
+}
+
+fn row(kind: &'static KindInfo, key: &ObjectKey, field: String, sides: [String; 2]) -> Differs {
+    Differs { about: key_of(kind, key), title: format!("{} {}", kind.kind, key.name), field, sides }
+}
+
+/// Returns how the diagram marks each object that differs.
+fn marks(found: &history::Comparison) -> Vec<(Key, Difference)> {
+    let history::Comparison { only_one, only_other, differ, .. } = found;
+    let added = only_one.first.iter().map(|(kind, key)| (key_of(kind, key), Difference::Added));
+    let removed =
+        only_other.first.iter().map(|(kind, key)| (key_of(kind, key), Difference::Removed));
+
+    let changed = differ.first.iter().filter(|object| object.fields.iter().any(is_listed));
+    let changed = changed.map(|object| (key_of(object.kind, &object.key), Difference::Changed));
+    added.chain(removed).chain(changed).collect()
 }
 
 /// Returns false for a node's image list, which is derived from its Pods and would add many rows.
@@ -165,7 +177,7 @@ impl Host {
     /// Starts comparing with branch `with`, at a time that both branches have reached. `None` ends
     /// the comparison.
     pub(crate) fn compare(&mut self, with: Option<BranchId>, wall: f64) {
-        self.comparison = None;
+        self.state.comparison = None;
         let Some(run) = &self.run else { return };
         let shown = self.shown_branch();
         let other =
@@ -173,26 +185,27 @@ impl Host {
         let Some((with, newest)) = other else {
             return self.out.push(Message::Time(TimeMessage::Compared(None)));
         };
+
         // Pause at the latest time that both branches have, just before the present.
         let at = run.cluster.now().min(newest.now() - Duration::micros(1));
         let at = at.min(run.live().now() - Duration::micros(1));
         let comparison = Comparison::open(run, shown, with, &self.visible_views());
         self.seek_to(Some(shown), at, wall);
-        self.comparison = comparison.filter(|_| self.history_view.is_some());
+        self.state.comparison = comparison.filter(|_| self.state.history_view.is_some());
     }
 
     /// Advances the compared branch to the displayed time.
     pub(crate) fn advance_comparison(&mut self) {
-        if let (Some(run), Some(comparison)) = (&self.run, &mut self.comparison) {
+        if let (Some(run), Some(comparison)) = (&self.run, &mut self.state.comparison) {
             comparison.advance_to(run);
         }
     }
 
     /// Completes the compared branch's seek and updates the page.
     pub(crate) fn finish_comparison_seek(&mut self, wall: f64) {
-        let (Some(run), Some(comparison)) = (&self.run, &mut self.comparison) else { return };
+        let (Some(run), Some(comparison)) = (&self.run, &mut self.state.comparison) else { return };
         comparison.finish_seek(run);
-        self.playback.anchor(wall, run.cluster.now());
+        self.state.playback.anchor(wall, run.cluster.now());
         self.send_history_view();
         self.request_refresh();
     }
@@ -202,7 +215,7 @@ impl Host {
         if self.is_seeking() {
             return;
         }
-        let (Some(run), Some(comparison)) = (&self.run, &mut self.comparison) else { return };
+        let (Some(run), Some(comparison)) = (&self.run, &mut self.state.comparison) else { return };
         let found = comparison.compare(run);
         if comparison.sent.as_ref() != Some(&found) {
             self.out.push(Message::Time(TimeMessage::Compared(Some(Box::new(found.clone())))));

@@ -222,15 +222,15 @@ impl Host {
     /// Pauses the clock. If it was running, the user's next action resumes it.
     pub(crate) fn pause_until_input(&mut self, wall: f64) {
         let Some(run) = &mut self.run else { return };
-        run.decisions.has_paused |= self.playback.playing();
-        self.playback.play(false, wall, run.cluster.now());
+        run.decisions.has_paused |= self.state.playback.playing();
+        self.state.playback.play(false, wall, run.cluster.now());
     }
 
     /// Resumes the clock if stepping has paused it. An action would otherwise seem to do nothing.
     pub(crate) fn resume_after_stepping(&mut self, wall: f64) {
         let Some(run) = &mut self.run else { return };
         if std::mem::take(&mut run.decisions.has_paused) {
-            self.playback.play(true, wall, run.cluster.now());
+            self.state.playback.play(true, wall, run.cluster.now());
         }
     }
 
@@ -300,11 +300,11 @@ impl Host {
         self.finish_seek(wall);
 
         let Some(run) = &mut self.run else { return };
-        if self.history_view.is_none() {
+        if self.state.history_view.is_none() {
             run.cluster.run_until(at);
-            self.timer_lookahead = None;
+            self.state.timer_lookahead = None;
         }
-        self.playback.play(false, wall, run.cluster.now());
+        self.state.playback.play(false, wall, run.cluster.now());
 
         // A large cluster's seek can stop short of the target.
         run.decisions.pinned = Some(Pinned { view, decision, at: Some(run.cluster.now()) });

@@ -20,10 +20,14 @@ use std::collections::VecDeque;
 
 use base::{BTreeMap, Str, Url};
 use cluster::download::{DownloadError, Listing, Request, Resolver, Resource, Unresolved};
+use grading::Unavailable;
 use i18n::t;
-use protocol::{FetchRequest, FetchResult, Message, Start};
+use protocol::{Command, FetchRequest, FetchResult, Message, Start, TerminalCommand};
 
 use crate::Host;
+use crate::run::Run;
+use crate::workspace::Workspace;
+use commands::PreparedCommand;
 pub(crate) use examples::log_examples;
 pub(crate) use folders::{class_address, opened_course};
 pub(crate) use links::without_repositories;
@@ -100,6 +104,68 @@ impl Client {
         }
         None
     }
+
+    /// Takes the page's answer to a request. Returns false if there was no such request.
+    fn receive(&mut self, result: FetchResult) -> bool {
+        let Some(request) = self.in_flight.remove(&result.url) else { return false };
+        let body = match result.error {
+            None => Ok(result.bytes),
+            Some(code) => Err(DownloadError::from_code(&code)),
+        };
+
+        if let Err(
+            error @ (DownloadError::RateLimited { .. }
+            | DownloadError::Throttled { .. }
+            | DownloadError::Unanswered
+            | DownloadError::Status(502..=504)),
+        ) = body
+        {
+            self.refusal = Some((Url::parse(&request.url).address.into(), error));
+        }
+        self.resolver.receive(request, body);
+        true
+    }
+}
+
+impl Downloads {
+    fn cancel_opening(&mut self, out: &mut Vec<Message>) {
+        // The page expects an answer to each boot.
+        if let Some(Opening::Link(_) | Opening::Assignment(_)) = self.opening.take() {
+            out.push(Message::Refused { reason: t!("download-canceled").into() });
+        }
+    }
+
+    /// Drops what waits for downloads, because another cluster boots.
+    pub(crate) fn abandon(&mut self, out: &mut Vec<Message>) {
+        self.cancel_opening(out);
+        for command in self.commands.drain(..) {
+            out.push(crate::terminal::ended(command.id));
+        }
+    }
+
+    /// Requests the files that the workspace wants. Returns whether one of them has arrived or failed.
+    fn fetch_files(
+        &mut self,
+        workspace: &mut Workspace,
+        run: &Run,
+        out: &mut Vec<Message>,
+    ) -> bool {
+        if workspace.take_retry() {
+            self.client.resolver.expire();
+        }
+
+        let has_changed = workspace.fetch_files(&mut |name| match run.live().downloaded(name) {
+            Ok(text) => Some(Ok(text)),
+            Err(_) if !self.is_enabled => Some(Err(DownloadError::NoNetwork)),
+            Err(_) => self.client.fetch(name, out),
+        });
+
+        // Storing rewrites all of them, so it waits for the rest.
+        if !workspace.wants_files() {
+            out.extend(workspace.take_unstored_files());
+        }
+        has_changed
+    }
 }
 
 impl Host {
@@ -112,27 +178,14 @@ impl Host {
     /// Continues whatever waits for a request.
     #[inline(never)]
     pub(crate) fn receive_download(&mut self, result: FetchResult, wall: f64) {
-        let client = &mut self.downloads.client;
-        let Some(request) = client.in_flight.remove(&result.url) else { return };
-        let body = match result.error {
-            None => Ok(result.bytes),
-            Some(code) => Err(DownloadError::from_code(&code)),
-        };
-        if let Err(
-            error @ (DownloadError::RateLimited { .. }
-            | DownloadError::Throttled { .. }
-            | DownloadError::Unanswered
-            | DownloadError::Status(502..=504)),
-        ) = body
-        {
-            client.refusal = Some((Url::parse(&request.url).address.into(), error));
+        if !self.downloads.client.receive(result) {
+            return;
         }
-        client.resolver.receive(request, body);
 
         self.fetch_wanted_files();
         self.advance_opening(wall);
         self.advance_held_commands(wall);
-        self.advance_class_commands();
+        self.classroom.retry_waiting(self.run.as_mut(), &mut self.downloads, &mut self.out);
 
         // Whatever the user asks for next gets a request of its own.
         self.downloads.client.refusal = None;
@@ -140,7 +193,7 @@ impl Host {
 
     /// Boots a cluster for the page, after downloading what its link leaves out.
     pub(crate) fn open_start(&mut self, start: &Start, wall: f64) {
-        self.cancel_opening();
+        self.downloads.cancel_opening(&mut self.out);
         if matches!(start, Start::Student { .. }) {
             return self.begin_opening(Opening::Assignment(start.clone()), wall);
         }
@@ -151,7 +204,7 @@ impl Host {
     }
 
     fn begin_opening(&mut self, opening: Opening, wall: f64) {
-        self.cancel_opening();
+        self.downloads.cancel_opening(&mut self.out);
         self.downloads.client.resolver.expire();
         self.downloads.opening = Some(opening);
         self.advance_opening(wall);
@@ -173,46 +226,48 @@ impl Host {
         }
     }
 
-    fn cancel_opening(&mut self) {
-        // The page expects an answer to each boot.
-        if let Some(Opening::Link(_) | Opening::Assignment(_)) = self.downloads.opening.take() {
-            self.out.push(Message::Refused { reason: t!("download-canceled").into() });
-        }
-    }
-
-    /// Drops what waits for downloads, because another cluster boots.
-    pub(crate) fn abandon_downloads(&mut self) {
-        self.cancel_opening();
-        for command in self.downloads.commands.drain(..) {
-            self.out.push(crate::terminal::ended(command.id));
-        }
-    }
-
     /// Downloads the files that the editor or a tutorial has asked for. Returns whether one of them
     /// has arrived or failed.
     pub(crate) fn fetch_wanted_files(&mut self) -> bool {
-        let Some(run) = self.run.as_ref().filter(|_| self.workspace.wants_files()) else {
+        let Some(run) = self.run.as_ref().filter(|_| self.state.workspace.wants_files()) else {
             return false;
         };
-        let Downloads { client, is_enabled, .. } = &mut self.downloads;
-        if self.workspace.take_retry() {
-            client.resolver.expire();
-        }
 
-        let has_changed =
-            self.workspace.fetch_files(&mut |name| match run.live().downloaded(name) {
-                Ok(text) => Some(Ok(text)),
-                Err(_) if !*is_enabled => Some(Err(DownloadError::NoNetwork)),
-                Err(_) => client.fetch(name, &mut self.out),
-            });
-        // Storing rewrites all of them, so it waits for the rest.
-        if !self.workspace.wants_files() {
-            self.out.extend(self.workspace.take_unstored_files());
-        }
+        let has_changed = self.downloads.fetch_files(&mut self.state.workspace, run, &mut self.out);
         if has_changed {
             self.request_refresh();
         }
         has_changed
+    }
+
+    /// Boots a student's lesson once the assignment's files have arrived.
+    fn advance_assignment(&mut self, start: Start, wall: f64) -> Result<(), String> {
+        let Start::Student { lesson, .. } = &start else { return Ok(()) };
+        match self.downloads.assignment(lesson, &mut self.out) {
+            Ok(_) => self.boot(&start, wall),
+            Err(Unavailable::Pending) => self.downloads.opening = Some(Opening::Assignment(start)),
+            Err(Unavailable::Failed(reason)) => return Err(reason),
+        }
+        Ok(())
+    }
+
+    /// Starts the held commands, in order, as far as their downloads have arrived.
+    #[inline(never)]
+    pub(crate) fn advance_held_commands(&mut self, wall: f64) {
+        while let Some(run) = &self.run
+            && let Some(command) =
+                self.downloads.take_prepared_command(&self.state.workspace, run, &mut self.out)
+        {
+            let PreparedCommand { id, line, preparation } = command;
+            let failure = preparation.failed_file().map(|(name, error)| explain(name, error));
+            self.out.extend(failure.map(|text| Message::Notice { text }));
+
+            // In the past, the command may run twice: on a copy, and then on a new branch.
+            self.state.workspace.due_downloads = preparation.inputs(&run.cluster);
+            self.execute_input(Command::Terminal(TerminalCommand::Run { id, line }), wall);
+            self.state.workspace.due_downloads.clear();
+            self.request_save();
+        }
     }
 }
 

@@ -140,13 +140,26 @@ impl Feed {
 
     /// Forwards all pending changes to the views and the object history.
     pub fn drain(&mut self, cluster: &mut Cluster, views: &mut Views, history: &mut History) {
-        let now = cluster.now();
         self.discover(cluster);
+        self.drain_watches(cluster, views, history);
+        self.drain_writes(cluster, views);
+        drain_requests(cluster, views);
+        drain_pod_events(cluster, views);
+
+        views.pass(cluster.now());
+        views.set_infra(infra(cluster));
+        self.rules(cluster, views);
+    }
+
+    /// Forwards the changes of objects in the order of their revisions, and then the new Events.
+    fn drain_watches(&self, cluster: &mut Cluster, views: &mut Views, history: &mut History) {
+        let now = cluster.now();
         let mut events: Vec<WatchEvent> = Vec::new();
         for (_, watch) in &self.watches {
             events.extend(cluster.take_watched(*watch));
         }
         base::sort::by_key(&mut events, |event| event.revision);
+
         for event in &events {
             let at = cluster.server().cause_of(event.revision).map_or(now, |record| record.time);
             views.change(at, event);
@@ -154,12 +167,17 @@ impl Feed {
                 history.note(at, event);
             }
         }
+
         for event in self.events.map(|watch| cluster.take_watched(watch)).unwrap_or_default() {
             if let Some(item) = event.object.get().filter(|_| event.change == WatchChange::Added) {
                 let record = cluster.server().cause_of(event.revision);
                 views.event(record.map_or(now, |record| record.time), item);
             }
         }
+    }
+
+    /// Forwards the writes since the last call, oldest first.
+    fn drain_writes(&mut self, cluster: &Cluster, views: &mut Views) {
         let fresh: Vec<Write> = cluster
             .server()
             .writes()
@@ -171,32 +189,33 @@ impl Feed {
             views.write(write);
         }
         self.revision = cluster.server().revision();
-        for heard in cluster.take_request_records() {
-            match heard.from {
-                Some((namespace, name)) => {
-                    views.request(heard.at, &Key::new(namespace, name), &heard.trace);
-                }
-                None => views.visit(heard.at, &heard.trace),
+    }
+}
+
+/// Forwards the requests that Pods and external clients have sent.
+fn drain_requests(cluster: &mut Cluster, views: &mut Views) {
+    for request in cluster.take_request_records() {
+        match request.from {
+            Some((namespace, name)) => {
+                views.request(request.at, &Key::new(namespace, name), &request.trace);
             }
+            None => views.visit(request.at, &request.trace),
         }
-        for moment in cluster.take_pod_events() {
-            let pod = Key::new(moment.pod.0, moment.pod.1);
-            match moment.what {
-                LifecycleEvent::Asked => {
-                    views.passes(moment.at, &pod, viewmodel::LifecycleEvent::Asked)
-                }
-                LifecycleEvent::Closed => {
-                    views.passes(moment.at, &pod, viewmodel::LifecycleEvent::Closed)
-                }
-                LifecycleEvent::Gone => {
-                    views.passes(moment.at, &pod, viewmodel::LifecycleEvent::Gone)
-                }
-                LifecycleEvent::Probed(item) => views.probed(moment.at, &pod, &probed(item)),
+    }
+}
+
+/// Forwards what the kubelets report about probes and terminating Pods.
+fn drain_pod_events(cluster: &mut Cluster, views: &mut Views) {
+    for event in cluster.take_pod_events() {
+        let pod = Key::new(event.pod.0, event.pod.1);
+        match event.what {
+            LifecycleEvent::Asked => views.passes(event.at, &pod, viewmodel::LifecycleEvent::Asked),
+            LifecycleEvent::Closed => {
+                views.passes(event.at, &pod, viewmodel::LifecycleEvent::Closed)
             }
+            LifecycleEvent::Gone => views.passes(event.at, &pod, viewmodel::LifecycleEvent::Gone),
+            LifecycleEvent::Probed(item) => views.probed(event.at, &pod, &probed(item)),
         }
-        views.pass(now);
-        views.set_infra(infra(cluster));
-        self.rules(cluster, views);
     }
 }
 
@@ -382,10 +401,12 @@ pub fn write(record: &WriteRecord) -> Write {
 /// Returns which components and nodes are running and connected.
 pub fn infra(cluster: &Cluster) -> Infra {
     // Thousands of processes can be kubelets, so search the others separately.
-    let others = cluster.processes().iter().filter(|it| !matches!(it.body, Body::Kubelet(_)));
+    let others =
+        cluster.processes().iter().filter(|process| !matches!(process.body, Body::Kubelet(_)));
     let others: Vec<&Process> = others.collect();
     let replicas = |component| others.iter().filter(move |process| process.component == component);
-    let runs = |component| replicas(component).map(|it| it.running).reduce(|a, b| a || b);
+    let runs = |component| replicas(component).map(|process| process.running).reduce(|a, b| a || b);
+
     let mut parts = vec![status_of(Kind::ApiServer, "kube-apiserver", cluster.server_running())];
     let members = cluster.etcd_members();
     match members.is_empty() {
@@ -401,6 +422,7 @@ pub fn infra(cluster: &Cluster) -> Infra {
     }
     let provider = cluster.cloud().map(|cloud| (cloud.provider().name(), cloud.is_reachable()));
     parts.extend(provider.map(|(name, answers)| status_of(Kind::Provider, name, answers)));
+
     let proxies = replicas(ComponentKind::KubeProxy).next();
     let is_stopped = |node: &str| match proxies.map(|process| &process.body) {
         Some(Body::Proxy(proxy)) => proxy.is_stopped(node),
@@ -416,7 +438,7 @@ pub fn infra(cluster: &Cluster) -> Infra {
             powered: cluster.has_power(&process.node),
             joined: !process.link.is_partitioned(),
             kubelet: process.running,
-            kube_proxy: proxies.map(|all| all.running && !is_stopped(&process.node)),
+            kube_proxy: proxies.map(|process| process.running && !is_stopped(&process.node)),
         };
         if machine != Machine::default() {
             machines.insert(process.node.clone(), machine);

@@ -44,10 +44,11 @@ impl Following {
 /// Finds a command's hops by running a copy of the cluster until the command has no further
 /// effects.
 fn hops(number: u32, before: &Cluster, log: &VecDeque<Entry>) -> Vec<Stop> {
-    let mut thread = ChangeTracker::new(number, &ClusterSource(before));
+    let mut tracker = ChangeTracker::new(number, &ClusterSource(before));
     let (mut cluster, mut left) = (before.clone(), log.clone());
     let (begun, mut seen) = (cluster.now(), cluster.server().revision());
     let mut until = begun + QUIET;
+
     for _ in 0..EVENTS_MAX {
         if !step(&mut cluster, &mut left, until) {
             break;
@@ -55,17 +56,18 @@ fn hops(number: u32, before: &Cluster, log: &VecDeque<Entry>) -> Vec<Stop> {
         let writes = cluster.server().writes().take_while(|write| write.revision > seen);
         let fresh: Vec<Write> = writes.map(write).collect();
         for write in fresh.iter().rev() {
-            if thread.hear(write, &ClusterSource(&cluster)) {
+            if tracker.hear(write, &ClusterSource(&cluster)) {
                 until = (cluster.now() + QUIET).min(begun + LENGTH_MAX);
             }
         }
         seen = cluster.server().revision();
     }
+
     // Describe the outcome using the cluster's state at the last hop.
     let (mut cluster, mut left) = (before.clone(), log.clone());
-    while step(&mut cluster, &mut left, thread.ended()) {}
-    cluster.run_until(thread.ended());
-    thread.close(cluster.now(), &ClusterSource(&cluster))
+    while step(&mut cluster, &mut left, tracker.ended()) {}
+    cluster.run_until(tracker.ended());
+    tracker.close(cluster.now(), &ClusterSource(&cluster))
 }
 
 impl Host {
@@ -78,11 +80,11 @@ impl Host {
             }
             FollowCommand::Request(id) => {
                 self.end_follow(wall);
-                let (Some(run), Some(sent)) = (&mut self.run, self.requests.find(id)) else {
+                let (Some(run), Some(sent)) = (&mut self.run, self.state.requests.find(id)) else {
                     return;
                 };
                 run.decisions.pin(&mut run.views, View::RequestPath, sent.path.clone());
-                self.following = Some(Following { story: sent.story.clone(), before: None });
+                self.state.following = Some(Following { story: sent.story.clone(), before: None });
                 self.hold(0);
             }
             FollowCommand::Decision(id) => {
@@ -90,7 +92,7 @@ impl Host {
                 self.show_decision(id);
             }
             FollowCommand::Go(at) => {
-                let stops = self.following.as_ref().map_or(0, |now| now.story.stops.len());
+                let stops = self.state.following.as_ref().map_or(0, |now| now.story.stops.len());
                 if at as usize >= stops { self.end_follow(wall) } else { self.hold(at as usize) }
             }
             FollowCommand::End => self.end_follow(wall),
@@ -103,6 +105,7 @@ impl Host {
         self.close_futures();
         let Some(run) = &mut self.run else { return };
         run.drain();
+
         let action = run
             .branch_state
             .actions
@@ -111,6 +114,7 @@ impl Host {
         if action.is_some_and(|action| !run.can_seek_before(action)) {
             return self.notice(t!("notice-action-out-of-reach"));
         }
+
         let before = action.and_then(|action| {
             let then = run.seek_before(action.number)?.finish();
             let mut before = run.just_before(action.number, then);
@@ -121,20 +125,25 @@ impl Host {
         let Some((action, before)) = before else {
             return self.notice(t!("notice-nothing-to-follow"));
         };
-        let (title, number) = (action.text(), action.number);
+
+        let title = action.text();
+        let number = action.number;
         let log: VecDeque<Entry> =
             run.cluster.log()[number as usize - 1..].iter().cloned().collect();
         let stops = hops(number, &before, &log);
         if !stops.is_empty() {
             let before = Some((before, log));
-            self.following = Some(Following { story: FollowState { title, stops, at: 0 }, before });
+            self.state.following =
+                Some(Following { story: FollowState { title, stops, at: 0 }, before });
             self.hold(0);
         }
     }
 
     /// Pauses at hop `at`. Hop 0 is just before the command.
     fn hold(&mut self, at: usize) {
-        let (Some(run), Some(following)) = (&mut self.run, &mut self.following) else { return };
+        let (Some(run), Some(following)) = (&mut self.run, &mut self.state.following) else {
+            return;
+        };
         if let Some((before, log)) = &following.before {
             let until = instant(following.story.stops[at].at);
             if at == 0 || until < run.cluster.now() {
@@ -159,14 +168,16 @@ impl Host {
     /// Stops following. The live cluster resumes from the displayed time or its own current time,
     /// whichever is later.
     pub(crate) fn end_follow(&mut self, wall: f64) {
-        let (Some(run), Some(following)) = (&mut self.run, self.following.take()) else { return };
+        let (Some(run), Some(following)) = (&mut self.run, self.state.following.take()) else {
+            return;
+        };
         if following.before.is_some() {
             let at = run.cluster.now();
             run.decisions.release(&mut run.views);
             run.back();
             run.cluster.run_until(at.max(run.cluster.now()));
         }
-        self.playback.play(self.playback.playing(), wall, run.cluster.now());
+        self.state.playback.play(self.state.playback.playing(), wall, run.cluster.now());
         self.out.push(Message::Follow(None));
         self.request_refresh();
     }

@@ -4,8 +4,8 @@
 //! The other side is a branch that gets the same input log, apart from one entry: the change.
 
 mod report;
-mod script;
-mod tally;
+mod request_counts;
+mod shared_log;
 #[cfg(test)]
 mod tests;
 
@@ -19,15 +19,12 @@ use protocol::{Command, FuturesCommand, Message, TerminalCommand, TimeMessage};
 use scenario::{History, StepFutures};
 
 use crate::actions::describe;
-use crate::host::SLICE_MS;
-use crate::replica::Replica;
+use crate::host::{SLICE_MS, step_for_slice};
 use crate::run::Run;
+use crate::second_cluster::SecondCluster;
 use crate::{Host, milestones, terminal};
-use script::Script;
-use tally::Tally;
-
-/// Simulator events between reads of the wall clock.
-const EVENTS_PER_CLOCK_READ: u32 = 16;
+use request_counts::RequestCounts;
+use shared_log::SharedLog;
 
 /// The state of two futures.
 pub(crate) struct Futures {
@@ -35,13 +32,13 @@ pub(crate) struct Futures {
     fork: Cluster,
     /// The branch that was forked.
     parent: BranchId,
-    script: Script,
+    shared_log: SharedLog,
     /// The step of a scene that makes the change, and names the sides.
     step: Option<StepFutures>,
     own_side: Side,
     other_side: Side,
     /// The cluster of the other side.
-    pub(crate) other: Replica,
+    pub(crate) other: SecondCluster,
     /// Whether that cluster is on its way from the fork to the displayed time.
     is_replaying: bool,
     /// Where the page shows the run's own cluster: 0 is on the left.
@@ -55,7 +52,7 @@ pub(crate) struct Futures {
 
 struct Side {
     has_change: bool,
-    tally: Tally,
+    requests: RequestCounts,
 }
 
 impl Host {
@@ -81,7 +78,7 @@ impl Host {
         self.close_futures();
         self.end_follow(wall);
         self.finish_seek(wall);
-        if self.history_view.is_some() {
+        if self.state.history_view.is_some() {
             self.fork(self.shown_branch(), t!("futures-branch"), wall);
         }
         self.open_futures(None);
@@ -97,15 +94,15 @@ impl Host {
         run.cluster.run_until(run.cluster.now());
         run.drain();
         let fork = run.cluster.clone();
-        let side = |has_change| Side { has_change, tally: Tally::new(&fork) };
+        let side = |has_change| Side { has_change, requests: RequestCounts::new(&fork) };
         let branch = run.branch_off();
 
         run.futures = Some(Box::new(Futures {
             parent: run.past.live(),
-            script: Script::new(&fork),
+            shared_log: SharedLog::new(&fork),
             own_side: side(true),
             other_side: side(false),
-            other: Replica::new(branch, fork.clone(), &run.feed, &views),
+            other: SecondCluster::new(branch, fork.clone(), &run.feed, &views),
             is_replaying: false,
             // The side whose switch is on starts on the right.
             own_position: usize::from(!step.as_ref().is_some_and(|step| step.removes)),
@@ -140,23 +137,25 @@ impl Host {
     pub(crate) fn mark_change(&mut self, author: Author) {
         let Some(run) = &mut self.run else { return };
         let Some(futures) = &mut run.futures else { return };
-        if futures.script.change().is_some() || futures.step.is_some() != (author == Author::Step) {
+        if futures.shared_log.change().is_some()
+            || futures.step.is_some() != (author == Author::Step)
+        {
             return;
         }
 
-        futures.script.extend_from(run.cluster.log(), true);
-        futures.script.mark_change();
-        futures.other.follow_log(&futures.script.log(false));
+        futures.shared_log.extend_from(run.cluster.log(), true);
+        futures.shared_log.mark_change();
+        futures.other.follow_log(&futures.shared_log.log(false));
     }
 
     fn toggle_change(&mut self, position: usize, wall: f64) {
         self.return_to_present(wall);
         let Some(run) = &mut self.run else { return };
         // Changing the live branch would close the futures.
-        let Some(mut futures) = run.futures.take_if(|it| it.script.change().is_some()) else {
+        let Some(mut futures) = run.futures.take_if(|it| it.shared_log.change().is_some()) else {
             return;
         };
-        futures.script.extend_from(run.cluster.log(), futures.own_side.has_change);
+        futures.shared_log.extend_from(run.cluster.log(), futures.own_side.has_change);
         run.mark_improvised();
 
         if position == futures.own_position {
@@ -226,6 +225,12 @@ impl Host {
         futures.advance(run, &mut self.out, clock);
         run.futures = Some(futures);
     }
+
+    /// Sends the state of the two futures, if it has changed.
+    pub(crate) fn send_futures(&mut self) {
+        let are_shown = self.shows_futures();
+        self.out.extend(self.run.as_mut().and_then(|run| run.report_futures(are_shown)));
+    }
 }
 
 /// Who makes the change.
@@ -238,9 +243,9 @@ pub(crate) enum Author {
 
 impl Run {
     /// Counts the live cluster's new requests, if it's one of two futures.
-    pub(crate) fn tally_requests(&mut self) {
+    pub(crate) fn count_requests(&mut self) {
         if let Some(futures) = self.futures.as_mut().filter(|_| self.suspended.is_none()) {
-            futures.own_side.tally.note(&self.cluster);
+            futures.own_side.requests.note(&self.cluster);
         }
     }
 }
@@ -248,7 +253,7 @@ impl Run {
 impl Futures {
     fn use_side(&mut self, position: usize) {
         // Until the change, the clusters are equal, so the run's own can take either place.
-        if self.script.change().is_none() && self.step.is_none() {
+        if self.shared_log.change().is_none() && self.step.is_none() {
             self.own_position = position.min(1);
         }
         self.is_using_other = position != self.own_position;
@@ -256,7 +261,7 @@ impl Futures {
 
     /// Returns the name of a side's branch, or `None` before the change.
     fn branch_name(&self, side: &Side) -> Option<String> {
-        let action = milestones::short(&describe(&self.script.change()?.command));
+        let action = milestones::short(&describe(&self.shared_log.change()?.command));
         Some(if side.has_change { action } else { t!("branch-name-undone", action) })
     }
 
@@ -275,17 +280,17 @@ impl Futures {
         }
 
         run.replay =
-            self.script.log(self.own_side.has_change).split_off(self.fork.log().len()).into();
+            self.shared_log.log(self.own_side.has_change).split_off(self.fork.log().len()).into();
         run.fast_forward_to = now;
-        self.own_side.tally = Tally::new(&self.fork);
+        self.own_side.requests = RequestCounts::new(&self.fork);
         ended
     }
 
     fn restart_other_side(&mut self, run: &mut Run, out: &mut Vec<Message>) {
         self.end_other_commands(out);
         self.other.show(self.fork.clone());
-        self.other.follow_log(&self.script.log(self.other_side.has_change));
-        self.other_side.tally = Tally::new(&self.fork);
+        self.other.follow_log(&self.shared_log.log(self.other_side.has_change));
+        self.other_side.requests = RequestCounts::new(&self.fork);
         self.is_replaying = true;
 
         if let Some(state) = run.others.get_mut(&self.other.branch) {
@@ -294,8 +299,8 @@ impl Futures {
     }
 
     fn advance(&mut self, run: &mut Run, out: &mut Vec<Message>, clock: &dyn Fn() -> f64) {
-        if self.script.extend_from(run.live().log(), self.own_side.has_change) {
-            self.other.follow_log(&self.script.log(self.other_side.has_change));
+        if self.shared_log.extend_from(run.live().log(), self.own_side.has_change) {
+            self.other.follow_log(&self.shared_log.log(self.other_side.has_change));
         }
 
         let now = run.cluster.now();
@@ -320,20 +325,21 @@ impl Futures {
 
     /// Runs the other side for one time slice. Returns true once it has reached `until`.
     fn run_other_side(&mut self, until: Instant, clock: &dyn Fn() -> f64) -> bool {
-        let Replica { cluster, left, .. } = &mut self.other;
-        let begun = clock();
-
-        let mut count = 0;
-        while history::skip(cluster, left, until) {
-            self.other_side.tally.note(cluster);
-            count += 1;
-            if count % EVENTS_PER_CLOCK_READ == 0 && clock() - begun >= SLICE_MS {
-                cluster.finish_skipping();
-                return false;
+        let SecondCluster { cluster, left, .. } = &mut self.other;
+        let is_behind = step_for_slice(clock(), SLICE_MS, clock, &mut || {
+            let has_stepped = history::skip(cluster, left, until);
+            if has_stepped {
+                self.other_side.requests.note(cluster);
             }
+            has_stepped
+        });
+
+        if is_behind {
+            cluster.finish_skipping();
+        } else {
+            cluster.run_until(until);
         }
-        cluster.run_until(until);
-        true
+        !is_behind
     }
 
     fn send_other_output(&mut self, out: &mut Vec<Message>) {

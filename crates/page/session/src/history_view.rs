@@ -51,7 +51,7 @@ pub struct HistoryView {
 /// replay to the target.
 pub(crate) struct SeekTask {
     target: Target,
-    what: Purpose,
+    purpose: SeekPurpose,
     /// The virtual time at which the replay started.
     from: Instant,
     /// The first phase, until it finishes.
@@ -63,7 +63,7 @@ pub(crate) struct SeekTask {
 }
 
 /// What to do at a seek's target.
-pub(crate) enum Purpose {
+pub(crate) enum SeekPurpose {
     /// Display the cluster at the target time.
     Look,
     /// Show this time range in the Pod timeline.
@@ -85,22 +85,27 @@ impl SeekTask {
         run: &Run,
         target: Target,
         from: Instant,
-        what: Purpose,
+        purpose: SeekPurpose,
         wall: f64,
     ) -> Option<SeekTask> {
         let from = run.past.in_reach(run.live(), target.0, from.max(run.begun)).min(target.1);
         let seek = run.past.seek(run.live(), target.0, from)?;
-        Some(SeekTask::new(target, what, SlicedSeek::new(seek), wall))
+        Some(SeekTask::new(target, purpose, SlicedSeek::new(seek), wall))
     }
 
     /// Creates a task from a seek that has already been started.
-    pub(crate) fn new(target: Target, what: Purpose, seek: SlicedSeek, wall: f64) -> SeekTask {
-        SeekTask { target, what, from: seek.now(), seek: Some(seek), begun: wall, queued: None }
+    pub(crate) fn new(
+        target: Target,
+        purpose: SeekPurpose,
+        seek: SlicedSeek,
+        wall: f64,
+    ) -> SeekTask {
+        SeekTask { target, purpose, from: seek.now(), seek: Some(seek), begun: wall, queued: None }
     }
 
     /// Returns whether this seek is part of an undo.
     pub(crate) fn undoes(&self) -> bool {
-        matches!(self.what, Purpose::Undo(_))
+        matches!(self.purpose, SeekPurpose::Undo(_))
     }
 
     /// Returns whether this seek has been running for a noticeable time.
@@ -124,7 +129,7 @@ impl Host {
     /// Returns the displayed branch and time, or the target of the seek in progress.
     pub(crate) fn seek_target(&self) -> Option<Target> {
         let run = self.run.as_ref()?;
-        Some(match &self.history_view {
+        Some(match &self.state.history_view {
             Some(HistoryView { task: Some(task), .. }) => task.end(),
             Some(history_view) => (history_view.of, run.cluster.now()),
             None => (run.past.live(), run.cluster.now()),
@@ -138,6 +143,7 @@ impl Host {
         let Some(run) = self.run.as_ref().filter(|run| !run.is_fast_forwarding()) else { return };
         let (live, of) = (run.past.live(), of.unwrap_or(bound));
         let Some(end) = run.newest(of).map(Cluster::now) else { return };
+
         let wanted = at.min(end).max(run.begun);
         let at = run.past.in_reach(run.live(), of, wanted);
         if at > wanted {
@@ -146,16 +152,20 @@ impl Host {
         if of == live && at >= end {
             return self.return_to_present(wall);
         }
+
         self.end_follow(wall);
         let Some(run) = &self.run else { return };
-        let played = self.playback.playing();
-        self.playback.play(false, wall, run.cluster.now());
+        let played = self.state.playback.playing();
+        self.state.playback.play(false, wall, run.cluster.now());
         let new = HistoryView { of: live, played, task: None };
-        let history_view = self.history_view.get_or_insert(new);
+        let history_view = self.state.history_view.get_or_insert(new);
         let to = (of, at);
         match &mut history_view.task {
             Some(task) if wall - task.begun < CANCEL_AFTER_MS => task.queued = Some(to),
-            _ => history_view.task = SeekTask::begin(run, to, to.1 - LEAD_IN, Purpose::Look, wall),
+            _ => {
+                history_view.task =
+                    SeekTask::begin(run, to, to.1 - LEAD_IN, SeekPurpose::Look, wall)
+            }
         }
         self.send_history_view();
     }
@@ -171,17 +181,21 @@ impl Host {
         let to = range.end.min(run.live().now() - TICK);
         self.seek_to(None, to, wall);
         let Some(target) = self.seek_target() else { return };
-        let (Some(run), Some(history_view)) = (&self.run, &mut self.history_view) else { return };
+        let (Some(run), Some(history_view)) = (&self.run, &mut self.state.history_view) else {
+            return;
+        };
         let from = range.start.min(to) - RANGE_LEAD_IN;
-        history_view.task = SeekTask::begin(run, target, from, Purpose::TimeRange(range), wall);
+        history_view.task = SeekTask::begin(run, target, from, SeekPurpose::TimeRange(range), wall);
         self.send_history_view();
     }
 
     /// Advances the seek in progress for one time slice. Returns true while it is unfinished.
     pub(crate) fn advance_seek(&mut self, clock: &dyn Fn() -> f64) -> bool {
         let Some(run) = &mut self.run else { return false };
-        let task = self.history_view.as_mut().and_then(|history_view| history_view.task.as_mut());
-        let comparison = self.comparison.as_mut().and_then(|comparison| comparison.seek.as_mut());
+        let task =
+            self.state.history_view.as_mut().and_then(|history_view| history_view.task.as_mut());
+        let comparison =
+            self.state.comparison.as_mut().and_then(|comparison| comparison.seek.as_mut());
         let is_displayed = task.is_some();
         let there = match (task, comparison) {
             (Some(task), _) => match &mut task.seek {
@@ -191,6 +205,7 @@ impl Host {
             (None, Some(seek)) => seek.advance_seek(&run.feed, clock),
             (None, None) => return false,
         };
+
         let wall = clock();
         if !there {
             if wall - self.progress_sent_ms >= PROGRESS_MS {
@@ -199,6 +214,7 @@ impl Host {
             }
             return true;
         }
+
         match is_displayed {
             true => self.finish_seek_phase(wall),
             false => self.finish_comparison_seek(wall),
@@ -208,26 +224,28 @@ impl Host {
 
     /// Returns whether the displayed or the compared branch is still seeking.
     pub(crate) fn is_seeking(&self) -> bool {
-        self.history_view.as_ref().is_some_and(|history_view| history_view.task.is_some())
-            || self.comparison.as_ref().is_some_and(|comparison| comparison.seek.is_some())
+        self.state.history_view.as_ref().is_some_and(|history_view| history_view.task.is_some())
+            || self.state.comparison.as_ref().is_some_and(|comparison| comparison.seek.is_some())
     }
 
     /// Returns whether a seek is in its second phase, which updates the diagrams as it replays.
     pub(crate) fn is_replaying_lead_in(&self) -> bool {
-        let task = self.history_view.as_ref().and_then(|history_view| history_view.task.as_ref());
+        let task =
+            self.state.history_view.as_ref().and_then(|history_view| history_view.task.as_ref());
         task.is_some_and(|task| task.seek.is_none())
     }
 
     /// Finishes the seek to the latest target synchronously, however long that takes.
     pub(crate) fn finish_seek(&mut self, wall: f64) {
         loop {
-            let (Some(run), Some(history_view)) = (&mut self.run, &mut self.history_view) else {
+            let (Some(run), Some(history_view)) = (&mut self.run, &mut self.state.history_view)
+            else {
                 return;
             };
             let Some(task) = &mut history_view.task else { return };
             if let Some(queued) = task.queued.take() {
                 history_view.task =
-                    SeekTask::begin(run, queued, queued.1 - LEAD_IN, Purpose::Look, wall);
+                    SeekTask::begin(run, queued, queued.1 - LEAD_IN, SeekPurpose::Look, wall);
                 continue;
             }
             while task.seek.is_none() && !run.advance_to(task.target.1) {}
@@ -238,32 +256,35 @@ impl Host {
     /// Completes the current phase of a seek. The first phase ends by displaying the historical
     /// cluster, and the second ends the seek.
     fn finish_seek_phase(&mut self, wall: f64) {
-        let (Some(run), Some(history_view)) = (&mut self.run, &mut self.history_view) else {
+        let (Some(run), Some(history_view)) = (&mut self.run, &mut self.state.history_view) else {
             return;
         };
         let Some(task) = &mut history_view.task else { return };
         let (of, to) = task.target;
+
         if let Some(seek) = task.seek.take() {
             let then = seek.finish();
-            let what = std::mem::replace(&mut task.what, Purpose::Look);
-            if let Purpose::Undo(action) = what {
+            let purpose = std::mem::replace(&mut task.purpose, SeekPurpose::Look);
+            if let SeekPurpose::Undo(action) = purpose {
                 history_view.task = None;
                 return self.finish_undo(&action, then, wall);
             }
+
             let Some(newest) = run.newest(of) else { return history_view.task = None };
             let left = newest.log()[then.log().len()..].iter().cloned().collect();
             let end = newest.now();
             run.show(then, left, end);
             history_view.of = of;
-            if let Purpose::TimeRange(range) = what {
+            if let SeekPurpose::TimeRange(range) = purpose {
                 run.views.set_stretch(Some(range));
             }
             return;
         }
-        self.playback.anchor(wall, to);
+
+        self.state.playback.anchor(wall, to);
         let queued = task.queued.take();
         history_view.task = queued.and_then(|queued| {
-            SeekTask::begin(run, queued, queued.1 - LEAD_IN, Purpose::Look, wall)
+            SeekTask::begin(run, queued, queued.1 - LEAD_IN, SeekPurpose::Look, wall)
         });
         self.advance_comparison();
         self.send_history_view();
@@ -272,23 +293,25 @@ impl Host {
 
     /// Sends the displayed branch, time and seek progress to the page.
     pub(crate) fn send_history_view(&mut self) {
-        let comparison = self.comparison.as_ref().and_then(|comparison| comparison.seek.as_ref());
+        let comparison =
+            self.state.comparison.as_ref().and_then(|comparison| comparison.seek.as_ref());
         let comparison = comparison.map(SlicedSeek::progress);
-        let look = self.run.as_ref().zip(self.history_view.as_ref()).map(|(run, history_view)| {
-            let now = run.cluster.now();
-            let ((of, at), progress) = match &history_view.task {
-                Some(task) => {
-                    let advance_to = task.seek.as_ref().map_or(now, SlicedSeek::now);
-                    (task.end(), Some(history::progress(task.from, advance_to, task.target.1)))
-                }
-                None => ((history_view.of, now), comparison),
-            };
-            let task = history_view.task.as_ref().zip(progress);
-            let seconds_left =
-                task.and_then(|(task, done)| task.seconds_left(done, self.progress_sent_ms));
-            let (at, now) = (micros(at), micros(run.live().now()));
-            Look { branch: of.0, at, now, progress, seconds_left }
-        });
+        let look =
+            self.run.as_ref().zip(self.state.history_view.as_ref()).map(|(run, history_view)| {
+                let now = run.cluster.now();
+                let ((of, at), progress) = match &history_view.task {
+                    Some(task) => {
+                        let advance_to = task.seek.as_ref().map_or(now, SlicedSeek::now);
+                        (task.end(), Some(history::progress(task.from, advance_to, task.target.1)))
+                    }
+                    None => ((history_view.of, now), comparison),
+                };
+                let task = history_view.task.as_ref().zip(progress);
+                let seconds_left =
+                    task.and_then(|(task, done)| task.seconds_left(done, self.progress_sent_ms));
+                let (at, now) = (micros(at), micros(run.live().now()));
+                Look { branch: of.0, at, now, progress, seconds_left }
+            });
         self.out.push(Message::Time(TimeMessage::Look(look)));
     }
 }

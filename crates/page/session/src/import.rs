@@ -94,9 +94,9 @@ impl Host {
     }
 
     fn boot_with_files(&mut self, start: &Start, wall: f64) {
-        let workspace = self.workspace.clone();
+        let workspace = self.state.workspace.clone();
         self.boot(start, wall);
-        self.workspace.continue_from(workspace);
+        self.state.workspace.continue_from(workspace);
     }
 
     /// Returns the text of a file, or tells the page why it can't be read.

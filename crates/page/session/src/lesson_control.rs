@@ -1,10 +1,12 @@
-//! Reset step and Skip. Both try the lesson's solutions on copies of the cluster, and continue from
-//! the first state in which the step can be solved.
+//! Starts lessons and moves between their steps.
+//!
+//! Reset step and Skip both try the lesson's solutions on copies of the cluster, and continue
+//! from the first state in which the step can be solved.
 
 use base::{Duration, Instant};
 use cluster::{Entry, write_log};
 use i18n::t;
-use protocol::{Message, Start};
+use protocol::{Command, LessonCommand, Message, Start};
 use scenario::{LessonProgress, LessonSession, Rehearsal, Share};
 
 use crate::Host;
@@ -33,8 +35,34 @@ impl StepStart {
 }
 
 impl Host {
+    /// Handles a command for the lesson.
+    pub(crate) fn control_lesson(&mut self, command: LessonCommand, wall: f64) {
+        match command {
+            LessonCommand::Start(name) => self.boot(&Start::Lesson(name), wall),
+            LessonCommand::Anew => self.restart_lesson(wall),
+            LessonCommand::Again => self.reset_step(wall),
+            LessonCommand::Skip => self.skip_step(wall),
+            LessonCommand::FastForward => {
+                if let Some(run) = &self.run
+                    && let Some(speed) = self.forecast.fast_forward(run.cluster.now())
+                {
+                    self.clock(speed, wall);
+                }
+            }
+            other => self.execute_input(Command::Lesson(other), wall),
+        }
+    }
+
+    /// Restarts the lesson with the same variant and text.
+    fn restart_lesson(&mut self, wall: f64) {
+        let Some(run) = &self.run else { return };
+        let progress = Some(LessonProgress { help: run.help.clone(), ..LessonProgress::default() });
+        let start = Share { standing: progress, ..Share::new(run.kept().origin) }.to_fragment();
+        self.boot(&Start::Share(start), wall);
+    }
+
     /// Restarts the current step.
-    pub(crate) fn reset_step(&mut self, wall: f64) {
+    fn reset_step(&mut self, wall: f64) {
         let Some(run) = &self.run else { return };
         let Some(session) = &run.branch_state.session else { return };
         let step = session.at();
@@ -57,7 +85,7 @@ impl Host {
     }
 
     /// Gives up the current step, and opens the next one as if it had been solved.
-    pub(crate) fn skip_step(&mut self, wall: f64) {
+    fn skip_step(&mut self, wall: f64) {
         let Some(run) = &mut self.run else { return };
         let Some(session) = &mut run.branch_state.session else { return };
         if !session.is_step_done() {

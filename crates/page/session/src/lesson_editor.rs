@@ -15,8 +15,8 @@ use authoring::Draft;
 use base::Str;
 use i18n::t;
 use protocol::{
-    AuthorCommand, AuthorMessage, ClassLink, DraftEdit, DraftField, DraftProblem, DraftView, Locks,
-    Message, NamedBytes,
+    AppliedLine, AuthorCommand, AuthorMessage, ClassLink, DraftEdit, DraftField, DraftProblem,
+    DraftView, Locks, Message, NamedBytes,
 };
 use scenario::{Fragment, Origin, Scenario, Share, parse_fragment};
 
@@ -77,6 +77,20 @@ impl Host {
         self.update_draft();
     }
 
+    /// Reloads the running lesson from the editor's text, or reports in the editor why it can't.
+    fn revise(&mut self, text: &str) {
+        let Some(problems) = editor::scenario_problems(text) else { return };
+        let mut lines = Vec::new();
+        if self.run.as_mut().and_then(|run| run.revise(text)).is_some() {
+            self.state.lesson = None;
+            self.request_refresh();
+        } else if problems.is_empty() {
+            lines
+                .push(AppliedLine { text: t!("lesson-editor-different-lesson").into(), key: None });
+        }
+        self.out.push(Message::Applied { lines, problems });
+    }
+
     fn change_draft(&mut self, command: AuthorCommand, wall: f64) -> Result<(), String> {
         let is_selected = |step| {
             self.run.iter().flat_map(|run| &run.editor).any(|editor| editor.selected == step)
@@ -100,8 +114,15 @@ impl Host {
         match command {
             AuthorCommand::Select(step) => editor.select(step),
             AuthorCommand::Edit(step, edit) => editor.edit(step, edit)?,
-            AuthorCommand::IncludeFile(path, is_included) => {
-                self.include_file(&path, is_included)?
+            AuthorCommand::IncludeFile(path, true) => {
+                let text = self.run.as_ref().and_then(|run| self.state.workspace.read(&path, run));
+                self.editor()
+                    .map(|editor| editor.include_file(&path, text.as_deref()))
+                    .transpose()?;
+            }
+            AuthorCommand::IncludeFile(path, false) => {
+                editor.remember();
+                editor.draft.remove_starter_file(&path);
             }
             AuthorCommand::AddStep => {
                 let index = editor.draft.steps().len();
@@ -154,11 +175,11 @@ impl Host {
     fn send_draft(&mut self) {
         let Some(run) = &mut self.run else { return };
         let Some(mut editor) = run.editor.take() else { return };
-        editor.follow(run, &self.workspace);
+        editor.follow(run, &self.state.workspace);
 
         let mut view = editor.view();
         view.contents = link_contents::of_draft(&editor.draft, &view.yaml);
-        files::list(&editor.draft, &self.workspace.files(run), &mut view);
+        files::list(&editor.draft, &self.state.workspace.files(run), &mut view);
 
         let has_changed = editor.store();
         run.title = view.title.as_str().into();

@@ -9,7 +9,7 @@ use cluster::Cluster;
 use protocol::{Clock, LessonState, Speed, Wait};
 use scenario::{Rehearsal, catalog};
 
-use crate::Host;
+use crate::run::Run;
 
 /// How long after a command the forecast starts. Most steps have passed by then.
 const DELAY: Duration = Duration::secs(4);
@@ -23,7 +23,7 @@ const FAST: Speed = Speed::Times(64.0);
 /// The forecast for the current step.
 #[derive(Default)]
 pub(crate) struct Forecast {
-    /// The value of [`Host::boots`] and the index of the step that the forecast is for.
+    /// The value of [`crate::Host::boots`] and the index of the step that the forecast is for.
     step: (u32, usize),
     /// The length of the command log that it has seen.
     commands: usize,
@@ -46,57 +46,57 @@ impl Forecast {
         step.hints_left = 0;
         lesson.wait = Some(if is_backing_off(cluster) { Wait::Backoff } else { Wait::Cluster });
     }
-}
 
-impl Host {
-    /// Works on the forecast for a moment. Returns true while work remains.
-    pub(crate) fn advance_forecast(&mut self) -> bool {
-        self.restart_forecast_if_outdated();
-        let Some((rehearsal, start)) = &mut self.forecast.running else { return false };
-
-        let has_passed = rehearsal.advance(*start);
-        let now = rehearsal.cluster().now();
-        if has_passed || now.since(*start) >= HORIZON {
-            self.forecast.running = None;
-            self.forecast.passes_at = has_passed.then_some(now);
-            self.request_refresh();
-        }
-        true
-    }
-
-    fn restart_forecast_if_outdated(&mut self) {
-        let Some(run) = &self.run else { return };
+    /// Starts over after a new command, step or run.
+    pub(crate) fn restart_if_outdated(&mut self, run: &Run, boots: u32) {
         let session = run.branch_state.session.as_ref();
         let Some(session) = session.filter(|session| !session.is_checked()) else {
-            self.forecast = Forecast::default();
+            *self = Forecast::default();
             return;
         };
-        let step = (self.boots, session.at());
-        if self.forecast.step != step {
-            self.forecast = Forecast { step, ..Forecast::default() };
+        let step = (boots, session.at());
+        if self.step != step {
+            *self = Forecast { step, ..Forecast::default() };
         }
 
         let log = run.live().log();
         let is_due = log
             .last()
             .is_some_and(|last| last.at >= session.opened() && last.at + DELAY <= run.live().now());
-        if !is_due || log.len() == self.forecast.commands || run.is_fast_forwarding() {
+        if !is_due || log.len() == self.commands || run.is_fast_forwarding() {
             return;
         }
 
         // An exam doesn't say whether an answer is right.
         let is_exam = catalog::task_names().any(|name| session.scenario().name == name);
-        self.forecast.commands = log.len();
+        self.commands = log.len();
         if !is_exam && !run.is_large() {
-            self.forecast.running = Some((Box::new(run.rehearse(session)), run.live().now()));
+            self.running = Some((Box::new(run.rehearse(session)), run.live().now()));
         }
     }
 
-    /// Speeds up the clock until the time at which the checks will pass.
-    pub(crate) fn fast_forward(&mut self, wall: f64) {
-        let Some((run, passes_at)) = self.run.as_ref().zip(self.forecast.passes_at) else { return };
-        let span = passes_at.since(run.cluster.now()).as_micros().max(0);
-        self.clock(Clock::SpeedFor(FAST, span as u64), wall);
+    pub(crate) fn is_running(&self) -> bool {
+        self.running.is_some()
+    }
+
+    /// Runs the copy for a moment. Returns true if that has finished the forecast.
+    pub(crate) fn advance(&mut self) -> bool {
+        let Some((rehearsal, start)) = &mut self.running else { return false };
+        let has_passed = rehearsal.advance(*start);
+        let now = rehearsal.cluster().now();
+
+        let is_finished = has_passed || now.since(*start) >= HORIZON;
+        if is_finished {
+            self.running = None;
+            self.passes_at = has_passed.then_some(now);
+        }
+        is_finished
+    }
+
+    /// Returns the command that speeds up the clock until the checks will pass.
+    pub(crate) fn fast_forward(&self, now: Instant) -> Option<Clock> {
+        let span = self.passes_at?.since(now).as_micros().max(0);
+        Some(Clock::SpeedFor(FAST, span as u64))
     }
 }
 

@@ -1,95 +1,28 @@
-//! Timeline markers for each branch (user actions, faults and lesson steps), and skipping to the
-//! next timer.
+//! Timeline markers for each branch: user actions, faults and lesson steps.
 
-use api::wire::Trigger;
 use apiserver::ledger::WriteRecord;
-use base::{Duration, Instant};
-use cluster::{Cluster, Command as Input};
+use cluster::Command as Input;
 use history::BranchId;
 use i18n::t;
 use protocol::{Branch, Message, Milestone, Sort, TimeMessage};
 
-use crate::Host;
 use crate::actions::describe;
 use crate::branch::BranchState;
 use crate::feed::micros;
-use crate::host::SLICE_MS;
 use crate::run::Run;
 
 /// Maximum characters in a timeline label.
 const SHORT_MAX: usize = 32;
 /// Maximum number of markers per branch. The most recent are kept.
 const MILESTONES_MAX: usize = 200;
-/// How far ahead to search for a timer.
-const TIMER_MAX: Duration = Duration::secs(24 * 3600);
-/// Simulator events between reads of the wall clock.
-const EVENTS_PER_CLOCK_READ: u32 = 64;
 
-/// A copy of the cluster that runs ahead to find when the next timer fires.
-pub struct TimerLookahead {
-    copy: Cluster,
-    until: Instant,
-    seen: i64,
-}
-
-impl TimerLookahead {
-    /// Runs one event. Returns whether a timer caused a non-routine write, or `None` at the search
-    /// limit.
-    fn step(&mut self) -> Option<bool> {
-        self.copy.step_before(self.until).then(|| {
-            let server = self.copy.server();
-            let mut fresh = server.writes().take_while(|write| write.revision > self.seen);
-            let fires = fresh.any(|w| w.cause.trigger == Trigger::Timer && !is_routine(w));
-            self.seen = server.revision();
-            fires
-        })
-    }
-}
-
-impl Host {
-    /// Starts searching for the next timer.
-    pub(crate) fn skip_to_timer(&mut self, wall: f64) {
-        self.end_follow(wall);
-        self.return_to_present(wall);
-        let Some(run) = self.run.as_ref().filter(|run| !run.is_fast_forwarding()) else { return };
-        let copy = run.cluster.clone();
-        let (until, seen) = (copy.now() + TIMER_MAX, copy.server().revision());
-        self.timer_lookahead = Some(TimerLookahead { copy, until, seen });
-    }
-
-    /// Continues the search for one time slice, and returns true while it is unfinished. On
-    /// success, the live cluster fast-forwards to the timer.
-    pub(crate) fn advance_timer_lookahead(&mut self, clock: &dyn Fn() -> f64) -> bool {
-        let (Some(run), Some(timer_lookahead)) = (&mut self.run, &mut self.timer_lookahead) else {
-            return false;
-        };
-        let begun = clock();
-        loop {
-            let fired = (0..EVENTS_PER_CLOCK_READ)
-                .map(|_| timer_lookahead.step())
-                .find(|fired| *fired != Some(false));
-            match fired {
-                None if clock() - begun >= SLICE_MS => return true,
-                None => continue,
-                Some(Some(_)) => run.fast_forward_to = timer_lookahead.copy.now(),
-                Some(None) => {
-                    let text = t!("notice-no-timer").into();
-                    self.out.push(Message::Notice { text });
-                }
-            }
-            self.timer_lookahead = None;
-            self.playback.anchor(clock(), run.cluster.now());
-            return false;
-        }
-    }
-
-    /// Sends all branches and their timeline markers to the page.
-    pub(crate) fn send_branches(&mut self) {
-        let Some(run) = &self.run else { return };
+impl Run {
+    /// Returns the message that lists all branches with their timeline markers.
+    pub(crate) fn branches(&self) -> Message {
         // The other of two futures has no fixed end yet.
-        let running = run.futures.as_ref().map(|futures| futures.other.branch);
-        let listed = run.past.branches().filter(|(id, _)| Some(*id) != running);
-        let all = listed.filter_map(|(id, branch)| {
+        let running = self.futures.as_ref().map(|futures| futures.other.branch);
+        let listed = self.past.branches().filter(|(id, _)| Some(*id) != running);
+        let branches = listed.filter_map(|(id, branch)| {
             Some(Branch {
                 id: id.0,
                 name: match branch.name().as_str() {
@@ -97,18 +30,21 @@ impl Host {
                     name => name.into(),
                 },
                 from: branch.from().map(|(of, at)| (of.0, micros(at))),
-                end: micros(run.newest(id)?.now()),
-                milestones: milestones(run, id)?,
+                end: micros(self.newest(id)?.now()),
+                milestones: milestones(self, id)?,
             })
         });
-        let (runs, all) = (run.past.live().0, all.collect());
-        let last = |branch_state: &BranchState| {
-            branch_state.actions.last().map(|action| short(&action.text()))
-        };
-        let undone = run.undone.last().and_then(|left| run.branch_state(*left));
-        let undo = [last(&run.branch_state), undone.and_then(last)];
-        self.out.push(Message::Time(TimeMessage::Branches { runs, all, undo }));
+
+        let undone = self.undone.last().and_then(|left| self.branch_state(*left));
+        let undo = [last_action(&self.branch_state), undone.and_then(last_action)];
+        let runs = self.past.live().0;
+        Message::Time(TimeMessage::Branches { runs, all: branches.collect(), undo })
     }
+}
+
+/// Returns the label of a branch's last action.
+fn last_action(branch_state: &BranchState) -> Option<String> {
+    branch_state.actions.last().map(|action| short(&action.text()))
 }
 
 /// Returns a branch's timeline markers, oldest first.

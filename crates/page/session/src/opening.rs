@@ -1,71 +1,133 @@
-//! Holds back input while a run is still replaying to its opening time.
+//! Opens a run: boots its cluster, and holds back input while it replays to its opening time.
 //!
-//! Without this, an early command would run in the past: before a lesson's Pods exist, or in the
-//! middle of a link's log.
+//! An early command would otherwise run in the past: before a lesson's Pods exist, or in the middle
+//! of a link's log.
 
-use protocol::{Clock, Command, FileCommand, LessonCommand, LinkCommand, TimeCommand};
+use i18n::t;
+use protocol::{
+    AuthorMessage, Clock, Command, FileCommand, FileMessage, LessonCommand, LinkCommand, Message,
+    Start, TimeCommand,
+};
+use scenario::{Share, catalog};
 
-use crate::host::SLICE_MS;
+use crate::host::CommandContext;
+use crate::playback::Playback;
 use crate::run::Run;
 use crate::{Host, Next};
 
 impl Host {
-    /// Handles a command. `clock` returns wall-clock milliseconds, and `memory` the bytes in use.
-    ///
-    /// A command that depends on the cluster's state waits until the run has opened. Opening
-    /// another run discards the waiting commands.
-    pub fn handle(&mut self, command: Command, clock: &dyn Fn() -> f64, memory: &dyn Fn() -> f64) {
-        if self.is_opening() && needs_open_run(&command) {
-            self.waiting.push_back(command);
-            let begun = clock();
-            while self.is_opening() && clock() - begun < SLICE_MS {
-                self.slice(clock);
+    /// Starts building the default cluster while the page is still loading.
+    pub fn expect(&mut self) {
+        self.expected = Some(Run::default_cluster());
+    }
+
+    /// Does all the work of opening the default cluster that doesn't depend on the page.
+    pub fn preload(&mut self) {
+        catalog::cards();
+        self.expect();
+        while self.slice(&|| 0.0) == Next::Now {}
+    }
+
+    /// Boots a cluster for the page. In a SCORM package, a link may hold only the saved actions.
+    pub(crate) fn open_or_resume(&mut self, start: &Start, wall: f64) {
+        let (package, actions) = match (&self.classroom.package, start) {
+            (Some(package), Start::Share(text)) if text.starts_with(Share::ACTIONS_PREFIX) => {
+                (package, text)
             }
-            return;
-        }
-        let (boots, earlier) = (self.boots, self.waiting.len());
-        self.execute_with_files(command, clock, memory);
-        if self.boots != boots {
-            self.waiting.drain(..earlier);
+            _ => return self.open_start(start, wall),
+        };
+
+        match package.resume(actions) {
+            Some(resumed) => self.open_start(&resumed, wall),
+            None => {
+                self.open_start(&package.start.clone(), wall);
+                self.notice(t!("open-lms-work-mismatch"));
+            }
         }
     }
 
-    /// Runs the simulation for one time slice and queues the resulting messages.
-    pub fn slice(&mut self, clock: &dyn Fn() -> f64) -> Next {
-        let next = self.simulate(clock);
-        self.send_opened_file();
-        self.send_scene_status();
-        let next = if self.fetch_wanted_files() { Next::Now } else { next };
-        if self.is_opening() {
-            return next;
-        }
-        if self.waiting.is_empty() {
-            self.report_elapsed(clock());
-            self.update_tutorial();
-            self.update_draft();
+    /// Starts the run that `start` describes, or tells the page why it can't.
+    pub(crate) fn boot(&mut self, start: &Start, wall: f64) {
+        let expected = self.expected.take();
+        let run = match start {
+            Start::Student { lesson, name } => {
+                Run::for_student(self.downloads.assignment(lesson, &mut self.out), lesson, name)
+            }
+            _ => expected.map_or_else(|| Run::new(start), |run| run.reuse_for(start)),
+        };
 
-            let is_busy = self.advance_resilience_test(clock)
-                | self.advance_course_check(clock)
-                | self.preload_scenes(clock);
-            return if is_busy || !self.waiting.is_empty() { Next::Now } else { next };
+        let run = match run {
+            Ok(run) => run,
+            Err(reason) => {
+                self.out.push(Message::Refused { reason });
+                // Keep the current cluster if there is one.
+                if self.run.is_some() {
+                    return;
+                }
+                Run::default_cluster()
+            }
+        };
+        self.replace_run(run, wall);
+    }
+
+    /// Makes `run` the current one, and tells the page.
+    pub(crate) fn replace_run(&mut self, mut run: Run, wall: f64) {
+        let now = run.cluster.now();
+        self.downloads.abandon(&mut self.out);
+        self.boots += 1;
+        self.state = self.state.for_next_run(self.boots, Playback::new(wall, now));
+        self.lecture.enter(&run, &mut self.views, &mut self.out);
+
+        self.out.push(Message::Ready {
+            version: "v1.36".into(),
+            seed: run.seed.to_string(),
+            lessons: catalog::cards(),
+            show: run.show.clone(),
+            scene: run.scene_address(),
+        });
+        self.out.extend(run.notice.clone().map(|text| Message::Notice { text }));
+        let lesson = run.branch_state.session.as_ref().map(|lesson| Box::new(lesson.state(now)));
+        self.out.push(Message::Lesson(lesson));
+        if run.editor.is_none() && self.run.as_ref().is_some_and(|old| old.editor.is_some()) {
+            self.out.push(Message::Author(AuthorMessage::Draft(None)));
         }
-        while !self.is_opening()
-            && let Some(command) = self.waiting.pop_front()
-        {
-            self.execute_with_files(command, clock, &|| 0.0);
+        self.out.push(Message::Files(FileMessage::Load(self.boots)));
+
+        run.views.subscribe(&self.views);
+        self.run = Some(run);
+
+        self.context().iter_mut().for_each(CommandContext::send_prompt);
+        self.send_branches();
+        self.send_question();
+        self.update_draft();
+        self.frames.request();
+    }
+
+    /// Hands the run over to the user, once it has reached its opening time.
+    pub(crate) fn finish_opening(&mut self, wall: f64) {
+        let Some(run) = &mut self.run else { return };
+        self.out.extend(run.finish_opening());
+        if std::mem::take(&mut run.pause_on_open) {
+            self.state.playback.play(false, wall, run.cluster.now());
         }
-        self.request_save();
-        Next::Now
+        // Don't reopen files that replayed commands opened in the editor.
+        run.cluster.take_edits();
+
+        self.context().iter_mut().for_each(CommandContext::send_prompt);
+        self.send_branches();
+        self.run.iter_mut().for_each(Run::restore_progress);
+        self.request_refresh();
+        self.compare_answer(wall);
     }
 
     /// Returns whether the run is on its way to its opening time.
     pub(crate) fn is_opening(&self) -> bool {
-        self.following.is_none() && self.run.as_ref().is_some_and(Run::is_fast_forwarding)
+        self.state.following.is_none() && self.run.as_ref().is_some_and(Run::is_fast_forwarding)
     }
 }
 
 /// Returns false for commands that replace the run, or only choose what the page shows of it.
-fn needs_open_run(command: &Command) -> bool {
+pub(crate) fn needs_open_run(command: &Command) -> bool {
     match command {
         Command::Apply { yaml } => !scenario::is_scenario(yaml),
         Command::Boot { .. }
@@ -95,7 +157,7 @@ fn needs_open_run(command: &Command) -> bool {
 mod tests {
     use std::cell::Cell;
 
-    use protocol::{Frame, Message, Start, Subscription, View};
+    use protocol::{Frame, Subscription, View};
 
     use super::*;
 

@@ -23,6 +23,12 @@ const RATE_MS: f64 = 1_000.0;
 /// a simulation that is too slow would seem to catch up in its next time slice, and then sleep.
 const BACKLOG_MS_MAX: f64 = 100.0;
 
+impl Default for Playback {
+    fn default() -> Playback {
+        Playback::new(0.0, Instant::START)
+    }
+}
+
 impl Playback {
     /// Starts playing at 1×. `wall` is the wall-clock time in milliseconds.
     pub fn new(wall: f64, at: Instant) -> Playback {

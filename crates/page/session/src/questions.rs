@@ -11,12 +11,11 @@ use cluster::{Cluster, Entry};
 use history::BranchId;
 use i18n::t;
 use protocol::{LinkCommand, Message, Remedy, Reply};
-use scenario::{LessonSession, Question, Share, TimelineEvent, remedy};
+use scenario::{Question, Share, TimelineEvent, remedy};
 
-use crate::Host;
 use crate::feed::micros;
 use crate::run::Run;
-use crate::saving::run_file;
+use crate::{Host, downloads, link_contents, saving};
 
 /// Maximum characters in a question, an answer or a name.
 const TEXT_CHARS_MAX: usize = 400;
@@ -121,12 +120,14 @@ impl Run {
         if let Some(share) = self.opening_link.as_ref().filter(|_| self.is_fast_forwarding()) {
             return (**share).clone();
         }
+
         // A replay runs all events of its last instant, but a time slice can end between them.
         let mut cluster = Cow::Borrowed(self.live());
         let now = cluster.now();
         if cluster.next_event().is_some_and(|next| next <= now) {
             cluster.to_mut().run_until(now);
         }
+
         let mut share = self.share_at(&cluster);
         if self.is_fast_forwarding() {
             let log: Vec<Entry> = cluster.log().iter().chain(&self.replay).cloned().collect();
@@ -134,6 +135,7 @@ impl Run {
             share.outcomes.clear();
             (share.moment, share.trace) = (Some(self.fast_forward_to - Instant::START), None);
         }
+
         let open = self.question.as_ref().filter(|question| question.exchange.says.is_none());
         let question = open.map(|question| question.placed(cluster.log(), None));
         let session = self.last_lesson();
@@ -146,6 +148,15 @@ impl Run {
             ..share
         }
     }
+
+    /// Sends a link to the displayed moment, and the list of what it contains.
+    fn send_link(&self, share: Share, out: &mut Vec<Message>) {
+        let share = downloads::without_repositories(share);
+        out.push(Message::LinkContents(link_contents::list(&share, &self.cluster)));
+
+        let fragment = share.to_link().unwrap_or_default();
+        out.push(Message::Share { fragment, moment: Some(self.moment()) });
+    }
 }
 
 impl Host {
@@ -153,28 +164,26 @@ impl Host {
     pub(crate) fn link(&mut self, command: LinkCommand) {
         let view = self.shown();
         let Some(run) = &mut self.run else { return };
-        run.cluster.run_until(run.cluster.now());
-        let here = Share { view, ..run.share_at(&run.cluster) };
-        let share = match command {
+
+        // Saving leaves the cluster exactly as it is.
+        if !matches!(command, LinkCommand::Save) {
+            run.cluster.run_until(run.cluster.now());
+        }
+
+        match command {
             LinkCommand::Save => {
-                let progress =
-                    run.branch_state.lesson(run.cluster.now()).map(LessonSession::progress);
-                return self.out.push(
-                    match run_file(&Share { standing: progress, ..here }, self.version) {
-                        Ok(text) => Message::Saved { text },
-                        Err(text) => Message::Notice { text },
-                    },
-                );
+                run.save_file(&self.state.workspace, view, self.version, &mut self.out)
             }
-            LinkCommand::Export(stored, files) => return self.export(stored, &files),
+            LinkCommand::Export(stored, files) => saving::export(stored, &files, &mut self.out),
             LinkCommand::Close => {
                 run.question = None;
-                return self.send_question();
+                self.send_question();
             }
             LinkCommand::Ask { asks, about } => {
                 let about = about.map(Str::from);
                 let question = Question { asks: sanitize(&asks), about, ..Question::default() };
-                Share { talk: Some(question), ..here }
+                let share = Share { view, talk: Some(question), ..run.share_at(&run.cluster) };
+                run.send_link(share, &mut self.out);
             }
             LinkCommand::Answer { says, by } => {
                 let log = run.cluster.log();
@@ -182,13 +191,11 @@ impl Host {
                     .question
                     .as_ref()
                     .map(|question| question.placed(log, Some(sanitize(&says))));
-                Share { talk: question, by: sanitize(&by), ..here }
+                let share =
+                    Share { view, talk: question, by: sanitize(&by), ..run.share_at(&run.cluster) };
+                run.send_link(share, &mut self.out);
             }
-        };
-        let share = crate::downloads::without_repositories(share);
-        let moment = Some(run.moment());
-        self.out.push(Message::LinkContents(crate::link_contents::list(&share, &run.cluster)));
-        self.out.push(Message::Share { fragment: share.to_link().unwrap_or_default(), moment });
+        }
     }
 
     /// Sends the question or answer to the page if it changed.
@@ -213,11 +220,13 @@ impl Host {
             self.compare(Some(with), wall);
             return self.send_question();
         }
+
         let (number, end) = (question.before.len() as u32 + 1, run.cluster.now());
         let with = run.past.live();
         let Some(seek) = run.seek_before(number) else { return };
         let then = run.just_before(number, seek.finish());
         let now = then.now();
+
         run.past.rename(with, t!("branch-name-with-answer"));
         run.show(then, VecDeque::new(), now);
         run.question.iter_mut().for_each(|question| question.with = Some(with));

@@ -46,10 +46,9 @@ impl RecentRequests {
         kept.or(self.preview.as_ref().filter(|_| id == PREVIEW_ID))
     }
 
-    /// Removes all traces. IDs aren't reused.
-    pub fn clear(&mut self) {
-        self.kept.clear();
-        self.preview = None;
+    /// Returns an empty list that doesn't reuse this one's IDs.
+    pub fn for_next_run(&self) -> RecentRequests {
+        RecentRequests { sent: self.sent, ..RecentRequests::default() }
     }
 
     fn next(&mut self) -> u32 {
@@ -65,14 +64,14 @@ impl CommandContext<'_> {
         let at = self.run.cluster.now();
         let trace = match self.run.cluster.ask(sender(&from), &url) {
             Ok(trace) => trace,
-            Err(why) => {
+            Err(reason) => {
                 self.out.push(Message::Trace(Box::new(protocol::Trace {
                     id: self.requests.next(),
                     at: feed::micros(at),
                     from,
                     url,
                     ok: false,
-                    result: why,
+                    result: reason,
                     body: String::new(),
                     took: 0,
                     hops: Vec::new(),
@@ -80,6 +79,7 @@ impl CommandContext<'_> {
                 return None;
             }
         };
+
         let views = &mut self.run.views;
         match sender(&from).split_once('/') {
             Some((namespace, pod)) => views.request(at, &api::Key::new(namespace, pod), &trace),
@@ -91,6 +91,7 @@ impl CommandContext<'_> {
                 views.request(at, &api::Key::new(namespace, pod), call);
             }
         });
+
         Some((self.send_trace(at, from, url, &trace), trace))
     }
 

@@ -8,11 +8,10 @@ mod view;
 use base::Duration;
 use drill::{ImageSetting, Options, Report, Runner, Source, Test, formats};
 use i18n::t;
-use protocol::{
-    Ask, EditorCommand, EditorMessage, EditorReply, Message, ResilienceCommand, ResilienceMessage,
-};
+use protocol::{EditorReply, Message, ResilienceCommand, ResilienceMessage};
 
-use crate::Host;
+use crate::run::Run;
+use crate::workspace::Workspace;
 
 /// Milliseconds of testing between time slices of the live cluster.
 const SLICE_MS: f64 = 24.0;
@@ -40,96 +39,98 @@ pub(crate) struct Resilience {
     updated_ms: f64,
 }
 
-impl Host {
-    pub(crate) fn resilience(&mut self, command: &ResilienceCommand) {
-        self.resilience.read_settings(&command.fields);
-        let front = self.run.as_ref().map(|run| self.workspace.front(run)).unwrap_or_default();
+impl Resilience {
+    /// Handles a button of the view.
+    pub fn handle(
+        &mut self,
+        command: &ResilienceCommand,
+        workspace: &mut Workspace,
+        run: Option<&Run>,
+        out: &mut Vec<Message>,
+    ) {
+        self.read_settings(&command.fields);
+        let front = run.map(|run| workspace.front(run)).unwrap_or_default();
         let file = Source { name: front.path, text: front.text, rendered: false };
 
-        let state = &mut self.resilience;
         match command.action.split_once(' ').unwrap_or((&command.action, "")) {
-            ("test-cluster", _) => self.test_cluster(),
-            ("again", _) if state.tests_cluster => self.test_cluster(),
+            ("test-cluster", _) => self.test_cluster(run),
+            ("again", _) if self.tests_cluster => self.test_cluster(run),
             // A finding's replay is another run, which doesn't have the tested file.
-            ("again", _) if !self.workspace.has_tabs() && state.source.is_some() => {
-                state.start(state.source.clone())
+            ("again", _) if !workspace.has_tabs() && self.source.is_some() => {
+                self.start(self.source.clone())
             }
-            ("test-file" | "again", _) => self.test_editor(file, front.folder),
+            ("test-file" | "again", _) => {
+                self.tests_cluster = false;
+                match front.folder {
+                    Some(folder) => {
+                        self.test_folder(&folder, workspace.render_folder(&file.name, run))
+                    }
+                    None => self.start(Some(file)),
+                }
+            }
             ("cancel", _) => {
-                state.update_report();
-                state.is_canceled = state.running.take().is_some();
+                self.update_report();
+                self.is_canceled = self.running.take().is_some();
             }
-            ("new", _) => (state.report, state.running, state.shows_settings) = (None, None, false),
-            ("settings", _) => state.shows_settings = !state.shows_settings,
+            ("new", _) => (self.report, self.running, self.shows_settings) = (None, None, false),
+            ("settings", _) => self.shows_settings = !self.shows_settings,
             ("select", number) => {
-                (state.selected, state.shows_settings) = (number.parse().unwrap_or(0), false)
+                self.selected = number.parse().unwrap_or(0);
+                self.shows_settings = false;
             }
             ("open-fix", _) => {
-                let message = state.open_fix(&file);
+                let message = self.open_fix(&file);
                 if let Some(Message::Resilience(ResilienceMessage::Edit(name, fixed))) = &message
-                    && let Some(run) = self
-                        .run
-                        .as_ref()
-                        .filter(|_| *name == file.name && self.workspace.has_tabs())
+                    && let Some(run) = run.filter(|_| *name == file.name && workspace.has_tabs())
                 {
-                    self.workspace.edit(name, &file.text, fixed.clone(), run);
+                    workspace.edit(name, &file.text, fixed.clone(), run);
                 }
-                self.out.extend(message);
+                out.extend(message);
             }
             ("download", _) => {
-                let html = state.results().map(|report| formats::html::document(report, ""));
-                self.out.extend(html.map(ResilienceMessage::Download).map(Message::Resilience));
+                let html = self.results().map(|report| formats::html::document(report, ""));
+                out.extend(html.map(ResilienceMessage::Download).map(Message::Resilience));
             }
             _ => {}
         }
-        self.out.push(self.resilience.view());
-    }
 
-    fn test_cluster(&mut self) {
-        self.resilience.tests_cluster = true;
-        self.resilience.start(self.run.as_ref().map(|run| export::source(&run.cluster)));
-    }
-
-    /// Tests the file in front, or what its folder renders to if it's in an opened one.
-    fn test_editor(&mut self, file: Source, folder: Option<String>) {
-        self.resilience.tests_cluster = false;
-        let Some(folder) = folder else { return self.resilience.start(Some(file)) };
-
-        let ask = Ask::RenderFolder { path: file.name };
-        let Message::Editor(EditorMessage {
-            answer: EditorReply::Rendered { yaml, status, .. },
-            ..
-        }) = self.answer(EditorCommand { number: 0, ask })
-        else {
-            unreachable!("the editor answers RenderFolder with Rendered");
-        };
-
-        let state = &mut self.resilience;
-        let name = format!("{folder}-rendered.yaml");
-        match yaml {
-            Some(text) => state.start(Some(Source { name, text, rendered: true })),
-            None => (state.running, state.report) = (None, Some(Err(status))),
-        }
+        out.push(self.view());
     }
 
     /// Runs the test for one time slice. Returns whether work remains.
-    pub(crate) fn advance_resilience_test(&mut self, clock: &dyn Fn() -> f64) -> bool {
-        let state = &mut self.resilience;
-        let Some((test, runner)) = state.running.as_deref_mut() else { return false };
+    pub fn advance(&mut self, clock: &dyn Fn() -> f64, out: &mut Vec<Message>) -> bool {
+        let Some((test, runner)) = self.running.as_deref_mut() else { return false };
         let begun = clock();
         while runner.step(test) && clock() - begun < SLICE_MS {}
+
         let is_done = test.is_done();
-        if is_done || begun - state.updated_ms >= UPDATE_MS {
-            state.update_report();
-            state.running.take_if(|_| is_done);
-            state.updated_ms = clock();
-            self.out.push(state.view());
+        if is_done || begun - self.updated_ms >= UPDATE_MS {
+            self.update_report();
+            self.running.take_if(|_| is_done);
+            self.updated_ms = clock();
+            out.push(self.view());
         }
         !is_done
     }
-}
 
-impl Resilience {
+    fn test_cluster(&mut self, run: Option<&Run>) {
+        self.tests_cluster = true;
+        self.start(run.map(|run| export::source(&run.cluster)));
+    }
+
+    /// Tests what an opened folder renders to.
+    fn test_folder(&mut self, folder: &str, rendered: EditorReply) {
+        let EditorReply::Rendered { yaml, status, .. } = rendered else {
+            unreachable!("a folder renders to `Rendered`");
+        };
+
+        let name = format!("{folder}-rendered.yaml");
+        match yaml {
+            Some(text) => self.start(Some(Source { name, text, rendered: true })),
+            None => (self.running, self.report) = (None, Some(Err(status))),
+        }
+    }
+
     fn start(&mut self, source: Option<Source>) {
         (self.is_canceled, self.shows_settings, self.selected) = (false, false, 0);
         self.options.cluster =

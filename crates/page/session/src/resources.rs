@@ -8,33 +8,42 @@ use cluster::Cluster;
 use protocol::{Message, ResourceQuery, ResourceTable};
 use viewmodel::{Column, TableSource};
 
-use crate::Host;
+use crate::run::Run;
 use crate::source::LOOK_BACK;
 
-/// The rows that the page asked for, and those that it last received.
-pub struct OpenTable {
-    query: ResourceQuery,
+/// The Resources table.
+#[derive(Default)]
+pub(crate) struct Resources {
+    /// The rows that the page asked for, while it shows the table.
+    query: Option<ResourceQuery>,
     sent: Option<ResourceTable>,
 }
 
-impl Host {
-    /// Opens, changes or closes the table.
-    pub(crate) fn query_resources(&mut self, query: Option<ResourceQuery>) {
-        self.resources = query.map(|query| OpenTable { query, sent: None });
-        if let (None, Some(run)) = (&self.resources, &mut self.run) {
+impl Resources {
+    /// Opens, changes or closes the table. Returns its rows, if it's open.
+    pub fn set_query(
+        &mut self,
+        query: Option<ResourceQuery>,
+        run: Option<&mut Run>,
+    ) -> Option<Message> {
+        *self = Resources { query, sent: None };
+
+        let run = run?;
+        if self.query.is_none() {
             run.views.close_resources();
         }
-        self.send_resources();
+        self.update(run)
     }
 
-    /// Sends the visible rows if they changed.
-    pub(crate) fn send_resources(&mut self) {
-        let (Some(open), Some(run)) = (&mut self.resources, &mut self.run) else { return };
-        let table = run.views.resources(&open.query, &ClusterTables(&run.cluster));
-        if open.sent.as_ref() != Some(&table) {
-            self.out.push(Message::Resources(Box::new(table.clone())));
-            open.sent = Some(table);
+    /// Returns the visible rows, if they have changed.
+    pub fn update(&mut self, run: &mut Run) -> Option<Message> {
+        let table = run.views.resources(self.query.as_ref()?, &ClusterTables(&run.cluster));
+        if self.sent.as_ref() == Some(&table) {
+            return None;
         }
+
+        self.sent = Some(table.clone());
+        Some(Message::Resources(Box::new(table)))
     }
 }
 

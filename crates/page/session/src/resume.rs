@@ -1,10 +1,8 @@
 //! Restores lesson progress after a run has been replayed.
 
 use base::Instant;
-use protocol::Start;
-use scenario::{LessonProgress, LessonSession, Share};
+use scenario::{LessonProgress, LessonSession};
 
-use crate::Host;
 use crate::run::Run;
 
 /// State to restore once the replay finishes.
@@ -46,24 +44,12 @@ impl Run {
             }
         }
     }
-}
 
-impl Host {
     /// Restores the pending state. Called when the replay reaches the opening time.
-    pub(crate) fn resume(&mut self) {
-        let Some(run) = &mut self.run else { return };
-        let PendingRestore { progress } = std::mem::take(&mut run.pending_restore);
-        if let Some((session, progress)) = run.branch_state.session.as_mut().zip(progress) {
+    pub(crate) fn restore_progress(&mut self) {
+        let PendingRestore { progress } = std::mem::take(&mut self.pending_restore);
+        if let Some((session, progress)) = self.branch_state.session.as_mut().zip(progress) {
             session.resume(&progress);
         }
-        self.request_refresh();
-    }
-
-    /// Restarts the lesson with the same variant and text.
-    pub(crate) fn restart_lesson(&mut self, wall: f64) {
-        let Some(run) = &self.run else { return };
-        let progress = Some(LessonProgress { help: run.help.clone(), ..LessonProgress::default() });
-        let start = Share { standing: progress, ..Share::new(run.kept().origin) }.to_fragment();
-        self.boot(&Start::Share(start), wall);
     }
 }

@@ -1,14 +1,12 @@
 //! A run: one simulated cluster with its history, branches, views and lesson.
 
 use std::collections::VecDeque;
-
-use base::BTreeMap;
-use i18n::t;
 use std::rc::Rc;
 
-use base::{Duration, Instant, Str};
+use base::{BTreeMap, Duration, Instant, Str};
 use cluster::{Cluster, Entry, read_log};
 use history::{BranchId, RunHistory};
+use i18n::t;
 use protocol::{Key, LogLine, Message, Moment, Start, Subscription, View, ViewFrame};
 use scenario::{
     Fragment, History, InputKind, LessonProgress, LessonSession, LinkError, Origin, Replayer,
@@ -292,6 +290,7 @@ impl Run {
             }
             return Ok(run);
         }
+
         run.fast_forward_to = end;
         run.question = QuestionThread::of(share, &log);
         run.replay = log.into();
@@ -300,6 +299,7 @@ impl Run {
         if let Some(Ok(shown)) = share.view.as_ref().map(show) {
             run.show = Some(shown);
         }
+
         run.begin(scenario, step, Instant::START + share.opened.unwrap_or_default());
         run.expect(PendingRestore { progress: share.standing.clone() });
         if !share.recording.is_empty() {
@@ -325,13 +325,16 @@ impl Run {
         cluster
             .apply_start(&scenario.manifests)
             .map_err(|error| t!("open-manifests-error", error))?;
+
         let feed = Feed::open(&mut cluster);
-        let (past, begun) = (RunHistory::new(&cluster, FIRST_BRANCH_NAME), cluster.now());
+        let past = RunHistory::new(&cluster, FIRST_BRANCH_NAME);
+        let begun = cluster.now();
         let (show, notice) = match scenario.view.as_ref().map(show) {
             Some(Ok(shown)) => (Some(shown), None),
             Some(Err(notice)) => (None, Some(notice)),
             None => (None, None),
         };
+
         Ok(Run {
             cluster,
             suspended: None,
@@ -453,15 +456,7 @@ impl Run {
         if !self.question.as_ref().is_some_and(QuestionThread::compares_next) {
             self.opening_link = None;
         }
-        // A restored step of a scene has recorded only its own actions.
-        if self.branch_state.actions.is_empty() || self.scene.is_some() {
-            self.branch_state.actions = actions::all(&self.cluster);
-        } else if self.futures.is_some() {
-            // A future that was replayed has only the actions from before its fork.
-            let known = self.branch_state.actions.last().map_or(0, |action| action.number);
-            let replayed = actions::all(&self.cluster).into_iter().filter(|it| it.number > known);
-            self.branch_state.actions.extend(replayed);
-        }
+        self.record_replayed_actions();
 
         let Some(replayer) = replayer.filter(|_| self.reports_replay) else { return Vec::new() };
         let verification = replayer.verify(&self.cluster);
@@ -482,6 +477,23 @@ impl Run {
         ]
     }
 
+    /// Records the actions among the commands that were replayed.
+    fn record_replayed_actions(&mut self) {
+        let recorded = &mut self.branch_state.actions;
+        // A restored step of a scene has recorded only its own actions, which come last.
+        if self.scene.is_some() {
+            recorded.clear();
+        }
+
+        // A future that was replayed has only the actions from before its fork. Any other run that
+        // has actions has only skipped time.
+        if recorded.is_empty() || self.futures.is_some() {
+            let known = recorded.last().map_or(0, |action| action.number);
+            let replayed = actions::all(&self.cluster).into_iter();
+            recorded.extend(replayed.filter(|action| action.number > known));
+        }
+    }
+
     /// Replays the remaining commands as they are written, and doesn't verify the result. This is
     /// for commands that come from the running version.
     pub fn skip_link_check(&mut self) {
@@ -491,10 +503,14 @@ impl Run {
     /// Runs the next simulator event or replayed command that is due by `until`. Returns false if
     /// there is none. A caller that stops earlier must call [`Cluster::finish_skipping`].
     pub fn step_before(&mut self, until: Instant) -> bool {
+        if self.futures.is_none() {
+            return self.run_next(until);
+        }
+
         // A command may have sent a request since the last event.
-        self.tally_requests();
+        self.count_requests();
         let has_stepped = self.run_next(until);
-        self.tally_requests();
+        self.count_requests();
         has_stepped
     }
 

@@ -3,11 +3,13 @@
 use base::{Duration, Instant};
 use i18n::t;
 use protocol::{Message, StoredFiles, TimeMessage};
-use scenario::{Fragment, Report, Share, parse_fragment};
+use scenario::{Fragment, LessonSession, Report, Share, ViewSpec, parse_fragment};
 
 use crate::feed::micros;
-use crate::run::StartError;
-use crate::{Host, actions, downloads, workspace};
+use crate::run::{Run, StartError};
+use crate::suspend_data::Package;
+use crate::workspace::{self, Workspace};
+use crate::{actions, downloads};
 
 /// Wall-clock milliseconds between reports that the clock has advanced.
 const REPORT_MS: f64 = 1_500.0;
@@ -24,79 +26,107 @@ pub(crate) struct SaveReports {
     has_warned: bool,
 }
 
-impl Host {
+impl SaveReports {
     /// Sends the live run as a link, or as a run file if it's too long for one.
-    pub(crate) fn keep(&mut self) {
-        let view = self.shown();
-        let Some(run) = &self.run else { return };
+    pub(crate) fn send_run(
+        &mut self,
+        run: &Run,
+        view: Option<ViewSpec>,
+        package: Option<&Package>,
+        version: &str,
+        out: &mut Vec<Message>,
+    ) {
         let share = Share { view, ..run.kept() };
         let last = run.replay.back().filter(|_| run.is_fast_forwarding());
         let last = last.or(run.live().log().last()).map(|entry| actions::describe(&entry.command));
+
         let link = share.to_link();
         let is_too_long =
             link.is_none() && downloads::without_repositories(share.clone()).to_link().is_none();
-        let Ok(fragment) = link.map_or_else(|| run_file(&share, self.version), Ok) else { return };
-        self.out.push(Message::Time(TimeMessage::Kept {
+        let Ok(fragment) = link.map_or_else(|| run_file(&share, version), Ok) else { return };
+
+        out.push(Message::Time(TimeMessage::Kept {
             fragment,
-            actions: self.classroom.package.as_ref().and_then(|package| package.actions(&share)),
+            actions: package.and_then(|package| package.actions(&share)),
             title: run.title.to_string(),
             detail: last.unwrap_or_default().chars().take(DETAIL_CHARS_MAX).collect(),
         }));
         if is_too_long {
-            self.warn_too_long();
+            self.warn_too_long(out);
         }
-    }
-
-    /// Sends a stored run and its drafts as a run file, without replaying it.
-    pub(crate) fn export(&mut self, stored: String, files: &StoredFiles) {
-        let file = match parse_fragment(&stored) {
-            _ if Report::is_saved(&stored) => Ok(stored),
-            // A link doesn't say which version computed its trace hash.
-            Ok(Fragment::Share(share)) => run_file(&share, "unknown"),
-            Ok(_) => Err(t!("open-file-incomplete").into()),
-            Err(error) => Err(t!("open-link-error", error)),
-        };
-
-        match file {
-            Ok(mut text) => {
-                let notice = workspace::add_drafts(&mut text, files);
-                self.out.extend(notice.map(|text| Message::Notice { text }));
-                self.out.push(Message::Saved { text });
-            }
-            Err(text) => self.out.push(Message::Notice { text }),
-        }
-    }
-
-    /// Tells the page that the run has changed since it last asked for it.
-    pub(crate) fn request_save(&mut self) {
-        self.out.push(Message::Time(TimeMessage::Elapsed { unsaved_until: None }));
     }
 
     /// Reports from time to time that the live clock has advanced.
-    pub(crate) fn report_elapsed(&mut self, wall: f64) {
-        let Some(run) = &self.run else { return };
+    pub(crate) fn report_elapsed(&mut self, run: &Run, wall: f64, out: &mut Vec<Message>) {
         let now = run.live().now();
-        let (reported_ms, reported) = *self.save_reports.last.get_or_insert((wall, now));
+        let (reported_ms, reported) = *self.last.get_or_insert((wall, now));
         if wall - reported_ms < REPORT_MS || now == reported {
             return;
         }
+
         let acted = run.live().log().last().map_or(Instant::START, |entry| entry.at);
         let is_idle = now - acted.max(run.fast_forward_to) > IDLE_MAX;
         // An idle run is reported ever more rarely, so that a forgotten tab stops writing.
         if !is_idle || micros(now).abs_diff(micros(reported)) > micros(now) / 100 {
-            self.save_reports.last = Some((wall, now));
+            self.last = Some((wall, now));
             let unsaved_until = is_idle.then(|| micros(now));
-            self.out.push(Message::Time(TimeMessage::Elapsed { unsaved_until }));
+            out.push(Message::Time(TimeMessage::Elapsed { unsaved_until }));
         }
         if now - Instant::START > Share::RUN_MAX {
-            self.warn_too_long();
+            self.warn_too_long(out);
         }
     }
 
-    fn warn_too_long(&mut self) {
-        if !std::mem::replace(&mut self.save_reports.has_warned, true) {
-            self.out.push(Message::Time(TimeMessage::TooLong));
+    fn warn_too_long(&mut self, out: &mut Vec<Message>) {
+        if !std::mem::replace(&mut self.has_warned, true) {
+            out.push(Message::Time(TimeMessage::TooLong));
         }
+    }
+}
+
+impl Run {
+    /// Sends the displayed moment and the workspace's drafts as a run file.
+    pub(crate) fn save_file(
+        &mut self,
+        workspace: &Workspace,
+        view: Option<ViewSpec>,
+        version: &str,
+        out: &mut Vec<Message>,
+    ) {
+        // The file gets the drafts, but the run's own log, and so its later links, must not.
+        let original = self.cluster.clone();
+        let notice = workspace.clone().save_all(self);
+        out.extend(notice.map(|text| Message::Notice { text }));
+
+        self.cluster.run_until(self.cluster.now());
+        let progress = self.branch_state.lesson(self.cluster.now()).map(LessonSession::progress);
+        let share = Share { view, standing: progress, ..self.share_at(&self.cluster) };
+        out.push(match run_file(&share, version) {
+            Ok(text) => Message::Saved { text },
+            Err(text) => Message::Notice { text },
+        });
+
+        self.cluster = original;
+    }
+}
+
+/// Sends a stored run and its drafts as a run file, without replaying it.
+pub(crate) fn export(stored: String, files: &StoredFiles, out: &mut Vec<Message>) {
+    let file = match parse_fragment(&stored) {
+        _ if Report::is_saved(&stored) => Ok(stored),
+        // A link doesn't say which version computed its trace hash.
+        Ok(Fragment::Share(share)) => run_file(&share, "unknown"),
+        Ok(_) => Err(t!("open-file-incomplete").into()),
+        Err(error) => Err(t!("open-link-error", error)),
+    };
+
+    match file {
+        Ok(mut text) => {
+            let notice = workspace::add_drafts(&mut text, files);
+            out.extend(notice.map(|text| Message::Notice { text }));
+            out.push(Message::Saved { text });
+        }
+        Err(text) => out.push(Message::Notice { text }),
     }
 }
 

@@ -82,16 +82,64 @@ impl Run {
     }
 }
 
+impl Lecture {
+    /// Updates the lecture's state for a run that is about to replace the current one. `views` are
+    /// the page's subscriptions.
+    pub(crate) fn enter(
+        &mut self,
+        run: &Run,
+        views: &mut Vec<Subscription>,
+        out: &mut Vec<Message>,
+    ) {
+        self.sent_status = SceneStatus::default();
+        if run.scene.is_none() {
+            return self.preloaded.clear();
+        }
+
+        if !self.is_outline_sent {
+            self.send_outline(out);
+        }
+
+        // The page is about to ask for the step's diagram. Don't make it wait for another frame.
+        if !views.is_empty() {
+            let diagram = run.show.clone().filter(|show| show.view != View::Cluster);
+            *views = [Subscription::new(View::Cluster, None)].into_iter().chain(diagram).collect();
+        }
+    }
+
+    fn send_outline(&mut self, out: &mut Vec<Message>) {
+        let Some(outline) = outlines() else {
+            return out.push(Message::Notice { text: t!("open-lecture-download").into() });
+        };
+
+        out.push(Message::Scene(SceneMessage::Outline(outline)));
+        self.is_outline_sent = true;
+    }
+
+    /// Returns the state of the open step, if it has changed.
+    pub(crate) fn update_status(&mut self, run: &Run) -> Option<Message> {
+        let player = run.scene.as_ref()?;
+
+        // Undo and a command in the past both start a branch.
+        let has_branched = run.past.live() != BranchId(0);
+        let is_improvised = player.status.is_improvised || has_branched;
+        let status = SceneStatus { is_improvised, ..player.status };
+
+        let has_changed = std::mem::replace(&mut self.sent_status, status) != status;
+        has_changed.then_some(Message::Scene(SceneMessage::Status(status)))
+    }
+}
+
 impl Host {
     /// Handles a command for the lecture.
     pub(crate) fn scene(&mut self, command: SceneCommand, wall: f64) {
         let address = match command {
-            SceneCommand::Outline => return self.send_lecture_outline(),
+            SceneCommand::Outline => return self.lecture.send_outline(&mut self.out),
             SceneCommand::Play(address) | SceneCommand::Restore(address) => address,
         };
 
-        let mut run = match self.take_preloaded(address).map_or_else(|| Run::of_scene(address), Ok)
-        {
+        let preloaded = self.lecture.take_preloaded(address);
+        let mut run = match preloaded.map_or_else(|| Run::of_scene(address), Ok) {
             Ok(run) => run,
             Err(reason) => return self.out.push(Message::Refused { reason }),
         };
@@ -99,46 +147,5 @@ impl Host {
             run.fast_forward_to = player.end;
         }
         self.replace_run(run, wall);
-    }
-
-    /// Updates the lecture's state for a run that is about to replace the current one.
-    pub(crate) fn enter_scene(&mut self, run: &Run) {
-        self.lecture.sent_status = SceneStatus::default();
-        if run.scene.is_none() {
-            return self.lecture.preloaded.clear();
-        }
-
-        if !self.lecture.is_outline_sent {
-            self.send_lecture_outline();
-        }
-
-        // The page is about to ask for the step's diagram. Don't make it wait for another frame.
-        if !self.views.is_empty() {
-            let diagram = run.show.clone().filter(|show| show.view != View::Cluster);
-            self.views =
-                [Subscription::new(View::Cluster, None)].into_iter().chain(diagram).collect();
-        }
-    }
-
-    fn send_lecture_outline(&mut self) {
-        let Some(outline) = outlines() else { return self.notice(t!("open-lecture-download")) };
-
-        self.out.push(Message::Scene(SceneMessage::Outline(outline)));
-        self.lecture.is_outline_sent = true;
-    }
-
-    /// Sends the state of the open step, if it has changed.
-    pub(crate) fn send_scene_status(&mut self) {
-        let Some(run) = &self.run else { return };
-        let Some(player) = &run.scene else { return };
-
-        // Undo and a command in the past both start a branch.
-        let has_branched = run.past.live() != BranchId(0);
-        let is_improvised = player.status.is_improvised || has_branched;
-        let status = SceneStatus { is_improvised, ..player.status };
-
-        if std::mem::replace(&mut self.lecture.sent_status, status) != status {
-            self.out.push(Message::Scene(SceneMessage::Status(status)));
-        }
     }
 }

@@ -32,13 +32,14 @@ fn record(
     seconds: f64,
     apply: &mut dyn FnMut(&ViewFrame),
 ) -> Result<View, String> {
-    let (mut host, mut wall_ms) = (Host::default(), 0.0);
+    let mut host = Host::default();
     host.handle(open, &|| 0.0, &|| 0.0);
+
     let mut shown = Subscription::new(view.unwrap_or(View::Cluster), None);
     for message in host.take() {
         match message {
             Message::Ready { show: Some(initial), .. }
-                if view.is_none_or(|it| it == initial.view) =>
+                if view.is_none_or(|view| view == initial.view) =>
             {
                 shown = initial;
             }
@@ -47,6 +48,8 @@ fn record(
         }
     }
     host.handle(Command::Subscribe(vec![shown.clone()]), &|| 0.0, &|| 0.0);
+
+    let mut wall_ms = 0.0;
     while wall_ms < seconds * 1e3 {
         // The host returns `Next::Now` until it has fast-forwarded to the opening time.
         if host.slice(&|| wall_ms) != Next::Now {

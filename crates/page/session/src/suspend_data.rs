@@ -1,16 +1,15 @@
 //! Saves and resumes the run of a SCORM package without the lesson file, which the package has.
 
 use base::Str;
-use i18n::t;
-use protocol::{Message, Start};
+use protocol::Start;
 use scenario::{Fragment, Origin, Share, parse_fragment};
 
-use crate::{Host, downloads};
+use crate::downloads;
 
 /// The SCORM package that the page runs in.
 pub(crate) struct Package {
     /// Starts the lesson from its beginning.
-    start: Start,
+    pub start: Start,
     /// The lesson file. `None` for a built-in lesson, which a link only names anyway.
     file: Option<Str>,
 }
@@ -33,25 +32,12 @@ impl Package {
         let file = self.file.as_ref()?;
         downloads::without_repositories(run.clone()).to_actions(file)
     }
-}
 
-impl Host {
-    /// Boots a cluster for the page, which may pass the result of [`Package::actions`] as a link.
-    pub(crate) fn open_or_resume(&mut self, start: &Start, wall: f64) {
-        let (package, actions) = match (&self.classroom.package, start) {
-            (Some(package), Start::Share(text)) if text.starts_with(Share::ACTIONS_PREFIX) => {
-                (package, text)
-            }
-            _ => return self.open_start(start, wall),
-        };
-
-        match package.file.as_ref().and_then(|file| Share::from_actions(actions, file)) {
-            Some(run) => self.open_start(&Start::Share(run.to_fragment()), wall),
-            None => {
-                self.open_start(&package.start.clone(), wall);
-                self.out.push(Message::Notice { text: t!("open-lms-work-mismatch").into() });
-            }
-        }
+    /// Returns the run that has the result of [`Package::actions`], unless they belong to another
+    /// lesson file.
+    pub fn resume(&self, actions: &str) -> Option<Start> {
+        let run = Share::from_actions(actions, self.file.as_ref()?)?;
+        Some(Start::Share(run.to_fragment()))
     }
 }
 

@@ -159,59 +159,87 @@ fn kind_of(word: &str) -> Option<&'static KindInfo> {
 
 /// Finds the object names and table cells in `text` that can become links.
 fn mentions(cluster: &Cluster, text: &str) -> Vec<Mention> {
-    let current = cluster.terminal_context().1;
-    let tried: Vec<&KindInfo> = TRIED.split_whitespace().filter_map(kind_of).collect();
-    let mut known: BTreeMap<(String, String), Option<Key>> = BTreeMap::new();
-    let (mut mentions, mut first, mut spread, mut left) =
-        (Vec::new(), Vec::new(), false, WORDS_MAX);
-    let mut columns = Vec::new();
-    let mut start = 0;
+    let current_namespace = cluster.terminal_context().1;
+    let common_kinds: Vec<&KindInfo> = TRIED.split_whitespace().filter_map(kind_of).collect();
+    let mut mentions = Vec::new();
+    let mut table = Table::default();
+    let mut words_left = WORDS_MAX;
+    let mut end = 0;
+
     for line in text.split_inclusive('\n') {
-        let is_head = line.split_whitespace().any(|word| word == "NAME" || word == "NAMESPACE");
-        if is_head {
-            spread = line.starts_with("NAMESPACE");
-            columns = columns_of(line);
-            let kinds = values::kinds_with(columns.iter().map(|(_, name)| *name));
-            first = kinds.into_iter().filter_map(kind_of).collect();
-            known.clear();
+        let start = end;
+        end += line.len();
+        if line.split_whitespace().any(|word| word == "NAME" || word == "NAMESPACE") {
+            table = Table::new(line);
+            continue;
         }
-        let namespace = match spread {
-            true => line.split_whitespace().next().unwrap_or(&current),
-            false => current.as_str(),
+
+        let namespace = match table.has_namespaces {
+            true => line.split_whitespace().next().unwrap_or(&current_namespace),
+            false => current_namespace.as_str(),
         };
-        for (at, word) in words(line) {
-            if is_head || left == 0 {
-                break;
-            }
-            left -= 1;
-            let kind = line[..at].strip_suffix('/').and_then(|before| {
-                kind_of(
-                    before
-                        .rsplit(|c: char| !c.is_ascii_lowercase() && c != '.')
-                        .next()
-                        .unwrap_or(""),
-                )
-            });
-            let find = || {
-                let kinds = kind.into_iter().chain(first.iter().chain(&tried).copied());
-                let kinds = kinds.take(if kind.is_some() { 1 } else { usize::MAX });
-                kinds.into_iter().find_map(|kind| key_of(cluster, kind, namespace, word))
-            };
-            let key = match kind {
-                Some(_) => find(),
-                None => known.entry((namespace.into(), word.into())).or_insert_with(find).clone(),
+        for (at, word) in words(line).take(words_left) {
+            words_left -= 1;
+            let key = match kind_before(&line[..at]) {
+                Some(kind) => key_of(cluster, kind, namespace, word),
+                None => table.find(cluster, &common_kinds, namespace, word),
             };
             if let Some(key) = key {
                 let (start, end) = ((start + at) as u32, (start + at + word.len()) as u32);
                 mentions.push(Mention { start, end, key, field: String::new() });
             }
         }
-        if !is_head && left > 0 {
-            cells(line, start, &columns, &mut mentions);
+
+        if words_left > 0 {
+            cells(line, start, &table.columns, &mut mentions);
         }
-        start += line.len();
     }
     mentions
+}
+
+/// The table that a line of output belongs to. Before the first header, it has no columns.
+#[derive(Default)]
+struct Table<'a> {
+    /// The offset and heading of each column.
+    columns: Vec<(usize, &'a str)>,
+    /// Whether each row starts with its namespace.
+    has_namespaces: bool,
+    /// The kinds whose tables have these columns.
+    kinds: Vec<&'static KindInfo>,
+    /// The results of [`Table::find`], by namespace and name.
+    found: BTreeMap<(String, String), Option<Key>>,
+}
+
+impl Table<'_> {
+    fn new(header: &str) -> Table<'_> {
+        let columns = columns_of(header);
+        let kinds = values::kinds_with(columns.iter().map(|(_, name)| *name));
+        Table {
+            kinds: kinds.into_iter().filter_map(kind_of).collect(),
+            columns,
+            has_namespaces: header.starts_with("NAMESPACE"),
+            found: BTreeMap::new(),
+        }
+    }
+
+    /// Looks for an object by name, among the table's kinds and then among `other_kinds`.
+    fn find(
+        &mut self,
+        cluster: &Cluster,
+        other_kinds: &[&'static KindInfo],
+        namespace: &str,
+        name: &str,
+    ) -> Option<Key> {
+        let mut kinds = self.kinds.iter().chain(other_kinds);
+        let search = || kinds.find_map(|kind| key_of(cluster, kind, namespace, name));
+        self.found.entry((namespace.into(), name.into())).or_insert_with(search).clone()
+    }
+}
+
+/// Returns the kind at the end of a text such as `deployment.apps/`.
+fn kind_before(text: &str) -> Option<&'static KindInfo> {
+    let text = text.strip_suffix('/')?;
+    kind_of(text.rsplit(|c: char| !c.is_ascii_lowercase() && c != '.').next().unwrap_or(""))
 }
 
 /// Returns the offset and heading of each column in a table's header line.

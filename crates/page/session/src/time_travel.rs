@@ -11,16 +11,18 @@ use base::{Duration, Instant};
 use cluster::{Cluster, Command as Input};
 use history::BranchId;
 use i18n::t;
-use protocol::{Clock, Command, Message, TimeCommand};
+use protocol::{Clock, Command, Message, TimeCommand, TimeMessage};
 use viewmodel::reference;
 
 use crate::Host;
 use crate::actions::{UserAction, describe};
 use crate::feed::instant;
-use crate::history_view::{HistoryView, Purpose, SeekTask};
+use crate::history_view::{HistoryView, SeekPurpose, SeekTask};
 use crate::host::input;
 use crate::milestones;
+use crate::run::Run;
 use crate::sliced_seek::SlicedSeek;
+use crate::timer_lookahead::{TimerLookahead, TimerSearch};
 
 /// How much virtual time a read-only command may take in a historical view.
 const ASK_MAX: Duration = Duration::secs(5);
@@ -29,11 +31,13 @@ impl Host {
     /// Handles a time travel command.
     pub(crate) fn time(&mut self, command: TimeCommand, wall: f64) {
         // Returning to the present cancels a slow undo.
-        let task = self.history_view.as_ref().and_then(|history_view| history_view.task.as_ref());
+        let task =
+            self.state.history_view.as_ref().and_then(|history_view| history_view.task.as_ref());
         let cancels = command == TimeCommand::Now && task.is_some_and(|task| task.is_slow(wall));
         if command != TimeCommand::Keep && !cancels {
             self.end_undo(wall);
         }
+
         match command {
             TimeCommand::Go { branch, at } => self.seek_to(branch.map(BranchId), instant(at), wall),
             TimeCommand::Walk(by) => {
@@ -45,7 +49,14 @@ impl Host {
                 self.compare(with.map(BranchId), wall);
             }
             TimeCommand::Futures(command) => self.futures(command, wall),
-            TimeCommand::Who { key, value } => self.explain_value(key, &value),
+            TimeCommand::Who { key, value } => {
+                let Some(run) = &self.run else { return };
+                let yaml = self.state.inspection.as_ref().map_or("", |seen| seen.yaml.as_str());
+                match run.explain_value(self.shown_branch(), key, &value, yaml) {
+                    Ok(written) => self.out.push(Message::Time(TimeMessage::Written(written))),
+                    Err(reason) => self.notice(&reason),
+                }
+            }
             TimeCommand::TimeRange(range) => {
                 self.show_time_range(range.map(|(from, to)| instant(from)..instant(to)), wall);
             }
@@ -75,16 +86,21 @@ impl Host {
     /// Returns the displayed branch.
     pub(crate) fn shown_branch(&self) -> BranchId {
         let live = self.run.as_ref().map_or(BranchId(0), |run| run.past.live());
-        self.history_view.as_ref().map_or(live, |history_view| history_view.of)
+        self.state.history_view.as_ref().map_or(live, |history_view| history_view.of)
     }
 
     /// Returns to the present, and restarts the clock if it was running.
     pub(crate) fn return_to_present(&mut self, wall: f64) {
-        let (Some(run), Some(history_view)) = (&mut self.run, self.history_view.take()) else {
+        let (Some(run), Some(history_view)) = (&mut self.run, self.state.history_view.take())
+        else {
             return;
         };
         run.back();
-        self.playback.play(history_view.played || self.playback.playing(), wall, run.cluster.now());
+        self.state.playback.play(
+            history_view.played || self.state.playback.playing(),
+            wall,
+            run.cluster.now(),
+        );
         self.compare(None, wall);
         self.send_history_view();
         self.request_refresh();
@@ -92,11 +108,11 @@ impl Host {
 
     /// Handles playback reaching the end of the displayed branch.
     pub(crate) fn caught_up(&mut self, wall: f64) {
-        let (Some(run), Some(history_view)) = (&self.run, &self.history_view) else { return };
+        let (Some(run), Some(history_view)) = (&self.run, &self.state.history_view) else { return };
         if history_view.of == run.past.live() {
             return self.return_to_present(wall);
         }
-        self.playback.play(false, wall, run.cluster.now());
+        self.state.playback.play(false, wall, run.cluster.now());
         self.request_refresh();
     }
 
@@ -104,9 +120,10 @@ impl Host {
     /// object count.
     pub(crate) fn go_to_event(&mut self, back: bool, about: Option<&str>, wall: f64) {
         let Some(run) = &self.run else { return };
-        if !back && self.history_view.is_none() {
+        if !back && self.state.history_view.is_none() {
             return self.clock(Clock::Step, wall);
         }
+
         let Some((of, now)) = self.seek_target() else { return };
         let Some(newest) = run.newest(of) else { return };
         let about = about.and_then(reference);
@@ -121,6 +138,7 @@ impl Host {
                 false => times.take_while(|at| *at > now).last().or(Some(newest.now())),
             }
         };
+
         match to.filter(|at| *at >= run.begun) {
             Some(at) => self.seek_to(Some(of), at, wall),
             None => self.notice(t!("notice-no-earlier-change")),
@@ -136,7 +154,10 @@ impl Host {
             self.return_to_present(wall);
             return false;
         };
-        let (Some(run), Some(history_view)) = (&self.run, &self.history_view) else { return false };
+
+        let (Some(run), Some(history_view)) = (&self.run, &self.state.history_view) else {
+            return false;
+        };
         let (kept, of) = (run.cluster.clone(), history_view.of);
         if !matches!(input, Input::Fault(_)) {
             let (message_count, actions) = (self.out.len(), run.branch_state.actions.len());
@@ -163,10 +184,12 @@ impl Host {
         while !context.run.running_commands.is_empty() && context.run.cluster.step_before(until) {
             context.printed();
         }
+
         // Interrupt commands such as watches, which would never exit while the clock is paused.
         let waiting: Vec<usize> = context.run.running_commands.keys().copied().collect();
         waiting.into_iter().for_each(|id| context.run.cluster.command(Input::Interrupt(id)));
         context.printed();
+
         let (revision, number) = (before.server().revision(), before.log().len() as u32 + 1);
         let mut fresh = context.run.cluster.server().writes().take_while(|w| w.revision > revision);
         // Drafts that the command needs come before it in the log.
@@ -193,13 +216,15 @@ impl Host {
     /// `ended`.
     pub(crate) fn announce_branch_change(&mut self, ended: Vec<u32>, wall: f64) {
         self.close_futures();
-        let played = self.history_view.take().is_some_and(|history_view| history_view.played);
+        let played = self.state.history_view.take().is_some_and(|history_view| history_view.played);
         self.release_decision();
         let Some(run) = &self.run else { return };
-        self.playback.play(played || self.playback.playing(), wall, run.cluster.now());
+        self.state.playback.play(played || self.state.playback.playing(), wall, run.cluster.now());
+
         self.boots += 1;
         self.compare(None, wall);
-        (self.lesson, self.lesson_due, self.inspection) = (None, None, None);
+        (self.state.lesson, self.state.lesson_due, self.state.inspection) = (None, None, None);
+
         self.out.extend(ended.into_iter().map(crate::terminal::ended));
         if let Some(mut context) = self.context() {
             context.send_prompt();
@@ -214,6 +239,7 @@ impl Host {
         self.end_follow(wall);
         self.return_to_present(wall);
         let Some(run) = self.run.as_ref().filter(|run| !run.is_fast_forwarding()) else { return };
+
         let last = run.branch_state.actions.last().cloned();
         if last.as_ref().is_some_and(|action| !run.can_seek_before(action)) {
             return self.notice(t!("notice-action-out-of-reach"));
@@ -224,16 +250,18 @@ impl Host {
         }) else {
             return self.notice(t!("notice-nothing-to-undo"));
         };
-        let (of, to, played) = (run.past.live(), action.at, self.playback.playing());
-        self.playback.play(false, wall, run.cluster.now());
+
+        let (of, to, played) = (run.past.live(), action.at, self.state.playback.playing());
+        self.state.playback.play(false, wall, run.cluster.now());
         let task =
-            Some(SeekTask::new((of, to), Purpose::Undo(action), SlicedSeek::new(seek), wall));
-        self.history_view = Some(HistoryView { of, played, task });
+            Some(SeekTask::new((of, to), SeekPurpose::Undo(action), SlicedSeek::new(seek), wall));
+        self.state.history_view = Some(HistoryView { of, played, task });
     }
 
     /// Finishes an undo in progress before another command runs.
     fn end_undo(&mut self, wall: f64) {
-        let task = self.history_view.as_ref().and_then(|history_view| history_view.task.as_ref());
+        let task =
+            self.state.history_view.as_ref().and_then(|history_view| history_view.task.as_ref());
         if task.is_some_and(SeekTask::undoes) {
             self.finish_seek(wall);
         }
@@ -252,7 +280,35 @@ impl Host {
         self.notice(&t!("notice-undone", action));
     }
 
-    pub(crate) fn notice(&mut self, text: &str) {
-        self.out.push(Message::Notice { text: text.into() });
+    /// Starts searching for the next timer.
+    fn skip_to_timer(&mut self, wall: f64) {
+        self.end_follow(wall);
+        self.return_to_present(wall);
+        let Some(run) = self.run.as_ref().filter(|run| !run.is_fast_forwarding()) else { return };
+        self.state.timer_lookahead = Some(TimerLookahead::new(&run.cluster));
+    }
+
+    /// Continues the search for one time slice, and returns true while it is unfinished. On
+    /// success, the live cluster fast-forwards to the timer.
+    pub(crate) fn advance_timer_lookahead(&mut self, clock: &dyn Fn() -> f64) -> bool {
+        let (Some(run), Some(lookahead)) = (&mut self.run, &mut self.state.timer_lookahead) else {
+            return false;
+        };
+        match lookahead.advance(clock) {
+            TimerSearch::Unfinished => return true,
+            TimerSearch::Found(at) => run.fast_forward_to = at,
+            TimerSearch::NotFound => {
+                self.out.push(Message::Notice { text: t!("notice-no-timer").into() });
+            }
+        }
+
+        self.state.timer_lookahead = None;
+        self.state.playback.anchor(clock(), run.cluster.now());
+        false
+    }
+
+    /// Sends all branches and their timeline markers to the page.
+    pub(crate) fn send_branches(&mut self) {
+        self.out.extend(self.run.as_ref().map(Run::branches));
     }
 }

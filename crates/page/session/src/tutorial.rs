@@ -19,7 +19,6 @@ use protocol::{
     TutorialContents, TutorialMessage, TutorialProgress,
 };
 
-use crate::Host;
 use crate::course_files::CourseFiles;
 use crate::downloads::{class_address, opened_course};
 use crate::run::Run;
@@ -64,14 +63,22 @@ struct Reader {
     sent_chapter: Option<ChapterText>,
 }
 
-impl Host {
-    /// Handles a command from the tutorial's panel.
+impl Tutorial {
+    /// Handles a command from the tutorial's panel. The next [`Tutorial::update`] sends its result.
     #[inline(never)]
-    pub(crate) fn tutorial(&mut self, command: TutorialCommand) {
-        self.tutorial.revision = None;
-        match (command, &mut self.tutorial.reader) {
-            (TutorialCommand::Open(path), _) => self.open_markdown(&path),
-            (TutorialCommand::CopyLecture(title), _) => self.copy_lecture(&title),
+    pub(crate) fn handle(
+        &mut self,
+        command: TutorialCommand,
+        workspace: &mut Workspace,
+        run: Option<&Run>,
+        out: &mut Vec<Message>,
+    ) {
+        self.revision = None;
+        match (command, &mut self.reader) {
+            (TutorialCommand::Open(path), _) => self.open_markdown(&path, workspace, out),
+            (TutorialCommand::CopyLecture(title), _) => {
+                self.copy_lecture(&title, workspace, run, out)
+            }
             (TutorialCommand::Show(path), Some(reader)) => reader.show(path),
             (TutorialCommand::Finish, Some(reader)) => reader.finish_chapter(),
             (TutorialCommand::Ran(index), Some(reader)) => {
@@ -80,74 +87,81 @@ impl Host {
                     reader.progress.ran.push(block);
                 }
             }
-            (TutorialCommand::Leave, Some(_)) => self.close_tutorial(),
-            (TutorialCommand::StartCheck, Some(_)) => self.start_course_check(),
-            (TutorialCommand::CloseCheck, _) => self.close_course_check(),
+            (TutorialCommand::Leave, Some(_)) => self.close(workspace, out),
+            (TutorialCommand::StartCheck, Some(_)) => self.start_check(workspace, out),
+            (TutorialCommand::CloseCheck, _) => self.close_check(out),
             (_, None) => {}
         }
-
-        self.update_tutorial();
-        self.send_files();
     }
 
     /// Opens a tutorial for a new folder, and sends the page what has changed in the open one.
-    pub(crate) fn update_tutorial(&mut self) {
-        let revision = self.workspace.tree_revision();
-        let has_lost_folder = revision.is_none() && self.tutorial.reader.is_some();
-        if revision != self.tutorial.revision || has_lost_folder {
-            self.tutorial.revision = revision;
-            self.refresh_tutorial();
+    /// Returns a command for the host to execute, if a chapter waits to open in the lesson editor.
+    pub(crate) fn update(
+        &mut self,
+        workspace: &mut Workspace,
+        run: Option<&Run>,
+        out: &mut Vec<Message>,
+    ) -> Option<Command> {
+        let revision = workspace.tree_revision();
+        let has_lost_folder = revision.is_none() && self.reader.is_some();
+        if revision == self.revision && !has_lost_folder {
+            return None;
         }
+
+        self.revision = revision;
+        self.refresh(workspace, run, out)
     }
 
     #[inline(never)]
-    fn refresh_tutorial(&mut self) {
-        let folders = self.workspace.folder_names();
-        self.tutorial.known_folders.retain(|folder| folders.contains(folder));
-        let reader = self.tutorial.reader.as_ref();
+    fn refresh(
+        &mut self,
+        workspace: &mut Workspace,
+        run: Option<&Run>,
+        out: &mut Vec<Message>,
+    ) -> Option<Command> {
+        let folders = workspace.folder_names();
+        self.known_folders.retain(|folder| folders.contains(folder));
+        let reader = self.reader.as_ref();
         if reader.is_some_and(|reader| !folders.contains(&reader.progress.folder)) {
-            self.close_tutorial();
+            self.close(workspace, out);
         }
 
         for folder in folders {
-            if self.tutorial.known_folders.insert(folder.clone()) {
-                self.consider_folder(folder);
+            if self.known_folders.insert(folder.clone())
+                && let Some(run) = run
+            {
+                self.consider_folder(folder, workspace, run);
             }
         }
 
-        let (Some(reader), Some(run)) = (&mut self.tutorial.reader, &self.run) else { return };
-        let messages = reader.update(&mut self.workspace, run);
-        self.out.extend(messages.into_iter().map(Message::Tutorial));
+        let messages = self.reader.as_mut()?.update(workspace, run?);
+        out.extend(messages.into_iter().map(Message::Tutorial));
 
-        if std::mem::take(&mut self.tutorial.is_converting) {
-            self.waiting.push_back(Command::Author(AuthorCommand::Open(DraftSource::Chapter)));
-        }
+        let is_converting = std::mem::take(&mut self.is_converting);
+        is_converting.then_some(Command::Author(AuthorCommand::Open(DraftSource::Chapter)))
     }
 
     /// Resumes a folder's tutorial, or starts one if the folder is a course.
-    fn consider_folder(&mut self, folder: String) {
-        let Some(run) = &self.run else { return };
-        let source = self.workspace.folder_source(&folder);
+    fn consider_folder(&mut self, folder: String, workspace: &mut Workspace, run: &Run) {
+        let source = workspace.folder_source(&folder);
 
-        if let Some(stored) = self.workspace.tutorial_progress().filter(|old| old.folder == folder)
-        {
+        if let Some(stored) = workspace.tutorial_progress().filter(|old| old.folder == folder) {
             // A course's link leads to the course, even if the student closed it last time.
             if !stored.is_closed || source.is_some() {
                 let progress = TutorialProgress { is_closed: false, ..stored.clone() };
-                self.tutorial.reader = Some(Reader { progress, ..Reader::default() });
+                self.reader = Some(Reader { progress, ..Reader::default() });
             }
             return;
         }
 
         // Neither a `git clone` nor a second folder takes the user away from what they are doing.
-        let is_occupied = self.tutorial.reader.is_some()
-            || run.branch_state.session.is_some()
-            || run.editor.is_some();
+        let is_occupied =
+            self.reader.is_some() || run.branch_state.session.is_some() || run.editor.is_some();
         let opened = opened_course(run.live()).map(|course| &course.listing.address);
         let is_cloned = source.as_ref().is_some_and(|source| opened != Some(&source.address));
         if is_occupied
             || is_cloned
-            || !is_course(&CourseFiles::new(&self.workspace, &folder), source.is_some())
+            || !is_course(&CourseFiles::new(workspace, &folder), source.is_some())
         {
             return;
         }
@@ -155,34 +169,36 @@ impl Host {
         let chapter = source.and_then(|source| source.start).unwrap_or_default();
         let progress = TutorialProgress { folder, chapter, ..TutorialProgress::default() };
         let should_enter = !has_worked_in_terminal(run);
-        self.workspace.close_unedited(&progress.folder);
-        self.tutorial.reader = Some(Reader { progress, should_enter, ..Reader::default() });
+        workspace.close_unedited(&progress.folder);
+        self.reader = Some(Reader { progress, should_enter, ..Reader::default() });
     }
 
-    fn open_markdown(&mut self, path: &str) {
-        let folders = self.workspace.folder_names();
+    fn open_markdown(&mut self, path: &str, workspace: &mut Workspace, out: &mut Vec<Message>) {
+        let folders = workspace.folder_names();
         let place = folders.iter().find_map(|folder| {
             Some((folder.as_str(), path.strip_prefix(folder)?.strip_prefix('/')?))
         });
-        let Some((folder, chapter)) = place else { return self.notice(t!("tutorial-no-folder")) };
+        let Some((folder, chapter)) = place else {
+            return out.push(Message::Notice { text: t!("tutorial-no-folder").into() });
+        };
 
-        let stored = self.workspace.tutorial_progress().filter(|old| old.folder == folder);
+        let stored = workspace.tutorial_progress().filter(|old| old.folder == folder);
         let progress = TutorialProgress {
             folder: folder.into(),
             is_closed: false,
             ..stored.cloned().unwrap_or_default()
         };
 
-        self.close_tutorial();
-        self.workspace.close_unedited(folder);
-        self.tutorial.reader.insert(Reader { progress, ..Reader::default() }).show(chapter.into());
+        self.close(workspace, out);
+        workspace.close_unedited(folder);
+        self.reader.insert(Reader { progress, ..Reader::default() }).show(chapter.into());
     }
 
-    fn close_tutorial(&mut self) {
-        let Some(Reader { progress, .. }) = self.tutorial.reader.take() else { return };
-        self.tutorial.check = None;
-        self.workspace.set_tutorial_progress(&TutorialProgress { is_closed: true, ..progress });
-        self.out.push(Message::Tutorial(TutorialMessage::Contents(None)));
+    fn close(&mut self, workspace: &mut Workspace, out: &mut Vec<Message>) {
+        let Some(Reader { progress, .. }) = self.reader.take() else { return };
+        self.check = None;
+        workspace.set_tutorial_progress(&TutorialProgress { is_closed: true, ..progress });
+        out.push(Message::Tutorial(TutorialMessage::Contents(None)));
     }
 }
 

@@ -3,15 +3,15 @@
 
 use api::json::Json;
 use cluster::Cluster;
-use history::{CauseKind, FieldRef, Link, Observation, Replay, Step};
+use history::{BranchId, CauseKind, FieldRef, Link, Observation, Replay, Step};
 use i18n::t;
-use protocol::{Cause, Key, Message, TimeMessage, Value, Written};
+use protocol::{Cause, Key, Value, Written};
 use scenario::short;
 use viewmodel::{key_of, who};
 
-use crate::Host;
 use crate::actions::describe;
 use crate::feed::micros;
+use crate::run::Run;
 use crate::values;
 
 /// Maximum characters of a quoted value.
@@ -19,50 +19,23 @@ const VALUE_MAX: usize = 48;
 /// Maximum characters of a component's message.
 const MESSAGE_MAX: usize = 200;
 
-impl Host {
-    /// Explains which writes led to a value at the displayed time, and sends the result to the
-    /// page.
-    pub(crate) fn explain_value(&mut self, key: Key, value: &Value) {
-        let Some(run) = &self.run else { return };
-        // A `#` suffix distinguishes several rows of the same object.
-        let mut of = key.split('#').next().unwrap_or_default().to_owned();
-        let object = FieldRef::read(&run.cluster, &of, "").ok().and_then(
-            |FieldRef { kind, key, .. }| run.cluster.server().get(kind, &key.namespace, &key.name),
-        );
-        let field = match value {
-            Value::Field(field) => values::resolve_column(object.as_ref(), field),
-            Value::Line(line) => {
-                let yaml = self.inspection.as_ref().map_or("", |seen| seen.yaml.as_str());
-                values::of_line(yaml, *line as usize)
-            }
-            Value::Named(name) => {
-                let found = object.and_then(|object| values::named(&run.cluster, &object, name));
-                let Some((holder, field)) = found else {
-                    return self.notice(t!("provenance-computed"));
-                };
-                of = key_of(holder.info(), &api::Key::of(holder.meta()));
-                field
-            }
-        };
-        let links = FieldRef::read(&run.cluster, &of, &field)
-            .map(|place| run.past.why(&run.cluster, self.shown_branch(), &place));
-        let links = match links {
-            Ok(links) => links,
-            Err(error) => return self.notice(&t!("provenance-bad-reference", error)),
-        };
-        let Some(first) = links.first() else {
-            return self.notice(t!("provenance-unknown"));
-        };
-        let value = match &first.after {
-            None if field.is_empty() => t!("provenance-title-deleted", name = first.place.key.name),
-            Some(_) if field.is_empty() => {
-                t!("provenance-title-object", name = first.place.key.name)
-            }
-            Some(after) if is_whole(after) => t!("provenance-title-whole", field = field_of(first)),
-            after => {
-                t!("provenance-title-value", field = field_of(first), value = shown(after.as_ref()))
-            }
-        };
+impl Run {
+    /// Explains which writes led to a value at the displayed time of `branch`. `yaml` is the text
+    /// that the inspector shows. The error is a notice for the user.
+    pub(crate) fn explain_value(
+        &self,
+        branch: BranchId,
+        key: Key,
+        value: &Value,
+        yaml: &str,
+    ) -> Result<Written, String> {
+        let (holder, field) =
+            locate(&self.cluster, &key, value, yaml).ok_or(t!("provenance-computed"))?;
+        let place = FieldRef::read(&self.cluster, &holder, &field)
+            .map_err(|error| t!("provenance-bad-reference", error))?;
+        let links = self.past.why(&self.cluster, branch, &place);
+        let first = links.first().ok_or(t!("provenance-unknown"))?;
+
         // The last write to an object as a whole says nothing about a decision further on.
         let is_idle = field.is_empty()
             && first.evidence.is_none()
@@ -70,14 +43,46 @@ impl Host {
         let causes = links
             .iter()
             .skip(usize::from(is_idle))
-            .flat_map(|link| lines(&run.cluster, link))
+            .flat_map(|link| lines(&self.cluster, link))
             .collect();
+
         let replay = match links.last().and_then(|link| link.end.as_ref()).map(|end| end.replay) {
             Some(Replay::Confirmed) => t!("provenance-confirmed"),
             _ => "",
         };
-        let written = Written { key, value, causes, replay: replay.into() };
-        self.out.push(Message::Time(TimeMessage::Written(written)));
+        Ok(Written { key, value: title(first, &field), causes, replay: replay.into() })
+    }
+}
+
+/// Returns the key of the object that holds a value, and the path of its field. Returns `None` for
+/// a computed value, which no field holds.
+fn locate(cluster: &Cluster, key: &str, value: &Value, yaml: &str) -> Option<(String, String)> {
+    // A `#` suffix distinguishes several rows of the same object.
+    let key = key.split('#').next().unwrap_or_default();
+    let place = FieldRef::read(cluster, key, "").ok();
+    let object = place.and_then(|FieldRef { kind, key, .. }| {
+        cluster.server().get(kind, &key.namespace, &key.name)
+    });
+
+    Some(match value {
+        Value::Field(field) => (key.into(), values::resolve_column(object.as_ref(), field)),
+        Value::Line(line) => (key.into(), values::of_line(yaml, *line as usize)),
+        Value::Named(name) => {
+            let (holder, field) = values::named(cluster, &object?, name)?;
+            (key_of(holder.info(), &api::Key::of(holder.meta())), field)
+        }
+    })
+}
+
+/// Names the value that a causal chain starts from. An empty `field` stands for the whole object.
+fn title(first: &Link, field: &str) -> String {
+    match &first.after {
+        None if field.is_empty() => t!("provenance-title-deleted", name = first.place.key.name),
+        Some(_) if field.is_empty() => t!("provenance-title-object", name = first.place.key.name),
+        Some(after) if is_whole(after) => t!("provenance-title-whole", field = field_of(first)),
+        after => {
+            t!("provenance-title-value", field = field_of(first), value = shown(after.as_ref()))
+        }
     }
 }
 
@@ -89,6 +94,7 @@ fn lines(cluster: &Cluster, link: &Link) -> Vec<Cause> {
         let about = Some(key_of(link.place.kind, &link.place.key));
         rows.push(Cause { at: micros(at), text, said, about });
     };
+
     let change = describe_write(link);
     if let Some(Observation { by, reason, message }) = &link.evidence {
         if link.verb != "decide" && !link.place.path.steps().is_empty() {
@@ -110,6 +116,7 @@ fn lines(cluster: &Cluster, link: &Link) -> Vec<Cause> {
             add(link.at, link.explanation.clone(), String::new());
         }
     }
+
     let Some(end) = &link.end else { return rows };
     let text = match (end.act, link.evidence.is_some()) {
         (CauseKind::Command(_), false) => t!("provenance-cause-command", change),

@@ -14,6 +14,7 @@
 //! layers beside the run.
 
 mod commands;
+mod editor_requests;
 mod export;
 mod handover;
 mod lifecycle;

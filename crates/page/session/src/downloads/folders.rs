@@ -77,11 +77,13 @@ impl Host {
         let at = run.fast_forward_to.max(run.cluster.now());
         run.replay.extend(inputs.map(|command| Entry { at, command }));
 
-        self.workspace.mark_downloads_unstored();
+        self.state.workspace.mark_downloads_unstored();
         for (path, text) in folder.files {
-            self.workspace.add_downloaded_file(listing.resource(&path).unwrap_or_default(), text);
+            self.state
+                .workspace
+                .add_downloaded_file(listing.resource(&path).unwrap_or_default(), text);
         }
-        self.out.extend(self.workspace.take_unstored_files());
+        self.out.extend(self.state.workspace.take_unstored_files());
         Ok(())
     }
 }

@@ -113,8 +113,8 @@ impl Host {
         self.boot(&Start::Share(text), wall);
 
         // The page then saves the run, so that a reload needs no download.
-        self.workspace.mark_downloads_unstored();
-        self.out.extend(self.workspace.take_unstored_files());
+        self.state.workspace.mark_downloads_unstored();
+        self.out.extend(self.state.workspace.take_unstored_files());
         Ok(())
     }
 }

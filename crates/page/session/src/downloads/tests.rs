@@ -90,7 +90,7 @@ fn a_line_can_clone_a_repository_and_use_it() {
         "Cloning into 'course'...\nconfigmap/lab created\n"
     );
 
-    let source = student.page.host.workspace.folder_source("course").unwrap();
+    let source = student.page.host.state.workspace.folder_source("course").unwrap();
     assert_eq!(source.label, "github.com/acme/course · main at aaaaaaa");
     assert_contains(
         &student.run(&format!("cd; git clone {REPOSITORY}"), &mut network),
@@ -110,7 +110,7 @@ fn an_address_can_name_a_folder_or_a_chapter() {
         format!(r#"[{{"sha": "{commit}"}}]"#),
     );
     let student = Student::open(&format!("{REPOSITORY}/blob/a/b/README.md"), &mut network);
-    let workspace = &student.page.host.workspace;
+    let workspace = &student.page.host.state.workspace;
     assert_eq!(workspace.folder_names(), ["course"]);
     assert_eq!(workspace.folder_paths("course").len(), FILES.len());
     assert_eq!(workspace.folder_source("course").unwrap().start.as_deref(), Some("README.md"));
@@ -295,15 +295,15 @@ fn oversized_files_are_refused() {
 fn reading_stays_out_of_the_log_and_survives_an_offline_reload() {
     let (mut network, _) = github();
     let mut student = Student::open(REPOSITORY, &mut network);
-    let peek = |student: &Student| student.page.host.workspace.peek("course", "picture.png");
+    let peek = |student: &Student| student.page.host.state.workspace.peek("course", "picture.png");
     let request = |student: &mut Student, network: &mut Network| {
-        let revision = student.page.host.workspace.folders_revision();
-        student.page.host.workspace.request("course", &["picture.png".into()]);
+        let revision = student.page.host.state.workspace.folders_revision();
+        student.page.host.state.workspace.request("course", &["picture.png".into()]);
         student.settle(network);
-        assert_ne!(student.page.host.workspace.folders_revision(), revision);
+        assert_ne!(student.page.host.state.workspace.folders_revision(), revision);
     };
     assert_eq!(peek(&student), Fetched::Pending);
-    assert_eq!(student.page.host.workspace.peek("course", "none"), Fetched::Missing);
+    assert_eq!(student.page.host.state.workspace.peek("course", "none"), Fetched::Missing);
 
     let mut offline = Network::default();
     request(&mut student, &mut offline);
@@ -413,7 +413,7 @@ fn a_dropped_markdown_file_becomes_a_folder() {
     let text = format!("# Lab\n\n```yaml\n---\n{CONFIG_MAP}```\n");
     student.page.send(Command::Import { name: "Lab.md".into(), bytes: text.clone().into() });
     student.settle(&mut network);
-    assert_eq!(student.page.host.workspace.peek("lab", "Lab.md"), Fetched::Text(text));
+    assert_eq!(student.page.host.state.workspace.peek("lab", "Lab.md"), Fetched::Text(text));
 }
 
 #[test]
@@ -432,7 +432,7 @@ fn a_course_gets_the_cluster_that_it_describes() {
 
     for student in [by_address, by_drop] {
         assert_contains(&student.page.host.run().unwrap().scenario_text(), "nodes: 5");
-        assert_eq!(student.page.host.workspace.folder_names().len(), 1);
+        assert_eq!(student.page.host.state.workspace.folder_names().len(), 1);
     }
 }
 

@@ -5,31 +5,30 @@ use i18n::t;
 use protocol::{FutureSide, Message, TimeMessage};
 
 use super::{Futures, Side};
-use crate::Host;
 use crate::actions::describe;
 use crate::feed::micros;
 use crate::run::Run;
 
-impl Host {
-    /// Sends the state of the two futures, if it has changed.
-    pub(crate) fn send_futures(&mut self) {
-        let are_shown = self.shows_futures();
-        let Some(run) = &self.run else { return };
-        let state = run.futures.as_ref().filter(|_| are_shown).map(|futures| futures.state(run));
-
-        let Some(futures) = self.run.as_mut().and_then(|run| run.futures.as_mut()) else { return };
-        if futures.sent != state {
-            self.out.push(Message::Time(TimeMessage::Futures(state.clone().map(Box::new))));
-            futures.sent = state;
+impl Run {
+    /// Returns the state of the two futures, if it has changed. `are_shown` is false at a moment that
+    /// has only one.
+    pub(super) fn report_futures(&mut self, are_shown: bool) -> Option<Message> {
+        let futures = self.futures.as_ref()?;
+        let state = are_shown.then(|| futures.state(self));
+        if futures.sent == state {
+            return None;
         }
+
+        self.futures.as_mut()?.sent.clone_from(&state);
+        Some(Message::Time(TimeMessage::Futures(state.map(Box::new))))
     }
 }
 
 impl Futures {
     fn state(&self, run: &Run) -> protocol::Futures {
-        let own_outcomes = self.script.later_outcomes(&run.cluster, self.own_side.has_change);
+        let own_outcomes = self.shared_log.later_outcomes(&run.cluster, self.own_side.has_change);
         let other_outcomes =
-            self.script.later_outcomes(&self.other.cluster, self.other_side.has_change);
+            self.shared_log.later_outcomes(&self.other.cluster, self.other_side.has_change);
 
         let own = FutureSide {
             is_replaying: run.is_fast_forwarding(),
@@ -44,7 +43,7 @@ impl Futures {
 
         protocol::Futures {
             forked: micros(self.fork.now()),
-            change: self.script.change().map(|change| describe(&change.command)),
+            change: self.shared_log.change().map(|change| describe(&change.command)),
             is_scripted: self.step.is_some(),
             own_side: self.own_position,
             sides: if self.own_position == 0 { [own, other] } else { [other, own] },
@@ -52,13 +51,13 @@ impl Futures {
     }
 
     fn describe_side(&self, side: &Side, cluster: &Cluster) -> FutureSide {
-        let is_changed = side.has_change && self.script.change().is_some();
+        let is_changed = side.has_change && self.shared_log.change().is_some();
         let (title, is_on) = match &self.step {
             Some(step) => {
                 let future = if side.has_change { &step.changed } else { &step.unchanged };
                 (future.title.as_str(), side.has_change != step.removes)
             }
-            None if self.script.change().is_none() => (t!("futures-no-change"), false),
+            None if self.shared_log.change().is_none() => (t!("futures-no-change"), false),
             None if is_changed => (t!("futures-with-change"), true),
             None => (t!("futures-without-change"), false),
         };
@@ -66,8 +65,8 @@ impl Futures {
         FutureSide {
             title: title.into(),
             is_on,
-            requests: side.tally.since_fork(cluster),
-            seconds: side.tally.latest_seconds(cluster),
+            requests: side.requests.since_fork(cluster),
+            seconds: side.requests.latest_seconds(cluster),
             ..FutureSide::default()
         }
     }

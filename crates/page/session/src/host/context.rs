@@ -5,6 +5,7 @@ use i18n::t;
 use protocol::{Command, DecisionId, FROM, LessonCommand, LogLine, Message};
 use scenario::{Share, ViewSpec};
 
+use super::Frames;
 use crate::decisions::LINKED_VIEWS;
 use crate::requests::RecentRequests;
 use crate::run::{OutputTarget, Run};
@@ -39,7 +40,7 @@ pub(crate) struct CommandContext<'a> {
     pub(super) version: &'static str,
     pub(crate) run: &'a mut Run,
     pub(crate) out: &'a mut Vec<Message>,
-    pub(super) announced: &'a mut Vec<LogLine>,
+    pub(super) frames: &'a mut Frames,
     pub(crate) requests: &'a mut RecentRequests,
     pub(crate) workspace: &'a mut Workspace,
 }
@@ -65,9 +66,9 @@ impl CommandContext<'_> {
         self.run.cluster.command(input);
         let number = self.run.record_action(revision);
         if let Some(action) = self.run.branch_state.actions.last().filter(|_| number.is_some()) {
-            let (at, text) =
-                (feed::micros(action.at), t!("user-action-log-line", action = action.text()));
-            self.announced.push(LogLine { at, text, about: None, warning: false });
+            let at = feed::micros(action.at);
+            let text = t!("user-action-log-line", action = action.text());
+            self.frames.announce(LogLine { at, text, about: None, warning: false });
         }
         self.out.extend(number.map(|number| Message::Changed { line, number }));
     }
@@ -135,7 +136,7 @@ impl CommandContext<'_> {
     pub(super) fn fault(&mut self, fault: Fault) {
         let text = faults::describe(&fault);
         let at = feed::micros(self.run.cluster.now());
-        self.announced.push(LogLine { at, text, about: None, warning: true });
+        self.frames.announce(LogLine { at, text, about: None, warning: true });
         self.change(Input::Fault(fault), None);
     }
 
@@ -171,6 +172,7 @@ impl CommandContext<'_> {
     pub(super) fn lesson(&mut self, command: &LessonCommand) {
         let now = self.run.cluster.now();
         match command {
+            // These replace the run or set its clock, so the host handles them.
             LessonCommand::Start(_)
             | LessonCommand::Again
             | LessonCommand::Anew
@@ -200,6 +202,7 @@ impl CommandContext<'_> {
             }
             LessonCommand::Answer(option) => self.run.answer_quiz(*option as usize),
         }
+
         let state =
             self.run.branch_state.session.as_ref().map(|session| Box::new(session.state(now)));
         self.out.push(Message::Lesson(state));

@@ -1,12 +1,14 @@
-//! Sends the page what changed: frames, the lesson, the inspector and the Resources table.
+//! Sends the page what changed: frames, the lesson, the inspector, the files and the run to save.
 
-use protocol::{ClockState, Frame, Inspection, Message, Subscription};
+use history::RunHistory;
+use protocol::{ClockState, Frame, Inspection, Message, Subscription, TimeMessage};
 use scenario::ViewSpec;
 use viewmodel::{Facts as _, inspect};
 
 use super::Host;
 use crate::history_view::HistoryView;
 use crate::run::Run;
+use crate::second_cluster::SecondCluster;
 use crate::source::ClusterSource;
 use crate::{actions, comparison, feed};
 
@@ -16,10 +18,28 @@ pub(super) const REFRESH_MS: f64 = 120.0;
 const CLOCK_MS: f64 = 80.0;
 /// Minimum milliseconds before and between the frames of a run that is still opening.
 const OPENING_FRAME_MS: f64 = 250.0;
-/// After an update of a running large cluster, the next one waits this many times as long as that
-/// took, but at most `THROTTLE_MS_MAX`.
-const THROTTLE_FACTOR: f64 = 12.0;
-const THROTTLE_MS_MAX: f64 = 1_500.0;
+
+/// When the lesson and the inspector were last refreshed.
+#[derive(Default)]
+pub(super) struct LastRefresh {
+    wall_ms: f64,
+    /// The cluster's revision at that time.
+    revision: i64,
+}
+
+impl LastRefresh {
+    /// Makes the next refresh due at once, whether or not the cluster has changed.
+    const NEVER: LastRefresh = LastRefresh { wall_ms: f64::NEG_INFINITY, revision: -1 };
+
+    /// Returns whether a refresh is due, and if so, starts the next interval.
+    fn take_due(&mut self, wall: f64) -> bool {
+        let is_due = wall - self.wall_ms >= REFRESH_MS;
+        if is_due {
+            self.wall_ms = wall;
+        }
+        is_due
+    }
+}
 
 impl Host {
     /// Sends the updates that are due. An update's cost grows with the cluster, so in a large one
@@ -33,19 +53,18 @@ impl Host {
         }
 
         let is_throttled = is_running && is_large;
-        if is_throttled && !self.frame_needed && wall < self.throttled_until_ms {
+        if is_throttled && self.frames.is_throttled(wall) {
             return;
         }
-        if wall - self.refreshed_ms >= REFRESH_MS {
-            self.refreshed_ms = wall;
+
+        if self.last_refresh.take_due(wall) {
             self.refresh();
-            self.send_resources();
+            self.out.extend(self.run.as_mut().and_then(|run| self.resources.update(run)));
             self.send_files();
         }
         self.frame(wall);
         if is_throttled {
-            let now = clock();
-            self.throttled_until_ms = now + (THROTTLE_FACTOR * (now - wall)).min(THROTTLE_MS_MAX);
+            self.frames.throttle(wall, clock());
         }
     }
 
@@ -53,43 +72,45 @@ impl Host {
     fn send_opening_updates(&mut self, wall: f64) {
         // A step stays complete even if its checks were true only on the way, and rewinding needs
         // the lesson's earlier states.
-        if wall - self.refreshed_ms >= REFRESH_MS {
-            self.refreshed_ms = wall;
+        if self.last_refresh.take_due(wall) {
             self.refresh_lesson();
         }
 
         let Some(run) = &mut self.run else { return };
         run.skip_frame();
 
-        let is_due = run.opening_ms.min(wall - self.sent) >= OPENING_FRAME_MS;
-        if !is_due || self.in_flight || self.views.is_empty() {
+        let is_due = run.opening_ms.min(self.frames.ms_since_sent(wall)) >= OPENING_FRAME_MS;
+        if !is_due || self.frames.is_in_flight() || self.views.is_empty() {
             return;
         }
 
         let mut log = std::mem::take(&mut run.unsent_log);
-        log.append(&mut self.announced);
-        base::sort::by_key(&mut log, |line| line.at);
+        self.frames.merge_announced(&mut log);
         let frame = Frame {
-            seq: self.seq.wrapping_add(1),
+            seq: self.frames.next_seq(),
             at: feed::micros(run.cluster.now()),
-            clock: self.playback.state(),
+            clock: self.state.playback.state(),
             views: Vec::new(),
             log,
             requests: comparison::requests(&run.cluster),
             beside: Vec::new(),
             progress: run.progress(),
         };
-        self.send_frame(frame, wall);
+        self.out.push(self.frames.send(frame, wall));
     }
 
     /// Refreshes the lesson and the inspector if they may have changed.
     fn refresh(&mut self) {
         let Some(run) = &mut self.run else { return };
-        let (now, revision) = (run.cluster.now(), run.cluster.server().revision());
-        let changed = revision != self.refreshed_revision;
-        if self.following.is_none() && (changed || self.lesson_due.is_some_and(|at| at <= now)) {
+        let now = run.cluster.now();
+        let revision = run.cluster.server().revision();
+        let changed = revision != self.last_refresh.revision;
+        if self.state.following.is_none()
+            && (changed || self.state.lesson_due.is_some_and(|at| at <= now))
+        {
             self.refresh_lesson();
         }
+
         let Some(run) = &mut self.run else { return };
         if changed
             && let Some(key) = &run.inspected
@@ -106,12 +127,13 @@ impl Host {
                 seen.answer.help.splice(0..0, fixes);
             }
 
-            if self.inspection.as_ref() != Some(&seen) {
+            if self.state.inspection.as_ref() != Some(&seen) {
                 self.out.push(Message::Inspection(Box::new(seen.clone())));
-                self.inspection = Some(seen);
+                self.state.inspection = Some(seen);
             }
         }
-        self.refreshed_revision = revision;
+
+        self.last_refresh.revision = revision;
         if changed {
             self.send_differences();
         }
@@ -130,17 +152,18 @@ impl Host {
     }
 
     fn refresh_lesson(&mut self) {
-        let looked_at = self.history_view.as_ref().map(HistoryView::of);
+        let looked_at = self.state.history_view.as_ref().map(HistoryView::of);
         let Some(run) = &mut self.run else { return };
         let Some((mut state, due)) = run.lesson_state(looked_at) else { return };
         if looked_at.is_none() {
             self.forecast.annotate(&mut state, &run.cluster);
         }
-        self.lesson_due = due;
-        if self.lesson.as_ref() == Some(&state) {
+        self.state.lesson_due = due;
+        if self.state.lesson.as_ref() == Some(&state) {
             return;
         }
-        let step = self.lesson.as_ref().map(|lesson| lesson.at);
+
+        let step = self.state.lesson.as_ref().map(|lesson| lesson.at);
         self.out.push(Message::Lesson(Some(Box::new(state.clone()))));
         if looked_at.is_none() {
             run.branch_state.note_lesson(run.cluster.now());
@@ -148,12 +171,12 @@ impl Host {
                 self.send_branches();
             }
         }
-        self.lesson = Some(state);
+        self.state.lesson = Some(state);
     }
 
     /// Queues a frame, unless the previous one is unacknowledged or nothing changed.
     fn frame(&mut self, wall: f64) {
-        if self.in_flight || self.views.is_empty() || self.are_futures_out_of_step() {
+        if self.frames.is_in_flight() || self.views.is_empty() || self.are_futures_out_of_step() {
             return;
         }
         self.send_futures();
@@ -169,29 +192,123 @@ impl Host {
             // The page already has the log lines of replayed history.
             log.clear();
         }
+
         let at = feed::micros(run.cluster.now());
-        let clock = self.playback.state();
-        let clock = ClockState { playing: clock.playing && self.following.is_none(), ..clock };
-        log.append(&mut self.announced);
-        base::sort::by_key(&mut log, |line| line.at);
-        let (requests, progress) = (comparison::requests(&run.cluster), run.progress());
-        let comparison = self.replica_frame();
-        let quiet =
-            views.is_empty() && comparison.is_empty() && log.is_empty() && !self.frame_needed;
+        let clock = self.state.playback.state();
+        let clock =
+            ClockState { playing: clock.playing && self.state.following.is_none(), ..clock };
+        self.frames.merge_announced(&mut log);
+        let requests = comparison::requests(&run.cluster);
+        let progress = run.progress();
+        let beside =
+            self.second_cluster().map(|(second, past)| second.frame(past)).unwrap_or_default();
+
         // Throttle frames that only advance the clock.
-        if quiet && (!clock.playing || wall - self.sent < CLOCK_MS) {
+        let is_requested = self.frames.take_request();
+        let is_quiet = views.is_empty() && beside.is_empty() && log.is_empty() && !is_requested;
+        if is_quiet && (!clock.playing || self.frames.ms_since_sent(wall) < CLOCK_MS) {
             return;
         }
-        self.frame_needed = false;
-        let seq = self.seq.wrapping_add(1);
-        let frame = Frame { seq, at, clock, views, log, requests, beside: comparison, progress };
-        self.send_frame(frame, wall);
+
+        let seq = self.frames.next_seq();
+        let frame = Frame { seq, at, clock, views, log, requests, beside, progress };
+        self.out.push(self.frames.send(frame, wall));
     }
 
-    fn send_frame(&mut self, frame: Frame, wall: f64) {
-        self.sent = wall;
-        self.seq = frame.seq;
-        self.in_flight = true;
-        self.out.push(Message::Frame(Box::new(frame)));
+    /// Forces the next time slice to refresh the inspector and the lesson, and to send a frame.
+    pub(crate) fn request_refresh(&mut self) {
+        self.last_refresh = LastRefresh::NEVER;
+        self.frames.request();
+    }
+
+    /// Changes which diagrams the frames contain.
+    pub(super) fn subscribe(&mut self, views: Vec<Subscription>) {
+        if let Some(run) = &mut self.run {
+            // Follow changes the diagram itself.
+            if self.state.following.is_none() {
+                run.decisions.resubscribe(&mut run.views, &self.views, &views);
+            }
+            run.views.subscribe(&views);
+        }
+
+        self.views = views;
+        self.subscribe_second_cluster();
+        self.frames.request();
+    }
+
+    /// Switches the interface language and resends everything that contains text.
+    pub(super) fn set_translation(&mut self, catalogs: &str) {
+        i18n::set_translation(catalogs);
+        let Some(run) = &mut self.run else { return };
+
+        // A view that is reopened is sent in full.
+        run.views.subscribe(&[]);
+        run.views.subscribe(&self.views);
+        run.views.retranslate_problems();
+        if let Some((second, _)) = self.second_cluster() {
+            second.views.subscribe(&[]);
+        }
+        self.subscribe_second_cluster();
+
+        self.state.inspection = None;
+        self.state.lesson = None;
+        self.send_branches();
+        self.send_history_view();
+        self.send_question();
+        self.invalidate_draft();
+        self.request_refresh();
+    }
+
+    /// Returns the second cluster, if there is one, and the checkpoints of its branch.
+    fn second_cluster(&mut self) -> Option<(&mut SecondCluster, &RunHistory)> {
+        let run = self.run.as_mut()?;
+        let compared = self.state.comparison.as_mut().map(|comparison| &mut comparison.second);
+        let second = compared.or(run.futures.as_mut().map(|futures| &mut futures.other))?;
+        Some((second, &run.past))
+    }
+
+    /// Switches the second diagram to the displayed view.
+    fn subscribe_second_cluster(&mut self) {
+        let views = self.visible_views();
+        if let Some((second, _)) = self.second_cluster() {
+            second.views.subscribe(&views);
+        }
+    }
+
+    /// Sends what has changed in the file tree.
+    pub(crate) fn send_files(&mut self) {
+        let workspace = &mut self.state.workspace;
+        let Some(run) = self.run.as_ref().filter(|run| workspace.is_ready(run)) else { return };
+        self.out.extend(workspace.update_view(run, self.state.lesson.as_ref()));
+
+        let Some(change) = workspace.take_editor_change(run) else { return };
+        // A draft may have moved to the log, so store that before the draft is forgotten.
+        if change.has_log_changed {
+            self.keep();
+        }
+        self.out.push(change.message);
+    }
+
+    /// Sends what has changed in the tutorial.
+    pub(super) fn update_tutorial(&mut self) {
+        let run = self.run.as_ref();
+        self.waiting.extend(self.state.tutorial.update(
+            &mut self.state.workspace,
+            run,
+            &mut self.out,
+        ));
+    }
+
+    /// Sends the live run for the page to store.
+    pub(crate) fn keep(&mut self) {
+        let Some(run) = &self.run else { return };
+        let view = self.shown();
+        let package = self.classroom.package.as_ref();
+        self.state.save_reports.send_run(run, view, package, self.version, &mut self.out);
+    }
+
+    /// Tells the page that the run has changed since it last asked for it.
+    pub(crate) fn request_save(&mut self) {
+        self.out.push(Message::Time(TimeMessage::Elapsed { unsaved_until: None }));
     }
 }

@@ -5,37 +5,30 @@ use base::{BTreeSet, Str};
 use cluster::{Cluster, Command as Input};
 use helm::Files;
 use i18n::t;
-use protocol::{DraftFile, DraftView};
+use protocol::{DraftFile, DraftView, Message};
 use scenario::credentials::is_credential_file;
 
-use crate::Host;
+use super::LessonEditor;
 use crate::workspace::{Workspace, list_paths};
 
 /// The most files that the editor lists.
 const FILES_MAX: usize = 500;
 
-impl Host {
-    /// Adds a file to those that the lesson starts with, or removes it.
-    pub(super) fn include_file(&mut self, path: &str, is_included: bool) -> Result<(), String> {
-        let text = self.run.as_ref().and_then(|run| self.workspace.read(path, run));
-        let Some(editor) = self.editor() else { return Ok(()) };
-
-        editor.remember();
-        if !is_included {
-            editor.draft.remove_starter_file(path);
-        } else if !text.is_some_and(|text| editor.draft.add_starter_file(path, &text)) {
-            editor.undo.pop();
+impl LessonEditor {
+    /// Adds a file to those that the lesson starts with. `text` is `None` if it can't be read.
+    pub(super) fn include_file(&mut self, path: &str, text: Option<&str>) -> Result<(), String> {
+        self.remember();
+        if !text.is_some_and(|text| self.draft.add_starter_file(path, text)) {
+            self.undo.pop();
             return Err(left_out_message(&[path]));
         }
         Ok(())
     }
+}
 
-    /// Names the files that a lesson can't hold, if there are any.
-    pub(super) fn report_left_out(&mut self, paths: &[String]) {
-        if !paths.is_empty() {
-            self.notice(&left_out_message(paths));
-        }
-    }
+/// Returns the notice that names the files that a lesson can't hold, if there are any.
+pub(super) fn left_out_notice(paths: &[String]) -> Option<Message> {
+    (!paths.is_empty()).then(|| Message::Notice { text: left_out_message(paths) })
 }
 
 fn left_out_message(paths: &[impl AsRef<str>]) -> String {

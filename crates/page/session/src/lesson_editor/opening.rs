@@ -23,7 +23,7 @@ impl Host {
             DraftSource::Cluster => {
                 let mut draft = Draft::new(&run.scenario_text());
                 left_out = draft.start_from(run.live());
-                files::remove_credentials(&mut draft, &self.workspace);
+                files::remove_credentials(&mut draft, &self.state.workspace);
                 draft.insert_step(0);
                 draft
             }
@@ -33,14 +33,16 @@ impl Host {
                     manifest::read_text(bytes).map_err(|error| t!("open-file-error", error))?;
                 Draft::open(&text).map_err(|error| t!("open-file-error", error))?
             }
-            DraftSource::Chapter => match self.chapter_as_draft() {
-                Some(converted) => {
-                    let draft;
-                    (draft, left_out) = converted?;
-                    draft
+            DraftSource::Chapter => {
+                match self.state.tutorial.chapter_as_draft(&mut self.state.workspace, run) {
+                    Some(converted) => {
+                        let draft;
+                        (draft, left_out) = converted?;
+                        draft
+                    }
+                    None => return Ok(()),
                 }
-                None => return Ok(()),
-            },
+            }
         };
 
         // If the lesson's cluster doesn't start, the editor is the place to fix that.
@@ -55,7 +57,7 @@ impl Host {
         let mut run = started.unwrap_or_else(Run::default_cluster);
         run.editor = Some(editor);
         self.replace_run(run, wall);
-        self.report_left_out(&left_out);
+        self.out.extend(files::left_out_notice(&left_out));
         Ok(())
     }
 }

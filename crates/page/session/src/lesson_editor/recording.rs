@@ -6,7 +6,7 @@ use cluster::{Cluster, Command as Input};
 use scenario::TimelineEvent;
 
 use super::LessonEditor;
-use super::files::FolderReads;
+use super::files::{FolderReads, left_out_notice};
 use crate::Host;
 use crate::run::Run;
 use crate::workspace::Workspace;
@@ -92,8 +92,8 @@ impl Host {
         };
 
         // A file reaches the log only when a command needs it, and a step may end with editing.
-        self.workspace.write_shared_drafts(run);
-        editor.follow(run, &self.workspace);
+        self.state.workspace.write_shared_drafts(run);
+        editor.follow(run, &self.state.workspace);
 
         let mut left_out = Vec::new();
         let log_length = run.live().log().len();
@@ -109,7 +109,7 @@ impl Host {
             _ => {}
         }
         run.editor = Some(editor);
-        self.report_left_out(&left_out);
+        self.out.extend(left_out_notice(&left_out));
     }
 }
 

@@ -61,7 +61,6 @@ fn as_written(object: &Object) -> Json {
         .annotations
         .get(LAST_APPLIED)
         .and_then(|text| Json::parse(text.as_bytes()).ok());
-    let mut json = object.to_json();
     // Commands such as `kubectl scale` change an object without updating the annotation.
     let is_current = object.meta().managed_fields.iter().all(|entry| {
         !entry.manager.starts_with("kubectl") || entry.manager == "kubectl-client-side-apply"
@@ -69,10 +68,13 @@ fn as_written(object: &Object) -> Json {
     if let Some(applied) = applied.filter(|_| is_current) {
         return applied;
     }
+
+    let mut json = object.to_json();
     json.remove("status");
     json.entry("metadata")
         .fields_mut()
         .retain(|(name, _)| ["name", "namespace", "labels"].contains(&&**name));
+
     let mut owners = object.meta().managed_fields.iter();
     let is_autoscaled =
         owners.any(|entry| entry.subresource == "scale" && !entry.manager.starts_with("kubectl"));

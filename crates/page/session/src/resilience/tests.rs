@@ -25,7 +25,7 @@ fn html(messages: &[Message]) -> String {
 /// Runs the test to its end, and returns the number of time slices.
 fn finish(host: &mut Host) -> u32 {
     let (wall, mut slices) = (Cell::new(0.0), 1);
-    while host.advance_resilience_test(&|| wall.replace(wall.get() + 1.0)) {
+    while host.resilience.advance(&|| wall.replace(wall.get() + 1.0), &mut host.out) {
         slices += 1;
     }
     slices

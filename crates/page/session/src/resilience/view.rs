@@ -152,9 +152,11 @@ impl Resilience {
             ("onSigterm", t!("resilience-on-sigterm")),
             ("dataDir", t!("resilience-data-dir")),
         ];
+
         let mut out =
             format!(r#"<table><thead><tr><th scope="col">{}"#, t!("resilience-container"));
         out.extend(fields.iter().map(|(_, label)| format!(r#"<th scope="col">{label}"#)));
+
         out.push_str("<tbody>");
         for row in &report.rows {
             for container in &row.containers {
@@ -165,10 +167,8 @@ impl Resilience {
                     let set = settings.find(|set| {
                         (&set.workload, &set.container, &*set.field) == (&row.id, container, field)
                     });
-                    let (name, value) = (
-                        escape(&format!("{} {container} {field}", row.id)),
-                        escape(set.map_or("", |set| &set.value)),
-                    );
+                    let name = escape(&format!("{} {container} {field}", row.id));
+                    let value = escape(set.map_or("", |set| &set.value));
                     let _ = write!(
                         out,
                         r#"<td><input type="text" name="{name}" value="{value}" aria-label="{title}, {label}">"#
@@ -176,6 +176,7 @@ impl Resilience {
                 }
             }
         }
+
         out + &format!("</table><p><small>{}</small></p>", t!("resilience-images-help"))
     }
 }

@@ -140,7 +140,7 @@ impl Host {
     fn set_skipping(&mut self, length: Option<Duration>, wall: f64) {
         let Some(run) = &self.run else { return };
         let times = length.map_or(1.0, |length| (length.as_secs_f64() / SKIP_SECS).ceil());
-        self.playback.set_speed(Speed::Times(times), wall, run.cluster.now());
+        self.state.playback.set_speed(Speed::Times(times), wall, run.cluster.now());
 
         let skipping = length.map(|length| length.as_micros().unsigned_abs());
         self.update_scene_status(|status| status.skipping = skipping);

@@ -67,7 +67,7 @@ fn check(name: &str) {
         let expected = (reports[step].trace, scene.log_before(step + 1).len());
         assert_eq!(state_at_end(&page, scene, step), expected, "{command:?}");
         assert!(!page.scene.is_improvised, "{command:?}");
-        assert_eq!(page.host.playback.state().speed, Speed::Times(1.0), "{command:?}");
+        assert_eq!(page.host.state.playback.state().speed, Speed::Times(1.0), "{command:?}");
     }
 }
 

@@ -5,10 +5,12 @@ use std::rc::Rc;
 use base::Instant;
 use cluster::{Command as Input, Entry, write_log};
 use grading::seat;
-use protocol::{ClassCommand, Command, LessonCommand, TimeCommand, TimeMessage};
+use i18n::t;
+use protocol::{ClassCommand, Command, LessonCommand, Message, TimeCommand, TimeMessage};
 use scenario::{Rehearsal, Scenario, catalog};
 
 use super::*;
+use crate::Host;
 use crate::tests::classroom::open_step;
 use crate::tests::page::{Page, VERSION};
 

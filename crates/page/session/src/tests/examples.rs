@@ -272,6 +272,7 @@ fn play(name: &str, text: &str, drawings: Option<&Path>, tally: &Mutex<Tally>) -
     let after = scenario::parse_span(head.get("after")).expect("`after` is a length of time");
     let (says, repair) = (head.get("says"), head.get("repair"));
     head.get("cause");
+
     let mut wrong = Vec::new();
     let mut page = Page::open(text);
     page.until(after);
@@ -287,11 +288,13 @@ fn play(name: &str, text: &str, drawings: Option<&Path>, tally: &Mutex<Tally>) -
         page.draw(dir, name);
         return wrong;
     }
+
     wrong.extend(page.check_pictures(name, tally));
     wrong.extend(layout_stability::stability_errors(page.view, &page.board));
     for (what, words) in unusual_names() {
         wrong.extend(layout_errors(what, page.view, &reworded(&page.board, &words)));
     }
+
     let scene = layout(page.view, &page.board, SIZES[0]);
     let links = scene.figures().filter_map(|figure| figure.run.as_deref());
     let is_help = |line: &&str| answer.help.iter().any(|help| help.line == **line);
@@ -301,6 +304,7 @@ fn play(name: &str, text: &str, drawings: Option<&Path>, tally: &Mutex<Tally>) -
             wrong.push(format!("{line} prints nothing"));
         }
     }
+
     for help in &answer.help {
         if asks(&help.line) {
             match page.run(&help.line) {
@@ -318,6 +322,7 @@ fn play(name: &str, text: &str, drawings: Option<&Path>, tally: &Mutex<Tally>) -
             }
         }
     }
+
     wrong.extend(page.repair(repair).err());
     let then = head.get("then");
     if !page.waits(REPAIRED_WITHIN, |page| fits(&page.answer().text, then)) {

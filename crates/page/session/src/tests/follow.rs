@@ -237,6 +237,7 @@ fn follows_a_request_from_dns_to_the_response() {
         page.follow(FollowCommand::End);
         story
     };
+
     let expected = [
         "requests http://web/",
         "resolves web to ",
@@ -248,6 +249,7 @@ fn follows_a_request_from_dns_to_the_response() {
     assert_eq!(story.stops[2].path, [from.clone(), "service/default/web".into()]);
     assert!(story.stops[3].path[1].starts_with("pod/default/web-"));
     assert_eq!(story.stops[4].path[1], from);
+
     let story =
         follow("http://nobody/", &["requests", "has no address for nobody", "no such host"]);
     assert!(story.stops[1..].iter().all(|stop| stop.tone == Tone::Failed));
@@ -290,6 +292,7 @@ fn the_clock_pauses_at_each_hop_and_resumes_without_losing_state() {
     page.pass(1_000.0);
     page.run("kubectl scale deployment client --replicas=2");
     page.pass(1_000.0);
+
     let (live, first) = (page.at(), page.changed[0]);
     page.follow(FollowCommand::Change(Some(first)));
     let stops = page.story.as_ref().unwrap().stops.clone();
@@ -300,6 +303,7 @@ fn the_clock_pauses_at_each_hop_and_resumes_without_losing_state() {
         assert_eq!((frame.at, frame.clock.playing), (stop.at, false), "hop {at}");
         assert!(frame.log.is_empty(), "what is repeated is not told again");
     }
+
     page.follow(FollowCommand::End);
     assert!(page.story.is_none());
     // Querying the displayed time runs one more time slice, so allow for a small advance.
@@ -308,6 +312,7 @@ fn the_clock_pauses_at_each_hop_and_resumes_without_losing_state() {
     let frame = page.frame.as_ref().unwrap();
     assert!(frame.clock.playing && frame.clock.speed == Speed::Times(4.0));
     assert!((3_500_000..=4_400_000).contains(&(page.at() - live)), "{}", page.at() - live);
+
     let mut other = Page::open();
     let run = |page: &Page| page.host.run().unwrap().cluster.trace_hash();
     let log = page.host.run().unwrap().cluster.log().to_vec();

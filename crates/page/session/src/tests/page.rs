@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use protocol::{
-    Branch, Command, Compared, FileMessage, Inspection, Item, Kind, LessonState, LogLine, Look,
-    Message, Moment, Op, Problem, Requests, Start, Subscription, TerminalCommand, TerminalMessage,
-    TimeMessage, Trace, View, Written,
+    Branch, Command, Compared, FileMessage, Frame, Inspection, Item, Kind, LessonState, LogLine,
+    Look, Message, Moment, Op, Problem, Requests, Start, Subscription, TerminalCommand,
+    TerminalMessage, TimeMessage, Trace, View, Written,
 };
 
 use crate::{CrashRecord, Host};
@@ -16,6 +16,7 @@ use crate::{CrashRecord, Host};
 pub(crate) const VERSION: &str = "1.0.0+test";
 
 /// A headless page that records the host's messages and acknowledges every frame.
+#[derive(Default)]
 pub(crate) struct Page {
     pub(crate) host: Host,
     pub(super) wall: Cell<f64>,
@@ -74,47 +75,7 @@ impl Page {
     }
 
     pub(crate) fn open_on(host: Host, start: Start) -> Page {
-        let mut page = Page {
-            host,
-            wall: Cell::new(0.0),
-            items: BTreeMap::new(),
-            terminal: String::new(),
-            code: None,
-            applied: Default::default(),
-            inspection: None,
-            trace: None,
-            lesson: None,
-            problems: Default::default(),
-            fragment: String::new(),
-            submission: String::new(),
-            moment: None,
-            question: None,
-            draft: None,
-            edited: String::new(),
-            files: Default::default(),
-            stored_files: Default::default(),
-            tutorial: Vec::new(),
-            fetches: Vec::new(),
-            saved: String::new(),
-            repeated: None,
-            differences: Vec::new(),
-            record: CrashRecord::default(),
-            refused: String::new(),
-            notice: String::new(),
-            at: 0,
-            pulses: 0,
-            look: None,
-            written: None,
-            compared: None,
-            futures: None,
-            ended: Vec::new(),
-            branches: Default::default(),
-            undo: Default::default(),
-            requests: Requests::default(),
-            log: Vec::new(),
-            progress: None,
-            scene: Default::default(),
-        };
+        let mut page = Page { host, ..Page::default() };
         page.send(Command::Boot { start });
         page.look_at(View::Deployment);
         page
@@ -135,36 +96,7 @@ impl Page {
     fn receive(&mut self) {
         for message in self.host.take() {
             match message {
-                Message::Frame(frame) => {
-                    (self.at, self.requests) = (frame.at, frame.requests);
-                    self.log.extend(frame.log);
-                    self.progress = frame.progress;
-                    for view in frame.views {
-                        let items = self.items.entry(view.view).or_default();
-                        if view.reset.is_some() {
-                            items.clear();
-                        }
-                        for op in view.ops {
-                            match op {
-                                Op::Upsert(item) => {
-                                    items.insert(item.key.clone(), *item);
-                                }
-                                Op::Remove(key) => {
-                                    items.remove(&key);
-                                }
-                                Op::Move { key, parent } => {
-                                    items.get_mut(&key).unwrap().parent = parent;
-                                }
-                                Op::Pulse(pulse) => {
-                                    assert!(pulse.path.len() > 1);
-                                    self.pulses += 1;
-                                }
-                            }
-                        }
-                    }
-                    let ack = Command::Ack { seq: frame.seq };
-                    self.host.handle(ack, &|| self.wall.get(), &|| 0.0);
-                }
+                Message::Frame(frame) => self.receive_frame(*frame),
                 Message::Terminal(TerminalMessage::Printed { id, text, code, .. }) => {
                     self.terminal.push_str(&text);
                     self.ended.extend(code.filter(|code| *code == 130).map(|_| id));
@@ -218,6 +150,39 @@ impl Page {
                 _ => {}
             }
         }
+    }
+
+    fn receive_frame(&mut self, frame: Frame) {
+        (self.at, self.requests) = (frame.at, frame.requests);
+        self.log.extend(frame.log);
+        self.progress = frame.progress;
+
+        for view in frame.views {
+            let items = self.items.entry(view.view).or_default();
+            if view.reset.is_some() {
+                items.clear();
+            }
+            for op in view.ops {
+                match op {
+                    Op::Upsert(item) => {
+                        items.insert(item.key.clone(), *item);
+                    }
+                    Op::Remove(key) => {
+                        items.remove(&key);
+                    }
+                    Op::Move { key, parent } => {
+                        items.get_mut(&key).unwrap().parent = parent;
+                    }
+                    Op::Pulse(pulse) => {
+                        assert!(pulse.path.len() > 1);
+                        self.pulses += 1;
+                    }
+                }
+            }
+        }
+
+        let ack = Command::Ack { seq: frame.seq };
+        self.host.handle(ack, &|| self.wall.get(), &|| 0.0);
     }
 
     /// Advances the wall clock by `ms` milliseconds, running time slices.

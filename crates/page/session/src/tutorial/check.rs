@@ -4,10 +4,9 @@ use course::Check;
 use i18n::t;
 use protocol::{CourseCheck, Message, TutorialMessage};
 
-use super::images;
-use crate::Host;
+use super::{Tutorial, images};
 use crate::course_files::CourseFiles;
-use crate::workspace::Fetched;
+use crate::workspace::{Fetched, Workspace};
 
 /// Milliseconds of checking between time slices of the live cluster.
 const SLICE_MS: f64 = 24.0;
@@ -20,44 +19,54 @@ pub(super) enum CheckJob {
     Playing(Box<Check>, Option<(u32, u32)>),
 }
 
-impl Host {
+impl Tutorial {
     /// Requests every file that a command could read.
-    pub(super) fn start_course_check(&mut self) {
-        let Some(reader) = &self.tutorial.reader else { return };
+    pub(super) fn start_check(&mut self, workspace: &mut Workspace, out: &mut Vec<Message>) {
+        let Some(reader) = &self.reader else { return };
         let folder = &reader.progress.folder;
-        let mut paths = self.workspace.folder_paths(folder);
+        let mut paths = workspace.folder_paths(folder);
         paths.retain(|path| images::media_type(path).is_none());
 
-        self.workspace.request(folder, &paths);
-        self.tutorial.check = Some(CheckJob::Downloading(paths));
-        self.send_course_check(CourseCheck::default());
+        workspace.request(folder, &paths);
+        self.check = Some(CheckJob::Downloading(paths));
+        send_state(out, CourseCheck::default());
     }
 
-    pub(super) fn close_course_check(&mut self) {
-        self.tutorial.check = None;
-        self.out.push(Message::Tutorial(TutorialMessage::Check(None)));
+    pub(super) fn close_check(&mut self, out: &mut Vec<Message>) {
+        self.check = None;
+        out.push(Message::Tutorial(TutorialMessage::Check(None)));
     }
 
     /// Works on the check for one time slice. Returns whether more work is ready.
-    pub(crate) fn advance_course_check(&mut self, clock: &dyn Fn() -> f64) -> bool {
-        let Some(job) = self.tutorial.check.take() else { return false };
-        self.tutorial.check = match job {
-            CheckJob::Downloading(paths) => self.await_course_files(paths),
-            CheckJob::Playing(check, reported) => self.play_course(check, reported, clock),
+    pub(crate) fn advance_check(
+        &mut self,
+        workspace: &Workspace,
+        clock: &dyn Fn() -> f64,
+        out: &mut Vec<Message>,
+    ) -> bool {
+        let Some(job) = self.check.take() else { return false };
+        self.check = match job {
+            CheckJob::Downloading(paths) => self.await_course_files(paths, workspace, out),
+            CheckJob::Playing(check, reported) => play_course(check, reported, clock, out),
         };
-        matches!(self.tutorial.check, Some(CheckJob::Playing(..)))
+        matches!(self.check, Some(CheckJob::Playing(..)))
     }
 
     #[inline(never)]
-    fn await_course_files(&mut self, mut paths: Vec<String>) -> Option<CheckJob> {
-        let folder = &self.tutorial.reader.as_ref()?.progress.folder;
+    fn await_course_files(
+        &self,
+        mut paths: Vec<String>,
+        workspace: &Workspace,
+        out: &mut Vec<Message>,
+    ) -> Option<CheckJob> {
+        let folder = &self.reader.as_ref()?.progress.folder;
         let mut error = None;
 
         // A result without some of the files would blame the course for a failed download.
         while let Some(path) = paths.last() {
-            match self.workspace.peek(folder, path) {
+            match workspace.peek(folder, path) {
                 Fetched::Pending => return Some(CheckJob::Downloading(paths)),
-                Fetched::Failed(reason) if !self.workspace.is_too_large(folder, path) => {
+                Fetched::Failed(reason) if !workspace.is_too_large(folder, path) => {
                     error = Some(t!("tutorial-check-download", path = path, reason));
                 }
                 Fetched::Text(_) | Fetched::Failed(_) | Fetched::Missing => {}
@@ -65,43 +74,40 @@ impl Host {
             paths.pop();
         }
 
-        let check =
-            error.map_or_else(|| Check::new(&CourseFiles::new(&self.workspace, folder)), Err);
+        let check = error.map_or_else(|| Check::new(&CourseFiles::new(workspace, folder)), Err);
         match check {
             Ok(check) => Some(CheckJob::Playing(Box::new(check), None)),
             Err(error) => {
-                self.send_course_check(CourseCheck {
-                    error: Some(error),
-                    ..CourseCheck::default()
-                });
+                send_state(out, CourseCheck { error: Some(error), ..CourseCheck::default() });
                 None
             }
         }
     }
+}
 
-    #[inline(never)]
-    fn play_course(
-        &mut self,
-        mut check: Box<Check>,
-        reported: Option<(u32, u32)>,
-        clock: &dyn Fn() -> f64,
-    ) -> Option<CheckJob> {
-        let start_ms = clock();
-        let mut is_running = check.step();
-        while is_running && clock() - start_ms < SLICE_MS {
-            is_running = check.step();
-        }
-
-        let progress = Some(check.progress());
-        if progress != reported || !is_running {
-            let reports = check.reports().to_vec();
-            let starter = (!is_running).then(|| check.starter());
-            self.send_course_check(CourseCheck { reports, progress, starter, error: None });
-        }
-        is_running.then_some(CheckJob::Playing(check, progress))
+/// Plays the chapters for one time slice. Returns the job, unless it has finished.
+#[inline(never)]
+fn play_course(
+    mut check: Box<Check>,
+    reported: Option<(u32, u32)>,
+    clock: &dyn Fn() -> f64,
+    out: &mut Vec<Message>,
+) -> Option<CheckJob> {
+    let start_ms = clock();
+    let mut is_running = check.step();
+    while is_running && clock() - start_ms < SLICE_MS {
+        is_running = check.step();
     }
 
-    fn send_course_check(&mut self, state: CourseCheck) {
-        self.out.push(Message::Tutorial(TutorialMessage::Check(Some(Box::new(state)))));
+    let progress = Some(check.progress());
+    if progress != reported || !is_running {
+        let reports = check.reports().to_vec();
+        let starter = (!is_running).then(|| check.starter());
+        send_state(out, CourseCheck { reports, progress, starter, error: None });
     }
+    is_running.then_some(CheckJob::Playing(check, progress))
+}
+
+fn send_state(out: &mut Vec<Message>, state: CourseCheck) {
+    out.push(Message::Tutorial(TutorialMessage::Check(Some(Box::new(state)))));
 }

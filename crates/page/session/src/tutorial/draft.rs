@@ -2,29 +2,31 @@
 
 use authoring::{ChapterSource, Draft};
 
-use super::images;
-use crate::Host;
+use super::{Tutorial, images};
 use crate::course_files::CourseFiles;
 use crate::folder::Folder;
-use crate::workspace::Fetched;
+use crate::run::Run;
+use crate::workspace::{Fetched, Workspace};
 
-impl Host {
+impl Tutorial {
     /// Returns the draft and the files that it can't hold, or `None` while they download. The reader
     /// asks again when they arrive.
-    pub(crate) fn chapter_as_draft(&mut self) -> Option<Result<(Draft, Vec<String>), String>> {
-        let progress = &self.tutorial.reader.as_ref()?.progress;
-        let run = self.run.as_ref()?;
-        let files = CourseFiles::with_edits(&self.workspace, &progress.folder, run);
+    pub(crate) fn chapter_as_draft(
+        &mut self,
+        workspace: &mut Workspace,
+        run: &Run,
+    ) -> Option<Result<(Draft, Vec<String>), String>> {
+        let progress = &self.reader.as_ref()?.progress;
+        let files = CourseFiles::with_edits(workspace, &progress.folder, run);
         let chapter = course::chapter(&progress.chapter, &files);
 
         let mut pending = authoring::needed_files(&chapter, &files.paths);
         pending.extend(images::paths(&chapter.nodes));
-        pending
-            .retain(|path| matches!(self.workspace.peek(&progress.folder, path), Fetched::Pending));
+        pending.retain(|path| matches!(workspace.peek(&progress.folder, path), Fetched::Pending));
         if !pending.is_empty() {
             drop(files);
-            self.workspace.request(&progress.folder, &pending);
-            self.tutorial.is_converting = true;
+            workspace.request(&progress.folder, &pending);
+            self.is_converting = true;
             return None;
         }
 
@@ -35,7 +37,7 @@ impl Host {
         }
 
         let image_url = |path: &str| images::data_url(path, &files);
-        let folder = self.workspace.folder_of(&format!("{}/", progress.folder));
+        let folder = workspace.folder_of(&format!("{}/", progress.folder));
         let unignored = folder.map(Folder::unignored_files);
         let is_ignored =
             |path: &str| unignored.as_ref().is_some_and(|files| !files.contains_key(path));

@@ -9,7 +9,6 @@ use cluster::Cluster;
 
 /// Returns the object and field behind a count. `text` distinguishes several counts of one object.
 pub fn of(cluster: &Cluster, object: &Object, text: &str) -> Option<(Object, String)> {
-    let list = |interest| cluster.server().list(&interest).map(|all| all.items).unwrap_or_default();
     let field = match object.info().kind {
         "Deployment" | "ReplicaSet" | "StatefulSet" => "status.readyReplicas".into(),
         "DaemonSet" => "status.currentNumberScheduled".into(),
@@ -19,28 +18,33 @@ pub fn of(cluster: &Cluster, object: &Object, text: &str) -> Option<(Object, Str
         "PersistentVolume" => "spec.capacity.storage".into(),
         "ResourceQuota" => used(object.get()?, text)?,
         "Pod" => request(object.get()?, text)?,
-        "Service" => {
-            let selector = format!("kubernetes.io/service-name={}", object.name());
-            let (namespace, labels) =
-                (object.namespace().clone(), Selector::parse(&selector).ok()?);
-            let slices =
-                list(WatchSpec { namespace, labels, ..WatchSpec::all(EndpointSlice::INFO) });
-            let written = |slice: &Object| slice.meta().resource_version.parse::<i64>().ok();
-            return Some((slices.into_iter().max_by_key(written)?, "endpoints".into()));
-        }
-        // A node's requested resources are a sum, so use the newest Pod that contributes to it.
-        "Node" => {
-            let adds = list(WatchSpec::all(Pod::INFO)).into_iter().filter_map(|pod_object| {
-                let pod =
-                    pod_object.get::<Pod>().filter(|pod| pod.spec.node_name == *object.name())?;
-                let ended = matches!(pod.status.phase.as_str(), "Succeeded" | "Failed");
-                request(pod, text).filter(|_| !ended).map(|field| (pod_object, field))
-            });
-            return adds.max_by_key(|(pod, _)| pod.meta().creation_timestamp);
-        }
+        "Service" => return newest_endpoints(cluster, object),
+        "Node" => return newest_request(cluster, object, text),
         _ => return None,
     };
     Some((object.clone(), field))
+}
+
+/// Returns the endpoints of the Service's EndpointSlice that was written last.
+fn newest_endpoints(cluster: &Cluster, service: &Object) -> Option<(Object, String)> {
+    let labels = Selector::parse(&format!("kubernetes.io/service-name={}", service.name())).ok()?;
+    let namespace = service.namespace().clone();
+    let spec = WatchSpec { namespace, labels, ..WatchSpec::all(EndpointSlice::INFO) };
+    let slices = cluster.server().list(&spec).ok()?.items;
+
+    let revision = |slice: &Object| slice.meta().resource_version.parse::<i64>().ok();
+    Some((slices.into_iter().max_by_key(revision)?, "endpoints".into()))
+}
+
+/// Returns the newest Pod's part of a node's requested resources, which are a sum.
+fn newest_request(cluster: &Cluster, node: &Object, text: &str) -> Option<(Object, String)> {
+    let pods = cluster.server().list(&WatchSpec::all(Pod::INFO)).ok()?.items;
+    let requests = pods.into_iter().filter_map(|object| {
+        let pod = object.get::<Pod>().filter(|pod| pod.spec.node_name == *node.name())?;
+        let has_ended = matches!(pod.status.phase.as_str(), "Succeeded" | "Failed");
+        request(pod, text).filter(|_| !has_ended).map(|field| (object, field))
+    });
+    requests.max_by_key(|(pod, _)| pod.meta().creation_timestamp)
 }
 
 /// Returns the numbers in a count's text, such as `2` and `500m`. The words between them depend on

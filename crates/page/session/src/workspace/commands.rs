@@ -3,8 +3,7 @@
 use cluster::{Command as Input, EditRequest};
 use i18n::t;
 use protocol::{
-    Command, EditorProgram, FileCommand, FileDraft, FileMessage, FolderFiles, Message, Start,
-    TerminalCommand,
+    Command, EditorProgram, FileCommand, FileDraft, FolderFiles, Start, TerminalCommand,
 };
 use scenario::{InputKind, Report};
 use shell::files::is_placeholder;
@@ -19,11 +18,13 @@ impl Host {
     /// Handles a command from the editor.
     pub(crate) fn files(&mut self, command: FileCommand, wall: f64) {
         let Some(run) = &mut self.run else { return };
-        let workspace = &mut self.workspace;
+        let workspace = &mut self.state.workspace;
         workspace.follow_branch(run);
 
         match command {
-            FileCommand::Restore(run_number, stored) => self.restore_files(run_number, stored),
+            FileCommand::Restore(run_number, stored) => {
+                workspace.restore(run_number, stored, &mut self.waiting);
+            }
             FileCommand::Open(path) => {
                 workspace.open(&path);
                 if let Some(name) = run.cluster.awaited_download(&path) {
@@ -58,7 +59,7 @@ impl Host {
             FileCommand::OpenFolder(dropped) => self.open_folder(dropped, wall),
             FileCommand::RemoveFolder(name) => {
                 workspace.remove_folder(&name);
-                self.store_folders();
+                self.out.push(self.state.workspace.store_folders());
             }
         }
     }
@@ -112,7 +113,7 @@ impl Host {
             }
         }
         if let Some(run) = &self.run {
-            self.workspace.add(name, text, run);
+            self.state.workspace.add(name, text, run);
         }
         Ok(())
     }
@@ -129,13 +130,8 @@ impl Host {
 
         self.boot_for_folder(&folder, wall);
         let Some(run) = &self.run else { return };
-        self.workspace.add_folder(folder, &first, run);
-        self.store_folders();
-    }
-
-    pub(crate) fn store_folders(&mut self) {
-        let folders = self.workspace.folders.iter().map(Folder::contents).collect();
-        self.out.push(Message::Files(FileMessage::StoreFolders(folders)));
+        self.state.workspace.add_folder(folder, &first, run);
+        self.out.push(self.state.workspace.store_folders());
     }
 }
 

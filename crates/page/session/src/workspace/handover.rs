@@ -125,7 +125,7 @@ impl Workspace {
     }
 
     /// Writes the drafts that a run file may have. Returns a notice about the files that it lacks.
-    pub(super) fn save_all(&mut self, run: &mut Run) -> Option<String> {
+    pub fn save_all(&mut self, run: &mut Run) -> Option<String> {
         self.write_shared_drafts(run);
 
         // Drafts come first, because they exist nowhere else.

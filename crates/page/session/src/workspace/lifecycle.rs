@@ -1,96 +1,61 @@
 //! Keeps tabs and drafts with their run when it boots, is restored, is reset or changes branches.
 
+use std::collections::VecDeque;
+
 use history::BranchId;
 use protocol::{
-    AuthorCommand, Command, DraftSource, EditorState, FileCommand, FileDraft, FileMessage, FileTab,
-    LessonCommand, LessonState, LinkCommand, Message, StoredFiles,
+    AuthorCommand, Command, DraftSource, EditorState, FileCommand, FileDraft, FileTab,
+    LessonCommand, LessonState, Message, StoredFiles,
 };
 
 use super::Workspace;
-use crate::Host;
 use crate::feed::micros;
 use crate::folder::Folder;
 use crate::run::Run;
 
-impl Host {
-    /// Gives a run that just booted an empty workspace, and asks the page for its stored files.
-    pub(crate) fn load_files(&mut self) {
-        let folders_revision = self.workspace.folders_revision.wrapping_add(1);
-        self.workspace =
-            Workspace { run_number: self.boots, folders_revision, ..Workspace::default() };
-        self.out.push(Message::Files(FileMessage::Load(self.boots)));
+impl Workspace {
+    /// Returns the empty workspace of the run that boots next.
+    pub fn for_next_run(&self, run_number: u32) -> Workspace {
+        let folders_revision = self.folders_revision.wrapping_add(1);
+        Workspace { run_number, folders_revision, ..Workspace::default() }
     }
 
-    /// Adds the stored files to whatever was opened while they loaded.
-    pub(super) fn restore_files(&mut self, run_number: u32, stored: StoredFiles) {
-        let workspace = &mut self.workspace;
-        if run_number != workspace.run_number || workspace.is_restored {
+    /// Adds the stored files to whatever was opened while they loaded. Adds the commands that
+    /// need an open run to `waiting`.
+    pub(super) fn restore(
+        &mut self,
+        run_number: u32,
+        stored: StoredFiles,
+        waiting: &mut VecDeque<Command>,
+    ) {
+        if run_number != self.run_number || self.is_restored {
             return;
         }
-        workspace.is_restored = true;
-        workspace.sent.editor.clone_from(&stored.editor);
-        workspace.folders.extend(stored.folders.into_iter().map(Folder::from));
-        workspace.restore_downloaded_files(stored.downloads);
+        self.is_restored = true;
+        self.sent.editor.clone_from(&stored.editor);
+        self.folders.extend(stored.folders.into_iter().map(Folder::from));
+        self.restore_downloaded_files(stored.downloads);
 
-        let recent = std::mem::replace(&mut workspace.editor, stored.editor);
+        let recent = std::mem::replace(&mut self.editor, stored.editor);
         for draft in recent.drafts {
-            if workspace.draft(&draft.path).is_none() {
-                workspace.editor.drafts.push(draft);
+            if self.draft(&draft.path).is_none() {
+                self.editor.drafts.push(draft);
             } else {
                 let copy = FileCommand::Add { name: draft.path, text: draft.text };
-                self.waiting.push_back(Command::Files(copy));
+                waiting.push_back(Command::Files(copy));
             }
         }
-        recent.tabs.iter().for_each(|tab| workspace.open(&tab.path));
+        recent.tabs.iter().for_each(|tab| self.open(&tab.path));
 
         // These need free names, which are known only once the run has replayed.
         let folder = stored.legacy_folder.map(FileCommand::OpenFolder);
         let files =
             stored.legacy_files.into_iter().map(|(name, text)| FileCommand::Add { name, text });
-        self.waiting.extend(folder.into_iter().chain(files).map(Command::Files));
+        waiting.extend(folder.into_iter().chain(files).map(Command::Files));
     }
 
-    /// Executes a command. If that boots a cluster that continues the user's work, the files follow.
-    pub(crate) fn execute_with_files(
-        &mut self,
-        command: Command,
-        clock: &dyn Fn() -> f64,
-        memory: &dyn Fn() -> f64,
-    ) {
-        if let (Command::Link(LinkCommand::Save), Some(run)) = (&command, &mut self.run) {
-            // The file gets the drafts, but the run's own log, and so its later links, must not.
-            let cluster = run.cluster.clone();
-            let notice = self.workspace.clone().save_all(run);
-            self.out.extend(notice.map(|text| Message::Notice { text }));
-            self.execute(command, clock, memory);
-            if let Some(run) = &mut self.run {
-                run.cluster = cluster;
-            }
-            return;
-        }
-
-        let carried = self.run.as_ref().and_then(|run| self.workspace.carried_by(&command, run));
-        let may_change_files = matches!(command, Command::Files(_) | Command::Terminal(_));
-        self.execute(command, clock, memory);
-
-        if let Some(carried) =
-            carried.filter(|carried| carried.run_number != self.workspace.run_number)
-        {
-            self.workspace.continue_from(carried);
-            // The page may store the new cluster as a run of its own.
-            if !self.workspace.folders.is_empty() {
-                self.store_folders();
-            }
-        }
-        if may_change_files {
-            self.send_files();
-        }
-    }
-}
-
-impl Workspace {
     /// Returns what remains of the workspace if `command` boots a cluster.
-    fn carried_by(&self, command: &Command, run: &Run) -> Option<Workspace> {
+    pub fn carried_by(&self, command: &Command, run: &Run) -> Option<Workspace> {
         match command {
             Command::Lesson(LessonCommand::Start(_)) => None,
             // An author goes on editing the file that the new cluster comes from.
@@ -142,6 +107,17 @@ impl Workspace {
 
         reset.editor.step = None;
         reset
+    }
+
+    /// Takes over the result of [`Workspace::carried_by`], if its command did boot a cluster.
+    pub fn take_over(&mut self, carried: Workspace) -> Option<Message> {
+        if carried.run_number == self.run_number {
+            return None;
+        }
+        self.continue_from(carried);
+
+        // The page may store the new cluster as a run of its own.
+        (!self.folders.is_empty()).then(|| self.store_folders())
     }
 
     /// Takes over the files of the cluster that this one has replaced.

@@ -132,7 +132,8 @@ fn an_added_file_enters_links_only_when_a_command_may_use_it() {
     assert!(!page.has_logged("team"));
 
     let line = "kubectl apply -f te";
-    let mut copy = page.host.workspace.for_completion(line, page.host.run().unwrap()).unwrap();
+    let mut copy =
+        page.host.state.workspace.for_completion(line, page.host.run().unwrap()).unwrap();
     assert_eq!(copy.complete(line).choices[0].0.trim(), "team.yaml");
 
     assert!(page.prints("ls").contains("team.yaml") && page.files.tabs[0].is_edited);
@@ -159,7 +160,8 @@ fn tab_completes_paths_in_a_folder_that_no_command_has_used() {
         ("kubectl apply --filename=./app/k", "./app/k8s/"),
         ("./app/dep", "./app/deploy.sh"),
     ] {
-        let mut copy = page.host.workspace.for_completion(line, page.host.run().unwrap()).unwrap();
+        let mut copy =
+            page.host.state.workspace.for_completion(line, page.host.run().unwrap()).unwrap();
         let choices: Vec<_> =
             copy.complete(line).choices.into_iter().map(|(text, _)| text).collect();
         assert_eq!(choices.join(" "), expected, "{line}");
@@ -440,7 +442,7 @@ fn in_every_lesson_step_the_learners_file_stays_open() {
         let mut session =
             scenario::LessonSession::start(lesson.clone(), base::Instant::START).unwrap();
         page.writes("mine.yaml", "a: 1");
-        let mut workspace = page.host.workspace.clone();
+        let mut workspace = page.host.state.workspace.clone();
         workspace.mark_edited("mine.yaml", false);
 
         for index in 0..lesson.steps.len() {

@@ -2,10 +2,10 @@
 
 use helm::Files;
 use i18n::t;
-use protocol::{EditorState, FileMessage, FileView, Message, ShownFile};
+use protocol::{EditorState, FileMessage, FileView, LessonState, Message, ShownFile};
 
 use super::{Fetched, Workspace, is_visible, numbered};
-use crate::Host;
+use crate::folder::Folder;
 use crate::run::{OutputTarget, Run};
 
 /// What an empty editor offers outside lessons.
@@ -24,50 +24,62 @@ pub(super) struct Sent {
     pub is_outdated: bool,
 }
 
-impl Host {
-    /// Sends what has changed in the file tree.
-    pub(crate) fn send_files(&mut self) {
-        let workspace = &mut self.workspace;
-        let Some(run) = &self.run else { return };
-        if run.is_fast_forwarding() || !workspace.is_restored {
-            return;
-        }
-
-        workspace.reconcile(run);
-        workspace.follow_repositories(run);
-        if run.suspended.is_none() {
-            workspace.forget_ended_commands(run);
-            self.lesson.iter().for_each(|lesson| workspace.follow_step(lesson, run));
-        }
-
-        let view = workspace.view(run);
-        if view != workspace.sent.view {
-            workspace.sent.view.clone_from(&view);
-            self.out.push(Message::Files(FileMessage::View(view)));
-        }
-
-        let editor = workspace.stored_editor();
-        if editor != workspace.sent.editor {
-            workspace.sent.editor.clone_from(&editor);
-
-            // A draft may have moved to the log, so store that before the draft is forgotten.
-            let log_length = run.live().log().len();
-            if std::mem::replace(&mut workspace.sent.log_length, log_length) != log_length {
-                self.keep();
-            }
-            self.out.push(Message::Files(FileMessage::StoreEditor(editor)));
-        }
-    }
-
-    /// Sends the view at once if a command has opened an editor.
-    pub(crate) fn send_opened_file(&mut self) {
-        if std::mem::take(&mut self.workspace.sent.is_outdated) {
-            self.send_files();
-        }
-    }
+/// A change of the tabs or drafts, which the page has to store.
+pub(crate) struct EditorChange {
+    pub message: Message,
+    /// Whether the run's log has changed too, since they were last stored.
+    pub has_log_changed: bool,
 }
 
 impl Workspace {
+    /// Returns whether the run has opened and its stored files have arrived.
+    pub fn is_ready(&self, run: &Run) -> bool {
+        !run.is_fast_forwarding() && self.is_restored
+    }
+
+    /// Returns whether a command has opened an editor since the last call.
+    pub fn take_outdated(&mut self) -> bool {
+        std::mem::take(&mut self.sent.is_outdated)
+    }
+
+    /// Catches up with the run and the lesson. Returns the view, if it has changed.
+    pub fn update_view(&mut self, run: &Run, lesson: Option<&LessonState>) -> Option<Message> {
+        self.reconcile(run);
+        self.follow_repositories(run);
+        if run.suspended.is_none() {
+            self.forget_ended_commands(run);
+            lesson.into_iter().for_each(|lesson| self.follow_step(lesson, run));
+        }
+
+        let view = self.view(run);
+        if view == self.sent.view {
+            return None;
+        }
+        self.sent.view.clone_from(&view);
+        Some(Message::Files(FileMessage::View(view)))
+    }
+
+    /// Returns the tabs and drafts to store, if they have changed since the last call.
+    pub fn take_editor_change(&mut self, run: &Run) -> Option<EditorChange> {
+        let editor = self.stored_editor();
+        if editor == self.sent.editor {
+            return None;
+        }
+        self.sent.editor.clone_from(&editor);
+
+        let log_length = run.live().log().len();
+        Some(EditorChange {
+            message: Message::Files(FileMessage::StoreEditor(editor)),
+            has_log_changed: std::mem::replace(&mut self.sent.log_length, log_length) != log_length,
+        })
+    }
+
+    /// Returns the message that makes the page store the opened folders.
+    pub fn store_folders(&self) -> Message {
+        let folders = self.folders.iter().map(Folder::contents).collect();
+        Message::Files(FileMessage::StoreFolders(folders))
+    }
+
     fn view(&mut self, run: &Run) -> FileView {
         let disk = run.cluster.home_files();
         let has_changed = disk != self.sent.disk || self.stored_editor() != self.sent.editor;

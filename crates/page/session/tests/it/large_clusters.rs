@@ -91,6 +91,7 @@ fn a_service_with_twenty_thousand_pods_that_then_vanishes() {
         let text = pod(&format!("web-{i}"), r#""app":"web""#, r#""containers":[]"#);
         diagram.tell(Change::Added, "Pod", &text);
     }
+
     for slice in 0..PODS / SLICE {
         let end = |i: usize| {
             let n = slice * SLICE + i;
@@ -109,8 +110,10 @@ fn a_service_with_twenty_thousand_pods_that_then_vanishes() {
         );
         diagram.tell(Change::Added, "EndpointSlice", &text);
     }
+
     diagram.check(300);
     assert!(diagram.board.answer.text.contains("all 20000 Pods"), "{}", diagram.board.answer.text);
+
     diagram.tell(Change::Deleted, "Service", service);
     // Only the placeholder for the deleted Service remains.
     diagram.check(1);

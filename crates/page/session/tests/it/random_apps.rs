@@ -156,6 +156,7 @@ fn check(seed: u64) -> Vec<String> {
     let mut page = Page::open(app.scenario());
     page.pass(SETTLE_MS);
     let truth = Truth::read(app, &mut page);
+
     let (mut rng, mut cases) = (base::Rng::new(seed), Vec::new());
     for round in 0..SUBJECTS {
         // The first round shows the objects that the page chooses by default.
@@ -176,6 +177,7 @@ fn check(seed: u64) -> Vec<String> {
                 .map(|shown| (shown.view, round, Case::of(shown.view, &page.boards[&shown.view]))),
         );
     }
+
     let mut errors = Vec::new();
     for (view, round, mut case) in cases {
         case.is_tidy();

@@ -71,6 +71,7 @@ pub(super) fn stability_errors(view: View, board: &Board) -> Vec<String> {
         board.apply(&frame(items.into_iter().rev().map(Box::new).map(Op::Upsert).collect()));
         board
     };
+
     let mut wrong = Vec::new();
     let again = with(board.items().map(|item| (**item).clone()).collect());
     if SIZES.into_iter().any(|size| layout(view, board, size) != layout(view, &again, size)) {
@@ -80,6 +81,7 @@ pub(super) fn stability_errors(view: View, board: &Board) -> Vec<String> {
     if view == View::Application {
         return wrong;
     }
+
     // For each kind in each parent, add a copy of the last object.
     let objects = board.items().filter(|item| viewmodel::subject_of(&item.key).is_some());
     let last: BTreeMap<_, _> = objects.map(|item| ((&item.parent, item.kind), item)).collect();
@@ -92,6 +94,7 @@ pub(super) fn stability_errors(view: View, board: &Board) -> Vec<String> {
         more.apply(&frame(vec![Op::Remove(new.key)]));
         let before = if MAKE_ROOM.contains(&(view, like.kind)) { &more } else { board };
         let before = layout(view, before, SIZES[1]);
+
         let place = |scene: &Scene, key: &str| scene.figure(key).map(|figure| (figure.x, figure.y));
         let moved =
             before.items().find(|item| place(&before, &item.key) != place(&after, &item.key));

@@ -232,6 +232,7 @@ fn trace(text: &str, head: &Header<'_>) -> Result<String, String> {
     let mut run = Watched::play(&scenario, Instant::START + after).expect("it begins");
     let seen = run.says(&scenario).text;
     assert!(fits(&seen, says), "{seen:?} is not {says:?}");
+
     let then = run.at(Instant::START + symptom.at);
     let first = symptom.place(&then).expect("there is such an object");
     let (mut places, mut slowest, mut trail) = (vec![first.clone()], Wall::ZERO, String::new());
@@ -250,6 +251,7 @@ fn trace(text: &str, head: &Header<'_>) -> Result<String, String> {
                 };
                 return Ok(format!("from {from} in {clicks}, {slowest:.0?} each; {proof}"));
             }
+
             if clicks == 1 {
                 trail.extend(
                     links.iter().map(|link| format!("\n    {} by {}", link.place, link.who)),

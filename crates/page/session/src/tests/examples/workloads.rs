@@ -192,6 +192,7 @@ fn unusual_services_are_described_truthfully() {
         object("v1", "Service", "none", "selector: {tier: none}, ports: [{port: 80}]"),
         object("v1", "Service", "alias", "type: ExternalName, externalName: shop.example"),
     ];
+
     let mut page = open("{nodes: 2}", &manifests.concat(), 30);
     for (name, summary, pods) in [
         ("app-1", "app-1 routes to both Pods.", (2, 0)),
@@ -203,6 +204,7 @@ fn unusual_services_are_described_truthfully() {
         page.show(View::Service, &format!("service/default/{name}"));
         assert_counted(&page.scenes(&format!("service-{name}"), summary), PODS, pods);
     }
+
     assert!(
         !svg(&page.scenes("service-alias", "alias…")[0], page.answer(), "")
             .contains("EndpointSlice")
@@ -280,6 +282,7 @@ fn every_claim_is_drawn_or_counted() {
         &(object("apps/v1", "StatefulSet", "db", &spec) + CLASS + &lost),
         5,
     );
+
     for replicas in [3, 12, 60] {
         page.change(&format!("kubectl scale statefulset db --replicas={replicas}"), 40);
         page.show(View::StatefulSet, "statefulset/default/db");
@@ -287,6 +290,7 @@ fn every_claim_is_drawn_or_counted() {
             .scenes(&format!("statefulset-{replicas}"), &format!("Each of the {replicas} Pods…"));
         assert_counted(&scenes, PODS, page.count("pods", "1/1"));
         assert_counted(&scenes, CLAIMS, page.count("pvc -l app=db", "Bound"));
+
         page.show(View::Storage, "namespace/default");
         let (all, unbound) = page.count("pvc", "Bound");
         let scenes = page.scenes(

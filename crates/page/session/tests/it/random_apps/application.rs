@@ -140,6 +140,7 @@ impl Application {
             0 => (padded(&app, if kind == "Deployment" { 242 } else { 52 }), padded(&app, 63)),
             _ => (app.clone(), app),
         };
+
         // Most workloads share a namespace, so that it gets crowded.
         let namespace = if rng.below(4) == 0 { pick(rng, self.namespaces.len()) } else { 0 };
         let fault = FAULTS.get(pick(rng, 20)).copied().unwrap_or(Fault::None);
@@ -157,6 +158,7 @@ impl Application {
             has_service: !kind.ends_with("Job") && (fault == Fault::Selector || rng.below(5) > 0),
             has_config: fault == Fault::ConfigKey || rng.below(3) == 0,
         };
+
         self.add_controller(&workload);
         if workload.has_service {
             self.add_network(rng, &workload);
@@ -213,12 +215,14 @@ impl Application {
                 )
             }
         };
+
         self.add(
             (version, workload.kind),
             &workload.namespace,
             &workload.name,
             &format!("spec: {{{spec}}}"),
         );
+
         if workload.kind == "Deployment" && replicas > 2 {
             let target =
                 format!("{{apiVersion: apps/v1, kind: Deployment, name: {}}}", workload.name);

@@ -108,6 +108,7 @@ fn namespace(case: &mut Case, truth: &Truth, page: &mut Page, name: &str) {
     case.accounts_for("Ingress", &here(page.list("ingress", "", |_| false)));
     let claims = page.list("persistentvolumeclaim", "", |columns| columns[0] != "Bound");
     case.accounts_for("PersistentVolumeClaim", &here(claims));
+
     for kind in ["Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob"] {
         let mut all = here(page.list(&kind.to_lowercase(), "", |_| false));
         for controller in &mut all {
@@ -121,12 +122,14 @@ fn namespace(case: &mut Case, truth: &Truth, page: &mut Page, name: &str) {
         }
         case.accounts_for(kind, &all);
     }
+
     let mut namespaces = page.list("namespace", "", |_| false);
     for namespace_row in &mut namespaces {
         namespace_row.failing =
             truth.pods.iter().any(|pod| pod.namespace == namespace_row.name && is_broken(pod));
     }
     case.accounts_for("Namespace", &namespaces);
+
     let count = |condition: fn(&Object) -> bool| pods.iter().filter(|pod| condition(pod)).count();
     let share = |count: usize| match count {
         1 => format!("1 Pod of {} ", pods.len()),

@@ -13,6 +13,7 @@ pub fn check(view: View, case: &mut Case, truth: &Truth, page: &mut Page) {
         workloads.find(|generated| generated.name == name && generated.namespace == namespace);
     let label = workload.map(|generated| format!("app={}", generated.app)).unwrap_or_default();
     let pods = truth.pods(|pod| pod.namespace == namespace && has_label(pod, &label));
+
     match (view, workload) {
         (View::Service, _) => service(case, truth),
         (View::NetworkPolicies, _) => policies(case, truth, page),

@@ -10,15 +10,15 @@ use crate::comparison::requests;
 const SECONDS_MAX: i64 = 30;
 
 /// The request counts of one side.
-pub(super) struct Tally {
+pub(super) struct RequestCounts {
     forked: Instant,
     /// The cluster's totals at the end of each second that changed them. Second 0 ends at the fork.
     totals: Vec<(i64, Requests)>,
 }
 
-impl Tally {
-    pub(super) fn new(fork: &Cluster) -> Tally {
-        Tally { forked: fork.now(), totals: vec![(0, requests(fork))] }
+impl RequestCounts {
+    pub(super) fn new(fork: &Cluster) -> RequestCounts {
+        RequestCounts { forked: fork.now(), totals: vec![(0, requests(fork))] }
     }
 
     /// Records new requests as sent now. Call it whenever the cluster's clock may move on.

@@ -8,12 +8,11 @@ use protocol::{Subscription, ViewFrame};
 use scenario::History;
 use viewmodel::{HistorySnapshot, Views};
 
-use crate::Host;
 use crate::decisions::{Decisions, Displayed};
 use crate::feed::Feed;
 
 /// The cluster that is drawn beside the displayed one.
-pub(crate) struct Replica {
+pub(crate) struct SecondCluster {
     /// The branch that it belongs to.
     pub(crate) branch: BranchId,
     pub(crate) cluster: Cluster,
@@ -24,15 +23,15 @@ pub(crate) struct Replica {
     decisions: Decisions,
 }
 
-impl Replica {
+impl SecondCluster {
     /// Starts drawing `cluster`, a copy of the one that `feed` watches.
     pub(crate) fn new(
         branch: BranchId,
         cluster: Cluster,
         feed: &Feed,
         subscriptions: &[Subscription],
-    ) -> Replica {
-        let mut replica = Replica {
+    ) -> SecondCluster {
+        let mut second = SecondCluster {
             branch,
             cluster,
             left: VecDeque::new(),
@@ -40,9 +39,9 @@ impl Replica {
             views: Views::default(),
             decisions: Decisions::default(),
         };
-        replica.views.subscribe(subscriptions);
-        replica.feed.turn(&mut replica.cluster, &mut replica.views, HistorySnapshot::default());
-        replica
+        second.views.subscribe(subscriptions);
+        second.feed.turn(&mut second.cluster, &mut second.views, HistorySnapshot::default());
+        second
     }
 
     /// Replaces the cluster by a copy from another time.
@@ -61,37 +60,10 @@ impl Replica {
     pub(crate) fn drain(&mut self, history: &mut History) {
         self.feed.drain(&mut self.cluster, &mut self.views, history);
     }
-}
 
-impl Host {
-    /// Returns the second cluster, if there is one, and the checkpoints of its branch.
-    fn replica(&mut self) -> Option<(&mut Replica, &RunHistory)> {
-        let run = self.run.as_mut()?;
-        let compared = self.comparison.as_mut().map(|comparison| &mut comparison.replica);
-        let replica = compared.or(run.futures.as_mut().map(|futures| &mut futures.other))?;
-        Some((replica, &run.past))
-    }
-
-    /// Returns the pending updates of the second diagram.
-    pub(crate) fn replica_frame(&mut self) -> Vec<ViewFrame> {
-        let Some((replica, past)) = self.replica() else { return Vec::new() };
-        let Replica { branch, cluster, feed, views, decisions, .. } = replica;
+    /// Returns the pending updates of the diagram. `past` has the checkpoints of its branch.
+    pub(crate) fn frame(&mut self, past: &RunHistory) -> Vec<ViewFrame> {
+        let SecondCluster { branch, cluster, feed, views, decisions, .. } = self;
         decisions.frame(views, Displayed { cluster, feed, past, branch: *branch }).0
-    }
-
-    /// Makes the next frame contain the whole second diagram instead of only its changes.
-    pub(crate) fn reopen_replica_views(&mut self) {
-        if let Some((replica, _)) = self.replica() {
-            replica.views.subscribe(&[]);
-        }
-        self.subscribe_replica();
-    }
-
-    /// Switches the second diagram to the displayed view.
-    pub(crate) fn subscribe_replica(&mut self) {
-        let views = self.visible_views();
-        if let Some((replica, _)) = self.replica() {
-            replica.views.subscribe(&views);
-        }
     }
 }

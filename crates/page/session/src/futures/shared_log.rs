@@ -4,15 +4,15 @@ use cluster::{Cluster, CommandOutcome, Entry};
 use scenario::without_change;
 
 /// The input log since the start of the run, including the change.
-pub(super) struct Script {
+pub(super) struct SharedLog {
     entries: Vec<Entry>,
     /// The index of the change in `entries`.
     change: Option<usize>,
 }
 
-impl Script {
-    pub(super) fn new(fork: &Cluster) -> Script {
-        Script { entries: fork.log().to_vec(), change: None }
+impl SharedLog {
+    pub(super) fn new(fork: &Cluster) -> SharedLog {
+        SharedLog { entries: fork.log().to_vec(), change: None }
     }
 
     pub(super) fn change(&self) -> Option<&Entry> {

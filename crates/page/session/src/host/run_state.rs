@@ -1,0 +1,59 @@
+//! What the host keeps for the current run, besides the run itself.
+
+use base::Instant;
+use protocol::{Inspection, LessonState};
+
+use crate::browser::Browser;
+use crate::comparison::Comparison;
+use crate::follow::Following;
+use crate::history_view::HistoryView;
+use crate::playback::Playback;
+use crate::requests::RecentRequests;
+use crate::saving::SaveReports;
+use crate::timer_lookahead::TimerLookahead;
+use crate::tutorial::Tutorial;
+use crate::workspace::Workspace;
+
+/// The state of the clock and the panels, which starts over when another cluster boots.
+#[derive(Default)]
+pub(crate) struct RunState {
+    pub playback: Playback,
+    /// The change being followed. The live cluster is paused meanwhile.
+    pub following: Option<Following>,
+    /// The historical view, if one is open. The live cluster is paused meanwhile.
+    pub history_view: Option<HistoryView>,
+    /// The search for the next timer, while one is in progress.
+    pub timer_lookahead: Option<TimerLookahead>,
+    /// The branch being compared with the displayed one.
+    pub comparison: Option<Comparison>,
+
+    /// Traces of recent requests.
+    pub requests: RecentRequests,
+    /// The Browser tab's URL and client.
+    pub browser: Browser,
+    /// The run's drafts, opened folders and editor tabs.
+    pub workspace: Workspace,
+    /// The reader for a course in one of the opened folders.
+    pub tutorial: Tutorial,
+
+    pub save_reports: SaveReports,
+    /// The inspector's content, as last sent to the page.
+    pub inspection: Option<Inspection>,
+    /// The lesson's state, as last sent to the page.
+    pub lesson: Option<LessonState>,
+    /// When to evaluate the lesson next.
+    pub lesson_due: Option<Instant>,
+}
+
+impl RunState {
+    /// Returns the state that the next run starts with. Only counters carry over, so that the page
+    /// can't mistake something of this run for the next one's.
+    pub fn for_next_run(&self, run_number: u32, playback: Playback) -> RunState {
+        RunState {
+            playback,
+            requests: self.requests.for_next_run(),
+            workspace: self.workspace.for_next_run(run_number),
+            ..RunState::default()
+        }
+    }
+}

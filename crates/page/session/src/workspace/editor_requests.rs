@@ -1,0 +1,47 @@
+//! Answers the editor's requests, from its language service and the run's files.
+
+use protocol::{Ask, EditorReply, LessonState};
+
+use super::Workspace;
+use crate::folder::Folder;
+use crate::run::Run;
+
+/// Files with more bytes than this are validated only on apply, not while typing.
+const TEXT_MAX: usize = 512 * 1024;
+
+impl Workspace {
+    /// Returns the reply to a request from the editor.
+    pub fn answer(&self, ask: Ask, run: Option<&Run>, lesson: Option<&LessonState>) -> EditorReply {
+        let cluster = run.map(|run| &run.cluster);
+        let step = lesson.and_then(|lesson| lesson.steps.last());
+        let hides_diagnosis = step.is_some_and(|step| step.hide_diagnosis);
+
+        match ask {
+            Ask::Check { text } if text.len() > TEXT_MAX => EditorReply::Remarks(Vec::new()),
+            Ask::Check { text } => EditorReply::Remarks(editor::problems(&text)),
+            Ask::Look { text, line, column } => {
+                editor::complete(&text, line as usize, column as usize, cluster)
+            }
+            // The notes would point at the lines that a faulty release changes.
+            Ask::Compare { .. } if hides_diagnosis => EditorReply::Remarks(Vec::new()),
+            Ask::Compare { text } => EditorReply::Remarks(
+                cluster.map_or_else(Vec::new, |cluster| editor::live_differences(&text, cluster)),
+            ),
+            Ask::Clean { text } => EditorReply::Text(editor::clean(&text)),
+            Ask::Paths => {
+                let files = run.map(|run| self.files(run)).unwrap_or_default();
+                EditorReply::Paths(files.keys().map(ToString::to_string).collect())
+            }
+            Ask::RenderFolder { path } => self.render_folder(&path, run),
+            Ask::Templates => EditorReply::Templates(editor::templates()),
+        }
+    }
+
+    /// Renders the opened folder that contains a file. The reply is always
+    /// [`EditorReply::Rendered`].
+    pub fn render_folder(&self, path: &str, run: Option<&Run>) -> EditorReply {
+        let Some(folder) = self.folder_of(path) else { return Folder::default().render("") };
+        let files = run.map(|run| self.files(run)).unwrap_or_default();
+        folder.as_in(&files).render(folder.relative(path).unwrap_or_default())
+    }
+}
