@@ -51,25 +51,36 @@ fn stopwatch() -> impl Fn() -> f64 {
     move || start.elapsed().as_secs_f64()
 }
 
+/// Returns the result of `work`, and the wall-clock seconds that it took.
+fn timed<T>(work: impl FnOnce() -> T) -> (T, f64) {
+    let clock = stopwatch();
+    (work(), clock())
+}
+
+/// Sorts measurements, and returns their median.
+fn median(values: &mut [f64]) -> f64 {
+    values.sort_by(f64::total_cmp);
+    values[values.len() / 2]
+}
+
+fn round(value: f64, decimals: i32) -> f64 {
+    let factor = 10_f64.powi(decimals);
+    (value * factor).round() / factor
+}
+
 fn table() -> Result<()> {
     println!(
         "| nodes | pods | wall s to all Running | pods/s | peak MiB | virtual s | idle: virtual s per s |"
     );
     println!("|--:|--:|--:|--:|--:|--:|--:|");
+
     let program = std::env::current_exe()?;
     for (nodes, pods) in bench::workload::SIZES {
-        let out = std::process::Command::new(&program)
-            .args([
-                "bench",
-                "scale",
-                "--json",
-                "--nodes",
-                &nodes.to_string(),
-                "--pods",
-                &pods.to_string(),
-            ])
-            .output()?;
+        let mut scale = std::process::Command::new(&program);
+        scale.args(["bench", "scale", "--json"]);
+        let out = scale.args([format!("--nodes={nodes}"), format!("--pods={pods}")]).output()?;
         anyhow::ensure!(out.status.success(), "{}", String::from_utf8_lossy(&out.stderr));
+
         let row: serde_json::Value = serde_json::from_slice(&out.stdout)?;
         let number = |key: &str| row[key].as_f64().unwrap_or(f64::NAN);
         println!(

@@ -6,8 +6,9 @@ pub mod scheduling;
 mod traffic;
 pub mod workload;
 
-pub use scale::Scale;
+pub use scale::{Phase, Scale};
 pub use traffic::Traffic;
+pub use workload::Workload;
 
 /// The host's wall clock, in seconds since any fixed time.
 pub type Clock<'a> = &'a dyn Fn() -> f64;

@@ -6,7 +6,7 @@ use api::wire::WatchSpec;
 use base::Duration;
 use cluster::{Cluster, Command, Config, Fault};
 
-use crate::{Clock, rate, workload};
+use crate::{Clock, Workload, rate, workload};
 
 /// The scale benchmark: a cluster and the Pods to start on it.
 #[derive(Clone)]
@@ -14,28 +14,26 @@ pub struct Scale {
     /// The cluster.
     pub cluster: Cluster,
     pods: usize,
-    workload: fn(usize) -> Vec<String>,
+    workload: Workload,
 }
+
+/// A step of the benchmark, which returns the virtual time that it took.
+pub type Phase = fn(&mut Scale) -> Result<Duration, String>;
 
 impl Scale {
     /// Creates an empty cluster of `nodes` nodes with capacity for `pods` Pods of the plain
     /// workload.
     pub fn new(nodes: usize, pods: usize, seed: u64) -> Scale {
-        Scale::with_workload(nodes, pods, seed, workload::plain)
+        Scale::with_workload(nodes, pods, seed, Workload::Plain)
     }
 
-    /// Like [`Scale::new`], with a function from [`workload`] that returns the manifests.
-    pub fn with_workload(
-        nodes: usize,
-        pods: usize,
-        seed: u64,
-        workload: fn(usize) -> Vec<String>,
-    ) -> Scale {
+    /// Like [`Scale::new`], for any workload.
+    pub fn with_workload(nodes: usize, pods: usize, seed: u64, workload: Workload) -> Scale {
         let config = Config {
             nodes,
             seed,
-            node_cpu_milli: 32_000,
-            node_memory: 64 << 30,
+            node_cpu_milli: workload::NODE_CORES * 1_000,
+            node_memory: workload::NODE_MEMORY_GIB << 30,
             node_pods: workload::node_capacity(nodes, pods) as i64,
             ..Config::default()
         };
@@ -44,7 +42,7 @@ impl Scale {
 
     /// Applies the manifests.
     pub fn apply(&mut self) {
-        for manifest in (self.workload)(self.pods) {
+        for manifest in self.workload.manifests(self.pods) {
             self.cluster.command(Command::Apply(manifest.into()));
         }
     }

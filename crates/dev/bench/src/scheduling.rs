@@ -211,6 +211,7 @@ fn spec(i: usize, constraints: Constraints) -> PodSpec {
     container.resources.requests = quantities(&[("cpu", "100m"), ("memory", "128Mi")]);
     let mut spec = PodSpec::default();
     spec.containers.push(container);
+
     let selector = || {
         let labels = [(lit!("app"), Str::from(app(i)))].into_iter().collect();
         Some(Box::new(LabelSelector { match_labels: labels, ..LabelSelector::default() }))

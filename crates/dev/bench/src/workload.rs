@@ -9,29 +9,45 @@ pub const SIZES: [(u32, u32); 5] =
 /// The command that replaces the Pods of every Deployment.
 pub const ROLLOUT: &str = "kubectl rollout restart deployment";
 
+/// The CPU cores of each node.
+pub const NODE_CORES: i64 = 32;
+/// The memory of each node, in GiB.
+pub const NODE_MEMORY_GIB: i64 = 64;
+
 /// The maximum number of replicas per Deployment in the plain workload.
 const REPLICAS_MAX: usize = 500;
 /// The maximum number of Pods per application in the mixed workload.
 const APPLICATION_PODS_MAX: usize = 100;
 
-/// Returns nginx Deployments with `pods` replicas in total, one manifest each.
-pub fn plain(pods: usize) -> Vec<String> {
-    shares(pods, REPLICAS_MAX).map(|(number, replicas)| deployment(number, replicas)).collect()
+/// The manifests that a cluster runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Workload {
+    /// nginx Deployments.
+    Plain,
+    /// Applications that each have two Deployments and a StatefulSet with probes and Services, a
+    /// ConfigMap and a PodDisruptionBudget.
+    Mixed,
 }
 
-/// Returns applications with `pods` Pods in total, one multi-document manifest each. An application
-/// has two Deployments and a StatefulSet with probes and Services, a ConfigMap and a
-/// PodDisruptionBudget.
-pub fn mixed(pods: usize) -> Vec<String> {
-    let application = |(number, pods): (usize, usize)| {
-        let (api, cache) = (pods * 35 / 100, pods * 5 / 100);
-        include_str!("application.yaml")
-            .replace("APP", &format!("app-{number:04}"))
-            .replace("WEB_REPLICAS", &(pods - api - cache).to_string())
-            .replace("API_REPLICAS", &api.to_string())
-            .replace("CACHE_REPLICAS", &cache.to_string())
-    };
-    shares(pods, APPLICATION_PODS_MAX).map(application).collect()
+impl Workload {
+    /// Every workload with its name.
+    pub const ALL: [(&str, Workload); 2] = [("plain", Workload::Plain), ("mixed", Workload::Mixed)];
+
+    /// Returns the name that `--workload` takes.
+    pub fn name(self) -> &'static str {
+        Workload::ALL[self as usize].0
+    }
+
+    /// Returns the manifests for `pods` Pods in total, one for each Deployment or application.
+    pub fn manifests(self, pods: usize) -> Vec<String> {
+        let (pods_max, manifest): (_, fn(usize, usize) -> String) = match self {
+            Workload::Plain => (REPLICAS_MAX, deployment),
+            Workload::Mixed => (APPLICATION_PODS_MAX, application),
+        };
+
+        let shares = (0..pods).step_by(pods_max).map(|done| (pods - done).min(pods_max));
+        shares.enumerate().map(|(number, share)| manifest(number, share)).collect()
+    }
 }
 
 /// Returns the Pod capacity per node that leaves room for a rollout and for the loss of nodes.
@@ -53,7 +69,13 @@ pub fn deployment(number: usize, replicas: usize) -> String {
     )
 }
 
-/// Splits `total` into numbered shares of at most `max`.
-fn shares(total: usize, max: usize) -> impl Iterator<Item = (usize, usize)> {
-    (0..total).step_by(max).map(move |done| (total - done).min(max)).enumerate()
+/// Returns an application of the mixed workload, as several documents.
+fn application(number: usize, pods: usize) -> String {
+    let api = pods * 35 / 100;
+    let cache = pods * 5 / 100;
+    include_str!("application.yaml")
+        .replace("APP", &format!("app-{number:04}"))
+        .replace("WEB_REPLICAS", &(pods - api - cache).to_string())
+        .replace("API_REPLICAS", &api.to_string())
+        .replace("CACHE_REPLICAS", &cache.to_string())
 }

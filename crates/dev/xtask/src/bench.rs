@@ -16,8 +16,7 @@ mod workload;
 
 use std::ffi::OsString;
 
-use anyhow::{Result, bail, ensure};
-use lexopt::prelude::*;
+use anyhow::Result;
 
 use crate::server::Server;
 use crate::{build, process, tools};
@@ -26,56 +25,28 @@ use report::Platform;
 
 /// Creates the nodes and Pods, waits until all are running, and prints the results (as a table for
 /// several sizes).
-pub fn run(mut args: lexopt::Parser) -> Result<()> {
-    let (mut nodes, mut pods, mut browser, mut json) = (None, None, false, false);
-    let (mut native, mut page_parts) = (false, None);
-    let (mut options, mut comparison_flag) = (Options::default(), None);
-    while let Some(arg) = args.next()? {
-        match arg {
-            Long("browser") => browser = true,
-            Long("native") => native = true,
-            Long("json") => json = true,
-            Long("page") => page_parts = Some(Vec::new()),
-            Value(part) if page_parts.is_some() => page_parts.get_or_insert_default().push(part),
-            Long("nodes") => nodes = Some(args.value()?.parse::<u32>()?),
-            Long("pods") => pods = Some(args.value()?.parse::<u32>()?),
-            Long(name) => options.set(comparison_flag.insert(name.to_owned()), &mut args)?,
-            other => return Err(other.unexpected().into()),
-        }
-    }
-    ensure!(!(native && browser), "choose either --native or --browser");
+pub fn run(args: lexopt::Parser) -> Result<()> {
+    let options = Options::parse(args)?;
     if let Some(against) = &options.against {
-        ensure!(
-            nodes.or(pods).is_none() && page_parts.is_none(),
-            "--against doesn't take --nodes, --pods or --page; select sizes with --min-pods and --max-pods"
-        );
-        let platforms = [(!browser, Platform::Native), (!native, Platform::Chromium)];
-        let platforms = platforms.map(|(is_wanted, platform)| is_wanted.then_some(platform));
-        return compare::run(
-            against,
-            &options,
-            &Vec::from_iter(platforms.into_iter().flatten()),
-            json,
-        );
+        return compare::run(against, &options);
     }
-    if let Some(name) = comparison_flag {
-        bail!("--{name} needs --against COMMIT");
+    if let Some(parts) = &options.page_parts {
+        return page(parts);
     }
-    if let Some(parts) = page_parts {
-        return page(&parts);
-    }
-    let sizes = match (nodes, pods) {
+
+    let sizes = match (options.nodes, options.pods) {
         (None, None) => workload::SIZES.to_vec(),
         (nodes, pods) => vec![(nodes.unwrap_or(100), pods.unwrap_or(1_000))],
     };
-    if browser {
+    if options.platform == Some(Platform::Chromium) {
         return in_chromium(&sizes);
     }
+
     let mut orrery = process::cargo(["run", "--quiet", "--release", "--package", "orrery", "--"]);
     orrery.arg("bench");
     if let [(nodes, pods)] = sizes[..] {
         orrery.args(["scale", "--nodes", &nodes.to_string(), "--pods", &pods.to_string()]);
-        orrery.args(json.then_some("--json"));
+        orrery.args(options.json.then_some("--json"));
     }
     process::run(&mut orrery)
 }
@@ -84,8 +55,7 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
 /// `figures.mjs`; empty means all.
 fn page(parts: &[OsString]) -> Result<()> {
     tools::node_packages()?;
-    let mut node = process::command("node");
-    node.env("CHROME", tools::chromium()?).arg("tests/browser/figures.mjs");
+    let mut node = browser::script("figures.mjs")?;
 
     // The binary generates the submissions to grade.
     let has_grading =
@@ -99,11 +69,9 @@ fn page(parts: &[OsString]) -> Result<()> {
 
 fn in_chromium(sizes: &[(u32, u32)]) -> Result<()> {
     tools::node_packages()?;
-    let chromium = tools::chromium()?;
+    let mut node = browser::script("bench.mjs")?;
     build::page(build::Mode::Release)?;
     let server = Server::for_tests(false)?;
-    let mut node = process::command("node");
-    node.args(["tests/browser/bench.mjs", &server.url]).env("CHROME", chromium);
-    node.args(sizes.iter().map(|(nodes, pods)| format!("{nodes}/{pods}")));
+    node.arg(&server.url).args(sizes.iter().map(|(nodes, pods)| format!("{nodes}/{pods}")));
     process::run(&mut node)
 }

@@ -4,7 +4,6 @@ use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
 use std::sync::Arc;
-use std::time::Instant as WallInstant;
 
 use anyhow::{Context as _, Result};
 use api::core::v1::{Container, ContainerPort, Node, Pod, PodSpec, ServiceAccount};
@@ -13,6 +12,8 @@ use api::wire::Request;
 use api::{PlacedSpec, Quantity};
 use apiserver::ApiServer;
 use base::{Instant, Str, list, lit};
+
+use super::{median, round, stopwatch, timed};
 
 /// Arguments of `orrery bench api`.
 #[derive(clap::Args)]
@@ -60,9 +61,9 @@ pub fn main(args: &Args) -> Result<()> {
         "creates_per_s": creates_per_s.round(),
         "posts_per_s": posts_per_s.round(),
         "gets_per_s": gets.per_s.round(),
-        "get_cpu_us": (gets.cpu_us * 10.0).round() / 10.0,
+        "get_cpu_us": round(gets.cpu_us, 1),
         "list_pods": args.pods,
-        "list_ms": (list_ms * 10.0).round() / 10.0,
+        "list_ms": round(list_ms, 1),
         "list_bytes": list_bytes,
     });
     println!("{line}");
@@ -99,6 +100,12 @@ fn nodes_for(pods: usize) -> impl Iterator<Item = api::Object> {
     })
 }
 
+fn encode(object: &api::Object) -> Vec<u8> {
+    let mut body = Vec::new();
+    object.to_json().write(&mut body);
+    body
+}
+
 /// Measures creates per second through the typed in-process API that cluster components use.
 fn typed_creates(count: usize) -> Result<f64> {
     let mut server = ApiServer::new(1);
@@ -116,11 +123,11 @@ fn typed_creates(count: usize) -> Result<f64> {
     }
 
     let pods: Vec<Pod> = (0..count).map(pod).collect();
-    let begun = WallInstant::now();
+    let clock = stopwatch();
     for pod in pods {
         ask(Request::create(pod.into()))?;
     }
-    Ok(count as f64 / begun.elapsed().as_secs_f64())
+    Ok(count as f64 / clock())
 }
 
 /// The results of the GET benchmark.
@@ -155,12 +162,9 @@ impl Server {
         let address = line.trim().rsplit("http://").next().unwrap_or_default().to_owned();
         let server = Server { process, address };
         let account = "/api/v1/namespaces/default/serviceaccounts/default";
-        let end = WallInstant::now() + std::time::Duration::from_secs(10);
+        let clock = stopwatch();
         while server.connect()?.ask("GET", account, b"")?.0 != 200 {
-            anyhow::ensure!(
-                WallInstant::now() < end,
-                "timed out waiting for the default ServiceAccount"
-            );
+            anyhow::ensure!(clock() < 10.0, "timed out waiting for the default ServiceAccount");
             std::thread::sleep(std::time::Duration::from_millis(20));
         }
         Ok(server)
@@ -176,32 +180,24 @@ impl Server {
     fn fill(&self, count: usize) -> Result<f64> {
         let mut connection = self.connect()?;
         for node in nodes_for(count) {
-            let mut body = Vec::new();
-            node.to_json().write(&mut body);
-            let (code, _) = connection.ask("POST", "/api/v1/nodes", &body)?;
-            anyhow::ensure!(code == 201, "{}", String::from_utf8_lossy(&connection.body));
+            connection.create("/api/v1/nodes", &encode(&node))?;
         }
 
-        let bodies: Vec<Vec<u8>> = (0..count)
-            .map(|number| {
-                let mut body = Vec::new();
-                api::Object::from(pod(number)).to_json().write(&mut body);
-                body
-            })
-            .collect();
-        let begun = WallInstant::now();
+        let bodies: Vec<_> = (0..count).map(|number| encode(&pod(number).into())).collect();
+        let clock = stopwatch();
         for body in &bodies {
-            let (code, _) = connection.ask("POST", "/api/v1/namespaces/default/pods", body)?;
-            anyhow::ensure!(code == 201, "{}", String::from_utf8_lossy(&connection.body));
+            connection.create("/api/v1/namespaces/default/pods", body)?;
         }
-        Ok(count as f64 / begun.elapsed().as_secs_f64())
+        Ok(count as f64 / clock())
     }
 
     fn gets(&self, count: usize) -> Result<Gets> {
         let mut connections =
             (0..CONNECTIONS).map(|_| self.connect()).collect::<Result<Vec<_>>>()?;
         let path = "/api/v1/namespaces/default/pods/web-7";
-        let (begun, cpu) = (WallInstant::now(), self.cpu_s());
+
+        let clock = stopwatch();
+        let cpu_before_s = self.cpu_s();
         for _ in 0..count / CONNECTIONS {
             for connection in &mut connections {
                 connection.send("GET", path, b"")?;
@@ -211,9 +207,9 @@ impl Server {
                 anyhow::ensure!(code == 200, "GET {path}: {code}");
             }
         }
+
         let done = (count / CONNECTIONS * CONNECTIONS) as f64;
-        let (wall, cpu) = (begun.elapsed().as_secs_f64(), self.cpu_s() - cpu);
-        Ok(Gets { per_s: done / wall, cpu_us: cpu / done * 1e6 })
+        Ok(Gets { per_s: done / clock(), cpu_us: (self.cpu_s() - cpu_before_s) / done * 1e6 })
     }
 
     /// Lists all Pods, and returns the median time in milliseconds and the response size in bytes.
@@ -222,16 +218,14 @@ impl Server {
         let mut times = Vec::new();
         let mut bytes = 0;
         for _ in 0..LISTS {
-            let begun = WallInstant::now();
-            let (code, length) =
-                connection.ask("GET", "/api/v1/pods", b"").context("the list of pods")?;
-            times.push(begun.elapsed().as_secs_f64() * 1e3);
+            let (response, seconds) = timed(|| connection.ask("GET", "/api/v1/pods", b""));
+            let (code, length) = response.context("the list of pods")?;
+            times.push(seconds * 1e3);
             let items = connection.body.windows(10).filter(|w| *w == b"\"metadata\"").count();
             anyhow::ensure!(code == 200 && items > count, "{items} items for {count} pods");
             bytes = length;
         }
-        times.sort_by(f64::total_cmp);
-        Ok((times[times.len() / 2], bytes))
+        Ok((median(&mut times), bytes))
     }
 
     /// Returns the server's CPU time in seconds, or 0 if the OS doesn't report it.
@@ -256,6 +250,12 @@ impl Connection {
     fn ask(&mut self, method: &str, path: &str, body: &[u8]) -> Result<(u16, usize)> {
         self.send(method, path, body)?;
         self.receive()
+    }
+
+    fn create(&mut self, path: &str, body: &[u8]) -> Result<()> {
+        let (code, _) = self.ask("POST", path, body)?;
+        anyhow::ensure!(code == 201, "{}", String::from_utf8_lossy(&self.body));
+        Ok(())
     }
 
     fn send(&mut self, method: &str, path: &str, body: &[u8]) -> Result<()> {

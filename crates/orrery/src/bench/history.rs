@@ -4,11 +4,11 @@
 
 use anyhow::{Context, Result, anyhow, ensure};
 use base::Duration;
-use bench::{Scale, workload};
+use bench::{Scale, Workload, workload};
 use cluster::{Cluster, Command};
 use history::{FieldRef, RunHistory, Seek};
 
-use super::stopwatch;
+use super::{median, timed};
 
 /// Arguments of `orrery bench history`.
 #[derive(clap::Args)]
@@ -31,11 +31,11 @@ pub fn main(args: &Args) -> Result<()> {
     let mut scale = Scale::new(args.nodes, args.pods, 1);
     scale.fill().map_err(|error| anyhow!(error))?;
     let mut cluster = scale.cluster;
-    drop(timed("a copy of the cluster", || cluster.clone()));
+    drop(report("a copy of the cluster", || cluster.clone()));
 
-    let deployments = workload::plain(args.pods).len();
+    let deployments = Workload::Plain.manifests(args.pods).len();
     let revision = cluster.server().revision();
-    let past = timed(&format!("ten minutes with {deployments} rollouts"), || {
+    let past = report(&format!("ten minutes with {deployments} rollouts"), || {
         record_rollouts(&mut cluster, deployments)
     });
     let writes = cluster.server().revision() - revision;
@@ -49,24 +49,20 @@ pub fn main(args: &Args) -> Result<()> {
     };
     let mut seeks_ms = Vec::new();
     for seconds in (1..600).step_by(7) {
-        let clock = stopwatch();
-        let _copy = rewind(seconds)?;
-        seeks_ms.push(clock() * 1e3);
+        let (copy, seek_s) = timed(|| rewind(seconds));
+        copy?;
+        seeks_ms.push(seek_s * 1e3);
     }
 
-    seeks_ms.sort_by(f64::total_cmp);
+    let median = median(&mut seeks_ms);
     let count = seeks_ms.len();
-    println!(
-        "{count} seeks: median {:.1} ms, slowest {:.1} ms",
-        seeks_ms[count / 2],
-        seeks_ms[count - 1]
-    );
+    println!("{count} seeks: median {median:.1} ms, slowest {:.1} ms", seeks_ms[count - 1]);
 
     for seconds in [1, 60, 300, 599] {
-        let copy = timed(&format!("{seconds} s back"), || rewind(seconds))?;
+        let copy = report(&format!("{seconds} s back"), || rewind(seconds))?;
         for (object, field) in QUESTIONS {
             let subject = FieldRef::read(&copy, object, field)?;
-            let links = timed(&format!("  why {object} {field}"), || {
+            let links = report(&format!("  why {object} {field}"), || {
                 past.why(&copy, past.live(), &subject)
             });
             println!("  in {} links", links.len());
@@ -91,9 +87,9 @@ fn record_rollouts(cluster: &mut Cluster, deployments: usize) -> RunHistory {
     past
 }
 
-fn timed<T>(label: &str, work: impl FnOnce() -> T) -> T {
-    let clock = stopwatch();
-    let result = work();
-    println!("{label}: {:.1} ms", clock() * 1e3);
+/// Runs `work`, and prints how long it took.
+fn report<T>(label: &str, work: impl FnOnce() -> T) -> T {
+    let (result, seconds) = timed(work);
+    println!("{label}: {:.1} ms", seconds * 1e3);
     result
 }

@@ -1,11 +1,11 @@
 //! `orrery bench scale`: measures startup, idle speed, a rollout and node loss in one cluster.
 
-use std::time::Instant;
-
 use anyhow::{Result, anyhow};
-use base::Duration;
-use bench::{Scale, workload};
+use bench::{Phase, Scale, Workload};
+use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use serde_json::json;
+
+use super::{round, stopwatch, timed};
 
 /// Arguments of `orrery bench scale`.
 #[derive(clap::Args)]
@@ -17,7 +17,7 @@ pub struct Args {
     #[arg(long)]
     pods: usize,
     /// The manifests to apply.
-    #[arg(long, default_value = "plain")]
+    #[arg(long, default_value = "plain", value_parser = workload_parser())]
     workload: Workload,
     /// Also measure a rolling restart of every Deployment.
     #[arg(long)]
@@ -33,27 +33,34 @@ pub struct Args {
     seed: u64,
 }
 
-#[derive(Clone, Copy, clap::ValueEnum)]
-enum Workload {
-    /// nginx Deployments of 500 replicas.
-    Plain,
-    /// Applications of 100 Pods, with Deployments, a StatefulSet, probes and Services.
-    Mixed,
+fn workload_parser() -> impl TypedValueParser<Value = Workload> {
+    let values = Workload::ALL.map(|(name, workload)| {
+        PossibleValue::new(name).help(match workload {
+            Workload::Plain => "nginx Deployments of 500 replicas",
+            Workload::Mixed => {
+                "Applications of 100 Pods, with Deployments, a StatefulSet, probes and Services"
+            }
+        })
+    });
+    PossibleValuesParser::new(values).try_map(|name| {
+        let mut workloads = Workload::ALL.into_iter().map(|(_, workload)| workload);
+        workloads.find(|workload| workload.name() == name).ok_or("unknown workload")
+    })
 }
 
 /// Runs the benchmark and prints the results.
 pub fn main(args: &Args) -> Result<()> {
-    let Args { nodes, pods, seed, .. } = *args;
-    let manifests = match args.workload {
-        Workload::Plain => workload::plain,
-        Workload::Mixed => workload::mixed,
-    };
-    let mut scale = Scale::with_workload(nodes, pods, seed, manifests);
-    let (wall_s, virtual_s) = timed(&mut scale, Scale::fill)?;
-    let (pods_per_s, peak_bytes) = (pods as f64 / wall_s, peak_bytes());
+    let Args { nodes, pods, seed, workload, .. } = *args;
+    let mut scale = Scale::with_workload(nodes, pods, seed, workload);
+    let (wall_s, virtual_s) = run_phase(&mut scale, Scale::fill)?;
+    let pods_per_s = pods as f64 / wall_s;
+    let peak_bytes = peak_bytes();
+
     // The idle run covers a different span each time, so the later phases start from a copy.
     let started = (args.rollout || args.node_loss).then(|| scale.clone());
-    let idle_speed = scale.idle_speed(&super::stopwatch());
+    let idle_speed = scale.idle_speed(&stopwatch());
+    scale = started.unwrap_or(scale);
+
     if !args.json {
         eprintln!(
             "{nodes} nodes, {pods} pods: {wall_s:.2} s to all Running, {pods_per_s:.0} pods/s, \
@@ -64,42 +71,35 @@ pub fn main(args: &Args) -> Result<()> {
     let mut line = json!({
         "nodes": nodes,
         "pods": pods,
-        "wall_s": round(wall_s),
-        "pods_per_s": round(pods_per_s),
+        "wall_s": round(wall_s, 3),
+        "pods_per_s": round(pods_per_s, 3),
         "peak_bytes": peak_bytes,
-        "virtual_s": round(virtual_s),
-        "idle_speed": round(idle_speed),
+        "virtual_s": round(virtual_s, 3),
+        "idle_speed": round(idle_speed, 3),
     });
-    scale = started.unwrap_or(scale);
+
     let phases: [(bool, &str, Phase); 2] = [
         (args.rollout, "rollout", Scale::roll_out),
         (args.node_loss, "node_loss", Scale::lose_nodes),
     ];
     for (_, name, phase) in phases.into_iter().filter(|(is_wanted, ..)| *is_wanted) {
-        timed(&mut scale, Scale::settle)?;
-        let (wall_s, virtual_s) = timed(&mut scale, phase)?;
+        run_phase(&mut scale, Scale::settle)?;
+        let (wall_s, virtual_s) = run_phase(&mut scale, phase)?;
         if !args.json {
             eprintln!("{}: {wall_s:.2} s, {virtual_s:.0} virtual s", name.replace('_', " "));
         }
-        line[format!("{name}_wall_s")] = round(wall_s).into();
-        line[format!("{name}_virtual_s")] = round(virtual_s).into();
+        line[format!("{name}_wall_s")] = round(wall_s, 3).into();
+        line[format!("{name}_virtual_s")] = round(virtual_s, 3).into();
     }
+
     println!("{line}");
     Ok(())
 }
 
-/// A part of the benchmark, which returns the virtual time that it took.
-type Phase = fn(&mut Scale) -> Result<Duration, String>;
-
 /// Runs a phase, and returns its wall-clock and virtual durations in seconds.
-fn timed(scale: &mut Scale, phase: Phase) -> Result<(f64, f64)> {
-    let begun = Instant::now();
-    let span = phase(scale).map_err(|why| anyhow!(why))?;
-    Ok((begun.elapsed().as_secs_f64(), span.as_secs_f64()))
-}
-
-fn round(value: f64) -> f64 {
-    (value * 1e3).round() / 1e3
+fn run_phase(scale: &mut Scale, phase: Phase) -> Result<(f64, f64)> {
+    let (span, wall_s) = timed(|| phase(scale));
+    Ok((wall_s, span.map_err(|error| anyhow!(error))?.as_secs_f64()))
 }
 
 /// Returns this process's peak resident set size in bytes, or 0 if the OS doesn't report it.

@@ -1,8 +1,8 @@
 //! `orrery bench scheduler`: measures the scheduler's throughput in isolation.
 
-use std::time::Instant;
-
 use bench::scheduling::{Constraints, Load};
+
+use super::timed;
 
 /// Arguments of `orrery bench scheduler`.
 #[derive(clap::Args)]
@@ -30,13 +30,13 @@ pub fn main(args: &Args) {
         println!("| pods with | nodes | pods | pods/s | µs per pod |");
         println!("|--|--:|--:|--:|--:|");
     }
+
     for (nodes, pods) in requested_sizes.unwrap_or_else(|| TABLE.to_vec()) {
-        for (name, wish) in Constraints::ALL {
-            let mut load = Load::new(args.seed, nodes, pods, wish);
-            let start = Instant::now();
-            let done = load.run();
-            let seconds = start.elapsed().as_secs_f64();
+        for (name, constraints) in Constraints::ALL {
+            let mut load = Load::new(args.seed, nodes, pods, constraints);
+            let (done, seconds) = timed(|| load.run());
             let rate = done.placed as f64 / seconds;
+
             if args.json {
                 let line = serde_json::json!({
                     "bench": "scheduler", "wish": name, "nodes": nodes, "pods": pods,

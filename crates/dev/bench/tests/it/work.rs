@@ -3,7 +3,7 @@
 //! Add `-- --nocapture` to see the counts. Visited entries are counted only with debug assertions.
 
 use base::Duration;
-use bench::{Scale, workload};
+use bench::{Phase, Scale, Workload};
 
 use crate::{ALLOCATOR, EXCLUSIVE};
 
@@ -23,8 +23,6 @@ struct Limit {
 const fn limit(per_pod: f64, growth: f64) -> Limit {
     Limit { per_pod, growth }
 }
-
-type Phase = fn(&mut Scale) -> Result<Duration, String>;
 
 /// The phases in order, with their limits in the order of [`COUNTERS`]. Lower a limit when the
 /// simulator gets faster. Node loss grows even with linear code: nodes are tainted ten seconds apart,
@@ -56,7 +54,7 @@ fn measure((nodes, pods): (usize, usize)) -> [[f64; 3]; 4] {
         let allocations = (stats.allocations + stats.reallocations) as u64;
         [scale.cluster.events_done(), allocations, base::ordered::visits::count()]
     };
-    let mut scale = Scale::with_workload(nodes, pods, 1, workload::mixed);
+    let mut scale = Scale::with_workload(nodes, pods, 1, Workload::Mixed);
     scale.cluster.run_for(Duration::secs(10));
     PHASES.map(|(name, phase, _)| {
         let before = counts(&scale);

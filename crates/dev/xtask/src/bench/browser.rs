@@ -2,7 +2,7 @@
 
 use std::io::{BufRead, BufReader, Write};
 use std::path::PathBuf;
-use std::process::{Child, ChildStdout, Stdio};
+use std::process::{Child, ChildStdout, Command, Stdio};
 
 use anyhow::{Context, Result, bail, ensure};
 use serde_json::{Value, json};
@@ -15,6 +15,13 @@ use crate::{process, tools};
 
 /// The number of moments that the seek benchmark visits.
 const SEEKS: usize = 30;
+
+/// Returns the command that runs a script of `tests/browser` with Chromium.
+pub fn script(name: &str) -> Result<Command> {
+    let mut node = process::command("node");
+    node.arg(format!("tests/browser/{name}")).env("CHROME", tools::chromium()?);
+    Ok(node)
+}
 
 /// A page that is open in Chromium.
 pub struct Browser {
@@ -29,9 +36,8 @@ impl Browser {
         ensure!(dist.join("index.html").is_file(), "{} has no index.html", dist.display());
         let site = Site { dir: dist, prefix: String::new(), csp: false, compress: false };
         let server = Server::start(&site, 0)?;
-        let mut node = process::command("node");
-        node.args(["tests/browser/bench-driver.mjs", &server.url]).args(binary);
-        node.env("CHROME", tools::chromium()?).stdin(Stdio::piped()).stdout(Stdio::piped());
+        let mut node = script("bench-driver.mjs")?;
+        node.arg(&server.url).args(binary).stdin(Stdio::piped()).stdout(Stdio::piped());
         let mut node = node.spawn().context("starting node")?;
         let replies = BufReader::new(node.stdout.take().context("node has no output")?);
         Ok(Browser { node, replies, _server: server })

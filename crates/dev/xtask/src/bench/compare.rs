@@ -20,10 +20,12 @@ const OLD_PODS_MAX: usize = 30_000;
 const CASE_BUDGET: Duration = Duration::from_secs(3);
 const RUNS_MAX: u32 = 5;
 
-/// Builds both versions, runs the selected cases on the given platforms and prints the results.
-pub fn run(against: &str, options: &Options, platforms: &[Platform], json: bool) -> Result<()> {
+/// Builds both versions, runs the selected cases and prints the results.
+pub fn run(against: &str, options: &Options) -> Result<()> {
     let cases = plan::cases(options);
-    let platforms: Vec<Platform> = (platforms.iter().copied())
+    let platforms: Vec<Platform> = [Platform::Native, Platform::Chromium]
+        .into_iter()
+        .filter(|platform| options.platform.is_none_or(|only| only == *platform))
         .filter(|platform| cases.iter().any(|case| case.runs_on(*platform)))
         .collect();
     ensure!(
@@ -58,7 +60,7 @@ pub fn run(against: &str, options: &Options, platforms: &[Platform], json: bool)
     }
     drop(commit);
 
-    let mut report = Report::start(against, json);
+    let mut report = Report::start(against, options.json);
     for (platform, mut drivers) in builds {
         for case in cases.iter().filter(|case| case.runs_on(platform)) {
             for row in compare(platform, case, &mut drivers, options) {
@@ -76,8 +78,9 @@ fn compare(
     drivers: &mut [Box<dyn Driver>; 2],
     options: &Options,
 ) -> Vec<Row> {
+    let (metrics, measure) = driver::definition(case);
     let new_row = |metric| Row { platform, case: *case, metric, cells: [Cell::Skipped; 2] };
-    let mut rows: Vec<Row> = driver::metrics(case).into_iter().map(new_row).collect();
+    let mut rows: Vec<Row> = metrics.into_iter().map(new_row).collect();
     let skips_old = case.pods > options.old_max_pods.unwrap_or(OLD_PODS_MAX);
 
     for driver in drivers.iter_mut() {
@@ -90,14 +93,13 @@ fn compare(
     let begun = Instant::now();
     for _ in 0..options.runs.map_or(RUNS_MAX, u32::from) {
         for side in usize::from(skips_old)..2 {
-            let result = driver::measure(&mut *drivers[side], case);
+            let result = measure(&mut *drivers[side], case);
             if let Err(error) = &result {
                 eprintln!("error in the {} build: {error:#}", ["old", "new"][side]);
             }
             for (at, row) in rows.iter_mut().enumerate() {
                 let cell = match &result {
-                    Ok(Some(values)) => Cell::measured(values[at]),
-                    Ok(None) => Cell::Missing,
+                    Ok(values) => values.get(at).copied().map_or(Cell::Missing, Cell::measured),
                     Err(_) => Cell::Failed,
                 };
                 row.record(side, cell);

@@ -3,8 +3,9 @@
 use anyhow::{Context, Result};
 use serde_json::Value;
 
-use super::plan::{Benchmark, Case, Workload};
+use super::plan::{Benchmark, Case};
 use super::scenario;
+use super::workload::Workload;
 
 /// Runs benchmarks on one build, through interfaces that older builds have too.
 pub trait Driver {
@@ -38,89 +39,70 @@ pub struct Metric {
 /// The unit of the metrics whose growth with the cluster is reported.
 pub const PER_POD: &str = "ms per Pod";
 
-/// Returns the metrics of a case, in the order in which [`measure`] returns their values.
-pub fn metrics(case: &Case) -> Vec<Metric> {
+/// Runs a case once, and returns a value for each of its metrics. Returns no values if the build lacks the
+/// feature.
+pub type Measure = fn(&mut dyn Driver, &Case) -> Result<Vec<f64>>;
+
+/// Returns the metrics of a case, and the function that measures them.
+pub fn definition(case: &Case) -> (Vec<Metric>, Measure) {
+    use Benchmark::*;
+
     let cost = |name, unit| Metric { name, unit, is_rate: false };
     let rate = |name, unit| Metric { name, unit, is_rate: true };
     let name = case.benchmark.name();
-    let visit = |command_name| vec![cost(name, "s"), cost(command_name, "s")];
+    let seconds = cost(name, "s");
+    let speed = rate(name, "virtual s per s");
+    let frames = rate(name, "frames per s");
+    let is_plain = case.workload == Workload::Plain;
 
-    match (case.benchmark, case.workload) {
-        (Benchmark::Startup, Workload::Plain) => vec![cost(name, PER_POD), cost("memory", "MiB")],
-        (Benchmark::Startup | Benchmark::Rollout, _) => vec![cost(name, PER_POD)],
-        (Benchmark::NodeLoss | Benchmark::Resilience, _) => vec![cost(name, "s")],
-        (Benchmark::Idle | Benchmark::LongIdle, _) => vec![rate(name, "virtual s per s")],
-        (Benchmark::Seek, _) => vec![cost(name, "ms")],
-        (Benchmark::FirstVisit, _) => visit("first-visit, first command"),
-        (Benchmark::SlowVisit, _) => visit("slow-visit, first command"),
-        (Benchmark::RepeatVisit, _) => visit("repeat-visit, first command"),
-        (Benchmark::Reload, _) => visit("reload, first command"),
-        (
-            Benchmark::Lesson
-            | Benchmark::Figures
-            | Benchmark::Grading
-            | Benchmark::SlowScene
-            | Benchmark::NextScene,
-            _,
-        ) => vec![cost(name, "s")],
-        (Benchmark::Frames, _) => vec![rate(name, "frames per s"), cost("frames, p95", "ms")],
-        (Benchmark::SceneFrames, _) => {
-            vec![rate(name, "frames per s"), cost("scene-frames, p95", "ms")]
+    match case.benchmark {
+        Startup if is_plain => (vec![cost(name, PER_POD), cost("memory", "MiB")], startup),
+        Startup | Rollout => (vec![cost(name, PER_POD)], |driver, case| {
+            Ok(vec![driver.scenario(case)? * 1e3 / case.pods as f64])
+        }),
+        NodeLoss => (vec![seconds], |driver, case| Ok(vec![driver.scenario(case)?])),
+        Idle if is_plain => {
+            (vec![speed], |driver, case| numbers(&driver.scale(case)?, &["idle_speed"]))
         }
-        (Benchmark::Traffic, _) => {
-            vec![rate(name, "requests per s"), rate("traced traffic", "requests per s")]
+        Idle | LongIdle => (vec![speed], |driver, case| {
+            Ok(vec![scenario::phase_s(case) as f64 / driver.scenario(case)?])
+        }),
+        Seek => (vec![cost(name, "ms")], |driver, case| Ok(vec![driver.scenario(case)? * 1e3])),
+        Traffic => (
+            vec![rate(name, "requests per s"), rate("traced traffic", "requests per s")],
+            |driver, _| numbers(&driver.traffic()?, &["requests_per_s", "traced_per_s"]),
+        ),
+        Resilience => (vec![seconds], |driver, case| {
+            Ok(Vec::from_iter(driver.resilience(&case.manifests())?))
+        }),
+        FirstVisit => (vec![seconds, cost("first-visit, first command", "s")], visit),
+        SlowVisit => (vec![seconds, cost("slow-visit, first command", "s")], visit),
+        RepeatVisit => (vec![seconds, cost("repeat-visit, first command", "s")], visit),
+        Reload => (vec![seconds, cost("reload, first command", "s")], visit),
+        Lesson | Figures | Grading | SlowScene | NextScene => {
+            (vec![seconds], |driver, case| numbers(&driver.interaction(case)?, &["wait_s"]))
         }
+        Frames => (vec![frames, cost("frames, p95", "ms")], frame_rate),
+        SceneFrames => (vec![frames, cost("scene-frames, p95", "ms")], frame_rate),
     }
 }
 
-/// Runs a case once. Returns `None` if the build lacks the feature.
-pub fn measure(driver: &mut dyn Driver, case: &Case) -> Result<Option<Vec<f64>>> {
-    let per_pod = |seconds: f64| seconds * 1e3 / case.pods as f64;
-    Ok(Some(match (case.benchmark, case.workload) {
-        (Benchmark::Startup, Workload::Plain) => {
-            let result = driver.scale(case)?;
-            let mib = number(&result, "memory_bytes")? / f64::from(1 << 20);
-            vec![1e3 / number(&result, "pods_per_s")?, mib]
-        }
-        (Benchmark::Startup | Benchmark::Rollout, _) => vec![per_pod(driver.scenario(case)?)],
-        (Benchmark::NodeLoss, _) => vec![driver.scenario(case)?],
-        (Benchmark::Idle, Workload::Plain) => vec![number(&driver.scale(case)?, "idle_speed")?],
-        (Benchmark::Idle | Benchmark::LongIdle, _) => {
-            vec![scenario::phase_s(case) as f64 / driver.scenario(case)?]
-        }
-        (Benchmark::Seek, _) => vec![driver.scenario(case)? * 1e3],
-        (
-            Benchmark::FirstVisit
-            | Benchmark::SlowVisit
-            | Benchmark::RepeatVisit
-            | Benchmark::Reload,
-            _,
-        ) => {
-            let result = driver.interaction(case)?;
-            vec![number(&result, "wait_s")?, number(&result, "command_s")?]
-        }
-        (
-            Benchmark::Lesson
-            | Benchmark::Figures
-            | Benchmark::Grading
-            | Benchmark::SlowScene
-            | Benchmark::NextScene,
-            _,
-        ) => {
-            vec![number(&driver.interaction(case)?, "wait_s")?]
-        }
-        (Benchmark::Frames | Benchmark::SceneFrames, _) => {
-            let result = driver.interaction(case)?;
-            vec![number(&result, "frames_per_s")?, number(&result, "p95_ms")?]
-        }
-        (Benchmark::Traffic, _) => {
-            let result = driver.traffic()?;
-            vec![number(&result, "requests_per_s")?, number(&result, "traced_per_s")?]
-        }
-        (Benchmark::Resilience, _) => {
-            return Ok(driver.resilience(&case.manifests())?.map(|seconds| vec![seconds]));
-        }
-    }))
+fn startup(driver: &mut dyn Driver, case: &Case) -> Result<Vec<f64>> {
+    let result = driver.scale(case)?;
+    let mib = number(&result, "memory_bytes")? / f64::from(1 << 20);
+    Ok(vec![1e3 / number(&result, "pods_per_s")?, mib])
+}
+
+fn visit(driver: &mut dyn Driver, case: &Case) -> Result<Vec<f64>> {
+    numbers(&driver.interaction(case)?, &["wait_s", "command_s"])
+}
+
+fn frame_rate(driver: &mut dyn Driver, case: &Case) -> Result<Vec<f64>> {
+    numbers(&driver.interaction(case)?, &["frames_per_s", "p95_ms"])
+}
+
+fn numbers(result: &Value, fields: &[&str]) -> Result<Vec<f64>> {
+    fields.iter().map(|field| number(result, field)).collect()
 }
 
 /// Returns a numeric field of a benchmark's JSON.

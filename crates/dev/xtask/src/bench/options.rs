@@ -1,17 +1,30 @@
-//! The options of `cargo xtask bench --against`.
+//! The options of `cargo xtask bench`.
 
+use std::ffi::OsString;
 use std::num::NonZeroU32;
 use std::path::PathBuf;
 
-use anyhow::{Result, bail};
+use anyhow::{Result, bail, ensure};
 use lexopt::prelude::*;
 
-use super::plan::{Benchmark, Workload};
+use super::plan::Benchmark;
+use super::report::Platform;
+use super::workload::Workload;
 
-/// What to compare, and which benchmarks to run.
+/// Which benchmarks to run, and what to compare.
 #[derive(Default)]
 pub struct Options {
-    /// The commit to compare the working tree with.
+    /// The only platform to run on.
+    pub platform: Option<Platform>,
+    /// Whether to print JSON instead of a table.
+    pub json: bool,
+    /// The number of nodes, for a single size.
+    pub nodes: Option<u32>,
+    /// The number of Pods, for a single size.
+    pub pods: Option<u32>,
+    /// With `--page`, the selected benchmarks of `figures.mjs`. Empty means all.
+    pub page_parts: Option<Vec<OsString>>,
+    /// The commit to compare the working tree with. The remaining options need one.
     pub against: Option<String>,
     /// The selected benchmarks. Empty means all.
     pub only: Vec<Benchmark>,
@@ -43,8 +56,45 @@ pub struct Prebuilt {
 }
 
 impl Options {
-    /// Reads the value of the option `--name`.
-    pub fn set(&mut self, name: &str, args: &mut lexopt::Parser) -> Result<()> {
+    /// Parses the command line, and rejects options that don't go together.
+    pub fn parse(mut args: lexopt::Parser) -> Result<Options> {
+        let mut options = Options::default();
+        let mut comparison_flag = None;
+        while let Some(arg) = args.next()? {
+            match arg {
+                Long("browser") => options.select(Platform::Chromium)?,
+                Long("native") => options.select(Platform::Native)?,
+                Long("json") => options.json = true,
+                Long("page") => options.page_parts = Some(Vec::new()),
+                Value(part) if let Some(parts) = &mut options.page_parts => parts.push(part),
+                Long("nodes") => options.nodes = Some(args.value()?.parse()?),
+                Long("pods") => options.pods = Some(args.value()?.parse()?),
+                Long(name) => options.set(comparison_flag.insert(name.to_owned()), &mut args)?,
+                other => return Err(other.unexpected().into()),
+            }
+        }
+
+        if options.against.is_some() {
+            ensure!(
+                options.nodes.or(options.pods).is_none() && options.page_parts.is_none(),
+                "--against doesn't take --nodes, --pods or --page; select sizes with --min-pods and --max-pods"
+            );
+        } else if let Some(name) = comparison_flag {
+            bail!("--{name} needs --against COMMIT");
+        }
+        Ok(options)
+    }
+
+    fn select(&mut self, platform: Platform) -> Result<()> {
+        ensure!(
+            *self.platform.get_or_insert(platform) == platform,
+            "choose either --native or --browser"
+        );
+        Ok(())
+    }
+
+    /// Reads the value of the comparison's option `--name`.
+    fn set(&mut self, name: &str, args: &mut lexopt::Parser) -> Result<()> {
         match name {
             "against" => self.against = Some(args.value()?.string()?),
             "only" => {

@@ -2,7 +2,7 @@
 
 use super::options::Options;
 use super::report::Platform;
-use super::workload;
+use super::workload::Workload;
 
 /// The cluster sizes as (nodes, Pods).
 const SIZES: [(usize, usize); 5] =
@@ -124,25 +124,6 @@ impl Benchmark {
     }
 }
 
-/// The manifests that a cluster runs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Workload {
-    /// See [`workload::plain`].
-    Plain,
-    /// See [`workload::mixed`].
-    Mixed,
-}
-
-impl Workload {
-    /// Every workload with its name.
-    pub const ALL: [(&str, Workload); 2] = [("plain", Workload::Plain), ("mixed", Workload::Mixed)];
-
-    /// Returns the name that `--workload` takes.
-    pub fn name(self) -> &'static str {
-        Workload::ALL[self as usize].0
-    }
-}
-
 /// One benchmark at one size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Case {
@@ -170,10 +151,9 @@ impl Case {
 
     /// Returns the workload as one YAML stream.
     pub fn manifests(&self) -> String {
-        match self.workload {
-            Workload::Plain => workload::plain(self.pods).join("---\n"),
-            Workload::Mixed => workload::mixed(self.pods).concat(),
-        }
+        // An application's manifest has its own separators.
+        let separator = if self.workload == Workload::Plain { "---\n" } else { "" };
+        self.workload.manifests(self.pods).join(separator)
     }
 }
 

@@ -174,12 +174,13 @@ fn factor(ratio: Option<f64>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::bench::driver::metrics;
-    use crate::bench::plan::{Benchmark, Workload};
+    use crate::bench::driver::definition;
+    use crate::bench::plan::Benchmark;
+    use crate::bench::workload::Workload;
 
     fn row(benchmark: Benchmark, pods: usize, runs: &[[f64; 2]]) -> Row {
         let case = Case { benchmark, workload: Workload::Plain, nodes: 1, pods, slowdown: 1 };
-        let (platform, metric) = (Platform::Native, metrics(&case)[0]);
+        let (platform, metric) = (Platform::Native, definition(&case).0[0]);
         let mut row = Row { platform, case, metric, cells: [Cell::Skipped; 2] };
         for (side, value) in runs.iter().flat_map(|run| run.iter().enumerate()) {
             row.record(side, Cell::measured(*value));

@@ -6,8 +6,8 @@
 use anyhow::{Result, ensure};
 use serde_json::{Value, json};
 
-use super::plan::{Benchmark, Case, Workload};
-use super::workload;
+use super::plan::{Benchmark, Case};
+use super::workload::{self, Workload};
 
 /// A command that prints the state of each Deployment, for [`check`].
 pub const STATUS: &str = "kubectl get deployments --no-headers -o custom-columns=\
@@ -50,8 +50,13 @@ pub fn fields(case: &Case) -> String {
             .collect(),
         _ => Vec::new(),
     };
-    let capacity = workload::node_capacity(case.nodes, case.pods);
-    let cluster = json!({"nodes": case.nodes, "cpu": "32", "memory": "64Gi", "pods": capacity});
+    let cluster = json!({
+        "nodes": case.nodes,
+        "cpu": workload::NODE_CORES.to_string(),
+        "memory": format!("{}Gi", workload::NODE_MEMORY_GIB),
+        "pods": workload::node_capacity(case.nodes, case.pods),
+    });
+
     let manifests: String = case.manifests().lines().map(|line| format!("  {line}\n")).collect();
     let timeline = Value::from(timeline);
     format!("cluster: {cluster}\nopens: 1s\ntimeline: {timeline}\nmanifests: |\n{manifests}")
