@@ -50,7 +50,7 @@ pub enum Cause {
     /// The container exited, and does so after every restart if `repeats`.
     Exited { code: i32, repeats: bool },
     /// The container's Node.js program ended with an error that it didn't catch.
-    UncaughtError(runtime::nodejs::UncaughtError),
+    UncaughtError(nodejs::UncaughtError),
     /// The container exited, and this other container of the Pod has the port that it needs.
     PortInUse { port: u16, container: Str },
     /// The container runs kubectl and exited, and its Pod has no ServiceAccount token.

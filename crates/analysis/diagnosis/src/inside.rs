@@ -6,9 +6,9 @@ use api::core::v1::{PersistentVolume, Pod};
 use base::{Duration, Instant, Rng, Str};
 use cluster::{Body, Cluster, ComponentKind};
 use runtime::container::Host;
-use runtime::files::{self, Mount, Node, Tree};
 use runtime::machine::HOST;
 use runtime::{Container, ExecIo, Machine, Sandbox};
+use shell::files::{self, Mount, Node, Tree};
 
 use crate::lookup::kubelet_runtime;
 

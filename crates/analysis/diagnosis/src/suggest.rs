@@ -30,7 +30,7 @@ pub fn is_typo(wrong: &str, right: &str) -> bool {
 /// that of an official image, even misspelled.
 pub fn is_authors_own(image: &str) -> bool {
     let name = image.split([':', '@']).next().unwrap_or(image);
-    let official = || runtime::images::catalog::catalog().library_names();
+    let official = || runtime::registry::catalog::catalog().library_names();
 
     // A name such as `node-app` only begins like an official one.
     let comparable = official().filter(|official| official.len().abs_diff(name.len()) <= 1);

@@ -9,7 +9,7 @@ use api::selector::Selector;
 use base::Str;
 use i18n::t;
 use manifest::Document;
-use runtime::images::description::ANNOTATION;
+use runtime::resolve::description::ANNOTATION;
 
 use crate::patch::lookup;
 use crate::report::Location;

@@ -33,7 +33,6 @@ use super::streams::Streams;
 pub use exec::ExecIo;
 pub use sandbox::{Exit, PreviousInstance, Sandbox, Slot};
 pub use settings::Settings;
-pub use software::server::Requests;
 
 /// One instance of a container.
 #[derive(Clone, Debug)]

@@ -29,17 +29,10 @@ pub mod spec;
 pub mod streams;
 pub mod tokens;
 
-pub use ::images::ScenarioImage;
-pub use container::{Container, ExecIo, Exit, Requests, Sandbox, Slot};
+pub use container::{Container, ExecIo, Exit, Sandbox, Slot};
+pub use images::ScenarioImage;
 pub use log::LogOptions;
 pub use machine::{Disks, LifecycleEvent, Machine, PodEvent, PodIpChange};
 pub use program::Program;
 pub use registry::{Image, ImageRegistry, Reference};
-pub use shell::{bytes, files};
-pub use software::server::{DefaultResponse, Server, Term};
-
-pub use nodejs;
-pub use nodejs as sockets;
-pub use registry as image;
-pub use resolve as images;
-pub use software::{net, server, stand_in};
+pub use software::server::{DefaultResponse, Requests, Server, Term};

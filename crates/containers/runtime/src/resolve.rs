@@ -19,10 +19,7 @@ mod tests;
 pub mod tools;
 pub(crate) mod unknown;
 
-pub use crate::registry::catalog;
 pub use context::{ImageContext, not_found, wrappers};
-pub use images::fill;
-pub use shell::files::base_name;
 
 /// Returns whether a command is one of the standard Unix tools in images that have a shell.
 pub fn is_userland(name: &str) -> bool {

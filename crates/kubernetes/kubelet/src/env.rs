@@ -16,7 +16,7 @@ use api::{Map, Quantity};
 
 use crate::refs::{Known, Name, References};
 use crate::worker::container;
-use runtime::image::ImageRegistry;
+use runtime::registry::ImageRegistry;
 use shell::Env;
 
 /// The data needed to resolve downward API and object references.

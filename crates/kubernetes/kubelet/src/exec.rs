@@ -7,8 +7,9 @@ use shell::files::{Files, Node};
 
 use crate::kubelet::Kubelet;
 use runtime::container::Settings;
-use runtime::images::tools::may_be_installed;
-use runtime::{net, rootfs};
+use runtime::resolve::tools::may_be_installed;
+use runtime::rootfs;
+use software::net;
 
 /// The reason the kubelet runs a command.
 #[derive(Clone, Debug, PartialEq)]
@@ -45,7 +46,7 @@ impl Kubelet {
 
         let stat =
             if why.starts_with("no such") { format!("stat {executable}: ") } else { String::new() };
-        let id = runtime::image::hex(&format!("{uid}/{index}/{}", now.0));
+        let id = runtime::registry::hex(&format!("{uid}/{index}/{}", now.0));
         Some(format!(
             "failed to exec in container: failed to start exec \"{id}\": OCI runtime exec failed: exec failed: \
              unable to start container process: exec: \"{executable}\": {stat}{why}: unknown"

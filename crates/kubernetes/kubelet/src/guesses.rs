@@ -4,9 +4,9 @@ use api::core::v1::{Container, Pod, Volume};
 use api::expansion::expand;
 use base::Str;
 use runtime::container::Settings;
-use runtime::images::ImageContext;
-use runtime::images::description::ANNOTATION;
-use runtime::stand_in::PublicConfig;
+use runtime::resolve::ImageContext;
+use runtime::resolve::description::ANNOTATION;
+use software::stand_in::PublicConfig;
 
 use crate::env::{self, Source};
 use crate::kubelet::Kubelet;

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use base::Instant;
-use runtime::image::pushed::{Pushed, repository_name};
-use runtime::image::{Image, Reference};
 use runtime::machine::StoredImage;
+use runtime::registry::pushed::{Pushed, repository_name};
+use runtime::registry::{Image, Reference};
 
 use crate::kubelet::Kubelet;
 

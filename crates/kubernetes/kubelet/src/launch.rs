@@ -14,13 +14,13 @@ use api::expansion::expand;
 use base::{Duration, Str};
 use runtime::components::misconfigured;
 use runtime::container::Settings;
-use runtime::images::{ImageContext, memo, not_found};
 use runtime::program::Program;
+use runtime::resolve::{ImageContext, memo, not_found};
 use runtime::rootfs::RootFs;
-use runtime::server::{DefaultResponse, Server};
-use runtime::stand_in::GuessedPaths;
 use shell::Env;
 use shell::files::{Files, Mount, clean, join};
+use software::server::{DefaultResponse, Server};
+use software::stand_in::GuessedPaths;
 
 use crate::volumes;
 

@@ -20,7 +20,7 @@ use requests::named_port_error;
 use runtime::LifecycleEvent;
 use runtime::container::Process;
 use runtime::probe::{Kind, Probed};
-use runtime::server::Row;
+use software::server::Row;
 
 /// The state of one probe of a container.
 #[derive(Clone, Debug)]

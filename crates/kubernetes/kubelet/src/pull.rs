@@ -17,8 +17,8 @@ use base::{Duration, Str};
 use crate::kubelet::{Kubelet, PendingRequest};
 use crate::refs::{Known, Name};
 use crate::worker::{Backoff, Job};
-use runtime::image::{Reference, hex};
-use runtime::images::fill::{self, fill};
+use images::fill::{self, fill};
+use runtime::registry::{Reference, hex};
 
 /// Returns a Pod's `imagePullSecrets`.
 pub(crate) fn secrets(pod: &Pod) -> impl Iterator<Item = Name> {

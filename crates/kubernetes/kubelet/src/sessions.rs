@@ -14,8 +14,9 @@ use network::{Call, IpAddr, Origin, Outcome, Payload, Response, To, Trace};
 use crate::env;
 use crate::kubelet::Kubelet;
 use runtime::ExecIo;
+use runtime::LogOptions;
 use runtime::log::{Log, Mark};
-use runtime::{LogOptions, net};
+use software::net;
 
 /// A session's output, as pairs of channel number and bytes.
 type Output = Vec<(u8, Vec<u8>)>;

@@ -19,10 +19,10 @@ use crate::launch::{Launch, Launched, StartError, command_of, expand_all};
 use crate::volumes;
 use crate::worker::{Backoff, Job, Stage, container};
 use runtime::container::{Container, Settings};
-use runtime::image::{ASSUMED_USER, Reference};
-use runtime::images::ImageContext;
-use runtime::images::description::Description;
 use runtime::program::Program;
+use runtime::registry::{ASSUMED_USER, Reference};
+use runtime::resolve::ImageContext;
+use runtime::resolve::description::Description;
 use runtime::rootfs;
 
 /// The lowest CPU limit that takes effect, in millicores: a CFS quota is at least 1 ms per 100 ms.

@@ -69,7 +69,7 @@ impl Kubelet {
     }
 
     /// Syncs the node's limits on guest code with the cluster's. Call this before and after running anything on the node.
-    pub fn share_quota(&mut self, cluster: &mut runtime::nodejs::Quota) {
+    pub fn share_quota(&mut self, cluster: &mut nodejs::Quota) {
         self.machine.quota.sync(cluster);
     }
 

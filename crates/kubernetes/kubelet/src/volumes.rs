@@ -30,7 +30,7 @@ use crate::kubelet::Kubelet;
 use crate::refs::{Known, Name, References};
 use crate::worker::container;
 use runtime::Disks;
-use runtime::image::Reference;
+use runtime::registry::Reference;
 use runtime::tokens::marker;
 
 /// The contents of a Pod's volumes and the name of the disk behind each. The name is empty for

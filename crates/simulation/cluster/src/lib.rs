@@ -106,7 +106,7 @@ pub struct Cluster {
     /// The contents of the disks that Pods have used.
     disks: runtime::Disks,
     /// What the containers' guest code has used of its limits.
-    quota: runtime::nodejs::Quota,
+    quota: nodejs::Quota,
 
     inputs: input_log::InputLog,
     trace: trace_hash::TraceHash,

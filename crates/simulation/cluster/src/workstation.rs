@@ -6,7 +6,7 @@ mod platform;
 use std::sync::Arc;
 
 use base::{BTreeMap, Str};
-use runtime::image::pushed::Pushed;
+use runtime::registry::pushed::Pushed;
 use runtime::{Image, Reference};
 use terminal::download::DownloadError;
 use terminal::workstation::{
@@ -165,7 +165,7 @@ impl Cluster {
     }
 
     /// Returns the real resources that guest code holds in containers.
-    pub fn code_usage(&self) -> runtime::nodejs::Usage {
+    pub fn code_usage(&self) -> nodejs::Usage {
         self.quota.usage()
     }
 }

@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use base::{Duration, Instant, Str};
-use runtime::image::{Built, Layer, hex};
+use runtime::registry::{Built, Layer, hex};
 use runtime::{Image, ImageRegistry, Reference, rootfs};
 use shell::files::{Kind, Node};
 

@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 use base::{Duration, Instant, Str};
 use runtime::Image;
-use runtime::image::{Layer, hex};
+use runtime::registry::{Layer, hex};
 use shell::Env;
 use shell::commands::INSTALLED;
 
@@ -381,7 +381,7 @@ fn register_files(image: &mut Image, parent: &Image) -> u64 {
         }
 
         let name = base::path::base_name(path);
-        if shell::commands::knows(name) || runtime::net::knows(name) {
+        if shell::commands::knows(name) || software::net::knows(name) {
             image.tools.insert(0, (name.into(), true));
         } else {
             image.commands.push(name.into());

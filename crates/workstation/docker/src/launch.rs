@@ -5,7 +5,7 @@ use std::sync::Arc;
 use api::core::v1::PodSpec;
 use base::{Duration, Instant, Str};
 use runtime::container::Settings;
-use runtime::images::{ImageContext, memo};
+use runtime::resolve::{ImageContext, memo};
 use runtime::rootfs::{self, RootFs};
 use runtime::{Container, Image, ImageRegistry, Machine, Program, Sandbox};
 use shell::Files;

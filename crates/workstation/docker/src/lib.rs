@@ -22,7 +22,7 @@ mod store;
 use std::sync::Arc;
 
 use base::{BTreeMap, Instant, Str};
-use runtime::image::pushed::Pushed;
+use runtime::registry::pushed::Pushed;
 use runtime::{Image, ImageRegistry};
 use shell::{Ask, Files};
 

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use api::evidence::PullError;
 use base::{BTreeMap, Str};
-use runtime::image::Built;
-use runtime::image::pushed::{Pushed, manifest_name, repository_name};
+use runtime::registry::Built;
+use runtime::registry::pushed::{Pushed, manifest_name, repository_name};
 use runtime::{Image, ImageRegistry, Reference};
 
 use crate::{Result, base_image};

@@ -254,7 +254,7 @@ impl Case<'_> {
             image.rsplit_once(':').filter(|(_, tag)| !tag.contains('/')).unwrap_or((image, ""));
         let images = match error {
             PullError::Denied => {
-                let official = runtime::images::catalog::catalog().library_names();
+                let official = runtime::registry::catalog::catalog().library_names();
                 vec![image.replacen(repository, nearest(repository, official)?, 1)]
             }
             PullError::NoSuchTag if !tag.starts_with(|c: char| c.is_ascii_digit()) => {

@@ -184,10 +184,7 @@ impl<'a> ContainerRef<'a> {
     }
 
     /// Returns the error that ended the container's latest finished run.
-    fn uncaught_error<'c>(
-        &self,
-        cluster: &'c Cluster,
-    ) -> Option<&'c runtime::nodejs::UncaughtError> {
+    fn uncaught_error<'c>(&self, cluster: &'c Cluster) -> Option<&'c nodejs::UncaughtError> {
         self.latest_exit(cluster)?.error.as_deref()
     }
 

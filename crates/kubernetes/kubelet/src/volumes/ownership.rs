@@ -7,7 +7,7 @@ use std::sync::Arc;
 use api::core::v1::PersistentVolume;
 use base::Str;
 use runtime::container::Settings;
-use runtime::image::ASSUMED_USER;
+use runtime::registry::ASSUMED_USER;
 use shell::files::{Kind, Node, Tree};
 
 use super::persistent_volume;

@@ -17,7 +17,7 @@ use network::{
     Call, Certificate, DnsReply, Environment, Fabric, IpAddr, Origin, Outside, Payload, Place,
     Protocol, Reply, ResolvConf, Response, SocketAddr,
 };
-use runtime::sockets::Handler;
+use nodejs::Handler;
 use terminal::workstation;
 
 use super::system_pods::{SystemPod, SystemPods};
@@ -58,7 +58,7 @@ pub(super) struct Hosts<'a> {
     pub policies: Option<&'a mut Policies>,
     pub ingress: Option<&'a mut IngressController>,
     pub disks: runtime::Disks,
-    pub quota: runtime::nodejs::Quota,
+    pub quota: nodejs::Quota,
     pub local_programs: Option<Box<workstation::LocalPrograms>>,
     pub docker: Option<base::Shared<docker::Engine>>,
     /// The kubelets that have to wake up after the requests that they handled.

@@ -39,7 +39,7 @@ pub fn save(command: &mut Command<'_, '_>, args: &Args) -> Result<()> {
         let image = command.store.find(name)?;
         let id = &built(&image).id;
         let config = format!("blobs/sha256/{id}");
-        let layer = format!("blobs/sha256/{}", runtime::image::hex(&config));
+        let layer = format!("blobs/sha256/{}", runtime::registry::hex(&config));
 
         if members.iter().all(|member| member.name != config) {
             let files = built(&image).files.iter();

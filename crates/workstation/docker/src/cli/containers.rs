@@ -43,7 +43,7 @@ pub fn is_node(command: &Command<'_, '_>, name: &str) -> bool {
         .call
         .nodes
         .iter()
-        .any(|node| node.name == name || runtime::image::hex(&node.name)[..12] == *name)
+        .any(|node| node.name == name || runtime::registry::hex(&node.name)[..12] == *name)
 }
 
 pub fn find(command: &Command<'_, '_>, name: &str) -> Result<LocalContainer> {
@@ -74,7 +74,7 @@ pub fn list(command: &mut Command<'_, '_>, args: &Args) -> Result<()> {
     rows.extend(command.call.nodes.iter().map(|node| {
         let (status, state) =
             if node.is_running { ("Up", "running") } else { ("Exited", "exited") };
-        let id = short_id(&runtime::image::hex(&node.name), args);
+        let id = short_id(&runtime::registry::hex(&node.name), args);
         let created = age(command.call.now - node.created) + " ago";
         [&id, node.image, &quoted(node.command, args), &created, status, "", &node.name, state]
             .map(String::from)

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use runtime::Image;
-use runtime::image::pushed::repository_name;
+use runtime::registry::pushed::repository_name;
 
 use super::format::{self, Column, age, short_id};
 use super::{Args, Command, containers};

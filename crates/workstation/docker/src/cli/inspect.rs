@@ -5,7 +5,7 @@ use api::time::Time;
 use base::{Instant, Str};
 use kubectl::json_ext::object;
 use runtime::Image;
-use runtime::image::pushed::repository_name;
+use runtime::registry::pushed::repository_name;
 
 use super::{Args, Command, containers, format};
 use crate::Result;

@@ -10,7 +10,7 @@ use base::Duration;
 use base64::Engine as _;
 use kubectl::json_ext::{JsonExt, object};
 use kubectl::kubeconfig::HOME;
-use runtime::image::pushed::repository_name;
+use runtime::registry::pushed::repository_name;
 use runtime::{Image, Reference};
 use shell::files::{Kind, join};
 

@@ -119,7 +119,7 @@ fn configured_image(command: &mut Command<'_, '_>, args: &Args) -> Result<Image>
     }
     if args.operands.len() > 1 {
         let words: Vec<Str> = args.operands[1..].iter().map(Str::from).collect();
-        if image.has_placeholder() && runtime::images::is_command(base::path::base_name(&words[0]))
+        if image.has_placeholder() && runtime::resolve::is_command(base::path::base_name(&words[0]))
         {
             image.entrypoint.clear();
         }

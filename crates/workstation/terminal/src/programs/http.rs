@@ -1,4 +1,4 @@
-//! Runs the `curl` and `wget` of [`runtime::net`] in the terminal, which is outside the cluster.
+//! Runs the `curl` and `wget` of [`software::net`] in the terminal, which is outside the cluster.
 //!
 //! Known deviations:
 //! - Unless guest code answers it, a request takes virtual time only if it times out, which it does
@@ -19,8 +19,8 @@ use kubectl::commands::{Follow, Outcome, Pause};
 use kubectl::cx::Cx;
 use kubectl::failure::{Failure, Result};
 use network::{Call, Ipv4Addr, Payload, Protocol, Trace, Trust};
-use runtime::net::{ClientFiles, HttpClient, Invocation, Output, PAUSE_MIN};
 use shell::files::Kind;
+use software::net::{ClientFiles, HttpClient, Invocation, Output, PAUSE_MIN};
 
 use route::Router;
 

@@ -1,8 +1,8 @@
 //! `openssl`, `nc` and `telnet`, which are the containers' tools as clients outside the cluster.
 
 use base::Duration;
-use runtime::net::{self, ToolStart};
 use shell::ProgramAction;
+use software::net::{self, ToolStart};
 
 use super::{Launch, failed};
 use crate::access::EXTERNAL_CLIENT_IP;

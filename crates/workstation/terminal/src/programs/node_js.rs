@@ -1,6 +1,6 @@
 //! `node`, `npm` and `yarn`, which run only on the user's machine and not on a node.
 
-use runtime::nodejs::{self, Installation};
+use nodejs::Installation;
 use shell::ProgramAction;
 
 use super::{Launch, failed};

@@ -6,10 +6,9 @@
 
 use base::Instant;
 use network::{IpAddr, Payload, Place, Reply};
+use nodejs::{Programs, Quota, Resources, Sockets, Wire, limits};
 use runtime::Requests;
 use runtime::cpu::CpuAccount;
-use runtime::nodejs::{Programs, Quota, Resources, Wire, limits};
-use runtime::sockets::Sockets;
 
 use super::sessions::{Sessions, advance_sessions};
 use crate::access::{EXTERNAL_CLIENT_IP, LocalSender};

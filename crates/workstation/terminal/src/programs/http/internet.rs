@@ -5,7 +5,7 @@ use kubectl::DownloadError;
 use kubectl::cx::Cx;
 use kubectl::failure::{Failure, Result};
 use network::{Call, HttpResponse, Outcome, Payload, Response, Trace};
-use runtime::net::HttpClient;
+use software::net::HttpClient;
 
 /// The headers that a download can leave out without the user expecting another response.
 const DEFAULT_HEADERS: [&str; 2] = ["user-agent", "accept"];
