@@ -25,6 +25,7 @@ mod test;
 mod tidy;
 mod tools;
 mod tour;
+mod workspace;
 
 use std::process::ExitCode;
 
@@ -35,6 +36,8 @@ struct Command {
     name: &'static str,
     options: &'static str,
     about: &'static str,
+    /// The arguments and options for `--help`, each with its description.
+    details: &'static [(&'static str, &'static str)],
     run: fn(lexopt::Parser) -> Result<()>,
 }
 
@@ -43,66 +46,105 @@ const COMMANDS: &[Command] = &[
         name: "play",
         options: "[--port N] [--release] [--single-file FILE]",
         about: "build the page and serve it on 127.0.0.1:8080, or pack it into one HTML file",
+        details: &[
+            ("--port N", "serve on this port"),
+            ("--release", "serve the published build, which takes longer to compile"),
+            ("--single-file FILE", "write the page to one HTML file instead of serving it"),
+        ],
         run: play::run,
     },
     Command {
         name: "build",
         options: "[--quick]",
-        about: "build the release page as static files in dist/ (--quick: a development build)",
+        about: "build the release page as static files in dist/",
+        details: &[("--quick", "make an incremental build without size optimization")],
         run: build::run,
     },
     Command {
         name: "package",
         options: "[--quick]",
         about: "build the npm package in target/package",
+        details: &[("--quick", "make an incremental build without size optimization")],
         run: package::run,
     },
     Command {
         name: "release",
         options: "DIR [--web]",
-        about: "write this platform's binary to DIR (--web: the single HTML file and the npm package)",
+        about: "write this platform's binary to DIR",
+        details: &[("--web", "write the single HTML file and the npm package instead")],
         run: package::release,
     },
     Command {
         name: "test",
-        options: "[--quick | --full] [--only STEP,…] [--skip STEP,…] [--fail-fast] [--recordings DIR]",
-        about: "run the linters and the native and browser tests (--full: also the release checks and long sweeps)",
+        options: "[--quick | --full] [--changed[=COMMIT]] [--only STEP,…] [--skip STEP,…] [--fail-fast] [--recordings DIR]",
+        about: "run the linters and the native and browser tests",
+        details: &[
+            ("--quick", "run only the linters and the native tests, compiled incrementally"),
+            ("--full", "also run the release checks and the long sweeps"),
+            (
+                "--changed[=COMMIT]",
+                "run only what the changes since COMMIT can affect (default: the last pushed commit)",
+            ),
+            ("--only STEP,…", "run only these steps; docs/development/contributing.md lists them"),
+            ("--skip STEP,…", "leave out these steps"),
+            ("--fail-fast", "stop after the first step that fails"),
+            ("--recordings DIR", "the folder with the recordings of a real cluster"),
+        ],
         run: test::run,
     },
     Command {
         name: "tidy",
         options: "",
         about: "check the crate layering and the source conventions",
+        details: &[],
         run: tidy::run,
     },
     Command {
         name: "size",
         options: "",
         about: "check dist/ against the size budgets",
+        details: &[],
         run: size::run,
     },
     Command {
         name: "bench",
         options: "[--browser] [--nodes N] [--pods M] [--json] [--against COMMIT] [--page [NAME…]]",
         about: "benchmark starting M Pods on N nodes, natively or in Chromium, or compare with a commit",
+        details: &[
+            ("--browser, --native", "the platform to measure"),
+            ("--nodes N, --pods M", "the size of the cluster"),
+            ("--json", "print one line of JSON per result"),
+            (
+                "--against COMMIT",
+                "compare with a commit; docs/development/contributing.md lists the further options",
+            ),
+            ("--page [NAME…]", "run the page's benchmarks on the existing dist/"),
+        ],
         run: bench::run,
     },
     Command {
         name: "fuzz",
         options: "[TARGET…] [--seconds N] [--count N] [--seed N]",
         about: "fuzz the parsers, or run the cluster checks `commands` and `memory`",
+        details: &[
+            ("--seconds N", "the CPU time for each target"),
+            ("--count N", "the most inputs or commands for each target"),
+            ("--seed N", "the seed of the random inputs"),
+        ],
         run: fuzz::run,
     },
     Command {
         name: "screens",
         options: "DIR",
         about: "take screenshots of each diagram, and of every screen in three themes and four sizes",
+        details: &[],
         run: screens::run,
     },
     Command {
         name: "pictures",
         options: "",
         about: "update the screenshots in the docs from the built page",
+        details: &[],
         run: screens::for_manual,
     },
     Command {
@@ -115,48 +157,83 @@ const COMMANDS: &[Command] = &[
         name: "cases",
         options: "[DIR] [--show N]",
         about: "check the simulator against results recorded from a real cluster",
+        details: &[("--show N", "print at most N failures per file")],
         run: cases::run,
     },
     Command {
         name: "charts",
         options: "DIR [--helm FILE] [--orrery FILE] [--cache DIR]",
         about: "compare `orrery helm template` with the real Helm on a folder of charts",
+        details: &[
+            ("--helm FILE", "the real Helm"),
+            ("--orrery FILE", "an existing binary, instead of building one"),
+            ("--cache DIR", "keep the real Helm's output in DIR"),
+        ],
         run: charts::run,
     },
     Command {
         name: "golden",
         options: "[DIR] [--show N] [--speed X] [--seed N] [--etcd N] [--kubectl FILE] [--server FILE]",
         about: "replay recorded runs of a real cluster against `orrery serve`",
+        details: &[
+            ("--show N", "print at most N differences"),
+            ("--speed X", "the speed of the server's clock"),
+            ("--seed N", "the server's seed"),
+            ("--etcd N", "the number of etcd members"),
+            ("--kubectl FILE", "the real kubectl"),
+            ("--server FILE", "an existing binary, instead of building one"),
+        ],
         run: golden::run,
     },
     Command {
         name: "pages",
         options: "[WORD] [--update]",
-        about: "replay the Kubernetes docs pages in tests/k8s-docs (--update: save the new output)",
+        about: "replay the Kubernetes docs pages in tests/k8s-docs",
+        details: &[
+            ("WORD", "run only the pages whose names contain WORD"),
+            ("--update", "save the new output"),
+        ],
         run: pages::run,
     },
     Command {
         name: "tour",
         options: "[FILE] [--show N] [--kubectl FILE] [--server FILE]",
         about: "compare the output of the real and the simulated kubectl",
+        details: &[
+            ("FILE", "the script to run (default: tests/tour.md)"),
+            ("--show N", "print at most N differences"),
+            ("--kubectl FILE", "the real kubectl"),
+            ("--server FILE", "an existing binary, instead of building one"),
+        ],
         run: tour::run,
     },
     Command {
         name: "serve-dist",
         options: "DIR [--port N] [--prefix /PATH] [--csp] [--compress]",
         about: "serve a directory of static files on localhost",
+        details: &[
+            ("--port N", "serve on this port"),
+            ("--prefix /PATH", "serve the files under this path"),
+            ("--csp", "send the Content-Security-Policy header"),
+            ("--compress", "compress with Brotli and gzip"),
+        ],
         run: serve_dist::run,
     },
     Command {
         name: "codegen",
         options: "OPENAPI_JSON [--out DIR]",
         about: "generate the API types and schema tables from an OpenAPI v2 document",
+        details: &[
+            ("OPENAPI_JSON", "the output of `kubectl get --raw /openapi/v2`"),
+            ("--out DIR", "write to DIR instead of the `api` crate"),
+        ],
         run: run_codegen,
     },
     Command {
         name: "protobuf",
         options: "OPENAPI_JSON K8S_PB_DIR",
         about: "generate the table of protobuf field numbers from the source of the k8s-pb crate",
+        details: &[],
         run: protobuf::run,
     },
 ];
@@ -186,6 +263,7 @@ fn dispatch(mut args: lexopt::Parser) -> Result<()> {
     match arg {
         Long("help") | Short('h') => print!("{}", usage()),
         Value(name) => match COMMANDS.iter().find(|command| name == command.name) {
+            Some(command) if asks_for_help(&mut args)? => print!("{}", command.help()),
             Some(command) => (command.run)(args)?,
             None => bail!("unknown command {}\n\n{}", name.display(), usage()),
         },
@@ -194,12 +272,35 @@ fn dispatch(mut args: lexopt::Parser) -> Result<()> {
     Ok(())
 }
 
+fn asks_for_help(args: &mut lexopt::Parser) -> Result<bool> {
+    Ok(args.raw_args()?.as_slice().iter().any(|arg| arg == "--help" || arg == "-h"))
+}
+
 fn usage() -> String {
-    let mut text = String::from("cargo xtask COMMAND\n\n");
-    for Command { name, options, about, .. } in COMMANDS {
-        text += &format!("  {:62} {about}\n", format!("{name} {options}"));
+    let commands: Vec<_> = COMMANDS.iter().map(|command| (command.name, command.about)).collect();
+    format!(
+        "Usage: cargo xtask COMMAND\n\n{}\n`cargo xtask COMMAND --help` lists a command's options.\n",
+        two_columns(&commands)
+    )
+}
+
+impl Command {
+    fn help(&self) -> String {
+        let Command { name, options, about, details, .. } = self;
+        let usage = format!("Usage: cargo xtask {name} {options}");
+        let mut text = format!("{name}: {about}\n\n{}\n", usage.trim_end());
+
+        if !details.is_empty() {
+            text += "\n";
+            text += &two_columns(details);
+        }
+        text
     }
-    text
+}
+
+fn two_columns(rows: &[(&str, &str)]) -> String {
+    let width = rows.iter().map(|(term, _)| term.chars().count()).max().unwrap_or(0);
+    rows.iter().map(|(term, description)| format!("  {term:width$}  {description}\n")).collect()
 }
 
 fn run_codegen(mut args: lexopt::Parser) -> Result<()> {
@@ -216,4 +317,27 @@ fn run_codegen(mut args: lexopt::Parser) -> Result<()> {
         bail!("missing OPENAPI_JSON; get one with `kubectl get --raw /openapi/v2`")
     };
     codegen::run(document.as_ref(), &out)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_command_answers_help_without_running() {
+        for command in COMMANDS {
+            let args = [command.name, "--unknown", "--help"];
+            assert!(dispatch(lexopt::Parser::from_args(args)).is_ok(), "{}", command.name);
+        }
+    }
+
+    #[test]
+    fn help_describes_every_option() {
+        for Command { name, options, details, .. } in COMMANDS {
+            let words = options.split(['[', ']', ' ']);
+            for option in words.filter(|word| word.starts_with("--")) {
+                assert!(details.iter().any(|(term, _)| term.contains(option)), "{name} {option}");
+            }
+        }
+    }
 }

@@ -1,5 +1,6 @@
 //! `cargo xtask test`: runs named steps, and prints each one's result and time.
 
+mod changed;
 mod lints;
 mod node;
 mod rust;

@@ -15,13 +15,28 @@ const LONG_SWEEPS: &[&str] = &["restarts::"];
 
 /// Runs the native tests of the whole workspace, with cargo-nextest if it is installed.
 pub fn native(options: &Options, report: &mut Report) -> Result<()> {
-    let runner: &[&str] = match process::find(&["cargo-nextest"]) {
-        Some(_) => &["nextest", "run", "--no-fail-fast"],
-        None => &["test", "--tests", "--no-fail-fast"],
+    let has_nextest = process::find(&["cargo-nextest"]).is_some();
+    let runner: &[&str] = if has_nextest {
+        &["nextest", "run", "--no-fail-fast"]
+    } else {
+        &["test", "--tests", "--no-fail-fast"]
     };
 
     let mut workspace = cargo(options.suite, runner);
-    workspace.args(native::WORKSPACE).arg("--").args(filters(options, report));
+    workspace.args(native::WORKSPACE);
+
+    // `--package` would change the dependencies' features, and so compile everything again.
+    match &options.scope {
+        Some(scope) if has_nextest => {
+            let packages = scope.packages.iter().map(|name| format!("package(={name})"));
+            workspace.arg("--filterset").arg(packages.collect::<Vec<_>>().join(" | "));
+            report.skipped.push("the packages that the change can't affect (--changed)".to_owned());
+        }
+        Some(_) => println!("install cargo-nextest to test only the affected packages"),
+        None => {}
+    }
+
+    workspace.arg("--").args(filters(options, report));
     if let Some(folder) = &options.recordings {
         workspace.env(recordings::VARIABLE, folder);
     }

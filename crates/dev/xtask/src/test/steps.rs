@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use anyhow::{Context, Result, bail};
 use lexopt::prelude::*;
 
+use super::changed::Scope;
 use super::{Report, lints, node, rust, trunk};
 use crate::build::{self, Mode};
 use crate::{lint, recordings, size, tidy};
@@ -54,6 +55,8 @@ const STEPS: &[Step] = &[
 pub struct Options {
     pub suite: Suite,
     pub fail_fast: bool,
+    /// What the changed files can affect, with `--changed`.
+    pub scope: Option<Scope>,
     /// The folder with the recordings of a real cluster.
     pub recordings: Option<PathBuf>,
     only: Vec<&'static str>,
@@ -68,6 +71,10 @@ impl Options {
                 Long("only") => options.only.extend(step_names(&args.value()?.string()?)?),
                 Long("skip") => options.skip.extend(step_names(&args.value()?.string()?)?),
                 Long("recordings") => options.recordings = Some(args.value()?.into()),
+                Long("changed") => {
+                    let commit = args.optional_value().map(ValueExt::string).transpose()?;
+                    options.scope = Some(Scope::since(commit)?);
+                }
                 Long("fail-fast") => options.fail_fast = true,
                 Long("quick") if options.suite != Suite::Full => options.suite = Suite::Quick,
                 Long("full") if options.suite != Suite::Quick => options.suite = Suite::Full,
@@ -104,6 +111,10 @@ impl Options {
             return false;
         }
 
+        if self.scope.as_ref().is_some_and(|scope| !step.is_in(scope)) {
+            return false;
+        }
+
         if self.only.is_empty() {
             step.suites.contains(&self.suite)
         } else {
@@ -115,6 +126,19 @@ impl Options {
 impl Step {
     pub fn builds_page(&self) -> bool {
         matches!(self.name, "play" | "build")
+    }
+
+    /// Returns whether a change with this scope can alter the step's result.
+    fn is_in(&self, scope: &Scope) -> bool {
+        match self.name {
+            "tidy" => true,
+            "lint" => scope.scripts,
+            "workflows" => scope.workflows,
+            "fmt" | "deny" | "clippy" | "native" => !scope.packages.is_empty(),
+            "cases" => scope.packages.contains("cases"),
+            "clients" => scope.clients,
+            _ => scope.page,
+        }
     }
 }
 
@@ -170,6 +194,19 @@ mod tests {
             "fmt tidy lint workflows clippy browser",
             Mode::Play,
         );
+    }
+
+    #[test]
+    fn a_scope_leaves_out_the_steps_that_it_cannot_affect() {
+        let steps = |scope| {
+            let options = Options { scope: Some(scope), ..Options::default() };
+            options.steps().map(|step| step.name).collect::<Vec<_>>().join(" ")
+        };
+        let packages = ["scheduler".to_owned()].into();
+
+        assert_eq!(steps(Scope::default()), "tidy");
+        assert_eq!(steps(Scope { packages, ..Scope::default() }), "fmt tidy clippy native");
+        assert_eq!(steps(Scope { page: true, ..Scope::default() }), "tidy play wasm browser");
     }
 
     #[test]

@@ -1,16 +1,15 @@
 //! Checks that dependencies between crates follow the architecture's layers.
 
 use anyhow::Result;
-use serde_json::Value;
 
 use super::Problem;
-use crate::process;
+use crate::workspace::{self, Package};
 
 /// Crates in this layer and above may use the operating system or the browser.
 pub const LAYER_OF_HOSTS: u8 = 9;
 
 /// The layer of the Kubernetes components, which communicate only through API objects.
-const LAYER_OF_PARTS: u8 = 4;
+const LAYER_OF_COMPONENTS: u8 = 4;
 
 /// Every crate and its layer. Other crates in layer 0 may also depend on `base`.
 const LAYERS: &[(&str, u8)] = &[
@@ -93,7 +92,7 @@ const SEEN_BY_WEB: &[&str] = &["base", "i18n", "protocol", "diagram", "version"]
 const BINARIES: &[&str] = &["orrery", "web", "worker"];
 
 /// Crates that components must not depend on. They send requests through `client` instead.
-const HIDDEN_FROM_PARTS: &[&str] = &["apiserver", "etcd"];
+const HIDDEN_FROM_COMPONENTS: &[&str] = &["apiserver", "etcd"];
 
 /// Third-party crates that access the host, its clock or its random number generator.
 const HOST_ONLY: &[&str] = &[
@@ -135,24 +134,21 @@ pub fn layer_of(name: &str) -> Option<u8> {
 
 /// Checks every dependency reported by `cargo metadata`.
 pub fn check() -> Result<Vec<Problem>> {
-    let mut cargo = process::cargo(["metadata", "--format-version=1", "--no-deps", "--offline"]);
-    let metadata: Value = serde_json::from_str(&process::output(&mut cargo)?)?;
     let mut problems = Vec::new();
-    for package in metadata["packages"].as_array().into_iter().flatten() {
-        let name = package["name"].as_str().unwrap_or_default();
-        let mut complain = |message| {
-            problems.push(Problem { place: format!("crate {name}"), message });
-        };
-        if layer_of(name).is_none() {
-            complain("has no layer; give it one in crates/dev/xtask/src/tidy/layers.rs".to_owned());
+
+    for Package { name, dependencies, .. } in workspace::packages()? {
+        let mut messages: Vec<String> = dependencies
+            .iter()
+            .filter_map(|dependency| fault(&name, &dependency.name, dependency.is_dev))
+            .collect();
+        if layer_of(&name).is_none() {
+            messages
+                .push("has no layer; give it one in crates/dev/xtask/src/tidy/layers.rs".into());
         }
-        for dependency in package["dependencies"].as_array().into_iter().flatten() {
-            let on = dependency["name"].as_str().unwrap_or_default();
-            let for_tests = dependency["kind"].as_str() == Some("dev");
-            if let Some(message) = fault(name, on, for_tests) {
-                complain(message);
-            }
-        }
+
+        let place = format!("crate {name}");
+        problems
+            .extend(messages.into_iter().map(|message| Problem { place: place.clone(), message }));
     }
     Ok(problems)
 }
@@ -177,7 +173,7 @@ fn fault(name: &str, on: &str, for_tests: bool) -> Option<String> {
     }
     // The terminal's `etcdctl` is a client of etcd itself.
     let is_etcd_client = name == "terminal" && on == "etcd";
-    if layer == LAYER_OF_PARTS && !for_tests && !is_etcd_client && HIDDEN_FROM_PARTS.contains(&on) {
+    if layer == LAYER_OF_COMPONENTS && !for_tests && !is_etcd_client && HIDDEN_FROM_COMPONENTS.contains(&on) {
         return Some(format!("imports {on}; components must use the API through client"));
     }
     None

@@ -1,0 +1,303 @@
+//! `cargo xtask test --changed`: finds the tests that the changed files can affect.
+//!
+//! A file that no rule knows affects everything. The browser tests only check the page's wiring,
+//! so a change to the simulator alone doesn't select them.
+
+use std::collections::BTreeSet;
+
+use anyhow::{Context, Result};
+
+use crate::workspace::{self, Package};
+use crate::{process, tidy};
+
+/// The packages outside `crates/page/` whose changes only a build for wasm32 can test.
+const WASM_PACKAGES: &[&str] = &["web", "base", "i18n", "guest-web", "selftest", "wasm-split"];
+
+/// The files outside `web/` that only the page and its tests use.
+const PAGE_FILES: &[&str] = &[
+    "index.html",
+    "Trunk.toml",
+    "tests/browser/",
+    "tests/engines/",
+    "tests/package/",
+    "tests/trunk/",
+    "tests/wasm/",
+];
+
+/// The files that run on Node.js against the native binary.
+const CLIENT_FILES: &[&str] = &["tests/clients/", "tests/tools/"];
+
+/// The data that only native tests read.
+const NATIVE_FIXTURES: &[&str] = &["tests/scenarios/", "tests/k8s-docs/", "tests/nodejs/"];
+
+const SCRIPT_SUFFIXES: &[&str] = &[".js", ".mjs", ".cjs", ".ts", ".json"];
+
+/// What a set of changed files can affect.
+#[derive(Debug, Default, PartialEq)]
+pub struct Scope {
+    /// The packages whose tests have to run.
+    pub packages: BTreeSet<String>,
+    /// Whether JavaScript or its configuration changed.
+    pub scripts: bool,
+    /// Whether a GitHub workflow changed.
+    pub workflows: bool,
+    /// Whether the tests that run on Node.js are affected.
+    pub clients: bool,
+    /// Whether the page is affected.
+    pub page: bool,
+}
+
+impl Scope {
+    /// Finds the scope of the working tree's changes since `commit`. The default is the last commit
+    /// that was pushed, or `HEAD` on a branch without an upstream.
+    pub fn since(commit: Option<String>) -> Result<Scope> {
+        let commit = commit.or_else(last_pushed_commit).unwrap_or_else(|| "HEAD".to_owned());
+        let paths = changed_paths(&commit)?;
+        println!("{} files changed since {commit}", paths.len());
+
+        let mut sources = Vec::new();
+        for path in tidy::tracked_files()?.into_iter().filter(|path| path.ends_with(".rs")) {
+            // A file that was deleted is listed until the deletion is committed.
+            let text = std::fs::read_to_string(process::root().join(&path)).unwrap_or_default();
+            sources.push(Source { path, text });
+        }
+
+        Ok(Checkout { packages: workspace::packages()?, sources }.scope_of(&paths))
+    }
+}
+
+fn last_pushed_commit() -> Option<String> {
+    let output =
+        process::command("git").args(["merge-base", "HEAD", "@{upstream}"]).output().ok()?;
+    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
+}
+
+/// Lists the files that differ from `commit`, including new ones and both names of a renamed one.
+fn changed_paths(commit: &str) -> Result<Vec<String>> {
+    let diff = ["diff", "-z", "--name-only", "--no-renames", "--end-of-options", commit, "--"];
+    let changed = process::output(process::command("git").args(diff))
+        .with_context(|| format!("comparing the working tree with `{commit}`"))?;
+
+    let others = ["ls-files", "-z", "--others", "--exclude-standard"];
+    let untracked = process::output(process::command("git").args(others))?;
+
+    let paths = changed.split('\0').chain(untracked.split('\0'));
+    Ok(paths.filter(|path| !path.is_empty()).map(str::to_owned).collect())
+}
+
+/// A Rust file.
+struct Source {
+    path: String,
+    text: String,
+}
+
+/// The packages of the workspace, and their Rust files.
+struct Checkout {
+    packages: Vec<Package>,
+    sources: Vec<Source>,
+}
+
+impl Checkout {
+    fn scope_of(&self, paths: &[String]) -> Scope {
+        let mut scope = Scope::default();
+
+        for path in paths {
+            if !self.add_path(path, &mut scope) {
+                return self.everything();
+            }
+
+            for reader in self.readers_of(path) {
+                self.add_package_file(&reader.path, &mut scope);
+            }
+            scope.scripts |= SCRIPT_SUFFIXES.iter().any(|suffix| path.ends_with(suffix));
+        }
+
+        scope.clients |= scope.packages.contains("orrery");
+        scope
+    }
+
+    fn everything(&self) -> Scope {
+        let packages = self.packages.iter().map(|package| package.name.clone()).collect();
+        Scope { packages, scripts: true, workflows: true, clients: true, page: true }
+    }
+
+    /// Adds what `path` affects by its location. Returns `false` if that can be anything.
+    fn add_path(&self, path: &str, scope: &mut Scope) -> bool {
+        let is_in = |prefixes: &[&str]| prefixes.iter().any(|prefix| path.starts_with(prefix));
+
+        // xtask runs every step, and every build embeds the files for Node.js programs.
+        if is_in(&["crates/dev/xtask/", "web/nodejs/"]) {
+            return false;
+        }
+
+        if is_in(&["crates/", "web/src/", "web/Cargo.toml"]) {
+            return self.add_package_file(path, scope);
+        }
+
+        if is_in(&["web/"]) || is_in(PAGE_FILES) {
+            scope.page = true;
+            scope.clients = true;
+        } else if is_in(CLIENT_FILES) {
+            scope.clients = true;
+        } else if is_in(NATIVE_FIXTURES) {
+            scope.packages.extend(self.everything().packages);
+        } else if is_in(&[".github/"]) {
+            scope.workflows = true;
+        } else {
+            return is_in(&["docs/", "README.md", "ARCHITECTURE.md"]);
+        }
+        true
+    }
+
+    /// Adds what a file of a package affects. Returns `false` if it belongs to no package.
+    fn add_package_file(&self, path: &str, scope: &mut Scope) -> bool {
+        let Some(package) = self.packages.iter().find(|package| package.contains(path)) else {
+            return false;
+        };
+
+        // The test of the catalogs looks for messages in every Rust file.
+        scope.packages.extend([package.name.clone(), "i18n".to_owned()]);
+
+        let is_test = ["/tests/", "/tests.rs", "/examples/"].iter().any(|part| path.contains(part));
+        if !is_test {
+            scope.packages.extend(self.dependents_of(&package.name));
+            scope.page |= package.folder.starts_with("crates/page/")
+                || WASM_PACKAGES.contains(&package.name.as_str());
+        }
+        true
+    }
+
+    /// Returns the Rust files that name `path` at the end of a string, as `include_str!` does.
+    fn readers_of(&self, path: &str) -> impl Iterator<Item = &Source> {
+        // Relative paths differ in their start, so compare only the folder and the file name.
+        let start = path.rmatch_indices('/').nth(1).map_or(0, |(slash, _)| slash);
+        let ending = format!("{}\"", &path[start..]);
+
+        // xtask names files to build them, which the rules above cover.
+        let sources =
+            self.sources.iter().filter(|file| !file.path.starts_with("crates/dev/xtask/"));
+        sources.filter(move |file| ending.contains('/') && file.text.contains(&ending))
+    }
+
+    /// Returns the packages that link `name`, directly or not, even if only in their tests.
+    fn dependents_of(&self, name: &str) -> BTreeSet<String> {
+        let mut dependents = BTreeSet::new();
+        let mut libraries = BTreeSet::from([name]);
+        let mut pending = vec![name];
+
+        while let Some(library) = pending.pop() {
+            for package in &self.packages {
+                for dependency in package.dependencies.iter().filter(|used| used.name == library) {
+                    dependents.insert(package.name.clone());
+
+                    // Other packages don't link a package's dev-dependencies.
+                    if !dependency.is_dev && libraries.insert(&package.name) {
+                        pending.push(&package.name);
+                    }
+                }
+            }
+        }
+        dependents
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::workspace::Dependency;
+
+    /// Creates a package. A dependency that ends in `?` is a dev-dependency.
+    fn package(folder: &str, dependencies: &str) -> Package {
+        let dependencies = dependencies.split_whitespace().map(|word| Dependency {
+            name: word.trim_end_matches('?').to_owned(),
+            is_dev: word.ends_with('?'),
+        });
+        Package {
+            name: folder.rsplit('/').next().unwrap().to_owned(),
+            folder: folder.to_owned(),
+            dependencies: dependencies.collect(),
+        }
+    }
+
+    fn checkout() -> Checkout {
+        let packages = vec![
+            package("crates/kubernetes/apiserver", ""),
+            package("crates/kubernetes/scheduler", "apiserver?"),
+            package("crates/simulation/cluster", "scheduler"),
+            package("crates/page/diagram", ""),
+            package("crates/orrery", "cluster"),
+            package("web", "diagram"),
+        ];
+
+        let sources = [
+            ("crates/page/diagram/src/svg.rs", "../../web/styles/map.css"),
+            ("crates/simulation/cluster/tests/it/guide.rs", "../../docs/guide/start.md"),
+        ];
+        let sources = sources.map(|(path, included)| Source {
+            path: path.to_owned(),
+            text: format!("include_str!({included:?})"),
+        });
+
+        Checkout { packages, sources: sources.into() }
+    }
+
+    /// Checks the affected packages, followed by the other affected areas with a `+`.
+    #[track_caller]
+    fn check(paths: &str, expected: &str) {
+        let paths: Vec<String> = paths.split_whitespace().map(str::to_owned).collect();
+        let Scope { packages, scripts, workflows, clients, page } = checkout().scope_of(&paths);
+
+        let areas = [
+            (scripts, "+scripts"),
+            (workflows, "+workflows"),
+            (clients, "+clients"),
+            (page, "+page"),
+        ];
+        let areas = areas.into_iter().filter(|(is_affected, _)| *is_affected).map(|(_, name)| name);
+
+        let words: Vec<&str> = packages.iter().map(String::as_str).chain(areas).collect();
+        assert_eq!(words.join(" "), expected);
+    }
+
+    #[test]
+    fn a_component_affects_the_packages_that_link_it() {
+        check("crates/kubernetes/scheduler/src/queue.rs", "cluster i18n orrery scheduler +clients");
+    }
+
+    #[test]
+    fn a_dev_dependency_affects_only_the_package_that_declares_it() {
+        check("crates/kubernetes/apiserver/src/lib.rs", "apiserver i18n scheduler");
+    }
+
+    #[test]
+    fn a_test_affects_only_its_package() {
+        check("crates/kubernetes/scheduler/tests/it/main.rs", "i18n scheduler");
+    }
+
+    #[test]
+    fn the_page_does_not_affect_the_simulator() {
+        check("web/src/panel.rs", "i18n web +page");
+        check("web/loader/start.js", "+scripts +clients +page");
+    }
+
+    #[test]
+    fn an_included_file_affects_the_package_that_includes_it() {
+        check("web/styles/map.css", "diagram i18n web +clients +page");
+        check("docs/guide/start.md", "cluster i18n");
+    }
+
+    #[test]
+    fn other_docs_affect_nothing() {
+        check("README.md docs/guide/helm.md", "");
+        check("", "");
+    }
+
+    #[test]
+    fn any_other_file_affects_everything() {
+        let everything =
+            "apiserver cluster diagram orrery scheduler web +scripts +workflows +clients +page";
+        for path in ["Cargo.lock", "content/course.yaml", "crates/removed/src/lib.rs", "new.txt"] {
+            check(path, everything);
+        }
+    }
+}

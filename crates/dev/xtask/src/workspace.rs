@@ -1,0 +1,62 @@
+//! The packages of the workspace, as `cargo metadata` reports them.
+
+use std::path::Path;
+
+use anyhow::Result;
+use serde_json::Value;
+
+use crate::process;
+
+/// A member of the workspace.
+pub struct Package {
+    pub name: String,
+    /// The folder of its manifest, relative to the repository root.
+    pub folder: String,
+    /// Its direct dependencies, including third-party crates.
+    pub dependencies: Vec<Dependency>,
+}
+
+/// An entry in one of a manifest's dependency tables.
+pub struct Dependency {
+    pub name: String,
+    /// Whether only the package's tests and examples use it.
+    pub is_dev: bool,
+}
+
+impl Package {
+    /// Returns whether `path`, relative to the repository root, is in the package's folder.
+    pub fn contains(&self, path: &str) -> bool {
+        Path::new(path).starts_with(&self.folder)
+    }
+}
+
+/// Lists the members of the workspace.
+pub fn packages() -> Result<Vec<Package>> {
+    let mut cargo = process::cargo(["metadata", "--format-version=1", "--no-deps", "--offline"]);
+    let metadata: Value = serde_json::from_str(&process::output(&mut cargo)?)?;
+    let root = text(&metadata, "workspace_root");
+
+    let mut packages = Vec::new();
+    for package in items(&metadata, "packages") {
+        let manifest = Path::new(text(package, "manifest_path")).strip_prefix(root)?;
+        let dependencies = items(package, "dependencies").map(|dependency| Dependency {
+            name: text(dependency, "name").to_owned(),
+            is_dev: text(dependency, "kind") == "dev",
+        });
+
+        packages.push(Package {
+            name: text(package, "name").to_owned(),
+            folder: manifest.parent().unwrap_or(manifest).to_string_lossy().into_owned(),
+            dependencies: dependencies.collect(),
+        });
+    }
+    Ok(packages)
+}
+
+fn text<'a>(object: &'a Value, key: &str) -> &'a str {
+    object[key].as_str().unwrap_or_default()
+}
+
+fn items<'a>(object: &'a Value, key: &str) -> impl Iterator<Item = &'a Value> {
+    object[key].as_array().into_iter().flatten()
+}
