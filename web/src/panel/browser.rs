@@ -6,7 +6,7 @@ use std::rc::Rc;
 use gloo_timers::callback::Interval;
 use i18n::t;
 use protocol::{
-    Block, BrowserCommand, Choice, Command, EXTERNAL_CLIENT, FollowCommand, Span, WebPage,
+    BrowserCommand, Choice, Command, EXTERNAL_CLIENT, FollowCommand, TextElement, TextNode, WebPage,
 };
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlInputElement};
@@ -51,13 +51,13 @@ pub struct BrowserProps {
 }
 
 /// Returns the first address that a step's text names on its own, outside of a command.
-pub fn url_in(text: &[Block]) -> Option<AttrValue> {
+pub fn url_in(text: &[TextNode]) -> Option<AttrValue> {
     let paragraphs = text.iter().filter_map(|block| match block {
-        Block::Paragraph(spans) => Some(spans),
+        TextNode::Element(TextElement::Paragraph, spans) => Some(spans),
         _ => None,
     });
     paragraphs.flatten().find_map(|span| match span {
-        Span::Code(code) if code.starts_with("http://") => Some(code.clone().into()),
+        TextNode::Code(code) if code.starts_with("http://") => Some(code.clone().into()),
         _ => None,
     })
 }
@@ -260,8 +260,11 @@ mod tests {
 
     #[test]
     fn a_step_suggests_the_address_that_it_names() {
-        let code = |text: &str| Span::Code(text.into());
-        let text = [Block::Paragraph(vec![code("curl http://web"), code("http://cafe")])];
+        let code = |text: &str| TextNode::Code(text.into());
+        let text = [TextNode::Element(
+            TextElement::Paragraph,
+            vec![code("curl http://web"), code("http://cafe")],
+        )];
         assert_eq!(url_in(&text).as_deref(), Some("http://cafe"));
     }
 }

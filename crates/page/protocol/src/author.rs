@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Block, LinkContents, Subscription};
+use crate::{LinkContents, Subscription, TextNode};
 
 /// A command of the lesson editor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -147,7 +147,7 @@ pub struct DraftView {
     /// The index of the quiz's correct option.
     pub answer: usize,
     /// The text as students see it.
-    pub rendered: Vec<Block>,
+    pub rendered: Vec<TextNode>,
     /// The diagram that students see.
     pub show: Option<Subscription>,
     /// The files that the lesson starts with, and then the first of the others in the home directory.

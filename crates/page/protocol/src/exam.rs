@@ -5,7 +5,7 @@ use std::fmt;
 use i18n::t;
 use serde::{Deserialize, Serialize};
 
-use crate::Block;
+use crate::TextNode;
 
 /// The IDs of the curriculum domains, as `content/exam.yaml` spells them.
 pub const EXAM_DOMAINS: [&str; 9] = [
@@ -145,11 +145,11 @@ pub struct TaskResult {
     /// The share of those points that was earned.
     pub percent: u32,
     /// The instructions.
-    pub text: Vec<Block>,
+    pub text: Vec<TextNode>,
     /// The checks. Empty if the task couldn't be graded.
     pub checks: Vec<CheckResult>,
     /// A solution and its explanation.
-    pub solution: Vec<Block>,
+    pub solution: Vec<TextNode>,
     /// The first problem in the graded cluster. May be empty.
     pub problem: String,
     /// A share link to the graded cluster. Empty if there is none.

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Fault, Key, Kind, Locks, Subscription, UserAction};
+use crate::{Key, Kind, Locks, Subscription, TextNode, UserAction};
 
 /// A lesson's entry in the lesson list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -26,50 +26,6 @@ pub struct LessonCard {
     pub number: u32,
     /// The lesson's translations, as `(language, title)` pairs.
     pub languages: Vec<(String, String)>,
-}
-
-/// An inline element of lesson text.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Span {
-    /// Plain text.
-    Text(String),
-    /// Bold text.
-    Strong(String),
-    /// A glossary term in bold, and its definition.
-    Term(String, String),
-    /// Italic text.
-    Emphasis(String),
-    /// A hyperlink: its text and URL.
-    Link(String, String),
-    /// Inline code.
-    Code(String),
-    /// A command that runs when clicked.
-    Run(String),
-    /// Text that is copied when clicked.
-    Copy(String),
-    /// A label, and the fault that is injected or repaired when it is clicked.
-    Do(String, Fault),
-    /// An image: its description and address. Only a `data:` URL is loaded.
-    Image(String, String),
-}
-
-/// A block element of lesson text.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Block {
-    /// A subheading.
-    Heading(String),
-    /// A paragraph.
-    Paragraph(Vec<Span>),
-    /// A bulleted list.
-    List(Vec<Vec<Span>>),
-    /// A numbered list: its first number and its items.
-    Numbered(u32, Vec<Vec<Span>>),
-    /// A table, as rows of cells. The first row is the header.
-    Table(Vec<Vec<Vec<Span>>>),
-    /// A code block.
-    Code(String),
-    /// A highlighted YAML block: its tokens, and the name of the starter file that it shows, if any.
-    Yaml(Vec<(YamlToken, String)>, Option<String>),
 }
 
 /// The type of a token in highlighted YAML.
@@ -102,13 +58,13 @@ pub struct CheckState {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quiz {
     /// The question.
-    pub ask: Vec<Span>,
+    pub ask: Vec<TextNode>,
     /// The answers in display order, each with its index in the lesson file.
-    pub options: Vec<(u32, Vec<Span>)>,
+    pub options: Vec<(u32, Vec<TextNode>)>,
     /// The chosen answer's index in the lesson file, and whether it is correct.
     pub answered: Option<(u32, bool)>,
     /// Why the chosen answer is right or wrong. May be empty.
-    pub explanation: Vec<Span>,
+    pub explanation: Vec<TextNode>,
 }
 
 /// A question that the student answers by selecting a diagram item, before the cluster reveals the
@@ -157,7 +113,7 @@ pub struct StepTask {
     /// The index of its block.
     pub block: u32,
     /// Its instruction, without buttons and links.
-    pub summary: Vec<Span>,
+    pub summary: Vec<TextNode>,
 }
 
 /// The state of one lesson step.
@@ -166,19 +122,19 @@ pub struct StepState {
     /// The name used in links.
     pub name: String,
     /// The step's text.
-    pub text: Vec<Block>,
+    pub text: Vec<TextNode>,
     /// The task, which the page keeps in sight while the text is scrolled above it.
     pub task: Option<StepTask>,
     /// The checks.
     pub checks: Vec<CheckState>,
     /// The hints that have been revealed so far.
-    pub hints: Vec<Vec<Span>>,
+    pub hints: Vec<Vec<TextNode>>,
     /// The number of further hints that the learner can ask for.
     pub hints_left: u32,
     /// The prediction question, if any.
     pub predict: Option<Prediction>,
     /// The explanation, if the step can no longer be completed.
-    pub failed: Option<Vec<Span>>,
+    pub failed: Option<Vec<TextNode>>,
     /// The solution, shown on request.
     pub solution: Vec<Remedy>,
     /// The quiz, if any.
@@ -219,7 +175,7 @@ pub struct LessonState {
     /// The total number of steps.
     pub count: u32,
     /// Suggestions to show after the lesson is complete.
-    pub next: Vec<Block>,
+    pub next: Vec<TextNode>,
     /// Whether the last step is complete.
     pub done: bool,
     /// The unmet goals of the current step.

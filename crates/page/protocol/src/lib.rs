@@ -35,6 +35,7 @@ mod resilience;
 mod resources;
 mod scene;
 mod terminal;
+mod text;
 mod time;
 mod trace;
 mod tutorial;
@@ -74,8 +75,8 @@ pub use item::{
     Edge, Fit, Gauge, Item, Key, Kind, Op, Pulse, State, StatusIcon, Tag, TimeRange, Tone,
 };
 pub use lesson::{
-    Block, CheckState, GoalMarker, LessonCard, LessonCommand, LessonState, Prediction, Quiz,
-    Remedy, Span, StepState, StepTask, Wait, YamlToken,
+    CheckState, GoalMarker, LessonCard, LessonCommand, LessonState, Prediction, Quiz, Remedy,
+    StepState, StepTask, Wait, YamlToken,
 };
 pub use message::{
     AppliedLine, Choice, ClockState, Download, Frame, LogLine, Message, Moment, Problem, Progress,
@@ -94,15 +95,13 @@ pub use scene::{
     SceneStatus, StepOutline,
 };
 pub use terminal::{Completion, EditorProgram, Mention, TerminalCommand, TerminalMessage};
+pub use text::{CommandBlock, LinkTarget, TextElement, TextNode};
 pub use time::{
     Branch, Compared, Difference, Differs, Look, Milestone, Requests, Sort, TimeCommand,
     TimeMessage, Value, Written, parted,
 };
 pub use trace::{Hop, Outcome, Trace};
-pub use tutorial::{
-    ChapterEntry, ChapterReport, ChapterSection, CommandBlock, CommandReport, CommandResult,
-    LinkTarget, TextElement, TextNode,
-};
+pub use tutorial::{ChapterEntry, ChapterReport, ChapterSection, CommandReport, CommandResult};
 pub use view::{Answer, Count, Help, ROWS, Row, View};
 
 /// A virtual duration, or a virtual time since the cluster started, in microseconds.

@@ -1,86 +1,10 @@
 //! Tutorials: a course in plain Markdown, read from an opened folder.
 //!
-//! A chapter reaches the page as a tree of [`TextNode`]s and never as HTML, so it can't run a
-//! script or load anything by itself. Paths are relative to the course's folder.
+//! Paths are relative to the course's folder.
 
 use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
-
-use crate::YamlToken;
-
-/// A node of a chapter's text.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum TextNode {
-    /// Plain text.
-    Text(String),
-    /// Inline code.
-    Code(String),
-    /// An element that has no attributes, with its children.
-    Element(TextElement, Vec<TextNode>),
-    /// A heading.
-    Heading {
-        /// From 1 to 6.
-        level: u8,
-        /// The fragment that links use for it, unique in the chapter.
-        anchor: String,
-        /// The text.
-        children: Vec<TextNode>,
-    },
-    /// A numbered list: its first number, and its [`TextElement::Item`]s.
-    Numbered(u32, Vec<TextNode>),
-    /// A link and its text.
-    Link(LinkTarget, Vec<TextNode>),
-    /// An image, which is a [`LinkTarget::File`] or [`LinkTarget::External`], and its description.
-    Image(LinkTarget, String),
-    /// An image that the course doesn't have.
-    MissingImage {
-        /// The file's name, without its folder.
-        name: String,
-        /// The description. May be empty.
-        description: String,
-    },
-    /// Collapsed text, such as a hint or a solution.
-    Details {
-        /// The line that is always visible.
-        summary: Vec<TextNode>,
-        /// The rest.
-        children: Vec<TextNode>,
-    },
-    /// Shell commands that the student can run.
-    Commands(CommandBlock),
-    /// Highlighted YAML.
-    Yaml {
-        /// The text.
-        tokens: Vec<(YamlToken, String)>,
-        /// Whether it has whole objects, so that it can open in the editor.
-        is_manifest: bool,
-        /// The name under which the text tells the student to save it, if any.
-        file_name: Option<String>,
-    },
-    /// Any other code block.
-    CodeBlock(String),
-}
-
-impl TextNode {
-    /// Calls `visitor` for each node and all its descendants, in reading order.
-    pub fn visit<'a>(nodes: &'a [TextNode], visitor: &mut dyn FnMut(&'a TextNode)) {
-        for node in nodes {
-            visitor(node);
-            if let TextNode::Details { summary, .. } = node {
-                TextNode::visit(summary, visitor);
-            }
-            if let TextNode::Element(_, children)
-            | TextNode::Heading { children, .. }
-            | TextNode::Numbered(_, children)
-            | TextNode::Link(_, children)
-            | TextNode::Details { children, .. } = node
-            {
-                TextNode::visit(children, visitor);
-            }
-        }
-    }
-}
 
 /// A heading of a chapter, and the text up to the next heading of any level.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -111,65 +35,6 @@ impl ChapterSection {
     pub fn has_content(&self) -> bool {
         !self.text.is_empty() || self.scene.is_some()
     }
-}
-
-/// The kind of a [`TextNode::Element`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum TextElement {
-    /// A paragraph.
-    Paragraph,
-    /// A quotation, note or warning.
-    Quote,
-    /// A bulleted list of `Item`s.
-    List,
-    /// An item of a list.
-    Item,
-    /// A table of `Row`s.
-    Table,
-    /// A row of `HeaderCell`s or `Cell`s.
-    Row,
-    /// A table's header cell.
-    HeaderCell,
-    /// A table's data cell.
-    Cell,
-    /// Bold text.
-    Strong,
-    /// Italic text.
-    Emphasis,
-    /// Struck-out text.
-    Strikethrough,
-    /// A line break, without children.
-    LineBreak,
-    /// A horizontal rule, without children.
-    Rule,
-}
-
-/// Where a link leads.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum LinkTarget {
-    /// A Markdown file of the course, and a heading's anchor, which may be empty.
-    Chapter(String, String),
-    /// Another file of the course.
-    File(String),
-    /// An `http` or `https` URL that is meant for the student's cluster, such as one on localhost.
-    Cluster(String),
-    /// Any other `http` or `https` URL.
-    External(String),
-}
-
-/// Commands from a code block, without their prompts.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct CommandBlock {
-    /// The position among the chapter's command blocks, from 0.
-    pub index: u32,
-    /// The commands and their comments.
-    pub script: String,
-    /// The complete commands of `script`, in order.
-    pub commands: Vec<String>,
-    /// The sample output that the course shows for them. May be empty.
-    pub output: String,
-    /// Whether the student has to fill something in, such as `<pod-name>`, before running them.
-    pub has_placeholder: bool,
 }
 
 /// A chapter's entry in a course's table of contents.

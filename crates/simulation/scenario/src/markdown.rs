@@ -1,4 +1,4 @@
-//! Converts the Markdown of lesson text into the blocks that the page renders.
+//! Converts the Markdown of lesson text into the [`TextNode`]s that the page renders.
 //!
 //! `pulldown-cmark` parses the text as CommonMark. The page shows headings, paragraphs, flat lists, tables, code blocks, images,
 //! strong and emphasized text, `http(s)` links and inline code. HTML and other links stay literal text.
@@ -10,7 +10,7 @@ pub(crate) mod yaml;
 
 use std::ops::Range;
 
-use protocol::{Block, Span, YamlToken};
+use protocol::{LinkTarget, TextElement, TextNode, UserAction, YamlToken};
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 
 use crate::actions;
@@ -19,7 +19,7 @@ use crate::actions;
 const SCHEMES: [&str; 2] = ["https://", "http://"];
 
 /// Parses Markdown into blocks.
-pub fn blocks(text: &str) -> Vec<Block> {
+pub fn blocks(text: &str) -> Vec<TextNode> {
     let mut builder = Builder { source: text, ..Builder::default() };
     let mut events = Parser::new_ext(text, Options::ENABLE_TABLES).into_offset_iter();
     while let Some((event, range)) = events.next() {
@@ -28,20 +28,35 @@ pub fn blocks(text: &str) -> Vec<Block> {
     builder.blocks
 }
 
-/// Parses Markdown into a single run of inline spans, for hints and other text that has no block layout.
-pub(crate) fn spans(text: &str) -> Vec<Span> {
-    let runs = blocks(text).into_iter().flat_map(|block| match block {
-        Block::Heading(text) => vec![vec![Span::Strong(text)]],
-        Block::Code(text) => vec![vec![Span::Code(text)]],
-        Block::Yaml(tokens, _) => {
-            let code = tokens.into_iter().filter(|(token, _)| *token != YamlToken::Callout);
-            vec![vec![Span::Code(code.map(|(_, text)| text).collect())]]
+/// Parses Markdown into a single run of inline nodes, for hints and other text that has no block layout.
+pub(crate) fn spans(text: &str) -> Vec<TextNode> {
+    let mut runs = Vec::new();
+
+    for block in blocks(text) {
+        match block {
+            TextNode::Heading { children, .. } => {
+                runs.push(vec![TextNode::Element(TextElement::Strong, children)]);
+            }
+            TextNode::CodeBlock(code) => runs.push(vec![TextNode::Code(code)]),
+            TextNode::Yaml { tokens, .. } => {
+                let code = tokens.into_iter().filter(|(token, _)| *token != YamlToken::Callout);
+                runs.push(vec![TextNode::Code(code.map(|(_, text)| text).collect())]);
+            }
+            block => runs.extend(runs_of(&block).into_iter().map(<[_]>::to_vec)),
         }
-        Block::Paragraph(spans) => vec![spans],
-        Block::List(items) | Block::Numbered(_, items) => items,
-        Block::Table(rows) => rows.concat(),
-    });
-    runs.collect::<Vec<_>>().join(&Span::Text(" ".into()))
+    }
+
+    runs.join(&TextNode::Text(" ".into()))
+}
+
+/// Returns the inline nodes of a paragraph, or those of each list item or table cell.
+pub(crate) fn runs_of(block: &TextNode) -> Vec<&[TextNode]> {
+    use TextElement::{Cell, HeaderCell, Item, Paragraph};
+
+    match block {
+        TextNode::Element(Paragraph | Item | HeaderCell | Cell, spans) => vec![spans],
+        _ => block.children().iter().flat_map(runs_of).collect(),
+    }
 }
 
 /// Returns whether every `{do}` in `text` names a known action.
@@ -59,11 +74,11 @@ type Events<'a> = dyn Iterator<Item = (Event<'a>, Range<usize>)> + 'a;
 #[derive(Default)]
 struct Builder<'a> {
     source: &'a str,
-    blocks: Vec<Block>,
+    blocks: Vec<TextNode>,
     /// The spans of the current paragraph or list item.
-    spans: Vec<Span>,
+    spans: Vec<TextNode>,
     /// The finished items of the current list, or cells of the current table row.
-    items: Vec<Vec<Span>>,
+    items: Vec<Vec<TextNode>>,
     /// The number of `items[0]`, or `None` in a bulleted list.
     first_number: Option<u32>,
     list_depth: usize,
@@ -71,22 +86,29 @@ struct Builder<'a> {
 
 impl<'a> Builder<'a> {
     fn event(&mut self, event: Event<'a>, range: Range<usize>, events: &mut Events<'a>) {
-        let source = &self.source[range.clone()];
         match event {
-            Event::Start(Tag::Heading { .. }) => self.block(Block::Heading(inner_text(events))),
+            Event::Start(Tag::Heading { .. }) => {
+                let children = vec![TextNode::Text(inner_text(events))];
+                self.block(TextNode::Heading { level: 1, anchor: String::new(), children });
+            }
             Event::Start(Tag::CodeBlock(kind)) => {
                 self.block(code_block(&kind, &inner_text(events)))
             }
-            Event::Start(Tag::Table(_)) => self.block(Block::Table(Vec::new())),
-            Event::End(TagEnd::TableCell) => self.items.push(std::mem::take(&mut self.spans)),
-            Event::End(TagEnd::TableHead | TagEnd::TableRow) => {
-                if let Some(Block::Table(rows)) = self.blocks.last_mut() {
-                    rows.push(std::mem::take(&mut self.items));
+            Event::Start(Tag::HtmlBlock) | Event::Rule => {
+                if event != Event::Rule {
+                    inner_text(events);
                 }
+                self.text(&one_line(&self.source[range]));
+                self.end_run();
             }
-            Event::Start(Tag::Image { dest_url, .. }) => {
-                self.spans.push(Span::Image(inner_text(events), dest_url.to_string()));
+
+            Event::Start(Tag::Table(_)) => {
+                self.block(TextNode::Element(TextElement::Table, Vec::new()))
             }
+            Event::End(TagEnd::TableCell) => self.items.push(std::mem::take(&mut self.spans)),
+            Event::End(TagEnd::TableHead) => self.end_row(TextElement::HeaderCell),
+            Event::End(TagEnd::TableRow) => self.end_row(TextElement::Cell),
+
             Event::Start(Tag::List(first)) => {
                 self.end_run();
                 if self.list_depth == 0 {
@@ -100,36 +122,47 @@ impl<'a> Builder<'a> {
                     self.end_list();
                 }
             }
+
             Event::Start(Tag::Paragraph) if !self.spans.is_empty() => self.text(" "),
             Event::End(TagEnd::Paragraph) if self.list_depth > 0 => {}
             Event::End(TagEnd::Paragraph | TagEnd::Item) => self.end_run(),
-            Event::Start(Tag::HtmlBlock) | Event::Rule => {
-                if event != Event::Rule {
-                    inner_text(events);
-                }
-                self.text(&one_line(source));
-                self.end_run();
+
+            event => self.inline_event(event, range, events),
+        }
+    }
+
+    fn inline_event(&mut self, event: Event<'a>, range: Range<usize>, events: &mut Events<'a>) {
+        let source = &self.source[range.clone()];
+
+        match event {
+            Event::Start(Tag::Strong) => {
+                self.spans.push(TextNode::with_text(TextElement::Strong, inner_text(events)));
             }
-            Event::Start(Tag::Strong) => self.spans.push(Span::Strong(inner_text(events))),
             // CommonMark also emphasizes inside a word, which would eat the operators of `2*3*4`.
             Event::Start(Tag::Emphasis)
                 if !self.source[..range.start].ends_with(char::is_alphanumeric) =>
             {
-                self.spans.push(Span::Emphasis(inner_text(events)));
+                self.spans.push(TextNode::with_text(TextElement::Emphasis, inner_text(events)));
             }
-            Event::Start(Tag::Link { dest_url, .. })
-                if SCHEMES.iter().any(|scheme| dest_url.starts_with(scheme)) =>
-            {
+
+            Event::Start(Tag::Image { dest_url, .. }) => {
+                let target =
+                    if is_web_url(&dest_url) { LinkTarget::External } else { LinkTarget::File };
+                self.spans.push(TextNode::Image(target(dest_url.to_string()), inner_text(events)));
+            }
+            Event::Start(Tag::Link { dest_url, .. }) if is_web_url(&dest_url) => {
+                let target = LinkTarget::External(dest_url.to_string());
                 match inner_text(events).replace('*', "") {
                     label if label.trim().is_empty() => self.text(source),
-                    label => self.spans.push(Span::Link(label, dest_url.to_string())),
+                    label => self.spans.push(TextNode::Link(target, vec![TextNode::Text(label)])),
                 }
             }
             Event::Start(Tag::Emphasis | Tag::Link { .. }) => {
                 inner_text(events);
                 self.text(&one_line(source));
             }
-            Event::Code(code) => self.spans.push(Span::Code(code.to_string())),
+
+            Event::Code(code) => self.spans.push(TextNode::Code(code.to_string())),
             Event::Text(text) => {
                 let rest = self.apply_suffix(&text);
                 self.text(rest);
@@ -143,13 +176,13 @@ impl<'a> Builder<'a> {
     /// Turns the preceding inline code into a control if `text` starts with a suffix. Returns the rest of `text`.
     fn apply_suffix<'t>(&mut self, text: &'t str) -> &'t str {
         let Some(last) = self.spans.last_mut() else { return text };
-        let (Span::Code(code), Some((suffix, rest))) = (&*last, text.split_once('}')) else {
+        let (TextNode::Code(code), Some((suffix, rest))) = (&*last, text.split_once('}')) else {
             return text;
         };
         *last = match (suffix, actions::fault(code)) {
-            ("{run", _) => Span::Run(code.clone()),
-            ("{copy", _) => Span::Copy(code.clone()),
-            ("{do", Some(fault)) => Span::Do(code.clone(), fault),
+            ("{run", _) => run_button(code),
+            ("{copy", _) => TextNode::Copy(code.clone()),
+            ("{do", Some(fault)) => TextNode::Action(code.clone(), UserAction::Fault(fault)),
             _ => return text,
         };
         rest
@@ -157,14 +190,14 @@ impl<'a> Builder<'a> {
 
     fn text(&mut self, text: &str) {
         match self.spans.last_mut() {
-            Some(Span::Text(last)) => last.push_str(text),
+            Some(TextNode::Text(last)) => last.push_str(text),
             _ if text.is_empty() => {}
-            _ => self.spans.push(Span::Text(text.to_owned())),
+            _ => self.spans.push(TextNode::Text(text.to_owned())),
         }
     }
 
     /// Adds a block. One inside a list item splits the list, and the numbering continues after it.
-    fn block(&mut self, block: Block) {
+    fn block(&mut self, block: TextNode) {
         self.end_run();
         self.end_list();
         self.blocks.push(block);
@@ -175,34 +208,56 @@ impl<'a> Builder<'a> {
         match std::mem::take(&mut self.spans) {
             spans if spans.is_empty() => {}
             spans if self.list_depth > 0 => self.items.push(spans),
-            spans => self.blocks.push(Block::Paragraph(spans)),
+            spans => self.blocks.push(TextNode::Element(TextElement::Paragraph, spans)),
         }
     }
 
     fn end_list(&mut self) {
-        let items = std::mem::take(&mut self.items);
+        let items = self.take_items(TextElement::Item);
+
         match self.first_number {
             _ if items.is_empty() => {}
-            None => self.blocks.push(Block::List(items)),
+            None => self.blocks.push(TextNode::Element(TextElement::List, items)),
             Some(first) => {
                 self.first_number = Some(first.saturating_add(items.len() as u32));
-                self.blocks.push(Block::Numbered(first, items));
+                self.blocks.push(TextNode::Numbered(first, items));
             }
         }
     }
+
+    fn end_row(&mut self, cell: TextElement) {
+        let cells = self.take_items(cell);
+        if let Some(TextNode::Element(TextElement::Table, rows)) = self.blocks.last_mut() {
+            rows.push(TextNode::Element(TextElement::Row, cells));
+        }
+    }
+
+    fn take_items(&mut self, element: TextElement) -> Vec<TextNode> {
+        self.items.drain(..).map(|spans| TextNode::Element(element, spans)).collect()
+    }
+}
+
+fn is_web_url(address: &str) -> bool {
+    SCHEMES.iter().any(|scheme| address.starts_with(scheme))
+}
+
+fn run_button(command: &str) -> TextNode {
+    TextNode::Action(command.to_owned(), UserAction::Run(command.to_owned()))
 }
 
 /// Creates a code block: highlighted if it is marked as YAML, and a button if it is marked `sh run`.
-fn code_block(kind: &CodeBlockKind<'_>, code: &str) -> Block {
+fn code_block(kind: &CodeBlockKind<'_>, code: &str) -> TextNode {
     let code = code.strip_suffix('\n').unwrap_or(code);
+
     match kind {
         CodeBlockKind::Fenced(info) if matches!(info.split(' ').next(), Some("yaml" | "yml")) => {
-            Block::Yaml(yaml::highlight(code), None)
+            TextNode::Yaml { tokens: yaml::highlight(code), is_manifest: true, file_name: None }
         }
         CodeBlockKind::Fenced(info) if info.split(' ').nth(1) == Some("run") => {
-            Block::List(vec![vec![Span::Run(code.to_owned())]])
+            let item = TextNode::Element(TextElement::Item, vec![run_button(code)]);
+            TextNode::Element(TextElement::List, vec![item])
         }
-        _ => Block::Code(code.to_owned()),
+        _ => TextNode::CodeBlock(code.to_owned()),
     }
 }
 
@@ -237,45 +292,41 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
+    fn show_span(span: &TextNode) -> String {
+        let label = TextNode::plain_text(span.children());
+
+        match span {
+            TextNode::Text(text) => text.clone(),
+            TextNode::Element(TextElement::Strong, _) => format!("<b {label}>"),
+            TextNode::Element(TextElement::Emphasis, _) => format!("<i {label}>"),
+            TextNode::Link(LinkTarget::External(url), _) => format!("<a {label} {url}>"),
+            TextNode::Image(LinkTarget::File(address), text) => format!("<img {text} {address}>"),
+            TextNode::Code(text) => format!("<c {text}>"),
+            TextNode::Copy(text) => format!("<copy {text}>"),
+            TextNode::Action(text, UserAction::Run(_)) => format!("<run {text}>"),
+            TextNode::Action(text, UserAction::Fault(_)) => format!("<do {text}>"),
+            other => panic!("{other:?} isn't expected in a line"),
+        }
+    }
+
+    fn show_block(block: &TextNode) -> String {
+        let runs = runs_of(block).into_iter().map(|spans| spans.iter().map(show_span).collect());
+        let runs = runs.collect::<Vec<String>>().join("/");
+
+        match block {
+            TextNode::Heading { children, .. } => format!("H {}", TextNode::plain_text(children)),
+            TextNode::Element(TextElement::Paragraph, _) => format!("P {runs}"),
+            TextNode::Element(TextElement::List, _) => format!("L {runs}"),
+            TextNode::Numbered(first, _) => format!("{first} {runs}"),
+            TextNode::Element(TextElement::Table, rows) => format!("T{} {runs}", rows.len()),
+            TextNode::CodeBlock(text) => format!("C {text}"),
+            TextNode::Yaml { tokens, .. } => format!("Y {}", tokens[0].1),
+            other => panic!("{other:?} isn't expected as a block"),
+        }
+    }
+
     fn check(text: &str, expected: &str) {
-        let show = |spans: &[Span]| {
-            let each = spans.iter().map(|span| match span {
-                Span::Text(text) => text.clone(),
-                Span::Strong(text) => format!("<b {text}>"),
-                Span::Term(text, definition) => format!("<dfn {text} {definition}>"),
-                Span::Emphasis(text) => format!("<i {text}>"),
-                Span::Link(text, address) => format!("<a {text} {address}>"),
-                Span::Image(text, address) => format!("<img {text} {address}>"),
-                Span::Code(text) => format!("<c {text}>"),
-                Span::Run(text) => format!("<run {text}>"),
-                Span::Copy(text) => format!("<copy {text}>"),
-                Span::Do(text, _) => format!("<do {text}>"),
-            });
-            each.collect::<String>()
-        };
-        let shown = blocks(text)
-            .iter()
-            .map(|block| match block {
-                Block::Heading(text) => format!("H {text}"),
-                Block::Paragraph(spans) => format!("P {}", show(spans)),
-                Block::List(items) => {
-                    format!("L {}", items.iter().map(|i| show(i)).collect::<Vec<_>>().join("/"))
-                }
-                Block::Numbered(from, items) => {
-                    format!(
-                        "{from} {}",
-                        items.iter().map(|i| show(i)).collect::<Vec<_>>().join("/")
-                    )
-                }
-                Block::Table(rows) => format!(
-                    "T{} {}",
-                    rows.len(),
-                    rows.iter().flatten().map(|cell| show(cell)).collect::<Vec<_>>().join("/")
-                ),
-                Block::Code(text) => format!("C {text}"),
-                Block::Yaml(tokens, _) => format!("Y {}", tokens[0].1),
-            })
-            .collect::<Vec<_>>();
+        let shown: Vec<_> = blocks(text).iter().map(show_block).collect();
         assert_eq!(shown.join(" | "), expected, "{text:?}");
     }
 

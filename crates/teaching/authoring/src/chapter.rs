@@ -177,6 +177,10 @@ impl Writer<'_> {
                 fence("yaml", &yaml)
             }
             TextNode::CodeBlock(code) => fence("", code),
+            // Only lessons have these.
+            TextNode::Term { text, .. } | TextNode::Action(text, _) | TextNode::Copy(text) => {
+                text.clone()
+            }
         }
     }
 

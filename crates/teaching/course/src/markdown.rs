@@ -28,7 +28,6 @@ pub use code::announces_output;
 pub(crate) use exercises::{has_exercises, only_exercises};
 pub(crate) use html::is_html_element;
 pub use inline::killercoda_action;
-pub(crate) use inline::text_of;
 pub(crate) use inline_images::without_image_data;
 pub(crate) use links::{is_local_host, resolve_link};
 pub(crate) use templates::Templates;

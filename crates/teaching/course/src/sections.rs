@@ -8,7 +8,6 @@ use i18n::t;
 use protocol::{ChapterSection, SCENES, SceneAddress, TextNode};
 
 use crate::chapter::notice;
-use crate::markdown::text_of;
 use heading::{CLUSTER, Matcher, Parent, is_component};
 
 /// What an author writes in place of a scene's name, to show none.
@@ -63,7 +62,7 @@ fn divide(nodes: &[TextNode], chapter_title: &str) -> Vec<ChapterSection> {
     for (index, node) in nodes.iter().enumerate() {
         let end = index + 1;
         if let TextNode::Heading { level, anchor, children } = node {
-            let title = text_of(children).trim().to_owned();
+            let title = TextNode::plain_text(children).trim().to_owned();
             let anchor = anchor.clone();
             sections.push(ChapterSection {
                 title,

@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::{
-    Block, ClassLink, Key, LessonCard, LessonCommand, LessonState, Locks, StatusIcon, StepState,
+    ClassLink, Key, LessonCard, LessonCommand, LessonState, Locks, StatusIcon, StepState,
+    TextElement, TextNode,
 };
 use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
@@ -79,7 +80,8 @@ pub fn Lesson(props: &LessonProps) -> Html {
     };
 
     // An incident's title is the complaint, which the header may have to shorten.
-    let has_complaint = lesson.count == 1 && !matches!(text.first(), Some(Block::Heading(_)));
+    let has_complaint =
+        lesson.count == 1 && !matches!(text.first(), Some(TextNode::Heading { .. }));
     let is_unsolved = step.checks.iter().any(|check| !check.done);
     let task = step.task.clone().filter(|_| is_unsolved && exam.is_none() && !panel.is_rereading());
     let editor_file = EditorFile(props.editor_file.clone().filter(|_| !panel.is_rereading()));
@@ -134,7 +136,11 @@ pub fn Lesson(props: &LessonProps) -> Html {
 fn prediction_position(step: &StepState) -> Option<usize> {
     let commands = step.task.as_ref()?.block as usize;
     match step.text.get(..=commands)? {
-        [.., Block::Paragraph(_), Block::List(_)] => Some(commands - 1),
+        [
+            ..,
+            TextNode::Element(TextElement::Paragraph, _),
+            TextNode::Element(TextElement::List, _),
+        ] => Some(commands - 1),
         _ => None,
     }
 }

@@ -1,7 +1,10 @@
-//! Renders lesson text, including buttons for the commands and faults in it.
+//! Renders the text of lessons and tutorials, including buttons for the commands and faults in it.
+//!
+//! Every node becomes an element that this module chooses, with no attribute from the text except
+//! a link's `http` or `https` URL and an image's `data:` URL.
 
 use i18n::t;
-use protocol::{Block, Remedy, Span, UserAction, YamlToken};
+use protocol::{LinkTarget, Remedy, TextElement, TextNode, UserAction, YamlToken};
 use yew::prelude::*;
 
 use crate::canvas::focus;
@@ -16,37 +19,118 @@ const UNBROKEN_CODE_MAX: usize = 20;
 #[derive(Clone, Default, PartialEq)]
 pub struct EditorFile(pub Option<AttrValue>);
 
-/// Renders a heading, paragraph, list, table or code block.
-pub fn block(block: &Block, bus: &Bus) -> Html {
-    match block {
-        Block::Heading(text) => html! { <h3>{ text }</h3> },
-        Block::Paragraph(spans) => html! { <p>{ line(spans) }</p> },
-        Block::List(items) => {
-            // A list item that is only a button needs no bullet.
-            let alone =
-                |item: &[Span]| matches!(item, [Span::Run(_) | Span::Do(..)]).then_some("alone");
-            html! { <ul>{ for items.iter().map(|item| html! { <li class={alone(item)}>{ line(item) }</li> }) }</ul> }
-        }
-        Block::Numbered(from, items) => html! {
-            <ol start={from.to_string()}>{ for items.iter().map(|item| html! { <li>{ line(item) }</li> }) }</ol>
-        },
-        Block::Table(rows) => {
-            let row = |(index, cells): (usize, &Vec<Vec<Span>>)| {
-                let tag = if index == 0 { "th" } else { "td" };
-                html! { <tr>{ for cells.iter().map(|cell| html! { <@{tag}>{ line(cell) }</@> }) }</tr> }
-            };
-            table(rows.iter().enumerate().map(row).collect())
-        }
-        Block::Code(text) => html! { <pre tabindex="0">{ text }</pre> },
-        Block::Yaml(tokens, file) => {
-            html! { <Manifest tokens={tokens.clone()} file={file.clone().map(AttrValue::from)} bus={bus.clone()} /> }
+/// Renders text for one place on the page.
+pub trait Renderer {
+    /// Renders a node that looks or acts differently in this place. Returns `None` for the others.
+    fn special_node(&self, node: &TextNode) -> Option<Html>;
+}
+
+/// Renders nodes and their descendants.
+pub fn render(nodes: &[TextNode], renderer: &dyn Renderer) -> Html {
+    let html = |node| renderer.special_node(node).unwrap_or_else(|| ordinary_node(node, renderer));
+    nodes.iter().map(html).collect()
+}
+
+/// Renders a lesson's heading, paragraph, list, table or code block.
+pub fn block(block: &TextNode, bus: &Bus) -> Html {
+    render(std::slice::from_ref(block), &LessonText { bus: Some(bus) })
+}
+
+/// Renders a lesson's inline nodes.
+pub fn line(spans: &[TextNode]) -> Html {
+    render(spans, &LessonText { bus: None })
+}
+
+/// Renders a lesson, in which every YAML block can open in the editor.
+struct LessonText<'a> {
+    /// `None` for a line, which has no blocks.
+    bus: Option<&'a Bus>,
+}
+
+impl Renderer for LessonText<'_> {
+    fn special_node(&self, node: &TextNode) -> Option<Html> {
+        match node {
+            TextNode::Yaml { tokens, file_name, .. } => {
+                let file = file_name.clone().map(AttrValue::from);
+                Some(html! { <Manifest tokens={tokens.clone()} {file} bus={self.bus?.clone()} /> })
+            }
+            TextNode::Element(TextElement::List, items) => {
+                // A list item that is only a button needs no bullet.
+                let item = |item: &TextNode| {
+                    let is_alone = matches!(item.children(), [TextNode::Action(..)]);
+                    html! { <li class={is_alone.then_some("alone")}>{ render(item.children(), self) }</li> }
+                };
+                Some(html! { <ul>{ for items.iter().map(item) }</ul> })
+            }
+            _ => None,
         }
     }
 }
 
-/// Renders rows as a table that scrolls if it's wider than the text.
-pub fn table(rows: Html) -> Html {
-    html! { <div class="wide-table" tabindex="0"><table><tbody>{ rows }</tbody></table></div> }
+fn ordinary_node(node: &TextNode, renderer: &dyn Renderer) -> Html {
+    let children = || render(node.children(), renderer);
+
+    match node {
+        TextNode::Text(text) => html! { text },
+        TextNode::Code(text) if text.len() <= UNBROKEN_CODE_MAX => {
+            html! { <code><span class="word">{ text }</span></code> }
+        }
+        TextNode::Code(text) => html! { <code>{ command(text) }</code> },
+        TextNode::Term { text, definition } => term(text, definition),
+        TextNode::Action(label, action) => action_button(label, action.clone()),
+        TextNode::Copy(text) => copy_button(text),
+
+        TextNode::Link(LinkTarget::External(url), _) => external_link(url, children()),
+        TextNode::Link(..) => children(),
+        TextNode::Image(LinkTarget::File(address) | LinkTarget::External(address), description) => {
+            image(description, address)
+        }
+        TextNode::Image(_, description) | TextNode::MissingImage { description, .. } => {
+            html! { description }
+        }
+
+        TextNode::Element(kind, _) => element(*kind, children()),
+        TextNode::Heading { level, .. } => html! { <@{heading_tag(*level)}>{ children() }</@> },
+        TextNode::Numbered(first, _) => html! { <ol start={first.to_string()}>{ children() }</ol> },
+        TextNode::Details { summary, .. } => html! {
+            <details><summary>{ render(summary, renderer) }</summary>{ children() }</details>
+        },
+
+        TextNode::Commands(block) => html! { <pre tabindex="0">{ &block.script }</pre> },
+        TextNode::CodeBlock(code) => html! { <pre tabindex="0">{ code }</pre> },
+        TextNode::Yaml { tokens, .. } => highlighted(tokens),
+    }
+}
+
+/// Returns the tag of a heading in the text, which ranks below the panel's `h2`.
+pub fn heading_tag(level: u8) -> String {
+    format!("h{}", (level + 2).min(6))
+}
+
+fn element(element: TextElement, children: Html) -> Html {
+    let tag = match element {
+        TextElement::LineBreak => return html! { <br /> },
+        TextElement::Rule => return html! { <hr /> },
+        // A table scrolls if it's wider than the text.
+        TextElement::Table => {
+            return html! { <div class="wide-table" tabindex="0"><table><tbody>{ children }</tbody></table></div> };
+        }
+        TextElement::Paragraph => "p",
+        TextElement::Quote => "blockquote",
+        TextElement::List => "ul",
+        TextElement::Item => "li",
+        TextElement::Row => "tr",
+        TextElement::HeaderCell => "th",
+        TextElement::Cell => "td",
+        TextElement::Strong => "strong",
+        TextElement::Emphasis => "em",
+        TextElement::Strikethrough => "s",
+    };
+    html! { <@{tag}>{ children }</@> }
+}
+
+fn external_link(url: &str, label: Html) -> Html {
+    html! { <a href={url.to_owned()} title={url.to_owned()} target="_blank" rel="noopener noreferrer">{ label }</a> }
 }
 
 /// Renders an image from a `data:` URL. One on the web is only linked, because loading it would tell
@@ -59,7 +143,7 @@ pub fn image(description: &str, address: &str) -> Html {
     let label =
         t!("web-tutorial-image", name = if description.is_empty() { address } else { description });
     match address.starts_with("https://") || address.starts_with("http://") {
-        true => span(&Span::Link(label, address.into())),
+        true => external_link(address, html! { label }),
         false => html! { <span class="quiet">{ label }</span> },
     }
 }
@@ -137,49 +221,28 @@ pub fn without_callouts(tokens: &[(YamlToken, String)]) -> String {
     code.map(|(_, text)| text.as_str()).chain(["\n"]).collect()
 }
 
-/// Renders inline spans.
-pub fn line(spans: &[Span]) -> Html {
-    spans.iter().map(span).collect()
+/// The style sheet shows the definition on hover or focus, and Escape closes it.
+fn term(text: &str, definition: &str) -> Html {
+    let onkeydown = Callback::from(|event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            focus(".lesson .prose");
+        }
+    });
+    html! { <dfn tabindex="0" aria-description={definition.to_owned()} {onkeydown}>{ text }</dfn> }
 }
 
-fn span(span: &Span) -> Html {
-    match span {
-        Span::Text(text) => html! { text },
-        Span::Strong(text) => html! { <strong>{ text }</strong> },
-        // The style sheet shows the description on hover or focus, and Escape closes it.
-        Span::Term(text, definition) => {
-            let onkeydown = Callback::from(|event: KeyboardEvent| {
-                if event.key() == "Escape" {
-                    focus(".lesson .prose");
-                }
-            });
-            html! { <dfn tabindex="0" aria-description={definition.clone()} {onkeydown}>{ text }</dfn> }
-        }
-        Span::Emphasis(text) => html! { <em>{ text }</em> },
-        Span::Link(text, address) => html! {
-            <a href={address.clone()} title={address.clone()} target="_blank" rel="noopener noreferrer">{ text }</a>
-        },
-        Span::Image(description, address) => image(description, address),
-        Span::Code(text) if text.len() <= UNBROKEN_CODE_MAX => {
-            html! { <code><span class="word">{ text }</span></code> }
-        }
-        Span::Code(text) => html! { <code>{ command(text) }</code> },
-        Span::Run(line) => does(line, UserAction::Run(line.clone())),
-        Span::Do(words, fault) => does(words, UserAction::Fault(fault.clone())),
-        Span::Copy(text) => {
-            let copied = text.clone();
-            let onclick = Callback::from(move |_: MouseEvent| {
-                copy(&copied);
-            });
-            html! { <button type="button" class="run copy" title={t!("web-lesson-copy-hint")} {onclick}>{ command(text) }</button> }
-        }
-    }
+fn copy_button(text: &str) -> Html {
+    let copied = text.to_owned();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        copy(&copied);
+    });
+    html! { <button type="button" class="run copy" title={t!("web-lesson-copy-hint")} {onclick}>{ command(text) }</button> }
 }
 
 /// Renders one step of a solution as a button, or as text if the page can't perform it.
 pub fn remedy(remedy: &Remedy) -> Html {
     match &remedy.deed {
-        Some(deed) => does(&remedy.text, deed.clone()),
+        Some(deed) => action_button(&remedy.text, deed.clone()),
         None => html! { &remedy.text },
     }
 }
@@ -196,7 +259,7 @@ pub fn solution(action: &Remedy) -> Html {
     }
 }
 
-fn does(words: &str, deed: UserAction) -> Html {
+fn action_button(words: &str, deed: UserAction) -> Html {
     html! { <ActionButton words={words.to_owned()} {deed} /> }
 }
 

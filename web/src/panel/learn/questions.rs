@@ -1,7 +1,7 @@
 //! A step's prediction and quiz.
 
 use i18n::t;
-use protocol::{Key, LessonCommand, Prediction, Quiz, Span, StatusIcon};
+use protocol::{Key, LessonCommand, Prediction, Quiz, StatusIcon, TextNode};
 use yew::prelude::*;
 
 use super::{prose, tell};
@@ -47,7 +47,7 @@ pub fn prediction(predict: &Prediction, selected: Option<&Key>, bus: &Bus) -> Ht
 
 /// Renders a quiz, and the explanation of the chosen answer.
 pub fn quiz(quiz: &Quiz, bus: &Bus) -> Html {
-    let option = |(at, option): &(u32, Vec<Span>)| {
+    let option = |(at, option): &(u32, Vec<TextNode>)| {
         let chosen = quiz.answered.filter(|(index, _)| index == at);
         let mark =
             chosen.map(|(_, right)| if right { StatusIcon::Ready } else { StatusIcon::Failed });

@@ -1,7 +1,7 @@
 //! The lesson panel's header: the menu of the steps so far, and the progress bar.
 
 use i18n::t;
-use protocol::{Block, LessonCommand, LessonState, StepState};
+use protocol::{LessonCommand, LessonState, StepState, TextNode};
 use yew::prelude::*;
 
 use super::tell;
@@ -51,9 +51,9 @@ pub fn step_menu(lesson: &LessonState, shown: u32, onshow: &Callback<u32>, bus: 
     }
 }
 
-fn title(step: &StepState) -> &str {
+fn title(step: &StepState) -> String {
     match step.text.first() {
-        Some(Block::Heading(heading)) => heading,
-        _ => &step.name,
+        Some(TextNode::Heading { children, .. }) => TextNode::plain_text(children),
+        _ => step.name.clone(),
     }
 }

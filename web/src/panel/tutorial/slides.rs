@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use i18n::t;
-use protocol::{ChapterSection, Command, LinkTarget, TextNode, TutorialCommand};
+use protocol::{ChapterSection, Command, TextNode, TutorialCommand};
 use yew::prelude::*;
 
 use super::text;
@@ -72,40 +72,30 @@ pub fn slide_text(slide: &Slide, deck: &Deck) -> Html {
     /// The most text that fits on the stage in its full size.
     const BYTES_MAX: usize = 500;
 
-    let mut length = 0;
-    TextNode::visit(&slide.text, &mut |node| {
-        if let TextNode::Text(text) | TextNode::Code(text) = node {
-            length += text.len();
-        }
-    });
-    html! { <div class={classes!("notes-text", (length > BYTES_MAX).then_some("long"))}>{ nodes(&slide.text, &deck.images) }</div> }
+    let is_long = TextNode::plain_text(&slide.text).len() > BYTES_MAX;
+    let text = prose::render(&slide.text, &SlideText { images: &deck.images });
+    html! { <div class={classes!("notes-text", is_long.then_some("long"))}>{ text }</div> }
 }
 
-fn nodes(list: &[TextNode], images: &BTreeMap<String, AttrValue>) -> Html {
-    let node = |node: &TextNode| match node {
-        TextNode::Text(text) => html! { text },
-        TextNode::Code(code) => html! { <code>{ code }</code> },
-        TextNode::Element(element, children) => text::element(*element, nodes(children, images)),
-        TextNode::Heading { children, .. } => html! { <p><b>{ nodes(children, images) }</b></p> },
-        TextNode::Numbered(first, items) => {
-            html! { <ol start={first.to_string()}>{ nodes(items, images) }</ol> }
+struct SlideText<'a> {
+    images: &'a BTreeMap<String, AttrValue>,
+}
+
+impl prose::Renderer for SlideText<'_> {
+    fn special_node(&self, node: &TextNode) -> Option<Html> {
+        match node {
+            TextNode::Heading { children, .. } => {
+                Some(html! { <p><b>{ prose::render(children, self) }</b></p> })
+            }
+            TextNode::Image(source, description) => {
+                text::downloaded_image(source, description, self.images)
+            }
+            TextNode::MissingImage { name, description } => {
+                Some(text::missing_image(name, description, None))
+            }
+            _ => None,
         }
-        TextNode::Link(LinkTarget::External(url), label) => {
-            html! { <a href={url.clone()} target="_blank" rel="noopener noreferrer">{ nodes(label, images) }</a> }
-        }
-        TextNode::Link(_, label) => nodes(label, images),
-        TextNode::Image(source, description) => text::image(source, description, images),
-        TextNode::MissingImage { name, description } => {
-            text::missing_image(name, description, None)
-        }
-        TextNode::Details { summary, children } => html! {
-            <details><summary>{ nodes(summary, images) }</summary>{ nodes(children, images) }</details>
-        },
-        TextNode::Commands(block) => html! { <pre>{ &block.script }</pre> },
-        TextNode::Yaml { tokens, .. } => prose::highlighted(tokens),
-        TextNode::CodeBlock(code) => html! { <pre>{ code }</pre> },
-    };
-    list.iter().map(node).collect()
+    }
 }
 
 #[cfg(test)]

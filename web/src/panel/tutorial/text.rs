@@ -1,13 +1,12 @@
-//! Renders a chapter. Every node becomes an element that this module chooses, with no attribute
-//! from the course except a link's `http` or `https` URL.
+//! Renders a chapter, with the links and buttons that act on the course and the cluster.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use i18n::t;
 use protocol::{
-    ChapterSection, Command, CommandBlock, FileCommand, LinkTarget, TextElement, TextNode,
-    TutorialCommand, UserAction, YamlToken,
+    ChapterSection, Command, CommandBlock, FileCommand, LinkTarget, TextNode, TutorialCommand,
+    UserAction, YamlToken,
 };
 use yew::prelude::*;
 
@@ -40,7 +39,10 @@ pub fn Text(props: &TextProps) -> Html {
             let block = |(index, node)| {
                 let number = text.sections.partition_point(|section| section.text.start <= index);
                 let section = text.sections[..number].last();
-                Renderer { props, bus: &bus, section }.node(node)
+                prose::render(
+                    std::slice::from_ref(node),
+                    &ChapterText { props, bus: &bus, section },
+                )
             };
             html! { <article>{ for nodes.iter().enumerate().map(block) }</article> }
         }
@@ -54,35 +56,14 @@ pub fn Text(props: &TextProps) -> Html {
     }
 }
 
-/// Renders an element around its content.
-pub fn element(element: TextElement, children: Html) -> Html {
-    let tag = match element {
-        TextElement::LineBreak => return html! { <br /> },
-        TextElement::Rule => return html! { <hr /> },
-        TextElement::Table => return prose::table(children),
-        TextElement::Paragraph => "p",
-        TextElement::Quote => "blockquote",
-        TextElement::List => "ul",
-        TextElement::Item => "li",
-        TextElement::Row => "tr",
-        TextElement::HeaderCell => "th",
-        TextElement::Cell => "td",
-        TextElement::Strong => "strong",
-        TextElement::Emphasis => "em",
-        TextElement::Strikethrough => "s",
-    };
-    html! { <@{tag}>{ children }</@> }
-}
-
-/// Renders an image. `images` has the URLs of those that were downloaded.
-pub fn image(source: &LinkTarget, description: &str, images: &BTreeMap<String, AttrValue>) -> Html {
-    match source {
-        LinkTarget::File(address) | LinkTarget::External(address) => prose::image(
-            description,
-            images.get(address).map_or(address.as_str(), AttrValue::as_str),
-        ),
-        LinkTarget::Chapter(..) | LinkTarget::Cluster(_) => html! { description },
-    }
+/// Renders an image that was downloaded. `images` has their `data:` URLs.
+pub fn downloaded_image(
+    source: &LinkTarget,
+    description: &str,
+    images: &BTreeMap<String, AttrValue>,
+) -> Option<Html> {
+    let (LinkTarget::File(address) | LinkTarget::External(address)) = source else { return None };
+    Some(prose::image(description, images.get(address)?))
 }
 
 /// The scene that stands in for a missing image.
@@ -111,58 +92,55 @@ pub fn missing_image(name: &str, description: &str, live: Option<LiveImage>) -> 
     }
 }
 
-struct Renderer<'a> {
+struct ChapterText<'a> {
     props: &'a TextProps,
     bus: &'a Bus,
     /// The section that the nodes are in.
     section: Option<&'a ChapterSection>,
 }
 
-impl Renderer<'_> {
-    fn nodes(&self, nodes: &[TextNode]) -> Html {
-        nodes.iter().map(|node| self.node(node)).collect()
-    }
+impl prose::Renderer for ChapterText<'_> {
+    fn special_node(&self, node: &TextNode) -> Option<Html> {
+        let state = &self.props.state;
 
-    fn node(&self, node: &TextNode) -> Html {
-        match node {
-            TextNode::Text(text) => html! { text },
-            TextNode::Code(code) if self.props.state.text.inline_commands.contains(code) => {
+        Some(match node {
+            TextNode::Code(code) if state.text.inline_commands.contains(code) => {
                 self.inline_command(code)
             }
-            TextNode::Code(code) => html! { <code>{ prose::command(code) }</code> },
-            TextNode::Element(kind, children) => element(*kind, self.nodes(children)),
-            // The course's title in the header is an h2.
-            TextNode::Heading { level, anchor, children } => html! {
-                <@{format!("h{}", (level + 2).min(6))} data-anchor={anchor.clone()}
-                    class={self.props.state.section().filter(|it| it.anchor == *anchor).map(|_| "current")}>{ self.nodes(children) }</@>
-            },
-            TextNode::Numbered(first, items) => {
-                html! { <ol start={first.to_string()}>{ self.nodes(items) }</ol> }
+            TextNode::Heading { level, anchor, children } => {
+                let is_current = state.section().is_some_and(|section| section.anchor == *anchor);
+                html! {
+                    <@{prose::heading_tag(*level)} data-anchor={anchor.clone()} class={is_current.then_some("current")}>
+                        { prose::render(children, self) }
+                    </@>
+                }
             }
-            TextNode::Link(target, children) => self.link(target, self.nodes(children)),
+            TextNode::Link(target, label) => self.link_in_page(target, label)?,
+
             TextNode::Image(source, description) => {
-                image(source, description, &self.props.state.images)
+                downloaded_image(source, description, &state.images)?
             }
             TextNode::MissingImage { name, description } => {
-                let title = self.section.filter(|_| description.is_empty()).map(|it| &it.title);
-                missing_image(name, title.unwrap_or(description), self.live_image())
+                let section = self.section.filter(|_| description.is_empty());
+                let caption = section.map_or(description, |section| &section.title);
+                missing_image(name, caption, self.live_image())
             }
-            TextNode::Details { summary, children } => html! {
-                <details><summary>{ self.nodes(summary) }</summary>{ self.nodes(children) }</details>
-            },
+
             TextNode::Commands(block) => self.commands(block),
             TextNode::Yaml { tokens, is_manifest, file_name } => {
                 self.yaml(tokens, *is_manifest, file_name.as_deref())
             }
             TextNode::CodeBlock(code) => html! { <pre class="block" tabindex="0">{ code }</pre> },
-        }
+            _ => return None,
+        })
     }
+}
 
-    fn link(&self, target: &LinkTarget, label: Html) -> Html {
+impl ChapterText<'_> {
+    /// Renders a link to a chapter, a file or the cluster.
+    fn link_in_page(&self, target: &LinkTarget, label: &[TextNode]) -> Option<Html> {
         let (title, follow) = match target {
-            LinkTarget::External(url) => {
-                return html! { <a href={url.clone()} title={url.clone()} target="_blank" rel="noopener noreferrer">{ label }</a> };
-            }
+            LinkTarget::External(_) => return None,
             LinkTarget::Chapter(path, anchor) => {
                 let place = (path.clone(), anchor.clone());
                 (path, self.props.onnavigate.reform(move |_| place.clone()))
@@ -179,7 +157,9 @@ impl Renderer<'_> {
             event.prevent_default();
             follow.emit(event);
         };
-        html! { <a href="#" title={title.clone()} {onclick}>{ label }</a> }
+        Some(
+            html! { <a href="#" title={title.clone()} {onclick}>{ prose::render(label, self) }</a> },
+        )
     }
 
     fn live_image(&self) -> Option<LiveImage> {

@@ -1,8 +1,8 @@
 //! Tests the lesson editor through the page's protocol.
 
 use protocol::{
-    AuthorCommand, Block, Command, DraftEdit, DraftField, DraftSource, DraftView, FileCommand,
-    Start, StoredFiles, TimeCommand, TutorialCommand,
+    AuthorCommand, Command, DraftEdit, DraftField, DraftSource, DraftView, FileCommand, Start,
+    StoredFiles, TextElement, TextNode, TimeCommand, TutorialCommand,
 };
 
 use crate::tests::page::{Page, crash, running};
@@ -181,7 +181,14 @@ fn a_chapter_becomes_a_lesson_with_its_files_tables_and_images() {
         draft.outline[1..],
         ["Colors", "Clean up"].map(|title| (title.into(), "1 check".into()))
     );
-    assert!(draft.rendered.iter().any(|block| matches!(block, Block::Table(_))), "{}", draft.yaml);
+    assert!(
+        draft
+            .rendered
+            .iter()
+            .any(|block| matches!(block, TextNode::Element(TextElement::Table, _))),
+        "{}",
+        draft.yaml
+    );
     assert!(
         draft.yaml.contains("data:image/svg+xml") && draft.yaml.contains("next: |"),
         "{}",
@@ -201,5 +208,7 @@ fn a_running_lesson_follows_its_file_in_the_yaml_editor() {
     assert!(page.applied.0[0].ends_with("Apply it to start it."), "{:?}", page.applied);
 
     page.author(AuthorCommand::Revise(file.replace("text: ''", "text: '# New'")));
-    assert_eq!(page.lesson.as_ref().unwrap().steps[0].text, [Block::Heading("New".into())]);
+    let children = vec![TextNode::Text("New".into())];
+    let heading = TextNode::Heading { level: 1, anchor: String::new(), children };
+    assert_eq!(page.lesson.as_ref().unwrap().steps[0].text, [heading]);
 }

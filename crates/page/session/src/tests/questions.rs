@@ -1,8 +1,8 @@
 //! Tests of share links: questions and answers, saved runs, imports and recovery from bad links.
 
 use protocol::{
-    Block, Command, Fault, LessonCommand, LinkCommand, Message, Question, Start, Subscription,
-    TerminalCommand, TimeCommand, View,
+    Command, Fault, LessonCommand, LinkCommand, Message, Question, Start, Subscription,
+    TerminalCommand, TextNode, TimeCommand, View,
 };
 
 use crate::tests::page::{Page, crash, running};
@@ -139,7 +139,8 @@ fn a_later_step_of_an_archived_lesson_opens_with_its_own_text() {
     page.until("five Pods", |page| page.words(protocol::Kind::Pod, "web-") == ["Running"; 5]);
 
     let step = page.lesson.unwrap().steps.pop().unwrap();
-    assert_eq!(step.text[0], Block::Heading("Take the guard away".into()));
+    let TextNode::Heading { children, .. } = &step.text[0] else { panic!("{:?}", step.text) };
+    assert_eq!(TextNode::plain_text(children), "Take the guard away");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Places the numbered callouts of a step's YAML blocks in the starter file that they show.
 
-use protocol::{Block, Callout, YamlToken};
+use protocol::{Callout, TextNode, YamlToken};
 
 use super::render;
 use crate::file::{Scenario, Step};
@@ -16,7 +16,7 @@ pub(super) fn place(lesson: &Scenario, step: &Step, path: &str, text: &str) -> V
 
     let mut callouts = Vec::new();
     for block in render::blocks(lesson, &step.text) {
-        let Block::Yaml(tokens, Some(file)) = block else { continue };
+        let TextNode::Yaml { tokens, file_name: Some(file), .. } = block else { continue };
         if file != path {
             continue;
         }

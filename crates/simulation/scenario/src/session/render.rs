@@ -2,7 +2,7 @@
 //! files, and shuffles quiz options.
 
 use base::Rng;
-use protocol::{Block, Span, YamlToken};
+use protocol::{TextElement, TextNode, YamlToken};
 
 use crate::file::{Quiz, Scenario};
 use crate::markdown;
@@ -11,28 +11,16 @@ use crate::markdown;
 const EXCERPT_LINES_MIN: usize = 4;
 
 /// Parses Markdown from `lesson` into blocks.
-pub(super) fn blocks(lesson: &Scenario, text: &str) -> Vec<Block> {
+pub(super) fn blocks(lesson: &Scenario, text: &str) -> Vec<TextNode> {
     let mut blocks = markdown::blocks(text);
-    for block in &mut blocks {
-        match block {
-            Block::Paragraph(spans) => mark_terms(lesson, spans),
-            Block::List(items) | Block::Numbered(_, items) => {
-                items.iter_mut().for_each(|spans| mark_terms(lesson, spans));
-            }
-            Block::Table(rows) => {
-                rows.iter_mut().flatten().for_each(|cell| mark_terms(lesson, cell))
-            }
-            Block::Yaml(tokens, file) => *file = starter_file(lesson, tokens),
-            Block::Heading(_) | Block::Code(_) => {}
-        }
-    }
+    annotate(lesson, &mut blocks);
     blocks
 }
 
 /// Parses Markdown from `lesson` into a single run of inline spans.
-pub(super) fn spans(lesson: &Scenario, text: &str) -> Vec<Span> {
+pub(super) fn spans(lesson: &Scenario, text: &str) -> Vec<TextNode> {
     let mut spans = markdown::spans(text);
-    mark_terms(lesson, &mut spans);
+    annotate(lesson, &mut spans);
     spans
 }
 
@@ -55,30 +43,44 @@ pub(super) fn quiz(lesson: &Scenario, quiz: &Quiz, answered: Option<usize>) -> p
 
 /// Parses plain text in which only backticks have a meaning. A quiz option can be `* * * * *`, and it
 /// is shown in a button, which can't contain links or other buttons.
-fn with_code(mut text: &str) -> Vec<Span> {
+fn with_code(mut text: &str) -> Vec<TextNode> {
     let mut spans = Vec::new();
     while let Some((before, rest)) = text.split_once('`')
         && let Some((code, after)) = rest.split_once('`')
     {
-        spans.extend([Span::Text(before.into()), Span::Code(code.into())]);
+        spans.extend([TextNode::Text(before.into()), TextNode::Code(code.into())]);
         text = after;
     }
-    spans.push(Span::Text(text.into()));
+    spans.push(TextNode::Text(text.into()));
     spans
 }
 
-/// Adds the definition to each bold span that is a glossary term or its plural, ignoring case.
-fn mark_terms(lesson: &Scenario, spans: &mut [Span]) {
-    for span in spans {
-        let Span::Strong(text) = &*span else { continue };
-        let forms = [Some(text.as_str()), text.strip_suffix('s'), text.strip_suffix("es")];
-        let entry = forms.into_iter().flatten().find_map(|form| {
-            lesson.glossary.iter().find(|(term, _)| term.eq_ignore_ascii_case(form))
-        });
-        if let Some((_, definition)) = entry {
-            *span = Span::Term(text.clone(), definition.trim().replace('`', ""));
+/// Adds its definition to each glossary term in bold, and its starter file to each YAML block.
+fn annotate(lesson: &Scenario, nodes: &mut [TextNode]) {
+    for node in nodes {
+        match node {
+            TextNode::Element(TextElement::Strong, children) => {
+                let text = TextNode::plain_text(children);
+                if let Some(definition) = definition_of(lesson, &text) {
+                    *node = TextNode::Term { text, definition };
+                }
+            }
+            TextNode::Element(_, children) | TextNode::Numbered(_, children) => {
+                annotate(lesson, children);
+            }
+            TextNode::Yaml { tokens, file_name, .. } => *file_name = starter_file(lesson, tokens),
+            _ => {}
         }
     }
+}
+
+/// Looks up a glossary term or its plural, ignoring case.
+fn definition_of(lesson: &Scenario, text: &str) -> Option<String> {
+    let forms = [Some(text), text.strip_suffix('s'), text.strip_suffix("es")];
+    let (_, definition) = forms.into_iter().flatten().find_map(|form| {
+        lesson.glossary.iter().find(|(term, _)| term.eq_ignore_ascii_case(form))
+    })?;
+    Some(definition.trim().replace('`', ""))
 }
 
 /// Returns the name of the starter file that a YAML block shows in full or in part. If several match,
@@ -131,24 +133,28 @@ files:
 
     #[test]
     fn defines_glossary_terms_in_bold() {
-        let check = |text: &str, expected: Span| {
-            assert_eq!(
-                blocks(&lesson(), &format!("- {text}")),
-                [Block::List(vec![vec![expected]])]
-            );
+        let check = |text: &str, expected: TextNode| {
+            let item = TextNode::Element(TextElement::Item, vec![expected]);
+            let list = TextNode::Element(TextElement::List, vec![item]);
+            assert_eq!(blocks(&lesson(), &format!("- {text}")), [list]);
         };
-        let term = |text: &str| Span::Term(text.into(), "A virtual IP address.".into());
+        let term = |text: &str| TextNode::Term {
+            text: text.into(),
+            definition: "A virtual IP address.".into(),
+        };
         check("**cluster IP**", term("cluster IP"));
         check("**Cluster IPs**", term("Cluster IPs"));
-        check("**cluster**", Span::Strong("cluster".into()));
-        check("cluster IP", Span::Text("cluster IP".into()));
+        check("**cluster**", TextNode::with_text(TextElement::Strong, "cluster".into()));
+        check("cluster IP", TextNode::Text("cluster IP".into()));
     }
 
     #[test]
     fn links_a_yaml_block_to_the_starter_file_that_it_shows() {
         let check = |yaml: &str, expected: Option<&str>| {
             let blocks = blocks(&lesson(), &format!("```yaml\n{yaml}\n```"));
-            let [Block::Yaml(_, file)] = &blocks[..] else { panic!("{blocks:?}") };
+            let [TextNode::Yaml { file_name: file, .. }] = &blocks[..] else {
+                panic!("{blocks:?}")
+            };
             assert_eq!(file.as_deref(), expected, "{yaml}");
         };
         check("a: 1  # (1)", Some("short.yaml"));
@@ -168,16 +174,16 @@ files:
             (0..60).map(|n| order(&format!("Why {n}?"), None)).collect();
         assert_eq!(orders.iter().count(), 6);
         let options = quiz(&lesson(), &question("Why?"), None).options;
-        let text = |text: &str| Span::Text(text.into());
+        let text = |text: &str| TextNode::Text(text.into());
         assert!(options.contains(&(1, vec![text("* * * * *")])));
-        assert!(options.contains(&(2, vec![text(""), Span::Code("c".into()), text(" or `")])));
+        assert!(options.contains(&(2, vec![text(""), TextNode::Code("c".into()), text(" or `")])));
     }
 
     #[test]
     fn explains_only_the_chosen_option() {
         let answer = |option| quiz(&lesson(), &question("Why?"), option);
         assert_eq!(answer(None).explanation, []);
-        assert_eq!(answer(Some(2)).explanation, [Span::Text("Never.".into())]);
+        assert_eq!(answer(Some(2)).explanation, [TextNode::Text("Never.".into())]);
         assert_eq!(answer(Some(1)).answered, Some((1, true)));
         assert_eq!(answer(Some(9)).explanation, []);
     }

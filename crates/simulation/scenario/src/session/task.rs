@@ -1,6 +1,6 @@
 //! Finds out from a step's text what it asks the learner to do, and whether it says how.
 
-use protocol::{Block, Span, StepTask, UserAction};
+use protocol::{StepTask, TextElement, TextNode, UserAction};
 
 use crate::file::{Scenario, Step};
 use crate::{actions, catalog, markdown};
@@ -39,7 +39,7 @@ pub(super) fn has_handles(lesson: &Scenario, step: &Step) -> bool {
 }
 
 /// Returns whether the text has a button for every action of the solution.
-fn is_guided(step: &Step, blocks: &[Block]) -> bool {
+fn is_guided(step: &Step, blocks: &[TextNode]) -> bool {
     let spans: Vec<_> = blocks.iter().flat_map(spans_of).collect();
     let buttons: Vec<_> = spans.iter().filter_map(action_of).collect();
     let is_given = |action: Option<UserAction>| match action {
@@ -63,14 +63,14 @@ fn performs(button: &UserAction, action: &UserAction) -> bool {
 struct Passage<'a> {
     /// The index of the first block.
     start: usize,
-    sentences: Vec<Vec<Span>>,
-    list: Option<&'a Block>,
+    sentences: Vec<Vec<TextNode>>,
+    list: Option<&'a TextNode>,
 }
 
 /// Returns what a step asks for: its main instruction, after the earlier ones that lead up to it.
 ///
 /// In a guided step, the main instruction starts the solution. Otherwise it's the last goal.
-pub(super) fn find(step: &Step, blocks: &[Block]) -> Option<StepTask> {
+pub(super) fn find(step: &Step, blocks: &[TextNode]) -> Option<StepTask> {
     if step.checks.is_empty() {
         return None;
     }
@@ -94,7 +94,7 @@ pub(super) fn find(step: &Step, blocks: &[Block]) -> Option<StepTask> {
         is_asked_for || solution.iter().any(|action| passage.performs(action))
     };
     let earlier = passages.iter().filter(|passage| passage.start < main.start).filter(is_needed);
-    let mut summary: Vec<Span> = earlier.flat_map(Passage::in_brief).collect();
+    let mut summary: Vec<TextNode> = earlier.flat_map(Passage::in_brief).collect();
     summary.extend(main.in_full(is_guided));
 
     // The commands are what a guided step has to keep in sight.
@@ -102,19 +102,20 @@ pub(super) fn find(step: &Step, blocks: &[Block]) -> Option<StepTask> {
     Some(task(main.start + usize::from(is_list), summary))
 }
 
-fn passages(blocks: &[Block]) -> Vec<Passage<'_>> {
+fn passages(blocks: &[TextNode]) -> Vec<Passage<'_>> {
     let mut passages: Vec<Passage<'_>> = Vec::new();
     for (start, block) in blocks.iter().enumerate() {
+        let is_list = block.list_items().is_some();
+        let is_table = matches!(block, TextNode::Element(TextElement::Table, _));
+
         match (block, passages.last_mut()) {
-            (Block::Paragraph(spans), _) => {
+            (TextNode::Element(TextElement::Paragraph, spans), _) => {
                 passages.push(Passage { start, sentences: sentences(spans), list: None });
             }
-            (Block::List(_) | Block::Numbered(..), Some(last))
-                if last.start + 1 == start && last.list.is_none() =>
-            {
+            (_, Some(last)) if is_list && last.start + 1 == start && last.list.is_none() => {
                 last.list = Some(block);
             }
-            (Block::List(_) | Block::Numbered(..) | Block::Table(_), _) => {
+            _ if is_list || is_table => {
                 passages.push(Passage { start, sentences: Vec::new(), list: Some(block) });
             }
             _ => {}
@@ -134,7 +135,7 @@ fn last_goal<'a, 'b>(passages: &'a [Passage<'b>]) -> Option<&'a Passage<'b>> {
 }
 
 impl Passage<'_> {
-    fn spans(&self) -> Vec<Span> {
+    fn spans(&self) -> Vec<TextNode> {
         [self.sentences.concat(), self.list.map(spans_of).unwrap_or_default()].concat()
     }
 
@@ -152,8 +153,8 @@ impl Passage<'_> {
 
     /// Returns the sentences from the first instruction on. A short introduction stays if
     /// `wants_lead_in`, or if the instruction refers to it.
-    fn instruction(&self, wants_lead_in: bool) -> Option<&[Vec<Span>]> {
-        let is_start = |sentence: &Vec<Span>| is_instruction(sentence) || has_button(sentence);
+    fn instruction(&self, wants_lead_in: bool) -> Option<&[Vec<TextNode>]> {
+        let is_start = |sentence: &Vec<TextNode>| is_instruction(sentence) || has_button(sentence);
         let start = self.sentences.iter().position(is_start)?;
 
         let is_short = plain_text(&self.sentences[..start].concat()).len() <= LEAD_IN_MAX;
@@ -161,19 +162,19 @@ impl Passage<'_> {
         Some(&self.sentences[if has_lead_in { 0 } else { start }..])
     }
 
-    fn last_sentence(&self) -> &[Vec<Span>] {
+    fn last_sentence(&self) -> &[Vec<TextNode>] {
         &self.sentences[self.sentences.len().saturating_sub(1)..]
     }
 
     /// Returns the instruction with its list.
-    fn in_full(&self, is_guided: bool) -> Vec<Span> {
+    fn in_full(&self, is_guided: bool) -> Vec<TextNode> {
         let fallback = if is_guided { self.last_sentence() } else { &self.sentences };
         with_items(self.instruction(!is_guided).unwrap_or(fallback).concat(), self.list)
     }
 
     /// Returns the instruction as sentences that others can follow. Its commands are left out if
     /// it has words of its own, so that the main instruction stays in sight.
-    fn in_brief(&self) -> Vec<Span> {
+    fn in_brief(&self) -> Vec<TextNode> {
         let mut spans = match self.instruction(false) {
             Some(sentences) if self.list.is_none_or(|list| has_button(&spans_of(list))) => {
                 sentences.concat()
@@ -182,38 +183,38 @@ impl Passage<'_> {
         };
 
         let mut ending = ". ";
-        if let Some(Span::Text(text)) = spans.last_mut() {
+        if let Some(TextNode::Text(text)) = spans.last_mut() {
             text.truncate(text.trim_end_matches([' ', ':', '.']).len());
             ending = if text.ends_with('?') { " " } else { ending };
         }
-        spans.push(Span::Text(ending.into()));
+        spans.push(TextNode::Text(ending.into()));
         spans
     }
 }
 
 /// Appends the items of a list to `summary`.
-fn with_items(mut summary: Vec<Span>, list: Option<&Block>) -> Vec<Span> {
-    if let Some(Block::List(items) | Block::Numbered(_, items)) = list {
+fn with_items(mut summary: Vec<TextNode>, list: Option<&TextNode>) -> Vec<TextNode> {
+    if let Some(items) = list.and_then(TextNode::list_items) {
         for (position, item) in items.iter().enumerate() {
-            summary.push(Span::Text(if position == 0 { " " } else { "; " }.into()));
-            summary.extend(item.iter().cloned());
+            summary.push(TextNode::Text(if position == 0 { " " } else { "; " }.into()));
+            summary.extend_from_slice(item.children());
         }
     }
     summary
 }
 
-fn has_button(spans: &[Span]) -> bool {
+fn has_button(spans: &[TextNode]) -> bool {
     spans.iter().any(|span| action_of(span).is_some())
 }
 
-fn is_instruction(sentence: &[Span]) -> bool {
+fn is_instruction(sentence: &[TextNode]) -> bool {
     let text = plain_text(sentence).to_lowercase();
     let lists = [GOAL_VERBS, GENERAL_VERBS, OTHER_VERBS];
     text.split([',', ':']).any(|clause| lists.iter().any(|verbs| starts_with(clause, verbs)))
 }
 
 /// Returns whether the sentence is an instruction with one of the space-separated `verbs`.
-fn is_imperative(sentence: &[Span], verbs: &str) -> bool {
+fn is_imperative(sentence: &[TextNode], verbs: &str) -> bool {
     let text = plain_text(sentence).to_lowercase().replace(" und ", " and ");
     let mut clauses = text.split([',', ':']).flat_map(|clause| clause.split(" and "));
     is_instruction(sentence) && clauses.any(|clause| starts_with(clause, verbs))
@@ -225,23 +226,23 @@ fn starts_with(clause: &str, verbs: &str) -> bool {
 }
 
 /// Returns whether a pronoun follows the sentence's verb, as in "Apply it".
-fn refers_back(sentence: &[Span]) -> bool {
+fn refers_back(sentence: &[TextNode]) -> bool {
     let text = plain_text(sentence).to_lowercase();
     let words = text.split([' ', ',']).filter(|word| !CONNECTIVES.contains(word));
     words.skip(1).take(2).any(|word| PRONOUNS.contains(&word))
 }
 
 /// Returns the running text, with a placeholder for each term, command or link.
-fn plain_text(spans: &[Span]) -> String {
-    spans.iter().map(|span| if let Span::Text(text) = span { text } else { "_" }).collect()
+fn plain_text(spans: &[TextNode]) -> String {
+    spans.iter().map(|span| if let TextNode::Text(text) = span { text } else { "_" }).collect()
 }
 
 /// Splits a paragraph after each period or question mark that a space follows.
-fn sentences(spans: &[Span]) -> Vec<Vec<Span>> {
+fn sentences(spans: &[TextNode]) -> Vec<Vec<TextNode>> {
     let mut sentences = Vec::new();
     let mut current = Vec::new();
     for span in spans {
-        let Span::Text(text) = span else {
+        let TextNode::Text(text) = span else {
             current.push(span.clone());
             continue;
         };
@@ -249,11 +250,11 @@ fn sentences(spans: &[Span]) -> Vec<Vec<Span>> {
         let mut rest = text.as_str();
         while let Some(end) = [". ", "? "].iter().filter_map(|stop| rest.find(stop)).min() {
             let (sentence, following) = rest.split_at(end + 2);
-            current.push(Span::Text(sentence.into()));
+            current.push(TextNode::Text(sentence.into()));
             sentences.push(std::mem::take(&mut current));
             rest = following;
         }
-        current.extend((!rest.is_empty()).then(|| Span::Text(rest.into())));
+        current.extend((!rest.is_empty()).then(|| TextNode::Text(rest.into())));
     }
 
     sentences.extend((!current.is_empty()).then_some(current));
@@ -261,28 +262,23 @@ fn sentences(spans: &[Span]) -> Vec<Vec<Span>> {
 }
 
 /// Builds a task whose summary has nothing to click, because the page shows it in a button.
-fn task(block: usize, summary: Vec<Span>) -> StepTask {
+fn task(block: usize, summary: Vec<TextNode>) -> StepTask {
     let plain = |span| match span {
-        Span::Run(text) | Span::Copy(text) | Span::Do(text, _) => Span::Code(text),
-        Span::Term(text, _) | Span::Link(text, _) | Span::Image(text, _) => Span::Text(text),
+        TextNode::Action(text, _) | TextNode::Copy(text) => TextNode::Code(text),
+        TextNode::Term { text, .. } | TextNode::Image(_, text) => TextNode::Text(text),
+        TextNode::Link(_, label) => TextNode::Text(TextNode::plain_text(&label)),
         span => span,
     };
     StepTask { block: block as u32, summary: summary.into_iter().map(plain).collect() }
 }
 
-fn spans_of(block: &Block) -> Vec<Span> {
-    match block {
-        Block::Paragraph(spans) => spans.clone(),
-        Block::List(items) | Block::Numbered(_, items) => items.concat(),
-        Block::Table(rows) => rows.concat().concat(),
-        Block::Heading(_) | Block::Code(_) | Block::Yaml(..) => Vec::new(),
-    }
+fn spans_of(block: &TextNode) -> Vec<TextNode> {
+    markdown::runs_of(block).concat()
 }
 
-fn action_of(span: &Span) -> Option<UserAction> {
+fn action_of(span: &TextNode) -> Option<UserAction> {
     match span {
-        Span::Run(line) => Some(UserAction::Run(line.clone())),
-        Span::Do(_, fault) => Some(UserAction::Fault(fault.clone())),
+        TextNode::Action(_, action) => Some(action.clone()),
         _ => None,
     }
 }
@@ -310,7 +306,10 @@ mod tests {
     /// Returns the summary of a step's task as plain text.
     fn summary(step: &Step) -> Option<String> {
         let text = |span| match span {
-            Span::Text(text) | Span::Code(text) | Span::Strong(text) | Span::Emphasis(text) => text,
+            TextNode::Text(text) | TextNode::Code(text) => text,
+            TextNode::Element(TextElement::Strong | TextElement::Emphasis, text) => {
+                TextNode::plain_text(&text)
+            }
             span => panic!("{span:?} can be clicked"),
         };
         let task = find(step, &markdown::blocks(&step.text))?;

@@ -9,7 +9,6 @@ use super::dialects::RUN_MARKER;
 use super::fence::indentation;
 use super::file_names;
 use super::html::Arguments;
-use super::inline::text_of;
 use crate::commands::{self, Transcript};
 use crate::files::is_among;
 
@@ -170,7 +169,7 @@ fn looks_like_yaml(code: &str) -> bool {
 /// because the page shows its own.
 fn attach_output(siblings: &mut Vec<TextNode>, output: &str) -> bool {
     let is_label = |children: &[TextNode]| {
-        let text = text_of(children);
+        let text = TextNode::plain_text(children);
         let has_details =
             children.iter().any(|node| matches!(node, TextNode::Code(_) | TextNode::Link(..)));
         announces_output(&text)

@@ -124,14 +124,3 @@ pub(super) fn trim_end(nodes: &mut [TextNode]) {
         text.truncate(text.trim_end().len());
     }
 }
-
-/// Returns the text of inline nodes.
-pub(crate) fn text_of(nodes: &[TextNode]) -> String {
-    let text = |node: &TextNode| match node {
-        TextNode::Text(text) | TextNode::Code(text) => text.clone(),
-        TextNode::Element(TextElement::LineBreak, _) => "\n".into(),
-        TextNode::Element(_, children) | TextNode::Link(_, children) => text_of(children),
-        _ => String::new(),
-    };
-    nodes.iter().map(text).collect()
-}

@@ -10,7 +10,7 @@ use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag};
 
 use super::elements::{finish_element, image, paragraphs, slug, summary_line, without_blanks};
 use super::html::{self, Arguments, Token};
-use super::inline::{self, is_blank, is_inline, text_of};
+use super::inline::{self, is_blank, is_inline};
 use super::{code, resolve_link};
 use crate::files::{FileIndex, is_among};
 use crate::sections::{SceneNames, scene_comment};
@@ -279,8 +279,9 @@ impl Builder<'_> {
             Kind::Element(element) => finish_element(element, children),
             Kind::HeaderRow => finish_element(TextElement::Row, children),
             Kind::Heading(level, anchor) => {
-                let anchor =
-                    self.unique_anchor(anchor.unwrap_or_else(|| slug(&text_of(&children))));
+                let anchor = self.unique_anchor(
+                    anchor.unwrap_or_else(|| slug(&TextNode::plain_text(&children))),
+                );
                 self.section_anchor.clone_from(&anchor);
                 vec![TextNode::Heading { level, anchor, children }]
             }
@@ -288,7 +289,7 @@ impl Builder<'_> {
             Kind::Link(Some(target)) => vec![TextNode::Link(target, children)],
             Kind::Link(None) => children,
             Kind::Image(address) => {
-                vec![image(&address, self.resolve(&address), text_of(&children))]
+                vec![image(&address, self.resolve(&address), TextNode::plain_text(&children))]
             }
             Kind::Details => {
                 let default = || vec![TextNode::Text(t!("course-details").into())];
@@ -300,8 +301,8 @@ impl Builder<'_> {
             }
             Kind::Summary | Kind::Group => paragraphs(children),
             Kind::InlineCode if self.is_in(&Kind::Preformatted) => children,
-            Kind::InlineCode => vec![TextNode::Code(text_of(&children))],
-            Kind::Preformatted => return self.push_code("", &text_of(&children)),
+            Kind::InlineCode => vec![TextNode::Code(TextNode::plain_text(&children))],
+            Kind::Preformatted => return self.push_code("", &TextNode::plain_text(&children)),
             Kind::Hidden => Vec::new(),
         };
 

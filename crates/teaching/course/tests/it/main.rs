@@ -46,6 +46,9 @@ fn render_node(node: &TextNode) -> String {
             format!("{name}({})", file_name.as_deref().unwrap_or_default())
         }
         TextNode::CodeBlock(code) => format!("Code({code})"),
+        TextNode::Term { .. } | TextNode::Action(..) | TextNode::Copy(_) => {
+            panic!("only lessons have {node:?}")
+        }
     }
 }
 

@@ -6,7 +6,8 @@ use base::Instant;
 use cluster::Cluster;
 use i18n::t;
 use protocol::{
-    Block, CheckResult, EXAM_DOMAINS, Exam, ExamResults, ExamTask, Span, TaskResult, UserAction,
+    CheckResult, EXAM_DOMAINS, Exam, ExamResults, ExamTask, TaskResult, TextElement, TextNode,
+    UserAction,
 };
 use scenario::{Check, LessonSession, Origin, Scenario, Share, catalog};
 
@@ -182,7 +183,7 @@ fn task_result(task: &ExamTask, lesson: &Rc<Scenario>, observed: &[CheckResult])
     if let Some(step) = state.steps.pop() {
         result.text = step.text;
         result.solution.extend(step.solution.into_iter().map(|remedy| match remedy.deed {
-            Some(UserAction::Run(line)) => Block::Code(line),
+            Some(UserAction::Run(line)) => TextNode::CodeBlock(line),
             _ => paragraph(remedy.text),
         }));
     }
@@ -190,6 +191,6 @@ fn task_result(task: &ExamTask, lesson: &Rc<Scenario>, observed: &[CheckResult])
     result
 }
 
-fn paragraph(text: String) -> Block {
-    Block::Paragraph(vec![Span::Text(text)])
+fn paragraph(text: String) -> TextNode {
+    TextNode::with_text(TextElement::Paragraph, text)
 }

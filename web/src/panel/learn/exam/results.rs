@@ -194,7 +194,7 @@ fn summary(exam: &Exam, results: &ExamResults) -> Html {
 }
 
 fn details(task: &TaskResult, index: usize, shows_solution: bool, bus: &Bus) -> Html {
-    let blocks = |blocks: &[protocol::Block]| {
+    let blocks = |blocks: &[protocol::TextNode]| {
         html! {
             <div class="prose">{ for blocks.iter().map(|block| prose::block(block, bus)) }</div>
         }
