@@ -78,6 +78,7 @@ impl Board {
                 ..Board::default()
             };
         }
+
         if let Some(answer) = &frame.answer {
             self.answer = Rc::new(answer.clone());
         }
@@ -87,6 +88,7 @@ impl Board {
         if let Some(choices) = &frame.choices {
             self.choices = Rc::new(choices.clone());
         }
+
         let mut pulses = Vec::new();
         for op in &frame.ops {
             match op {
@@ -103,10 +105,12 @@ impl Board {
                     || parent.as_ref().is_none_or(|parent| self.items.contains_key(parent))
             });
         }
+
         // On the map, the gaps keep a busy picture still.
         if frame.view != View::Application {
             self.close_up();
         }
+
         if !pulses.is_empty() {
             self.pulses = Rc::new(pulses);
             self.beat += 1;

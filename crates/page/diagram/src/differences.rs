@@ -23,9 +23,12 @@ pub fn mark(scene: &mut Scene, board: &Board) {
             marks.insert(drawn.to_owned(), (figure, difference));
         }
     }
+
     for (figure, difference) in marks.values() {
         let radius = if figure.h < 20.0 { BADGE.1 } else { BADGE.0 };
-        let (x, y, arm) = (figure.x + figure.w - radius / 2.0, figure.y + 1.0, radius / 2.0);
+        let x = figure.x + figure.w - radius / 2.0;
+        let y = figure.y + 1.0;
+        let arm = radius / 2.0;
         let minus = format!("M{} {}h{}", n(x - arm), n(y), n(radius));
         let (name, sign) = match difference {
             Difference::Added => {
@@ -37,6 +40,7 @@ pub fn mark(scene: &mut Scene, board: &Board) {
                 ("changed", format!("M{} {}{wave}", n(x - arm), n(y)))
             }
         };
+
         let painter = scene.painter();
         let [left, top, w, h] = [figure.x - 1.0, figure.y - 1.0, figure.w + 2.0, figure.h + 2.0];
         painter.rect(left, top, w, h, figure.r + 1.0, format!("diff-ring diff-{name}"));

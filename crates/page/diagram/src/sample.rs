@@ -44,40 +44,46 @@ pub fn board(ops: Vec<Op>) -> Board {
 /// Returns a copy of the board with `words` in place of all user-controlled text: names, labels,
 /// values and notes.
 pub fn reworded(board: &Board, words: &str) -> Board {
-    let put = |text: &mut String| {
+    let reword = |text: &mut String| {
         if text.parse::<f64>().is_err() && !text.is_empty() {
             // Keep a Pod name suffix, which the cluster generates.
             *text =
                 if text.contains('…') { format!("{words}-…x7k2p") } else { words.to_owned() };
         }
     };
+
     let ops = board.items().map(|item| {
         let mut item = (**item).clone();
-        put(&mut item.label);
-        put(&mut item.name);
-        put(&mut item.state.note);
-        item.gauges.iter_mut().for_each(|gauge| put(&mut gauge.text));
-        item.edges.iter_mut().for_each(|tie| put(&mut tie.word));
+        reword(&mut item.label);
+        reword(&mut item.name);
+        reword(&mut item.state.note);
+        item.gauges.iter_mut().for_each(|gauge| reword(&mut gauge.text));
+        item.edges.iter_mut().for_each(|edge| reword(&mut edge.word));
         for tag in &mut item.tags {
-            put(&mut tag.value);
+            reword(&mut tag.value);
             // A Service's tag keys are fixed, not user-controlled.
             if item.kind != Kind::Service {
-                put(&mut tag.key);
+                reword(&mut tag.key);
             }
         }
-        item.facts.iter_mut().filter(|fact| fact.name != "lacks").for_each(|f| put(&mut f.value));
+        item.facts
+            .iter_mut()
+            .filter(|fact| fact.name != "lacks")
+            .for_each(|fact| reword(&mut fact.value));
         Op::Upsert(Box::new(item))
     });
+
     let mut grid = (*board.grid).clone();
-    grid.blocks.iter_mut().for_each(|block| put(&mut block.name));
+    grid.blocks.iter_mut().for_each(|block| reword(&mut block.name));
     let original = &board.answer;
     let answer = Answer { text: words.into(), why: words.into(), ..(**original).clone() };
-    let mut other = Board::default();
-    other.apply(&ViewFrame {
+
+    let mut reworded = Board::default();
+    reworded.apply(&ViewFrame {
         reset: Some(Reset { focus: board.focus.clone() }),
         answer: Some(answer),
         grid: Some(grid),
         ..frame(ops.collect())
     });
-    other
+    reworded
 }

@@ -29,7 +29,9 @@ pub fn svg(scene: &Scene, answer: &Answer, style: &str) -> String {
     let lines = crate::text::lines(&answer.text, scene.w - left - 24.0, "t20 b", 4);
     // A layout reserves one headline line. Further lines extend the image upward.
     let top = LINE * (1.0 - lines.len() as f64);
-    let (w, h) = (scene.w, scene.h - top);
+    let w = scene.w;
+    let h = scene.h - top;
+
     let mut out = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"drawing\" viewBox=\"0 {top} {w} {h}\" \
          width=\"{w}\" height=\"{h}\" role=\"img\" aria-label=\"{}\"><style>{}</style>\
@@ -37,6 +39,7 @@ pub fn svg(scene: &Scene, answer: &Answer, style: &str) -> String {
         escaped(&answer.text),
         escaped(style),
     );
+
     if name != "plain" {
         let y = top + 17.0;
         write(
@@ -45,20 +48,23 @@ pub fn svg(scene: &Scene, answer: &Answer, style: &str) -> String {
         );
     }
     for (i, line) in lines.iter().enumerate() {
-        let (y, text) = (top + 34.0 + i as f64 * LINE, escaped(line));
+        let y = top + 34.0 + i as f64 * LINE;
+        let text = escaped(line);
         write(&mut out, format_args!("<text x=\"{left}\" y=\"{y}\" class=\"t20 b\">{text}</text>"));
     }
+
     for part in &scene.parts {
         match part {
-            Part::Loose(shapes) => shapes.iter().for_each(|shapes| put(&mut out, shapes)),
+            Part::Loose(shapes) => shapes.iter().for_each(|shape| put(&mut out, shape)),
             Part::Figure(figure) => {
-                let (x, y) = (n(figure.x), n(figure.y));
+                let x = n(figure.x);
+                let y = n(figure.y);
                 let class = escaped(&figure.class);
                 write(
                     &mut out,
                     format_args!("<g class=\"{class}\" transform=\"translate({x} {y})\">"),
                 );
-                figure.shapes.iter().for_each(|shapes| put(&mut out, shapes));
+                figure.shapes.iter().for_each(|shape| put(&mut out, shape));
                 out.push_str("</g>");
             }
         }
@@ -81,8 +87,8 @@ fn write(out: &mut String, what: std::fmt::Arguments<'_>) {
     out.write_fmt(what).expect("writing to a String cannot fail");
 }
 
-fn put(out: &mut String, shapes: &Shape) {
-    match shapes {
+fn put(out: &mut String, shape: &Shape) {
+    match shape {
         Shape::Rect { x, y, w, h, r, class } => write(
             out,
             format_args!(
@@ -113,8 +119,10 @@ fn put(out: &mut String, shapes: &Shape) {
                 out,
                 format_args!("<text x=\"{}\" y=\"{}\" class=\"{}\">", n(*x), n(*y), escaped(class)),
             );
+
             for run in runs {
-                let (class, text) = (escaped(&run.class), escaped(&run.text));
+                let class = escaped(&run.class);
+                let text = escaped(&run.text);
                 if class.is_empty() && run.gap == 0.0 {
                     out.push_str(&text);
                     continue;

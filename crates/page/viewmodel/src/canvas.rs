@@ -188,7 +188,7 @@ mod tests {
     /// Runs two scripts and checks the operations of the frame after the second.
     fn check(before: &str, after: &str, want: &str) {
         let mut canvas = Canvas::new(View::Cluster, None);
-        for (i, script) in [before, after].into_iter().enumerate() {
+        for (frame, script) in [before, after].into_iter().enumerate() {
             for word in script.split_whitespace() {
                 let (sign, rest) = word.split_at(1);
                 match sign {
@@ -196,7 +196,7 @@ mod tests {
                         let (key, parent) = rest.split_once('@').unwrap_or((rest, ""));
                         let (key, label) = key.split_once('=').unwrap_or((key, "x"));
                         let mut item = plain(key, Kind::Pod, label);
-                        item.parent = Some(parent.to_owned()).filter(|p| !p.is_empty());
+                        item.parent = Some(parent.to_owned()).filter(|parent| !parent.is_empty());
                         canvas.put(item);
                     }
                     "-" => canvas.remove(rest),
@@ -210,10 +210,11 @@ mod tests {
                     }),
                 }
             }
-            if i == 0 {
+            if frame == 0 {
                 canvas.take();
             }
         }
+
         let ops = canvas.take().map(|frame| frame.ops).unwrap_or_default();
         let words: Vec<String> = ops
             .iter()

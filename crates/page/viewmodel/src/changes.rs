@@ -21,34 +21,40 @@ pub fn micros(at: Instant) -> u64 {
 /// Returns the log entry for a change to a Pod, if the change is notable.
 pub fn of_pods(now: Instant, before: Option<&Pod>, after: Option<&Pod>) -> Option<LogLine> {
     let pod = after.or(before)?;
-    let (kind, name) = ("Pod", Key::of(&pod.metadata));
+    let kind = "Pod";
+    let name = Key::of(&pod.metadata);
     let item = of_pod(pod);
+
     let mut warning = false;
     let text = match (before, after) {
         (_, None) => t!("activity-deleted", kind, name),
         (None, Some(_)) => t!("activity-created", kind, name),
         (Some(old), Some(new)) => {
-            let (was, is) = (of_pod(old).state, &item.state);
+            let previous = of_pod(old).state;
+            let current = &item.state;
             if old.spec.node_name.is_empty() && !new.spec.node_name.is_empty() {
                 t!("activity-pod-scheduled", name, node = new.spec.node_name)
-            } else if was.word == is.word && was.mark == is.mark {
+            } else if previous.word == current.word && previous.mark == current.mark {
                 return None;
             } else {
-                warning = matches!(is.mark, StatusIcon::CrashLoop | StatusIcon::Failed);
-                match is.mark {
+                warning = matches!(current.mark, StatusIcon::CrashLoop | StatusIcon::Failed);
+                match current.mark {
                     StatusIcon::Ready => t!("activity-pod-ready", name),
-                    _ if is.note.is_empty() => t!("activity-status", kind, name, status = is.word),
+                    _ if current.note.is_empty() => {
+                        t!("activity-status", kind, name, status = current.word)
+                    }
                     _ => t!(
                         "activity-status-with-note",
                         kind,
                         name,
-                        status = is.word,
-                        note = is.note
+                        status = current.word,
+                        note = current.note
                     ),
                 }
             }
         }
     };
+
     Some(LogLine { at: micros(now), text, about: Some(item.key), warning })
 }
 

@@ -194,18 +194,22 @@ fn adapt(example: &mut Example, view: View, world: &World) {
             let command = format!("kubectl apply -f {METRICS_SERVER_URL}");
             prepend(example, &command, t!("example-installs-metrics"));
         }
-        View::Ingress => {
-            // The client finds the controller by name, and cluster DNS can't be installed later.
-            if world.get::<Service>(&Key::new("kube-system", "kube-dns")).is_none() {
-                example.command = apply("ingress-routes");
-                example.description = t!("example-ingress-routes").into();
-            }
-            if world.get::<IngressClass>(&Key::new("", "nginx")).is_none() {
-                let command = format!("kubectl apply -f {INGRESS_NGINX_URL}");
-                prepend(example, &command, t!("example-installs-ingress"));
-            }
-        }
+        View::Ingress => adapt_ingress(example, world),
         _ => {}
+    }
+}
+
+/// Adapts the Ingress example to a cluster without cluster DNS or an ingress controller.
+fn adapt_ingress(example: &mut Example, world: &World) {
+    // The client finds the controller by name, and cluster DNS can't be installed later.
+    if world.get::<Service>(&Key::new("kube-system", "kube-dns")).is_none() {
+        example.command = apply("ingress-routes");
+        example.description = t!("example-ingress-routes").into();
+    }
+
+    if world.get::<IngressClass>(&Key::new("", "nginx")).is_none() {
+        let command = format!("kubectl apply -f {INGRESS_NGINX_URL}");
+        prepend(example, &command, t!("example-installs-ingress"));
     }
 }
 

@@ -18,28 +18,33 @@ const WORDS_MAX: usize = 8;
 /// unhealthy objects.
 pub fn find(world: &World, text: &str) -> Found {
     let is_label = |word: &&str| word.contains('=');
-    let all = text.split_whitespace().take(WORDS_MAX);
-    let labels: Vec<(&str, &str)> = all.clone().filter_map(|word| word.split_once('=')).collect();
-    let words = all.filter(|word| !is_label(word)).flat_map(|word| word.split(['/', '…']));
+    let terms = text.split_whitespace().take(WORDS_MAX);
+    let labels: Vec<(&str, &str)> = terms.clone().filter_map(|word| word.split_once('=')).collect();
+    let words = terms.filter(|word| !is_label(word)).flat_map(|word| word.split(['/', '…']));
     let words: Vec<String> = words.take(WORDS_MAX).map(str::to_ascii_lowercase).collect();
-    let fits = |(key, object): &(&Key, &Object)| {
+
+    let is_match = |(key, object): &(&Key, &Object)| {
         if words.is_empty() && labels.is_empty() {
             let mark = state_of(object, &world.infra).mark;
             return !matches!(mark, StatusIcon::Plain | StatusIcon::Ready | StatusIcon::Succeeded);
         }
-        let has = |(name, value): &(&str, &str)| {
+        let has_label = |(name, value): &(&str, &str)| {
             object.meta().labels.get(name).is_some_and(|actual| value.is_empty() || actual == value)
         };
-        labels.iter().all(has) && words.iter().all(|word| matches_word(world, key, object, word))
+        labels.iter().all(has_label)
+            && words.iter().all(|word| matches_word(world, key, object, word))
     };
-    let (mut best, mut count) = (Vec::<(&Key, &Object)>::new(), 0);
+
+    let mut best: Vec<(&Key, &Object)> = Vec::new();
+    let mut count = 0;
     let mut by_kind: BTreeMap<&'static KindInfo, u32> = BTreeMap::new();
-    for found in world.kinds().flat_map(|kind| world.all_of(kind)).filter(fits) {
+    for found in world.kinds().flat_map(|kind| world.all_of(kind)).filter(is_match) {
         count += 1;
         *by_kind.entry(found.1.info()).or_default() += 1;
         best.insert(best.partition_point(|(key, _)| key.name.len() <= found.0.name.len()), found);
         best.truncate(HITS_MAX);
     }
+
     let hit = |(key, object): &(&Key, &Object)| Hit {
         key: key_of(object.info(), key),
         name: key.name.to_string(),

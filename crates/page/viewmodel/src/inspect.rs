@@ -122,6 +122,7 @@ pub fn inspect(source: &dyn Source, key: &str) -> Option<Inspection> {
         let (namespace, name) = rest.split_once('/').unwrap_or(("", rest));
         Some((source.defined(singular)?, ObjectKey::new(namespace, name)))
     })?;
+
     let Some(object) = source.object(info, &object_key) else {
         let text = t!("inspect-deleted", kind = info.kind);
         return Some(Inspection {
@@ -132,6 +133,7 @@ pub fn inspect(source: &dyn Source, key: &str) -> Option<Inspection> {
             ..empty(&key, kind_of(info), object_key.name.to_string())
         });
     };
+
     let pod = object.get::<Pod>();
     let node = pod.map(|pod| pod.spec.node_name.as_str()).unwrap_or_default();
     let (yaml, managed) = yaml(&object);

@@ -123,35 +123,46 @@ impl Memory {
                 self.relabeled_pods.truncate(RELABELED_MAX - 1);
                 self.relabeled_pods.push_front((before.clone(), now));
             }
-        } else if let (Some(was), Some(is)) = (before.and_then(replicas), replicas(after)) {
-            if was != is {
+        } else if let (Some(previous), Some(current)) = (before.and_then(replicas), replicas(after))
+        {
+            if previous != current {
                 if self.scaled.len() == SCALED_MAX {
                     self.scaled.pop_front();
                 }
-                self.scaled.push_back((after.meta().resource_version.clone(), was));
+                self.scaled.push_back((after.meta().resource_version.clone(), previous));
             }
         } else if let (Some(old), Some(new)) =
             (before.and_then(|object| object.get::<ConfigMap>()), after.get::<ConfigMap>())
         {
-            let changed = new.data.iter().filter(|(name, value)| old.data.get(name) != Some(value));
-            for (name, _) in changed {
-                let was = old.data.get(name).filter(|value| !value.trim_end().contains('\n'));
-                let was = was.map(|value| preview(value)).unwrap_or_default();
-                self.record_change(("ConfigMap", key.clone()), name, Change { at: now, was });
-            }
+            self.note_config_map(now, key, old, new);
         } else if let (Some(old), Some(new)) =
             (before.and_then(|object| object.get::<Secret>()), after.get::<Secret>())
         {
-            let changed = new.data.iter().filter(|(name, value)| old.data.get(name) != Some(value));
-            for (name, _) in changed {
-                self.record_change(
-                    ("Secret", key.clone()),
-                    name,
-                    Change { at: now, was: String::new() },
-                );
-            }
+            self.note_secret(now, key, old, new);
         } else if let Some(scaler) = after.get::<HorizontalPodAutoscaler>() {
             self.record_hpa(now, key, scaler);
+        }
+    }
+
+    /// Records the changed keys of a ConfigMap, with their old values if those have one line.
+    fn note_config_map(&mut self, now: Instant, key: &Key, old: &ConfigMap, new: &ConfigMap) {
+        let changed = new.data.iter().filter(|(name, value)| old.data.get(name) != Some(value));
+        for (name, _) in changed {
+            let was = old.data.get(name).filter(|value| !value.trim_end().contains('\n'));
+            let was = was.map(|value| preview(value)).unwrap_or_default();
+            self.record_change(("ConfigMap", key.clone()), name, Change { at: now, was });
+        }
+    }
+
+    /// Records the changed keys of a Secret, without their old values.
+    fn note_secret(&mut self, now: Instant, key: &Key, old: &Secret, new: &Secret) {
+        let changed = new.data.iter().filter(|(name, value)| old.data.get(name) != Some(value));
+        for (name, _) in changed {
+            self.record_change(
+                ("Secret", key.clone()),
+                name,
+                Change { at: now, was: String::new() },
+            );
         }
     }
 

@@ -198,22 +198,24 @@ impl PodLifecycles {
     pub fn follow(&mut self, now: Instant, world: &World, facts: &dyn Facts) {
         // Records in the selected time range never expire.
         let first = self.stretch.as_ref().map_or(now, |stretch| stretch.start);
-        let old = |at: Instant| now.since(at) > KEPT && at < first;
-        while self.left.front().is_some_and(|left| old(left.deleted.0)) {
+        let is_expired = |at: Instant| now.since(at) > KEPT && at < first;
+        while self.left.front().is_some_and(|left| is_expired(left.deleted.0)) {
             self.left.pop_front();
         }
-        for all in [&mut self.answered, &mut self.lost] {
-            while all.front().is_some_and(|asked| old(asked.at)) {
-                all.pop_front();
+        for requests in [&mut self.answered, &mut self.lost] {
+            while requests.front().is_some_and(|asked| is_expired(asked.at)) {
+                requests.pop_front();
             }
         }
-        self.clients.retain(|_, (_, last)| !old(*last));
+        self.clients.retain(|_, (_, last)| !is_expired(*last));
+
         if self.clients.is_empty() {
             return;
         }
-        let lately =
+
+        let is_recent =
             |left: &&mut Termination| now.since(left.deleted.0) < WATCHED && left.off.is_some();
-        for left in self.left.iter_mut().rev().filter(lately).take(FOLLOWED_MAX) {
+        for left in self.left.iter_mut().rev().filter(is_recent).take(FOLLOWED_MAX) {
             let Some(ip) = left.ip else { continue };
             let wanted: Vec<(Str, Key)> = near(&self.clients, left).cloned().collect();
             for (node, service) in wanted {

@@ -120,15 +120,17 @@ impl Resources {
                 .collect(),
             ..ResourceTable::default()
         };
+
         let Some((_, kind)) = kinds.iter().find(|(name, _)| *name == listing.kind) else {
             window.error = t!("resources-unknown-kind", kind = listing.kind);
             return window;
         };
-        let kept = self.0.take().filter(|table| {
+
+        let cached = self.0.take().filter(|table| {
             (&table.listing, &table.sort_column) == (listing, &query.sort_column)
                 && std::ptr::eq(table.kind, *kind)
         });
-        match kept.map_or_else(|| Table::new(query, kind, source, world), Ok) {
+        match cached.map_or_else(|| Table::new(query, kind, source, world), Ok) {
             Ok(table) => {
                 let table = self.0.insert(table);
                 table.update(source);
@@ -267,29 +269,37 @@ impl Table {
         infra: &Infra,
     ) {
         let has_namespaces = self.kind.namespaced && self.namespace.is_empty();
-        let is_shown = |at: &usize| match at {
+        let is_shown = |index: &usize| match index {
             0 => has_namespaces,
-            _ => query.wide || !self.columns[*at].is_wide,
+            _ => query.wide || !self.columns[*index].is_wide,
         };
         let shown: Vec<usize> = (0..self.columns.len()).filter(is_shown).collect();
+
         let total = self.index.len() as u32;
         let count = query.count.min(ROWS_MAX).min(total);
-        (window.total, window.first) = (total, query.first.min(total - count));
+        window.total = total;
+        window.first = query.first.min(total - count);
         for row in window.first..window.first + count {
             let key = self.index.key(if query.descending { total - 1 - row } else { row } as usize);
             let Some(object) = source.get(self.kind, key) else { continue };
-            let all = self.cells(&object, source);
-            for (width, cell) in self.widths.iter_mut().zip(&all) {
+
+            let cells = self.cells(&object, source);
+            for (width, cell) in self.widths.iter_mut().zip(&cells) {
                 *width = (*width).max(cell.chars().count() as u32);
             }
             window.rows.push(ResourceRow {
                 key: key_of(self.kind, key),
                 mark: state_of(&object, infra).mark,
-                cells: shown.iter().map(|at| all[*at].chars().take(CELL_MAX).collect()).collect(),
+                cells: shown
+                    .iter()
+                    .map(|index| cells[*index].chars().take(CELL_MAX).collect())
+                    .collect(),
             });
         }
-        let column =
-            |at: usize| (self.columns[at].name.to_string(), self.widths[at].min(WIDTH_MAX));
+
+        let column = |index: usize| {
+            (self.columns[index].name.to_string(), self.widths[index].min(WIDTH_MAX))
+        };
         window.columns = shown.into_iter().map(column).collect();
     }
 }

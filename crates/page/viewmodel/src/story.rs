@@ -85,14 +85,15 @@ impl ChangeTracker {
 
     /// Processes a write. `source` is the cluster just after it. Returns whether a step was added.
     pub fn hear(&mut self, write: &Write, source: &dyn Source) -> bool {
-        let by_itself = write.trigger == Trigger::Timer && write.kind.kind == "Pod";
-        let asked = write.trigger == Trigger::Command(self.number);
         if matches!(write.kind.kind, "Event" | "Lease") {
             return false;
         }
+
+        let is_pod_timer = write.trigger == Trigger::Timer && write.kind.kind == "Pod";
+        let is_direct = write.trigger == Trigger::Command(self.number);
         let related = match write.trigger {
             Trigger::Revision(revision) => self.caused.contains(&revision),
-            _ => asked || (by_itself && self.related_pods.contains(&write.key)),
+            _ => is_direct || (is_pod_timer && self.related_pods.contains(&write.key)),
         };
         if related {
             self.caused.insert(write.revision);
@@ -101,29 +102,36 @@ impl ChangeTracker {
                 self.related_pods.insert(write.key.clone());
             }
         }
+
         let belongs = match write.trigger {
             Trigger::Revision(revision) => self.known.contains(&revision),
-            _ => asked || (by_itself && self.pods.contains_key(&write.key)),
+            _ => is_direct || (is_pod_timer && self.pods.contains_key(&write.key)),
         };
         if !belongs {
             return false;
         }
+
         let object = source.object(write.kind, &write.key);
-        let first_steps =
-            if asked { self.asked(write, &object) } else { self.followed(write, &object, source) };
-        let Some((sort, stop)) = first_steps else {
+        let step = if is_direct {
+            self.asked(write, &object)
+        } else {
+            self.followed(write, &object, source)
+        };
+        let Some((sort, stop)) = step else {
             // The write gets no step, but its effects may.
             self.known.insert(write.revision);
             return false;
         };
+
         if let Some(&first) = self.first_steps.get(&sort) {
-            let another = self.stops[first].about != stop.about;
-            *self.more.entry(first).or_default() += usize::from(another);
+            let is_other_object = self.stops[first].about != stop.about;
+            *self.more.entry(first).or_default() += usize::from(is_other_object);
             return false;
         }
         if self.stops.len() >= STOPS_MAX {
             return false;
         }
+
         self.known.insert(write.revision);
         if let Some(pod) = object.as_ref().and_then(|object| object.get::<Pod>()) {
             let seen = Seen { name: short_name(pod), node: pod.spec.node_name.to_string() };
@@ -307,12 +315,13 @@ impl ChangeTracker {
     /// Returns all steps plus a closing summary. `source` is the cluster after the effects have
     /// settled.
     pub fn close(mut self, now: Instant, source: &dyn Source) -> Vec<Stop> {
-        for (at, more) in std::mem::take(&mut self.more) {
+        for (index, more) in std::mem::take(&mut self.more) {
             if more > 0 {
-                let text = &mut self.stops[at].text;
+                let text = &mut self.stops[index].text;
                 *text = format!("{text} {}", t!("follow-step-more", more));
             }
         }
+
         let Some((kind, key, _)) = self.root else { return self.stops };
         // If the command deleted a Pod, summarize its replacement.
         let newest = self.pods.keys().rev().filter_map(|pod| source.object(Pod::INFO, pod));
@@ -329,7 +338,8 @@ impl ChangeTracker {
             Some(_) => (t!("follow-step-end").into(), key_of(kind, &key)),
             None => (t!("follow-step-end-deleted", object = title(kind, &key)), key_of(kind, &key)),
         };
-        let good = matches!(
+
+        let is_healthy = matches!(
             answer.mark,
             StatusIcon::Ready | StatusIcon::Plain | StatusIcon::Succeeded | StatusIcon::Unknown
         );
@@ -338,7 +348,7 @@ impl ChangeTracker {
             text,
             word: String::new(),
             path: Vec::new(),
-            tone: if good { Tone::Write } else { Tone::Failed },
+            tone: if is_healthy { Tone::Write } else { Tone::Failed },
             about: Some(about),
             inside: None,
         });
@@ -389,27 +399,30 @@ pub fn of_request(
     from: &Key,
     url: &str,
     service: Option<&Key>,
-    story: &Trace,
+    trace: &Trace,
 ) -> Vec<Stop> {
-    let short = match from.as_str() {
+    let client_name = match from.as_str() {
         "client/kubectl" => t!("follow-step-terminal"),
         protocol::EXTERNAL_CLIENT => t!("follow-step-external"),
         from => from.rsplit('/').next().unwrap_or(from),
     };
+
     let hop = |text: String, path: Vec<Key>, tone: Tone| {
         let about = path.last().cloned().or_else(|| Some(from.clone()));
         let inside = Some(StopInside { view: View::RequestPath, revision: 0 });
         Stop { at: micros(at), text, word: String::new(), path, tone, about, inside }
     };
+
     let mut stops =
-        vec![hop(t!("follow-step-send", client = short, url), Vec::new(), Tone::Request)];
+        vec![hop(t!("follow-step-send", client = client_name, url), Vec::new(), Tone::Request)];
+
     // Skip the hops that carry the DNS lookup, which come first.
     let resolved = |hop: &network::Hop| matches!(hop.what, HopKind::Resolve { .. });
-    let first = story.hops.iter().rposition(resolved).unwrap_or(0);
-    let mut here = from.clone();
-    for what in story.hops[first..].iter().map(|hop| &hop.what) {
+    let first = trace.hops.iter().rposition(resolved).unwrap_or(0);
+    let mut position = from.clone();
+    for kind in trace.hops[first..].iter().map(|hop| &hop.what) {
         let mut to = None;
-        let good = match what {
+        let has_passed = match kind {
             HopKind::Resolve { found, .. } => !found.is_empty(),
             HopKind::Tables { passage, .. } => {
                 let refused = passage.verdict != Verdict::Accept;
@@ -428,7 +441,7 @@ pub fn of_request(
             }
             HopKind::TlsHandshake { certificate_error, .. } => certificate_error.is_none(),
             HopKind::Upstream { .. } => {
-                upstream_steps(what, &mut |text, path, tone| stops.push(hop(text, path, tone)));
+                upstream_steps(kind, &mut |text, path, tone| stops.push(hop(text, path, tone)));
                 continue;
             }
             HopKind::Arrive { place, listening, .. } => {
@@ -440,20 +453,26 @@ pub fn of_request(
             | HopKind::Denied { .. }
             | HopKind::Nowhere { .. } => false,
         };
-        let path = to.map(|to| vec![std::mem::replace(&mut here, to.clone()), to]);
-        let tone = if good { Tone::Request } else { Tone::Failed };
-        let text = match what {
-            HopKind::Tables { node, to, passage } if good => {
+
+        let path = to.map(|to| vec![std::mem::replace(&mut position, to.clone()), to]);
+        let tone = if has_passed { Tone::Request } else { Tone::Failed };
+        let text = match kind {
+            HopKind::Tables { node, to, passage } if has_passed => {
                 t!("follow-step-iptables", to, node, endpoint = passage.destination)
             }
-            _ => sentence(&what.to_string()),
+            _ => sentence(&kind.to_string()),
         };
         stops.push(hop(text, path.unwrap_or_default(), tone));
     }
-    let answered = matches!(&story.outcome, Outcome::Answered(Response::Http(http)) if http.status < 500)
-        || matches!(&story.outcome, Outcome::Answered(answer) if !matches!(answer, Response::Http(_)));
-    let text = t!("follow-step-response", client = short, outcome = story.outcome);
-    let back = if answered && here != *from { vec![here, from.clone()] } else { Vec::new() };
+
+    let answered = match &trace.outcome {
+        Outcome::Answered(Response::Http(http)) => http.status < 500,
+        Outcome::Answered(_) => true,
+        _ => false,
+    };
+    let text = t!("follow-step-response", client = client_name, outcome = trace.outcome);
+    let back =
+        if answered && position != *from { vec![position, from.clone()] } else { Vec::new() };
     stops.push(hop(text, back, if answered { Tone::Request } else { Tone::Failed }));
     stops
 }

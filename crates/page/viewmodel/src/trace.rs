@@ -33,8 +33,8 @@ pub fn trace(id: u32, at: Instant, from: Key, url: String, story: &Trace) -> pro
     protocol::Trace { id, at: micros(at), from, url, ok, result, body, took, hops }
 }
 
-fn stop(after: u64, what: &HopKind) -> Hop {
-    let (place, key, outcome) = match what {
+fn stop(after: u64, kind: &HopKind) -> Hop {
+    let (place, key, outcome) = match kind {
         HopKind::Resolve { found, .. } => {
             let outcome = if found.is_empty() { Outcome::Dropped } else { Outcome::Passed };
             ("DNS".to_owned(), None, outcome)
@@ -85,18 +85,18 @@ fn stop(after: u64, what: &HopKind) -> Hop {
         }
         HopKind::Nowhere { to } => (to.to_string(), None, Outcome::Dropped),
     };
-    let rules = match what {
-        HopKind::Tables { passage, .. } => passage
-            .steps
-            .iter()
-            .map(|step| {
-                let rule = format!("-A {} {}", step.chain, bare(&step.rule.to_string()));
-                if step.matched { rule } else { t!("trace-hop-random-miss", rule) }
-            })
-            .collect(),
-        _ => Vec::new(),
-    };
-    Hop { after, place, key, text: what.to_string(), outcome, rules }
+
+    Hop { after, place, key, text: kind.to_string(), outcome, rules: rules_of(kind) }
+}
+
+/// Returns the iptables rules that a hop has passed through.
+fn rules_of(kind: &HopKind) -> Vec<String> {
+    let HopKind::Tables { passage, .. } = kind else { return Vec::new() };
+    let rules = passage.steps.iter().map(|step| {
+        let rule = format!("-A {} {}", step.chain, bare(&step.rule.to_string()));
+        if step.matched { rule } else { t!("trace-hop-random-miss", rule) }
+    });
+    rules.collect()
 }
 
 /// Removes the `-m comment` match from an iptables rule.

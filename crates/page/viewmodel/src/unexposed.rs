@@ -18,20 +18,24 @@ pub fn find(world: &World, has_callers: &dyn Fn(&Key) -> bool) -> Vec<Unexposed>
         if world.object("Service", &key).is_some() || has_callers(&key) {
             continue;
         }
-        let space = &key.namespace;
+
+        let namespace = &key.namespace;
         let deployments = world
-            .within::<Deployment>(space)
-            .map(|(key, it)| ("Deployment", key, &it.spec.template));
+            .within::<Deployment>(namespace)
+            .map(|(key, deployment)| ("Deployment", key, &deployment.spec.template));
         let sets = world
-            .within::<StatefulSet>(space)
-            .map(|(key, it)| ("StatefulSet", key, &it.spec.template));
-        let daemons =
-            world.within::<DaemonSet>(space).map(|(key, it)| ("DaemonSet", key, &it.spec.template));
+            .within::<StatefulSet>(namespace)
+            .map(|(key, set)| ("StatefulSet", key, &set.spec.template));
+        let daemons = world
+            .within::<DaemonSet>(namespace)
+            .map(|(key, set)| ("DaemonSet", key, &set.spec.template));
+
         for (kind, name, template) in deployments.chain(sets).chain(daemons) {
             let pod = &template.metadata;
             let is_lost = service.selects(&pod.labels)
-                && !world.within::<Service>(space).any(|(_, other)| other.selects(&pod.labels));
+                && !world.within::<Service>(namespace).any(|(_, other)| other.selects(&pod.labels));
             let Some(workload) = world.object(kind, name).filter(|_| is_lost) else { continue };
+
             let meta = workload.meta();
             let predates = meta.creation_timestamp.is_none_or(|time| time.instant() <= since);
             let is_new = !found.iter().any(|other| other.workload.meta().uid == meta.uid);

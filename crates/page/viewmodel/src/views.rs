@@ -234,16 +234,21 @@ impl Views {
     ) {
         let mut events = Vec::new();
         for (kind, list) in lists {
-            let there: BTreeSet<Key> = list.iter().map(|object| Key::of(object.meta())).collect();
-            let gone = self.world.keys(kind).filter(|key| !there.contains(key));
+            let listed: BTreeSet<Key> = list.iter().map(|object| Key::of(object.meta())).collect();
+            let gone = self.world.keys(kind).filter(|key| !listed.contains(key));
             let gone = gone.filter_map(|key| self.world.object(kind, key)).cloned();
             events.extend(gone.map(|object| (Change::Deleted, object)));
-            let same = |object: &Object| {
-                self.world.object(kind, &Key::of(object.meta())).is_some_and(|o| o == object)
+
+            let is_unchanged = |object: &Object| {
+                self.world
+                    .object(kind, &Key::of(object.meta()))
+                    .is_some_and(|known| known == object)
             };
-            let new = list.into_iter().filter(|object| !same(object)).collect::<Vec<_>>();
-            events.extend(new.into_iter().map(|object| (Change::Modified, object)));
+            let changed =
+                list.into_iter().filter(|object| !is_unchanged(object)).collect::<Vec<_>>();
+            events.extend(changed.into_iter().map(|object| (Change::Modified, object)));
         }
+
         for (change, object) in events {
             let event = WatchEvent { change, object, revision: 0 };
             if let Some((touched, _)) = self.world.apply(now, &event) {
@@ -251,6 +256,7 @@ impl Views {
                 self.open.iter_mut().for_each(|open| open.diagram.touched(&touched));
             }
         }
+
         self.world.memory = then.memory.until(now);
         self.pod_lifecycles = then.pod_lifecycles.until(now);
         self.traffic.turn(now);
@@ -258,9 +264,11 @@ impl Views {
         self.close_resources();
         self.now = now;
         self.choices_changed = true;
+
         for open in &mut self.open {
             open.canvas.turn();
-            (open.dirty, open.drawn) = (true, Instant::START);
+            open.dirty = true;
+            open.drawn = Instant::START;
         }
     }
 
@@ -399,8 +407,9 @@ impl Views {
         facts: &dyn Facts,
         decisions: Option<&dyn DecisionSource>,
     ) -> (Vec<ViewFrame>, Vec<LogLine>) {
-        let fewer = self.traffic.forget(self.now);
+        let has_less_traffic = self.traffic.forget(self.now);
         self.pod_lifecycles.follow(self.now, &self.world, facts);
+
         self.problems.refresh(&DiagramContext {
             world: &self.world,
             now: self.now,
@@ -416,16 +425,18 @@ impl Views {
             self.world.worst_problem = self.problems.worst().clone();
             self.refresh(View::Cluster);
         }
+
         let choices_changed = std::mem::take(&mut self.choices_changed);
         let mut frames = Vec::new();
         for open in &mut self.open {
             let view = open.entry.view;
-            open.dirty |= fewer && view == View::Service;
+            open.dirty |= has_less_traffic && view == View::Service;
             let list = (choices_changed && !open.entry.about.is_empty())
                 .then(|| open.entry.choices(&self.world));
             if let Some(list) = &list {
                 open.choose(&self.world, list, self.now);
             }
+
             let mut answer = None;
             if open.due(self.now) {
                 let cx = DiagramContext {
@@ -445,6 +456,7 @@ impl Views {
                     Some(absence) => absence.draw(&open.about, &mut open.canvas),
                     None => open.diagram.draw(&cx, &mut open.canvas),
                 };
+
                 summary.text = with_short_names(&summary.text);
                 summary.example = examples::offer(view, &self.world).map(Box::new);
                 if open.answer.as_ref() != Some(&summary) {
@@ -452,6 +464,7 @@ impl Views {
                     open.answer = Some(summary);
                 }
             }
+
             let frame = open.canvas.take();
             if frame.is_none() && answer.is_none() && list.is_none() {
                 continue;
@@ -462,6 +475,7 @@ impl Views {
             let choices = list.map(|list| list.iter().filter_map(choice).collect());
             frames.push(ViewFrame { answer, choices: choices.or(frame.choices), ..frame });
         }
+
         self.writes = 0;
         (frames, self.activity.take())
     }

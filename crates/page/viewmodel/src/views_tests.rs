@@ -123,6 +123,7 @@ fn a_deployment_brings_its_sets_and_pods_and_nothing_else() {
     change(&mut views, Change::Added, object(set));
     change(&mut views, Change::Added, owned("web-abc-x7k2p", "web-abc"));
     change(&mut views, Change::Added, pod("other", "node-1"));
+
     let (frames, _) = views.frame(&NoFacts);
     assert_eq!(
         ops(&frames, View::Deployment),
@@ -137,12 +138,14 @@ fn a_deployment_brings_its_sets_and_pods_and_nothing_else() {
         _ => None,
     });
     assert_eq!(label.as_deref(), Some("web-…x7k2p"));
+
     change(&mut views, Change::Deleted, owned("web-abc-x7k2p", "web-abc"));
     assert_eq!(
         ops(&views.frame(&NoFacts).0, View::Deployment),
         ["+pod/default/web-abc-x7k2p@replicaset/default/web-abc"],
         "a deleted Pod stays for a moment"
     );
+
     views.pass(Instant::START + base::Duration::secs(60));
     assert_eq!(ops(&views.frame(&NoFacts).0, View::Deployment), ["-pod/default/web-abc-x7k2p"]);
 }
@@ -164,8 +167,10 @@ fn a_write_sends_watch_pulses_only_to_running_components() {
             ],
             ..Infra::default()
         });
+
         change(&mut views, Change::Added, pod("a", ""));
         views.frame(&NoFacts);
+
         views.write(&Write {
             revision: 5,
             kind: api::KINDS.iter().find(|info| info.kind == "Pod").unwrap(),
@@ -178,6 +183,7 @@ fn a_write_sends_watch_pulses_only_to_running_components() {
         });
         assert_eq!(ops(&views.frame(&NoFacts).0, View::Cluster), want);
     };
+
     let ticket = "*part/kube-controller-manager>part/kube-apiserver>part/etcd";
     check(true, &[ticket, "*part/kube-apiserver>part/kube-scheduler"]);
     check(false, &[ticket]);

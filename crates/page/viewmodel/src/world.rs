@@ -44,43 +44,47 @@ impl World {
         now: Instant,
         event: &WatchEvent,
     ) -> Option<(ChangedObject, Option<Object>)> {
-        let gone = match event.change {
+        let is_deleted = match event.change {
             Change::Bookmark => return None,
             Change::Deleted => true,
             Change::Added | Change::Modified => false,
         };
+
         let kind = event.object.info().kind;
         let key = Key::of(event.object.meta());
         let objects = self.objects.entry(kind).or_default();
-        let before = if gone {
+        let before = if is_deleted {
             objects.remove(&key)
         } else {
             objects.insert(key.clone(), event.object.clone())
         };
-        match gone {
+        match is_deleted {
             true => self.memory.note_deleted(now, &key, &event.object),
             false => self.memory.note(now, &key, before.as_ref(), &event.object),
         }
-        let (was, is) =
-            (before.as_ref().and_then(controlling_owner), controlling_owner(&event.object));
-        let has_moved = was != is;
-        if let Some(was) = was.filter(|_| gone || has_moved) {
-            self.disown(&was, &(kind, key.clone()));
+
+        let old_owner = before.as_ref().and_then(controlling_owner);
+        let new_owner = controlling_owner(&event.object);
+        let has_moved = old_owner != new_owner;
+        if let Some(old_owner) = old_owner.filter(|_| is_deleted || has_moved) {
+            self.disown(&old_owner, &(kind, key.clone()));
         }
-        if let Some(is) = is.filter(|_| !gone && has_moved) {
-            self.owned.entry(is).or_default().insert((kind, key.clone()));
+        if let Some(new_owner) = new_owner.filter(|_| !is_deleted && has_moved) {
+            self.owned.entry(new_owner).or_default().insert((kind, key.clone()));
         }
+
         if kind == "EndpointSlice"
             && let Some(service) = event.object.meta().labels.get(SERVICE_NAME)
         {
             let service = Key::new(key.namespace.clone(), service.clone());
             let slices = self.slices.entry(service.clone()).or_default();
-            if !gone {
+            if !is_deleted {
                 slices.insert(key.clone());
             } else if slices.remove(&key) && slices.is_empty() {
                 self.slices.remove(&service);
             }
         }
+
         Some((ChangedObject { kind, key }, before))
     }
 

@@ -77,37 +77,41 @@ pub fn sender(write: &Write, node: Option<&str>) -> Option<Key> {
 
 /// Returns the keys of the running, connected components that react to a write.
 fn readers(world: &World, write: &Write, node: Option<&str>) -> Vec<Key> {
-    let mut out = Vec::new();
-    let mut plane = |kind: Kind, name: &str| {
+    let mut readers = Vec::new();
+    let mut add_component = |kind: Kind, name: &str| {
         if world.infra.runs(kind) && !acted(write, name) {
-            out.push(component_key(name, ""));
+            readers.push(component_key(name, ""));
         }
     };
     match (write.kind.kind, node) {
-        ("Pod", None) if write.verb == "create" => plane(Kind::Scheduler, "kube-scheduler"),
-        ("Pod", Some(_)) => plane(Kind::ControllerManager, "kube-controller-manager"),
+        ("Pod", None) if write.verb == "create" => add_component(Kind::Scheduler, "kube-scheduler"),
+        ("Pod", Some(_)) => add_component(Kind::ControllerManager, "kube-controller-manager"),
         ("Deployment" | "ReplicaSet" | "StatefulSet" | "DaemonSet" | "Job" | "CronJob", _) => {
-            plane(Kind::ControllerManager, "kube-controller-manager");
+            add_component(Kind::ControllerManager, "kube-controller-manager");
         }
-        ("Service" | "Node", _) => plane(Kind::ControllerManager, "kube-controller-manager"),
+        ("Service" | "Node", _) => {
+            add_component(Kind::ControllerManager, "kube-controller-manager")
+        }
         _ => {}
     }
+
     if let ("Pod", Some(node)) = (write.kind.kind, node) {
         let machine = world.infra.machine(node);
-        let hears = machine.powered && machine.joined && machine.kubelet;
-        if hears && write.actor != "kubelet" {
-            out.push(component_key("kubelet", node));
+        let is_watching = machine.powered && machine.joined && machine.kubelet;
+        if is_watching && write.actor != "kubelet" {
+            readers.push(component_key("kubelet", node));
         }
     }
+
     if matches!(write.kind.kind, "Service" | "EndpointSlice") {
         for name in world.keys("Node").map(|key| &key.name).take(PROXIES_MAX) {
             let machine = world.infra.machine(name);
             if machine.powered && machine.joined && machine.kube_proxy == Some(true) {
-                out.push(component_key("kube-proxy", name));
+                readers.push(component_key("kube-proxy", name));
             }
         }
     }
-    out
+    readers
 }
 
 /// The maximum number of nodes whose kube-proxy is shown receiving a watch event.

@@ -37,19 +37,23 @@ impl Scene {
         const SHARES: [f64; 3] = [0.5, 0.2, 0.8];
         /// The positions below a Service, chosen to avoid its numbered step badges.
         const SERVICE_SHARES: [f64; 3] = [0.5, 0.86, 0.2];
+
         let mut scene = self.clone();
         let mut legs: BTreeMap<&[String], usize> = BTreeMap::new();
         let mut dots: Vec<(f64, f64)> = Vec::new();
         let write_markers = self.write_markers(pulses);
-        let seen = pulses.iter().filter(|pulse| pulse.tone != Tone::Watch && pulse.word.is_empty());
-        let seen = seen.take(DOTS_MAX).flat_map(|pulse| {
+
+        let visible =
+            pulses.iter().filter(|pulse| pulse.tone != Tone::Watch && pulse.word.is_empty());
+        let visible = visible.take(DOTS_MAX).flat_map(|pulse| {
             pulse
                 .path
                 .windows(2)
                 .map(|leg| (leg, pulse.tone))
                 .filter(|(leg, _)| !self.is_within(leg))
         });
-        for (leg, tone) in seen {
+
+        for (leg, tone) in visible {
             let taken = legs.entry(leg).or_default();
             // Writes come in bursts, so draw only one per segment.
             let from = self.figure(&leg[0]).and_then(|figure| figure.item.as_ref());
@@ -64,6 +68,7 @@ impl Scene {
                 continue;
             };
             *taken += 1;
+
             // Skip a dot that would overlap another on a shared route.
             if dots.iter().any(|dot| (dot.0 - x).hypot(dot.1 - y) < 26.0) {
                 continue;
@@ -77,6 +82,7 @@ impl Scene {
             };
             scene.painter.circle(x, y, 5.0, class);
         }
+
         for (x, y, word, line) in write_markers {
             let half = width_of(word, "t12 b") / 2.0 + 8.0;
             scene.painter.across(line, x, y, "lit");

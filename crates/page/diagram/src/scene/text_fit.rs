@@ -81,25 +81,29 @@ impl Scene {
     pub fn faults(&self) -> Vec<String> {
         let mut texts: Vec<([f64; 4], String)> = Vec::new();
         let mut faults = Vec::new();
+
         for part in &self.parts {
             let (x, y, w, shapes) = match part {
                 Part::Loose(shapes) => (0.0, 0.0, self.w, shapes.as_slice()),
                 Part::Figure(figure) => (figure.x, figure.y, figure.w, figure.shapes.as_slice()),
             };
-            for shapes in shapes {
-                let (Some([l, t, r, b]), Shape::Text { runs, .. }) = (shapes.text_box(), shapes)
+            for shape in shapes {
+                let (Some([left, top, right, bottom]), Shape::Text { runs, .. }) =
+                    (shape.text_box(), shape)
                 else {
                     continue;
                 };
+
                 let words: String = runs.iter().map(|run| run.text.as_str()).collect();
                 if !words.trim().is_empty() {
-                    if l < -1.0 || r > w + 1.0 {
+                    if left < -1.0 || right > w + 1.0 {
                         faults.push(format!("{words:?} is wider than its place"));
                     }
-                    texts.push(([l + x, t + y, r + x, b + y], words));
+                    texts.push(([left + x, top + y, right + x, bottom + y], words));
                 }
             }
         }
+
         for (i, (a, words)) in texts.iter().enumerate() {
             if a[0] < -1.0 || a[1] < -1.0 || a[2] > self.w + 1.0 || a[3] > self.h + 1.0 {
                 faults.push(format!("{words:?} leaves the drawing"));

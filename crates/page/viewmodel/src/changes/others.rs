@@ -52,21 +52,24 @@ pub fn of_others(now: Instant, before: Option<&Object>, after: Option<&Object>) 
 
 /// Describes an update to an object, and returns whether it is a warning.
 fn changed(old: &Object, new: &Object) -> Option<(String, bool)> {
-    let (kind, name) = (new.info().kind, Key::of(new.meta()));
-    let (was, is) = (wanted(old), wanted(new));
-    if was != is {
-        return is.map(|count| (t!("activity-scaled", kind, name, count), false));
+    let kind = new.info().kind;
+    let name = Key::of(new.meta());
+
+    let replicas = wanted(new);
+    if wanted(old) != replicas {
+        return replicas.map(|count| (t!("activity-scaled", kind, name, count), false));
     }
     if let (Some(old), Some(new)) = (template(old), template(new))
         && let Some(image) = new_image(old, new)
     {
         return Some((t!("activity-image", kind, name, image), false));
     }
+
     if let (Some(old), Some(new)) = (old.get::<Job>(), new.get::<Job>()) {
-        let is = |job: &Job, word: &str| {
-            job.status.conditions.iter().any(|entry| entry.type_ == word && entry.status == "True")
+        let has_condition = |job: &Job, type_: &str| {
+            job.status.conditions.iter().any(|entry| entry.type_ == type_ && entry.status == "True")
         };
-        let became = |condition| is(new, condition) && !is(old, condition);
+        let became = |condition| has_condition(new, condition) && !has_condition(old, condition);
         if became("Complete") {
             return Some((t!("activity-job-complete", name), false));
         }
@@ -77,6 +80,7 @@ fn changed(old: &Object, new: &Object) -> Option<(String, bool)> {
     {
         return Some((t!("activity-cronjob-ran", name), false));
     }
+
     if let (Some(old), Some(new)) =
         (old.get::<HorizontalPodAutoscaler>(), new.get::<HorizontalPodAutoscaler>())
         && old.status.desired_replicas != new.status.desired_replicas
@@ -92,6 +96,7 @@ fn changed(old: &Object, new: &Object) -> Option<(String, bool)> {
             new.status.phase == "Lost",
         ));
     }
+
     spec_changed(old, new).then(|| (t!("activity-updated", kind, name), false))
 }
 

@@ -138,10 +138,12 @@ fn summary(nodes: &[Node]) -> Answer {
     if nodes.is_empty() {
         return marked(StatusIcon::Plain, t!("map-summary-empty"));
     }
+
     let mut census = Census::default();
     nodes.iter().for_each(|node| census.add(&node.census));
     let workloads = nodes.iter().filter(|node| node.card.role == Role::Workload).count();
-    let (ready, pods) = (census.of(Rank::Ready), census.live());
+    let ready = census.of(Rank::Ready);
+    let pods = census.live();
     let calls = nodes.iter().map(|node| node.failing_calls).sum::<usize>();
     let problems = nodes.iter().filter(|node| node.card.is_failing()).count();
     let text = match (calls, problems) {
@@ -149,6 +151,7 @@ fn summary(nodes: &[Node]) -> Answer {
         (0, _) => t!("map-summary-problems", workloads, ready, pods, problems),
         _ => t!("map-summary-calls", workloads, ready, pods, calls),
     };
+
     let with_problem = nodes.iter().filter_map(|node| Some((node, node.card.problem.as_ref()?)));
     let worst = with_problem.min_by_key(|(node, problem)| (!node.is_broken(), problem.source));
     let is_starting = nodes.iter().any(|node| node.item.state.mark == StatusIcon::Creating);
@@ -162,6 +165,7 @@ fn summary(nodes: &[Node]) -> Answer {
     let why = worst.map(|(node, problem)| {
         t!("map-summary-cause", kind = node.card.kind, name = node.item.name, cause = problem.text)
     });
+
     let counts = census.by_rank().map(|(rank, number)| Count {
         mark: rank.icon(),
         word: rank.word().into(),
@@ -184,18 +188,22 @@ fn items(mut nodes: Vec<Node>) -> Vec<Item> {
     if nodes.len() > CARDS_MAX {
         base::sort::by_key(&mut nodes, |node| !node.card.is_failing());
     }
+
     let mut namespaces: BTreeMap<String, usize> = BTreeMap::new();
-    let (mut totals, mut items) = (Vec::<Totals>::new(), Vec::new());
+    let mut totals: Vec<Totals> = Vec::new();
+    let mut items = Vec::new();
     for (index, node) in nodes.into_iter().enumerate() {
-        let at = *namespaces.entry(node.item.namespace.clone()).or_insert(totals.len());
-        let is_first = at == totals.len();
+        let slot = *namespaces.entry(node.item.namespace.clone()).or_insert(totals.len());
+        let is_first = slot == totals.len();
         if is_first {
             totals.push(Totals::default());
         }
-        let (sums, failing) = (&mut totals[at], u32::from(node.card.is_failing()));
+        let sums = &mut totals[slot];
+        let failing = u32::from(node.card.is_failing());
         sums.workloads += u32::from(node.card.role == Role::Workload);
         sums.pods += node.census.live();
         sums.failing += failing;
+
         // A namespace needs one card to get a panel, which holds its "+N more" button.
         if index < CARDS_MAX || is_first {
             let model = Model::Application(MapItem::Card(Box::new(node.card)));
@@ -203,18 +211,22 @@ fn items(mut nodes: Vec<Node>) -> Vec<Item> {
             items.extend(node.children);
             continue;
         }
+
         if sums.overflow.hidden == 0 {
-            let (kind, namespace) = (node.card.kind, node.item.namespace);
+            let kind = node.card.kind;
+            let namespace = node.item.namespace;
             sums.overflow.listing = Listing { kind, namespace, ..Listing::default() };
         }
         sums.overflow.hidden += 1;
         sums.overflow.failing += failing;
     }
-    for (name, at) in namespaces {
-        let Totals { workloads, pods, failing, overflow } = std::mem::take(&mut totals[at]);
+
+    for (name, slot) in namespaces {
+        let Totals { workloads, pods, failing, overflow } = std::mem::take(&mut totals[slot]);
         let key = namespace_key(&name);
         let model = Model::Application(MapItem::Namespace { workloads, pods, failing });
         items.push(Item { model, ..plain(&key, Kind::Namespace, &name) });
+
         if overflow.hidden > 0 {
             let label = t!("shared-view-more", count = overflow.hidden);
             let more = plain(&format!("more/{key}"), Kind::More, &label);

@@ -66,17 +66,21 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
 
 /// Reads an HPA's limits and its first resource metric.
 fn model(hpa: &HorizontalPodAutoscaler, now: Instant) -> Autoscaler {
-    let (spec, status) = (&hpa.spec, &hpa.status);
+    let spec = &hpa.spec;
+    let status = &hpa.status;
     let metric = spec.metrics.iter().find_map(|metric| metric.resource.as_ref());
     let target_percent =
         metric.and_then(|metric| metric.target.average_utilization).map_or(0, count);
     let mut measured = status.current_metrics.iter().filter_map(|metric| metric.resource.as_ref());
-    let measured = measured.find(|it| metric.is_some_and(|metric| metric.name == it.name));
-    let percent = measured.and_then(|it| it.current.average_utilization).map(count);
-    let down = spec.behavior.as_ref().and_then(|behavior| behavior.scale_down.as_ref());
-    let window = down.and_then(|rules| rules.stabilization_window_seconds);
+    let measured =
+        measured.find(|current| metric.is_some_and(|metric| metric.name == current.name));
+    let percent = measured.and_then(|current| current.current.average_utilization).map(count);
+
+    let scale_down = spec.behavior.as_ref().and_then(|behavior| behavior.scale_down.as_ref());
+    let window = scale_down.and_then(|rules| rules.stabilization_window_seconds);
     let from = micros(Instant((now.0 - CHART_RANGE.0).max(Instant::START.0)));
     let is_memory = metric.is_some_and(|metric| metric.name == "memory");
+
     let mut model = Autoscaler {
         target_kind: spec.scale_target_ref.kind.to_string(),
         desired: Some(count(status.desired_replicas)).filter(|desired| *desired > 0),
@@ -92,6 +96,7 @@ fn model(hpa: &HorizontalPodAutoscaler, now: Instant) -> Autoscaler {
         now: micros(now),
         ..Autoscaler::default()
     };
+
     if let Some(used) = percent.filter(|_| target_percent > 0) {
         let exact = f64::from(model.current) * f64::from(used) / f64::from(target_percent);
         let pods = t!("shared-view-pods", count = model.current);
@@ -214,10 +219,15 @@ fn answer(
     needed: Option<u32>,
 ) -> Answer {
     let status = &hpa.status;
-    let (pods, target_percent, resource) = (model.current, model.target_percent, &model.resource);
+    let pods = model.current;
+    let target_percent = model.target_percent;
+    let resource = &model.resource;
     let window = i64::from(model.window_secs);
-    let inactive =
-        status.conditions.iter().find(|c| c.type_ == "ScalingActive" && c.status == "False");
+
+    let inactive = status
+        .conditions
+        .iter()
+        .find(|condition| condition.type_ == "ScalingActive" && condition.status == "False");
     if let Some(inactive) = inactive {
         let text = match inactive.reason.as_str() {
             "ScalingDisabled" => t!("hpa-view-disabled"),
@@ -227,6 +237,7 @@ fn answer(
             Answer { why: inactive.message.to_string(), ..marked(StatusIcon::Failed, text) }
         });
     }
+
     let (Some(used), Some(needed)) = (model.percent, needed) else {
         return marked(StatusIcon::Pending, t!("hpa-view-waiting"));
     };
@@ -240,6 +251,7 @@ fn answer(
             t!("hpa-view-scaling-up", target = target_percent, used, resource),
         );
     }
+
     match model.peak {
         Some(Step { at: until, replicas: peak }) if needed < pods => {
             let passed = micros(cx.now).saturating_sub(until);

@@ -152,6 +152,7 @@ impl Diagram for Cluster {
                 ..plain("client/kubectl", Kind::Client, "kubectl")
             });
         }
+
         if std::mem::take(&mut self.infra_changed) {
             world.infra.parts.iter().for_each(|part| canvas.put(component_item(part)));
             self.services_changed = true;
@@ -159,6 +160,7 @@ impl Diagram for Cluster {
             // `machines` lists only nodes with a fault.
             self.dirty_nodes.extend(world.infra.machines.keys().cloned());
         }
+
         // Update nodes before Pods, because Pods on hidden nodes are only counted. New nodes take
         // their slots in this order.
         let mut nodes: Vec<Str> = std::mem::take(&mut self.dirty_nodes).into_iter().collect();
@@ -166,36 +168,30 @@ impl Diagram for Cluster {
         for name in nodes {
             self.update_node(world, &name, canvas);
         }
+
         let mut by_node = BTreeSet::from([Str::new()]);
         for key in std::mem::take(&mut self.dirty_pods) {
             self.update_pod(world, &key, &mut by_node, canvas);
         }
-        for room in &by_node {
-            self.settle(world, room, canvas);
+        for name in &by_node {
+            self.settle(world, name, canvas);
         }
+
         // A node's gauges depend on its Pods' requests.
-        self.dirty_nodes.extend(by_node.into_iter().filter(|room| !room.is_empty()));
+        self.dirty_nodes.extend(by_node.into_iter().filter(|name| !name.is_empty()));
         for name in std::mem::take(&mut self.dirty_nodes) {
             self.update_node(world, &name, canvas);
         }
         self.count_hidden_nodes(world, canvas);
+
         if std::mem::take(&mut self.services_changed) {
             self.update_services(cx, canvas);
         }
         if cx.traffic.has_external() {
             canvas.put(external::item(cx.traffic.external_per_second(cx.now)));
         }
-        let mut counts = self.counts.merged(&self.component_counts).summary();
-        let (all, lost) = cx.traffic.per_second(cx.now);
-        for (mark, word, number) in [
-            (StatusIcon::Ready, t!("cluster-view-succeeded-rate"), all - lost),
-            (StatusIcon::Failed, t!("cluster-view-failed-rate"), lost),
-        ] {
-            if number > 0 {
-                counts.push(Count { mark, word: word.into(), number: number as u32 });
-            }
-        }
-        Answer { counts, ..self.answer(cx) }
+
+        Answer { counts: self.summary_counts(cx), ..self.answer(cx) }
     }
 }
 
@@ -351,36 +347,43 @@ impl Cluster {
     /// Draws the Services and their load balancers: broken Services first, system Services last, and
     /// a count of the rest.
     fn update_services(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) {
-        let all = cx.world.all::<Service>();
-        let all: Vec<_> = all
+        let services = cx.world.all::<Service>();
+        let services: Vec<_> = services
             .map(|(key, service)| (key, service, service_health::fault(cx, key, service)))
             .collect();
-        let mut broken = all.iter().filter(|(key, ..)| !is_system_service(key));
+
+        let mut broken = services.iter().filter(|(key, ..)| !is_system_service(key));
         self.broken_service =
             broken.find_map(|(key, _, problem)| Some((key.name.clone(), (*problem)?)));
         // A process can start listening without a change to any API object.
-        self.services_changed =
-            all.iter().any(|(.., problem)| matches!(problem, Some(ServiceFault::ClosedPort(_))));
+        self.services_changed = services
+            .iter()
+            .any(|(.., problem)| matches!(problem, Some(ServiceFault::ClosedPort(_))));
+
         let rank = |key: &Key, problem: &Option<ServiceFault>| match problem {
             Some(_) => 0,
             None if is_system_service(key) => 2,
             None => 1,
         };
         let order = (0..3).flat_map(|wanted| {
-            all.iter().filter(move |(key, _, problem)| rank(key, problem) == wanted)
+            services.iter().filter(move |(key, _, problem)| rank(key, problem) == wanted)
         });
         let shown = order.take(SERVICES_MAX);
         let mut shown: Vec<Item> = shown
             .map(|(key, service, problem)| service_item(cx.world, key, service, *problem))
             .collect();
-        let balancers =
-            all.iter().filter_map(|(key, service, _)| load_balancer_item(cx.world, key, service));
+        let balancers = services
+            .iter()
+            .filter_map(|(key, service, _)| load_balancer_item(cx.world, key, service));
         shown.extend(balancers);
-        if all.len() > SERVICES_MAX {
-            let broken = all.iter().filter(|(.., problem)| problem.is_some()).count();
-            let (hidden, failing) = (all.len() - SERVICES_MAX, broken.saturating_sub(SERVICES_MAX));
+
+        if services.len() > SERVICES_MAX {
+            let broken = services.iter().filter(|(.., problem)| problem.is_some()).count();
+            let hidden = services.len() - SERVICES_MAX;
+            let failing = broken.saturating_sub(SERVICES_MAX);
             shown.push(overflow_item("omitted/services", hidden, failing));
         }
+
         let gone: Vec<String> = canvas
             .keys()
             .filter(|key| key.starts_with("service/") || *key == "omitted/services")
@@ -427,47 +430,32 @@ impl Cluster {
     /// Returns the summary of the most serious problem: unplugged components, then nodes, then
     /// Pods.
     fn answer(&self, cx: &DiagramContext<'_>) -> Answer {
-        let (world, now) = (cx.world, cx.now);
+        let world = cx.world;
+        let now = cx.now;
         let served = matches!(cx.traffic.external_per_second(now), (1.., 0));
-        let waiting = self.by_node.get("").map_or(0, |room| room.shown.len() + room.hidden.len());
-        let all = self.known.len();
+        let waiting =
+            self.by_node.get("").map_or(0, |group| group.shown.len() + group.hidden.len());
+        let pods = self.known.len();
         let running = self.counts.total(|(_, word)| word == "Running");
         if let Some(answer) = unplugged(&world.infra, waiting, running, served) {
             return answer;
         }
-        let down: Vec<(&Str, &Node)> = world
-            .all::<Node>()
-            .filter(|(key, node)| {
-                is_down(&node_state(node, world.infra.machine(&key.name).powered))
-            })
-            .map(|(key, node)| (&key.name, node))
-            .take(2)
-            .collect();
-        match *down {
-            [] => {}
-            [(name, node)] => {
-                let holds = self.by_node.contains_key(name);
-                let text = match time_to_eviction(node, now).filter(|_| holds) {
-                    None => t!("cluster-view-node-down", name),
-                    Some(Duration::ZERO) => t!("cluster-view-node-down-evicted", name),
-                    Some(left) => t!("cluster-view-node-down-evicting", name, time = spoken(left)),
-                };
-                return marked(StatusIcon::Failed, text);
-            }
-            [(name, _), ..] => {
-                return marked(StatusIcon::Failed, t!("cluster-view-nodes-down", name));
-            }
+
+        if let Some(answer) = self.nodes_down(world, now) {
+            return answer;
         }
+
         if let Some(problem) = &world.worst_problem {
             return problem.clone();
         }
-        let of = |wanted: StatusIcon| self.counts.total(|(mark, _)| *mark == wanted);
+
+        let count_of = |wanted: StatusIcon| self.counts.total(|(mark, _)| *mark == wanted);
         // A Failed Pod that isn't listed as a problem belongs to a Job that went on to complete.
-        let crashing = of(StatusIcon::CrashLoop);
-        let starting = of(StatusIcon::Creating);
+        let crashing = count_of(StatusIcon::CrashLoop);
+        let starting = count_of(StatusIcon::Creating);
         match (waiting, crashing, starting) {
-            (0, 0, 0) if all == 0 => says(t!("cluster-view-no-pods")),
-            (0, 0, 0) => match (&self.broken_service, of(StatusIcon::NotReady)) {
+            (0, 0, 0) if pods == 0 => says(t!("cluster-view-no-pods")),
+            (0, 0, 0) => match (&self.broken_service, count_of(StatusIcon::NotReady)) {
                 (Some((name, problem)), _) => service_health::fault_summary(*problem, name),
                 (None, 0) => says(t!("cluster-view-healthy")),
                 (None, count) => marked(StatusIcon::NotReady, t!("cluster-view-not-ready", count)),
@@ -476,6 +464,41 @@ impl Cluster {
             (_, 0, _) => marked(StatusIcon::Pending, t!("cluster-view-pending", waiting)),
             _ => marked(StatusIcon::CrashLoop, t!("cluster-view-failing", crashing)),
         }
+    }
+
+    /// Returns the Pods by status, and the rates of successful and failed requests.
+    fn summary_counts(&self, cx: &DiagramContext<'_>) -> Vec<Count> {
+        let mut counts = self.counts.merged(&self.component_counts).summary();
+        let (total, failed) = cx.traffic.per_second(cx.now);
+        for (mark, word, number) in [
+            (StatusIcon::Ready, t!("cluster-view-succeeded-rate"), total - failed),
+            (StatusIcon::Failed, t!("cluster-view-failed-rate"), failed),
+        ] {
+            if number > 0 {
+                counts.push(Count { mark, word: word.into(), number: number as u32 });
+            }
+        }
+        counts
+    }
+
+    /// Returns the summary for a cluster in which a node is down.
+    fn nodes_down(&self, world: &World, now: Instant) -> Option<Answer> {
+        let mut down = world.all::<Node>().filter(|(key, node)| {
+            is_down(&node_state(node, world.infra.machine(&key.name).powered))
+        });
+        let (key, node) = down.next()?;
+        let name = &key.name;
+        if down.next().is_some() {
+            return Some(marked(StatusIcon::Failed, t!("cluster-view-nodes-down", name)));
+        }
+
+        let has_pods = self.by_node.contains_key(name);
+        let text = match time_to_eviction(node, now).filter(|_| has_pods) {
+            None => t!("cluster-view-node-down", name),
+            Some(Duration::ZERO) => t!("cluster-view-node-down-evicted", name),
+            Some(left) => t!("cluster-view-node-down-evicting", name, time = spoken(left)),
+        };
+        Some(marked(StatusIcon::Failed, text))
     }
 
     /// Returns the maximum number of Pods drawn for a node.
@@ -492,22 +515,25 @@ impl Cluster {
     /// Fills a node's free slots with hidden Pods, and updates the count of those still hidden.
     fn settle(&mut self, world: &World, name: &Str, canvas: &mut Canvas) {
         let limit = self.limit(name);
-        let room = self.by_node.entry(name.clone()).or_default();
-        while room.shown.len() < limit && self.shown < PODS_MAX {
-            let Some(key) = room.hidden.pop_first() else { break };
+        let group = self.by_node.entry(name.clone()).or_default();
+        while group.shown.len() < limit && self.shown < PODS_MAX {
+            let Some(key) = group.hidden.pop_first() else { break };
             if let (Some(pod), Some(known)) = (world.get::<Pod>(&key), self.known.get(&key)) {
                 canvas.put(pod_item(pod, name, known.ask));
-                room.shown.insert(key);
+                group.shown.insert(key);
                 self.shown += 1;
             }
         }
-        let (shown, hidden) = (room.shown.len(), room.hidden.len());
+
+        let shown = group.shown.len();
+        let hidden = group.hidden.len();
         let is_troubled =
             |key: &&Key| self.known.get(*key).is_some_and(|pod| has_problem(pod.status.0));
-        let failing = room.problems - room.shown.iter().filter(is_troubled).count();
+        let failing = group.problems - group.shown.iter().filter(is_troubled).count();
         if shown + hidden == 0 && !name.is_empty() {
             self.by_node.remove(name);
         }
+
         let more = format!("more/{name}");
         if name.is_empty() {
             let word = if shown + hidden == 0 {
@@ -520,6 +546,7 @@ impl Cluster {
                 ..plain(WAITING, Kind::Waiting, t!("cluster-view-unscheduled"))
             });
         }
+
         if hidden > 0 && name.is_empty() {
             canvas.put(Item {
                 parent: Some(WAITING.into()),

@@ -58,24 +58,28 @@ impl Diagram for AllNodes {
 
 impl AllNodes {
     /// Returns the items for the listed nodes, ranked, and for their Pods.
-    fn listed_nodes(&self, cx: &DiagramContext<'_>, all: bool) -> Vec<Item> {
+    fn listed_nodes(&self, cx: &DiagramContext<'_>, lists_all: bool) -> Vec<Item> {
         let world = cx.world;
         let state = |key: &Key, node| node_state(node, world.infra.machine(&key.name).powered);
         let pod = cx
             .wanted
             .filter(|subject| subject.kind == "Pod")
             .and_then(|subject| world.get::<Pod>(&subject.key));
-        let node =
+        let selected_node =
             cx.wanted.filter(|subject| subject.kind == "Node").map(|subject| &subject.key.name);
-        let asked = node.or(pod.map(|pod| &pod.spec.node_name)).filter(|_| !all);
-        let other = |key: &Key| asked != Some(&key.name);
-        let is_listed = |&(key, node): &(&Key, _)| all || !other(key) || is_down(&state(key, node));
+        let wanted_node =
+            selected_node.or(pod.map(|pod| &pod.spec.node_name)).filter(|_| !lists_all);
+
+        let is_other = |key: &Key| wanted_node != Some(&key.name);
+        let is_listed =
+            |&(key, node): &(&Key, _)| lists_all || !is_other(key) || is_down(&state(key, node));
         let mut nodes: Vec<(&Key, &Node)> = world.all::<Node>().filter(is_listed).collect();
         base::sort::by(&mut nodes, |(a, _), (b, _)| {
-            other(a).cmp(&other(b)).then_with(|| counted(&a.name, &b.name))
+            is_other(a).cmp(&is_other(b)).then_with(|| counted(&a.name, &b.name))
         });
-        let hidden = if all { 0 } else { nodes.len().saturating_sub(DOWN_MAX) };
+        let hidden = if lists_all { 0 } else { nodes.len().saturating_sub(DOWN_MAX) };
         nodes.truncate(nodes.len() - hidden);
+
         let pods_max = PODS_MAX / nodes.len().max(1);
         let mut items =
             Vec::from_iter((hidden > 0).then(|| overflow_item("omitted/nodes", hidden, hidden)));
@@ -85,6 +89,7 @@ impl AllNodes {
             if is_down(&item.state) {
                 item.state.note = downtime(node, cx.now);
             }
+
             let load = self.0.load(&key.name);
             let mut listed = ListedNode {
                 pod_count: t!("grid-pod-count", count = load.pods.len()),
@@ -97,13 +102,15 @@ impl AllNodes {
             if !listed.eviction.is_empty() {
                 item.facts.push(fact("Pods", listed.eviction.as_str()));
             }
+
             // Always include the selected Pod, however many Pods the node has.
             let selected = pod.filter(|pod| pod.spec.node_name == key.name);
             let mut pods: Vec<&Pod> = load.pods.iter().filter_map(|key| world.get(key)).collect();
             pods.retain(|pod| selected.is_none_or(|selected| !std::ptr::eq(selected, *pod)));
             // Beside a grid, only the first node shows its Pods.
-            let most = if all || rank == 0 { pods_max } else { 0 };
-            keep_pods(&mut pods, most, &mut listed.omitted);
+            let limit = if lists_all || rank == 0 { pods_max } else { 0 };
+            keep_pods(&mut pods, limit, &mut listed.omitted);
+
             let parent = item.key.clone();
             items.push(Item { model: Model::ListedNode(listed), ..item });
             items.extend(selected.into_iter().chain(pods).map(|pod| pod_item(pod, &parent)));

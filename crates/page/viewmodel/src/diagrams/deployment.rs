@@ -61,20 +61,22 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
 }
 
 fn head(deployment: &Deployment, key: &Key, sets: &[(&Key, &ReplicaSet)]) -> Item {
-    let (spec, status) = (&deployment.spec, &deployment.status);
+    let spec = &deployment.spec;
+    let status = &deployment.status;
     let wanted = spec.replicas.unwrap_or(1);
-    let (least, most) = rollout_limits(deployment);
+    let (min_available, max_pods) = rollout_limits(deployment);
     let facts = vec![
         fact("replicas", wanted.to_string()),
-        fact("at least", least.to_string()),
-        fact("at most", most.to_string()),
+        fact("at least", min_available.to_string()),
+        fact("at most", max_pods.to_string()),
         fact("strategy", spec.strategy.type_.as_str()),
     ];
+
     let mut ready = sets.iter().map(|(_, set)| count(set.status.ready_replicas));
     let container = spec.template.spec.containers.first();
     let model = Rollout {
         replicas: count(wanted),
-        min_ready: least as u32,
+        min_ready: min_available as u32,
         image: container.map(|container| container.image.to_string()).unwrap_or_default(),
         has_probe: container.is_some_and(|container| container.readiness_probe.is_some()),
         is_paused: spec.paused,
@@ -82,6 +84,7 @@ fn head(deployment: &Deployment, key: &Key, sets: &[(&Key, &ReplicaSet)]) -> Ite
         old_ready: ready.sum(),
         selector: selector_text(Some(&spec.selector)),
     };
+
     Item {
         model: Model::Rollout(Box::new(model)),
         state: deployment_state(deployment),
@@ -120,16 +123,19 @@ fn answer(
     let Some(((newest, set), older)) = sets.split_first() else {
         return marked(StatusIcon::Creating, t!("deployment-view-no-replicaset", name = key.name));
     };
+
     let ready = |set: &ReplicaSet| set.status.ready_replicas.max(0) as usize;
     let old: usize = older.iter().map(|(_, set)| ready(set)).sum();
-    let back = older.iter().find(|(_, set)| ready(set) > 0 || old == 0);
-    let undo = back.map(|(_, set)| {
+    let undo_target = older.iter().find(|(_, set)| ready(set) > 0 || old == 0);
+    let undo = undo_target.map(|(_, set)| {
         let line = format!("kubectl rollout undo deployment/{}{place}", key.name);
         help(t!("deployment-view-undo", revision = revision(set)), line)
     });
+
     if let Some(answer) = rejection(deployment) {
         return answer;
     }
+
     let new_pods = || cx.world.owned::<ReplicaSet, Pod>(newest).map(|(_, pod)| pod);
     let broken = new_pods()
         .find(|pod| matches!(pod_state(pod).mark, StatusIcon::CrashLoop | StatusIcon::Failed));
@@ -142,6 +148,7 @@ fn answer(
         let why = cx.cause(pod);
         return Answer { why, help: working(cx, undo), ..marked(StatusIcon::Failed, text) };
     }
+
     if wanted == 0 {
         let line = format!("kubectl scale deployment/{} --replicas=1{place}", key.name);
         let text = t!("shared-view-scaled-to-zero", name = key.name);
@@ -158,6 +165,7 @@ fn answer(
             ..marked(StatusIcon::Pending, text)
         };
     }
+
     progress(cx, deployment, (newest, set), old, undo)
 }
 

@@ -157,30 +157,27 @@ pub fn external_requests(
     namespace: &str,
     services: &[&Service],
 ) -> Vec<(String, Call)> {
-    let is_meant = |path_rule: &PathRule| {
+    let leads_to_services = |path_rule: &PathRule| {
         path_rule.namespace == namespace
             && services
                 .iter()
                 .any(|service| Some(&service.metadata.name) == path_rule.service.as_ref())
     };
-    let ask = |name: String,
-               entry_point: Option<To>,
-               path_rules: Vec<PathRule>,
-               tls_hosts: &[TlsHost]| {
-        let (entry_point, path_rule) = (entry_point?, path_rules.into_iter().find(is_meant)?);
+    let request_to = |name: String,
+                      entry_point: Option<To>,
+                      path_rules: Vec<PathRule>,
+                      tls_hosts: &[TlsHost]| {
+        let entry_point = entry_point?;
+        let path_rule = path_rules.into_iter().find(leads_to_services)?;
         let tls = tls_hosts.iter().any(|tls_host| tls_host.host == path_rule.host);
-        Some((
-            name,
-            probe::call(
-                &entry_point,
-                HttpRequest { tls, ..probe::request(&path_rule, &entry_point) },
-            ),
-        ))
+        let request = HttpRequest { tls, ..probe::request(&path_rule, &entry_point) };
+        Some((name, probe::call(&entry_point, request)))
     };
+
     let ingresses = world.within::<Ingress>(namespace).filter_map(|(key, ingress)| {
         let tls_hosts = routing::tls_hosts(key, ingress);
         let path_rules = routing::path_rules(key, ingress);
-        ask(
+        request_to(
             format!("Ingress {}", key.name),
             routing::entry_point_of(ingress),
             path_rules,
@@ -189,7 +186,12 @@ pub fn external_requests(
     });
     let gateways = world.all_of("Gateway").filter_map(|(key, gateway)| {
         let path_rules = gateway::path_rules(world, key);
-        ask(format!("Gateway {}", key.name), gateway::entry_point_of(gateway), path_rules, &[])
+        request_to(
+            format!("Gateway {}", key.name),
+            gateway::entry_point_of(gateway),
+            path_rules,
+            &[],
+        )
     });
     ingresses.chain(gateways).collect()
 }
@@ -217,11 +219,13 @@ fn describe_entry_point(
         return model;
     }
     head.facts.push(fact("address", address(entry_point)));
+
     let arrived = trace.iter().flat_map(|trace| &trace.hops).find_map(|hop| match &hop.what {
         HopKind::Arrive { place, listening: true, .. } => place.pod.clone(),
         _ => None,
     });
     let Some((namespace, name)) = arrived else { return model };
+
     let status = trace.and_then(|trace| trace.http()).map_or(0, |http| http.status);
     let http: String = match certificates.first() {
         Some(first) if (300..400).contains(&status) => {
@@ -231,9 +235,11 @@ fn describe_entry_point(
         None => t!("ingress-view-http").into(),
     };
     head.facts.push(fact("HTTP", http.as_str()));
+
     let pod = cx.world.get::<Pod>(&Key::new(namespace, name.clone()));
     let controller = pod.map_or_else(|| name.to_string(), short_name);
     head.facts.push(fact("controller", controller.as_str()));
+
     if !certificates.is_empty() {
         head.tags.push(Tag { key: "HTTPS".into(), value: "443".into(), fit: Fit::Plain });
     }

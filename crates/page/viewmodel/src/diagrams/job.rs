@@ -144,7 +144,9 @@ fn blocking_container(pod: &Pod) -> Option<(&Str, &Str)> {
 }
 
 fn answer(job: &Job, key: &Key, model: &model::Job) -> Answer {
-    let (name, place) = (&key.name, in_namespace(&key.namespace));
+    let name = &key.name;
+    let place = in_namespace(&key.namespace);
+
     match model.phase {
         Phase::Running => marked(StatusIcon::Creating, progress_text(name, model)),
         Phase::Complete => {

@@ -159,40 +159,51 @@ fn ranked_groups(
 
 /// Probes every pair of peers, omitting the pairs that have no route.
 fn pairs(cx: &DiagramContext<'_>, peers: &[Peer]) -> Vec<Pair> {
-    let (mut pairs, mut calls, mut asked) = (Vec::new(), Vec::new(), Vec::new());
+    let mut pairs = Vec::new();
+    let mut calls = Vec::new();
+    // The index of the pair and the port of each call.
+    let mut targets = Vec::new();
     let has_policies = cx.world.keys("NetworkPolicy").next().is_some();
+
     for from in 0..peers.len() {
         for to in 0..peers.len() {
-            let ways = peers::calls(&peers[from], &peers[to], from == to);
-            if ways.is_empty() {
+            let pair_calls = peers::calls(&peers[from], &peers[to], from == to);
+            if pair_calls.is_empty() {
                 continue;
             }
+
             // Without policies, only an external request has a route that needs tracing.
             if !has_policies && !peers[from].is_outside() {
-                let ports = ways.iter().map(|call| (call.port, None)).collect();
+                let ports = pair_calls.iter().map(|call| (call.port, None)).collect();
                 pairs.push(Pair { from, to, ports, is_unreachable: false });
                 continue;
             }
-            asked.extend(ways.iter().map(|call| (pairs.len(), call.port)));
-            calls.extend(ways);
+            targets.extend(pair_calls.iter().map(|call| (pairs.len(), call.port)));
+            calls.extend(pair_calls);
             pairs.push(Pair { from, to, ports: Vec::new(), is_unreachable: false });
         }
     }
+
     let traces = cx.facts.tries(&calls, true);
-    for ((pair, port), (call, trace)) in asked.into_iter().zip(calls.iter().zip(&traces)) {
-        let (by, pods) = (denied(trace).cloned(), &peers[pairs[pair].to].pods);
+    for ((pair, port), (call, trace)) in targets.into_iter().zip(calls.iter().zip(&traces)) {
+        let by = denied(trace).cloned();
+        let pods = &peers[pairs[pair].to].pods;
+
         // A request through an Ingress counts only if it was denied or reached one of the group's
         // Pods.
-        let met = trace.place.as_ref().and_then(|place| place.pod.as_ref());
-        let led = pods.iter().any(|(key, _)| {
-            met.is_some_and(|(space, name)| (space, name) == (&key.namespace, &key.name))
+        let reached_pod = trace.place.as_ref().and_then(|place| place.pod.as_ref());
+        let reached_group = pods.iter().any(|(key, _)| {
+            reached_pod
+                .is_some_and(|(namespace, name)| (namespace, name) == (&key.namespace, &key.name))
         });
+
         if by.is_none() && is_lost(trace, &peers[pairs[pair].to]) {
             pairs[pair].is_unreachable = true;
-        } else if by.is_some() || led || !matches!(call.payload, Payload::Http(_)) {
+        } else if by.is_some() || reached_group || !matches!(call.payload, Payload::Http(_)) {
             pairs[pair].ports.push((port, by));
         }
     }
+
     pairs.retain(|pair| !pair.ports.is_empty() || pair.is_unreachable);
     pairs
 }
@@ -220,42 +231,48 @@ pub fn denied(trace: &Trace) -> Option<&Str> {
 
 /// Returns the matrix cell for a pair of peers. A cell with `checks` is highlighted.
 fn cell(peers: &[Peer], pair: &Pair, checks: Vec<Check>) -> Item {
-    let (from, to) = (&peers[pair.from].item, &peers[pair.to].item);
-    let open: Vec<String> = pair
+    let from = &peers[pair.from].item;
+    let to = &peers[pair.to].item;
+    let open_ports: Vec<String> = pair
         .ports
         .iter()
         .filter(|(_, by)| by.is_none())
         .map(|(port, _)| port.to_string())
         .collect();
-    let word = match open.len() {
+
+    let word = match open_ports.len() {
         _ if pair.ports.is_empty() => t!("network-policy-view-unreachable").to_owned(),
         0 => t!("network-policy-view-denied").to_owned(),
-        all if all == pair.ports.len() => t!("network-policy-view-allowed").to_owned(),
-        _ => t!("network-policy-view-some-ports", ports = open.join(", ")),
+        count if count == pair.ports.len() => t!("network-policy-view-allowed").to_owned(),
+        _ => t!("network-policy-view-some-ports", ports = open_ports.join(", ")),
     };
-    let mark = match open.len() {
+    let mark = match open_ports.len() {
         _ if pair.ports.is_empty() => StatusIcon::Unknown,
         0 => StatusIcon::Off,
         _ => StatusIcon::Ready,
     };
+
     let mut item = Item {
         parent: Some(from.key.clone()),
         state: state(mark, word),
-        edges: vec![Edge { to: to.key.clone(), word: String::new(), live: !open.is_empty() }],
+        edges: vec![Edge { to: to.key.clone(), word: String::new(), live: !open_ports.is_empty() }],
         ..plain(
             &format!("way/{}>{}", from.key, to.key),
             Kind::Cell,
             &t!("network-policy-view-connection", from = from.label, to = to.label),
         )
     };
+
     let by = pair.any_denied();
     item.state.note = by.map_or_else(String::new, ToString::to_string);
-    let only_ports = if open.len() < pair.ports.len() { open.join(", ") } else { String::new() };
+    let only_ports =
+        if open_ports.len() < pair.ports.len() { open_ports.join(", ") } else { String::new() };
     for (direction, check) in ["egress", "ingress"].into_iter().zip(&checks) {
         item.state.mark = StatusIcon::Failed;
         item.facts.push(fact(direction, check.reason.as_str()));
     }
     item.model = Model::Connection(Connection { only_ports, checks });
+
     if peers[pair.from].item.kind == Kind::Client {
         let through =
             peers[pair.to].entry_points.iter().map(|(name, _)| fact("through", name.as_str()));
@@ -269,19 +286,21 @@ fn direction_checks(cx: &DiagramContext<'_>, peers: &[Peer], pair: &Pair) -> Vec
     let space = &cx.about.key.name;
     let by = pair.any_denied();
     let egress_allowed = by.is_none_or(|by| !by.starts_with("egress"));
+
     let calls = peers::calls(&peers[pair.from], &peers[pair.to], pair.from == pair.to);
     let denied_port = pair.ports.iter().find(|(_, by)| by.is_some()).map(|(port, _)| *port);
-    let at = calls.iter().position(|call| Some(call.port) == denied_port).unwrap_or(0);
-    let beyond = cx.facts.tries(calls.get(at..=at).unwrap_or_default(), false);
-    let ingress_denied_by = beyond.first().and_then(denied);
-    let passes = beyond
+    let index = calls.iter().position(|call| Some(call.port) == denied_port).unwrap_or(0);
+    let without_egress = cx.facts.tries(calls.get(index..=index).unwrap_or_default(), false);
+    let ingress_denied_by = without_egress.first().and_then(denied);
+    let is_admitted = without_egress
         .iter()
         .flat_map(|trace| &trace.hops)
         .any(|hop| matches!(&hop.what, HopKind::Admitted { by, .. } if by.contains("ingress")));
+
     let describe_allowed = |by: Option<&Str>, direction: &str| {
         by.map_or_else(String::new, |by| describe::describe_allowed(cx.world, space, by, direction))
     };
-    let ingress_reason = if passes {
+    let ingress_reason = if is_admitted {
         t!("network-policy-view-policy-allows")
     } else {
         t!("network-policy-view-no-policy")
@@ -294,6 +313,7 @@ fn direction_checks(cx: &DiagramContext<'_>, peers: &[Peer], pair: &Pair) -> Vec
         None => ingress_reason.into(),
         by => describe_allowed(by, "ingress"),
     };
+
     vec![
         Check { denied: !egress_allowed, reason: egress },
         Check { denied: ingress_denied_by.is_some(), reason: ingress },
@@ -314,19 +334,22 @@ fn answer(
     if let Some(at) = dns_denied {
         return (Some(at), dns_denied_summary(cx, &peers[pairs[at].from], &pairs[at]));
     }
+
     for refusal in cx.traffic.refusals() {
-        let is = |end: &Peer, pod: &Key| end.pods.iter().any(|(member, _)| member == pod);
+        let has_pod = |peer: &Peer, pod: &Key| peer.pods.iter().any(|(member, _)| member == pod);
         let found = pairs.iter().position(|pair| {
             let from = match &refusal.from {
-                Some(pod) => is(&peers[pair.from], pod),
+                Some(pod) => has_pod(&peers[pair.from], pod),
                 None => peers[pair.from].is_outside(),
             };
-            from && is(&peers[pair.to], &refusal.to) && pair.denied_by(peers, refusal).is_some()
+            from && has_pod(&peers[pair.to], &refusal.to)
+                && pair.denied_by(peers, refusal).is_some()
         });
         if let Some(at) = found {
             return (Some(at), denied_summary(cx, peers, &pairs[at], refusal));
         }
     }
+
     let space = &cx.about.key.name;
     let groups = peers.iter().filter(|end| end.item.kind == Kind::Pod).count();
     let mut denials: Vec<&Str> = pairs.iter().filter_map(Pair::fully_denied).collect();
@@ -335,6 +358,7 @@ fn answer(
     if only_some_ports {
         denials.extend(pairs.iter().filter_map(Pair::any_denied));
     }
+
     let text = match (groups, cx.world.within::<NetworkPolicy>(space).count(), denials.len()) {
         (0, ..) => return (None, says(t!("network-policy-view-no-pods", space))),
         (_, 0, 0) => {
@@ -346,17 +370,9 @@ fn answer(
         (_, policies, 0) => {
             t!("network-policy-view-nothing-denied", policies)
         }
-        (.., ways) => {
-            let mut by: Vec<String> =
-                denials.iter().flat_map(|by| describe::names(by, space)).collect();
-            base::sort::naturally(&mut by);
-            by.dedup();
-            let by = match by.as_slice() {
-                [policy] => policy.clone(),
-                [first, second] => t!("network-policy-view-two-policies", first, second),
-                all => t!("network-policy-view-policies", count = all.len()),
-            };
-            let (count, total) = (ways, pairs.len());
+        (.., count) => {
+            let by = policy_names(&denials, space);
+            let total = pairs.len();
             match only_some_ports {
                 _ if !complete || unknown > 0 => t!("network-policy-view-sample-denied", count, by),
                 true => t!("network-policy-view-ports-denied", count, total, by),
@@ -365,6 +381,20 @@ fn answer(
         }
     };
     (None, says(text))
+}
+
+/// Names one or two of the policies that deny connections, or else counts them.
+fn policy_names(denials: &[&Str], namespace: &Str) -> String {
+    let mut names: Vec<String> =
+        denials.iter().flat_map(|by| describe::names(by, namespace)).collect();
+    base::sort::naturally(&mut names);
+    names.dedup();
+
+    match names.as_slice() {
+        [policy] => policy.clone(),
+        [first, second] => t!("network-policy-view-two-policies", first, second),
+        _ => t!("network-policy-view-policies", count = names.len()),
+    }
 }
 
 /// Returns a command that creates a default-deny policy for ingress and egress.
@@ -409,27 +439,26 @@ fn denied_summary(
     pair: &Pair,
     refusal: &Refusal,
 ) -> Answer {
-    let (from, to) = (&peers[pair.from], &peers[pair.to]);
+    let from = &peers[pair.from];
+    let to = &peers[pair.to];
     let by = pair.denied_by(peers, refusal).cloned().unwrap_or_default();
     let direction = if by.starts_with("egress") { "egress" } else { "ingress" };
     let (protected, other) = if direction == "egress" { (from, to) } else { (to, from) };
-    let describe_allowed =
-        describe::describe_allowed(cx.world, &protected.namespace, &by, direction);
-    let text = t!(
-        "network-policy-view-blocked",
-        from = from.item.label,
-        to = to.item.label,
-        reason = describe_allowed
-    );
+    let reason = describe::describe_allowed(cx.world, &protected.namespace, &by, direction);
+    let text =
+        t!("network-policy-view-blocked", from = from.item.label, to = to.item.label, reason);
+
     let names = describe::names(&by, &protected.namespace);
     let policy = names.first().and_then(|name| {
         cx.world.get::<NetworkPolicy>(&Key::new(protected.namespace.clone(), name.as_str()))
     });
-    let through = to.entry_points.iter().any(|(_, call)| matches!(call.payload, Payload::Http(_)));
+    let uses_ingress =
+        to.entry_points.iter().any(|(_, call)| matches!(call.payload, Payload::Http(_)));
     let peer = match from.is_outside() {
-        true => through.then(describe::ingress_controller),
+        true => uses_ingress.then(describe::ingress_controller),
         false => describe::peer(protected, other),
     };
+
     let fix = policy.zip(peer).map(|(policy, peer)| {
         let (side, label) = match direction {
             "egress" => ("to", t!("network-policy-view-allow-egress", name = other.item.label)),
@@ -437,11 +466,11 @@ fn denied_summary(
             _ => ("from", t!("network-policy-view-allow-ingress", name = other.item.label)),
         };
         let rule = format!("{{\"{side}\":[{peer}],\"ports\":[{{\"port\":{}}}]}}", refusal.port);
-        let empty = match direction {
+        let has_no_rules = match direction {
             "egress" => policy.spec.egress.is_empty(),
             _ => policy.spec.ingress.is_empty(),
         };
-        help(label, patch(policy, direction, empty, &rule))
+        help(label, patch(policy, direction, has_no_rules, &rule))
     });
     let help: Vec<Help> = fix.into_iter().collect();
     Answer { help, ..marked(StatusIcon::Failed, text) }

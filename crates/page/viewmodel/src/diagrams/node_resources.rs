@@ -22,16 +22,21 @@ const GIB: f64 = 1_073_741_824.0;
 
 /// Builds the items and summary of the node resources diagram.
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
-    let (world, name) = (cx.world, &cx.about.key.name);
+    let world = cx.world;
+    let name = &cx.about.key.name;
     let Some(node) = world.get::<Node>(&cx.about.key) else { return DiagramContent::default() };
     let mut head = of_object(node, &cx.about.key);
     head.state = node_state(node, world.infra.machine(name).powered);
     head.handles.push(handles::cordon(node));
-    let has = |what: &str| node.status.allocatable.get(what).cloned().unwrap_or_default();
-    let (cpu, memory) = (milli(&has("cpu")), bytes(&has("memory")));
+
+    let allocatable =
+        |resource: &str| node.status.allocatable.get(resource).cloned().unwrap_or_default();
+    let cpu = milli(&allocatable("cpu"));
+    let memory = bytes(&allocatable("memory"));
     let mut items = Vec::new();
     let usage = cx.facts.usage(name);
-    let (mut requested, mut without_requests) = ((0_u64, 0_u64), 0);
+    let mut requested = (0_u64, 0_u64);
+    let mut without_requests = 0;
     for (key, pod) in world.all::<Pod>().filter(|(_, pod)| pod.spec.node_name == *name) {
         if matches!(pod.status.phase.as_str(), "Succeeded" | "Failed") {
             continue;
@@ -41,6 +46,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         without_requests += usize::from(request == (0, 0));
         items.push(Item { parent: Some(head.key.clone()), ..pod_item(usage.get(key), pod, None) });
     }
+
     let used = usage
         .values()
         .fold((0, 0), |sum, pod_usage| (sum.0 + pod_usage.cpu, sum.1 + pod_usage.memory));
@@ -61,14 +67,16 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         ));
         head.facts.push(fact(&t!("node-resources-view-fact-free", name), resource.free.as_str()));
     }
+
     let mut omitted = none_of("Pod", "");
     omitted.listing.filter = name.to_string();
     keep_items(&mut items, PODS_MAX, &mut omitted);
     let is_cordoned = node.spec.unschedulable;
     head.model = Model::NodeCapacity(Box::new(NodeCapacity { resources, is_cordoned, omitted }));
+
     let free = (cpu.saturating_sub(requested.0), memory.saturating_sub(requested.1));
     let mut waiting = world.all::<Pod>().filter(|(_, pod)| pod.spec.node_name.is_empty());
-    let stuck = waiting.find_map(|(key, pod)| {
+    let unschedulable = waiting.find_map(|(key, pod)| {
         let request = requests(pod);
         let (index, amount) = match request {
             (cpu, _) if cpu > free.0 => (0, short_cores(cpu - free.0)),
@@ -78,14 +86,15 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         let shortage = (index, t!("node-resources-view-over", amount));
         Some((key, pod, pod_item(None, pod, Some(shortage)), request))
     });
-    let answer = match &stuck {
+
+    let answer = match &unschedulable {
         Some((key, pod, _, request)) => {
             explain_insufficient(key, pod, name, *request, free, (cpu, memory))
         }
         None => Answer {
             why: match without_requests {
                 0 => String::new(),
-                all => t!("node-resources-view-no-requests", count = all),
+                count => t!("node-resources-view-no-requests", count),
             },
             ..marked(
                 StatusIcon::Plain,
@@ -98,7 +107,8 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
             )
         },
     };
-    items.extend(stuck.map(|(_, _, pod_item, _)| pod_item));
+
+    items.extend(unschedulable.map(|(_, _, pod_item, _)| pod_item));
     items.insert(0, head);
     DiagramContent { items, answer, ..DiagramContent::default() }
 }

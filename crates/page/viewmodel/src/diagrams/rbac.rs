@@ -154,14 +154,18 @@ fn summary<'a>(rows: &[Row<'a>], spaces: &[Str], all: usize) -> Summary<'a> {
         let answer = says(t!("rbac-view-none", count = all));
         return Summary { answer, table: AccessTable::default(), subject: None };
     };
+
     if let Some(Row { grant, subject, .. }) = rows.iter().find(|row| row.grant.access.is_none()) {
         let text = t!("rbac-view-missing-role", role = grant.role, who = grant.subject);
         let request = t!("rbac-view-request-missing", role = grant.role);
         let table = AccessTable { request, ..AccessTable::default() };
         return Summary { answer: marked(StatusIcon::Failed, text), table, subject: Some(subject) };
     }
+
     let Some(denial) = rows.iter().find_map(|row| denial(rows, row, spaces)) else {
-        let (who, verb, scope) = (&first.grant.subject, &first.item.state.word, &first.grant.scope);
+        let who = &first.grant.subject;
+        let verb = &first.item.state.word;
+        let scope = &first.grant.scope;
         let text = match first.item.namespace.as_str() {
             "" => t!("rbac-view-allowed-everywhere", verb, who),
             space => t!("rbac-view-allowed", verb, who, space),
@@ -170,8 +174,11 @@ fn summary<'a>(rows: &[Row<'a>], spaces: &[Str], all: usize) -> Summary<'a> {
         let table = AccessTable { request, allowed: true, ..AccessTable::default() };
         return Summary { answer: says(text), table, subject: Some(first.subject) };
     };
+
     let Denial { row, resource: what, namespace: space, .. } = denial;
-    let (who, role, verb) = (&row.grant.subject, &row.grant.role, denial.access.name());
+    let who = &row.grant.subject;
+    let role = &row.grant.role;
+    let verb = denial.access.name();
     let text = match denial.allowed_in.as_slice() {
         [allowed_namespace] => {
             t!("rbac-view-denied-one", who, verb, what, space, role, one = allowed_namespace)
@@ -179,8 +186,9 @@ fn summary<'a>(rows: &[Row<'a>], spaces: &[Str], all: usize) -> Summary<'a> {
         [allowed_namespace, other] => {
             t!("rbac-view-denied-two", who, verb, what, space, one = allowed_namespace, other)
         }
-        all => t!("rbac-view-denied-many", count = all.len(), who, verb, what, space),
+        namespaces => t!("rbac-view-denied-many", count = namespaces.len(), who, verb, what, space),
     };
+
     let table = AccessTable {
         request: format!("{verb} {what} in {space}"),
         denied: Some((row.item.key.clone(), space.to_string())),
@@ -219,6 +227,7 @@ fn rows_of<'a>(
         "Role" => world.get::<Role>(&Key::new(space, role.name.clone())).map(|role| &role.rules),
         _ => world.get::<ClusterRole>(&Key::new("", role.name.clone())).map(|role| &role.rules),
     };
+
     let access = rules.map(|rules| access_level(rules.iter()).unwrap_or(Access::Use));
     let grant = Grant {
         role: role.name.to_string(),
@@ -232,8 +241,9 @@ fn rows_of<'a>(
         cluster_access: rules.filter(|_| space.is_empty()).and_then(|rules| cluster_access(rules)),
         ..Grant::default()
     };
-    let each = subjects.iter().enumerate().map(|(i, subject)| {
-        let mut item = Item { key: format!("{}#{i}", binding.key), ..binding.clone() };
+
+    let rows = subjects.iter().enumerate().map(|(index, subject)| {
+        let mut item = Item { key: format!("{}#{index}", binding.key), ..binding.clone() };
         item.state = match access {
             Some(access) => state(StatusIcon::Plain, access.name()),
             None => state(StatusIcon::Failed, t!("rbac-view-no-role")),
@@ -244,13 +254,14 @@ fn rows_of<'a>(
             fact(t!("rbac-view-verbs"), grant.verbs.as_str()),
             fact(t!("rbac-view-scope"), grant.scope.as_str()),
         ];
+
         let cluster_access = grant.cluster_access.map(Access::name);
         item.facts.extend(cluster_access.map(|name| fact(t!("rbac-view-cluster-scoped"), name)));
         let subject_kind = subject.kind.to_string();
         let grant = Grant { subject: subject.name.to_string(), subject_kind, ..grant.clone() };
         Row { item, grant, subject, rules: rules.map_or(&[], |rules| &rules[..]) }
     });
-    each.collect()
+    rows.collect()
 }
 
 /// Summarizes the verbs that the rules allow, in at most three words.

@@ -379,27 +379,37 @@ fn near<'a>(
     if !service.has_pod_selector() {
         return Vec::new();
     }
+
     let workload = |key: &Key| {
-        let of = Subject { kind: "Pod", key: key.clone() };
-        world.controller(&of).map(|set| world.controller(&set).unwrap_or(set))
+        let pod = Subject { kind: "Pod", key: key.clone() };
+        world.controller(&pod).map(|set| world.controller(&set).unwrap_or(set))
     };
-    let ours = backends.values().find_map(|end| end.pod.as_ref()).and_then(workload);
+    let backend_workload = backends.values().find_map(|end| end.pod.as_ref()).and_then(workload);
+
     let mut found = Vec::new();
     for (name, pod) in world.within::<Pod>(&key.namespace).take(SCANNED_MAX) {
         let labels = &pod.metadata.labels;
-        let mut wrong = selector.iter().filter(|(key, value)| labels.get(key) != Some(*value));
-        let (Some((label, expected)), None) = (wrong.next(), wrong.next()) else { continue };
-        let Some(actual) = labels.get(label) else { continue };
-        let owner = workload(name);
-        let related = ours.is_some() && owner == ours;
-        let named = backends.is_empty() && name.name.starts_with(key.name.as_str());
-        let typo = (backends.is_empty() || owner.is_none()) && alike(actual, expected);
-        let is_taken = || {
-            world.within::<Service>(&key.namespace).any(|(_, it)| it.selects(&pod.metadata.labels))
+        let mut mismatches = selector.iter().filter(|(key, value)| labels.get(key) != Some(*value));
+        let (Some((label, expected)), None) = (mismatches.next(), mismatches.next()) else {
+            continue;
         };
-        let is_namesake = named && owner.is_some_and(|owner| owner.key.name == key.name);
-        if related || is_namesake || ((named || typo) && !is_taken()) {
-            let (key, actual, expected) = (label.clone(), actual.clone(), expected.clone());
+        let Some(actual) = labels.get(label) else { continue };
+
+        let owner = workload(name);
+        let is_sibling = backend_workload.is_some() && owner == backend_workload;
+        let has_prefix = backends.is_empty() && name.name.starts_with(key.name.as_str());
+        let is_typo = (backends.is_empty() || owner.is_none()) && alike(actual, expected);
+        let is_taken = || {
+            world
+                .within::<Service>(&key.namespace)
+                .any(|(_, other)| other.selects(&pod.metadata.labels))
+        };
+        let is_namesake = has_prefix && owner.is_some_and(|owner| owner.key.name == key.name);
+
+        if is_sibling || is_namesake || ((has_prefix || is_typo) && !is_taken()) {
+            let key = label.clone();
+            let actual = actual.clone();
+            let expected = expected.clone();
             found.push(NearMatch { pod, key, actual, expected });
         }
     }
@@ -429,18 +439,22 @@ fn answer(
 ) -> Answer {
     let ready = backends.values().filter(|end| end.ready && !end.terminating).count();
     let all = backends.values().filter(|end| !end.terminating).count() + near.len() + waiting;
+
     let fix = near.first().and_then(|near| {
-        let (pod, place) = (&near.pod.metadata.name, in_namespace(&key.namespace));
+        let pod = &near.pod.metadata.name;
+        let place = in_namespace(&key.namespace);
         let line =
             format!("kubectl label pod {pod} {}={} --overwrite{place}", near.key, near.expected);
         cx.tried::<Service>(key, help(t!("service-view-fix-label"), line))
     });
     let fixes = fix.into_iter().collect();
+
     if service.spec.type_ == "ExternalName" {
         let text =
             t!("service-view-external-name", name = key.name, target = service.spec.external_name);
         return marked(StatusIcon::Plain, text);
     }
+
     let selector = pairs(service.spec.selector.iter());
     // Relabeling a controller's only Pod would orphan it, so the selector is what needs fixing.
     let is_template_label = |near: &NearMatch<'_>| !near.pod.metadata.owner_references.is_empty();
@@ -460,6 +474,7 @@ fn answer(
             ..marked(StatusIcon::NotReady, t!("service-view-selector-mismatch", expected, actual))
         };
     }
+
     if let Some(near) = near.first() {
         let (actual, expected) = near.labels();
         let text = match ready {
@@ -468,6 +483,7 @@ fn answer(
         };
         return Answer { help: fixes, ..marked(StatusIcon::NotReady, text) };
     }
+
     match (ready, all) {
         (0, 0) if selector.is_empty() => marked(StatusIcon::Plain, t!("service-view-no-selector")),
         (0, 0) => marked(StatusIcon::Failed, t!("service-view-no-match", selector)),

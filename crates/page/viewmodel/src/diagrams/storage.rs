@@ -200,10 +200,12 @@ fn status(world: &World, claim: &PersistentVolumeClaim, used: bool) -> (protocol
         "Lost" => return (state(StatusIcon::Failed, "Lost"), String::new()),
         _ => {}
     }
+
     let name = claim.spec.storage_class_name.as_deref().unwrap_or_default();
     let class = world.get::<StorageClass>(&Key::new("", name));
     let waits_for_consumer = class.and_then(|class| class.volume_binding_mode.as_deref())
         == Some("WaitForFirstConsumer");
+
     match (class, waits_for_consumer && !used) {
         (_, true) => (
             state(StatusIcon::Pending, t!("storage-view-waits-for-pod")),
@@ -233,11 +235,15 @@ pub fn volume_item(cx: &DiagramContext<'_>, volume: &PersistentVolume) -> Item {
     let model = model::Volume {
         size: size.map(amount::size).unwrap_or_default(),
         node: pinned_node(volume).unwrap_or_default().into(),
-        stored: stored.and_then(|(all, bytes)| amount::part(bytes, all)).unwrap_or_default(),
-        percent: stored
-            .map_or(0, |(all, bytes)| (100.0 * bytes as f64 / all.value().max(1) as f64) as u32),
+        stored: stored
+            .and_then(|(capacity, bytes)| amount::part(bytes, capacity))
+            .unwrap_or_default(),
+        percent: stored.map_or(0, |(capacity, bytes)| {
+            (100.0 * bytes as f64 / capacity.value().max(1) as f64) as u32
+        }),
         released: matches!(volume.status.phase.as_str(), "Released" | "Failed"),
     };
+
     let (mark, word, note) = match volume.status.phase.as_str() {
         _ if volume.metadata.deletion_timestamp.is_some() => {
             (StatusIcon::Terminating, "Terminating", "")
@@ -248,6 +254,7 @@ pub fn volume_item(cx: &DiagramContext<'_>, volume: &PersistentVolume) -> Item {
         "Failed" => (StatusIcon::Failed, "Failed", t!("storage-view-reclaim-failed")),
         _ => (StatusIcon::Creating, t!("storage-view-provisioning"), ""),
     };
+
     let mut item = of_object(volume, &key);
     item.state = state(mark, word);
     item.state.note = note.into();

@@ -18,9 +18,10 @@ use diagnosis::commands::{patch, quoted, within};
 
 /// Returns the actions for an object, most useful first.
 pub fn of(object: &Object, key: &Key, source: &dyn Source) -> Vec<Action> {
-    let (name, on) = (object.name(), within(object.namespace()));
+    let name = object.name();
+    let namespace_flag = within(object.namespace());
     let kind = object.info().singular;
-    let mut out = if let Some(pod) = object.get::<Pod>() {
+    let mut actions = if let Some(pod) = object.get::<Pod>() {
         of_pod(pod, key, source)
     } else if let Some(deployment) = object.get::<Deployment>() {
         of_deployment(deployment)
@@ -31,55 +32,69 @@ pub fn of(object: &Object, key: &Key, source: &dyn Source) -> Vec<Action> {
     } else {
         typical::of(object, source)
     };
-    out.splice(..0, open::of(object));
-    let gone = object.meta().deletion_timestamp.is_some();
-    if !gone && !matches!(object.info().kind, "Event" | "Lease" | "Endpoints" | "EndpointSlice") {
-        let expect =
-            match object.meta().owner_references.iter().find(|o| o.controller == Some(true)) {
-                Some(owner) => {
-                    t!("object-action-delete-owned-effect", kind = owner.kind, name = owner.name)
-                }
-                None if kind == "persistentvolumeclaim" => {
-                    t!("object-action-delete-pvc-effect").into()
-                }
-                None => t!("object-action-delete-effect").into(),
-            };
-        out.push(destructive(
+    actions.splice(..0, open::of(object));
+
+    let is_deleted = object.meta().deletion_timestamp.is_some();
+    if !is_deleted
+        && !matches!(object.info().kind, "Event" | "Lease" | "Endpoints" | "EndpointSlice")
+    {
+        let effect = match object
+            .meta()
+            .owner_references
+            .iter()
+            .find(|owner| owner.controller == Some(true))
+        {
+            Some(owner) => {
+                t!("object-action-delete-owned-effect", kind = owner.kind, name = owner.name)
+            }
+            None if kind == "persistentvolumeclaim" => t!("object-action-delete-pvc-effect").into(),
+            None => t!("object-action-delete-effect").into(),
+        };
+        actions.push(destructive(
             t!("object-action-delete"),
-            UserAction::Run(format!("kubectl delete {kind} {name}{on} --wait=false")),
-            &expect,
+            UserAction::Run(format!("kubectl delete {kind} {name}{namespace_flag} --wait=false")),
+            &effect,
             None,
         ));
     }
-    out
+    actions
 }
 
 fn run(label: &str, line: String) -> Action {
     Action { label: label.into(), deed: UserAction::Run(line), expect: String::new(), undo: None }
 }
 
-fn destructive(label: &str, deed: UserAction, expect: &str, undo: Option<UserAction>) -> Action {
-    Action { label: label.into(), deed, expect: expect.into(), undo }
+fn destructive(label: &str, deed: UserAction, effect: &str, undo: Option<UserAction>) -> Action {
+    Action { label: label.into(), deed, expect: effect.into(), undo }
 }
 
 fn of_pod(pod: &Pod, key: &Key, source: &dyn Source) -> Vec<Action> {
-    let (name, on) = (&pod.metadata.name, within(&pod.metadata.namespace));
-    let mut out = Vec::new();
+    let name = &pod.metadata.name;
+    let namespace_flag = within(&pod.metadata.namespace);
+    let mut actions = Vec::new();
+
     let statuses = &pod.status.container_statuses;
-    if statuses.iter().any(|c| c.state.running.is_some() || c.restart_count > 0) {
-        let before = statuses.iter().any(|c| c.state.running.is_none() && c.restart_count > 0);
-        let before = if before { " --previous" } else { "" };
-        out.push(run(t!("object-action-logs"), format!("kubectl logs {name}{on}{before}")));
+    if statuses.iter().any(|status| status.state.running.is_some() || status.restart_count > 0) {
+        let has_crashed = statuses
+            .iter()
+            .any(|status| status.state.running.is_none() && status.restart_count > 0);
+        let previous = if has_crashed { " --previous" } else { "" };
+        actions.push(run(
+            t!("object-action-logs"),
+            format!("kubectl logs {name}{namespace_flag}{previous}"),
+        ));
     }
-    if statuses.iter().any(|c| c.state.running.is_some()) {
-        let expect = t!("object-action-kill-effect");
-        out.push(destructive(
+
+    if statuses.iter().any(|status| status.state.running.is_some()) {
+        let effect = t!("object-action-kill-effect");
+        actions.push(destructive(
             t!("object-action-kill"),
             UserAction::Fault(Fault::KillPod(key.clone())),
-            expect,
+            effect,
             None,
         ));
     }
+
     let set = owner(pod, "ReplicaSet")
         .and_then(|set| source.object(api::apps::v1::ReplicaSet::INFO, &set));
     let selector = set
@@ -90,46 +105,65 @@ fn of_pod(pod: &Pod, key: &Key, source: &dyn Source) -> Vec<Action> {
         selector.match_labels.iter().find(|(key, _)| *key != "pod-template-hash")
     });
     if let Some((label, value)) = label {
-        let to = |value: &str| {
+        let relabel = |value: &str| {
             UserAction::Run(format!(
-                "kubectl label pod {name}{on} {} --overwrite",
+                "kubectl label pod {name}{namespace_flag} {} --overwrite",
                 quoted(&format!("{label}={value}"))
             ))
         };
-        let expect = t!("object-action-relabel-effect");
-        out.push(destructive(t!("object-action-relabel"), to("other"), expect, Some(to(value))));
+        let effect = t!("object-action-relabel-effect");
+        actions.push(destructive(
+            t!("object-action-relabel"),
+            relabel("other"),
+            effect,
+            Some(relabel(value)),
+        ));
     }
-    out
+    actions
 }
 
 fn of_deployment(deployment: &Deployment) -> Vec<Action> {
-    let (name, on) = (&deployment.metadata.name, within(&deployment.metadata.namespace));
+    let (name, namespace_flag) =
+        (&deployment.metadata.name, within(&deployment.metadata.namespace));
     let wanted = deployment.spec.replicas.unwrap_or(1);
-    let scale = |to: i32| format!("kubectl scale deployment {name}{on} --replicas={to}");
-    let undo = || Some(UserAction::Run(format!("kubectl rollout undo deployment {name}{on}")));
-    let mut out = vec![
+    let scale =
+        |to: i32| format!("kubectl scale deployment {name}{namespace_flag} --replicas={to}");
+    let undo =
+        || Some(UserAction::Run(format!("kubectl rollout undo deployment {name}{namespace_flag}")));
+    let mut actions = vec![
         run(t!("object-action-scale-up"), scale(wanted + 1)),
         run(t!("object-action-scale-down"), scale((wanted - 1).max(0))),
-        run(t!("object-action-restart"), format!("kubectl rollout restart deployment {name}{on}")),
+        run(
+            t!("object-action-restart"),
+            format!("kubectl rollout restart deployment {name}{namespace_flag}"),
+        ),
     ];
     if let Some(container) = deployment.spec.template.spec.containers.first() {
         let image = nonexistent(&container.image);
-        let line = format!("kubectl set image deployment {name}{on} {}={image}", container.name);
-        let expect = t!("object-action-bad-image-effect");
-        out.push(destructive(t!("object-action-bad-image"), UserAction::Run(line), expect, undo()));
         let line = format!(
-            "kubectl set resources deployment {name}{on} -c {} --limits=memory=4Mi",
+            "kubectl set image deployment {name}{namespace_flag} {}={image}",
             container.name
         );
-        let expect = t!("object-action-low-memory-effect");
-        out.push(destructive(
+        let effect = t!("object-action-bad-image-effect");
+        actions.push(destructive(
+            t!("object-action-bad-image"),
+            UserAction::Run(line),
+            effect,
+            undo(),
+        ));
+        let line = format!(
+            "kubectl set resources deployment {name}{namespace_flag} -c {} --limits=memory=4Mi",
+            container.name
+        );
+        let effect = t!("object-action-low-memory-effect");
+        actions.push(destructive(
             t!("object-action-low-memory"),
             UserAction::Run(line),
-            expect,
+            effect,
             undo(),
         ));
     }
-    out
+    actions
 }
 
 /// Returns the image with a tag that no registry has.
@@ -141,20 +175,22 @@ fn nonexistent(image: &str) -> String {
 
 fn of_service(service: &Service) -> Vec<Action> {
     let meta = &service.metadata;
-    let mut out = Vec::new();
+    let mut actions = Vec::new();
+
     if let Some((key, value)) = service.spec.selector.iter().next() {
         let select = |value: &str| {
             let body = format!(r#"{{"spec":{{"selector":{{"{key}":"{value}"}}}}}}"#);
             UserAction::Run(patch("service", &meta.name, &meta.namespace, &body))
         };
-        let expect = t!("object-action-bad-selector-effect");
-        out.push(destructive(
+        let effect = t!("object-action-bad-selector-effect");
+        actions.push(destructive(
             t!("object-action-bad-selector"),
             select(&format!("{value}x")),
-            expect,
+            effect,
             Some(select(value)),
         ));
     }
+
     if let Some(port) = service.spec.ports.first() {
         let target = port
             .target_port
@@ -169,15 +205,15 @@ fn of_service(service: &Service) -> Vec<Action> {
                 within(&meta.namespace)
             ))
         };
-        let expect = t!("object-action-bad-port-effect");
-        out.push(destructive(
+        let effect = t!("object-action-bad-port-effect");
+        actions.push(destructive(
             t!("object-action-bad-port"),
             set_target_port("9999"),
-            expect,
+            effect,
             Some(set_target_port(&target)),
         ));
     }
-    out
+    actions
 }
 
 fn of_node(node: &Node) -> Vec<Action> {

@@ -142,51 +142,56 @@ fn by_hand(writes: &[Write], source: &dyn Source) -> Option<Cause> {
 /// Returns entries for the object's creator and the root cause of its creation.
 fn chain(first: Option<&Write>, object: &Object, source: &dyn Source) -> Vec<Cause> {
     let Some(first) = first else { return Vec::new() };
-    let mut out = Vec::new();
+    let mut causes = Vec::new();
     let owner = object.meta().owner_references.iter().find(|owner| owner.controller == Some(true));
     if let Some(owner) = owner {
         let info = api::KINDS.iter().find(|info| info.kind == owner.kind);
         let about = info.map(|info| {
             key_of(info, &ObjectKey::new(object.namespace().clone(), owner.name.clone()))
         });
-        out.push(cause(
+        causes.push(cause(
             first.at,
             t!("history-created-from-template", kind = owner.kind, name = owner.name),
             about,
         ));
     }
-    let mut at = first.clone();
+
+    let mut write = first.clone();
     for _ in 0..CHAIN_MAX {
-        match at.trigger {
-            Trigger::Revision(revision) if revision < at.revision => {
-                let Some(before) = source.write_at(revision) else { break };
-                at = before;
+        match write.trigger {
+            Trigger::Revision(revision) if revision < write.revision => {
+                let Some(earlier) = source.write_at(revision) else { break };
+                write = earlier;
             }
             Trigger::Command(number) => {
                 // The initial manifests are applied without a user command.
-                out.push(match source.command(number) {
-                    Some(line) => ran(at.at, line),
-                    None => cause(at.at, t!("history-initial-state").into(), None),
+                causes.push(match source.command(number) {
+                    Some(line) => ran(write.at, line),
+                    None => cause(write.at, t!("history-initial-state").into(), None),
                 });
-                return out;
+                return causes;
             }
             Trigger::Start => {
-                out.push(cause(at.at, t!("history-initial-state").into(), None));
-                return out;
+                causes.push(cause(write.at, t!("history-initial-state").into(), None));
+                return causes;
             }
-            Trigger::Timer if at.revision != first.revision => {
-                let text =
-                    t!("history-timer", actor = who(&at.actor), object = title(at.kind, &at.key));
-                out.push(cause(at.at, text, Some(key_of(at.kind, &at.key))));
-                return out;
+            Trigger::Timer if write.revision != first.revision => {
+                let text = t!(
+                    "history-timer",
+                    actor = who(&write.actor),
+                    object = title(write.kind, &write.key)
+                );
+                causes.push(cause(write.at, text, Some(key_of(write.kind, &write.key))));
+                return causes;
             }
             Trigger::Revision(_) | Trigger::Timer => break,
         }
     }
-    if out.is_empty() {
-        out.push(cause(first.at, t!("history-created", actor = who(&first.actor)), None));
+
+    if causes.is_empty() {
+        causes.push(cause(first.at, t!("history-created", actor = who(&first.actor)), None));
     }
-    out
+    causes
 }
 
 /// Returns an actor's name as the subject of a sentence, such as `The scheduler`.

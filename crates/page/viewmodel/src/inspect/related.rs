@@ -1,7 +1,9 @@
 //! The objects related to an inspected object.
 
 use api::apps::v1::ReplicaSet;
-use api::core::v1::{ConfigMap, PersistentVolume, PersistentVolumeClaim, Pod, Secret, Service};
+use api::core::v1::{
+    ConfigMap, PersistentVolume, PersistentVolumeClaim, Pod, Secret, Service, Volume,
+};
 use api::object::Key;
 use api::selector::Selector;
 use api::{Kind as _, KindInfo, Object};
@@ -21,62 +23,69 @@ pub fn of(object: &Object, source: &dyn Source) -> Vec<Fact> {
         let scope = if info.namespaced { namespace.clone() } else { Str::new() };
         linked(info.kind, name.as_str(), key_of(info, &Key::new(scope, name.clone())))
     };
-    let pods = |all: Vec<&Pod>| -> Vec<Fact> {
+    let pod_links = |objects: &[Object]| -> Vec<Fact> {
         let fact =
-            |pod: &&Pod| linked("Pod", short_name(pod), key_of(Pod::INFO, &Key::of(&pod.metadata)));
-        all.iter().take(EACH_MAX).map(fact).collect()
+            |pod: &Pod| linked("Pod", short_name(pod), key_of(Pod::INFO, &Key::of(&pod.metadata)));
+        objects.iter().filter_map(Object::get).take(EACH_MAX).map(fact).collect()
     };
+
     if let Some(pod) = object.get::<Pod>() {
         let services = source.select(Service::INFO, namespace, &Selector::default());
-        let picks = |service: &&Service| service.selects(&pod.metadata.labels);
-        let picking = services.iter().filter_map(|service| service.get::<Service>()).filter(picks);
-        let mut out: Vec<Fact> = picking
+        let selects_pod = |service: &&Service| service.selects(&pod.metadata.labels);
+        let selecting =
+            services.iter().filter_map(|service| service.get::<Service>()).filter(selects_pod);
+        let mut facts: Vec<Fact> = selecting
             .take(EACH_MAX)
             .map(|service| link(Service::INFO, &service.metadata.name))
             .collect();
-        let mounted = pod.spec.volumes.iter().filter_map(|volume| {
-            let claim = volume.persistent_volume_claim.as_ref();
-            let claim = claim.map(|claim| (PersistentVolumeClaim::INFO, &claim.claim_name));
-            let map = || volume.config_map.as_ref().map(|map| (ConfigMap::INFO, &map.name));
-            claim
-                .or_else(map)
-                .or_else(|| volume.secret.as_ref().map(|s| (Secret::INFO, &s.secret_name)))
-        });
-        out.extend(mounted.take(EACH_MAX).map(|(info, name)| link(info, name)));
-        return out;
+
+        let mounted = pod.spec.volumes.iter().filter_map(mounted_object);
+        facts.extend(mounted.take(EACH_MAX).map(|(info, name)| link(info, name)));
+        return facts;
     }
+
     if let Some(claim) = object.get::<PersistentVolumeClaim>() {
         let volume = Some(&claim.spec.volume_name).filter(|name| !name.is_empty());
-        let mut out: Vec<Fact> =
+        let mut facts: Vec<Fact> =
             volume.map(|name| link(PersistentVolume::INFO, name)).into_iter().collect();
-        out.extend(users(claim, source).iter().take(EACH_MAX).map(|name| link(Pod::INFO, name)));
-        return out;
+        facts.extend(users(claim, source).iter().take(EACH_MAX).map(|name| link(Pod::INFO, name)));
+        return facts;
     }
+
     if let Some(service) = object.get::<Service>() {
+        if !service.has_pod_selector() {
+            return Vec::new();
+        }
         let selector = Selector::from_labels(service.spec.selector.iter());
-        let all = if !service.has_pod_selector() {
-            Vec::new()
-        } else {
-            source.select(Pod::INFO, namespace, &selector)
-        };
-        return pods(all.iter().filter_map(|pod| pod.get()).collect());
+        return pod_links(&source.select(Pod::INFO, namespace, &selector));
     }
-    let mut out = Vec::new();
+
+    let mut facts = Vec::new();
     if object.info().kind == "Deployment" {
         let name = Key::of(object.meta());
         let sets = source.select(ReplicaSet::INFO, namespace, &Selector::default());
-        let ours =
+        let owned =
             sets.iter().filter(|set| owner(set.resource(), "Deployment").as_ref() == Some(&name));
-        out.extend(ours.take(EACH_MAX).map(|set| link(ReplicaSet::INFO, set.name())));
+        facts.extend(owned.take(EACH_MAX).map(|set| link(ReplicaSet::INFO, set.name())));
     }
     if matches!(
         object.info().kind,
         "Deployment" | "ReplicaSet" | "StatefulSet" | "DaemonSet" | "Job"
     ) {
-        let all = pods_of(object, source);
-        out.extend(pods(all.iter().filter_map(Object::get).collect()));
+        facts.extend(pod_links(&pods_of(object, source)));
     }
-    out
+    facts
+}
+
+/// Returns the kind and name of the PVC, ConfigMap or Secret that a volume mounts.
+fn mounted_object(volume: &Volume) -> Option<(&'static KindInfo, &Str)> {
+    if let Some(claim) = &volume.persistent_volume_claim {
+        return Some((PersistentVolumeClaim::INFO, &claim.claim_name));
+    }
+    if let Some(config_map) = &volume.config_map {
+        return Some((ConfigMap::INFO, &config_map.name));
+    }
+    volume.secret.as_ref().map(|secret| (Secret::INFO, &secret.secret_name))
 }
 
 /// Returns the object's controlling owner, if it is of this kind.

@@ -4,7 +4,7 @@
 
 use api::Object;
 use api::apps::v1::{Deployment, ReplicaSet};
-use api::core::v1::{ContainerState, Node, Pod, Service};
+use api::core::v1::{ContainerState, ContainerStatus, Node, Pod, Service};
 use api::object::Key;
 use i18n::t;
 use protocol::{Fact, Section};
@@ -68,7 +68,9 @@ fn of_meta(object: &Object) -> Section {
 }
 
 fn of_pod(pod: &Pod) -> Vec<Section> {
-    let (spec, status) = (&pod.spec, &pod.status);
+    let spec = &pod.spec;
+    let status = &pod.status;
+
     let mut place = Vec::new();
     if spec.node_name.is_empty() {
         place.push(fact("Node", t!("inspect-unscheduled")));
@@ -80,27 +82,32 @@ fn of_pod(pod: &Pod) -> Vec<Section> {
             place.push(fact(name, value.as_str()));
         }
     }
+
     let containers = spec.init_containers.iter().chain(spec.containers.iter()).map(|container| {
-        let statuses = status.init_container_statuses.iter().chain(&status.container_statuses);
-        let state = statuses.into_iter().find(|s| s.name == container.name);
-        let words = state.map_or_else(
-            || t!("inspect-container-not-started").into(),
-            |s| {
-                let mut details = vec![container_words(&s.state)];
-                details.extend(s.ready.then(|| t!("inspect-container-ready").to_owned()));
-                details.extend((s.restart_count > 0).then(|| restarts_text(s.restart_count)));
-                details.join(", ")
-            },
-        );
+        let mut statuses = status.init_container_statuses.iter().chain(&status.container_statuses);
+        let words = match statuses.find(|status| status.name == container.name) {
+            Some(status) => status_words(status),
+            None => t!("inspect-container-not-started").into(),
+        };
         fact(&container.name, format!("{}: {words}", container.image))
     });
-    let conditions =
-        status.conditions.iter().map(|c| fact(&c.type_, condition_words(&c.status, &c.reason)));
+    let conditions = status.conditions.iter().map(|condition| {
+        fact(&condition.type_, condition_words(&condition.status, &condition.reason))
+    });
+
     vec![
         section(t!("inspect-placement"), place),
         section(t!("inspect-containers"), containers.collect()),
         section("Conditions", conditions.collect()),
     ]
+}
+
+/// Describes a container's state, readiness and restarts.
+fn status_words(status: &ContainerStatus) -> String {
+    let mut details = vec![container_words(&status.state)];
+    details.extend(status.ready.then(|| t!("inspect-container-ready").to_owned()));
+    details.extend((status.restart_count > 0).then(|| restarts_text(status.restart_count)));
+    details.join(", ")
 }
 
 fn container_words(state: &ContainerState) -> String {

@@ -99,7 +99,8 @@ impl Index {
     /// Sets the values of distinct keys. `None` removes a row. Only the rows whose value changed are
     /// sorted, and then merged with the others in one pass.
     pub fn update(&mut self, changes: Vec<(Option<SortValue>, Key)>) {
-        let (mut removed, mut added) = (Vec::new(), Vec::new());
+        let mut removed = Vec::new();
+        let mut added = Vec::new();
         for (value, key) in changes {
             let old = match &value {
                 Some(value) => self.values.insert(key.clone(), value.clone()),
@@ -113,17 +114,19 @@ impl Index {
         if removed.is_empty() && added.is_empty() {
             return;
         }
+
         base::sort::naturally(&mut removed);
         base::sort::by(&mut added, compare);
         let places: Vec<usize> = added.iter().map(|entry| self.position(entry)).collect();
+
         let mut merged = Vec::with_capacity(self.sorted.len() + added.len());
         let mut added = places.into_iter().zip(added).peekable();
         let mut removed = removed.into_iter().peekable();
-        for (at, entry) in std::mem::take(&mut self.sorted).into_iter().enumerate() {
-            while let Some((_, new)) = added.next_if(|(place, _)| *place == at) {
+        for (index, entry) in std::mem::take(&mut self.sorted).into_iter().enumerate() {
+            while let Some((_, new)) = added.next_if(|(place, _)| *place == index) {
                 merged.push(new);
             }
-            if removed.next_if_eq(&at).is_none() {
+            if removed.next_if_eq(&index).is_none() {
                 merged.push(entry);
             }
         }

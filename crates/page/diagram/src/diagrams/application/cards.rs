@@ -168,7 +168,7 @@ pub fn pill_label(namespace: &str, name: &str, here: &str) -> String {
 
 /// Returns a node's width, height and anchor line. The width never depends on a status.
 pub fn measure(body: Body<'_>, here: &str, level: Level) -> (f64, f64, f64) {
-    let (least, most) = match level {
+    let (w_min, w_max) = match level {
         Level::Detailed => (200.0, 240.0),
         Level::Standard => (144.0, 208.0),
         _ => (124.0, 184.0),
@@ -177,17 +177,19 @@ pub fn measure(body: Body<'_>, here: &str, level: Level) -> (f64, f64, f64) {
         Body::Lane => return (0.0, 2.0, 1.0),
         Body::Pill { namespace, name, .. } => {
             let w = width_of(&pill_label(namespace, name, here), "t12") + 40.0;
-            return (w.min(most).ceil(), PILL_H, PILL_H / 2.0);
+            return (w.min(w_max).ceil(), PILL_H, PILL_H / 2.0);
         }
         Body::Card(view) => view,
     };
-    let (name, has_problem) = (&view.item.name, f64::from(u8::from(view.problem(level).is_some())));
+
+    let name = &view.item.name;
+    let problem_lines = f64::from(u8::from(view.problem(level).is_some()));
     let (w, h, anchor) = match view.card.role {
         Role::Workload if level == Level::Compact => {
             let icons = chip_icons(view).len() as f64;
             (
                 width_of(name, SMALL_NAME) + 36.0 + 16.0 * icons,
-                42.0 + COMPACT_LINE * has_problem,
+                42.0 + COMPACT_LINE * problem_lines,
                 21.0,
             )
         }
@@ -197,25 +199,27 @@ pub fn measure(body: Body<'_>, here: &str, level: Level) -> (f64, f64, f64) {
                 width_of(view.band_name(service), "t12") + width_of(&port(service), "t12") + 46.0
             });
             let w = chips.chain(bands).fold(width_of(name, NAME) + 42.0, f64::max);
+
             let top = BAND * view.services.len().min(ROWS_MAX) as f64;
-            let pods =
+            let pods_h =
                 if level == Level::Detailed { LINE * view.pod_rows() as f64 + 2.0 } else { 0.0 };
-            let chips = BAND * view.chips.len().min(ROWS_MAX) as f64;
+            let chips_h = BAND * view.chips.len().min(ROWS_MAX) as f64;
             let anchor = if top > 0.0 { top + 13.0 } else { 24.0 };
-            (w, top + 48.0 + pods + LINE * has_problem + chips, anchor)
+            (w, top + 48.0 + pods_h + LINE * problem_lines + chips_h, anchor)
         }
         Role::Missing => (width_of(name, "t12") + 22.0, 42.0, 21.0),
         Role::Entry | Role::Service => {
-            let kind =
+            let kind_w =
                 if view.card.role == Role::Entry { width_of(&view.card.kind, "t12") } else { 0.0 };
             let lines = view.card.lines.iter().map(|line| width_of(line, "t12") + 28.0);
-            let w = lines.fold(kind + width_of(name, SMALL_NAME) + 48.0, f64::max);
+            let w = lines.fold(kind_w + width_of(name, SMALL_NAME) + 48.0, f64::max);
             let h = 28.0 + 17.0 * view.card.lines.len() as f64;
-            (w, h + 17.0 * has_problem, (h / 2.0).floor())
+            (w, h + 17.0 * problem_lines, (h / 2.0).floor())
         }
     };
-    let least = if view.card.role == Role::Workload { least } else { 124.0 };
-    (w.clamp(least, most).ceil(), h, anchor)
+
+    let w_min = if view.card.role == Role::Workload { w_min } else { 124.0 };
+    (w.clamp(w_min, w_max).ceil(), h, anchor)
 }
 
 /// Draws a node with its stubs.
@@ -294,10 +298,12 @@ fn entry(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4], level: 
 
 /// Draws a workload at the detailed or standard level.
 fn workload(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4], level: Level) {
-    let (top, inner) = (BAND * view.services.len().min(ROWS_MAX) as f64, w - 2.0 * PADDING);
+    let top = BAND * view.services.len().min(ROWS_MAX) as f64;
+    let inner = w - 2.0 * PADDING;
     let chips_top = h - 3.0 - BAND * view.chips.len().min(ROWS_MAX) as f64;
     let readiness = view.readiness(false);
     let dots_w = inner - width_of(&readiness, "t12") - 4.0;
+
     scene.item(view.item, [x, y, w, h, 8.0], "map-node", |painter| {
         frame(painter, view, w, h, 8.0);
         painter.glyph(view.glyph(), PADDING, top + 6.0, 16.0);
@@ -315,14 +321,17 @@ fn workload(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4], leve
             painter.fitted(PADDING, chips_top - 6.0, inner, text, class);
         }
     });
+
     for (row, service) in shown(&view.services).iter().enumerate() {
         band(scene, view, service, [x, y + BAND * row as f64, w], row == 0);
     }
     more(scene, view, &view.services, [x + PADDING, y + top - BAND + 2.0, inner]);
+
     match level {
         Level::Detailed => named_pods(scene, view, [x + PADDING, y + top + 46.0, inner]),
         _ => dots(scene, view, &view.pods, [x + PADDING, y + top + 27.0, dots_w], 16.0),
     }
+
     for (row, item) in shown(&view.chips).iter().enumerate() {
         chip(scene, item, [x + PADDING, y + chips_top + BAND * row as f64, inner]);
     }
@@ -470,6 +479,7 @@ fn compact(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4]) {
     };
     let has_count =
         !(1..=DOTS_MAX).contains(&view.pod_count()) || view.card.readiness == Readiness::Status;
+
     // The icons move to the second line if the name needs their space.
     let icons_w = 16.0 * icons.len() as f64;
     let used = 16.0 + dots_w + port_w + if has_count { 64.0 } else { 0.0 };
@@ -477,6 +487,7 @@ fn compact(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4]) {
         width_of(&view.item.name, SMALL_NAME) + 33.0 + icons_w > w && used + icons_w <= w;
     let [above_w, below_w] = if is_below { [0.0, icons_w] } else { [icons_w, 0.0] };
     let (icon_x, icon_y) = if is_below { (w - 21.0 - port_w, 23.5) } else { (w - 21.0, 5.0) };
+
     scene.item(view.item, [x, y, w, h, 8.0], "map-node", |painter| {
         frame(painter, view, w, h, 8.0);
         painter.glyph(view.glyph(), 8.0, 5.0, 14.0);
@@ -495,22 +506,23 @@ fn compact(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4]) {
             painter.fitted(8.0, 52.0, w - 14.0, text, class);
         }
     });
+
     dots(scene, view, &view.pods, [x + 8.0, y + 24.0, dots_w], 12.0);
-    for (i, chip) in icons.iter().enumerate() {
-        let at = [x + icon_x - 16.0 * i as f64, y + icon_y, 13.0, 13.0, 3.0];
-        scene.item(chip, at, "map-part", |painter| painter.glyph(chip_glyph(chip), 0.0, 0.0, 13.0));
+    for (index, chip) in icons.iter().enumerate() {
+        let bounds = [x + icon_x - 16.0 * index as f64, y + icon_y, 13.0, 13.0, 3.0];
+        scene.item(chip, bounds, "map-part", |painter| {
+            painter.glyph(chip_glyph(chip), 0.0, 0.0, 13.0)
+        });
     }
+
     if let Some(service) = view.services.first() {
-        scene.item(
-            service,
-            [x + w - 5.0 - port_w, y + 22.0, port_w, 16.0, 4.0],
-            "map-part",
-            |painter| {
-                painter.rect(0.0, 0.0, port_w, 16.0, 4.0, "hit");
-                painter.text(port_w - 3.0, 12.0, port, "t12 e q");
-            },
-        );
+        let bounds = [x + w - 5.0 - port_w, y + 22.0, port_w, 16.0, 4.0];
+        scene.item(service, bounds, "map-part", |painter| {
+            painter.rect(0.0, 0.0, port_w, 16.0, 4.0, "hit");
+            painter.text(port_w - 3.0, 12.0, port, "t12 e q");
+        });
     }
+
     let other_chips =
         view.chips.iter().filter(|chip| icons.iter().all(|icon| icon.key != chip.key));
     for item in other_chips.chain(view.services.iter().skip(1)) {

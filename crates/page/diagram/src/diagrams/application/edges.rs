@@ -194,31 +194,27 @@ fn trunks(graph: &Graph<'_>, landings: &[f64]) -> Vec<f64> {
         spans[from] = (spans[from].0.min(y), spans[from].1.max(y));
         right[graph.nodes[from].column] = graph.nodes[to].x;
     }
+
     let crosses = |y: f64, trunk: usize| i32::from(y > spans[trunk].0 && y < spans[trunk].1);
     let cost = |left: usize, right: usize| {
         let y = graph.nodes[right].y;
-        let each = branches[left]
+        let costs = branches[left]
             .iter()
-            .map(|it| crosses(*it, right) + 9 * i32::from((it - y).abs() < 6.0));
-        each.sum::<i32>() + crosses(y, left)
+            .map(|branch_y| crosses(*branch_y, right) + 9 * i32::from((branch_y - y).abs() < 6.0));
+        costs.sum::<i32>() + crosses(y, left)
     };
+
     let mut trunks = vec![0.0; graph.nodes.len()];
     for (column, right) in right.into_iter().enumerate() {
         let mut sources = graph.sources(column);
-        let Some(left) = sources.first().map(|at| graph.nodes[*at].x + graph.nodes[*at].w) else {
+        let Some(left) = sources.first().map(|node| graph.nodes[*node].x + graph.nodes[*node].w)
+        else {
             continue;
         };
+
         (0..2).for_each(|_| sift(&mut sources, &cost));
-        let mut slots: Vec<usize> = Vec::new();
-        for &source in &sources {
-            let (top, bottom) = spans[source];
-            let is_beside = |(other, _): &(&usize, &usize)| {
-                let (from, to) = spans[**other];
-                to > from && from < bottom + 20.0 && top < to + 20.0
-            };
-            let taken = sources.iter().zip(&slots).filter(is_beside).map(|(_, slot)| slot + 1);
-            slots.push(taken.max().unwrap_or(0));
-        }
+        let slots = assign_slots(&sources, &spans);
+
         let gaps = slots.iter().max().map_or(0.0, |last| *last as f64);
         let pitch = ((right - left - 32.0) / gaps.max(1.0)).clamp(0.0, TRUNK_PITCH);
         let first = left + ((right - left - pitch * gaps) * 0.36).max(11.0).floor();
@@ -227,6 +223,21 @@ fn trunks(graph: &Graph<'_>, landings: &[f64]) -> Vec<f64> {
         }
     }
     trunks
+}
+
+/// Gives each source's trunk the first slot to the right of the earlier trunks that run beside it.
+fn assign_slots(sources: &[usize], spans: &[(f64, f64)]) -> Vec<usize> {
+    let mut slots: Vec<usize> = Vec::new();
+    for &source in sources {
+        let (top, bottom) = spans[source];
+        let is_beside = |(other, _): &(&usize, &usize)| {
+            let (from, to) = spans[**other];
+            to > from && from < bottom + 20.0 && top < to + 20.0
+        };
+        let taken = sources.iter().zip(&slots).filter(is_beside).map(|(_, slot)| slot + 1);
+        slots.push(taken.max().unwrap_or(0));
+    }
+    slots
 }
 
 fn route(

@@ -221,6 +221,7 @@ impl<'a> Graph<'a> {
         if visits[from] != Visit::New {
             return;
         }
+
         visits[from] = Visit::Open;
         for call in &edges[from] {
             let card = self.nodes[..edges.len()].iter().position(|node| node.id == call.to);
@@ -229,19 +230,24 @@ impl<'a> Graph<'a> {
                     self.connect(to, edges, visits, finished);
                     to
                 }
-                None => {
-                    let (id, is_failing) = (format!(">{}", call.to), call.status.is_failing());
-                    let (namespace, name, key) = (&call.namespace, &call.name, &call.to);
-                    let known = self.nodes.iter().position(|node| node.id == id);
-                    known.unwrap_or_else(|| {
-                        self.add(id, Body::Pill { namespace, name, key, is_failing })
-                    })
-                }
+                None => self.pill_for(call),
             };
             self.nodes[from].calls.push((to, call.status));
         }
+
         visits[from] = Visit::Done;
         finished.push(from);
+    }
+
+    /// Returns the pill that stands for the target of a call, and adds it if it's new.
+    fn pill_for(&mut self, call: &'a Call) -> usize {
+        let id = format!(">{}", call.to);
+        if let Some(known) = self.nodes.iter().position(|node| node.id == id) {
+            return known;
+        }
+
+        let Call { namespace, name, to: key, status } = call;
+        self.add(id, Body::Pill { namespace, name, key, is_failing: status.is_failing() })
     }
 
     /// Counts the callers of each node, except the docked ones.

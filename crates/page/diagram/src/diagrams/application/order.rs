@@ -17,16 +17,20 @@ pub fn reduce_crossings(graph: &mut Graph<'_>) {
         after: (0..count).map(|node| graph.neighbors(node, false, true)).collect(),
         place: vec![0.0; count],
     };
+
     let effort = EFFORT / graph.segments.len().pow(2).max(1);
-    let (mut rng, mut least) = (Rng::new(1), f64::MAX);
+    let mut rng = Rng::new(1);
+    let mut best_cost = f64::MAX;
     let mut columns = graph.columns.clone();
     for run in 0..effort.clamp(1, RUNS_MAX) {
+        // The first run starts from the given order, and each later one from a shuffled order.
         for column in &mut columns {
-            for at in (1..column.len()).filter(|_| run > 0) {
-                column.swap(at, rng.below(at as u64 + 1) as usize);
+            for index in (1..column.len()).filter(|_| run > 0) {
+                column.swap(index, rng.below(index as u64 + 1) as usize);
             }
             order.number(column);
         }
+
         for pass in 0..5 {
             order.sweep(&mut columns, pass % 2 == 0);
         }
@@ -36,15 +40,18 @@ pub fn reduce_crossings(graph: &mut Graph<'_>) {
                 order.number(column);
             }
         }
+
         let cost = order.cost(&columns);
-        if cost < least - 0.3 {
-            least = cost;
+        if cost < best_cost - 0.3 {
+            best_cost = cost;
             graph.columns.clone_from(&columns);
         }
     }
+
+    // Unconnected nodes go last.
     for column in &mut graph.columns {
-        base::sort::by_key(column, |at| {
-            order.before[*at].is_empty() && order.after[*at].is_empty()
+        base::sort::by_key(column, |node| {
+            order.before[*node].is_empty() && order.after[*node].is_empty()
         });
     }
 }

@@ -118,22 +118,27 @@ impl Plan {
     /// neighbors. Returns the number of nodes that were added, removed or moved.
     pub fn update(&mut self, graph: &mut Graph<'_>, now_ms: f64) -> usize {
         self.hold(graph, now_ms);
-        let mut new = Vec::new();
+
+        let mut unplaced = Vec::new();
         let mut is_placed = vec![true; graph.nodes.len()];
         for at in graph.columns.concat() {
             let node = &mut graph.nodes[at];
             match self.spots.get(&node.id) {
                 Some(spot) if spot.column == node.column => node.y = spot.y,
                 spot => {
-                    (node.y, is_placed[at]) = (spot.map_or(self.area.h / 2.0, |it| it.y), false);
-                    new.push(at);
+                    node.y = spot.map_or(self.area.h / 2.0, |spot| spot.y);
+                    is_placed[at] = false;
+                    unplaced.push(at);
                 }
             }
         }
-        let kept = graph.columns.iter().map(Vec::len).sum::<usize>() - new.len();
-        let added = new.iter().filter(|at| !matches!(graph.nodes[**at].body, Body::Lane)).count();
+
+        let kept = graph.columns.iter().map(Vec::len).sum::<usize>() - unplaced.len();
+        let added =
+            unplaced.iter().filter(|at| !matches!(graph.nodes[**at].body, Body::Lane)).count();
         let changes = added.max(self.spots.len() - kept);
-        for &at in &new {
+
+        for &at in &unplaced {
             let mut neighbors = graph.neighbors(at, true, true);
             neighbors.retain(|other| is_placed[*other]);
             let wanted = median(graph, &neighbors).unwrap_or(graph.nodes[at].y);
@@ -143,16 +148,19 @@ impl Plan {
         for column in &mut graph.columns {
             base::sort::by_key(column, |at| graph.nodes[*at].y as i64);
         }
-        let mut least = 0.0;
+
+        let mut x_min = 0.0;
         for at in 0..graph.columns.len() {
             if at == self.columns.len() {
                 self.columns.push((0.0, 0.0));
             }
             let (x, w) = &mut self.columns[at];
-            (*x, *w) = (x.max(least), w.max(graph.width(at)));
-            least = *x + *w + graph.gutter(at);
+            *x = x.max(x_min);
+            *w = w.max(graph.width(at));
+            x_min = *x + *w + graph.gutter(at);
         }
-        if changes > 0 || !new.is_empty() {
+
+        if changes > 0 || !unplaced.is_empty() {
             self.remember(graph);
         }
         changes

@@ -57,7 +57,9 @@ fn generate(seed: u64, count: usize, namespaces: u64) -> Vec<Workload> {
 
 /// Returns the items that the worker would send.
 fn items(workloads: &[Workload]) -> Vec<Item> {
-    let (mut items, has_parts) = (Vec::new(), !needs_tiles(workloads.len(), workloads.len()));
+    let mut items = Vec::new();
+    let has_parts = !needs_tiles(workloads.len(), workloads.len());
+
     for workload in workloads {
         let (key, Workload { namespace, name, replicas, is_failing, .. }) =
             (workload.key(), workload);
@@ -82,6 +84,7 @@ fn items(workloads: &[Workload]) -> Vec<Item> {
             calls: workload.calls.iter().filter_map(call).collect(),
             ..Card::default()
         };
+
         let mut add = |key: &str, kind, parent, model, mark| {
             let mut item = Item { model: Model::Application(model), ..item(key, kind, parent) };
             (item.namespace, item.state.mark) = (namespace.clone(), mark);
@@ -90,6 +93,7 @@ fn items(workloads: &[Workload]) -> Vec<Item> {
         add(&key, Kind::Deployment, None, MapItem::Card(Box::new(card)), mark);
         let totals = MapItem::Namespace { workloads: 12, pods: 345, failing: 2 };
         add(&format!("namespace/{namespace}"), Kind::Namespace, None, totals, StatusIcon::Plain);
+
         let pods = if *replicas <= 7 { *replicas as usize } else { 0 };
         let parts = [
             (Kind::Service, workload.services, MapItem::Service { port: Some(50051) }),
@@ -116,14 +120,22 @@ fn overlap(a: &Figure, b: &Figure) -> bool {
 /// Checks that nothing overlaps or is cut off, and that every item is drawn or counted.
 fn check(scene: &Scene, board: &Board, level: Level, what: &str) {
     assert_eq!(scene.faults(), [""; 0], "{what}");
-    let is_top = |figure: &&Rc<Figure>| figure.item.as_ref().is_some_and(|it| it.parent.is_none());
+
+    let is_top =
+        |figure: &&Rc<Figure>| figure.item.as_ref().is_some_and(|item| item.parent.is_none());
     let cards: Vec<&Rc<Figure>> = scene.figures().filter(is_top).collect();
     for (i, a) in cards.iter().enumerate() {
         let is_inside = a.x >= 0.0 && a.y >= TOP && a.x + a.w <= scene.w && a.y + a.h <= scene.h;
         assert!(is_inside, "{what}: {:?} is cut off", a.key());
         let other = cards[i + 1..].iter().find(|b| overlap(a, b));
-        assert!(other.is_none(), "{what}: {:?} overlaps {:?}", a.key(), other.map(|it| it.key()));
+        assert!(
+            other.is_none(),
+            "{what}: {:?} overlaps {:?}",
+            a.key(),
+            other.map(|card| card.key())
+        );
     }
+
     for pair in scene.ways.iter().flat_map(|way| way.points.windows(2)) {
         let ((x1, y1), (x2, y2)) = (pair[0], pair[1]);
         assert!(x1 == x2 || y1 == y2, "{what}: an edge is slanted");
@@ -136,10 +148,12 @@ fn check(scene: &Scene, board: &Board, level: Level, what: &str) {
         };
         assert!(!cards.iter().any(|card| overlap(card, &line)), "{what}: an edge crosses a card");
     }
+
     for item in board.items().filter(|item| item.kind != Kind::Namespace) {
         let figure = scene.figure(&item.key).unwrap_or_else(|| panic!("{what}: no {}", item.key));
         assert!(item.parent.is_some() || figure.key() == Some(&item.key), "{what}: {}", item.key);
     }
+
     if level < Level::Compact {
         let is_row = |item: &&Rc<Item>| matches!(item.kind, Kind::Service | Kind::Secret);
         let hidden = scene.figures().filter_map(|figure| figure.overflow.as_ref());

@@ -40,16 +40,20 @@ pub fn draw(scene: &mut Scene, board: &Board, cards: &[CardView<'_>], room: Size
 
 /// Draws one namespace, and returns its height.
 fn namespace(scene: &mut Scene, board: &Board, cards: &[CardView<'_>], [x, y, w]: [f64; 3]) -> f64 {
-    let (name, inner) = (&cards[0].item.namespace, w - 2.0 * PADDING);
-    let (per_row, problems_per_row) = ((inner / PITCH) as usize, (w / TRAY_W) as usize);
+    let name = &cards[0].item.namespace;
+    let inner = w - 2.0 * PADDING;
+    let per_row = (inner / PITCH) as usize;
+    let problems_per_row = (w / TRAY_W) as usize;
     let mut named: Vec<&CardView> = cards.iter().filter(|view| view.card.is_failing()).collect();
     base::sort::by_key(&mut named, |view| 2 - view.severity());
     named.truncate(PROBLEM_ROWS * problems_per_row);
+
     let more = board.children(Some(&format!("namespace/{name}")), Kind::More).next();
     let tiles_end = y + TRAY_HEADER + PITCH * cards.len().div_ceil(per_row) as f64;
     let problems_end = tiles_end + PROBLEM_PITCH * named.len().div_ceil(problems_per_row) as f64;
     let h = problems_end - y + PADDING + if more.is_some() { 28.0 } else { 0.0 };
     tray(scene, board, name, [x, y, w, h]);
+
     for (i, view) in cards.iter().enumerate() {
         let left = x + PADDING + 1.0 + PITCH * (i % per_row) as f64;
         let top = y + TRAY_HEADER + PITCH * (i / per_row) as f64;
@@ -58,8 +62,9 @@ fn namespace(scene: &mut Scene, board: &Board, cards: &[CardView<'_>], [x, y, w]
             _ if view.card.is_failing() => StatusIcon::CrashLoop,
             mark => mark,
         };
+
         let glyph = format!("m-{}", mark_name(mark));
-        if named.iter().any(|it| it.item.key == view.item.key) {
+        if named.iter().any(|problem| problem.item.key == view.item.key) {
             scene.painter().glyph(glyph, left, top, 14.0);
             continue;
         }
@@ -69,12 +74,14 @@ fn namespace(scene: &mut Scene, board: &Board, cards: &[CardView<'_>], [x, y, w]
             _ => painter.glyph(glyph, 0.0, 0.0, 14.0),
         });
     }
+
     let pitch = ((inner + PADDING) / problems_per_row as f64).floor();
     for (i, view) in named.into_iter().enumerate() {
         let left = x + PADDING + pitch * (i % problems_per_row) as f64;
         let top = tiles_end + 6.0 + PROBLEM_PITCH * (i / problems_per_row) as f64;
         problem(scene, view, [left, top, pitch - PADDING]);
     }
+
     if let Some(Model::Overflow(overflow)) = more.map(|slot| &slot.item.model) {
         scene.more([x + PADDING, problems_end + 6.0, inner.min(240.0), 22.0], overflow.clone());
     }

@@ -77,9 +77,10 @@ struct GridLayout {
 impl GridLayout {
     /// Returns the arrangement with the largest cells that fits.
     fn of(grid: &Grid, Area { w, h, .. }: Area) -> GridLayout {
-        let most = grid.blocks.iter().map(|block| block.keys.len()).max().unwrap_or(0);
-        let with = |zone: usize, across: usize, pitch: f64| {
-            let high = most.div_ceil(across) as f64 * pitch + NAME;
+        let cells_max = grid.blocks.iter().map(|block| block.keys.len()).max().unwrap_or(0);
+
+        let in_rows = |zone: usize, across: usize, pitch: f64| {
+            let high = cells_max.div_ceil(across) as f64 * pitch + NAME;
             let cols = ((w + GAP) / (across as f64 * pitch + GAP)).floor().max(1.0) as usize;
             // Each zone starts a new row, or each row holds whole zones.
             let cols = (1..=cols)
@@ -87,35 +88,42 @@ impl GridLayout {
                 .find(|cols| cols.is_multiple_of(zone) || zone.is_multiple_of(*cols));
             GridLayout { across, pitch, cols: cols.unwrap_or(1), high, columns: false }
         };
+
         // One column per zone, if all columns fit.
         let in_columns = |zone: usize, across: usize, pitch: f64| {
-            let high = most.div_ceil(across) as f64 * pitch + NAME;
+            let high = cells_max.div_ceil(across) as f64 * pitch + NAME;
             let cols = grid.blocks.len() / zone;
             let fits = cols as f64 * (across as f64 * pitch + GAP) <= w + GAP;
-            let is_apt = zone > 1 && cols > 1 && fits;
-            is_apt.then_some(GridLayout { across, pitch, cols, high, columns: true })
+            let is_possible = zone > 1 && cols > 1 && fits;
+            is_possible.then_some(GridLayout { across, pitch, cols, high, columns: true })
         };
-        let fits = |field: &GridLayout| {
-            (BLOCK_W_MIN..=w).contains(&field.wide()) && field.lines(grid) as f64 * field.high <= h
+
+        let fits = |layout: &GridLayout| {
+            (BLOCK_W_MIN..=w).contains(&layout.wide())
+                && layout.lines(grid) as f64 * layout.high <= h
         };
+
         // Among equal cell sizes, prefer the fewest empty block positions.
-        let free = |field: &GridLayout| field.cols * field.lines(grid) - grid.blocks.len();
+        let free = |layout: &GridLayout| layout.cols * layout.lines(grid) - grid.blocks.len();
+
         // Distribute the leftover height between the rows.
-        let spread = |field: GridLayout| {
-            let lines = field.lines(grid) as f64;
-            let left = (h - lines * field.high) / lines;
-            GridLayout { high: field.high + left.clamp(0.0, 18.0), ..field }
+        let spread = |layout: GridLayout| {
+            let lines = layout.lines(grid) as f64;
+            let leftover = (h - lines * layout.high) / lines;
+            GridLayout { high: layout.high + leftover.clamp(0.0, 18.0), ..layout }
         };
+
         let largest = |zone: usize| {
             PITCHES.into_iter().find_map(|pitch| {
-                let usual = ACROSS.into_iter().map(|across| with(zone, across, pitch));
+                let rows = ACROSS.into_iter().map(|across| in_rows(zone, across, pitch));
                 let columns =
                     ACROSS.into_iter().filter_map(|across| in_columns(zone, across, pitch));
                 // Prefer square blocks, which show clusters of failures best.
-                columns.chain(usual).filter(fits).min_by_key(|field| (free(field), field.across))
+                columns.chain(rows).filter(fits).min_by_key(|layout| (free(layout), layout.across))
             })
         };
-        let Some(unaligned) = largest(1) else { return with(1, ACROSS[1], 4.0) };
+
+        let Some(unaligned) = largest(1) else { return in_rows(1, ACROSS[1], 4.0) };
         let by_zone = largest(blocks_per_zone(grid))
             .filter(|aligned| aligned.pitch >= unaligned.pitch * ALIGNED_PITCH_MIN);
         spread(by_zone.unwrap_or(unaligned))
@@ -161,36 +169,42 @@ fn fill(at: usize, shade: &Count) -> &'static str {
 
 /// Draws the cells and block headings, and outlines the blocks with failures.
 fn paint(scene: &mut Scene, cells: &Cells) {
-    let (grid, pitch, painter) = (&cells.grid, cells.pitch, scene.painter());
+    let grid = &cells.grid;
+    let pitch = cells.pitch;
+    let painter = scene.painter();
     let wide = cells.across as f64 * pitch;
     for (block, &(x, y)) in grid.blocks.iter().zip(&cells.corners) {
-        let trouble =
-            block.shades.iter().any(|at| grid.shades[*at as usize].mark == StatusIcon::Failed);
+        let has_failures = block
+            .shades
+            .iter()
+            .any(|shade| grid.shades[*shade as usize].mark == StatusIcon::Failed);
         painter.fitted(
             x,
             y - 6.0,
             wide + GAP - 4.0,
             &block.name,
-            if trouble { "t12 b text-failed" } else { "t12 q" },
+            if has_failures { "t12 b text-failed" } else { "t12 q" },
         );
-        if trouble {
+        if has_failures {
             let high = block.keys.len().div_ceil(cells.across) as f64 * pitch;
             painter.rect(x - 3.0, y - 3.0, wide + 4.0, high + 4.0, 4.0, "outline-failed");
         }
     }
+
     let side = pitch as i32 - if pitch > 12.0 { 2 } else { 1 };
     let square = format!("h{side}v{side}h-{side}z");
-    for (at, shade) in grid.shades.iter().enumerate() {
-        let shaded = cells.all().filter(|cell| cell.shade == at);
+    for (index, shade) in grid.shades.iter().enumerate() {
+        let shaded = cells.all().filter(|cell| cell.shade == index);
         let path: String =
             shaded.map(|cell| format!("M{} {}{square}", cell.x as i32, cell.y as i32)).collect();
-        painter.path(path, format!("cells {}", fill(at, shade)));
+        painter.path(path, format!("cells {}", fill(index, shade)));
     }
+
     for cell in cells.all().filter(|_| pitch >= NAMED) {
-        let pale =
+        let is_pale =
             matches!(fill(cell.shade, &grid.shades[cell.shade]), "cell-ready" | "step1" | "step2");
-        let (half, class) =
-            (f64::from(side) / 2.0, if pale { "t12 m" } else { "t12 b m text-on-fill" });
+        let class = if is_pale { "t12 m" } else { "t12 b m text-on-fill" };
+        let half = f64::from(side) / 2.0;
         painter.fitted(cell.x + half, cell.y + half + 4.5, 2.0 * half - 4.0, cell.name(), class);
     }
 }

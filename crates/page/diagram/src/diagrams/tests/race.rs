@@ -22,6 +22,7 @@ fn race(nodes: usize, lost: u64, closed: u64) -> Vec<Op> {
     head.extend((0..lost).map(|n| span(closed + n * 20, None, StatusIcon::Failed, "lost")));
     head.push(span(closed + 900, None, StatusIcon::Plain, "from here on to other pods"));
     let mut ops = vec![up(Item { spans: head, model, ..item(SERVICE, Kind::Service, None) })];
+
     let mut lane = |key: &str, kind: Kind, spans: Vec<TimeRange>| {
         ops.push(up(Item { spans, ..item(key, kind, Some(SERVICE)) }));
     };
@@ -31,11 +32,13 @@ fn race(nodes: usize, lost: u64, closed: u64) -> Vec<Op> {
         Kind::Pod,
         vec![answers, span(closed, Some(closed + 60), StatusIcon::Failed, "closed")],
     );
+
     let event = |at: u64, word: &str| span(at, None, StatusIcon::Plain, word);
     lane("part/kubelet/n", Kind::Kubelet, vec![event(closed, "asks it to stop")]);
     lane("part/api", Kind::ApiServer, vec![event(1_000, "deleted by replicaset-controller")]);
     let off = event(1_100, "takes it off the list: nodes hear of it later");
     lane("part/endpoints", Kind::ControllerManager, vec![off]);
+
     for n in 0..nodes {
         let known = 1_200 + n as u64 * 2_000;
         let old = span(0, Some(known), StatusIcon::NotReady, "old rules: still sends here");

@@ -184,21 +184,25 @@ impl Graph<'_> {
             Port::Number(number) => format!("{}:{number}", service.name),
             Port::Name(name) => format!("{}:{name}", service.name),
         };
+
         let (to, status, probe) = match self.services.get(&service) {
             Some(backend) => {
                 let spec = &backend.service.spec;
-                let used = spec.ports.iter().find(|it| port.matches(it));
+                let used = spec.ports.iter().find(|declared| port.matches(declared));
+
                 // Only kube-proxy restricts ports. Other Services merely resolve to an address.
                 let is_proxied = spec.cluster_ip != "None" && spec.type_ != "ExternalName";
                 let is_wrong = used.is_none() && is_proxied;
                 let is_closed = !matches!(port, Port::Any)
-                    && used.is_some_and(|it| backend.health.refuses(&it.name));
+                    && used.is_some_and(|declared| backend.health.refuses(&declared.name));
                 let status = match (is_wrong, is_closed) {
                     (true, _) => CallStatus::WrongPort,
                     (_, true) => CallStatus::WrongTargetPort,
                     _ => backend.status,
                 };
-                (backend.node, status, used.and_then(|it| self.probe_service(from, backend, it)))
+
+                let probe = used.and_then(|declared| self.probe_service(from, backend, declared));
+                (backend.node, status, probe)
             }
             None if self.cx.world.object("Service", &service).is_some() => return,
             None if is_needed => {
@@ -209,6 +213,7 @@ impl Graph<'_> {
         if status == CallStatus::MissingService {
             self.nodes[to].item.state.mark = StatusIcon::Failed;
         }
+
         let service = Some(service);
         self.edges.push(Edge {
             status,

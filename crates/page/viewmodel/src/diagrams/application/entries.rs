@@ -62,6 +62,7 @@ impl Graph<'_> {
             Some(Key::new(namespace, text(reference, "name")?))
         };
         let gateways: Vec<Key> = list(spec, "parentRefs").iter().filter_map(target).collect();
+
         let parents = list(field(route, "status"), "parents").iter();
         let rejection = parents.flat_map(|parent| list(parent, "conditions")).find(|condition| {
             text(condition, "type") == Some("Accepted")
@@ -74,17 +75,23 @@ impl Graph<'_> {
             }
             None => state(StatusIcon::Plain, ""),
         };
+
         let hosts = list(spec, "hostnames").iter().filter_map(Json::as_str).collect();
         let from = self.add_entry("HTTPRoute", key, hosts, status);
         for gateway in gateways {
             let node = self.index.get(&("Gateway", gateway));
             self.edges.extend(node.map(|gateway| Edge::structural(*gateway, from)));
         }
+
         let backends = list(spec, "rules").iter().flat_map(|rule| list(rule, "backendRefs"));
-        for backend in backends.filter(|it| text(it, "kind").is_none_or(|kind| kind == "Service")) {
+        let is_service =
+            |backend: &&Json| text(backend, "kind").is_none_or(|kind| kind == "Service");
+        for backend in backends.filter(is_service) {
             let Some(service) = target(backend) else { continue };
             let number = backend.get("port").and_then(Json::as_i64);
-            let port = number.and_then(|n| u16::try_from(n).ok()).map_or(Port::Any, Port::Number);
+            let port = number
+                .and_then(|number| u16::try_from(number).ok())
+                .map_or(Port::Any, Port::Number);
             self.call_service(Request { from, service, port, is_needed: true, source: None });
         }
     }

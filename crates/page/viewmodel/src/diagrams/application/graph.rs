@@ -82,26 +82,30 @@ impl<'a> Graph<'a> {
         workloads: &'a [Workload<'a>],
         includes: &'a dyn Fn(&str) -> bool,
     ) -> Graph<'a> {
-        let (services, index) = Default::default();
         let mut graph = Graph {
             cx,
             workloads,
             includes,
             nodes: Vec::new(),
             edges: Vec::new(),
-            services,
-            index,
+            services: Default::default(),
+            index: Default::default(),
         };
+
         for (at, workload) in workloads.iter().enumerate() {
             let status = workload.state(cx.world, cx.now);
             let counts_pods =
                 workload.census.live() > 0 || !workload.is_batch() && workload.id.kind != "Pod";
             let ready = workload.census.of(Rank::Ready);
+
             let node = graph.add(&workload.id, Role::Workload, status);
-            (node.workload, node.census) = (Some(at), workload.census);
+            node.workload = Some(at);
+            node.census = workload.census;
             node.card.desired = workload.desired;
-            node.card.pods = node.census.by_rank().map(|(rank, n)| (rank.icon(), n)).collect();
+            node.card.pods =
+                node.census.by_rank().map(|(rank, count)| (rank.icon(), count)).collect();
             node.card.is_new = workloads::age(workload.object, cx.now) < NEW_FOR;
+
             if counts_pods {
                 node.card.readiness = Readiness::Ready(ready);
                 node.item.facts.push(fact("READY", format!("{ready}/{}", workload.desired)));
@@ -194,9 +198,11 @@ impl Node {
 
     /// Adds the ConfigMaps, Secrets and PVCs that the workload uses, missing ones first.
     pub fn add_chips(&mut self, world: &World, workload: &Workload<'_>, references: &References) {
-        let declared = references.uses.iter().map(|it| (it.kind, it.name.clone(), it.is_optional));
+        let declared =
+            references.uses.iter().map(|usage| (usage.kind, usage.name.clone(), usage.is_optional));
         let claims = claims_of_replicas(world, workload);
         let claims = claims.into_iter().map(|name| ("PersistentVolumeClaim", name, true));
+
         let mut chips = Vec::new();
         for (kind, name, is_optional) in declared.chain(claims) {
             let key = Key::new(workload.id.key.namespace.clone(), name);
@@ -209,6 +215,7 @@ impl Node {
                 _ if is_optional => state(StatusIcon::Off, t!("map-optional-not-found")),
                 _ => state(StatusIcon::Failed, t!("map-not-found")),
             };
+
             let item = item_of(kind, &key);
             chips.push(Item {
                 key: format!("{}#{}", item.key, self.item.key),
@@ -218,6 +225,7 @@ impl Node {
                 ..item
             });
         }
+
         base::sort::by_key(&mut chips, |chip| chip.state.mark == StatusIcon::Plain);
         if chips.len() > CHIPS_MAX {
             let count = chips.len() - CHIPS_MAX;

@@ -44,10 +44,11 @@ impl PolicyProbes {
             self.verdicts.clear();
             self.since = Some(cx.now);
         }
-        let new: Vec<&Probe> =
+
+        let unchecked: Vec<&Probe> =
             probes.iter().copied().filter(|probe| !self.verdicts.contains_key(probe)).collect();
         let mut calls = Vec::new();
-        for probe in &new {
+        for probe in &unchecked {
             let protocol = if probe.is_udp { Protocol::Udp } else { Protocol::Tcp };
             let targets = [Some(To::Ip(probe.to)), probe.name.clone().map(To::Name)];
             calls.extend(targets.into_iter().flatten().map(|to| {
@@ -55,12 +56,14 @@ impl PolicyProbes {
                 Call { protocol, detail: false, ..call }
             }));
         }
+
         let traces = if calls.is_empty() { Vec::new() } else { cx.facts.tries(&calls, true) };
         let mut traces = traces.iter();
-        for probe in new {
-            let (direct, by_name) =
-                (traces.next(), probe.name.as_ref().and_then(|_| traces.next()));
-            let unresolved = by_name.filter(|it| matches!(it.outcome, Outcome::Unresolved { .. }));
+        for probe in unchecked {
+            let direct = traces.next();
+            let by_name = probe.name.as_ref().and_then(|_| traces.next());
+            let unresolved =
+                by_name.filter(|trace| matches!(trace.outcome, Outcome::Unresolved { .. }));
             let (status, by) = match (direct.and_then(denied), unresolved.and_then(denied)) {
                 (by @ Some(_), _) => (CallStatus::Denied, by),
                 (None, by @ Some(_)) => (CallStatus::DnsDenied, by),
@@ -68,6 +71,7 @@ impl PolicyProbes {
             };
             self.verdicts.insert(probe.clone(), Verdict { status, denied_by: by.cloned() });
         }
+
         probes.iter().map(|probe| self.verdicts[*probe].clone()).collect()
     }
 }

@@ -105,15 +105,17 @@ impl<'a> Graph<'a> {
         health: &ServiceHealth,
         selected: &[usize],
     ) -> (CallStatus, State) {
-        let workloads = || selected.iter().map(|at| &self.workloads[*at]);
-        let is_undefined = |port| workloads().all(|it| target_port(port, it.spec).is_none());
+        let workloads = || selected.iter().map(|index| &self.workloads[*index]);
+        let is_undefined =
+            |port| workloads().all(|workload| target_port(port, workload.spec).is_none());
         let has_undefined_port = !selected.is_empty()
             && !service.spec.ports.is_empty()
             && service.spec.ports.iter().all(is_undefined);
-        let is_starting = selected.iter().any(|at| {
-            self.nodes[*at].item.state.mark == StatusIcon::Creating
-                || self.workloads[*at].census.of(Rank::Ready) > 0
+        let is_starting = selected.iter().any(|index| {
+            self.nodes[*index].item.state.mark == StatusIcon::Creating
+                || self.workloads[*index].census.of(Rank::Ready) > 0
         });
+
         let wrong_port = || {
             (CallStatus::WrongTargetPort, state(StatusIcon::Failed, t!("map-wrong-target-port")))
         };

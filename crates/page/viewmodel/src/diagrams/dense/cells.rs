@@ -94,11 +94,13 @@ pub fn grid(cx: &DiagramContext<'_>, census: &PodStats) -> (Grid, Tally) {
 fn nodes<'a>(cx: &DiagramContext<'a>, census: &PodStats) -> Groups<'a> {
     let mut zones: BTreeMap<&str, Vec<Entry>> = BTreeMap::new();
     for (key, node) in cx.world.all::<Node>() {
-        let (load, has) = (census.load(&key.name), &node.status.allocatable);
+        let load = census.load(&key.name);
+        let allocatable = &node.status.allocatable;
         let down = is_down(&node_state(node, cx.world.infra.machine(&key.name).powered));
-        let full = |asked: i128, has: u64| {
-            step((100 * asked / i128::from(has.max(1))).min(100) as u64, SHARES)
+        let request_shade = |requested: i128, capacity: u64| {
+            step((100 * requested / i128::from(capacity.max(1))).min(100) as u64, SHARES)
         };
+
         let shade = match cx.grid_options.colour {
             ColorBy::Status if down => 3,
             ColorBy::Status if load.failing > 0 => 2,
@@ -106,9 +108,12 @@ fn nodes<'a>(cx: &DiagramContext<'a>, census: &PodStats) -> Groups<'a> {
             ColorBy::Age => {
                 age_shade(cx.now, node.metadata.creation_timestamp.map(|at| at.instant()))
             }
-            ColorBy::Cpu => full(load.asks[0], has.get("cpu").map_or(0, milli)),
-            ColorBy::Memory => full(load.asks[1], has.get("memory").map_or(0, bytes)),
+            ColorBy::Cpu => request_shade(load.asks[0], allocatable.get("cpu").map_or(0, milli)),
+            ColorBy::Memory => {
+                request_shade(load.asks[1], allocatable.get("memory").map_or(0, bytes))
+            }
         };
+
         let zone = node.metadata.labels.get(ZONE).map_or("", |zone| zone.as_str());
         zones.entry(zone).or_default().push(Entry {
             key,
@@ -116,6 +121,7 @@ fn nodes<'a>(cx: &DiagramContext<'a>, census: &PodStats) -> Groups<'a> {
             trouble: if down { 3 } else { 0 },
         });
     }
+
     let named = |(zone, mut nodes): (&str, Vec<Entry<'a>>)| {
         base::sort::by(&mut nodes, |a, b| counted(&a.key.name, &b.key.name));
         (if zone.is_empty() { String::new() } else { t!("grid-zone", zone) }, nodes)
@@ -205,6 +211,7 @@ fn shades(GridOptions { colour, group }: GridOptions) -> Vec<Count> {
             t!("grid-memory-large"),
         ],
     };
+
     let marks = if colour == ColorBy::Status { MARKS } else { [StatusIcon::Plain; 4] };
     words
         .into_iter()

@@ -45,16 +45,18 @@ pub fn status(
 ) -> CertificateStatus {
     let key = Key::new(namespace.clone(), secret.clone());
     let certificate = cx.facts.certificate(&key);
-    let asked = match certificate.as_ref().and_then(|certificate| certificate.names.first()) {
+    let server_name = match certificate.as_ref().and_then(|certificate| certificate.names.first()) {
         // A listener without a hostname accepts any name on its certificate.
         Some(name) if host.is_empty() => name.to_string(),
         _ => host.to_string(),
     };
-    let asked = asked.replacen('*', "www", usize::from(asked.starts_with('*')));
-    let (listener_host, host) = (host.clone(), host_label(host));
+    let server_name = server_name.replacen('*', "www", usize::from(server_name.starts_with('*')));
+
+    let listener_host = host.clone();
+    let host = host_label(host);
     let days = certificate.as_ref().map(|certificate| whole_days(certificate.not_after - cx.now));
     let exists = cx.world.object("Secret", &key).is_some();
-    let wrong = match &certificate {
+    let problem = match &certificate {
         None if !exists => Some((
             t!("ingress-view-no-secret", secret),
             t!("ingress-view-no-secret-summary", host, secret),
@@ -64,10 +66,11 @@ pub fn status(
             Some((t!("ingress-view-empty-secret", secret), text))
         }
         Some(certificate) => certificate
-            .fault(&asked, cx.now, true)
+            .fault(&server_name, cx.now, true)
             .map(|fault| describe_error(host, certificate, &fault, cx.now)),
     };
-    let state = match &wrong {
+
+    let state = match &problem {
         Some((word, _)) => state(StatusIcon::Failed, word.as_str()),
         None => {
             let days = days.unwrap_or(0);
@@ -76,17 +79,19 @@ pub fn status(
             state(mark, t!("ingress-view-expires", days))
         }
     };
-    let trouble = wrong.map(|(_, text)| {
-        let look_at = || {
+
+    let trouble = problem.map(|(_, text)| {
+        let describe = || {
             let line = format!("kubectl describe secret {secret}{}", in_namespace(&key.namespace));
             help(t!("ingress-view-describe-secret"), line)
         };
-        let fix = valid_secret(cx, &key, &asked).and_then(|other| {
+        let fix = valid_secret(cx, &key, &server_name).and_then(|other| {
             named.put(cx, t!("ingress-view-use-secret", name = other), "", &format!("\"{other}\""))
         });
-        let help = fix.or_else(|| exists.then(look_at)).into_iter().collect();
+        let help = fix.or_else(|| exists.then(describe)).into_iter().collect();
         Answer { help, ..marked(StatusIcon::Failed, text) }
     });
+
     let names = certificate.map(|certificate| certificate.names).unwrap_or_default();
     CertificateStatus { host: listener_host, secret: key, state, names, days, trouble }
 }

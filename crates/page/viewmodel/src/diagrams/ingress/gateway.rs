@@ -102,53 +102,58 @@ fn is_attached(object: &Object, route: &Key, gateway: &Key) -> bool {
 fn route_rules(object: &Object, route: &Key, gateway: &Key) -> Vec<PathRule> {
     let spec = field(object, "spec");
     let parents = list(field(object, "status"), "parents").iter();
-    let mut ours = parents.filter(|parent| {
+    let mut gateway_parents = parents.filter(|parent| {
         parent.get("parentRef").is_some_and(|reference| is_for(reference, route, gateway))
     });
-    let refused = ours.find_map(|parent| {
-        let taken = list(parent, "conditions").iter().any(|probe_result| {
-            text(probe_result, "type") == "Accepted" && text(probe_result, "status") == "True"
+    let refused = gateway_parents.find_map(|parent| {
+        let is_accepted = list(parent, "conditions").iter().any(|condition| {
+            text(condition, "type") == "Accepted" && text(condition, "status") == "True"
         });
-        refusal(parent).filter(|_| !taken)
+        refusal(parent).filter(|_| !is_accepted)
     });
+
     let mut hosts: Vec<Str> =
         list(spec, "hostnames").iter().filter_map(Json::as_str).map(Str::from).collect();
     if hosts.is_empty() {
         hosts.push(Str::new());
     }
+
     let mut path_rules = Vec::new();
-    for (r, rule) in list(spec, "rules").iter().enumerate() {
+    for (rule_index, rule) in list(spec, "rules").iter().enumerate() {
         let backends = list(rule, "backendRefs").iter().enumerate();
         let backend = backends.rev().max_by_key(|(_, backend)| weight(backend));
-        let (b, backend) = backend.unwrap_or((0, &NULL));
+        let (backend_index, backend) = backend.unwrap_or((0, &NULL));
         let matches = match list(rule, "matches") {
             [] => std::slice::from_ref(&NULL),
             matches => matches,
         };
-        for (host, (m, route_match)) in
-            hosts.iter().flat_map(|host| matches.iter().enumerate().map(move |m| (host, m)))
+
+        for (host, (match_index, route_match)) in hosts
+            .iter()
+            .flat_map(|host| matches.iter().enumerate().map(move |match_index| (host, match_index)))
         {
             let path = route_match.get("path").unwrap_or(&NULL);
             let header = |entry: &Json| (text(entry, "name"), text(entry, "value"));
-            let or = |text: Str, usual: &str| if text.is_empty() { usual.into() } else { text };
+            let or_default =
+                |text: Str, default: &str| if text.is_empty() { default.into() } else { text };
             path_rules.push(PathRule {
                 host: host.clone(),
-                path: or(text(path, "value"), "/"),
-                kind: or(text(path, "type"), "PathPrefix"),
+                path: or_default(text(path, "value"), "/"),
+                kind: or_default(text(path, "type"), "PathPrefix"),
                 headers: list(route_match, "headers").iter().map(header).collect(),
                 service: Some(text(backend, "name")).filter(|name| !name.is_empty()),
-                namespace: or(text(backend, "namespace"), &route.namespace),
+                namespace: or_default(text(backend, "namespace"), &route.namespace),
                 port: Port::Number(backend.get("port").and_then(Json::as_i64).unwrap_or(0) as i32),
                 split: split(list(rule, "backendRefs")),
                 text: FieldPath {
                     kind: "httproute",
                     of: route.clone(),
-                    at: format!("/spec/rules/{r}/backendRefs/{b}"),
+                    at: format!("/spec/rules/{rule_index}/backendRefs/{backend_index}"),
                 },
                 path_at: path
                     .get("value")
-                    .map(|_| format!("/spec/rules/{r}/matches/{m}/path/value")),
-                refused: refused.as_ref().map(|why| format!("{}: {why}", route.name)),
+                    .map(|_| format!("/spec/rules/{rule_index}/matches/{match_index}/path/value")),
+                refused: refused.as_ref().map(|reason| format!("{}: {reason}", route.name)),
             });
         }
     }

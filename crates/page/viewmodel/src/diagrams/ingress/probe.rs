@@ -138,16 +138,17 @@ fn denied(trace: &Trace) -> bool {
 
 /// Explains an error that the controller returned itself, because it had no backend to forward to.
 fn by_controller(cx: &DiagramContext<'_>, path_rule: &PathRule) -> (String, Vec<Help>) {
-    if let Some(why) = &path_rule.refused {
-        return (why.clone(), Vec::new());
+    if let Some(reason) = &path_rule.refused {
+        return (reason.clone(), Vec::new());
     }
     let Some(name) = &path_rule.service else {
         return (t!("ingress-view-not-a-service").into(), Vec::new());
     };
+
     let key = Key::new(path_rule.namespace.clone(), name.clone());
     let Some(service) = cx.world.get::<Service>(&key) else {
         let near = similar_service(cx.world, &key);
-        let name_it = |near| {
+        let use_service = |near| {
             path_rule.text.put(
                 cx,
                 t!("ingress-view-use-service", name = near),
@@ -155,8 +156,12 @@ fn by_controller(cx: &DiagramContext<'_>, path_rule: &PathRule) -> (String, Vec<
                 &format!("\"{near}\""),
             )
         };
-        return (t!("ingress-view-no-service", name), near.and_then(name_it).into_iter().collect());
+        return (
+            t!("ingress-view-no-service", name),
+            near.and_then(use_service).into_iter().collect(),
+        );
     };
+
     if !path_rule.port.is_in(service) {
         let wanted = path_rule.port.to_string();
         let first = service.spec.ports.first().map(|port| port.port);
@@ -169,13 +174,14 @@ fn by_controller(cx: &DiagramContext<'_>, path_rule: &PathRule) -> (String, Vec<
         });
         return (t!("ingress-view-no-port", port = wanted, name), fix.into_iter().collect());
     }
+
     let suggested_fixes = suggested_fixes(cx, &key);
-    let why = match endpoint_counts(cx.world, &key) {
+    let reason = match endpoint_counts(cx.world, &key) {
         (_, 0) => t!("ingress-view-no-endpoints", name),
         (0, _) => t!("ingress-view-no-ready-endpoints", name),
         _ => t!("ingress-view-not-synced", name),
     };
-    (why, suggested_fixes)
+    (reason, suggested_fixes)
 }
 
 /// Returns the fixes for a Service, or else a command that describes its first unready Pod.

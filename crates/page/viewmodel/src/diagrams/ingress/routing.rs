@@ -217,11 +217,12 @@ pub fn path_rules(key: &Key, ingress: &Ingress) -> Vec<PathRule> {
             path_at: None,
             refused: None,
         };
+
     let mut path_rules = Vec::new();
-    for (r, rule) in ingress.spec.rules.iter().enumerate() {
-        for (p, path) in rule.http.iter().flat_map(|http| &http.paths).enumerate() {
+    for (rule_index, rule) in ingress.spec.rules.iter().enumerate() {
+        for (path_index, path) in rule.http.iter().flat_map(|http| &http.paths).enumerate() {
             let kind = path.path_type.as_deref().unwrap_or("ImplementationSpecific");
-            let entry = format!("/spec/rules/{r}/http/paths/{p}");
+            let entry = format!("/spec/rules/{rule_index}/http/paths/{path_index}");
             let at = format!("{entry}/backend/service");
             path_rules.push(PathRule {
                 path_at: (!path.path.is_empty()).then(|| format!("{entry}/path")),
@@ -229,6 +230,7 @@ pub fn path_rules(key: &Key, ingress: &Ingress) -> Vec<PathRule> {
             });
         }
     }
+
     if let Some(backend) = ingress.spec.default_backend.as_deref().filter(|_| path_rules.is_empty())
     {
         let at = "/spec/defaultBackend/service".into();

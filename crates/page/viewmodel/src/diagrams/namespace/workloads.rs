@@ -93,11 +93,13 @@ pub fn is_rejected(deployment: &Deployment) -> bool {
 
 /// Returns all workloads in a namespace. Every Pod is in exactly one of them.
 pub fn all<'a>(world: &'a World, name: &Str) -> Vec<Workload<'a>> {
-    let mut all = without_pods(world, name);
-    let index: BTreeMap<(String, String), usize> = all
+    let mut workloads = without_pods(world, name);
+    let index: BTreeMap<(String, String), usize> = workloads
         .iter()
         .enumerate()
-        .map(|(at, workload)| ((workload.card.kind.clone(), workload.item.name.clone()), at))
+        .map(|(position, workload)| {
+            ((workload.card.kind.clone(), workload.item.name.clone()), position)
+        })
         .collect();
     let mut others = Workload {
         item: plain("sum/Pod", Kind::Cell, t!("namespace-view-other-pods")),
@@ -107,22 +109,24 @@ pub fn all<'a>(world: &'a World, name: &Str) -> Vec<Workload<'a>> {
         deleted: Vec::new(),
         labels: None,
     };
+
     // Pods are sorted by name, so most have the same owner as the one before.
     let mut last = None;
     for (key, pod) in world.within::<Pod>(name) {
         let owners = &pod.metadata.owner_references;
-        let at = match last {
-            Some((previous, at)) if previous == owners => at,
+        let position = match last {
+            Some((previous, position)) if previous == owners => position,
             _ => world.controller(&Subject { kind: "Pod", key: key.clone() }).and_then(|owner| {
                 let top = world.controller(&owner).unwrap_or(owner);
                 index.get(&(top.kind.to_owned(), top.key.name.to_string())).copied()
             }),
         };
-        last = Some((owners, at));
-        at.map_or(&mut others, |at| &mut all[at]).add(pod);
+        last = Some((owners, position));
+        position.map_or(&mut others, |position| &mut workloads[position]).add(pod);
     }
-    all.extend((!others.pods.is_empty()).then_some(others));
-    all
+
+    workloads.extend((!others.pods.is_empty()).then_some(others));
+    workloads
 }
 
 /// Gives each workload of the diagram's namespace its Pods that were deleted moments ago.

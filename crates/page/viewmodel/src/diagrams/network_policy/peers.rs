@@ -142,26 +142,9 @@ fn group_of(
     (id, name): (String, Str),
 ) -> Peer {
     let services = world.within::<Service>(&key.namespace);
-    let picks = services.filter(|(_, service)| service.selects(&pod.metadata.labels));
-    let services: Vec<&Service> = picks.map(|(_, service)| service).collect();
-    let mut ports = Vec::new();
-    for port in services.iter().flat_map(|service| &service.spec.ports) {
-        let target = port.target_port.as_ref().map_or(port.port.to_string(), ToString::to_string);
-        ports.extend(target.parse::<u16>().ok());
-    }
-    let declared = pod.spec.containers.iter().flat_map(|container| &container.ports);
-    ports.extend(declared.filter_map(|port| u16::try_from(port.container_port).ok()));
-    let mut seen = Vec::new();
-    ports.retain(|port| {
-        !seen.contains(port) && {
-            seen.push(*port);
-            true
-        }
-    });
-    ports.truncate(PORTS_MAX);
-    if ports.is_empty() {
-        ports.push(80);
-    }
+    let selecting = services.filter(|(_, service)| service.selects(&pod.metadata.labels));
+    let services: Vec<&Service> = selecting.map(|(_, service)| service).collect();
+
     let label = if key.namespace == *space {
         name.to_string()
     } else {
@@ -175,9 +158,10 @@ fn group_of(
         state: of_pod(pod).state,
         ..plain(&id, Kind::Pod, &label)
     };
-    let open =
+
+    let external =
         services.iter().find_map(|service| Some((service, external_address(world, service)?)));
-    let open = open.map(|(service, at)| {
+    let external = external.map(|(service, at)| {
         let call = Call::new(
             Origin::Outside(EXTERNAL_CLIENT),
             To::Ip(at.ip()),
@@ -186,17 +170,40 @@ fn group_of(
         );
         (format!("Service {}", service.metadata.name), Call { detail: false, ..call })
     });
-    let mut entry_points: Vec<(String, Call)> = open.into_iter().collect();
+    let mut entry_points: Vec<(String, Call)> = external.into_iter().collect();
     entry_points.extend(ingress::external_requests(world, &key.namespace, &services));
     entry_points.truncate(ENTRY_POINTS_MAX);
+
     Peer {
         item,
         namespace: key.namespace.clone(),
         labels,
         pods: vec![(key.clone(), ip)],
-        ports,
+        ports: ports_of(pod, &services),
         entry_points,
     }
+}
+
+/// Returns the ports to check for a Pod: its Services' target ports, then its container ports.
+fn ports_of(pod: &Pod, services: &[&Service]) -> Vec<u16> {
+    let mut ports = Vec::new();
+    for port in services.iter().flat_map(|service| &service.spec.ports) {
+        let target = port.target_port.as_ref().map_or(port.port.to_string(), ToString::to_string);
+        ports.extend(target.parse::<u16>().ok());
+    }
+    let declared = pod.spec.containers.iter().flat_map(|container| &container.ports);
+    ports.extend(declared.filter_map(|port| u16::try_from(port.container_port).ok()));
+
+    let mut distinct = Vec::new();
+    for port in ports {
+        if distinct.len() < PORTS_MAX && !distinct.contains(&port) {
+            distinct.push(port);
+        }
+    }
+    if distinct.is_empty() {
+        distinct.push(80);
+    }
+    distinct
 }
 
 /// Returns a Service's external address: its load balancer, or else its NodePort on the first node.

@@ -59,12 +59,17 @@ pub(super) fn draw(
 ) -> DiagramContent {
     let key = &service.map_or_else(|| cx.about.key.clone(), |service| Key::of(&service.metadata));
     let within = within(cx, round.as_ref());
-    let (from, all) = (within.start, asked(cx, service, &within));
+    let from = within.start;
+    let to_service = asked(cx, service, &within);
     let ip = round.as_ref().and_then(|round| round.chosen.ip);
-    let to_pod = all.iter().copied().filter(|asked| ip.is_some() && asked.to == ip).collect();
+    let to_pod =
+        to_service.iter().copied().filter(|asked| ip.is_some() && asked.to == ip).collect();
+
     // If only requests to other Pods failed, show all of the Service's requests.
-    let shows_pod = round.is_some() && lost(&to_pod) > 0 || round.is_some() && lost(&all) == 0;
-    let asked = if shows_pod { to_pod } else { all.clone() };
+    let shows_pod =
+        round.is_some() && lost(&to_pod) > 0 || round.is_some() && lost(&to_service) == 0;
+    let asked = if shows_pod { to_pod } else { to_service.clone() };
+
     let mut head = match service {
         Some(service) => of_object(service, key),
         None => plain("lane/requests", Kind::Object, t!("pod-timeline-requests")),
@@ -77,6 +82,7 @@ pub(super) fn draw(
         fact(t!("pod-timeline-fact-succeeded"), (asked.len() - lost(&asked)).to_string()),
         fact(t!("pod-timeline-failed"), lost(&asked).to_string()),
     ];
+
     let Some(round) = round else {
         let length = seconds(within.end.since(from));
         let text = match (asked.len(), lost(&asked)) {
@@ -95,16 +101,20 @@ pub(super) fn draw(
         let answer = Answer { help, ..marked(mark, text) };
         return DiagramContent { items: vec![head], answer, ..DiagramContent::default() };
     };
+
     // Once the last node has updated its rules, responses come from other Pods.
-    let moved = round.rules_updated().filter(|at| {
-        shows_pod && all.iter().any(|asked| asked.answered && asked.at > *at && asked.to != ip)
+    let rerouted_at = round.rules_updated().filter(|at| {
+        shows_pod
+            && to_service.iter().any(|asked| asked.answered && asked.at > *at && asked.to != ip)
     });
-    head.spans
-        .extend(moved.map(|at| stretch(at, None, StatusIcon::Plain, t!("pod-timeline-rerouted"))));
+    head.spans.extend(
+        rerouted_at.map(|at| stretch(at, None, StatusIcon::Plain, t!("pod-timeline-rerouted"))),
+    );
+
     let mut items = lanes(cx, &head.key, &round);
     items.extend(proxies(&head.key, from, &round));
     items.push(head);
-    let answer = answer(cx, &round, &asked, &all);
+    let answer = answer(cx, &round, &asked, &to_service);
     DiagramContent { items, answer, ..DiagramContent::default() }
 }
 
@@ -149,15 +159,18 @@ impl<'a> Round<'a> {
         among: PodFilter<'_>,
     ) -> Option<Self> {
         let stretch = cx.pod_lifecycles.stretch.as_ref();
-        let asked_for = |left: &&Termination| {
-            let (from, to) = (left.deleted.0, left.deleted.0 + left.took(cx.now));
-            among(&left.pod) && stretch.is_none_or(|all| from < all.end && to >= all.start)
+        let is_selected = |left: &&Termination| {
+            let from = left.deleted.0;
+            let to = left.deleted.0 + left.took(cx.now);
+            among(&left.pod) && stretch.is_none_or(|range| from < range.end && to >= range.start)
         };
-        let mut all: Vec<&Termination> = cx.pod_lifecycles.left().filter(asked_for).collect();
-        let pause = |two: &[&Termination]| two[1].deleted.0.since(two[0].deleted.0) >= ROUND;
-        if let Some(last) = all.windows(2).rposition(pause).filter(|_| stretch.is_none()) {
+        let mut all: Vec<&Termination> = cx.pod_lifecycles.left().filter(is_selected).collect();
+
+        let is_gap = |pair: &[&Termination]| pair[1].deleted.0.since(pair[0].deleted.0) >= ROUND;
+        if let Some(last) = all.windows(2).rposition(is_gap).filter(|_| stretch.is_none()) {
             all.drain(..=last);
         }
+
         let since = stretch.map_or(all.first()?.deleted.0, |stretch| stretch.start);
         let mut costs = BTreeMap::<IpAddr, usize>::new();
         for to in
@@ -167,6 +180,7 @@ impl<'a> Round<'a> {
         }
         let cost = |left: &Termination| left.ip.and_then(|ip| costs.get(&ip)).copied().unwrap_or(0);
         let chosen = all.iter().rev().max_by_key(|left| cost(left)).copied()?;
+
         let nodes =
             |service: &Service| cx.pod_lifecycles.nodes(&Key::of(&service.metadata), chosen);
         let service = service.or_else(|| {
@@ -179,6 +193,7 @@ impl<'a> Round<'a> {
         let mut nodes: Vec<_> =
             nodes.map(|node| (node.clone(), chosen.known.get(&node).copied())).collect();
         base::sort::by_key(&mut nodes, |(_, known)| (known.is_none(), *known));
+
         let steps = nodes.iter().map(|(_, known)| *known).chain([chosen.closed.or(chosen.gone)]);
         let end = steps.map(|at| at.unwrap_or(cx.now)).max().unwrap_or(cx.now);
         let from = chosen.deleted.0 - BEFORE;
@@ -221,12 +236,14 @@ fn requests(from: Instant, asked: &[&Asked]) -> Vec<TimeRange> {
 
 /// Returns the lanes of the Pod, its kubelet, the API server and the EndpointSlice controller.
 fn lanes(cx: &DiagramContext<'_>, head: &str, round: &Round<'_>) -> Vec<Item> {
-    let (left, begin) = (round.chosen, round.within.start);
+    let left = round.chosen;
+    let begin = round.within.start;
     let (deleted, revision) = left.deleted;
-    let part = |kind: Kind, name: &str, node: &str, label: &str| Item {
+    let lane = |kind: Kind, name: &str, node: &str, label: &str| Item {
         parent: Some(head.to_owned()),
         ..plain(&component_key(name, node), kind, label)
     };
+
     let pod = match left.gone {
         Some(_) => of_deleted_pod(cx.world, &left.pod),
         None => of_pod(&left.pod),
@@ -236,17 +253,19 @@ fn lanes(cx: &DiagramContext<'_>, head: &str, round: &Round<'_>) -> Vec<Item> {
         1 => String::new(),
         all => t!("pod-timeline-one-of", all),
     };
-    let open = left.closed.or(left.gone);
-    pod.spans.push(stretch(begin, open, StatusIcon::Ready, t!("pod-timeline-serving")));
-    pod.spans
-        .extend(open.map(|at| stretch(at, None, StatusIcon::Failed, t!("pod-timeline-stopped"))));
-    let mut kubelet = part(Kind::Kubelet, "kubelet", &left.pod.spec.node_name, "kubelet");
+    let stopped_at = left.closed.or(left.gone);
+    pod.spans.push(stretch(begin, stopped_at, StatusIcon::Ready, t!("pod-timeline-serving")));
+    pod.spans.extend(
+        stopped_at.map(|at| stretch(at, None, StatusIcon::Failed, t!("pod-timeline-stopped"))),
+    );
+
+    let mut kubelet = lane(Kind::Kubelet, "kubelet", &left.pod.spec.node_name, "kubelet");
     kubelet.name = left.pod.spec.node_name.to_string();
-    let waits = left.asked.filter(|at| at.since(deleted) > Duration::millis(300));
-    if waits.is_some() {
+    let pre_stop_end = left.asked.filter(|at| at.since(deleted) > Duration::millis(300));
+    if pre_stop_end.is_some() {
         kubelet.spans.push(stretch(
             deleted,
-            waits,
+            pre_stop_end,
             StatusIcon::Pending,
             t!("pod-timeline-pre-stop"),
         ));
@@ -254,7 +273,8 @@ fn lanes(cx: &DiagramContext<'_>, head: &str, round: &Round<'_>) -> Vec<Item> {
     kubelet.spans.extend(
         left.asked.map(|at| stretch(at, None, StatusIcon::Plain, t!("pod-timeline-sigterm"))),
     );
-    let mut server = part(Kind::ApiServer, "kube-apiserver", "", t!("pod-timeline-api-server"));
+
+    let mut server = lane(Kind::ApiServer, "kube-apiserver", "", t!("pod-timeline-api-server"));
     let by = cx.facts.write(revision).map(|write| write.actor).unwrap_or_default();
     let word = if by.is_empty() {
         t!("pod-timeline-deleted").into()
@@ -262,8 +282,9 @@ fn lanes(cx: &DiagramContext<'_>, head: &str, round: &Round<'_>) -> Vec<Item> {
         t!("pod-timeline-deleted-by", by)
     };
     server.spans.push(stretch(deleted, None, StatusIcon::Plain, word));
+
     let mut endpoints =
-        part(Kind::ControllerManager, "kube-controller-manager", "", "EndpointSlice");
+        lane(Kind::ControllerManager, "kube-controller-manager", "", "EndpointSlice");
     if let Some((at, revision)) = left.off {
         let word = match round.nodes.len() {
             0 => t!("pod-timeline-endpoint-removed"),
@@ -271,13 +292,14 @@ fn lanes(cx: &DiagramContext<'_>, head: &str, round: &Round<'_>) -> Vec<Item> {
         };
         endpoints.spans.push(stretch(at, None, StatusIcon::Plain, word));
         // The recorded cause shows whether this Pod triggered the update.
-        let because = cx.facts.write(revision).and_then(|write| match write.trigger {
+        let cause = cx.facts.write(revision).and_then(|write| match write.trigger {
             Trigger::Revision(earlier) => cx.facts.write(earlier),
             _ => None,
         });
-        let live = because.is_some_and(|write| write.key == left.key);
+        let live = cause.is_some_and(|write| write.key == left.key);
         endpoints.edges.push(Edge { to: server.key.clone(), word: String::new(), live });
     }
+
     vec![pod, kubelet, server, endpoints]
 }
 
@@ -357,14 +379,15 @@ fn answer(
 
 /// Suggests adding a preStop sleep to the Pod's workload, unless it already has a preStop hook.
 fn add_pre_stop(cx: &DiagramContext<'_>, left: &Termination) -> Option<Help> {
-    let mut top = Subject { kind: "Pod", key: left.key.clone() };
     // The Pod may no longer exist, so read the owner from the recorded copy.
-    let owner = left.pod.metadata.owner_references.iter().find(|o| o.controller == Some(true))?;
+    let mut owners = left.pod.metadata.owner_references.iter();
+    let owner = owners.find(|owner| owner.controller == Some(true))?;
     let kind = api::KINDS.iter().find(|info| owner.kind == info.kind)?.kind;
-    top = Subject { kind, key: Key::new(top.key.namespace, owner.name.clone()) };
+    let mut top = Subject { kind, key: Key::new(left.key.namespace.clone(), owner.name.clone()) };
     while let Some(owner) = cx.world.controller(&top) {
         top = owner;
     }
+
     let spec: &PodSpec = match top.kind {
         "Deployment" => &cx.world.get::<Deployment>(&top.key)?.spec.template.spec,
         "StatefulSet" => &cx.world.get::<StatefulSet>(&top.key)?.spec.template.spec,
@@ -375,14 +398,16 @@ fn add_pre_stop(cx: &DiagramContext<'_>, left: &Termination) -> Option<Help> {
     if container.lifecycle.as_ref().is_some_and(|lifecycle| lifecycle.pre_stop.is_some()) {
         return None;
     }
+
     // The preStop hook counts against the grace period.
-    let short = spec.termination_grace_period_seconds.is_some_and(|seconds| seconds < 10);
-    let grace = if short { "\"terminationGracePeriodSeconds\":30," } else { "" };
+    let is_short = spec.termination_grace_period_seconds.is_some_and(|seconds| seconds < 10);
+    let grace = if is_short { "\"terminationGracePeriodSeconds\":30," } else { "" };
     let hook = "{\"preStop\":{\"sleep\":{\"seconds\":5}}}";
     let change = format!(
         "{{\"spec\":{{\"template\":{{\"spec\":{{{grace}\"containers\":[{{\"name\":\"{}\",\"lifecycle\":{hook}}}]}}}}}}}}",
         container.name
     );
+
     let place = in_namespace(&top.key.namespace);
     let patch = shell_quote(&change);
     let line =

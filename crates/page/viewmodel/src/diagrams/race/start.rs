@@ -55,35 +55,39 @@ fn present<'a>(cx: &DiagramContext<'a>, start: &Start) -> Option<&'a Pod> {
 }
 
 /// Builds the timeline of a startup, the slowest among `of` startups.
-pub(super) fn draw(cx: &DiagramContext<'_>, start: &Start, of: usize) -> DiagramContent {
+pub(super) fn draw(cx: &DiagramContext<'_>, start: &Start, total: usize) -> DiagramContent {
     let pod = present(cx, start).unwrap_or(&start.pod);
     let lanes = lanes(start, cx.now);
     let longest = lanes.iter().max_by_key(|lane| lane.took);
-    let mut items = vec![head(cx, start, pod, of)];
+    let mut items = vec![head(cx, start, pod, total)];
+
     let moment = |at, word| vec![stretch(at, None, StatusIcon::Plain, word)];
-    let by = cx.facts.write(start.revision).map(|write| writer(&write.actor));
-    let (who, below) = by.unwrap_or((t!("pod-timeline-api-server").into(), ""));
-    add(&mut items, (&who, below), moment(start.made, t!("pod-timeline-creates")));
+    let creator = cx.facts.write(start.revision).map(|write| writer(&write.actor));
+    let (actor, detail) = creator.unwrap_or((t!("pod-timeline-api-server").into(), ""));
+    add(&mut items, (&actor, detail), moment(start.made, t!("pod-timeline-creates")));
+
     for lane in &lanes {
         let (wait, name) = lane.step;
-        let (who, does) = lane_labels(*wait, pod);
-        let below = match wait {
+        let (actor, activity) = lane_labels(*wait, pod);
+        let detail = match wait {
             Wait::Kubelet => &pod.spec.node_name,
             Wait::Disk | Wait::Mount => claims(pod).next().unwrap_or(name),
             _ => name,
         };
+
         let mut word = match lane.took < BRIEF {
-            true => does.to_owned(),
-            false => format!("{does}: {} s", seconds(lane.took)),
+            true => activity.to_owned(),
+            false => format!("{activity}: {} s", seconds(lane.took)),
         };
         let is_longest = longest.is_some_and(|longest| longest.step == lane.step);
         let mark = if is_trouble(*wait) { StatusIcon::Failed } else { StatusIcon::Creating };
         let span = |time: &Range<Instant>| {
             stretch(time.start, Some(time.end), mark, std::mem::take(&mut word))
         };
-        let item = add(&mut items, (who, below), lane.times.iter().map(span).collect());
+        let item = add(&mut items, (actor, detail), lane.times.iter().map(span).collect());
         item.state.mark = if is_longest { StatusIcon::Pending } else { StatusIcon::Plain };
     }
+
     if let Some((at, service)) = &start.listed {
         add(&mut items, ("EndpointSlice", service), moment(*at, t!("pod-timeline-endpoint-added")));
     }
@@ -231,7 +235,8 @@ fn is_trouble(wait: Wait) -> bool {
 
 /// Summarizes the startup's duration and its longest wait.
 fn answer(cx: &DiagramContext<'_>, start: &Start, longest: Option<&Lane<'_>>) -> Answer {
-    let (pod, took) = (short_name(&start.pod), seconds(start.took(cx.now)));
+    let pod = short_name(&start.pod);
+    let took = seconds(start.took(cx.now));
     let summary = match start.over {
         Some((_, true)) => t!("pod-timeline-started", pod, took),
         Some(_) => t!("pod-timeline-never-ready", pod, took),
@@ -246,6 +251,7 @@ fn answer(cx: &DiagramContext<'_>, start: &Start, longest: Option<&Lane<'_>>) ->
         ),
         None => format!("{summary}."),
     };
+
     match start.over {
         Some((_, true)) => Answer {
             help: end::end_one(cx).into_iter().collect(),
@@ -253,9 +259,9 @@ fn answer(cx: &DiagramContext<'_>, start: &Start, longest: Option<&Lane<'_>>) ->
         },
         Some(_) => marked(StatusIcon::Failed, text),
         None => {
-            let stuck = start.waits(cx.now).last().is_some_and(|(step, _)| is_trouble(step.0));
+            let is_stuck = start.waits(cx.now).last().is_some_and(|(step, _)| is_trouble(step.0));
             let key = Key::of(&start.pod.metadata);
-            match stuck.then(|| cx.facts.why(Pod::INFO, &key)).flatten() {
+            match is_stuck.then(|| cx.facts.why(Pod::INFO, &key)).flatten() {
                 Some(diagnosis) => Answer {
                     why: diagnosis.text,
                     help: cx.facts.fixes(Pod::INFO, &key),

@@ -22,38 +22,45 @@ pub(super) fn draw(cx: &DiagramContext<'_>, within: &Range<Instant>) -> Option<D
     let writes = cx.facts.writes(within, WRITES_MAX);
     let mut lanes: Vec<Vec<&Write>> = Vec::new();
     for write in writes.iter().rev() {
-        let same = |w: &Write| w.key == write.key && w.kind == write.kind && w.actor == write.actor;
-        match lanes.iter_mut().find(|lane| same(lane[0])) {
+        let is_same_lane = |other: &Write| {
+            other.key == write.key && other.kind == write.kind && other.actor == write.actor
+        };
+        match lanes.iter_mut().find(|lane| is_same_lane(lane[0])) {
             Some(lane) => lane.push(write),
             None => lanes.push(vec![write]),
         }
     }
+
     // Prefer user writes and writes in a causal chain over routine ones.
     let causes: BTreeSet<i64> = writes.iter().filter_map(cause).collect();
-    let tells = |write: &&Write| cause(write).is_some() || causes.contains(&write.revision);
-    base::sort::by_key(&mut lanes, |lane| (!lane[0].by_hand, !lane.iter().any(tells)));
+    let is_in_chain = |write: &&Write| cause(write).is_some() || causes.contains(&write.revision);
+    base::sort::by_key(&mut lanes, |lane| (!lane[0].by_hand, !lane.iter().any(is_in_chain)));
+
     let first = lanes.first()?[0];
-    let (who, length) = (crate::who(&first.actor), seconds(within.end.since(within.start)));
+    let length = seconds(within.end.since(within.start));
     let mut answer = says(t!(
         "pod-timeline-only-writes",
-        actor = who,
+        actor = crate::who(&first.actor),
         verb = first.verb,
         kind = first.kind.kind,
         name = first.key.name
     ));
+
     lanes.truncate(STEPS_MAX);
     base::sort::by_key(&mut lanes, |lane| lane[0].revision);
-    let (all, shown) = (writes.len(), lanes.iter().map(Vec::len).sum::<usize>());
+    let all = writes.len();
+    let shown = lanes.iter().map(Vec::len).sum::<usize>();
     answer.why = match shown == all && shown < WRITES_MAX {
         true => t!("pod-timeline-write-count", all, length),
         false => t!("pod-timeline-writes-shown", shown, all),
     };
+
     let mut head = Item {
         model: axis(within, cx.now, ""),
         ..plain(HEAD, Kind::Object, t!("pod-timeline-writes"))
     };
-    let each = writes.iter().rev().map(|write| stretch(write.at, None, StatusIcon::Plain, ""));
-    head.spans.extend(each);
+    let spans = writes.iter().rev().map(|write| stretch(write.at, None, StatusIcon::Plain, ""));
+    head.spans.extend(spans);
     let items =
         std::iter::once(head).chain(lanes.iter().map(|writes| lane(writes, &lanes))).collect();
     Some(DiagramContent { items, answer, ..DiagramContent::default() })

@@ -27,8 +27,11 @@ struct Target<'a>(&'a Object, Json);
 
 /// Returns the mistakes that apply to an object.
 pub fn of(object: &Object, source: &dyn Source) -> Vec<Action> {
-    let it = Target(object, object.to_json());
-    let all = of_workload(&it).into_iter().chain(of_config(&it, source)).chain(of_access(&it));
+    let target = Target(object, object.to_json());
+    let all = of_workload(&target)
+        .into_iter()
+        .chain(of_config(&target, source))
+        .chain(of_access(&target));
     let action = |(label, expect, lines): Mistake| {
         lines.map(|(deed, undo)| {
             destructive(label, UserAction::Run(deed), expect, Some(UserAction::Run(undo)))
@@ -37,15 +40,17 @@ pub fn of(object: &Object, source: &dyn Source) -> Vec<Action> {
     all.filter(|_| object.meta().deletion_timestamp.is_none()).filter_map(action).collect()
 }
 
-fn of_workload(it: &Target<'_>) -> Vec<Mistake> {
-    let rolls = it.text("/spec/updateStrategy/type") == Some("RollingUpdate");
-    let image = || it.set(IMAGE, Json::str(nonexistent(it.text(IMAGE).filter(|_| rolls)?)));
-    let suspend = || it.set("/spec/suspend", Json::Bool(true));
-    match it.0.info().kind {
+fn of_workload(target: &Target<'_>) -> Vec<Mistake> {
+    let is_rolling = target.text("/spec/updateStrategy/type") == Some("RollingUpdate");
+    let image =
+        || target.set(IMAGE, Json::str(nonexistent(target.text(IMAGE).filter(|_| is_rolling)?)));
+    let suspend = || target.set("/spec/suspend", Json::Bool(true));
+
+    match target.0.info().kind {
         "StatefulSet" => vec![(
             t!("object-action-bad-image"),
             t!("object-action-statefulset-bad-image-effect"),
-            image().and_then(|lines| with_pod_deletion(it.0.get()?, lines)),
+            image().and_then(|lines| with_pod_deletion(target.0.get()?, lines)),
         )],
         "DaemonSet" => vec![
             (
@@ -56,13 +61,13 @@ fn of_workload(it: &Target<'_>) -> Vec<Mistake> {
             (
                 t!("object-action-bad-node-selector"),
                 t!("object-action-bad-node-selector-effect"),
-                it.set("/spec/template/spec/nodeSelector", pair("nowhere", "true".into())),
+                target.set("/spec/template/spec/nodeSelector", pair("nowhere", "true".into())),
             ),
         ],
         "Job" => vec![(
             t!("object-action-suspend"),
             t!("object-action-suspend-job-effect"),
-            it.at("/status/active").and_then(|_| suspend()),
+            target.at("/status/active").and_then(|_| suspend()),
         )],
         "CronJob" => vec![(
             t!("object-action-suspend"),
@@ -72,24 +77,25 @@ fn of_workload(it: &Target<'_>) -> Vec<Mistake> {
         "HorizontalPodAutoscaler" => vec![(
             t!("object-action-bad-scale-target"),
             t!("object-action-bad-scale-target-effect"),
-            it.misspell("/spec/scaleTargetRef/name"),
+            target.misspell("/spec/scaleTargetRef/name"),
         )],
         _ => Vec::new(),
     }
 }
 
-fn of_config(it: &Target<'_>, source: &dyn Source) -> Vec<Mistake> {
-    match (it.0.info().kind, it.text("/type")) {
-        _ if it.at("/immutable") == Some(&Json::Bool(true)) => Vec::new(),
+fn of_config(target: &Target<'_>, source: &dyn Source) -> Vec<Mistake> {
+    match (target.0.info().kind, target.text("/type")) {
+        _ if target.at("/immutable") == Some(&Json::Bool(true)) => Vec::new(),
         // Its controller would revert the change immediately.
-        _ if it.0.name() == "kube-root-ca.crt" => Vec::new(),
+        _ if target.0.name() == "kube-root-ca.crt" => Vec::new(),
         ("ConfigMap", _) | ("Secret", Some("Opaque")) => vec![(
             t!("object-action-bad-key"),
             t!("object-action-bad-key-effect"),
-            it.misspell_key(),
+            target.misspell_key(),
         )],
         ("Secret", Some("kubernetes.io/tls")) => {
-            let swap = it.rename(&[("tls.crt", "~0"), ("tls.key", "tls.crt"), ("~0", "tls.key")]);
+            let swap =
+                target.rename(&[("tls.crt", "~0"), ("tls.key", "tls.crt"), ("~0", "tls.key")]);
             vec![(
                 t!("object-action-swap-tls"),
                 t!("object-action-swap-tls-effect"),
@@ -99,10 +105,10 @@ fn of_config(it: &Target<'_>, source: &dyn Source) -> Vec<Mistake> {
         ("PersistentVolumeClaim", _) => vec![(
             t!("object-action-cordon-volume-nodes"),
             t!("object-action-cordon-volume-nodes-effect"),
-            it.0.get().and_then(|claim| cordon_volume_nodes(claim, source)),
+            target.0.get().and_then(|claim| cordon_volume_nodes(claim, source)),
         )],
         ("Namespace", _) => {
-            let quota = format!("quota no-pods -n {}", it.0.name());
+            let quota = format!("quota no-pods -n {}", target.0.name());
             vec![(
                 t!("object-action-zero-quota"),
                 t!("object-action-zero-quota-effect"),
@@ -116,19 +122,19 @@ fn of_config(it: &Target<'_>, source: &dyn Source) -> Vec<Mistake> {
     }
 }
 
-fn of_access(it: &Target<'_>) -> Vec<Mistake> {
-    let clear = |rules| it.at(rules).and_then(|_| it.set(rules, Json::Array(Vec::new())));
-    match it.0.info().kind {
+fn of_access(target: &Target<'_>) -> Vec<Mistake> {
+    let clear = |rules| target.at(rules).and_then(|_| target.set(rules, Json::Array(Vec::new())));
+    match target.0.info().kind {
         "Ingress" => vec![
             (
                 t!("object-action-bad-backend"),
                 t!("object-action-bad-backend-effect"),
-                it.misspell("/spec/rules/0/http/paths/0/backend/service/name"),
+                target.misspell("/spec/rules/0/http/paths/0/backend/service/name"),
             ),
             (
                 t!("object-action-bad-ingress-class"),
                 t!("object-action-bad-ingress-class-effect"),
-                it.set("/spec/ingressClassName", "nonexistent".into()),
+                target.set("/spec/ingressClassName", "nonexistent".into()),
             ),
         ],
         "RoleBinding" | "ClusterRoleBinding" => vec![(
@@ -136,9 +142,9 @@ fn of_access(it: &Target<'_>) -> Vec<Mistake> {
             t!("object-action-bad-subject-effect"),
             // Skip bootstrap bindings: the API server restores them at startup, and the undo may
             // depend on them.
-            it.misspell("/subjects/0/name").filter(|_| {
-                it.0.meta().labels.get("kubernetes.io/bootstrapping").is_none()
-                    && !it.0.name().starts_with("kubeadm:")
+            target.misspell("/subjects/0/name").filter(|_| {
+                target.0.meta().labels.get("kubernetes.io/bootstrapping").is_none()
+                    && !target.0.name().starts_with("kubeadm:")
             }),
         )],
         "NetworkPolicy" => vec![
@@ -155,7 +161,7 @@ fn of_access(it: &Target<'_>) -> Vec<Mistake> {
             (
                 t!("object-action-bad-pod-selector"),
                 t!("object-action-bad-pod-selector-effect"),
-                it.set("/spec/podSelector", pair("matchLabels", pair("nobody", "true".into()))),
+                target.set("/spec/podSelector", pair("matchLabels", pair("nobody", "true".into()))),
             ),
         ],
         _ => Vec::new(),

@@ -63,6 +63,7 @@ pub fn of(object: &Object, source: &dyn Source) -> Answer {
 fn of_pod(object: &Object, pod: &Pod, source: &dyn Source) -> Answer {
     let node = &pod.spec.node_name;
     let state = pod_state(pod);
+
     let text = match state.mark {
         _ if pod.metadata.deletion_timestamp.is_some() => {
             t!(
@@ -91,6 +92,7 @@ fn of_pod(object: &Object, pod: &Pod, source: &dyn Source) -> Answer {
         }
         _ => format!("{}.", state.word),
     };
+
     says(state.mark, text)
 }
 

@@ -51,6 +51,7 @@ pub fn draw(scene: &mut Scene, board: &Board, area: Area, compare: Area, mode: M
 
 fn draw_values(painter: &mut Painter, area: Area, item: &Item, comparison: &Comparison) {
     let row = |name, value: String| Row { name, value };
+
     match *comparison {
         Comparison::Count { desired, current, change } => {
             let rows = [
@@ -69,6 +70,7 @@ fn draw_values(painter: &mut Painter, area: Area, item: &Item, comparison: &Comp
                 row(t!("loop-age"), format!("{age_s}s")),
             ];
             let [limit, age] = draw_rows(painter, area, &item.state.word, rows);
+
             let fill = if age_s >= grace_s { "steel-fill steel-failed" } else { "count-found" };
             let longest = grace_s.max(age_s);
             draw_bar(painter, limit, 0, grace_s, longest, "count-wanted");
@@ -81,7 +83,8 @@ fn draw_values(painter: &mut Painter, area: Area, item: &Item, comparison: &Comp
             ];
             let [track, _] = draw_rows(painter, area, &item.state.word, rows);
             if track.w >= track.h {
-                let (x, size) = (track.right() - track.h, (track.h, track.h));
+                let x = track.right() - track.h;
+                let size = (track.h, track.h);
                 painter.glyph_as("h-clock", x, track.y, size, "line-icon on-steel");
             }
         }
