@@ -364,28 +364,31 @@ pub fn put_item(record: &dyn Record, out: &mut Vec<u8>) {
 
 fn put_fields(record: &dyn Record, named: Option<(String, &str)>, out: &mut Vec<u8>) {
     out.push(b'{');
-    let mut first = true;
+    let mut is_first = true;
     if let Some((api_version, kind)) = named {
         out.extend_from_slice(b"\"kind\":");
         put_str(kind, out);
         out.extend_from_slice(b",\"apiVersion\":");
         put_str(&api_version, out);
-        first = false;
+        is_first = false;
     }
+
     for (i, field) in record.schema().fields.iter().enumerate() {
         let value = record.field(i);
-        let zero = value.is_zero();
-        if !field.emit && zero {
+        let is_zero = value.is_zero();
+        if !field.emit && is_zero {
             continue;
         }
-        if !first {
+
+        if !is_first {
             out.push(b',');
         }
-        first = false;
+        is_first = false;
         out.push(b'"');
         out.extend_from_slice(field.name.as_bytes());
         out.extend_from_slice(b"\":");
-        if zero && is_list(field) {
+
+        if is_zero && is_list(field) {
             out.extend_from_slice(b"null");
         } else {
             value.put(out);

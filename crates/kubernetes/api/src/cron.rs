@@ -132,6 +132,7 @@ impl Fields {
     fn next(&self, zone: &Zone, start: Instant) -> Option<Instant> {
         let mut at = start;
         let year_max = zone.local(at).year + 5;
+
         // The first step truncates to the start of the unit, because the smaller units no longer
         // matter.
         let mut is_first = true;
@@ -140,21 +141,22 @@ impl Fields {
             if local.year > year_max {
                 return None;
             }
-            let Some(misfit) = self.misfit(local) else { return Some(at) };
-            let begin = std::mem::take(&mut is_first);
+            let Some(mismatch) = self.misfit(local) else { return Some(at) };
+
+            let truncates = std::mem::take(&mut is_first);
             let Civil { year, month, day, hour, .. } = local;
             let midnight = Civil { hour: 0, minute: 0, second: 0, micros: 0, ..local };
-            at = match misfit {
+            at = match mismatch {
                 MismatchedField::Month => {
-                    let base = if begin { Civil { day: 1, ..midnight } } else { local };
+                    let base = if truncates { Civil { day: 1, ..midnight } } else { local };
                     let (year, month) = if month == 12 { (year + 1, 1) } else { (year, month + 1) };
                     zone.instant(Civil { year, month, ..base })
                 }
                 MismatchedField::Day => {
-                    let base = if begin { midnight } else { local };
+                    let base = if truncates { midnight } else { local };
                     near_midnight(zone, zone.instant(Civil { day: day + 1, ..base }))
                 }
-                MismatchedField::Hour if begin => {
+                MismatchedField::Hour if truncates => {
                     zone.instant(Civil { hour, ..midnight }) + HOUR_LONG
                 }
                 MismatchedField::Hour => at + HOUR_LONG,
@@ -263,6 +265,7 @@ fn range(text: &str, bounds: &Bounds) -> Result<u64, CronError> {
         [span, step] => (span, Some(number(step)?)),
         _ => return err(format!("too many slashes: {text}")),
     };
+
     let ends: Vec<&str> = span.split('-').collect();
     let is_any = matches!(ends[0], "*" | "?");
     let (start, mut end) = match ends[..] {
@@ -274,11 +277,14 @@ fn range(text: &str, bounds: &Bounds) -> Result<u64, CronError> {
         [start, end] => (value(start, bounds)?, value(end, bounds)?),
         _ => return err(format!("too many hyphens: {text}")),
     };
+
     if step.is_some() && ends.len() == 1 {
         end = bounds.max;
     }
     let step = step.unwrap_or(1);
-    let (min, max) = (bounds.min, bounds.max);
+
+    let min = bounds.min;
+    let max = bounds.max;
     if start < min {
         return err(format!("beginning of range ({start}) below minimum ({min}): {text}"));
     }
@@ -291,6 +297,7 @@ fn range(text: &str, bounds: &Bounds) -> Result<u64, CronError> {
     if step == 0 {
         return err(format!("step of range should be a positive number: {text}"));
     }
+
     let star = if is_any && step == 1 { STAR } else { 0 };
     Ok(bits(start, end, step) | star)
 }

@@ -179,8 +179,10 @@ pub fn wildcard_dns1123_subdomain(value: &str) -> ValidationErrors {
 pub fn qualified_name(value: &str) -> ValidationErrors {
     let name_shape = |message| regex_error(message, QUALIFIED, &["MyName", "my.name", "123-abc"]);
     let mut complaints = Vec::new();
+
     let mut parts = value.split('/');
-    let (first, second) = (parts.next().unwrap_or(""), parts.next());
+    let first = parts.next().unwrap_or("");
+    let second = parts.next();
     if parts.next().is_some() {
         let shape = name_shape(
             "a valid label key must consist of alphanumeric characters, '-', '_' or '.', and must \
@@ -189,6 +191,7 @@ pub fn qualified_name(value: &str) -> ValidationErrors {
         let prefix = " with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')";
         return vec![shape + prefix];
     }
+
     let name = second.unwrap_or(first);
     if second.is_some() {
         if first.is_empty() {
@@ -197,9 +200,11 @@ pub fn qualified_name(value: &str) -> ValidationErrors {
             if first.len() > SUBDOMAIN_LEN_MAX {
                 complaints.push(format!("prefix part {}", max_bytes_error(SUBDOMAIN_LEN_MAX)));
             }
-            complaints.extend(subdomain_shape(first).map(|c| format!("prefix part {c}")));
+            complaints
+                .extend(subdomain_shape(first).map(|complaint| format!("prefix part {complaint}")));
         }
     }
+
     if name.is_empty() {
         complaints.push("name part must be non-empty".into());
     } else if name.len() > LABEL_LEN_MAX {

@@ -137,21 +137,20 @@ pub fn is_in_scope(quota: &ResourceQuota, object: &Object) -> bool {
     if quota.spec.scopes.is_empty() && terms.is_empty() {
         return true;
     }
+
     if let Some(claim) = object.get::<PersistentVolumeClaim>() {
-        let is_ours = |scope: &str| scope == "VolumeAttributesClass";
-        return quota
-            .spec
-            .scopes
-            .iter()
-            .all(|scope| is_ours(scope) && matches_attributes_class(claim, "Exists", &[]))
-            && terms.iter().all(|term| {
-                is_ours(&term.scope_name)
-                    && matches_attributes_class(claim, &term.operator, &term.values)
-            });
+        let matches_claim = |scope: &str, operator: &str, values: &[Str]| {
+            scope == "VolumeAttributesClass" && matches_attributes_class(claim, operator, values)
+        };
+        return quota.spec.scopes.iter().all(|scope| matches_claim(scope, "Exists", &[]))
+            && terms
+                .iter()
+                .all(|term| matches_claim(&term.scope_name, &term.operator, &term.values));
     }
+
     let Some(pod) = object.get::<Pod>() else { return false };
     let class: &Str = &pod.spec.priority_class_name;
-    let holds = |scope: &str| match scope {
+    let matches_scope = |scope: &str| match scope {
         "Terminating" => pod.spec.active_deadline_seconds.is_some_and(|seconds| seconds >= 0),
         "NotTerminating" => pod.spec.active_deadline_seconds.is_none(),
         "BestEffort" => qos::class_of(&pod.spec) == "BestEffort",
@@ -160,12 +159,13 @@ pub fn is_in_scope(quota: &ResourceQuota, object: &Object) -> bool {
         "CrossNamespacePodAffinity" => crosses_namespaces(&pod.spec),
         _ => false,
     };
-    quota.spec.scopes.iter().all(|scope| holds(scope))
+
+    quota.spec.scopes.iter().all(|scope| matches_scope(scope))
         && terms.iter().all(|term| match (&*term.scope_name, &*term.operator) {
             ("PriorityClass", "In") => term.values.contains(class),
             ("PriorityClass", "NotIn") => !term.values.contains(class),
-            (scope, "DoesNotExist") => !holds(scope),
-            (scope, _) => holds(scope),
+            (scope, "DoesNotExist") => !matches_scope(scope),
+            (scope, _) => matches_scope(scope),
         })
 }
 

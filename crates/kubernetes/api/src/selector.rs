@@ -100,33 +100,22 @@ impl Requirement {
         if !complaints.is_empty() {
             problems.push(invalid("key", &key, &complaints.join("; ")));
         }
+
         let shown = || match values.is_empty() {
             true => Json::Null,
             false => Json::Array(values.iter().cloned().map(Into::into).collect()),
         };
-        let wrong_count = match operator {
-            Operator::In | Operator::NotIn if values.is_empty() => {
-                Some("for 'in', 'notin' operators, values set can't be empty")
-            }
-            Operator::Equals | Operator::DoubleEquals | Operator::NotEquals
-                if values.len() != 1 =>
-            {
-                Some("exact-match compatibility requires one single value")
-            }
-            Operator::Exists | Operator::DoesNotExist if !values.is_empty() => {
-                Some("values set must be empty for exists and does not exist")
-            }
-            Operator::Gt | Operator::Lt if values.len() != 1 => {
-                Some("for 'Gt', 'Lt' operators, exactly one value is required")
-            }
-            _ => None,
-        };
-        problems
-            .extend(wrong_count.map(|why| format!("values: Invalid value: {}: {why}", shown())));
+        let wrong_count = count_error(operator, values.len());
+        problems.extend(
+            wrong_count.map(|reason| format!("values: Invalid value: {}: {reason}", shown())),
+        );
+
         if matches!(operator, Operator::Gt | Operator::Lt) {
-            for (i, value) in values.iter().enumerate().filter(|(_, v)| v.parse::<i64>().is_err()) {
-                let why = "for 'Gt', 'Lt' operators, the value must be an integer";
-                problems.push(invalid(&format!("values[{i}]"), value, why));
+            for (i, value) in
+                values.iter().enumerate().filter(|(_, value)| value.parse::<i64>().is_err())
+            {
+                let reason = "for 'Gt', 'Lt' operators, the value must be an integer";
+                problems.push(invalid(&format!("values[{i}]"), value, reason));
             }
         }
         for (i, value) in values.iter().enumerate() {
@@ -139,6 +128,7 @@ impl Requirement {
                 ));
             }
         }
+
         match aggregate(problems) {
             None => Ok(Requirement { key, operator, values }),
             Some(message) => Err(SelectorError(message)),
@@ -324,6 +314,25 @@ impl fmt::Display for Requirement {
 /// `PATH: Invalid value: "VALUE": WHY`
 fn invalid(path: &str, value: &str, why: &str) -> String {
     format!("{path}: Invalid value: {}: {why}", quote(value))
+}
+
+/// Returns why an operator can't have this number of values, if it can't.
+fn count_error(operator: Operator, count: usize) -> Option<&'static str> {
+    match operator {
+        Operator::In | Operator::NotIn if count == 0 => {
+            Some("for 'in', 'notin' operators, values set can't be empty")
+        }
+        Operator::Equals | Operator::DoubleEquals | Operator::NotEquals if count != 1 => {
+            Some("exact-match compatibility requires one single value")
+        }
+        Operator::Exists | Operator::DoesNotExist if count > 0 => {
+            Some("values set must be empty for exists and does not exist")
+        }
+        Operator::Gt | Operator::Lt if count != 1 => {
+            Some("for 'Gt', 'Lt' operators, exactly one value is required")
+        }
+        _ => None,
+    }
 }
 
 /// Joins problems into one message, without duplicates.

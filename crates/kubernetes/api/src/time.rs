@@ -258,6 +258,7 @@ impl Layout {
 
 fn parse(text: &str, layout: Layout) -> Result<Instant, TimeError> {
     let mut scan = Scan { all: text, rest: text, layout };
+
     let year = scan.year()? as i32;
     scan.literal("-")?;
     let month = scan.number("01", true)?;
@@ -266,6 +267,7 @@ fn parse(text: &str, layout: Layout) -> Result<Instant, TimeError> {
     }
     scan.literal("-")?;
     let day = scan.number("02", true)?;
+
     scan.literal("T")?;
     let hour = scan.number("15", false)?;
     if hour >= 24 {
@@ -283,13 +285,16 @@ fn parse(text: &str, layout: Layout) -> Result<Instant, TimeError> {
     }
     let micros = scan.fraction()?;
     let offset = scan.zone()?;
+
     if !scan.rest.is_empty() {
-        let (all, rest) = (quote(text), quote(scan.rest));
-        return Err(TimeError(format!("parsing time {all}: extra text: {rest}")));
+        let input = quote(text);
+        let rest = quote(scan.rest);
+        return Err(TimeError(format!("parsing time {input}: extra text: {rest}")));
     }
     if day < 1 || day > days_in_month(year, month) {
         return Err(scan.out_of_range("day"));
     }
+
     let local = Civil { year, month, day, hour, minute, second, micros }.instant();
     Ok(Instant(local.0 - offset * 1_000_000))
 }

@@ -83,9 +83,10 @@ impl Decode {
         if self.error.is_some() {
             return;
         }
-        let what = self.what(json, go);
+
+        let found = self.what(json, go);
         // Each field of the path belongs to the struct at the same depth.
-        let mut at = String::new();
+        let mut path = String::new();
         let mut owners = self.structs.iter();
         let mut last = None;
         for segment in &self.path {
@@ -93,11 +94,12 @@ impl Decode {
             let owner = owners.next().copied().unwrap_or_default();
             let embedded = go_types::embedded(owner, name);
             for part in [embedded, name].into_iter().filter(|part| !part.is_empty()) {
-                at.push('.');
-                at.push_str(part);
+                path.push('.');
+                path.push_str(part);
             }
             last = go_types::named(owner, name);
         }
+
         let kind = go;
         let go = match self.structs.last() {
             Some(&"JSONSchemaProps") if go == "[]runtime.RawExtension" => "[]v1.JSON",
@@ -105,16 +107,17 @@ impl Decode {
         };
         let named = last.filter(|_| go == "string" || go == "[]string");
         let go = named.map_or(go.to_string(), |named| go.replace("string", named));
+
         if self.converts {
             return self.unconverted(json, kind, &go);
         }
         self.error = Some(match self.structs.last() {
-            Some(owner) if !at.is_empty() => {
+            Some(owner) if !path.is_empty() => {
                 format!(
-                    "json: cannot unmarshal {what} into Go struct field {owner}{at} of type {go}"
+                    "json: cannot unmarshal {found} into Go struct field {owner}{path} of type {go}"
                 )
             }
-            _ => format!("json: cannot unmarshal {what} into Go value of type {go}"),
+            _ => format!("json: cannot unmarshal {found} into Go value of type {go}"),
         });
     }
 

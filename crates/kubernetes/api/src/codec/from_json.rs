@@ -117,16 +117,18 @@ pub fn take_record(record: &mut dyn Record, json: Json, cx: &mut Decode) {
         Json::Null => return,
         other => return cx.mismatch(&other, schema.go),
     };
+
     if schema.is_open() {
         // Unknown fields are preserved as one JSON object in the unnamed first field.
-        let known =
+        let is_known =
             |name: &str| matches!(name, "apiVersion" | "kind") || schema.index_of(name).is_some();
         let (known_entries, rest): (Vec<_>, Vec<_>) =
-            entries.into_iter().partition(|(name, _)| known(name));
+            entries.into_iter().partition(|(name, _)| is_known(name));
         entries = known_entries;
         let rest = if rest.is_empty() { Json::Null } else { Json::Object(rest) };
         record.field_mut(0).take(rest, cx);
     }
+
     let is_kind = record.type_meta().is_some();
     if entries.is_empty() && schema.name() == "LabelSelector" {
         // Distinguish an empty selector, which matches everything, from an omitted one, which
@@ -135,6 +137,7 @@ pub fn take_record(record: &mut dyn Record, json: Json, cx: &mut Decode) {
             record.field_mut(labels).take(Json::Object(Vec::new()), cx);
         }
     }
+
     cx.structs.push(schema.name());
     let mut seen: Vec<usize> = Vec::new();
     for (key, value) in entries {
@@ -145,6 +148,7 @@ pub fn take_record(record: &mut dyn Record, json: Json, cx: &mut Decode) {
             }
             continue;
         }
+
         let Some(index) = schema.index_of(&key) else {
             cx.unknown_field(&key);
             continue;
@@ -155,22 +159,24 @@ pub fn take_record(record: &mut dyn Record, json: Json, cx: &mut Decode) {
         } else {
             seen.push(index);
         }
+
         cx.inside(Segment::Field(field.name), |cx| {
-            match (schema.name(), field.name) {
-                ("JSONSchemaProps", name) if matches!(field.ty, Ty::Any) => {
-                    check_schema(&value, name, cx);
-                }
-                ("CustomResourceSubresources", "status")
-                    if !value.is_object() && !value.is_null() =>
-                {
-                    cx.mismatch(&value, "v1.CustomResourceSubresourceStatus");
-                }
-                _ => {}
-            }
+            check_schemaless_field(schema.name(), field, &value, cx);
             take_field(record.field_mut(index), field, value, cx)
         });
     }
     cx.structs.pop();
+}
+
+/// Checks the fields of a CRD that are plain JSON here, but have a stricter type in Go.
+fn check_schemaless_field(owner: &str, field: &Field, value: &Json, cx: &mut Decode) {
+    match (owner, field.name) {
+        ("JSONSchemaProps", name) if matches!(field.ty, Ty::Any) => check_schema(value, name, cx),
+        ("CustomResourceSubresources", "status") if !value.is_object() && !value.is_null() => {
+            cx.mismatch(value, "v1.CustomResourceSubresourceStatus");
+        }
+        _ => {}
+    }
 }
 
 /// Type-checks a nested schema, which is stored as raw JSON.

@@ -42,16 +42,7 @@ fn bare(out: &mut String, ty: &str, json: &Json) {
     } else if ty == "resource.Quantity" {
         quantity(out, json);
     } else if ty == "intstr.IntOrString" {
-        let (kind, number, text) = match json {
-            Json::Str(text) => (1, 0, &**text),
-            other => (0, other.as_i64().unwrap_or(0), ""),
-        };
-        put(
-            out,
-            format_args!(
-                "{{Type:(intstr.Type){kind} IntVal:(int32){number} StrVal:(string){text}}}"
-            ),
-        );
+        int_or_string(out, json);
     } else if let Some(fields) = shapes::fields(ty) {
         out.push('{');
         for (i, field) in fields.iter().enumerate() {
@@ -64,6 +55,17 @@ fn bare(out: &mut String, ty: &str, json: &Json) {
     } else {
         scalar(out, ty, json);
     }
+}
+
+fn int_or_string(out: &mut String, json: &Json) {
+    let (kind, number, text) = match json {
+        Json::Str(text) => (1, 0, &**text),
+        other => (0, other.as_i64().unwrap_or(0), ""),
+    };
+    put(
+        out,
+        format_args!("{{Type:(intstr.Type){kind} IntVal:(int32){number} StrVal:(string){text}}}"),
+    );
 }
 
 fn scalar(out: &mut String, ty: &str, json: &Json) {

@@ -181,35 +181,39 @@ impl Reader<'_> {
         } else {
             self.digits("in numeric literal")?;
         }
-        let mut whole = true;
+
+        let mut is_integer = true;
         if self.peek() == Some(b'.') {
-            whole = false;
+            is_integer = false;
             self.at += 1;
             self.digits("after decimal point in numeric literal")?;
         }
         if let Some(b'e' | b'E') = self.peek() {
-            whole = false;
+            is_integer = false;
             self.at += 1;
             if let Some(b'+' | b'-') = self.peek() {
                 self.at += 1;
             }
             self.digits("in exponent of numeric literal")?;
         }
+
         let text = std::str::from_utf8(&self.text[start..self.at]).expect("digits are ASCII");
-        if whole && let Ok(n) = text.parse() {
-            return Ok(Json::Int(n));
+        if is_integer && let Ok(number) = text.parse() {
+            return Ok(Json::Int(number));
         }
-        let is_odd = |n: f64| {
+
+        let prints_differently = |number: f64| {
             let mut shown = Vec::new();
-            super::write_float(n, &mut shown);
+            super::write_float(number, &mut shown);
             shown != text.as_bytes()
         };
         match text.parse::<f64>() {
-            Ok(n) if n.is_finite() || self.takes_huge => {
-                if self.takes_huge && self.numbers.len() < NUMBERS_MAX && is_odd(n) {
-                    self.numbers.push((n.to_bits(), text.into()));
+            Ok(number) if number.is_finite() || self.takes_huge => {
+                if self.takes_huge && self.numbers.len() < NUMBERS_MAX && prints_differently(number)
+                {
+                    self.numbers.push((number.to_bits(), text.into()));
                 }
-                Ok(Json::Float(n))
+                Ok(Json::Float(number))
             }
             _ => Err(self.error(format!(
                 "json: cannot unmarshal number {text} into Go value of type float64"

@@ -101,6 +101,7 @@ pub fn write_float(n: f64, out: &mut Vec<u8>) {
 pub fn write_str(text: &str, out: &mut Vec<u8>) {
     let bytes = text.as_bytes();
     out.push(b'"');
+
     let mut copied = 0;
     let mut i = 0;
     while i < bytes.len() {
@@ -117,15 +118,16 @@ pub fn write_str(text: &str, out: &mut Vec<u8>) {
             b'&' => (Some(b"\\u0026"), 1),
             0xe2 if bytes[i..].starts_with("\u{2028}".as_bytes()) => (Some(b"\\u2028"), 3),
             0xe2 if bytes[i..].starts_with("\u{2029}".as_bytes()) => (Some(b"\\u2029"), 3),
-            c if c < 0x20 => {
+            control if control < 0x20 => {
                 out.extend_from_slice(&bytes[copied..i]);
-                push_fmt(out, format_args!("\\u{c:04x}"));
+                push_fmt(out, format_args!("\\u{control:04x}"));
                 i += 1;
                 copied = i;
                 continue;
             }
             _ => (None, 1),
         };
+
         if let Some(escape) = escape {
             out.extend_from_slice(&bytes[copied..i]);
             out.extend_from_slice(escape);
@@ -133,6 +135,7 @@ pub fn write_str(text: &str, out: &mut Vec<u8>) {
         }
         i += len;
     }
+
     out.extend_from_slice(&bytes[copied..]);
     out.push(b'"');
 }

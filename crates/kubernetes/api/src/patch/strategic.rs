@@ -95,11 +95,13 @@ pub(super) fn merge_map(
             _ => Err(bad_patch_type(directive, &patch)),
         };
     }
+
     if original.is_null() {
         original = Json::object();
     }
     apply_retain_keys(&mut original, &mut patch, options)?;
     apply_orders(&mut original, &mut patch, ty, options)?;
+
     let changes = std::mem::take(patch.fields_mut());
     let name = |key: &Str| match key.starts_with(DELETE_FROM) && options.parallel_lists {
         true => key.split_once('/').map_or_else(|| key.clone(), |(_, field)| field.into()),
@@ -113,30 +115,31 @@ pub(super) fn merge_map(
 
 fn merge_field(
     original: &mut Json,
-    key: Str,
+    mut key: Str,
     mut value: Json,
     ty: &Ty,
     options: Options,
 ) -> Result<(), PatchError> {
-    let mut key = key;
-    let deletes = key.starts_with(DELETE_FROM);
-    if deletes {
+    let is_deletion = key.starts_with(DELETE_FROM);
+    if is_deletion {
         if !options.parallel_lists {
             original.set(key, value);
             return Ok(());
         }
         key = directive_field(&key, "invalid patch format of primitive list")?.into();
     }
+
     if value.is_null() {
         original.remove(&key);
         if !options.keep_nulls {
             return Ok(());
         }
     }
+
     let place = original.get_mut(&key);
     let merges = place.as_deref().is_some_and(|old| same_type(old, &value));
     let (Some(place), true) = (place, merges) else {
-        if deletes {
+        if is_deletion {
             return Ok(());
         }
         if !options.keep_nulls {
@@ -150,6 +153,7 @@ fn merge_field(
         }
         return Ok(());
     };
+
     *place = match (std::mem::take(place), value) {
         (old @ Json::Object(_), value @ Json::Object(_)) => {
             let meta = lookup(ty, &key)?;
@@ -157,7 +161,7 @@ fn merge_field(
         }
         (Json::Array(old), Json::Array(new)) => {
             let meta = lookup(ty, &key)?;
-            Json::Array(merge_list(old, new, &meta, deletes, options)?.list)
+            Json::Array(merge_list(old, new, &meta, is_deletion, options)?.list)
         }
         (_, value) => value,
     };
@@ -177,7 +181,8 @@ fn apply_retain_keys(
     options: Options,
 ) -> Result<(), PatchError> {
     let Some(listed) = patch.remove(RETAIN_KEYS) else { return Ok(()) };
-    let bad = || PatchError::BadRequest("invalid patch format of retainKeys".into());
+    let malformed = || PatchError::BadRequest("invalid patch format of retainKeys".into());
+
     if !options.parallel_lists {
         return match original.get(RETAIN_KEYS) {
             None => {
@@ -193,16 +198,18 @@ fn apply_retain_keys(
             ))),
         };
     }
-    let keys = listed.as_array().ok_or_else(bad)?;
-    let keeps = |key: &str| keys.iter().any(|k| k.as_str() == Some(key));
-    let stray = patch.fields().iter().any(|(key, value)| {
-        let directive = key.starts_with(DELETE_FROM) || key.starts_with(SET_ORDER);
-        !value.is_null() && !directive && !keeps(key)
+
+    let keys = listed.as_array().ok_or_else(malformed)?;
+    let is_retained = |key: &str| keys.iter().any(|retained| retained.as_str() == Some(key));
+    let has_unlisted_field = patch.fields().iter().any(|(key, value)| {
+        let is_directive = key.starts_with(DELETE_FROM) || key.starts_with(SET_ORDER);
+        !value.is_null() && !is_directive && !is_retained(key)
     });
-    if stray {
-        return Err(bad());
+    if has_unlisted_field {
+        return Err(malformed());
     }
-    original.fields_mut().retain(|(key, _)| keeps(key));
+
+    original.fields_mut().retain(|(key, _)| is_retained(key));
     Ok(())
 }
 
@@ -215,22 +222,24 @@ fn apply_orders(
 ) -> Result<(), PatchError> {
     let directives: Vec<Str> = patch.fields().iter().map(|(key, _)| key.clone()).collect();
     for directive in directives.iter().filter(|key| key.starts_with(SET_ORDER)) {
-        let bad = "invalid patch format of setElementOrder list";
+        let malformed = "invalid patch format of setElementOrder list";
         let order = patch.remove(directive).unwrap_or_default();
         if !options.parallel_lists {
             match original.get(directive) {
-                Some(old) if *old != order => return Err(PatchError::BadRequest(bad.into())),
+                Some(old) if *old != order => return Err(PatchError::BadRequest(malformed.into())),
                 Some(_) => {}
                 None => original.set(directive.clone(), order.clone()),
             }
         }
+
         let order = as_list(order)?;
-        let field = directive_field(directive, bad)?;
+        let field = directive_field(directive, malformed)?;
         let old = original.get(field).cloned().map(as_list).transpose()?;
         let new = patch.get(field).cloned().map(as_list).transpose()?;
         let meta = lookup(ty, field)?;
         check_order(new.as_deref().unwrap_or(&[]), &order, meta.key)?;
         let Some(kind) = element_kind(old.iter().chain(&new).flatten())? else { continue };
+
         let merged = match (old, new) {
             (Some(old), None) => Merged::unchanged(old),
             (None, Some(new)) => {
@@ -240,6 +249,7 @@ fn apply_orders(
             (Some(old), Some(new)) => merge_list(old, new, &meta, false, options)?,
             (None, None) => continue,
         };
+
         let (patched, server_only) = partition(merged.list, &order, meta.key)?;
         let ordered =
             normalize(patched, server_only, &order, &merged.server_order, meta.key, kind)?;
@@ -352,15 +362,16 @@ fn merge_maps(
             "cannot merge lists without merge key for type struct".into(),
         ));
     }
+
     let old_len = old.len();
     let (mut merged, new) = special_elements(old, new, meta.key)?;
     let order = merged.clone();
     for mut item in new.clone() {
         let wanted = identity(&item, meta.key)?;
         match find(&merged, wanted, meta.key) {
-            Some(at) => {
-                let old = std::mem::take(&mut merged[at]);
-                merged[at] = merge_map(old, item, element(meta.ty), options)?;
+            Some(index) => {
+                let old = std::mem::take(&mut merged[index]);
+                merged[index] = merge_map(old, item, element(meta.ty), options)?;
             }
             None => {
                 if !options.keep_nulls {
@@ -370,6 +381,7 @@ fn merge_maps(
             }
         }
     }
+
     let server_order = merged.iter().take(old_len.max(order.len())).cloned().collect();
     let (patched, server_only) = partition(merged, &new, meta.key)?;
     let list = normalize(patched, server_only, &new, &order, meta.key, Kind::Map)?;

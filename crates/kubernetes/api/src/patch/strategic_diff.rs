@@ -54,6 +54,7 @@ fn diff_maps(original: &Json, modified: &Json, ty: &Ty, what: Diff) -> Result<Js
         if what.retain_keys && !new.is_null() {
             retained.push(Json::Str(key.clone()));
         }
+
         let old = original.get(key);
         if key == PATCH && old.is_some() {
             directive(old, new, &mut patch)?;
@@ -71,16 +72,18 @@ fn diff_maps(original: &Json, modified: &Json, ty: &Ty, what: Diff) -> Result<Js
             _ => {}
         }
     }
-    let mut cleared = false;
+
+    let mut has_cleared = false;
     for (key, old) in original.fields() {
         if modified.get(key).is_none() {
-            cleared |= !old.is_null();
+            has_cleared |= !old.is_null();
             if what.deletions {
                 patch.set(key.clone(), Json::Null);
             }
         }
     }
-    if !retained.is_empty() && (cleared || !patch.fields().is_empty()) {
+
+    if !retained.is_empty() && (has_cleared || !patch.fields().is_empty()) {
         patch.set(RETAIN_KEYS, sort_scalars(retained));
     }
     Ok(patch)
@@ -180,22 +183,26 @@ fn diff_lists_of_scalars(
     meta: &Meta,
     what: Diff,
 ) -> Result<Lists, PatchError> {
-    let (old, sorted) = (sort_scalars(old.to_vec()), sort_scalars(new.to_vec()));
+    let old = sort_scalars(old.to_vec());
+    let sorted = sort_scalars(new.to_vec());
     let mut lists = Lists::default();
-    let (mut left, mut right) = (old.iter().peekable(), sorted.iter().peekable());
+    let mut left = old.iter().peekable();
+    let mut right = sorted.iter().peekable();
+
     loop {
         let order = match (left.peek(), right.peek()) {
             (None, None) => break,
             (Some(_), None) => std::cmp::Ordering::Less,
             (None, Some(_)) => std::cmp::Ordering::Greater,
-            (Some(l), Some(r)) => go_value(l).cmp(&go_value(r)),
+            (Some(old_item), Some(new_item)) => go_value(old_item).cmp(&go_value(new_item)),
         };
+
         if order.is_le()
-            && let Some(gone) = left.next()
+            && let Some(removed) = left.next()
             && order.is_lt()
             && what.deletions
         {
-            lists.deletions.push(gone.clone());
+            lists.deletions.push(removed.clone());
         }
         if order.is_ge()
             && let Some(added) = right.next()
@@ -205,6 +212,7 @@ fn diff_lists_of_scalars(
             lists.changes.push(added.clone());
         }
     }
+
     lists.deletions = dedup(lists.deletions);
     lists.changes = sort_by_order(lists.changes, new, meta.key, Kind::Scalar)?;
     // Upstream sorts the old list in place before checking whether the order changed.
@@ -222,16 +230,20 @@ fn diff_lists_of_maps(
 ) -> Result<Lists, PatchError> {
     let key = meta.key;
     let text = |item: &Json| identity(item, key).map(go_value);
-    let (sorted_old, sorted_new) = (sort_maps(old, key), sort_maps(new, key));
+    let sorted_old = sort_maps(old, key);
+    let sorted_new = sort_maps(new, key);
     let mut lists = Lists::default();
-    let (mut left, mut right) = (sorted_old.iter().peekable(), sorted_new.iter().peekable());
+    let mut left = sorted_old.iter().peekable();
+    let mut right = sorted_new.iter().peekable();
+
     loop {
         let order = match (left.peek(), right.peek()) {
             (None, None) => break,
-            (Some(l), None) => text(l).map(|_| std::cmp::Ordering::Less)?,
-            (None, Some(r)) => text(r).map(|_| std::cmp::Ordering::Greater)?,
-            (Some(l), Some(r)) => text(l)?.cmp(&text(r)?),
+            (Some(old_item), None) => text(old_item).map(|_| std::cmp::Ordering::Less)?,
+            (None, Some(new_item)) => text(new_item).map(|_| std::cmp::Ordering::Greater)?,
+            (Some(old_item), Some(new_item)) => text(old_item)?.cmp(&text(new_item)?),
         };
+
         let old = if order.is_le() { left.next() } else { None };
         let new = if order.is_ge() { right.next() } else { None };
         match (old, new) {
@@ -252,8 +264,10 @@ fn diff_lists_of_maps(
             _ => {}
         }
     }
+
     let mut changes = sort_by_order(lists.changes, new, key, Kind::Map)?;
     changes.append(&mut lists.deletions);
+
     let same_order =
         old.len() == new.len() && old.iter().zip(new).all(|(a, b)| a.get(key) == b.get(key));
     let mut order = Vec::new();

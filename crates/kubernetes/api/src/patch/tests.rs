@@ -77,6 +77,7 @@ mod json_patches {
         let document = "{\"a\":[1],\"s\":\"x\"}";
         let fails =
             |patch: &str, expected: &str| check(document, patch, &format!("422 {expected}"));
+
         fails(
             "[{\"op\":\"remove\",\"path\":\"/b\"}]",
             "error in remove for path: '/b': Unable to remove nonexistent key: b: missing value",

@@ -86,7 +86,8 @@ fn suffix(text: &str) -> Option<(i32, Format)> {
 
 /// Upstream's fast path: what fits a scaled 64-bit integer.
 fn small(text: &str, parts: &Parts<'_>, exponent: i32, format: Format) -> Option<(Repr, bool)> {
-    let (digits, decimals) = (parts.digits.len() as i32, parts.decimals.len() as i32);
+    let digits = parts.digits.len() as i32;
+    let decimals = parts.decimals.len() as i32;
     let (factor, precision, scale) = match format {
         Format::BinarySI if decimals == 0 => {
             (1i64 << exponent, 15 - digits - exponent * 3 / 10 - 1, 0)
@@ -97,6 +98,7 @@ fn small(text: &str, parts: &Parts<'_>, exponent: i32, format: Format) -> Option
     if precision < 0 || scale < NANO {
         return None;
     }
+
     let mut number: i64 = 0;
     for digit in parts.digits.bytes().chain(parts.decimals.bytes()) {
         number = number * 10 + i64::from(digit - b'0');
@@ -104,8 +106,9 @@ fn small(text: &str, parts: &Parts<'_>, exponent: i32, format: Format) -> Option
     let size = number.checked_mul(factor)?;
     let value = if parts.negative { -size } else { size };
     let small = Small { value, scale, format };
-    let last_three = (parts.digits.bytes().rev().take(3), parts.decimals.bytes().rev().take(3));
-    let trailing_zeros = last_three.1.chain(last_three.0).take(3).filter(|b| *b == b'0').count();
+
+    let digits_from_end = parts.digits.bytes().chain(parts.decimals.bytes()).rev();
+    let trailing_zeros = digits_from_end.take(3).filter(|digit| *digit == b'0').count();
     let keeps_text = match format {
         Format::BinarySI => number & 7 != 0,
         _ if text == "0" => true,

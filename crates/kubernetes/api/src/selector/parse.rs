@@ -49,6 +49,7 @@ fn expected(found: &str, what: &str) -> SelectorError {
 fn tokens(text: &str) -> Vec<(Token, &str)> {
     let is_symbol = |c: char| "=!(),><".contains(c);
     let is_space = |c: char| matches!(c, ' ' | '\t' | '\r' | '\n');
+
     let mut rest = text.split('\0').next().unwrap_or("");
     let mut tokens = Vec::new();
     loop {
@@ -61,6 +62,7 @@ fn tokens(text: &str) -> Vec<(Token, &str)> {
         };
         let (word, after) = rest.split_at(len);
         rest = after;
+
         let token = match word {
             "(" => Token::Open,
             ")" => Token::Close,
