@@ -123,13 +123,14 @@ fn of_pod(pod: &Pod, key: &Key, source: &dyn Source) -> Vec<Action> {
 }
 
 fn of_deployment(deployment: &Deployment) -> Vec<Action> {
-    let (name, namespace_flag) =
-        (&deployment.metadata.name, within(&deployment.metadata.namespace));
+    let name = &deployment.metadata.name;
+    let namespace_flag = within(&deployment.metadata.namespace);
     let wanted = deployment.spec.replicas.unwrap_or(1);
     let scale =
         |to: i32| format!("kubectl scale deployment {name}{namespace_flag} --replicas={to}");
     let undo =
         || Some(UserAction::Run(format!("kubectl rollout undo deployment {name}{namespace_flag}")));
+
     let mut actions = vec![
         run(t!("object-action-scale-up"), scale(wanted + 1)),
         run(t!("object-action-scale-down"), scale((wanted - 1).max(0))),
@@ -138,6 +139,7 @@ fn of_deployment(deployment: &Deployment) -> Vec<Action> {
             format!("kubectl rollout restart deployment {name}{namespace_flag}"),
         ),
     ];
+
     if let Some(container) = deployment.spec.template.spec.containers.first() {
         let image = nonexistent(&container.image);
         let line = format!(
@@ -151,6 +153,7 @@ fn of_deployment(deployment: &Deployment) -> Vec<Action> {
             effect,
             undo(),
         ));
+
         let line = format!(
             "kubectl set resources deployment {name}{namespace_flag} -c {} --limits=memory=4Mi",
             container.name
