@@ -62,66 +62,29 @@ fn can_i(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if args.is("list") {
         return list(cx, args);
     }
-    let [_, verb, what, names @ ..] = args.words.as_slice() else {
+    let [_, verb, subject, names @ ..] = args.words.as_slice() else {
         return fail(
             "you must specify two arguments: verb resource or verb resource/resourceName.\nSee 'kubectl auth can-i -h' for help and examples.",
         );
     };
+
     let mut review = object([
         ("apiVersion", "authorization.k8s.io/v1".into()),
         ("kind", "SelfSubjectAccessReview".into()),
     ]);
-    if what.starts_with('/') {
-        put(&mut review, "spec.nonResourceAttributes.path", what.as_str());
+    if subject.starts_with('/') {
+        put(&mut review, "spec.nonResourceAttributes.path", subject.as_str());
         put(&mut review, "spec.nonResourceAttributes.verb", verb.as_str());
     } else {
-        let (word, name) = what.split_once('/').unwrap_or((what, ""));
+        let (resource, name) = subject.split_once('/').unwrap_or((subject, ""));
         let name = names.first().map_or(name, String::as_str);
-        let mut attributes = object([("verb", verb.as_str().into())]);
-        match resource::kind_of(cx, word) {
-            Ok(kind) => {
-                attributes.set("group", kind.group);
-                attributes.set("resource", kind.plural);
-                if !kind.namespaced {
-                    cx.warn(&format!(
-                        "resource '{}' is not namespace scoped{}",
-                        kind.plural,
-                        match kind.group {
-                            "" => String::new(),
-                            group => format!(" in group '{group}'"),
-                        }
-                    ));
-                    cx.eprint("\n");
-                }
-            }
-            Err(_) if word == "*" => attributes.set("resource", "*"),
-            Err(_) => {
-                let whole = match word.split_once('.') {
-                    Some((kind, group)) => format!("'{kind}' in group '{group}'"),
-                    None => format!("'{word}'"),
-                };
-                cx.warn(&format!("the server doesn't have a resource type {whole}"));
-                cx.eprint("\n");
-                attributes.set("resource", word);
-            }
-        }
-        if !VERBS.contains(&verb.as_str()) {
-            cx.warn(&format!("verb '{verb}' is not a known verb"));
-            cx.eprint("\n");
-        }
-        if !args.is("all-namespaces") {
-            attributes.set("namespace", cx.place.namespace.clone());
-        }
-        if !name.is_empty() {
-            attributes.set("name", name);
-        }
-        if let Some(subresource) = args.text("subresource") {
-            attributes.set("subresource", subresource);
-        }
+        let attributes = resource_attributes(cx, args, verb, resource, name);
         put(&mut review, "spec.resourceAttributes", attributes);
     }
+
     let answer = cx.post("/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", &review)?;
     let allowed = answer.is("status.allowed");
+
     if !args.is("quiet") {
         let mut text = if allowed { "yes" } else { "no" }.to_string();
         if !allowed && !answer.text("status.reason").is_empty() {
@@ -132,6 +95,54 @@ fn can_i(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if allowed { Ok(Outcome::Done) } else { Err(Failure::Code(1)) }
 }
 
+/// Builds the `resourceAttributes` of an access review. An unknown verb or resource is only a
+/// warning, because an RBAC rule may name anything.
+fn resource_attributes(cx: &mut Cx<'_>, args: &Args, verb: &str, word: &str, name: &str) -> Json {
+    let mut attributes = object([("verb", verb.into())]);
+    match resource::kind_of(cx, word) {
+        Ok(kind) => {
+            attributes.set("group", kind.group);
+            attributes.set("resource", kind.plural);
+            if !kind.namespaced {
+                let group = match kind.group {
+                    "" => String::new(),
+                    group => format!(" in group '{group}'"),
+                };
+                warn(cx, &format!("resource '{}' is not namespace scoped{group}", kind.plural));
+            }
+        }
+        Err(_) if word == "*" => attributes.set("resource", "*"),
+        Err(_) => {
+            let resource = match word.split_once('.') {
+                Some((kind, group)) => format!("'{kind}' in group '{group}'"),
+                None => format!("'{word}'"),
+            };
+            warn(cx, &format!("the server doesn't have a resource type {resource}"));
+            attributes.set("resource", word);
+        }
+    }
+    if !VERBS.contains(&verb) {
+        warn(cx, &format!("verb '{verb}' is not a known verb"));
+    }
+
+    if !args.is("all-namespaces") {
+        attributes.set("namespace", cx.place.namespace.clone());
+    }
+    if !name.is_empty() {
+        attributes.set("name", name);
+    }
+    if let Some(subresource) = args.text("subresource") {
+        attributes.set("subresource", subresource);
+    }
+    attributes
+}
+
+/// Prints a warning followed by an empty line, as `can-i` does upstream.
+fn warn(cx: &mut Cx<'_>, text: &str) {
+    cx.warn(text);
+    cx.eprint("\n");
+}
+
 /// Implements `auth can-i --list`.
 fn list(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let mut review = object([
@@ -140,13 +151,16 @@ fn list(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     ]);
     put(&mut review, "spec.namespace", cx.place.namespace.clone());
     let answer = cx.post("/apis/authorization.k8s.io/v1/selfsubjectrulesreviews", &review)?;
+
     if answer.is("status.incomplete") {
         cx.warn("the list may be incomplete");
     }
+
     let mut text = String::new();
     if !args.is("no-headers") {
         text.push_str("Resources\tNon-Resource URLs\tResource Names\tVerbs\n");
     }
+
     let mut lines = crate::describe::rules(answer.list("status.resourceRules"));
     // Each non-resource URL gets its own row.
     let mut urls = Vec::new();
@@ -157,6 +171,7 @@ fn list(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             urls.push(url_rule);
         }
     }
+
     lines.extend(crate::describe::rules(&urls));
     lines.iter().for_each(|line| text.push_str(&format!("{line}\n")));
     cx.print(&Tabs::get().align(&text));
@@ -169,10 +184,12 @@ fn whoami(cx: &mut Cx<'_>, format: &Format) -> Result<Outcome> {
         ("kind", "SelfSubjectReview".into()),
     ]);
     let answer = cx.post("/apis/authentication.k8s.io/v1/selfsubjectreviews", &review)?;
+
     if !format.is_table() {
         cx.print(&output::changed(format, &answer, "")?);
         return Ok(Outcome::Done);
     }
+
     let user = answer.look("status.userInfo");
     let mut text = String::from("ATTRIBUTE\tVALUE\n");
     text.push_str(&format!("Username\t{}\n", user.text("username")));
@@ -183,6 +200,7 @@ fn whoami(cx: &mut Cx<'_>, format: &Format) -> Result<Outcome> {
     if !groups.is_empty() {
         text.push_str(&format!("Groups\t[{}]\n", groups.join(" ")));
     }
+
     cx.print(&Tabs::get().align(&text));
     Ok(Outcome::Done)
 }

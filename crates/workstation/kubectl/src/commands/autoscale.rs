@@ -41,10 +41,12 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
              format (e.g., '70%' for utilization or '500m' for milliCPU).\n",
         );
     }
+
     if !args.has("max") {
         return fail("required flag(s) \"max\" not set");
     }
-    let (min, max) = (args.int("min")?.unwrap_or(-1), args.int("max")?.unwrap_or(-1));
+    let min = args.int("min")?.unwrap_or(-1);
+    let max = args.int("max")?.unwrap_or(-1);
     if max < 1 {
         return fail(format!("--max=MAXPODS is required and must be at least 1, max: {max}"));
     }
@@ -53,30 +55,34 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             "--max=MAXPODS must be larger or equal to --min=MINPODS, max: {max}, min: {min}"
         ));
     }
+
     let format = Format::of(args)?;
     let dry_run = DryRun::of(args)?;
     for target in super::scale::named(cx, args)? {
         let name = target.name.as_deref().unwrap_or("");
         let namespace = cx.place.namespace.clone();
+        // Only checks that the target exists.
         cx.object(&target.kind, &namespace, name)?;
-        let mut made =
+
+        let mut autoscaler =
             plain("autoscaling/v2", "HorizontalPodAutoscaler", args.text("name").unwrap_or(name));
-        put(&mut made, "spec.maxReplicas", max);
+        put(&mut autoscaler, "spec.maxReplicas", max);
         if min > 0 {
-            put(&mut made, "spec.minReplicas", min);
+            put(&mut autoscaler, "spec.minReplicas", min);
         }
         let reference = object([
             ("apiVersion", target.kind.api_version().into()),
             ("kind", target.kind.kind.into()),
             ("name", name.into()),
         ]);
-        put(&mut made, "spec.scaleTargetRef", reference);
+        put(&mut autoscaler, "spec.scaleTargetRef", reference);
         let metrics = metrics(args)?;
         if !metrics.is_empty() {
-            put(&mut made, "spec.metrics", Json::Array(metrics));
+            put(&mut autoscaler, "spec.metrics", Json::Array(metrics));
         }
-        let made = submit(cx, args, made, dry_run, "kubectl-autoscale")?;
-        let text = output::changed(&format, &made, &dry_run.note("autoscaled"))?;
+
+        let autoscaler = submit(cx, args, autoscaler, dry_run, "kubectl-autoscale")?;
+        let text = output::changed(&format, &autoscaler, &dry_run.note("autoscaled"))?;
         cx.print(&text);
     }
     Ok(Outcome::Done)
@@ -86,6 +92,7 @@ fn metrics(args: &Args) -> Result<Vec<Json>> {
     let percent = args.int("cpu-percent")?.filter(|n| *n > 0).map(|n| format!("{n}%"));
     let cpu = percent.or_else(|| args.text("cpu").map(str::to_string));
     let targets = [("cpu", cpu), ("memory", args.text("memory").map(str::to_string))];
+
     let mut metrics = Vec::new();
     for (name, amount) in targets {
         let Some(amount) = amount else { continue };

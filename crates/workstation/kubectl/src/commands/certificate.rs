@@ -23,16 +23,36 @@ pub(crate) const COMMAND: Command = Command {
     run,
 };
 
+/// What `approve` or `deny` records in a request.
+struct Decision {
+    /// The type of the condition.
+    condition: &'static str,
+    reason: &'static str,
+    verb: &'static str,
+    past_tense: &'static str,
+}
+
+const APPROVE: Decision = Decision {
+    condition: "Approved",
+    reason: "KubectlApprove",
+    verb: "approve",
+    past_tense: "approved",
+};
+
+const DENY: Decision =
+    Decision { condition: "Denied", reason: "KubectlDeny", verb: "deny", past_tense: "denied" };
+
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
-    let Some((sub, names)) = args.words.split_first() else {
+    let Some((subcommand, names)) = args.words.split_first() else {
         return super::help::of(cx, &COMMAND, &[]);
     };
-    let (condition, reason, done) = match sub.as_str() {
-        "approve" => ("Approved", "KubectlApprove", "approved"),
-        "deny" => ("Denied", "KubectlDeny", "denied"),
+    let decision = match subcommand.as_str() {
+        "approve" => APPROVE,
+        "deny" => DENY,
         other => return fail(format!("unknown command \"{other}\" for \"kubectl certificate\"")),
     };
     let format = Format::of(args)?;
+
     let mut names: Vec<String> =
         names.iter().map(|name| name.rsplit('/').next().unwrap_or(name).to_string()).collect();
     if args.has_files() {
@@ -45,12 +65,13 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if names.is_empty() {
         return fail("one or more CSRs must be specified as <name> or -f <filename>");
     }
+
     let kind = resource::known("certificatesigningrequests");
     let mut failures = Vec::new();
     for name in &names {
-        match decide(cx, args, &resource::path(&kind, "", name)?, (condition, reason)) {
+        match decide(cx, args, &resource::path(&kind, "", name)?, &decision) {
             Ok(request) => {
-                let text = output::changed(&format, &request, done)?;
+                let text = output::changed(&format, &request, decision.past_tense)?;
                 cx.print(&text);
             }
             Err(failure) => failures.push(failure),
@@ -60,28 +81,28 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 }
 
 /// Adds the Approved or Denied condition to a request, unless it already has it.
-fn decide(cx: &mut Cx<'_>, args: &Args, path: &str, what: (&str, &str)) -> Result<Json> {
-    let (condition, reason) = what;
+fn decide(cx: &mut Cx<'_>, args: &Args, path: &str, decision: &Decision) -> Result<Json> {
     let mut request = cx.get(path)?;
-    let known = request.list("status.conditions").iter();
-    if { known }.any(|known| known.text("type") == condition) && !args.is("force") {
+    let conditions = request.list("status.conditions");
+    let is_decided =
+        conditions.iter().any(|condition| condition.text("type") == decision.condition);
+    if is_decided && !args.is("force") {
         return Ok(request);
     }
-    let verb = if condition == "Approved" { "approve" } else { "deny" };
-    let new = object([
-        ("type", condition.into()),
+
+    let message =
+        format!("This CSR was {} by kubectl certificate {}.", decision.past_tense, decision.verb);
+    let condition = object([
+        ("type", decision.condition.into()),
         ("status", "True".into()),
-        ("reason", reason.into()),
-        (
-            "message",
-            format!("This CSR was {} by kubectl certificate {verb}.", condition.to_lowercase())
-                .into(),
-        ),
+        ("reason", decision.reason.into()),
+        ("message", message.into()),
     ]);
+
     let conditions = request.entry("status").entry("conditions");
     match conditions.as_array_mut() {
-        Some(all) => all.push(new),
-        None => *conditions = Json::Array(vec![new]),
+        Some(conditions) => conditions.push(condition),
+        None => *conditions = Json::Array(vec![condition]),
     }
     cx.put(&format!("{path}/approval"), &request)
 }

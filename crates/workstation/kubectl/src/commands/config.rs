@@ -43,118 +43,148 @@ const FLAGS: &[Flag] = &[
 ];
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
-    let Some((sub, names)) = args.words.split_first() else {
+    let Some((subcommand, names)) = args.words.split_first() else {
         return super::help::of(cx, &COMMAND, &[]);
     };
     let name = names.first().map(String::as_str);
-    let file = cx.home.path().to_owned();
-    let message = match sub.as_str() {
+
+    let message = match subcommand.as_str() {
         "current-context" if cx.home.context().is_empty() => {
             return fail("current-context is not set");
         }
         "current-context" => format!("{}\n", cx.home.context()),
         "get-contexts" => contexts(cx, args, names)?,
         "get-clusters" | "get-users" => {
-            let list = cx.home.config.list(&sub["get-".len()..]);
+            let list = cx.home.config.list(&subcommand["get-".len()..]);
             let names = list.iter().map(|entry| format!("{}\n", entry.text("name")));
             ["NAME\n".to_string()].into_iter().chain(names).collect()
         }
         "view" => view(cx, args)?,
-        "use-context" | "use" => {
-            let Some(name) = name else { return fail("exactly one context name is required") };
-            if cx.home.named("contexts", name).is_none() {
-                return fail(format!("no context exists with the name: \"{name}\""));
-            }
-            cx.home.config.set("current-context", name);
-            format!("Switched to context \"{name}\".\n")
-        }
-        "set-context" => {
-            let current = cx.home.context().to_string();
-            let name = match (name, args.is("current")) {
-                (Some(name), false) => name.to_string(),
-                (None, true) => current,
-                _ => return fail("Unexpected args: specify a context name or --current"),
-            };
-            let fields = ["cluster", "user", "namespace"].map(|flag| (flag, flag));
-            let word = if change(cx, args, "contexts", "context", &name, &fields) {
-                "modified"
-            } else {
-                "created"
-            };
-            format!("Context \"{name}\" {word}.\n")
-        }
-        "set-credentials" | "set-cluster" => {
-            let Some(name) = name else { return fail("you must specify a name") };
-            let (list, key, word, fields): (_, _, _, &[(&str, &str)]) = match sub.as_str() {
-                "set-cluster" => ("clusters", "cluster", "Cluster", CLUSTER_FIELDS),
-                _ => ("users", "user", "User", USER_FIELDS),
-            };
-            change(cx, args, list, key, name, fields);
-            if key == "cluster" && args.has("insecure-skip-tls-verify") {
-                let cluster = cx.home.named_mut(list, key, name).0.entry(key);
-                cluster.set("insecure-skip-tls-verify", args.is("insecure-skip-tls-verify"));
-            }
-            if args.is("embed-certs") {
-                embed(cx, list, key, name)?;
-            }
-            format!("{word} \"{name}\" set.\n")
-        }
-        "delete-context" | "delete-user" | "delete-cluster" => {
-            let what = &sub["delete-".len()..];
-            let name = name.unwrap_or("");
-            let list = cx.home.config.entry(&format!("{what}s")).as_array_mut();
-            let Some(entries) =
-                list.filter(|list| list.iter().any(|entry| entry.text("name") == name))
-            else {
-                return fail(format!("cannot delete {what} {name}, not in {file}"));
-            };
-            entries.retain(|entry| entry.text("name") != name);
-            if what == "context" && cx.home.context() == name {
-                cx.eprint(
-                    "warning: this removed your active context, use \"kubectl config use-context\" to \
-                     select a different one\n",
-                );
-            }
-            format!("deleted {what} {name} from {file}\n")
-        }
+        "use-context" | "use" => use_context(cx, name)?,
+        "set-context" => set_context(cx, args, name)?,
+        "set-credentials" => set_entry(cx, args, &USERS, name)?,
+        "set-cluster" => set_entry(cx, args, &CLUSTERS, name)?,
+        "delete-context" => delete_entry(cx, &CONTEXTS, name)?,
+        "delete-user" => delete_entry(cx, &USERS, name)?,
+        "delete-cluster" => delete_entry(cx, &CLUSTERS, name)?,
         "rename-context" => rename(cx, names)?,
-        "set" | "unset" => property(cx, args, sub, names)?,
+        "set" | "unset" => property(cx, args, subcommand, names)?,
         other => return fail(format!("unknown command \"{other}\" for \"kubectl config\"")),
     };
+
     cx.home.save(cx.server)?;
     cx.print(&message);
     Ok(Outcome::Done)
 }
 
-const CLUSTER_FIELDS: &[(&str, &str)] =
-    &[("server", "server"), ("certificate-authority", "certificate-authority")];
+/// One of the lists of named entries in a kubeconfig.
+struct Section {
+    /// The key of the list.
+    list: &'static str,
+    /// The key under which an entry keeps its fields.
+    key: &'static str,
+    /// What messages call an entry.
+    title: &'static str,
+    /// The fields that flags of the same name set.
+    fields: &'static [&'static str],
+}
 
-const USER_FIELDS: &[(&str, &str)] = &[
-    ("token", "token"),
-    ("username", "username"),
-    ("password", "password"),
-    ("client-certificate", "client-certificate"),
-    ("client-key", "client-key"),
-];
+const CONTEXTS: Section = Section {
+    list: "contexts",
+    key: "context",
+    title: "Context",
+    fields: &["cluster", "user", "namespace"],
+};
 
-/// Updates a kubeconfig entry from flags. Returns whether the entry already existed.
-fn change(
+const CLUSTERS: Section = Section {
+    list: "clusters",
+    key: "cluster",
+    title: "Cluster",
+    fields: &["server", "certificate-authority"],
+};
+
+const USERS: Section = Section {
+    list: "users",
+    key: "user",
+    title: "User",
+    fields: &["token", "username", "password", "client-certificate", "client-key"],
+};
+
+fn use_context(cx: &mut Cx<'_>, name: Option<&str>) -> Result<String> {
+    let Some(name) = name else { return fail("exactly one context name is required") };
+    if cx.home.named("contexts", name).is_none() {
+        return fail(format!("no context exists with the name: \"{name}\""));
+    }
+
+    cx.home.config.set("current-context", name);
+    Ok(format!("Switched to context \"{name}\".\n"))
+}
+
+fn set_context(cx: &mut Cx<'_>, args: &Args, name: Option<&str>) -> Result<String> {
+    let name = match (name, args.is("current")) {
+        (Some(name), false) => name.to_string(),
+        (None, true) => cx.home.context().to_string(),
+        _ => return fail("Unexpected args: specify a context name or --current"),
+    };
+
+    let existed = update_entry(cx, args, &CONTEXTS, &name);
+    let result = if existed { "modified" } else { "created" };
+    Ok(format!("{} \"{name}\" {result}.\n", CONTEXTS.title))
+}
+
+/// Implements `config set-credentials` and `config set-cluster`.
+fn set_entry(
     cx: &mut Cx<'_>,
     args: &Args,
-    list: &str,
-    key: &str,
-    name: &str,
-    fields: &[(&str, &str)],
-) -> bool {
-    let (entry, was_there) = cx.home.named_mut(list, key, name);
-    for (flag, field) in fields {
-        match args.text(flag) {
-            Some("") => drop(entry.entry(key).remove(field)),
-            Some(value) => entry.entry(key).set(*field, value),
+    section: &Section,
+    name: Option<&str>,
+) -> Result<String> {
+    let Some(name) = name else { return fail("you must specify a name") };
+    let Section { list, key, title, .. } = *section;
+
+    update_entry(cx, args, section, name);
+    if key == CLUSTERS.key && args.has("insecure-skip-tls-verify") {
+        let cluster = cx.home.named_mut(list, key, name).0.entry(key);
+        cluster.set("insecure-skip-tls-verify", args.is("insecure-skip-tls-verify"));
+    }
+    if args.is("embed-certs") {
+        embed(cx, list, key, name)?;
+    }
+    Ok(format!("{title} \"{name}\" set.\n"))
+}
+
+fn delete_entry(cx: &mut Cx<'_>, section: &Section, name: Option<&str>) -> Result<String> {
+    let Section { list, key, .. } = *section;
+    let name = name.unwrap_or("");
+    let file = cx.home.path().to_owned();
+
+    let has_name = |entry: &Json| entry.text("name") == name;
+    let entries = cx.home.config.entry(list).as_array_mut();
+    let Some(entries) = entries.filter(|entries| entries.iter().any(has_name)) else {
+        return fail(format!("cannot delete {key} {name}, not in {file}"));
+    };
+    entries.retain(|entry| !has_name(entry));
+
+    if key == CONTEXTS.key && cx.home.context() == name {
+        cx.eprint(
+            "warning: this removed your active context, use \"kubectl config use-context\" to \
+             select a different one\n",
+        );
+    }
+    Ok(format!("deleted {key} {name} from {file}\n"))
+}
+
+/// Updates a kubeconfig entry from flags. Returns whether the entry already existed.
+fn update_entry(cx: &mut Cx<'_>, args: &Args, section: &Section, name: &str) -> bool {
+    let (entry, existed) = cx.home.named_mut(section.list, section.key, name);
+    for field in section.fields {
+        match args.text(field) {
+            Some("") => drop(entry.entry(section.key).remove(field)),
+            Some(value) => entry.entry(section.key).set(*field, value),
             None => {}
         }
     }
-    was_there
+    existed
 }
 
 /// Embeds the certificate and key files of a user or cluster in the kubeconfig.
@@ -169,6 +199,7 @@ fn embed(cx: &mut Cx<'_>, list: &str, key: &str, name: &str) -> Result<()> {
                 "could not read {field} data from {path}: no such file or directory"
             ));
         };
+
         let entry = cx.home.named_mut(list, key, name).0.entry(key);
         entry.remove(field);
         entry.set(format!("{field}-data"), encoded(&text));
@@ -180,12 +211,14 @@ fn contexts(cx: &Cx<'_>, args: &Args, names: &[String]) -> Result<String> {
     if let Some(name) = names.iter().find(|name| cx.home.named("contexts", name).is_none()) {
         return fail(format!("context {name} not found"));
     }
+
     let wanted =
         |entry: &&Json| names.is_empty() || names.iter().any(|name| name == entry.text("name"));
     let entries = cx.home.config.list("contexts").iter().filter(wanted);
     if args.text("output") == Some("name") {
         return Ok(entries.map(|entry| format!("{}\n", entry.text("name"))).collect());
     }
+
     let mut text = String::new();
     if !args.is("no-headers") {
         text.push_str("CURRENT\tNAME\tCLUSTER\tAUTHINFO\tNAMESPACE\n");
@@ -209,17 +242,17 @@ fn view(cx: &Cx<'_>, args: &Args) -> Result<String> {
             ("clusters", context.text("context.cluster")),
             ("users", context.text("context.user")),
         ] {
-            let entries = config.entry(list).as_array_mut();
-            entries
-                .into_iter()
-                .for_each(|entries| entries.retain(|entry| entry.text("name") == name));
+            if let Some(entries) = config.entry(list).as_array_mut() {
+                entries.retain(|entry| entry.text("name") == name);
+            }
         }
     }
+
     match Format::of(args)? {
         Format::Json => Ok(document(&config, false)),
         Format::JsonPath(template) => match template.print(&config) {
             Ok(text) => Ok(text),
-            Err(why) => fail(format!("error executing jsonpath: {why}")),
+            Err(error) => fail(format!("error executing jsonpath: {error}")),
         },
         Format::GoTemplate(template) => templated(&template, &config),
         _ => Ok(document(&config, true)),
@@ -239,6 +272,7 @@ fn rename(cx: &mut Cx<'_>, names: &[String]) -> Result<String> {
             "cannot rename the context \"{old}\", the context \"{new}\" already exists in {file}"
         ));
     }
+
     cx.home.named_mut("contexts", "context", old).0.set("name", new.as_str());
     if cx.home.context() == old {
         cx.home.config.set("current-context", new.as_str());
@@ -247,42 +281,44 @@ fn rename(cx: &mut Cx<'_>, names: &[String]) -> Result<String> {
 }
 
 /// Implements `config set` and `config unset` for a path such as `contexts.NAME.namespace`.
-fn property(cx: &mut Cx<'_>, args: &Args, sub: &str, names: &[String]) -> Result<String> {
+fn property(cx: &mut Cx<'_>, args: &Args, subcommand: &str, names: &[String]) -> Result<String> {
     let (path, value) = match names {
-        [path, value] if sub == "set" => (path, Some(value)),
-        [path] if sub == "unset" => (path, None),
+        [path, value] if subcommand == "set" => (path, Some(value)),
+        [path] if subcommand == "unset" => (path, None),
         _ => return fail("Unexpected args: a property, and a value to set"),
     };
-    let (first, rest) = path.split_once('.').unwrap_or((path, ""));
-    let key = match first {
+
+    let (section, rest) = path.split_once('.').unwrap_or((path, ""));
+    let key = match section {
         "contexts" => "context",
         "users" => "user",
         "clusters" => "cluster",
         _ if rest.is_empty() => {
-            cx.home.config.set(first, value.map_or("", String::as_str));
-            return Ok(format!("Property \"{path}\" {sub}.\n"));
+            cx.home.config.set(section, value.map_or("", String::as_str));
+            return Ok(format!("Property \"{path}\" {subcommand}.\n"));
         }
-        _ => return fail(format!("unable to parse path \"{path}\" at \"{first}\"")),
+        _ => return fail(format!("unable to parse path \"{path}\" at \"{section}\"")),
     };
+
     // An entry's name may contain dots, but the field after it can't.
-    let (name, field) = match (cx.home.named(first, rest), rest.rsplit_once('.')) {
+    let (name, field) = match (cx.home.named(section, rest), rest.rsplit_once('.')) {
         (None, Some((name, field))) => (name, field),
         _ => (rest, ""),
     };
+
     match (value, field) {
         (Some(value), field) if !field.is_empty() => {
             let is_raw = args.is("set-raw-bytes") && field.ends_with("-data");
             let value = if is_raw { encoded(value) } else { value.as_str().into() };
-            put(cx.home.named_mut(first, key, name).0, &format!("{key}.{field}"), value);
+            put(cx.home.named_mut(section, key, name).0, &format!("{key}.{field}"), value);
         }
         (None, "") => {
-            let entries = cx.home.config.entry(first).as_array_mut();
-            entries
-                .into_iter()
-                .for_each(|entries| entries.retain(|entry| entry.text("name") != name));
+            if let Some(entries) = cx.home.config.entry(section).as_array_mut() {
+                entries.retain(|entry| entry.text("name") != name);
+            }
         }
-        (None, field) => drop(cx.home.named_mut(first, key, name).0.entry(key).remove(field)),
+        (None, field) => drop(cx.home.named_mut(section, key, name).0.entry(key).remove(field)),
         _ => return fail(format!("unable to set \"{path}\" as a whole")),
     }
-    Ok(format!("Property \"{path}\" {sub}.\n"))
+    Ok(format!("Property \"{path}\" {subcommand}.\n"))
 }

@@ -25,42 +25,71 @@ pub(crate) const COMMAND: Command = Command {
 const FLAGS: &[Flag] = &[text("container").short('c'), switch("no-preserve"), text("retries")];
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
-    let [from, to] = args.words.as_slice() else {
+    let [source, destination] = args.words.as_slice() else {
         return fail("source and destination are required");
     };
-    match (remote(from)?, remote(to)?) {
-        (Some(_), Some(_)) => fail("one of src or dest must be a local file specification"),
-        (None, None) => fail("one of src or dest must be a remote file specification"),
-        (None, Some((pod, path))) => {
-            let files = local(cx, from);
-            if files.is_empty() {
-                return fail(format!("{from} doesn't exist in local filesystem"));
-            }
-            let name = from.trim_end_matches('/').rsplit('/').next().unwrap_or(from).to_string();
-            let to = place(cx, args, pod)?;
-            let ask = ["test", "-d", path].map(String::from);
-            let stream = Stream::open(cx, &to, &ask)?;
-            let what = Phase::Probing { to: Box::new(to), files, name, path: path.into() };
-            Ok(Outcome::Follow(Box::new(Copying { stream, what })))
-        }
-        (Some((pod, path)), None) => {
-            let place = place(cx, args, pod)?;
-            let command = ["tar", "cf", "-", path].map(String::from);
-            let mut stream = Stream::open(cx, &place, &command)?;
-            stream.kept = Some(Vec::new());
-            let prefix = join("/", path).trim_start_matches('/').to_string();
-            let (namespace, pod) = pod.split_once('/').unwrap_or(("", pod));
-            let advice = format!(
-                " (consider using \"kubectl exec -n {namespace:?} {pod:?} -- tar cf - {path:?} | tar xf -\")"
-            );
-            let what = Phase::Downloading { prefix, file: to.clone(), advice };
-            Ok(Outcome::Follow(Box::new(Copying { stream, what })))
-        }
+
+    let copying = match (remote(source)?, remote(destination)?) {
+        (Some(_), Some(_)) => return fail("one of src or dest must be a local file specification"),
+        (None, None) => return fail("one of src or dest must be a remote file specification"),
+        (None, Some(destination)) => start_upload(cx, args, source, destination)?,
+        (Some(source), None) => start_download(cx, args, source, destination)?,
+    };
+    Ok(Outcome::Follow(Box::new(copying)))
+}
+
+/// Reads the local files, and asks the container whether the destination is a directory.
+fn start_upload(
+    cx: &mut Cx<'_>,
+    args: &Args,
+    source: &str,
+    destination: RemotePath<'_>,
+) -> Result<Copying> {
+    let RemotePath { pod, path } = destination;
+    let files = local(cx, source);
+    if files.is_empty() {
+        return fail(format!("{source} doesn't exist in local filesystem"));
     }
+    let name = source.trim_end_matches('/').rsplit('/').next().unwrap_or(source).to_string();
+
+    let target = stream_target(cx, args, pod)?;
+    let command = ["test", "-d", path].map(String::from);
+    let stream = Stream::open(cx, &target, &command)?;
+    let phase = Phase::Probing { to: Box::new(target), files, name, path: path.into() };
+    Ok(Copying { stream, phase })
+}
+
+/// Starts `tar` in the container, and keeps its output to unpack it.
+fn start_download(
+    cx: &mut Cx<'_>,
+    args: &Args,
+    source: RemotePath<'_>,
+    destination: &str,
+) -> Result<Copying> {
+    let RemotePath { pod, path } = source;
+    let target = stream_target(cx, args, pod)?;
+    let command = ["tar", "cf", "-", path].map(String::from);
+    let mut stream = Stream::open(cx, &target, &command)?;
+    stream.kept = Some(Vec::new());
+
+    let prefix = join("/", path).trim_start_matches('/').to_string();
+    let (namespace, pod) = pod.split_once('/').unwrap_or(("", pod));
+    let advice = format!(
+        " (consider using \"kubectl exec -n {namespace:?} {pod:?} -- tar cf - {path:?} | tar xf -\")"
+    );
+    let phase = Phase::Downloading { prefix, file: destination.into(), advice };
+    Ok(Copying { stream, phase })
+}
+
+/// A path in a container.
+struct RemotePath<'a> {
+    /// `POD` or `NAMESPACE/POD`.
+    pod: &'a str,
+    path: &'a str,
 }
 
 /// Splits a `POD:PATH` argument. Returns `None` for a local path.
-fn remote(word: &str) -> Result<Option<(&str, &str)>> {
+fn remote(word: &str) -> Result<Option<RemotePath<'_>>> {
     let Some((pod, path)) = word.split_once(':') else { return Ok(None) };
     if path.is_empty() {
         return fail("filepath can not be empty");
@@ -68,7 +97,7 @@ fn remote(word: &str) -> Result<Option<(&str, &str)>> {
     if pod.is_empty() || pod.split('/').count() > 2 {
         return fail("filespec must match the canonical format: [[namespace/]pod:]file/path");
     }
-    Ok(Some((pod, path)))
+    Ok(Some(RemotePath { pod, path }))
 }
 
 /// Collects the files, symlinks and empty directories under a local path, named relative to it.
@@ -78,17 +107,18 @@ fn local(cx: &mut Cx<'_>, path: &str) -> Vec<Member> {
     if names.is_empty() {
         return vec![Member { name: String::new(), node }];
     }
-    let mut found = Vec::new();
+
+    let mut members = Vec::new();
     for name in names {
-        let inner = local(cx, &format!("{}/{name}", path.trim_end_matches('/'))).into_iter();
-        found.extend(
-            inner.map(|member| Member { name: format!("/{name}{}", member.name), ..member }),
+        let children = local(cx, &format!("{}/{name}", path.trim_end_matches('/'))).into_iter();
+        members.extend(
+            children.map(|member| Member { name: format!("/{name}{}", member.name), ..member }),
         );
     }
-    found
+    members
 }
 
-fn place(cx: &mut Cx<'_>, args: &Args, pod: &str) -> Result<StreamTarget> {
+fn stream_target(cx: &mut Cx<'_>, args: &Args, pod: &str) -> Result<StreamTarget> {
     let pod = match pod.split_once('/') {
         Some((namespace, pod)) => {
             cx.place.namespace = namespace.into();
@@ -97,9 +127,11 @@ fn place(cx: &mut Cx<'_>, args: &Args, pod: &str) -> Result<StreamTarget> {
         None => pod,
     };
     let pod = exec::pod(cx, pod)?;
+
     // For this command, an unknown container is reported as a server error.
     let container = logs::chosen(cx, &pod, args.text("container"), false)
         .map_err(|failure| Failure::status(400, "BadRequest", &failure.message()))?;
+
     let text = |path: &str| pod.text(path).to_string();
     Ok(StreamTarget {
         namespace: text("metadata.namespace"),
@@ -125,13 +157,13 @@ enum Phase {
 #[derive(Clone, Debug)]
 struct Copying {
     stream: Stream,
-    what: Phase,
+    phase: Phase,
 }
 
 impl Follow for Copying {
     fn step(&mut self, cx: &mut Cx<'_>) -> Result<Pause> {
         let step = self.stream.step(cx);
-        if let Phase::Probing { to, files, name, path } = &self.what {
+        if let Phase::Probing { to, files, name, path } = &self.phase {
             let path = match step {
                 Ok(None) => return Ok(Pause::Events),
                 Ok(Some(0)) => format!("{}/{name}", path.trim_end_matches('/')),
@@ -139,10 +171,11 @@ impl Follow for Copying {
                 _ => path.trim_end_matches('/').to_string(),
             };
             self.stream = upload(cx, to, files, &path)?;
-            self.what = Phase::Uploading;
+            self.phase = Phase::Uploading;
             return Ok(Pause::Events);
         }
-        match (step?, &self.what) {
+
+        match (step?, &self.phase) {
             (None, _) => Ok(Pause::Events),
             (Some(0), Phase::Downloading { prefix, file, advice }) => {
                 let archive = self.stream.kept.take().unwrap_or_default();
@@ -174,6 +207,7 @@ fn upload(cx: &mut Cx<'_>, to: &StreamTarget, files: &[Member], path: &str) -> R
         Member { name: format!("{name}{rest}"), node }
     };
     let members: Vec<Member> = files.iter().map(member).collect();
+
     let mut command = vec!["tar", "-xmf", "-"];
     match folder {
         "" if path.starts_with('/') => command.extend(["-C", "/"]),
@@ -198,14 +232,16 @@ fn unpack(cx: &mut Cx<'_>, archive: &[u8], prefix: &str, to: &str, mut advice: &
         if let Some((folder, _)) = path.rsplit_once('/') {
             cx.server.make_folder(folder);
         }
+
         match &node.kind {
             Kind::File(text, _) => {
-                if let Err(why) = cx.server.write(&path, text) {
-                    return fail(format!("open {path}: {}", why.to_lowercase()));
+                if let Err(error) = cx.server.write(&path, text) {
+                    return fail(format!("open {path}: {}", error.to_lowercase()));
                 }
             }
             Kind::Link(target) => {
-                let (target, advice) = (target.as_str(), std::mem::take(&mut advice));
+                let target = target.as_str();
+                let advice = std::mem::take(&mut advice);
                 cx.eprint(&format!("warning: skipping symlink: {path:?} -> {target:?}{advice}\n"));
             }
             Kind::Dir => cx.server.make_folder(&path),

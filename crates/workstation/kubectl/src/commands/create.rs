@@ -101,102 +101,119 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if args.has_files() || args.words.is_empty() {
         return from_files(cx, args);
     }
+
     let dry_run = DryRun::of(args)?;
     let format = Format::of(args)?;
-    let what = args.words[0].as_str();
-    let name = |at: usize| match args.words.get(at..) {
-        Some([name]) => Ok(name.as_str()),
-        Some(names) => fail(format!(
-            "exactly one NAME is required, got {}\nSee 'kubectl create {what} -h' for help and examples",
-            names.len()
-        )),
-        None => fail(format!(
-            "exactly one NAME is required, got 0\nSee 'kubectl create {what} -h' for help and examples"
-        )),
-    };
-    let (mut made, failed) = match what {
-        "namespace" | "ns" => (plain("v1", "Namespace", name(1)?), ""),
+    let generator = args.words[0].as_str();
+    if generator == "token" {
+        return policy::token(cx, args, name_at(args, 1)?);
+    }
+
+    let Generated { mut manifest, error_prefix } = generate(cx, args, generator)?;
+    if args.is("append-hash") {
+        config::append_hash(&mut manifest);
+    }
+
+    let created = submit(cx, args, manifest, dry_run, "kubectl-create");
+    let created = created.map_err(|failure| match error_prefix {
+        "" => failure,
+        prefix => Failure::Plain(format!("{prefix} {}", failure.message())),
+    })?;
+    let text = output::changed(&format, &created, &dry_run.note("created"))?;
+    cx.print(&text);
+    Ok(Outcome::Done)
+}
+
+/// The result of a generator.
+struct Generated {
+    manifest: Json,
+    /// The text in front of the server's error, if any. Each upstream generator has its own.
+    error_prefix: &'static str,
+}
+
+/// Runs the generator that the first argument names.
+fn generate(cx: &mut Cx<'_>, args: &Args, generator: &str) -> Result<Generated> {
+    let name = || name_at(args, 1);
+    let subtype = args.words.get(1).map_or("", String::as_str);
+
+    let (manifest, error_prefix) = match generator {
+        "namespace" | "ns" => (plain("v1", "Namespace", name()?), ""),
         "serviceaccount" | "sa" => {
-            (plain("v1", "ServiceAccount", name(1)?), "failed to create serviceaccount:")
+            (plain("v1", "ServiceAccount", name()?), "failed to create serviceaccount:")
         }
         "deployment" | "deploy" | "dep" => {
-            (workload::deployment(args, name(1)?)?, "failed to create deployment:")
+            (workload::deployment(args, name()?)?, "failed to create deployment:")
         }
-        "job" => (workload::job(cx, args, name(1)?)?, "failed to create job:"),
-        "cronjob" | "cj" => (workload::cron_job(args, name(1)?)?, "failed to create cronjob:"),
+        "job" => (workload::job(cx, args, name()?)?, "failed to create job:"),
+        "cronjob" | "cj" => (workload::cron_job(args, name()?)?, "failed to create cronjob:"),
         "configmap" | "cm" => {
-            (config::config_map(cx, args, name(1)?)?, "failed to create configmap:")
+            (config::config_map(cx, args, name()?)?, "failed to create configmap:")
         }
-        "secret" => {
-            let sub = args.words.get(1).map_or("", String::as_str);
-            (config::secret(cx, args, sub, || name(2))?, "failed to create secret")
-        }
-        "service" | "svc" => {
-            let sub = args.words.get(1).map_or("", String::as_str);
-            service::service(args, sub, || name(2))?
-        }
-        "ingress" | "ing" => (service::ingress(args, name(1)?)?, "failed to create ingress:"),
-        "quota" | "resourcequota" => (policy::quota(args, name(1)?)?, "failed to create quota:"),
+        "secret" => (config::secret(cx, args, subtype)?, "failed to create secret"),
+        "service" | "svc" => return service::service(args, subtype),
+        "ingress" | "ing" => (service::ingress(args, name()?)?, "failed to create ingress:"),
+        "quota" | "resourcequota" => (policy::quota(args, name()?)?, "failed to create quota:"),
         "poddisruptionbudget" | "pdb" => {
-            (policy::disruption_budget(args, name(1)?)?, "failed to create poddisruptionbudgets:")
+            (policy::disruption_budget(args, name()?)?, "failed to create poddisruptionbudgets:")
         }
         "priorityclass" | "pc" => {
-            (policy::priority_class(args, name(1)?)?, "failed to create priorityclass:")
+            (policy::priority_class(args, name()?)?, "failed to create priorityclass:")
         }
-        "role" => (policy::role(cx, args, name(1)?, "Role")?, ""),
-        "clusterrole" => (policy::role(cx, args, name(1)?, "ClusterRole")?, ""),
+        "role" => (policy::role(cx, args, name()?, "Role")?, ""),
+        "clusterrole" => (policy::role(cx, args, name()?, "ClusterRole")?, ""),
         "rolebinding" => {
-            (policy::binding(args, name(1)?, "RoleBinding")?, "failed to create rolebinding:")
+            (policy::binding(args, name()?, "RoleBinding")?, "failed to create rolebinding:")
         }
         "clusterrolebinding" => {
-            let made = policy::binding(args, name(1)?, "ClusterRoleBinding")?;
-            (made, "failed to create clusterrolebinding:")
+            let binding = policy::binding(args, name()?, "ClusterRoleBinding")?;
+            (binding, "failed to create clusterrolebinding:")
         }
-        "token" => return policy::token(cx, args, name(1)?),
-        other => {
+        _ => {
             return fail(format!(
-                "Unexpected args: [{other}{}]\nSee 'kubectl create -h' for help and examples",
-                args.words[1..].iter().map(|w| format!(" {w}")).collect::<String>()
+                "Unexpected args: [{}]\nSee 'kubectl create -h' for help and examples",
+                args.words.join(" ")
             ));
         }
     };
-    if args.is("append-hash") {
-        config::append_hash(&mut made);
+    Ok(Generated { manifest, error_prefix })
+}
+
+/// Returns the NAME argument, which must be the last one and have this index.
+fn name_at(args: &Args, index: usize) -> Result<&str> {
+    match args.words.get(index..).unwrap_or_default() {
+        [name] => Ok(name),
+        names => fail(format!(
+            "exactly one NAME is required, got {}\nSee 'kubectl create {} -h' for help and examples",
+            names.len(),
+            args.words[0]
+        )),
     }
-    let made = submit(cx, args, made, dry_run, "kubectl-create").map_err(|failure| {
-        if failed.is_empty() {
-            failure
-        } else {
-            Failure::Plain(format!("{failed} {}", failure.message()))
-        }
-    })?;
-    let text = output::changed(&format, &made, &dry_run.note("created"))?;
-    cx.print(&text);
-    Ok(Outcome::Done)
 }
 
 /// Creates a generated object in the command's namespace.
 pub(crate) fn submit(
     cx: &mut Cx<'_>,
     args: &Args,
-    mut made: Json,
+    mut manifest: Json,
     dry_run: DryRun,
     manager: &str,
 ) -> Result<Json> {
-    let kind = resource::of_object(made.text("apiVersion"), made.text("kind"));
+    let kind = resource::of_object(manifest.text("apiVersion"), manifest.text("kind"));
     let Some(kind) = kind else { return fail("the generator made an unknown kind") };
-    apply::save_config(args, &mut made);
+
+    apply::save_config(args, &mut manifest);
     let namespace = cx.place.namespace.clone();
     if kind.namespaced && (dry_run != DryRun::Client || args.has("namespace")) {
-        put(&mut made, "metadata.namespace", namespace.as_str());
+        put(&mut manifest, "metadata.namespace", namespace.as_str());
     }
     if dry_run == DryRun::Client {
-        return Ok(output::typed(kind, &made));
+        return Ok(output::typed(kind, &manifest));
     }
+
     let manager = args.text("field-manager").unwrap_or(manager);
     let validation = load::validation(args)?;
     let collection = resource::collection(&kind, &namespace);
-    apply::create(cx, &collection, &made, manager, dry_run, validation)
+    apply::create(cx, &collection, &manifest, manager, dry_run, validation)
 }
 
 /// Builds an object that has only a kind and a name.
@@ -221,13 +238,16 @@ fn from_files(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let format = Format::of(args)?;
     let validation = load::validation(args)?;
     let manager = args.text("field-manager").unwrap_or("kubectl-create");
+
     let (objects, mut failures) = load::load(cx, args)?;
     for loaded in &objects {
-        let mut whole = loaded.object.clone();
-        apply::save_config(args, &mut whole);
-        let made = apply::create(cx, &loaded.collection(), &whole, manager, dry_run, validation);
-        let made = made.and_then(|made| output::changed(&format, &made, &dry_run.note("created")));
-        match made {
+        let mut manifest = loaded.object.clone();
+        apply::save_config(args, &mut manifest);
+        let result =
+            apply::create(cx, &loaded.collection(), &manifest, manager, dry_run, validation);
+        let result =
+            result.and_then(|created| output::changed(&format, &created, &dry_run.note("created")));
+        match result {
             Ok(text) => cx.print(&text),
             Err(failure) => failures.push(failure.when("creating", &loaded.source)),
         }

@@ -60,15 +60,17 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let Some(word) = args.words.first() else {
         return fail("NAME or TYPE/NAME is required for debug");
     };
-    let chosen = args.text("profile").unwrap_or(PROFILE);
-    profile(chosen, false)?;
-    if chosen == "legacy" {
+
+    let profile_name = args.text("profile").unwrap_or(PROFILE);
+    profile(profile_name, false)?;
+    if profile_name == "legacy" {
         cx.eprint(
             "--profile=legacy is deprecated and will be removed in the future. It is recommended to \
              explicitly specify a profile, for example \"--profile=general\".\n",
         );
     }
-    let (namespace, pod, container) = match word.split_once('/') {
+
+    let DebugContainer { namespace, pod, container } = match word.split_once('/') {
         Some((kind, name)) if resource::find(kind).is_some_and(|kind| kind.kind == "Node") => {
             on_node(cx, args, name)?
         }
@@ -77,13 +79,21 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             if args.has("copy-to") { in_copy(cx, args, pod)? } else { in_pod(cx, args, &pod)? }
         }
     };
+
     let input = Input::of(args.is("stdin"), args.stdin.as_ref());
     if !args.on("attach", input != Input::Nothing) {
         return Ok(Outcome::Done);
     }
     let tty = args.is("tty") && input == Input::Terminal;
-    let to = StreamTarget { namespace, pod, container, input, tty };
-    Ok(Outcome::Follow(Box::new(Attached::new(to, false, false))))
+    let target = StreamTarget { namespace, pod, container, input, tty };
+    Ok(Outcome::Follow(Box::new(Attached::new(target, false, false))))
+}
+
+/// Where the debug container runs.
+struct DebugContainer {
+    namespace: String,
+    pod: String,
+    container: String,
 }
 
 /// Returns the debug container's name: the one given, or `debugger-` with five random characters.
@@ -124,10 +134,11 @@ fn profile(name: &str, on_node: bool) -> Result<Option<Json>> {
 }
 
 /// Applies `--profile` and the `--custom` file to a container.
-fn profiled(cx: &mut Cx<'_>, args: &Args, made: &mut Json, on_node: bool) -> Result<()> {
+fn profiled(cx: &mut Cx<'_>, args: &Args, container: &mut Json, on_node: bool) -> Result<()> {
     if let Some(context) = profile(args.text("profile").unwrap_or(PROFILE), on_node)? {
-        made.set("securityContext", context);
+        container.set("securityContext", context);
     }
+
     let Some(path) = args.text("custom") else { return Ok(()) };
     let Some(text) = cx.server.file(path) else {
         return fail(format!(
@@ -138,75 +149,114 @@ fn profiled(cx: &mut Cx<'_>, args: &Args, made: &mut Json, on_node: bool) -> Res
         Some(Ok(document)) => document.value,
         _ => return fail(format!("{path} does not contain a valid container spec")),
     };
+
     for field in ["name", "image", "command", "lifecycle", "volumeDevices"] {
         if custom.has(field) {
             return fail(format!("cannot modify {field} field of the container with --custom"));
         }
     }
-    custom.fields().iter().for_each(|(key, value)| made.set(key.clone(), value.clone()));
+    for (key, value) in custom.fields() {
+        container.set(key.clone(), value.clone());
+    }
     Ok(())
 }
 
 fn container(args: &Args, name: &str) -> Json {
-    let mut made = object([
+    let mut container = object([
         ("image", args.text("image").unwrap_or("").into()),
         ("name", name.into()),
         ("terminationMessagePolicy", "File".into()),
     ]);
-    for (flag, field) in [("stdin", "stdin"), ("tty", "tty")] {
+
+    for flag in ["stdin", "tty"] {
         if args.is(flag) {
-            made.set(field, true);
+            container.set(flag, true);
         }
     }
     // Let the container see the end of piped input, so that the command ends with all output.
     if args.is("stdin") && args.stdin.is_some() {
-        made.set("stdinOnce", true);
+        container.set("stdinOnce", true);
     }
     if let Some(policy) = args.text("image-pull-policy") {
-        made.set("imagePullPolicy", policy);
+        container.set("imagePullPolicy", policy);
     }
+
     let env = args.all("env").into_iter().filter_map(|pair| pair.split_once('='));
     let env: Vec<Json> =
         env.map(|(key, value)| object([("name", key.into()), ("value", value.into())])).collect();
     if !env.is_empty() {
-        made.set("env", Json::Array(env));
+        container.set("env", Json::Array(env));
     }
     if let Some(words) = args.after_dashes.as_ref().filter(|words| !words.is_empty()) {
         let field = if args.is("arguments-only") { "args" } else { "command" };
-        made.set(field, texts(words.iter().map(String::as_str)));
+        container.set(field, texts(words.iter().map(String::as_str)));
     }
-    made
+    container
 }
 
-fn in_pod(cx: &mut Cx<'_>, args: &Args, pod: &Json) -> Result<(String, String, String)> {
-    let (namespace, name) = (pod.text("metadata.namespace"), pod.text("metadata.name"));
+/// Adds an ephemeral container to a running Pod.
+fn in_pod(cx: &mut Cx<'_>, args: &Args, pod: &Json) -> Result<DebugContainer> {
+    let namespace = pod.text("metadata.namespace");
+    let name = pod.text("metadata.name");
     if let Some(target) = args.text("target") {
         cx.eprint(&format!(
             "Targeting container \"{target}\". If you don't see processes from this container it may be \
              because the container runtime doesn't support this feature.\n"
         ));
     }
+
     let debugger = name_of(cx, args);
-    let mut made = container(args, &debugger);
-    profiled(cx, args, &mut made, false)?;
+    let mut ephemeral = container(args, &debugger);
+    profiled(cx, args, &mut ephemeral, false)?;
     if let Some(target) = args.text("target") {
-        made.set("targetContainerName", target);
+        ephemeral.set("targetContainerName", target);
     }
-    let patch = object([("spec", object([("ephemeralContainers", Json::Array(vec![made]))]))]);
+
+    let patch = object([("spec", object([("ephemeralContainers", Json::Array(vec![ephemeral]))]))]);
     let path = resource::path(&resource::known("pods"), namespace, name)? + "/ephemeralcontainers";
     cx.patch(&path, STRATEGIC, &patch)?;
-    Ok((namespace.into(), name.into(), debugger))
+    Ok(DebugContainer { namespace: namespace.into(), pod: name.into(), container: debugger })
 }
 
-fn in_copy(cx: &mut Cx<'_>, args: &Args, pod: Json) -> Result<(String, String, String)> {
+/// Creates a copy of a Pod, with a debug container or other images.
+fn in_copy(cx: &mut Cx<'_>, args: &Args, pod: Json) -> Result<DebugContainer> {
     let name = args.text("copy-to").unwrap_or("");
     let namespace = pod.text("metadata.namespace").to_string();
     let mut copy = plain("v1", "Pod", name);
     for (flag, field) in [("keep-labels", "labels"), ("keep-annotations", "annotations")] {
-        if let Some(kept) = pod.look("metadata").get(field).filter(|_| args.is(flag)) {
-            copy.entry("metadata").set(field, kept.clone());
+        if let Some(value) = pod.look("metadata").get(field).filter(|_| args.is(flag)) {
+            copy.entry("metadata").set(field, value.clone());
         }
     }
+
+    let mut spec = copy_spec(args, &pod);
+    let debugger = add_debugger(cx, args, &mut spec)?;
+    // A copy that only changes images doesn't share its process namespace.
+    if debugger.is_some() || args.has("share-processes") {
+        spec.set("shareProcessNamespace", args.on("share-processes", true));
+    }
+    copy.set("spec", spec);
+
+    let collection = resource::collection(&resource::known("pods"), &namespace);
+    cx.post(&collection, &copy)?;
+    if args.is("replace") {
+        let old = resource::path(&resource::known("pods"), &namespace, pod.text("metadata.name"))?;
+        cx.delete(&old, &Json::object())?;
+    }
+
+    let container = debugger.unwrap_or_else(|| logs::default_container(&copy));
+    Ok(DebugContainer { namespace, pod: name.into(), container })
+}
+
+/// The probes that a copy loses, each with the flag that keeps it.
+const PROBES: [(&str, &str); 3] = [
+    ("keep-liveness", "livenessProbe"),
+    ("keep-readiness", "readinessProbe"),
+    ("keep-startup", "startupProbe"),
+];
+
+/// Copies a Pod's spec, applying `--same-node`, `--set-image` and the `--keep-*` flags.
+fn copy_spec(args: &Args, pod: &Json) -> Json {
     let mut spec = pod.look("spec").clone();
     spec.remove("ephemeralContainers");
     if !args.is("same-node") {
@@ -215,69 +265,60 @@ fn in_copy(cx: &mut Cx<'_>, args: &Args, pod: Json) -> Result<(String, String, S
     if !args.on("keep-init-containers", true) {
         spec.remove("initContainers");
     }
-    let images: Vec<(&str, &str)> = args
-        .text("set-image")
-        .into_iter()
-        .flat_map(|list| list.split(','))
-        .filter_map(|pair| pair.split_once('='))
-        .collect();
-    let mut debugger = args.text("container").map(str::to_string);
-    let containers = spec.entry("containers");
-    for item in containers.as_array_mut().into_iter().flatten() {
-        for (flag, field) in [
-            ("keep-liveness", "livenessProbe"),
-            ("keep-readiness", "readinessProbe"),
-            ("keep-startup", "startupProbe"),
-        ] {
+
+    let images = args.text("set-image").unwrap_or("").split(',');
+    let images: Vec<(&str, &str)> = images.filter_map(|pair| pair.split_once('=')).collect();
+    for container in spec.entry("containers").as_array_mut().into_iter().flatten() {
+        for (flag, field) in PROBES {
             if !args.is(flag) {
-                item.remove(field);
+                container.remove(field);
             }
         }
-        let item_name = item.text("name").to_string();
-        if let Some((_, image)) = images.iter().find(|(name, _)| *name == item_name || *name == "*")
-        {
-            item.set("image", *image);
-        }
-        if debugger.as_deref() == Some(item_name.as_str()) {
-            let mut changed = container(args, &item_name);
-            profiled(cx, args, &mut changed, false)?;
-            let changed = changed.fields().iter().filter(|(_, value)| value.as_str() != Some(""));
-            changed.for_each(|(key, value)| item.set(key.clone(), value.clone()));
+
+        let name = container.text("name");
+        if let Some((_, image)) = images.iter().find(|(key, _)| *key == name || *key == "*") {
+            container.set("image", *image);
         }
     }
-    let has = |name: &str| spec.list("containers").iter().any(|item| item.text("name") == name);
-    if args.has("image") && !debugger.as_deref().is_some_and(has) {
-        let new = name_of(cx, args);
-        let mut made = container(args, &new);
-        profiled(cx, args, &mut made, false)?;
-        spec.entry("containers")
-            .as_array_mut()
-            .into_iter()
-            .for_each(|items| items.push(made.clone()));
-        debugger = Some(new);
-    }
-    // A copy that only changes images doesn't share its process namespace.
-    if debugger.is_some() || args.has("share-processes") {
-        spec.set("shareProcessNamespace", args.on("share-processes", true));
-    }
-    copy.set("spec", spec);
-    let collection = resource::collection(&resource::known("pods"), &namespace);
-    cx.post(&collection, &copy)?;
-    if args.is("replace") {
-        let old = resource::path(&resource::known("pods"), &namespace, pod.text("metadata.name"))?;
-        cx.delete(&old, &Json::object())?;
-    }
-    let debugger = debugger.unwrap_or_else(|| logs::default_container(&copy));
-    Ok((namespace, name.into(), debugger))
+    spec
 }
 
-fn on_node(cx: &mut Cx<'_>, args: &Args, node: &str) -> Result<(String, String, String)> {
+/// Turns the container that `-c` names into the debug container, or adds one for `--image`.
+/// Returns its name, unless neither flag is set.
+fn add_debugger(cx: &mut Cx<'_>, args: &Args, spec: &mut Json) -> Result<Option<String>> {
+    let requested = args.text("container");
+    let mut containers = spec.entry("containers").as_array_mut().into_iter().flatten();
+    if let Some(existing) = containers.find(|container| Some(container.text("name")) == requested) {
+        let mut changes = container(args, existing.text("name"));
+        profiled(cx, args, &mut changes, false)?;
+
+        // Without `--image`, the image is empty and the container keeps its own.
+        for (key, value) in changes.fields().iter().filter(|(_, value)| value.as_str() != Some(""))
+        {
+            existing.set(key.clone(), value.clone());
+        }
+    } else if args.has("image") {
+        let name = name_of(cx, args);
+        let mut debugger = container(args, &name);
+        profiled(cx, args, &mut debugger, false)?;
+        if let Some(containers) = spec.entry("containers").as_array_mut() {
+            containers.push(debugger);
+        }
+        return Ok(Some(name));
+    }
+    Ok(requested.map(str::to_string))
+}
+
+/// Creates a Pod in a node's host namespaces, with the node's root filesystem at `/host`.
+fn on_node(cx: &mut Cx<'_>, args: &Args, node: &str) -> Result<DebugContainer> {
     cx.object(&resource::known("nodes"), "", node)?;
+
     let debugger = args.text("container").unwrap_or("debugger");
-    let mut made = container(args, debugger);
-    profiled(cx, args, &mut made, true)?;
+    let mut debug_container = container(args, debugger);
+    profiled(cx, args, &mut debug_container, true)?;
     let mount = object([("mountPath", "/host".into()), ("name", "host-root".into())]);
-    made.set("volumeMounts", Json::Array(vec![mount]));
+    debug_container.set("volumeMounts", Json::Array(vec![mount]));
+
     let mut pod = plain("v1", "Pod", "");
     pod.entry("metadata").remove("name");
     put(&mut pod, "metadata.generateName", format!("node-debugger-{node}-"));
@@ -289,7 +330,7 @@ fn on_node(cx: &mut Cx<'_>, args: &Args, node: &str) -> Result<(String, String, 
     let volume =
         object([("hostPath", object([("path", "/".into())])), ("name", "host-root".into())]);
     let spec = object([
-        ("containers", Json::Array(vec![made])),
+        ("containers", Json::Array(vec![debug_container])),
         ("hostIPC", true.into()),
         ("hostNetwork", true.into()),
         ("hostPID", true.into()),
@@ -299,13 +340,14 @@ fn on_node(cx: &mut Cx<'_>, args: &Args, node: &str) -> Result<(String, String, 
         ("volumes", Json::Array(vec![volume])),
     ]);
     pod.set("spec", spec);
+
     let namespace = cx.place.namespace.to_string();
-    let made = cx.post(&resource::collection(&resource::known("pods"), &namespace), &pod)?;
-    let name = made.text("metadata.name").to_string();
+    let created = cx.post(&resource::collection(&resource::known("pods"), &namespace), &pod)?;
+    let name = created.text("metadata.name").to_string();
     if !args.is("quiet") {
         cx.print(&format!(
             "Creating debugging pod {name} with container {debugger} on node {node}.\n"
         ));
     }
-    Ok((namespace, name, debugger.into()))
+    Ok(DebugContainer { namespace, pod: name, container: debugger.into() })
 }

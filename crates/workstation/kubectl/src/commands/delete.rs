@@ -55,14 +55,18 @@ struct DeleteTarget {
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let dry_run = DryRun::of(args)?;
-    let (doomed, mut failures) = doomed(cx, args)?;
-    if doomed.is_empty() && failures.is_empty() {
+    let (targets, mut failures) = targets(cx, args)?;
+    if targets.is_empty() && failures.is_empty() {
         if !args.is("ignore-not-found") {
             cx.print("No resources found\n");
         }
         return Ok(Outcome::Done);
     }
-    let options = options(args)?;
+
+    let mut options = options(args)?;
+    if dry_run == DryRun::Server {
+        options.set("dryRun", Json::Array(vec!["All".into()]));
+    }
     let is_forced = args.is("force") && options.int("gracePeriodSeconds") == 0;
     if is_forced {
         cx.warn(
@@ -70,34 +74,33 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
              terminated. The resource may continue to run on the cluster indefinitely.",
         );
     }
+
     let mut waiting = Vec::new();
-    for mut item in doomed {
-        let mut options = options.clone();
-        if dry_run == DryRun::Server {
-            options.set("dryRun", Json::Array(vec!["All".into()]));
-        }
+    for mut target in targets {
         let answer = if dry_run == DryRun::Client {
-            cx.object(&item.kind, &item.namespace, &item.name)
+            cx.object(&target.kind, &target.namespace, &target.name)
         } else {
-            resource::path(&item.kind, &item.namespace, &item.name)
+            resource::path(&target.kind, &target.namespace, &target.name)
                 .and_then(|path| cx.delete(&path, &options))
         };
         match answer {
             Ok(answer) => {
-                item.uid = match answer.text("metadata.uid") {
+                target.uid = match answer.text("metadata.uid") {
                     "" => answer.text("details.uid").to_string(),
                     uid => uid.to_string(),
                 };
-                cx.print(&said(&item, is_forced, dry_run, args.text("output") == Some("name")));
-                waiting.push(item);
+                let name_only = args.text("output") == Some("name");
+                cx.print(&result_line(&target, is_forced, dry_run, name_only));
+                waiting.push(target);
             }
             Err(failure) if failure.is_not_found() && ignores_missing(args) => {}
-            Err(failure) => failures.push(match &item.source {
+            Err(failure) => failures.push(match &target.source {
                 Some(source) => failure.when("deleting", source),
                 None => failure,
             }),
         }
     }
+
     let waits = args.on("wait", true) && dry_run == DryRun::No;
     if !waits || waiting.is_empty() {
         return get::end(cx, failures);
@@ -117,18 +120,19 @@ pub(super) const NO_RESOURCES_GIVEN: &str = "You must provide one or more resour
     Example resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   \
     '<resource> <name>'\n   '<resource>'";
 
-fn doomed(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<DeleteTarget>, Vec<Failure>)> {
+fn targets(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<DeleteTarget>, Vec<Failure>)> {
     if args.has_files() {
         let (loaded, failures) = load::load(cx, args)?;
-        let doomed = loaded.into_iter().map(|l| DeleteTarget {
-            kind: l.kind,
-            namespace: l.namespace,
-            name: l.name,
+        let targets = loaded.into_iter().map(|manifest| DeleteTarget {
+            kind: manifest.kind,
+            namespace: manifest.namespace,
+            name: manifest.name,
             uid: String::new(),
-            source: Some(l.source),
+            source: Some(manifest.source),
         });
-        return Ok((doomed.collect(), failures));
+        return Ok((targets.collect(), failures));
     }
+
     if args.words.is_empty() {
         return fail(NO_RESOURCES_GIVEN);
     }
@@ -137,17 +141,18 @@ fn doomed(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<DeleteTarget>, Vec<Failur
     let is_set = |flag| args.text(flag).is_some_and(|selector| !selector.is_empty());
     let selects = args.is("all") || is_set("selector") || is_set("field-selector");
     let targets = resource::targets(cx, &args.words)?;
-    if selects && targets.iter().any(|t| t.name.is_some()) {
+    if selects && targets.iter().any(|target| target.name.is_some()) {
         return fail("name cannot be provided when a selector is specified");
     }
-    let mut doomed = Vec::new();
+
+    let mut objects = Vec::new();
     for target in targets {
         let scope = |namespace: &str| match target.kind.namespaced {
             true => namespace.to_string(),
             false => String::new(),
         };
         if let Some(name) = &target.name {
-            doomed.push(DeleteTarget {
+            objects.push(DeleteTarget {
                 kind: target.kind,
                 namespace: scope(&cx.place.namespace),
                 name: name.to_string(),
@@ -156,6 +161,7 @@ fn doomed(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<DeleteTarget>, Vec<Failur
             });
             continue;
         }
+
         if !selects {
             return fail("resource(s) were provided, but no name was specified");
         }
@@ -166,11 +172,16 @@ fn doomed(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<DeleteTarget>, Vec<Failur
             ("fieldSelector", args.text("field-selector").unwrap_or("")),
         ];
         for (namespace, name) in cx.names(&target.kind, &namespace, &query)? {
-            let (uid, source) = (String::new(), None);
-            doomed.push(DeleteTarget { kind: target.kind, namespace, name, uid, source });
+            objects.push(DeleteTarget {
+                kind: target.kind,
+                namespace,
+                name,
+                uid: String::new(),
+                source: None,
+            });
         }
     }
-    Ok((doomed, Vec::new()))
+    Ok((objects, Vec::new()))
 }
 
 /// Returns the propagation policy for `--cascade`.
@@ -203,6 +214,7 @@ fn options(args: &Args) -> Result<Json> {
     if args.is("force") && grace.is_none() {
         grace = Some(0);
     }
+
     let mut options = object([("propagationPolicy", policy.into())]);
     if let Some(seconds) = grace {
         options.set("gracePeriodSeconds", seconds);
@@ -210,19 +222,19 @@ fn options(args: &Args) -> Result<Json> {
     Ok(options)
 }
 
-fn said(item: &DeleteTarget, is_forced: bool, dry_run: DryRun, name_only: bool) -> String {
+fn result_line(target: &DeleteTarget, is_forced: bool, dry_run: DryRun, name_only: bool) -> String {
     if name_only {
-        return format!("{}\n", item.kind.named(&item.name));
+        return format!("{}\n", target.kind.named(&target.name));
     }
     let verb = if is_forced { "force deleted" } else { "deleted" };
-    format!("{}\n", dry_run.note(&deleted(item.kind, &item.namespace, &item.name, verb)))
+    format!("{}\n", dry_run.note(&deleted(target.kind, &target.namespace, &target.name, verb)))
 }
 
 /// Formats a result such as `pod "web" deleted from default namespace`.
 pub(super) fn deleted(kind: Kind, namespace: &str, name: &str, verb: &str) -> String {
-    let place =
+    let origin =
         if namespace.is_empty() { String::new() } else { format!(" from {namespace} namespace") };
-    format!("{} \"{name}\" {verb}{place}", kind.word())
+    format!("{} \"{name}\" {verb}{origin}", kind.word())
 }
 
 const POLL_INTERVAL: Duration = Duration::millis(500);
@@ -237,13 +249,15 @@ struct Waiting {
 
 impl Follow for Waiting {
     fn step(&mut self, cx: &mut Cx<'_>) -> Result<Pause> {
-        while let Some(item) = self.left.last() {
-            match cx.object(&item.kind, &item.namespace, &item.name) {
-                Ok(found) if item.uid.is_empty() || found.text("metadata.uid") == item.uid => {
+        while let Some(target) = self.left.last() {
+            match cx.object(&target.kind, &target.namespace, &target.name) {
+                Ok(object)
+                    if target.uid.is_empty() || object.text("metadata.uid") == target.uid =>
+                {
                     if self.deadline.is_some_and(|deadline| cx.now >= deadline) {
                         return fail(format!(
                             "timed out waiting for the condition on {}/{}",
-                            item.kind.plural, item.name
+                            target.kind.plural, target.name
                         ));
                     }
                     return Ok(Pause::Until(cx.now + POLL_INTERVAL));
@@ -254,6 +268,7 @@ impl Follow for Waiting {
             }
             self.left.pop();
         }
+
         get::end(cx, std::mem::take(&mut self.failures))?;
         Ok(Pause::Over)
     }

@@ -34,26 +34,30 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     } else {
         resource::targets(cx, &args.words)?
     };
-    let (mut found, mut failures) = (Vec::new(), Vec::new());
+
+    let mut found = Vec::new();
+    let mut failures = Vec::new();
     for target in &targets {
         match of_target(cx, args, target) {
-            Ok(objects) => found.extend(objects.into_iter().map(|o| (target.kind, o))),
+            Ok(objects) => found.extend(objects.into_iter().map(|object| (target.kind, object))),
             Err(failure) => failures.push(failure),
         }
     }
-    let events = args.on("show-events", found.len() == 1);
+
+    let show_events = args.on("show-events", found.len() == 1);
     for (i, (kind, object)) in found.iter().enumerate() {
         if i > 0 {
             cx.print("\n\n");
         }
-        let text = describe::of(cx, *kind, object, events)?;
+        let text = describe::of(cx, *kind, object, show_events)?;
         cx.print(&text);
         if cx.out.is_full() {
             break;
         }
     }
+
     if found.is_empty() && failures.is_empty() {
-        let namespaced = targets.iter().any(|t| t.kind.namespaced);
+        let namespaced = targets.iter().any(|target| target.kind.namespaced);
         get::say_empty(cx, namespaced && !args.is("all-namespaces"));
     }
     get::end(cx, failures)
@@ -70,14 +74,16 @@ fn of_target(cx: &mut Cx<'_>, args: &Args, target: &Target) -> Result<Vec<api::J
         let selector = args.text("selector").unwrap_or("");
         return cx.list(&target.kind, &namespace, &[("labelSelector", selector)]);
     };
+
     match cx.object(&target.kind, &namespace, name) {
         Ok(object) => Ok(vec![object]),
         Err(failure) if failure.is_not_found() => {
             let names = cx.names(&target.kind, &namespace, &[])?;
-            let begins = |(_, full): &&(String, String)| full.starts_with(name.as_str());
+            let has_prefix =
+                |(_, full_name): &&(String, String)| full_name.starts_with(name.as_str());
             let mut found = Vec::new();
-            for (namespace, full) in names.iter().filter(begins).take(PREFIX_MAX) {
-                found.push(cx.object(&target.kind, namespace, full)?);
+            for (namespace, full_name) in names.iter().filter(has_prefix).take(PREFIX_MAX) {
+                found.push(cx.object(&target.kind, namespace, full_name)?);
             }
             if found.is_empty() { Err(failure) } else { Ok(found) }
         }

@@ -37,10 +37,12 @@ const FLAGS: &[Flag] = &[
     optional("dry-run", "unchanged"),
 ];
 
-const DAEMONS: &str = "cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)";
-const LOCAL: &str =
+const DAEMON_SET_ERROR: &str =
+    "cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)";
+const LOCAL_STORAGE_ERROR: &str =
     "cannot delete Pods with local storage (use --delete-emptydir-data to override)";
-const ALONE: &str = "cannot delete Pods that declare no controller (use --force to override)";
+const UNMANAGED_ERROR: &str =
+    "cannot delete Pods that declare no controller (use --force to override)";
 
 /// A Pod to evict.
 #[derive(Clone, Debug)]
@@ -52,34 +54,52 @@ struct Eviction {
     granted: bool,
 }
 
+/// A node and the Pods that are still on it.
+#[derive(Clone, Debug)]
+struct NodeDrain {
+    node: String,
+    pods: Vec<Eviction>,
+}
+
+/// A node that couldn't be drained.
+#[derive(Clone, Debug)]
+struct FailedDrain {
+    node: String,
+    errors: Vec<String>,
+}
+
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let dry_run = DryRun::of(args)?;
     let nodes = node::nodes(cx, args)?;
     for name in &nodes {
         node::mark(cx, name, true, dry_run)?;
     }
+
     let timeout = args.duration("timeout")?.filter(|span| span.as_micros() > 0);
     let mut queue = Vec::new();
-    for name in nodes {
-        let pods = match pods(cx, args, &name)? {
-            Ok(pods) => pods,
-            Err(errors) => {
-                cx.print(&undrained(&name, &errors));
-                return Err(still_pending(&[(name, errors)]));
-            }
-        };
-        queue.push((name, pods));
+    for node in nodes {
+        let plan = Plan::of(&pods_on(cx, args, &node)?);
+        let errors = plan.errors(args);
+        if !errors.is_empty() {
+            let failed = FailedDrain { node, errors };
+            cx.print(&undrained(&failed));
+            return Err(still_pending(&[failed]));
+        }
+        plan.warn(cx);
+        queue.push(NodeDrain { node, pods: plan.evictions });
     }
+
     if dry_run != DryRun::No {
-        for (name, pods) in &queue {
+        for NodeDrain { node, pods } in &queue {
             for pod in pods {
                 let note = dry_run.note("");
                 cx.print(&format!("evicting pod {}/{}{note}\n", pod.namespace, pod.name));
             }
-            cx.print(&format!("node/{name} {}\n", dry_run.note("drained")));
+            cx.print(&format!("node/{node} {}\n", dry_run.note("drained")));
         }
         return Ok(Outcome::Done);
     }
+
     queue.reverse();
     let mut options = Json::object();
     if let Some(seconds) = args.int("grace-period")?.filter(|seconds| *seconds >= 0) {
@@ -97,69 +117,90 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     })))
 }
 
-/// Returns the Pods to evict from a node, or the reasons that it can't be drained.
-fn pods(
-    cx: &mut Cx<'_>,
-    args: &Args,
-    node: &str,
-) -> Result<std::result::Result<Vec<Eviction>, Vec<String>>> {
+fn pods_on(cx: &mut Cx<'_>, args: &Args, node: &str) -> Result<Vec<Json>> {
     let field = format!("spec.nodeName={node}");
     let selector = args.text("pod-selector").unwrap_or("");
     let query = [("fieldSelector", field.as_str()), ("labelSelector", selector)];
-    let found = cx.list(&resource::known("pods"), "", &query)?;
-    let (mut leaving, mut daemons) = (Vec::new(), Vec::new());
-    let (mut local, mut alone) = (Vec::new(), Vec::new());
-    for pod in &found {
-        let annotations = pod.look("metadata.annotations");
-        if annotations.get("kubernetes.io/config.mirror").is_some() {
-            continue;
+    cx.list(&resource::known("pods"), "", &query)
+}
+
+/// The Pods to evict from a node, and the names of those that need a flag's permission.
+#[derive(Default)]
+struct Plan {
+    evictions: Vec<Eviction>,
+    unmanaged: Vec<String>,
+    /// These stay on the node, because their controller would recreate them there.
+    of_daemon_sets: Vec<String>,
+    with_local_storage: Vec<String>,
+}
+
+impl Plan {
+    fn of(pods: &[Json]) -> Plan {
+        let mut plan = Plan::default();
+        for pod in pods {
+            // A static Pod can't be stopped through the API server.
+            if pod.look("metadata.annotations").get("kubernetes.io/config.mirror").is_some() {
+                continue;
+            }
+            let namespace = pod.text("metadata.namespace");
+            let name = pod.text("metadata.name");
+
+            // A Pod that has finished can always be removed.
+            if !matches!(pod.text("status.phase"), "Succeeded" | "Failed") {
+                let full_name = format!("{namespace}/{name}");
+                let owners = pod.list("metadata.ownerReferences");
+                let controller = owners.iter().find(|owner| owner.is("controller"));
+                if controller.is_some_and(|owner| owner.text("kind") == "DaemonSet") {
+                    plan.of_daemon_sets.push(full_name);
+                    continue;
+                }
+                if pod.list("spec.volumes").iter().any(|volume| volume.has("emptyDir")) {
+                    plan.with_local_storage.push(full_name.clone());
+                }
+                if controller.is_none() {
+                    plan.unmanaged.push(full_name);
+                }
+            }
+
+            plan.evictions.push(Eviction {
+                namespace: namespace.into(),
+                name: name.into(),
+                uid: pod.text("metadata.uid").into(),
+                granted: false,
+            });
         }
-        let full = format!("{}/{}", pod.text("metadata.namespace"), pod.text("metadata.name"));
-        let is_over = matches!(pod.text("status.phase"), "Succeeded" | "Failed");
-        let owners = pod.list("metadata.ownerReferences");
-        let owner = owners.iter().find(|owner| owner.is("controller"));
-        if owner.is_some_and(|owner| owner.text("kind") == "DaemonSet") && !is_over {
-            daemons.push(full);
-            continue;
-        }
-        let is_local = pod.list("spec.volumes").iter().any(|volume| volume.has("emptyDir"));
-        if is_local && !is_over {
-            local.push(full.clone());
-        }
-        if owner.is_none() && !is_over {
-            alone.push(full.clone());
-        }
-        leaving.push(Eviction {
-            namespace: pod.text("metadata.namespace").into(),
-            name: pod.text("metadata.name").into(),
-            uid: pod.text("metadata.uid").into(),
-            granted: false,
-        });
+        plan
     }
-    let allows_local = args.is("delete-emptydir-data") || args.is("delete-local-data");
-    let (mut errors, mut warnings) = (Vec::new(), Vec::new());
-    for (list, allowed, why, warning) in [
-        (alone, args.is("force"), ALONE, "deleting Pods that declare no controller"),
-        (daemons, args.is("ignore-daemonsets"), DAEMONS, "ignoring DaemonSet-managed Pods"),
-        (local, allows_local, LOCAL, ""),
-    ] {
-        if list.is_empty() {
-            continue;
+
+    /// Returns the reasons that the node can't be drained with these flags.
+    fn errors(&self, args: &Args) -> Vec<String> {
+        let mut errors = Vec::new();
+        if !args.is("force") {
+            errors.extend(about_pods(UNMANAGED_ERROR, &self.unmanaged));
         }
-        let list = list.join(", ");
-        match allowed {
-            true if warning.is_empty() => {}
-            true => warnings.push(format!("{warning}: {list}")),
-            false => errors.push(format!("{why}: {list}")),
+        if !args.is("ignore-daemonsets") {
+            errors.extend(about_pods(DAEMON_SET_ERROR, &self.of_daemon_sets));
+        }
+        if !args.is("delete-emptydir-data") && !args.is("delete-local-data") {
+            errors.extend(about_pods(LOCAL_STORAGE_ERROR, &self.with_local_storage));
+        }
+        errors
+    }
+
+    /// Warns about the Pods that `--force` and `--ignore-daemonsets` let pass.
+    fn warn(&self, cx: &mut Cx<'_>) {
+        let mut warnings = Vec::new();
+        warnings.extend(about_pods("deleting Pods that declare no controller", &self.unmanaged));
+        warnings.extend(about_pods("ignoring DaemonSet-managed Pods", &self.of_daemon_sets));
+        if !warnings.is_empty() {
+            cx.warn(&warnings.join("; "));
         }
     }
-    if !errors.is_empty() {
-        return Ok(Err(errors));
-    }
-    if !warnings.is_empty() {
-        cx.warn(&warnings.join("; "));
-    }
-    Ok(Ok(leaving))
+}
+
+/// Appends the names of Pods to a message. Returns `None` if there are none.
+fn about_pods(message: &str, pods: &[String]) -> Option<String> {
+    (!pods.is_empty()).then(|| format!("{message}: {}", pods.join(", ")))
 }
 
 const POLL_INTERVAL: Duration = Duration::secs(1);
@@ -168,7 +209,7 @@ const RETRY: Duration = Duration::secs(5);
 /// Drains nodes one at a time, starting from the end of the list.
 #[derive(Clone, Debug)]
 struct Draining {
-    queue: Vec<(String, Vec<Eviction>)>,
+    queue: Vec<NodeDrain>,
     options: Json,
     deletes: bool,
     timeout: Option<Duration>,
@@ -177,30 +218,32 @@ struct Draining {
     retry_at: Option<Instant>,
     /// The errors for the current node's remaining Pods.
     errors: Vec<String>,
-    /// The nodes that couldn't be drained, with their errors.
-    pending: Vec<(String, Vec<String>)>,
+    /// The nodes that couldn't be drained.
+    pending: Vec<FailedDrain>,
 }
 
 impl Follow for Draining {
     fn step(&mut self, cx: &mut Cx<'_>) -> Result<Pause> {
-        while let Some((node, mut pods)) = self.queue.pop() {
+        while let Some(NodeDrain { node, mut pods }) = self.queue.pop() {
             if self.deadline.is_none() {
                 self.deadline = self.timeout.map(|span| cx.now + span);
             }
             self.evict(cx, &mut pods)?;
-            let left = self.leave(cx, pods)?;
-            if !left.is_empty() {
-                self.queue.push((node, left));
+            let pods = self.remaining(cx, pods)?;
+            if !pods.is_empty() {
+                self.queue.push(NodeDrain { node, pods });
                 return Ok(Pause::Until(cx.now + POLL_INTERVAL));
             }
+
             self.deadline = None;
             self.retry_at = None;
             let errors = std::mem::take(&mut self.errors);
             if errors.is_empty() {
                 cx.print(&format!("node/{node} drained\n"));
             } else {
-                cx.print(&undrained(&node, &errors));
-                self.pending.push((node, errors));
+                let failed = FailedDrain { node, errors };
+                cx.print(&undrained(&failed));
+                self.pending.push(failed);
             }
         }
         if self.pending.is_empty() { Ok(Pause::Over) } else { Err(still_pending(&self.pending)) }
@@ -216,29 +259,29 @@ impl Draining {
         self.deadline.is_some_and(|deadline| now >= deadline)
     }
 
-    fn late(&self) -> String {
+    fn timeout_message(&self) -> String {
         let span = self.timeout.map(crate::text::human::go_duration).unwrap_or_default();
         format!("global timeout reached: {span}")
     }
 
     /// Checks on evicted Pods and returns the Pods that still exist.
-    fn leave(&mut self, cx: &mut Cx<'_>, pods: Vec<Eviction>) -> Result<Vec<Eviction>> {
-        let mut left = Vec::new();
+    fn remaining(&mut self, cx: &mut Cx<'_>, pods: Vec<Eviction>) -> Result<Vec<Eviction>> {
+        let mut remaining = Vec::new();
         for pod in pods {
             if pod.granted && is_gone(cx, &pod)? {
-                let what = if self.deletes { "deleted" } else { "evicted" };
-                cx.print(&format!("pod/{} {what}\n", pod.name));
+                let verb = if self.deletes { "deleted" } else { "evicted" };
+                cx.print(&format!("pod/{} {verb}\n", pod.name));
             } else if pod.granted && self.is_late(cx.now) {
-                let late = self.late();
+                let cause = self.timeout_message();
                 self.errors.push(format!(
-                    "error when waiting for pod \"{}\" in namespace \"{}\" to terminate: {late}",
+                    "error when waiting for pod \"{}\" in namespace \"{}\" to terminate: {cause}",
                     pod.name, pod.namespace
                 ));
             } else {
-                left.push(pod);
+                remaining.push(pod);
             }
         }
-        Ok(left)
+        Ok(remaining)
     }
 
     /// Requests the evictions that haven't been accepted yet. Gives up on Pods once the timeout
@@ -247,19 +290,21 @@ impl Draining {
         if self.retry_at.is_some_and(|at| cx.now < at) {
             return Ok(());
         }
+
         self.retry_at = None;
         let is_late = self.is_late(cx.now);
         for pod in pods.iter_mut().filter(|pod| !pod.granted) {
             cx.print(&format!("evicting pod {}/{}\n", pod.namespace, pod.name));
-            let (name, namespace) = (&pod.name, &pod.namespace);
+            let Eviction { name, namespace, .. } = &*pod;
             if is_late {
-                let late = self.late();
+                let cause = self.timeout_message();
                 self.errors.push(format!(
-                    "error when evicting pods/\"{name}\" -n \"{namespace}\": {late}"
+                    "error when evicting pods/\"{name}\" -n \"{namespace}\": {cause}"
                 ));
                 continue;
             }
-            match self.ask(cx, pod) {
+
+            match self.request_eviction(cx, pod) {
                 Ok(_) => pod.granted = true,
                 Err(failure) if failure.is_not_found() => pod.granted = true,
                 Err(failure) if failure.is("TooManyRequests") => {
@@ -277,17 +322,19 @@ impl Draining {
                 }
             }
         }
+
         if is_late {
             pods.retain(|pod| pod.granted);
         }
         Ok(())
     }
 
-    fn ask(&self, cx: &mut Cx<'_>, pod: &Eviction) -> Result<Json> {
+    fn request_eviction(&self, cx: &mut Cx<'_>, pod: &Eviction) -> Result<Json> {
         let path = resource::path(&resource::known("pods"), &pod.namespace, &pod.name)?;
         if self.deletes {
             return cx.delete(&path, &self.options);
         }
+
         let meta = object([
             ("name", pod.name.as_str().into()),
             ("namespace", pod.namespace.as_str().into()),
@@ -305,33 +352,31 @@ impl Draining {
 }
 
 /// Formats the error for a node that couldn't be drained.
-fn undrained(node: &str, errors: &[String]) -> String {
-    let why = match errors {
+fn undrained(FailedDrain { node, errors }: &FailedDrain) -> String {
+    let cause = aggregate(errors);
+    format!("error: unable to drain node \"{node}\" due to error: {cause}, continuing command...\n")
+}
+
+/// Formats errors as Kubernetes' `Aggregate` does.
+fn aggregate(errors: &[String]) -> String {
+    match errors {
         [error] => error.clone(),
-        many => format!("[{}]", many.join(", ")),
-    };
-    format!("error: unable to drain node \"{node}\" due to error: {why}, continuing command...\n")
+        errors => format!("[{}]", errors.join(", ")),
+    }
 }
 
 /// Builds the final error that lists the nodes still to be drained.
-fn still_pending(pending: &[(String, Vec<String>)]) -> Failure {
+fn still_pending(pending: &[FailedDrain]) -> Failure {
     let mut text = "There are pending nodes to be drained:\n".to_string();
-    for (node, _) in pending {
-        text.push_str(&format!(" {node}\n"));
+    for failed in pending {
+        text.push_str(&format!(" {}\n", failed.node));
     }
-    match pending {
-        [(_, errors)] => text.push_str(&errors.join("\n")),
-        many => {
-            let lines: Vec<String> = many
-                .iter()
-                .map(|(_, errors)| match errors.as_slice() {
-                    [error] => error.clone(),
-                    errors => format!("[{}]", errors.join(", ")),
-                })
-                .collect();
-            text.push_str(&lines.join("\n"));
-        }
-    }
+
+    let lines = match pending {
+        [failed] => failed.errors.clone(),
+        _ => pending.iter().map(|failed| aggregate(&failed.errors)).collect(),
+    };
+    text.push_str(&lines.join("\n"));
     text.push('\n');
     Failure::Raw(text)
 }

@@ -60,9 +60,12 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if !matches!(format, "yaml" | "json") {
         return fail("the flag 'output' must be one of yaml|json");
     }
-    let (mut originals, mut texts) = (Vec::new(), Vec::new());
+
+    let mut originals = Vec::new();
+    let mut texts = Vec::new();
     for target in super::scale::named(cx, args)? {
-        let (kind, name) = (target.kind, target.name.as_deref().unwrap_or_default().to_string());
+        let kind = target.kind;
+        let name = target.name.as_deref().unwrap_or_default().to_string();
         let namespace = cx.place.namespace.to_string();
         let mut object = cx.object(&kind, &namespace, &name)?;
         output::without_managed_fields(&mut object);
@@ -72,6 +75,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if originals.is_empty() {
         return fail("edit cancelled, no objects found");
     }
+
     let mut rng = base::Rng::stream(cx.now.0 as u64, &texts[0]);
     let mut edit = Edit {
         originals,
@@ -93,6 +97,7 @@ impl Follow for Edit {
                 return fail(format!("there was a problem with the editor {:?}", cx.place.editor));
             }
         }
+
         let saved = cx.server.file(&self.file).unwrap_or_default();
         let lines = saved.split_inclusive('\n').skip_while(|line| line.starts_with('#'));
         let edited: String = lines.collect();
@@ -100,6 +105,7 @@ impl Follow for Edit {
         if is_unchanged && self.rounds > 1 || self.rounds > ROUNDS_MAX {
             return self.keep_file(cx, "Edit cancelled, no valid changes were saved.");
         }
+
         if is_unchanged {
             cx.eprint("Edit cancelled, no changes made.\n");
         } else if edited.trim().is_empty() {
@@ -131,7 +137,8 @@ impl Edit {
             text.push_str(if reasons.is_empty() { "" } else { "#\n" });
         }
         let written = cx.server.write(&self.file, &(text + &self.offered));
-        written.map_err(|why| Failure::Plain(format!("open {}: {why}", self.file)))?;
+        written.map_err(|error| Failure::Plain(format!("open {}: {error}", self.file)))?;
+
         self.rounds += 1;
         cx.out.spawn = Some(format!("{} {}", cx.place.editor, self.file));
         Ok(())
@@ -141,36 +148,38 @@ impl Edit {
     fn save(&mut self, cx: &mut Cx<'_>, edited: &str) -> Result<String> {
         let documents = match manifest::parse(edited) {
             Ok(documents) => documents,
-            Err(why) => {
+            Err(error) => {
                 return Ok(format!(
                     "The edited file had a syntax error: {}",
-                    why.in_file(&self.file)
+                    error.in_file(&self.file)
                 ));
             }
         };
+
         let mut reasons = String::new();
         for document in documents {
-            let same = |original: &Loaded| {
+            let is_same_object = |original: &Loaded| {
                 let fields = ["apiVersion", "kind", "metadata.name", "metadata.namespace"];
-                fields.iter().all(|at| original.object.text(at) == document.value.text(at))
+                fields.iter().all(|field| original.object.text(field) == document.value.text(field))
             };
-            let Some(at) = self.originals.iter().position(same) else {
+            let Some(index) = self.originals.iter().position(is_same_object) else {
                 return self.keep_file(cx, "At least one of apiVersion, kind and name was changed");
             };
-            let original = &self.originals[at];
+
+            let original = &self.originals[index];
             let plural = [original.kind.plural, original.kind.group].join(".");
-            let what = format!("{} {:?}", plural.trim_end_matches('.'), original.name);
+            let subject = format!("{} {:?}", plural.trim_end_matches('.'), original.name);
             match self.patch(cx, original, &document.value) {
-                Ok(()) => self.originals[at].object = document.value,
-                Err(why) if why.is("Invalid") || why.is("BadRequest") => {
-                    cx.eprint(&format!("error: {what} is invalid\n"));
-                    reasons += &format!("{what} was not valid:\n{}", causes(&why));
+                Ok(()) => self.originals[index].object = document.value,
+                Err(error) if error.is("Invalid") || error.is("BadRequest") => {
+                    cx.eprint(&format!("error: {subject} is invalid\n"));
+                    reasons += &format!("{subject} was not valid:\n{}", causes(&error));
                 }
-                Err(why) => {
+                Err(error) => {
                     return fail(format!(
-                        "{what} could not be patched: {}\n\
+                        "{subject} could not be patched: {}\n\
                          You can run `kubectl replace -f {}` to try this update again.",
-                        why.message(),
+                        error.message(),
                         self.file
                     ));
                 }
@@ -185,7 +194,7 @@ impl Edit {
             true => patch::merge::diff(&original.object, edited),
             false => {
                 patch::two_way(original.object.clone(), edited.clone(), original.kind.0.schema)
-                    .map_err(|why| Failure::status(400, "BadRequest", &why.to_string()))?
+                    .map_err(|error| Failure::status(400, "BadRequest", &error.to_string()))?
             }
         };
         let name = original.kind.named(&original.name);
@@ -193,6 +202,7 @@ impl Edit {
             cx.print(&format!("{name} skipped\n"));
             return Ok(());
         }
+
         let query = [("fieldManager", self.manager.as_str()), ("fieldValidation", "Strict")];
         let path = resource::with_query(&original.path()?, &query);
         cx.patch(&path, apply::patch_type(original), &patch)?;
@@ -201,9 +211,9 @@ impl Edit {
     }
 
     /// Fails, and says where the user's text is.
-    fn keep_file<T>(&self, cx: &mut Cx<'_>, why: &str) -> Result<T> {
+    fn keep_file<T>(&self, cx: &mut Cx<'_>, message: &str) -> Result<T> {
         cx.eprint(&format!("A copy of your changes has been stored to {:?}\n", self.file));
-        fail(why)
+        fail(message)
     }
 }
 

@@ -37,33 +37,21 @@ const FLAGS: &[Flag] = &[
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let format = Format::of(args)?;
-    let all = args.is("all-namespaces");
-    let namespace = if all { Default::default() } else { cx.place.namespace.clone() };
-    let mut fields = Vec::new();
-    if let Some(word) = args.text("for") {
-        let target = resource::targets(cx, &[word.to_string()])?.remove(0);
-        fields.push(format!("involvedObject.kind={}", target.kind.kind));
-        fields.push(format!("involvedObject.name={}", target.name.unwrap_or_default()));
-    }
-    let fields = fields.join(",");
-    let kind = resource::known("events");
-    let path = resource::collection(&kind, &namespace);
-    let path = resource::with_query(&path, &[("fieldSelector", &fields)]);
+    let all_namespaces = args.is("all-namespaces");
+    let namespace = if all_namespaces { Default::default() } else { cx.place.namespace.clone() };
+    let selector = field_selector(cx, args)?;
+    let path = resource::collection(&resource::known("events"), &namespace);
+    let path = resource::with_query(&path, &[("fieldSelector", &selector)]);
     let list = cx.get(&path)?;
-    let types: Vec<String> = args
-        .text("types")
-        .unwrap_or("")
-        .split(',')
-        .filter(|t| !t.is_empty())
-        .map(str::to_string)
-        .collect();
-    let wanted = |e: &&Json| {
-        types.is_empty() || types.iter().any(|t| t.eq_ignore_ascii_case(e.text("type")))
-    };
-    let mut events: Vec<Json> = list.list("items").iter().filter(wanted).cloned().collect();
+
+    let types = args.text("types").unwrap_or("").split(',');
+    let types: Vec<String> = types.filter(|name| !name.is_empty()).map(str::to_string).collect();
+    let items = list.list("items").iter();
+    let mut events: Vec<Json> = items.filter(|event| has_type(event, &types)).cloned().collect();
     base::sort::by_cached_key(&mut events, |event| {
         human::instant(event.look("lastTimestamp")).or(human::instant(event.look("eventTime")))
     });
+
     if !format.is_table() {
         for event in &mut events {
             event.set("apiVersion", "v1");
@@ -73,33 +61,48 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         return Ok(Outcome::Done);
     }
     if events.is_empty() && !args.is("watch") {
-        let text = match all {
+        let text = match all_namespaces {
             true => "No events found.\n".to_string(),
             false => format!("No events found in {namespace} namespace.\n"),
         };
         cx.print(&text);
         return Ok(Outcome::Done);
     }
+
     let mut text = String::new();
     if !args.is("no-headers") {
-        let first = if all { "NAMESPACE\t" } else { "" };
+        let first = if all_namespaces { "NAMESPACE\t" } else { "" };
         let _ = writeln!(text, "{first}LAST SEEN\tTYPE\tREASON\tOBJECT\tMESSAGE");
     }
     for event in &events {
-        row(cx, event, all, &mut text);
+        row(cx, event, all_namespaces, &mut text);
     }
     let mut tabs = Tabs::get();
     let text = tabs.align(&text);
     cx.print(&text);
+
     if !args.is("watch") {
         return Ok(Outcome::Done);
     }
     let watch = Watch::open(cx, &path, list.text("metadata.resourceVersion"), JSON)?;
-    Ok(Outcome::Follow(Box::new(Watching { watch, tabs, all, types })))
+    Ok(Outcome::Follow(Box::new(Watching { watch, tabs, all_namespaces, types })))
 }
 
-fn row(cx: &Cx<'_>, event: &Json, all: bool, out: &mut String) {
-    if all {
+/// Returns the field selector for `--for`.
+fn field_selector(cx: &mut Cx<'_>, args: &Args) -> Result<String> {
+    let Some(word) = args.text("for") else { return Ok(String::new()) };
+    let target = resource::targets(cx, &[word.to_string()])?.remove(0);
+    let name = target.name.unwrap_or_default();
+    Ok(format!("involvedObject.kind={},involvedObject.name={name}", target.kind.kind))
+}
+
+/// Returns whether an event passes `--types`. An empty list selects every event.
+fn has_type(event: &Json, types: &[String]) -> bool {
+    types.is_empty() || types.iter().any(|name| name.eq_ignore_ascii_case(event.text("type")))
+}
+
+fn row(cx: &Cx<'_>, event: &Json, all_namespaces: bool, out: &mut String) {
+    if all_namespaces {
         let _ = write!(out, "{}\t", event.text("metadata.namespace"));
     }
     let object =
@@ -119,7 +122,7 @@ fn row(cx: &Cx<'_>, event: &Json, all: bool, out: &mut String) {
 struct Watching {
     watch: Watch,
     tabs: Tabs,
-    all: bool,
+    all_namespaces: bool,
     types: Vec<String>,
 }
 
@@ -132,11 +135,11 @@ impl Follow for Watching {
                 "ERROR" => return Err(Failure::Status(Box::new(event.object))),
                 _ => {}
             }
-            let kind = event.object.text("type");
-            if self.types.is_empty() || self.types.iter().any(|t| t.eq_ignore_ascii_case(kind)) {
-                row(cx, &event.object, self.all, &mut text);
+            if has_type(&event.object, &self.types) {
+                row(cx, &event.object, self.all_namespaces, &mut text);
             }
         }
+
         if !text.is_empty() {
             let text = self.tabs.align(&text);
             cx.print(&text);

@@ -52,8 +52,9 @@ fn exec(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if command.is_empty() {
         return fail("you must specify at least one command for the container");
     }
-    let to = to(cx, args, &word, "exec into")?;
-    follow(cx, &to, &command)
+
+    let target = stream_target(cx, args, &word, "exec into")?;
+    follow(cx, &target, &command)
 }
 
 /// Returns the first object of the `-f` manifest as `TYPE/NAME`.
@@ -70,27 +71,29 @@ fn attach(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let Some(word) = args.words.first() else {
         return fail("at least 1 argument is required for attach");
     };
-    let to = to(cx, args, word, "attach")?;
-    if to.tty && to.input == Input::Terminal && !args.is("quiet") {
+
+    let target = stream_target(cx, args, word, "attach")?;
+    if target.tty && target.input == Input::Terminal && !args.is("quiet") {
         cx.eprint("If you don't see a command prompt, try pressing enter.\n");
     }
-    follow(cx, &to, &[])
+    follow(cx, &target, &[])
 }
 
-fn follow(cx: &mut Cx<'_>, to: &StreamTarget, command: &[String]) -> Result<Outcome> {
-    let stream = Stream::open(cx, to, command)?;
+fn follow(cx: &mut Cx<'_>, target: &StreamTarget, command: &[String]) -> Result<Outcome> {
+    let stream = Stream::open(cx, target, command)?;
     Ok(Outcome::Follow(Box::new(Running { stream, executes: !command.is_empty() })))
 }
 
 /// Resolves the Pod and container that the command line refers to.
-fn to(cx: &mut Cx<'_>, args: &Args, word: &str, what: &str) -> Result<StreamTarget> {
+fn stream_target(cx: &mut Cx<'_>, args: &Args, word: &str, action: &str) -> Result<StreamTarget> {
     let pod = pod(cx, word)?;
     let phase = pod.text("status.phase");
     if matches!(phase, "Succeeded" | "Failed") {
         return fail(format!(
-            "cannot {what} a container in a completed pod; current phase is {phase}"
+            "cannot {action} a container in a completed pod; current phase is {phase}"
         ));
     }
+
     // For this command, an unknown container is reported as a server error.
     let container = logs::chosen(cx, &pod, args.text("container"), args.is("quiet"))
         .map_err(|failure| Failure::status(400, "BadRequest", &failure.message()))?;
@@ -102,6 +105,7 @@ fn to(cx: &mut Cx<'_>, args: &Args, word: &str, what: &str) -> Result<StreamTarg
         }
         tty = false;
     }
+
     let text = |path: &str| pod.text(path).to_string();
     Ok(StreamTarget {
         namespace: text("metadata.namespace"),
@@ -118,6 +122,7 @@ pub(super) fn pod(cx: &mut Cx<'_>, word: &str) -> Result<Json> {
     if !word.contains('/') {
         return cx.object(&resource::known("pods"), &namespace, word);
     }
+
     let target: Target = resource::targets(cx, &[word.to_string()])?.remove(0);
     let name = target.name.clone().unwrap_or_default();
     let object = cx.object(&target.kind, &namespace, &name)?;

@@ -14,7 +14,7 @@ use crate::custom;
 use crate::cx::Cx;
 use crate::failure::{Failure, Result, fail};
 use crate::flags::{Args, Flag, switch, text};
-use crate::json_ext::{JsonExt, object};
+use crate::json_ext::JsonExt;
 use crate::resource;
 
 pub(crate) const COMMAND: Command = Command {
@@ -30,7 +30,7 @@ const FLAGS: &[Flag] = &[switch("recursive"), text("api-version"), text("output"
 /// A field's type, from a built-in schema or a CRD.
 #[derive(Clone)]
 enum Type {
-    Own(Ty),
+    BuiltIn(Ty),
     /// An OpenAPI schema from a CRD.
     Custom(Json),
 }
@@ -47,8 +47,8 @@ struct Field {
 /// alone.
 fn text_of(schema: &str, name: &str) -> String {
     let rows = || assets::text("fields.txt").lines().filter_map(|line| line.split_once(": "));
-    let specific = rows().find(|(of, _)| of.split_once('.') == Some((schema, name)));
-    specific.or_else(|| rows().find(|(of, _)| *of == name)).map_or("", |(_, text)| text).into()
+    let specific = rows().find(|(key, _)| key.split_once('.') == Some((schema, name)));
+    specific.or_else(|| rows().find(|(key, _)| *key == name)).map_or("", |(_, text)| text).into()
 }
 
 /// Wraps text to fewer than 80 columns, indented by four spaces.
@@ -72,63 +72,73 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             "You must specify the type of resource to explain. Use \"kubectl api-resources\" for a complete list of supported resources.",
         );
     };
+
     let mut parts = word.split('.');
-    let found = resource::kind_of(cx, parts.next().unwrap_or(""));
-    // Unlike other commands, `explain` prints this error without a prefix.
-    let mut kind = found.map_err(|failure| Failure::Raw(failure.message()))?;
-    if let Some(version) = args.text("api-version") {
-        let Some(found) = custom::of_object(cx, version, kind.kind) else {
-            return fail(format!(
-                "couldn't find resource for \"{version}, Resource={}\"",
-                kind.plural
-            ));
-        };
-        kind = found;
-    }
+    let kind = kind_of(cx, args, parts.next().unwrap_or(""))?;
+
     let mut text = String::new();
     if !kind.group.is_empty() {
         let _ = writeln!(text, "GROUP:      {}", kind.group);
     }
     let _ = writeln!(text, "KIND:       {}\nVERSION:    {}\n", kind.kind, kind.version);
-    let root = match custom::is_custom(kind) {
-        true => Type::Custom(custom::schema(cx, kind)),
-        false => Type::Own(Ty::Struct(kind.schema)),
+
+    let (mut ty, mut description) = if custom::is_custom(kind) {
+        let schema = custom::schema(cx, kind);
+        let description = schema.text("description").to_string();
+        (Type::Custom(schema), description)
+    } else {
+        (Type::BuiltIn(Ty::Struct(kind.schema)), text_of("", kind.kind))
     };
-    let (mut ty, mut last) = (root, None);
-    let mut about = match &ty {
-        Type::Custom(schema) => schema.text("description").into(),
-        Type::Own(_) => text_of("", kind.kind),
-    };
+    let mut field_name = None;
     for name in parts {
-        let found = fields(&ty, last.is_none()).into_iter().find(|field| field.name == name);
+        let found = fields(&ty, field_name.is_none()).into_iter().find(|field| field.name == name);
         let Some(field) = found else {
             cx.print(&text);
             return fail(format!("field \"{name}\" does not exist"));
         };
-        (ty, last, about) = (field.ty, Some(name), field.text);
+        ty = field.ty;
+        description = field.text;
+        field_name = Some(name);
     }
-    if let Some(name) = last {
+
+    if let Some(name) = field_name {
         let _ = writeln!(text, "FIELD: {name} <{}>\n\n", word_of(&ty));
     }
-    let about = if about.is_empty() { "    <empty>".into() } else { wrapped(&about) + "\n    " };
-    let _ = writeln!(text, "DESCRIPTION:\n{about}");
-    let all = fields(&ty, last.is_none());
-    if !all.is_empty() {
+    let description = if description.is_empty() {
+        "    <empty>".into()
+    } else {
+        wrapped(&description) + "\n    "
+    };
+    let _ = writeln!(text, "DESCRIPTION:\n{description}");
+    let children = fields(&ty, field_name.is_none());
+    if !children.is_empty() {
         text.push_str("FIELDS:\n");
-        list(&all, args.is("recursive"), &mut Vec::new(), &mut text);
+        list(&children, args.is("recursive"), &mut Vec::new(), &mut text);
     }
     text.push('\n');
     cx.print(&text);
     Ok(Outcome::Done)
 }
 
+/// Resolves a resource name, in the version of `--api-version` if that is set.
+fn kind_of(cx: &mut Cx<'_>, args: &Args, word: &str) -> Result<resource::Kind> {
+    // Unlike other commands, `explain` prints this error without a prefix.
+    let kind = resource::kind_of(cx, word).map_err(|failure| Failure::Raw(failure.message()))?;
+    let Some(version) = args.text("api-version") else { return Ok(kind) };
+
+    match custom::of_object(cx, version, kind.kind) {
+        Some(kind) => Ok(kind),
+        None => fail(format!("couldn't find resource for \"{version}, Resource={}\"", kind.plural)),
+    }
+}
+
 /// The maximum depth that `--recursive` shows.
 const DEPTH_MAX: usize = 24;
 
-fn list(fields_of: &[Field], recursive: bool, above: &mut Vec<String>, out: &mut String) {
-    for field in fields_of {
+fn list(siblings: &[Field], recursive: bool, ancestors: &mut Vec<String>, out: &mut String) {
+    for field in siblings {
         let required = if field.required { " -required-" } else { "" };
-        let indent = "  ".repeat(above.len() + 1);
+        let indent = "  ".repeat(ancestors.len() + 1);
         let word = word_of(&field.ty);
         let _ = writeln!(out, "{indent}{}\t<{word}>{required}", field.name);
         if !recursive {
@@ -136,63 +146,74 @@ fn list(fields_of: &[Field], recursive: bool, above: &mut Vec<String>, out: &mut
             let _ = writeln!(out, "{}\n", wrapped(text));
             continue;
         }
-        let inner = fields(&field.ty, false);
-        let repeats = matches!(field.ty, Type::Own(_)) && above.contains(&word);
-        if !inner.is_empty() && !repeats && above.len() < DEPTH_MAX {
-            above.push(word);
-            list(&inner, true, above, out);
-            above.pop();
+
+        let children = fields(&field.ty, false);
+        let repeats = matches!(field.ty, Type::BuiltIn(_)) && ancestors.contains(&word);
+        if !children.is_empty() && !repeats && ancestors.len() < DEPTH_MAX {
+            ancestors.push(word);
+            list(&children, true, ancestors, out);
+            ancestors.pop();
         }
     }
 }
 
 /// Returns a type's fields, sorted by name. A top-level object also gets `apiVersion` and `kind`.
 fn fields(ty: &Type, is_root: bool) -> Vec<Field> {
-    let schema = match ty {
-        Type::Own(ty) => inner(ty),
-        Type::Custom(_) => None,
+    let (schema_name, mut fields) = match ty {
+        Type::BuiltIn(ty) => match inner(ty) {
+            Some(schema) => (schema.name(), built_in_fields(schema)),
+            None => ("", Vec::new()),
+        },
+        Type::Custom(schema) => ("", custom_fields(within(schema))),
     };
-    let of = schema.map_or("", Schema::name);
-    let new_field = |name: &str, ty: Ty| Field {
-        name: name.into(),
-        ty: Type::Own(ty),
-        required: false,
-        text: text_of(of, name),
-    };
-    let mut all: Vec<Field> = match ty {
-        Type::Own(_) => schema
-            .map_or(&[][..], |schema| schema.fields)
-            .iter()
-            .filter(|field| !field.name.is_empty())
-            .map(|field| Field { required: field.required, ..new_field(field.name, field.ty) })
-            .collect(),
-        Type::Custom(schema) => {
-            let schema = within(schema);
-            let required =
-                |name: &str| schema.list("required").iter().any(|r| r.as_str() == Some(name));
-            let field = |(name, ty): (&str, &Json)| Field {
-                name: name.into(),
-                ty: Type::Custom(ty.clone()),
-                required: required(name),
-                text: ty.text("description").into(),
-            };
-            schema.map("properties").into_iter().map(field).collect()
-        }
-    };
-    if is_root {
-        let names = ["apiVersion", "kind"].map(|name| new_field(name, Ty::Str));
-        let missing =
-            names.into_iter().filter(|new| !all.iter().any(|field| field.name == new.name));
-        let missing: Vec<Field> = missing.collect();
-        all.extend(missing);
-        if matches!(ty, Type::Custom(_)) {
-            all.retain(|field| field.name != "metadata");
-            let meta = resource::known("pods").schema.field("metadata").map(|field| field.ty);
-            all.extend(meta.map(|ty| new_field("metadata", ty)));
-        }
-        base::sort::by(&mut all, |a, b| a.name.cmp(&b.name));
+    if !is_root {
+        return fields;
     }
-    all
+
+    for name in ["apiVersion", "kind"] {
+        if !fields.iter().any(|field| field.name == name) {
+            fields.push(built_in_field(schema_name, name, Ty::Str));
+        }
+    }
+
+    // A CRD doesn't spell out `metadata`, which is the same for every kind.
+    if matches!(ty, Type::Custom(_)) {
+        fields.retain(|field| field.name != "metadata");
+        let metadata = resource::known("pods").schema.field("metadata");
+        fields.extend(metadata.map(|field| built_in_field(schema_name, "metadata", field.ty)));
+    }
+    base::sort::by(&mut fields, |a, b| a.name.cmp(&b.name));
+    fields
+}
+
+fn built_in_field(schema_name: &str, name: &str, ty: Ty) -> Field {
+    Field {
+        name: name.into(),
+        ty: Type::BuiltIn(ty),
+        required: false,
+        text: text_of(schema_name, name),
+    }
+}
+
+fn built_in_fields(schema: &'static Schema) -> Vec<Field> {
+    let named = schema.fields.iter().filter(|field| !field.name.is_empty());
+    named
+        .map(|field| Field {
+            required: field.required,
+            ..built_in_field(schema.name(), field.name, field.ty)
+        })
+        .collect()
+}
+
+fn custom_fields(schema: &Json) -> Vec<Field> {
+    let required = schema.list("required");
+    let field = |(name, property): (&str, &Json)| Field {
+        name: name.into(),
+        ty: Type::Custom(property.clone()),
+        required: required.iter().any(|entry| entry.as_str() == Some(name)),
+        text: property.text("description").into(),
+    };
+    schema.map("properties").into_iter().map(field).collect()
 }
 
 /// Returns the schema of a list's items or a map's values, or else the schema itself.
@@ -203,23 +224,25 @@ fn within(schema: &Json) -> &Json {
 
 /// Returns a type's name as `explain` prints it.
 fn word_of(ty: &Type) -> String {
-    let ty = match ty {
-        Type::Own(ty) => ty,
-        Type::Custom(schema) => {
-            let of = |key: &str| {
-                word_of(&Type::Custom(schema.get(key).cloned().unwrap_or_else(|| object([]))))
-            };
-            return match schema.text("type") {
-                _ if schema.is("x-kubernetes-int-or-string") => "IntOrString".into(),
-                "array" => format!("[]{}", of("items")),
-                "object" if schema.look("additionalProperties").is_object() => {
-                    format!("map[string]{}", of("additionalProperties"))
-                }
-                "" | "object" => "Object".into(),
-                plain => plain.into(),
-            };
+    match ty {
+        Type::BuiltIn(ty) => built_in_word(ty),
+        Type::Custom(schema) => custom_word(schema),
+    }
+}
+
+fn custom_word(schema: &Json) -> String {
+    match schema.text("type") {
+        _ if schema.is("x-kubernetes-int-or-string") => "IntOrString".into(),
+        "array" => format!("[]{}", custom_word(schema.look("items"))),
+        "object" if schema.look("additionalProperties").is_object() => {
+            format!("map[string]{}", custom_word(schema.look("additionalProperties")))
         }
-    };
+        "" | "object" => "Object".into(),
+        scalar => scalar.into(),
+    }
+}
+
+fn built_in_word(ty: &Ty) -> String {
     match ty {
         Ty::Bool => "boolean".into(),
         Ty::Int32 | Ty::Int64 => "integer".into(),
@@ -230,7 +253,7 @@ fn word_of(ty: &Type) -> String {
         Ty::Any | Ty::Open => "Object".into(),
         Ty::Fields => "FieldsV1".into(),
         Ty::Struct(schema) => schema.name().into(),
-        Ty::List(item) => format!("[]{}", word_of(&Type::Own(**item))),
-        Ty::Map(item) => format!("map[string]{}", word_of(&Type::Own(**item))),
+        Ty::List(item) => format!("[]{}", built_in_word(item)),
+        Ty::Map(item) => format!("map[string]{}", built_in_word(item)),
     }
 }

@@ -48,74 +48,39 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if targets.is_empty() {
         return fail("You must provide one or more resources by argument or filename.");
     }
+
     for target in &targets {
         let name = target.name.as_deref().unwrap_or("");
         let namespace = cx.place.namespace.clone();
         let current = cx.object(&target.kind, &namespace, name)?;
-        let made = service(args, target.kind.kind, &current)?;
-        let made = super::run::overridden(made, "services", args)?;
-        let made = submit(cx, args, made, dry_run, "kubectl-expose")?;
-        let text = output::changed(&format, &made, &dry_run.note("exposed"))?;
+        let service = service(args, target.kind.kind, &current)?;
+        let service = super::run::overridden(service, "services", args)?;
+        let service = submit(cx, args, service, dry_run, "kubectl-expose")?;
+        let text = output::changed(&format, &service, &dry_run.note("exposed"))?;
         cx.print(&text);
     }
     Ok(Outcome::Done)
 }
 
-fn service(args: &Args, kind: &str, from: &Json) -> Result<Json> {
-    let pods = match kind {
-        "Pod" => from.look("spec"),
-        _ => from.look("spec.template.spec"),
-    };
-    let name = args.text("name").unwrap_or(from.text("metadata.name"));
-    let selector = selector(args, kind, from)?;
-    let target = args
-        .text("target-port")
-        .map(|text| text.parse::<i64>().map_or_else(|_| Json::from(text), Json::from));
-    let protocol = args.text("protocol").unwrap_or("TCP");
-    let exposed_ports: Vec<(i64, String)> = match args.text("port") {
-        Some(ports) => {
-            let number = |text: &str| match text.parse() {
-                Ok(number) => Ok((number, protocol.to_string())),
-                Err(_) => fail(format!("strconv.Atoi: parsing \"{text}\": invalid syntax")),
-            };
-            ports.split(',').map(number).collect::<Result<_>>()?
-        }
-        None => {
-            let list = match kind {
-                "Service" => from.list("spec.ports").iter().collect::<Vec<_>>(),
-                _ => pods.list("containers").iter().flat_map(|c| c.list("ports")).collect(),
-            };
-            let number = |port: &Json| port.int("containerPort").max(port.int("port"));
-            let protocol =
-                |port: &Json| port.look("protocol").as_str().unwrap_or("TCP").to_string();
-            list.into_iter().map(|port| (number(port), protocol(port))).collect()
-        }
-    };
-    if exposed_ports.is_empty() {
+fn service(args: &Args, kind: &str, source: &Json) -> Result<Json> {
+    let name = args.text("name").unwrap_or(source.text("metadata.name"));
+    let selector = selector(args, kind, source)?;
+    let ports = exposed_ports(args, kind, source)?;
+    if ports.is_empty() {
         return fail("couldn't find port via --port flag or introspection");
     }
-    let many = exposed_ports.len() > 1;
-    let ports = exposed_ports.into_iter().enumerate().map(|(i, (number, protocol))| {
-        let mut port = object([
-            ("port", number.into()),
-            ("protocol", protocol.into()),
-            ("targetPort", target.clone().unwrap_or(Json::Int(number))),
-        ]);
-        if many {
-            port.set("name", format!("port-{}", i + 1));
-        }
-        port
-    });
-    let mut made = plain("v1", "Service", name);
+
+    let mut service = plain("v1", "Service", name);
     let labels = match args.text("labels") {
         Some(text) => pairs(text)?,
-        None => from.look("metadata.labels").clone(),
+        None => source.look("metadata.labels").clone(),
     };
     if !labels.fields().is_empty() {
-        put(&mut made, "metadata.labels", labels);
+        put(&mut service, "metadata.labels", labels);
     }
-    put(&mut made, "spec.ports", Json::Array(ports.collect()));
-    put(&mut made, "spec.selector", selector);
+    put(&mut service, "spec.ports", service_ports(args, &ports));
+    put(&mut service, "spec.selector", selector);
+
     for (flag, field) in [
         ("type", "type"),
         ("cluster-ip", "clusterIP"),
@@ -123,32 +88,83 @@ fn service(args: &Args, kind: &str, from: &Json) -> Result<Json> {
         ("session-affinity", "sessionAffinity"),
     ] {
         if let Some(value) = args.text(flag) {
-            made.entry("spec").set(field, value);
+            service.entry("spec").set(field, value);
         }
     }
     if let Some(ip) = args.text("external-ip") {
-        put(&mut made, "spec.externalIPs", texts([ip]));
+        put(&mut service, "spec.externalIPs", texts([ip]));
     }
-    Ok(made)
+    Ok(service)
 }
 
-fn selector(args: &Args, kind: &str, from: &Json) -> Result<Json> {
+struct ExposedPort<'a> {
+    number: i64,
+    protocol: &'a str,
+}
+
+/// Returns the ports of `--port`, or else those that the object declares.
+fn exposed_ports<'a>(args: &'a Args, kind: &str, source: &'a Json) -> Result<Vec<ExposedPort<'a>>> {
+    if let Some(ports) = args.text("port") {
+        let protocol = args.text("protocol").unwrap_or("TCP");
+        let parse = |text: &str| match text.parse() {
+            Ok(number) => Ok(ExposedPort { number, protocol }),
+            Err(_) => fail(format!("strconv.Atoi: parsing \"{text}\": invalid syntax")),
+        };
+        return ports.split(',').map(parse).collect();
+    }
+
+    let port_owners = match kind {
+        "Service" => std::slice::from_ref(source.look("spec")),
+        "Pod" => source.list("spec.containers"),
+        _ => source.list("spec.template.spec.containers"),
+    };
+    let ports = port_owners.iter().flat_map(|owner| owner.list("ports")).map(|port| ExposedPort {
+        // A container's port has the first field, and a Service's the second.
+        number: port.int("containerPort").max(port.int("port")),
+        protocol: port.look("protocol").as_str().unwrap_or("TCP"),
+    });
+    Ok(ports.collect())
+}
+
+/// Builds `spec.ports`.
+fn service_ports(args: &Args, exposed: &[ExposedPort<'_>]) -> Json {
+    let target_port = args
+        .text("target-port")
+        .map(|text| text.parse::<i64>().map_or_else(|_| Json::from(text), Json::from));
+
+    let mut ports = Vec::new();
+    for (index, &ExposedPort { number, protocol }) in exposed.iter().enumerate() {
+        let mut port = object([
+            ("port", number.into()),
+            ("protocol", protocol.into()),
+            ("targetPort", target_port.clone().unwrap_or(Json::Int(number))),
+        ]);
+        // A Service with several ports must name them.
+        if exposed.len() > 1 {
+            port.set("name", format!("port-{}", index + 1));
+        }
+        ports.push(port);
+    }
+    Json::Array(ports)
+}
+
+fn selector(args: &Args, kind: &str, source: &Json) -> Result<Json> {
     if let Some(text) = args.text("selector") {
         return pairs(text);
     }
     match kind {
-        "Pod" if from.look("metadata.labels").fields().is_empty() => fail(
+        "Pod" if source.look("metadata.labels").fields().is_empty() => fail(
             "couldn't retrieve selectors via --selector flag or introspection: the pod has no labels and cannot be exposed",
         ),
-        "Pod" => Ok(from.look("metadata.labels").clone()),
-        "Service" | "ReplicationController" => Ok(from.look("spec.selector").clone()),
+        "Pod" => Ok(source.look("metadata.labels").clone()),
+        "Service" | "ReplicationController" => Ok(source.look("spec.selector").clone()),
         "Deployment" | "ReplicaSet" => {
-            if !from.list("spec.selector.matchExpressions").is_empty() {
+            if !source.list("spec.selector.matchExpressions").is_empty() {
                 return fail(
                     "couldn't retrieve selectors via --selector flag or introspection: couldn't convert expressions",
                 );
             }
-            Ok(from.look("spec.selector.matchLabels").clone())
+            Ok(source.look("spec.selector.matchLabels").clone())
         }
         other => fail(format!("cannot expose a {}", scalar(&Json::from(other)))),
     }

@@ -42,6 +42,7 @@ fn forward(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         return usage("port-forward", USAGE);
     }
     let addresses = addresses(args)?;
+
     let service = match word.split_once('/').map(|(kind, name)| (resource::find(kind), name)) {
         Some((Some(kind), name)) if kind.kind == "Service" => {
             let namespace = cx.place.namespace.clone();
@@ -56,11 +57,12 @@ fn forward(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             "unable to forward port because pod is not running. Current status={phase}"
         ));
     }
-    let to = format!("{}/{}", pod.text("metadata.namespace"), pod.text("metadata.name"));
-    let mut bound = Vec::new();
+
+    let pod_name = format!("{}/{}", pod.text("metadata.namespace"), pod.text("metadata.name"));
+    let mut listeners = Vec::new();
     for text in ports {
         let (local, remote) = text.split_once(':').unwrap_or((text, text));
-        let (exposed, remote) = numbers(remote, &pod, service.as_ref())?;
+        let RemotePort { exposed, target: remote } = remote_port(remote, &pod, service.as_ref())?;
         let local = match local {
             // Pick any free port.
             "" | "0" => (30_001..).find(|port| !is_taken(cx, *port)).unwrap_or(0),
@@ -68,25 +70,27 @@ fn forward(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             local if local == text => exposed,
             local => parsed("local", local)?,
         };
+
         if is_taken(cx, local) {
-            release(cx, &bound);
+            release(cx, &listeners);
             return fail(format!(
                 "unable to listen on port {local}: Listeners failed to create with the following errors: \
                  [unable to create listener: Error listen tcp4 127.0.0.1:{local}: bind: address already in use]"
             ));
         }
+
         cx.home.ports.push(Port {
             number: local,
-            to: Some((to.clone(), remote)),
+            to: Some((pod_name.clone(), remote)),
             connections: 0,
             credentials: Vec::new(),
         });
-        bound.push((local, 0));
+        listeners.push(Listener { port: local, reported: 0 });
         for address in &addresses {
             cx.print(&format!("Forwarding from {address}:{local} -> {remote}\n"));
         }
     }
-    Ok(Outcome::Follow(Box::new(Forwarding { ports: bound, pod: Some(to) })))
+    Ok(Outcome::Follow(Box::new(Forwarding { listeners, pod: Some(pod_name) })))
 }
 
 /// Returns the addresses of `--address`, as they are printed. The terminal has only the loopback interface.
@@ -103,25 +107,25 @@ fn addresses(args: &Args) -> Result<Vec<String>> {
     address_list.replace("localhost", "127.0.0.1,::1").split(',').map(address).collect()
 }
 
-/// Resolves a port number or name. Returns that port and the Pod's port, which for a Service is the
-/// `targetPort`.
-fn numbers(text: &str, pod: &Json, service: Option<&Json>) -> Result<(u16, u16)> {
-    let named = |name: &str| {
-        let mut ports =
-            pod.list("spec.containers").iter().flat_map(|container| container.list("ports"));
-        match ports.find(|port| port.text("name") == name).map(|port| port.int("containerPort")) {
-            Some(port) => Ok(u16::try_from(port).unwrap_or(0)),
-            None => fail(format!(
-                "Pod '{}' does not have a named port '{name}'",
-                pod.text("metadata.name")
-            )),
-        }
-    };
+/// The remote side of a forwarded port.
+struct RemotePort {
+    /// The port that the command line names.
+    exposed: u16,
+    /// The Pod's port, which for a Service is the `targetPort`.
+    target: u16,
+}
+
+/// Resolves a port number or name.
+fn remote_port(text: &str, pod: &Json, service: Option<&Json>) -> Result<RemotePort> {
     let is_name = text.parse::<i64>().is_err();
     let Some(service) = service else {
-        let port = if is_name { named(text)? } else { parsed("remote", text)? };
-        return if port == 0 { fail("remote port must be > 0") } else { Ok((port, port)) };
+        let port = if is_name { container_port(pod, text)? } else { parsed("remote", text)? };
+        if port == 0 {
+            return fail("remote port must be > 0");
+        }
+        return Ok(RemotePort { exposed: port, target: port });
     };
+
     let name = service.text("metadata.name");
     let mut ports = service.list("spec.ports").iter();
     let found = ports.find(|port| match is_name {
@@ -134,22 +138,34 @@ fn numbers(text: &str, pod: &Json, service: Option<&Json>) -> Result<(u16, u16)>
             false => format!("Service {name} does not have a service port {text}"),
         });
     };
+
     let exposed = u16::try_from(port.int("port")).unwrap_or(0);
-    match port.look("targetPort") {
-        Json::Str(name) => Ok((exposed, named(name)?)),
-        target => {
-            Ok((exposed, target.as_i64().and_then(|port| port.try_into().ok()).unwrap_or(exposed)))
+    let target = match port.look("targetPort") {
+        Json::Str(name) => container_port(pod, name)?,
+        number => number.as_i64().and_then(|port| port.try_into().ok()).unwrap_or(exposed),
+    };
+    Ok(RemotePort { exposed, target })
+}
+
+/// Returns the number of a Pod's named port.
+fn container_port(pod: &Json, name: &str) -> Result<u16> {
+    let mut ports =
+        pod.list("spec.containers").iter().flat_map(|container| container.list("ports"));
+    match ports.find(|port| port.text("name") == name) {
+        Some(port) => Ok(u16::try_from(port.int("containerPort")).unwrap_or(0)),
+        None => {
+            fail(format!("Pod '{}' does not have a named port '{name}'", pod.text("metadata.name")))
         }
     }
 }
 
 /// Parses a port number, with Go's error message if it is invalid.
-fn parsed(which: &str, text: &str) -> Result<u16> {
+fn parsed(side: &str, text: &str) -> Result<u16> {
     text.parse().or_else(|_| {
-        let digits = text.bytes().all(|byte| byte.is_ascii_digit()) && !text.is_empty();
-        let why = if digits { "value out of range" } else { "invalid syntax" };
+        let is_number = text.bytes().all(|byte| byte.is_ascii_digit()) && !text.is_empty();
+        let cause = if is_number { "value out of range" } else { "invalid syntax" };
         fail(format!(
-            "error parsing {which} port '{text}': strconv.ParseUint: parsing {text:?}: {why}"
+            "error parsing {side} port '{text}': strconv.ParseUint: parsing {text:?}: {cause}"
         ))
     })
 }
@@ -173,6 +189,7 @@ fn proxy(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if is_taken(cx, port) {
         return fail(format!("listen tcp 127.0.0.1:{port}: bind: address already in use"));
     }
+
     cx.home.ports.push(Port {
         number: port,
         to: None,
@@ -180,11 +197,20 @@ fn proxy(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         credentials: cx.place.who.clone(),
     });
     cx.print(&format!("Starting to serve on {address}:{port}\n"));
-    Ok(Outcome::Follow(Box::new(Forwarding { ports: vec![(port, 0)], pod: None })))
+    let listeners = vec![Listener { port, reported: 0 }];
+    Ok(Outcome::Follow(Box::new(Forwarding { listeners, pod: None })))
 }
 
-fn release(cx: &mut Cx<'_>, ports: &[(u16, u32)]) {
-    cx.home.ports.retain(|port| !ports.iter().any(|(number, _)| *number == port.number));
+fn release(cx: &mut Cx<'_>, listeners: &[Listener]) {
+    cx.home.ports.retain(|port| !listeners.iter().any(|listener| listener.port == port.number));
+}
+
+/// A local port that this command has opened.
+#[derive(Clone, Debug)]
+struct Listener {
+    port: u16,
+    /// The number of connections already reported.
+    reported: u32,
 }
 
 const POLL_INTERVAL: Duration = Duration::secs(1);
@@ -192,14 +218,13 @@ const POLL_INTERVAL: Duration = Duration::secs(1);
 /// Keeps local ports open until Ctrl-C.
 #[derive(Clone, Debug)]
 struct Forwarding {
-    /// Each port, with the number of connections already reported.
-    ports: Vec<(u16, u32)>,
+    listeners: Vec<Listener>,
     pod: Option<String>,
 }
 
 impl Follow for Forwarding {
     fn step(&mut self, cx: &mut Cx<'_>) -> Result<Pause> {
-        for (number, reported) in &mut self.ports {
+        for Listener { port: number, reported } in &mut self.listeners {
             let port = cx.home.ports.iter().find(|port| port.number == *number);
             let connections =
                 port.filter(|port| port.to.is_some()).map_or(0, |port| port.connections);
@@ -207,6 +232,7 @@ impl Follow for Forwarding {
             *reported = connections;
             cx.print(&format!("Handling connection for {number}\n").repeat(new as usize));
         }
+
         if let Some((namespace, name)) = self.pod.as_deref().and_then(|pod| pod.split_once('/')) {
             let is_lost = match cx.object(&resource::known("pods"), namespace, name) {
                 Ok(pod) => pod.text("status.phase") != "Running",
@@ -220,7 +246,7 @@ impl Follow for Forwarding {
     }
 
     fn close(&mut self, cx: &mut Cx<'_>) {
-        release(cx, &self.ports);
+        release(cx, &self.listeners);
     }
 
     fn copy(&self) -> Box<dyn Follow> {

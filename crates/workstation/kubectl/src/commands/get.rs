@@ -9,7 +9,7 @@ use api::Json;
 use super::watch::Watch;
 use super::{Command, Follow, Outcome, Pause};
 use crate::cx::{CHUNK, Cx, JSON, OBJECTS_MAX, TABLE, unable};
-use crate::failure::{Failure, Result, usage};
+use crate::failure::{Failure, Result, fail, usage};
 use crate::flags::{Args, Flag, switch, text};
 use crate::json_ext::{JsonExt, object};
 use crate::resource::{self, Kind, Target};
@@ -59,6 +59,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         cx.print(&text);
         return Ok(Outcome::Done);
     }
+
     let format = Format::of(args)?;
     if args.has_files() {
         return of_files(cx, args, &format);
@@ -71,6 +72,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
              description of that resource (e.g. kubectl explain pods).",
         );
     }
+
     let targets = resource::targets(cx, &args.words)?;
     check(args, &targets)?;
     if args.is("watch") || args.is("watch-only") {
@@ -85,29 +87,27 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 /// Implements `get -f`, which gets the objects that a manifest names.
 fn of_files(cx: &mut Cx<'_>, args: &Args, format: &Format) -> Result<Outcome> {
     let (loaded, failures) = crate::load::load(cx, args)?;
-    let named = loaded
+    let targets = loaded
         .into_iter()
-        .map(|l| Target { kind: l.kind, name: Some(l.name.into()) })
+        .map(|manifest| Target { kind: manifest.kind, name: Some(manifest.name.into()) })
         .collect::<Vec<_>>();
     for failure in &failures {
         let text = failure.text();
         cx.eprint(&text);
     }
     match format {
-        Format::Table { wide } => tables(cx, args, &named, *wide),
-        format => documents(cx, args, &named, format),
+        Format::Table { wide } => tables(cx, args, &targets, *wide),
+        format => documents(cx, args, &targets, format),
     }
 }
 
 fn check(args: &Args, targets: &[Target]) -> Result<()> {
     let is_named = targets.iter().any(|target| target.name.is_some());
     if is_named && args.is("all-namespaces") {
-        return crate::failure::fail(
-            "a resource cannot be retrieved by name across all namespaces",
-        );
+        return fail("a resource cannot be retrieved by name across all namespaces");
     }
     if is_named && args.has("selector") {
-        return crate::failure::fail("name cannot be provided when a selector is specified");
+        return fail("name cannot be provided when a selector is specified");
     }
     Ok(())
 }
@@ -125,6 +125,7 @@ fn path_of(cx: &Cx<'_>, args: &Args, target: &Target) -> Result<String> {
     if let Some(subresource) = args.text("subresource") {
         path = format!("{path}/{subresource}");
     }
+
     let query = match target.name {
         Some(_) => vec![],
         None => vec![
@@ -135,19 +136,19 @@ fn path_of(cx: &Cx<'_>, args: &Args, target: &Target) -> Result<String> {
     Ok(resource::with_query(&path, &query))
 }
 
-fn options(args: &Args, wide: bool) -> Options {
+fn table_options(args: &Args, kind: Kind, wide: bool) -> Options {
     let label_columns = args.all("label-columns");
     Options {
         wide,
         no_headers: args.is("no-headers"),
-        namespaces: false,
+        namespaces: args.is("all-namespaces") && kind.namespaced,
         show_labels: args.is("show-labels"),
         label_columns: label_columns
             .iter()
             .flat_map(|list| list.split(','))
             .map(str::to_string)
             .collect(),
-        prefix: None,
+        prefix: args.is("show-kind").then(|| kind.word()),
         events: args.is("output-watch-events"),
     }
 }
@@ -166,6 +167,7 @@ fn pages(
         page(cx, answer);
         return Ok(());
     }
+
     let mut token = String::new();
     let limit = CHUNK.to_string();
     loop {
@@ -173,85 +175,107 @@ fn pages(
         let answer = cx.request("GET", &path, None, accept);
         let answer = answer.map_err(|failure| unable(failure, &kind, &path))?;
         let next = answer.text("metadata.continue").to_string();
-        let goes_on = page(cx, answer);
-        if next.is_empty() || next == token || cx.out.is_full() || !goes_on {
+        let wants_more = page(cx, answer);
+        if next.is_empty() || next == token || cx.out.is_full() || !wants_more {
             return Ok(());
         }
         token = next;
     }
 }
 
+/// Prints a table for each run of targets of the same kind.
 fn tables(cx: &mut Cx<'_>, args: &Args, targets: &[Target], wide: bool) -> Result<Outcome> {
-    let mut groups: Vec<(Kind, Vec<&Target>)> = Vec::new();
-    for target in targets {
-        match groups.last_mut() {
-            Some((kind, group)) if *kind == target.kind => group.push(target),
-            _ => groups.push((target.kind, vec![target])),
-        }
+    let groups: Vec<&[Target]> = targets.chunk_by(|a, b| a.kind == b.kind).collect();
+    let mut tables = Tables {
+        args,
+        has_several_kinds: groups.len() > 1,
+        has_printed: false,
+        failures: Vec::new(),
+    };
+    for group in groups {
+        tables.print_kind(cx, group, wide)?;
     }
-    let many = groups.len() > 1;
-    let (mut printed, mut failures) = (false, Vec::new());
-    for (kind, group) in &groups {
-        let mut set = options(args, wide);
-        set.namespaces = args.is("all-namespaces") && kind.namespaced;
-        set.prefix = (many || args.is("show-kind")).then(|| kind.word());
-        let mut printer = Printer::new(set);
+
+    if !tables.has_printed && tables.failures.is_empty() && !args.is("ignore-not-found") {
+        let namespaced = targets.iter().any(|target| target.kind.namespaced);
+        say_empty(cx, namespaced && !args.is("all-namespaces"));
+    }
+    end(cx, tables.failures)
+}
+
+/// The state that the tables of one command share.
+struct Tables<'a> {
+    args: &'a Args,
+    /// Whether names get their kind as a prefix, and an empty line separates the tables.
+    has_several_kinds: bool,
+    has_printed: bool,
+    failures: Vec<Failure>,
+}
+
+impl Tables<'_> {
+    /// Prints the table of one or more targets that have the same kind.
+    fn print_kind(&mut self, cx: &mut Cx<'_>, targets: &[Target], wide: bool) -> Result<()> {
+        let args = self.args;
+        let kind = targets[0].kind;
+        let mut options = table_options(args, kind, wide);
+        if self.has_several_kinds {
+            options.prefix = Some(kind.word());
+        }
+        let mut printer = Printer::new(options);
+
+        // Pages are printed as they arrive, unless the rows must be sorted or several objects
+        // requested by name must be aligned in one table.
+        let is_buffered = args.has("sort-by") || targets.len() > 1;
         let mut rows = Vec::new();
-        for target in group {
-            let is_list = target.name.is_none();
-            let sorted = args.has("sort-by");
-            // Objects requested by name are aligned in one table.
-            let gathered = sorted || group.len() > 1;
+        for target in targets {
             let mut path = path_of(cx, args, target)?;
-            if sorted {
+            if args.has("sort-by") {
                 path = resource::with_query(&path, &[("includeObject", "Object")]);
             }
-            let mut first = true;
-            let outcome = pages(cx, *kind, &path, is_list, TABLE, |cx, mut table| {
-                let has_rows = !table.list("rows").is_empty();
-                if gathered {
+
+            let mut is_first_page = true;
+            let outcome = pages(cx, kind, &path, target.name.is_none(), TABLE, |cx, mut table| {
+                if is_buffered {
                     rows.append(&mut take_rows(&mut table));
                     if rows.len() <= CHUNK {
                         printer.columns_of(&table);
                     }
-                } else if has_rows {
-                    if first && printed && many && !printer.is_started() {
-                        cx.print("\n");
+                } else if !table.list("rows").is_empty() {
+                    if std::mem::take(&mut is_first_page) && !printer.is_started() {
+                        self.separate(cx);
                     }
-                    first = false;
-                    printed = true;
-                    let text = printer.print(&table, "");
-                    cx.print(&text);
+                    self.has_printed = true;
+                    cx.print(&printer.print(&table, ""));
                 }
                 rows.len() < OBJECTS_MAX
             });
             match outcome {
                 Ok(()) => {}
                 Err(failure) if failure.is_not_found() && args.is("ignore-not-found") => {
-                    printed = true;
+                    self.has_printed = true;
                 }
-                Err(failure) => failures.push(failure),
+                Err(failure) => self.failures.push(failure),
             }
         }
-        if !rows.is_empty() {
-            if let Some(path) = args.text("sort-by") {
-                sort::sort(&mut rows, path, |row| row.look("object"))?;
-            }
-            if printed && many {
-                cx.print("\n");
-            }
-            printed = true;
-            let mut table = Json::object();
-            table.set("rows", Json::Array(rows));
-            let text = printer.print(&table, "");
-            cx.print(&text);
+        if rows.is_empty() {
+            return Ok(());
+        }
+
+        if let Some(path) = args.text("sort-by") {
+            sort::sort(&mut rows, path, |row| row.look("object"))?;
+        }
+        self.separate(cx);
+        self.has_printed = true;
+        cx.print(&printer.print(&object([("rows", Json::Array(rows))]), ""));
+        Ok(())
+    }
+
+    /// Prints the empty line between the previous table and the next.
+    fn separate(&self, cx: &mut Cx<'_>) {
+        if self.has_printed && self.has_several_kinds {
+            cx.print("\n");
         }
     }
-    if !printed && failures.is_empty() && !args.is("ignore-not-found") {
-        let namespaced = groups.iter().any(|(kind, _)| kind.namespaced);
-        say_empty(cx, namespaced && !args.is("all-namespaces"));
-    }
-    end(cx, failures)
 }
 
 fn take_rows(table: &mut Json) -> Vec<Json> {
@@ -280,48 +304,61 @@ pub(crate) fn end(cx: &mut Cx<'_>, failures: Vec<Failure>) -> Result<Outcome> {
 }
 
 fn documents(cx: &mut Cx<'_>, args: &Args, targets: &[Target], format: &Format) -> Result<Outcome> {
-    let (mut objects, mut failures) = (Vec::<Json>::new(), Vec::new());
+    let mut objects = Vec::new();
+    let mut failures = Vec::new();
     for target in targets {
-        let path = path_of(cx, args, target)?;
-        let (version, kind) = (target.kind.api_version(), target.kind.kind);
-        let outcome =
-            pages(cx, target.kind, &path, target.name.is_none(), JSON, |_, mut answer| {
-                let Some(items) = answer.get_mut("items").and_then(Json::as_array_mut) else {
-                    objects.push(answer);
-                    return true;
-                };
-                for item in std::mem::take(items) {
-                    let mut whole = match format {
-                        Format::Name if !args.has("sort-by") => {
-                            let name = item.text("metadata.name");
-                            object([("metadata", object([("name", name.into())]))])
-                        }
-                        _ => item,
-                    };
-                    whole.set("apiVersion", version.clone());
-                    whole.set("kind", kind);
-                    objects.push(whole);
-                }
-                objects.len() < OBJECTS_MAX || matches!(format, Format::Name)
-            });
-        match outcome {
+        match fetch(cx, args, target, &path_of(cx, args, target)?, format, &mut objects) {
             Ok(()) => {}
             Err(failure) if failure.is_not_found() && args.is("ignore-not-found") => {}
             Err(failure) => failures.push(failure),
         }
     }
+
     if !args.is("show-managed-fields") {
         objects.iter_mut().for_each(output::without_managed_fields);
     }
     if let Some(path) = args.text("sort-by") {
         sort::sort(&mut objects, path, |object| object)?;
     }
+
     let single = targets.len() == 1 && targets[0].name.is_some();
     if objects.is_empty() && (!failures.is_empty() || single) {
         return end(cx, failures);
     }
     print(cx, args, objects, format, single)?;
     end(cx, failures)
+}
+
+/// Appends a target's objects to `objects`, each with its `apiVersion` and `kind`.
+fn fetch(
+    cx: &mut Cx<'_>,
+    args: &Args,
+    target: &Target,
+    path: &str,
+    format: &Format,
+    objects: &mut Vec<Json>,
+) -> Result<()> {
+    let api_version = target.kind.api_version();
+    let is_name_format = matches!(format, Format::Name);
+
+    pages(cx, target.kind, path, target.name.is_none(), JSON, |_, mut answer| {
+        let Some(items) = answer.get_mut("items").and_then(Json::as_array_mut) else {
+            objects.push(answer);
+            return true;
+        };
+
+        for mut item in std::mem::take(items) {
+            // Keeping only the names lets `-o name` list any number of objects.
+            if is_name_format && !args.has("sort-by") {
+                item =
+                    object([("metadata", object([("name", item.text("metadata.name").into())]))]);
+            }
+            item.set("apiVersion", api_version.clone());
+            item.set("kind", target.kind.kind);
+            objects.push(item);
+        }
+        objects.len() < OBJECTS_MAX || is_name_format
+    })
 }
 
 /// Prints full objects in an `-o` format.
@@ -333,14 +370,16 @@ pub(crate) fn print(
     single: bool,
 ) -> Result<()> {
     let text = match format {
-        Format::Name => objects.iter().map(|o| format!("{}\n", output::name_of(o))).collect(),
+        Format::Name => {
+            objects.iter().map(|object| format!("{}\n", output::name_of(object))).collect()
+        }
         Format::Columns(columns) => columns.print(&objects, !args.is("no-headers"))?,
         Format::Json => output::document(&output::gather(objects, single), false),
         Format::Yaml => output::document(&output::gather(objects, single), true),
         Format::Kyaml => crate::text::kyaml::document(&output::gather(objects, single)),
         Format::JsonPath(template) => match template.print(&output::gather(objects, single)) {
             Ok(text) => text,
-            Err(why) => return crate::failure::fail(format!("error executing jsonpath: {why}")),
+            Err(error) => return fail(format!("error executing jsonpath: {error}")),
         },
         Format::GoTemplate(template) => {
             output::templated(template, &output::gather(objects, single))?
@@ -353,12 +392,11 @@ pub(crate) fn print(
 
 fn watch(cx: &mut Cx<'_>, args: &Args, targets: &[Target], format: Format) -> Result<Outcome> {
     let [target] = targets else {
-        return crate::failure::fail("you may only specify a single resource type");
+        return fail("you may only specify a single resource type");
     };
-    let mut all = target.clone();
-    let name = all.name.take();
-    let mut path = path_of(cx, args, &all)?;
-    if let Some(name) = &name {
+
+    let mut path = path_of(cx, args, &Target { kind: target.kind, name: None })?;
+    if let Some(name) = &target.name {
         // Check that the object exists, then watch it by name.
         cx.object(&target.kind, &cx.place.namespace.clone(), name)?;
         let field = format!("metadata.name={name}");
@@ -367,31 +405,19 @@ fn watch(cx: &mut Cx<'_>, args: &Args, targets: &[Target], format: Format) -> Re
             &[("fieldSelector", &field)],
         );
     }
+
     let wide = matches!(format, Format::Table { wide: true });
-    let mut set = options(args, wide);
-    set.namespaces = args.is("all-namespaces") && target.kind.namespaced;
-    set.prefix = args.is("show-kind").then(|| target.kind.word());
+    let printer = Printer::new(table_options(args, target.kind, wide));
     let accept = if format.is_table() { TABLE } else { JSON };
     let list = cx.request("GET", &path, None, accept)?;
     let revision = list.text("metadata.resourceVersion").to_string();
-    let mut follow = Watching { watch: None, printer: Printer::new(set), format };
+
+    let mut watching = Watching { watch: None, printer, format };
     if !args.is("watch-only") {
-        if follow.format.is_table() {
-            if !list.list("rows").is_empty() {
-                let text = follow.printer.print(&list, "ADDED");
-                cx.print(&text);
-            }
-        } else {
-            for item in list.list("items") {
-                let mut item = item.clone();
-                item.set("apiVersion", target.kind.api_version());
-                item.set("kind", target.kind.kind);
-                follow.show(cx, "ADDED", &item)?;
-            }
-        }
+        watching.show_existing(cx, target.kind, &list)?;
     }
-    follow.watch = Some(Watch::open(cx, &path, &revision, accept)?);
-    Ok(Outcome::Follow(Box::new(follow)))
+    watching.watch = Some(Watch::open(cx, &path, &revision, accept)?);
+    Ok(Outcome::Follow(Box::new(watching)))
 }
 
 /// A running `kubectl get --watch`.
@@ -403,12 +429,31 @@ struct Watching {
 }
 
 impl Watching {
+    /// Prints the objects that existed before the watch began.
+    fn show_existing(&mut self, cx: &mut Cx<'_>, kind: Kind, list: &Json) -> Result<()> {
+        if self.format.is_table() {
+            if !list.list("rows").is_empty() {
+                self.show(cx, "ADDED", list)?;
+            }
+            return Ok(());
+        }
+
+        for item in list.list("items") {
+            let mut item = item.clone();
+            item.set("apiVersion", kind.api_version());
+            item.set("kind", kind.kind);
+            self.show(cx, "ADDED", &item)?;
+        }
+        Ok(())
+    }
+
     fn show(&mut self, cx: &mut Cx<'_>, change: &str, object: &Json) -> Result<()> {
         if self.format.is_table() {
             let text = self.printer.print(object, change);
             cx.print(&text);
             return Ok(());
         }
+
         let mut object = object.clone();
         output::without_managed_fields(&mut object);
         let text = match &self.format {

@@ -79,14 +79,14 @@ pub(crate) const COMPLETION: Command = Command {
 };
 
 fn completion(_: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
-    let more = "\nSee 'kubectl completion -h' for help and examples";
+    let hint = "\nSee 'kubectl completion -h' for help and examples";
     match args.words.as_slice() {
-        [] => fail(format!("Shell not specified.{more}")),
+        [] => fail(format!("Shell not specified.{hint}")),
         [shell] if matches!(shell.as_str(), "bash" | "zsh" | "fish" | "powershell") => {
             Ok(Outcome::Done)
         }
-        [shell] => fail(format!("Unsupported shell type {shell:?}.{more}")),
-        _ => fail(format!("Too many arguments. Expected only the shell type.{more}")),
+        [shell] => fail(format!("Unsupported shell type {shell:?}.{hint}")),
+        _ => fail(format!("Too many arguments. Expected only the shell type.{hint}")),
     }
 }
 
@@ -101,22 +101,24 @@ fn version(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         ("minor", "36".into()),
     ]);
     let server = if args.is("client") { None } else { Some(cx.get("/version")?) };
+
     if let Some(format) = args.text("output") {
-        let mut whole = crate::json_ext::object([
+        let mut versions = crate::json_ext::object([
             ("clientVersion", client),
             ("kustomizeVersion", KUSTOMIZE.into()),
         ]);
         if let Some(server) = server {
-            whole.set("serverVersion", server);
+            versions.set("serverVersion", server);
         }
         let text = match format {
-            "yaml" => document(&whole, true),
-            "json" => document(&whole, false),
+            "yaml" => document(&versions, true),
+            "json" => document(&versions, false),
             _ => return fail("--output must be 'yaml' or 'json'"),
         };
         cx.print(&text);
         return Ok(Outcome::Done);
     }
+
     cx.print(&format!("Client Version: {CLIENT}\nKustomize Version: {KUSTOMIZE}\n"));
     if let Some(server) = server {
         cx.print(&format!("Server Version: {}\n", server.text("gitVersion")));

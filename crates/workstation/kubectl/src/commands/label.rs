@@ -77,108 +77,132 @@ static WORDS_OF_ANNOTATE: Wording = Wording {
     manager: "kubectl-annotate",
 };
 
-fn run(cx: &mut Cx<'_>, args: &Args, words: &Wording) -> Result<Outcome> {
+fn run(cx: &mut Cx<'_>, args: &Args, wording: &Wording) -> Result<Outcome> {
     let is_change = |word: &&String| word.contains('=') || word.ends_with('-');
-    let at = args.words.iter().position(|word| is_change(&word)).unwrap_or(args.words.len());
-    let (named, changes) = args.words.split_at(at);
-    if named.is_empty() && !args.has_files() {
+    let first_change =
+        args.words.iter().position(|word| is_change(&word)).unwrap_or(args.words.len());
+    let (resources, changes) = args.words.split_at(first_change);
+
+    if resources.is_empty() && !args.has_files() {
         return fail(
             "one or more resources must be specified as <resource> <name> or <resource>/<name>",
         );
     }
     if changes.is_empty() && !args.is("list") {
-        return fail(format!("at least one {} update is required", words.noun));
+        return fail(format!("at least one {} update is required", wording.noun));
     }
     if let Some(word) = changes.iter().find(|word| !is_change(word)) {
-        return usage(words.command, &format!("unexpected argument: {word}"));
+        return usage(wording.command, &format!("unexpected argument: {word}"));
     }
+
     let format = Format::of(args)?;
     let dry_run = DryRun::of(args)?;
-    let (all, mut failures) = selected(cx, &args.with_words(named.to_vec()))?;
-    if all.is_empty() && failures.is_empty() {
+    let (objects, mut failures) = selected(cx, &args.with_words(resources.to_vec()))?;
+    if objects.is_empty() && failures.is_empty() {
         cx.print("No resources found\n");
     }
-    for selected in all {
-        match one(cx, args, selected, changes, words, &format, dry_run) {
-            Ok(()) => {}
-            Err(failure) => failures.push(failure),
+    for selected in objects {
+        if let Err(failure) = update(cx, args, selected, changes, wording, &format, dry_run) {
+            failures.push(failure);
         }
     }
     get::end(cx, failures)
 }
 
-fn one(
+fn update(
     cx: &mut Cx<'_>,
     args: &Args,
     selected: Selected,
     changes: &[String],
-    words: &Wording,
+    wording: &Wording,
     format: &Format,
     dry_run: DryRun,
 ) -> Result<()> {
     let Selected { path, object: current, .. } = selected;
-    let now = current.look("metadata").look(words.field).clone();
+    let existing = current.look("metadata").look(wording.field).clone();
     if args.is("list") {
-        for (key, value) in now.fields() {
+        for (key, value) in existing.fields() {
             cx.print(&format!("{key}={}\n", value.as_str().unwrap_or("")));
         }
         return Ok(());
     }
-    let (mut patch, mut sets, mut removes) = (Json::object(), false, false);
-    let mut taken = Vec::new();
-    for change in changes {
-        match change.split_once('=') {
-            Some((key, value)) => {
-                let old = now.get(key).and_then(Json::as_str);
-                // The change-cause annotation can be overwritten without --overwrite.
-                let free = args.is("overwrite") || key == "kubernetes.io/change-cause";
-                if let Some(old) = old.filter(|old| *old != value && !free) {
-                    taken.push(format!("'{key}' already has a value ({old})"));
-                }
-                if old != Some(value) {
-                    patch.set(key, value);
-                }
-                sets |= old != Some(value);
-            }
-            None => {
-                let key = change.trim_end_matches('-');
-                if now.get(key).is_none() {
-                    cx.print(&format!("{} \"{key}\" not found.\n", words.noun));
-                    continue;
-                }
-                patch.set(key, Json::Null);
-                removes = true;
-            }
-        }
-    }
-    if !taken.is_empty() {
-        return match words.noun {
-            "label" => fail(format!("{}, and --overwrite is false", taken.join("; "))),
-            _ => fail(format!(
-                "--overwrite is false but found the following declared annotation(s): {}",
-                taken.join("; ")
-            )),
-        };
-    }
-    let what = match (sets, removes) {
-        (true, _) => words.set,
-        (false, true) => words.removed,
-        (false, false) => words.same,
+
+    let patch = patch_of(cx, args, &existing, changes, wording)?;
+    let result = if patch.fields().is_empty() {
+        wording.same
+    } else if sets_a_value(&existing, changes) {
+        wording.set
+    } else {
+        wording.removed
     };
-    let mut body = object([("metadata", object([(words.field, patch.clone())]))]);
+    let mut body = object([("metadata", object([(wording.field, patch.clone())]))]);
     if let Some(version) = args.text("resource-version") {
         body.entry("metadata").set("resourceVersion", version);
     }
+
     let changed = if patch.fields().is_empty() {
         current
     } else if dry_run == DryRun::Client || args.is("local") {
-        api::patch::merge::apply(current, &body).map_err(|e| Failure::Plain(e.to_string()))?
+        api::patch::merge::apply(current, &body)
+            .map_err(|error| Failure::Plain(error.to_string()))?
     } else {
-        let manager = args.text("field-manager").unwrap_or(words.manager);
+        let manager = args.text("field-manager").unwrap_or(wording.manager);
         let query = [("fieldManager", manager), ("dryRun", dry_run.query())];
         cx.patch(&resource::with_query(&path, &query), MERGE, &body)?
     };
-    let text = output::changed(format, &changed, &dry_run.note(what))?;
+    let text = output::changed(format, &changed, &dry_run.note(result))?;
     cx.print(&text);
     Ok(())
+}
+
+/// Returns whether any `KEY=VALUE` argument differs from the existing entries.
+fn sets_a_value(existing: &Json, changes: &[String]) -> bool {
+    let mut pairs = changes.iter().filter_map(|change| change.split_once('='));
+    pairs.any(|(key, value)| existing.get(key).and_then(Json::as_str) != Some(value))
+}
+
+/// Builds the merge patch for `KEY=VALUE` and `KEY-` arguments, without those that change nothing.
+fn patch_of(
+    cx: &mut Cx<'_>,
+    args: &Args,
+    existing: &Json,
+    changes: &[String],
+    wording: &Wording,
+) -> Result<Json> {
+    let mut patch = Json::object();
+    let mut conflicts = Vec::new();
+    for change in changes {
+        let Some((key, value)) = change.split_once('=') else {
+            let key = change.trim_end_matches('-');
+            match existing.get(key) {
+                Some(_) => patch.set(key, Json::Null),
+                None => cx.print(&format!("{} \"{key}\" not found.\n", wording.noun)),
+            }
+            continue;
+        };
+        let old = existing.get(key).and_then(Json::as_str);
+        if old == Some(value) {
+            continue;
+        }
+
+        // The change-cause annotation can be overwritten without --overwrite.
+        let may_overwrite = args.is("overwrite") || key == "kubernetes.io/change-cause";
+        if let Some(old) = old
+            && !may_overwrite
+        {
+            conflicts.push(format!("'{key}' already has a value ({old})"));
+        }
+        patch.set(key, value);
+    }
+    if conflicts.is_empty() {
+        return Ok(patch);
+    }
+
+    let conflicts = conflicts.join("; ");
+    fail(match wording.noun {
+        "label" => format!("{conflicts}, and --overwrite is false"),
+        _ => format!(
+            "--overwrite is false but found the following declared annotation(s): {conflicts}"
+        ),
+    })
 }

@@ -46,30 +46,19 @@ const USAGE: &str = "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     checked(args)?;
-    let pods = pods(cx, args)?;
-    let several = args.has("selector") || args.is("all-pods");
-    let mut streams = Vec::new();
-    for pod in &pods {
-        for container in containers(cx, args, pod)? {
-            streams.push(Stream {
-                pod: pod.text("metadata.name").into(),
-                namespace: pod.text("metadata.namespace").into(),
-                container,
-                last: String::new(),
-                shown: 0,
-                is_over: false,
-            });
-        }
-    }
-    let tail = args.int("tail")?.unwrap_or(if several { 10 } else { -1 });
-    let most = args.int("max-log-requests")?.unwrap_or(5);
-    if args.is("follow") && several && streams.len() as i64 > most {
+    let streams = streams(cx, args)?;
+
+    let has_several_pods = args.has("selector") || args.is("all-pods");
+    let tail = args.int("tail")?.unwrap_or(if has_several_pods { 10 } else { -1 });
+    let streams_max = args.int("max-log-requests")?.unwrap_or(5);
+    if args.is("follow") && has_several_pods && streams.len() as i64 > streams_max {
         return fail(format!(
-            "you are attempting to follow {} log streams, but maximum allowed concurrency is {most}, \
-             use --max-log-requests to increase the limit",
+            "you are attempting to follow {} log streams, but maximum allowed concurrency is \
+             {streams_max}, use --max-log-requests to increase the limit",
             streams.len()
         ));
     }
+
     let options = Options {
         previous: args.is("previous"),
         timestamps: args.is("timestamps"),
@@ -83,6 +72,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if args.is("follow") && !options.previous {
         return Ok(Outcome::Follow(Box::new(Following { streams, options, is_first: true })));
     }
+
     for stream in &streams {
         let path = stream.path(&options, &options.since_time, options.timestamps, tail)?;
         let text = match cx.raw(&path) {
@@ -96,6 +86,24 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         cx.print(&text);
     }
     Ok(Outcome::Done)
+}
+
+/// Returns a stream for each requested container of each requested Pod.
+fn streams(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<Stream>> {
+    let mut streams = Vec::new();
+    for pod in &pods(cx, args)? {
+        for container in containers(cx, args, pod)? {
+            streams.push(Stream {
+                pod: pod.text("metadata.name").into(),
+                namespace: pod.text("metadata.namespace").into(),
+                container,
+                last: String::new(),
+                shown: 0,
+                is_over: false,
+            });
+        }
+    }
+    Ok(streams)
 }
 
 /// Rejects conflicting flags before any request is sent.
@@ -131,6 +139,7 @@ fn pods(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<Json>> {
         }
         return Ok(pods);
     }
+
     let Some(word) = args.words.first() else { return usage("logs", USAGE) };
     let target = if word.contains('/') {
         resource::targets(cx, std::slice::from_ref(word))?.remove(0)
@@ -138,7 +147,7 @@ fn pods(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<Json>> {
         Target { kind, name: Some(word.as_str().into()) }
     };
     let name = target.name.clone().unwrap_or_default();
-    let found = cx.object(&target.kind, &namespace, &name).map_err(|failure| {
+    let object = cx.object(&target.kind, &namespace, &name).map_err(|failure| {
         if failure.is_not_found() {
             let text = failure.message();
             return Failure::Plain(format!(
@@ -148,17 +157,17 @@ fn pods(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<Json>> {
         failure
     })?;
     if target.kind.kind == "Pod" {
-        return Ok(vec![found]);
+        return Ok(vec![object]);
     }
-    let mut pods = pods_of(cx, &target, &found, "get the logs from")?;
-    let all = args.is("all-pods");
+
+    let mut pods = pods_of(cx, &target, &object, "get the logs from")?;
     if pods.is_empty() {
         return fail(format!(
             "timed out waiting for the condition: {} has no pods",
             target.kind.named(&name)
         ));
     }
-    if pods.len() > 1 && !all {
+    if pods.len() > 1 && !args.is("all-pods") {
         let first = pods[0].text("metadata.name").to_string();
         cx.eprint(&format!("Found {} pods, using pod/{first}\n", pods.len()));
         pods.truncate(1);
@@ -167,26 +176,26 @@ fn pods(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<Json>> {
 }
 
 /// Returns the Pods that an object selects, with running, ready, non-terminating and older Pods
-/// first. `what` names the action for error messages.
+/// first. `action` is for error messages.
 pub(crate) fn pods_of(
     cx: &mut Cx<'_>,
     target: &Target,
     object: &Json,
-    what: &str,
+    action: &str,
 ) -> Result<Vec<Json>> {
     let selector = selector_of(object);
     if selector.is_empty() {
         let kind = format!("*{}.{}", target.kind.version, target.kind.kind);
-        return fail(format!("cannot {what} {kind}: selector for {kind} not implemented"));
+        return fail(format!("cannot {action} {kind}: selector for {kind} not implemented"));
     }
+
     let namespace = cx.place.namespace.clone();
     let mut pods =
         cx.list(&resource::known("pods"), &namespace, &[("labelSelector", &selector)])?;
     let rank = |pod: &Json| {
-        let is_ready = pod
-            .list("status.conditions")
-            .iter()
-            .any(|c| c.text("type") == "Ready" && c.text("status") == "True");
+        let is_ready = pod.list("status.conditions").iter().any(|condition| {
+            condition.text("type") == "Ready" && condition.text("status") == "True"
+        });
         (
             pod.text("spec.nodeName").is_empty(),
             pod.text("status.phase") == "Pending",
@@ -216,9 +225,10 @@ pub(crate) fn selector_of(object: &Json) -> String {
 /// Returns the containers whose logs are requested.
 fn containers(cx: &mut Cx<'_>, args: &Args, pod: &Json) -> Result<Vec<String>> {
     let names = |path: &str| -> Vec<String> {
-        pod.list(path).iter().map(|c| c.text("name").to_string()).collect()
+        pod.list(path).iter().map(|container| container.text("name").to_string()).collect()
     };
-    let (init, main) = (names("spec.initContainers"), names("spec.containers"));
+    let init = names("spec.initContainers");
+    let main = names("spec.containers");
     let ephemeral = names("spec.ephemeralContainers");
     if args.is("all-containers") {
         return Ok(init.into_iter().chain(main).chain(ephemeral).collect());
@@ -234,15 +244,20 @@ pub(crate) fn chosen(
     requested: Option<&str>,
     quiet: bool,
 ) -> Result<String> {
-    let names = |list: &str, mark: &str| -> Vec<(String, String)> {
-        let names = pod.look("spec").list(list).iter().map(|c| c.text("name"));
-        names.map(|name| (name.to_string(), format!("{name}{mark}"))).collect()
-    };
-    let mut all = names("containers", "");
-    all.extend(names("ephemeralContainers", " (ephem)"));
-    all.extend(names("initContainers", " (init)"));
+    let spec = pod.look("spec");
+    let mut names = Vec::new();
+    let mut descriptions = Vec::new();
+    for (list, suffix) in
+        [("containers", ""), ("ephemeralContainers", " (ephem)"), ("initContainers", " (init)")]
+    {
+        for name in spec.list(list).iter().map(|container| container.text("name")) {
+            names.push(name);
+            descriptions.push(format!("{name}{suffix}"));
+        }
+    }
+
     if let Some(name) = requested {
-        if !all.iter().any(|(known, _)| known == name) {
+        if !names.contains(&name) {
             return fail(format!(
                 "container {name} is not valid for pod {}",
                 pod.text("metadata.name")
@@ -250,11 +265,12 @@ pub(crate) fn chosen(
         }
         return Ok(name.to_string());
     }
+
     let chosen = default_container(pod);
     let is_annotated = pod.look("metadata.annotations").get(DEFAULT_CONTAINER).is_some();
-    if all.len() > 1 && !is_annotated && !quiet {
-        let list: Vec<String> = all.into_iter().map(|(_, shown)| shown).collect();
-        cx.eprint(&format!("Defaulted container \"{chosen}\" out of: {}\n", list.join(", ")));
+    if names.len() > 1 && !is_annotated && !quiet {
+        let list = descriptions.join(", ");
+        cx.eprint(&format!("Defaulted container \"{chosen}\" out of: {list}\n"));
     }
     Ok(chosen)
 }
@@ -262,8 +278,8 @@ pub(crate) fn chosen(
 /// Returns a container's entry in the Pod's status.
 pub(crate) fn status_of(pod: &Json, container: &str) -> Json {
     let lists = ["containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses"];
-    let mut all = lists.iter().flat_map(|list| pod.look("status").list(list));
-    all.find(|status| status.text("name") == container).cloned().unwrap_or_default()
+    let mut statuses = lists.iter().flat_map(|list| pod.look("status").list(list));
+    statuses.find(|status| status.text("name") == container).cloned().unwrap_or_default()
 }
 
 const DEFAULT_CONTAINER: &str = "kubectl.kubernetes.io/default-container";
@@ -271,7 +287,7 @@ const DEFAULT_CONTAINER: &str = "kubectl.kubernetes.io/default-container";
 /// Returns the container to use when none is named.
 pub(crate) fn default_container(pod: &Json) -> String {
     let annotated = pod.look("metadata.annotations").get(DEFAULT_CONTAINER).and_then(Json::as_str);
-    let first = pod.list("spec.containers").first().map_or("", |c| c.text("name"));
+    let first = pod.list("spec.containers").first().map_or("", |container| container.text("name"));
     annotated.unwrap_or(first).to_string()
 }
 
@@ -341,25 +357,30 @@ impl Stream {
         let since = if is_first { options.since_time.clone() } else { seconds_of(&self.last) };
         let tail = if is_first { options.tail } else { -1 };
         let text = cx.raw(&self.path(options, &since, true, tail)?)?;
-        let (mut out, prefix) = (String::new(), self.prefix(options));
-        let (old, mut seen) = (self.last.clone(), 0);
+
+        // `sinceTime` has whole seconds, so the response repeats lines that were already printed.
+        let prefix = self.prefix(options);
+        let previous_time = self.last.clone();
+        let mut seen = 0;
+        let mut out = String::new();
         for line in text.lines() {
-            let (time, bare) = line.split_once(' ').unwrap_or((line, ""));
-            if !old.is_empty() {
-                if time < old.as_str() {
+            let (time, message) = line.split_once(' ').unwrap_or((line, ""));
+            if !previous_time.is_empty() {
+                if time < previous_time.as_str() {
                     continue;
                 }
-                if time == old {
+                if time == previous_time {
                     seen += 1;
                     if seen <= self.shown {
                         continue;
                     }
                 }
             }
+
             self.shown = if time == self.last { self.shown + 1 } else { 1 };
             self.last = time.to_string();
             out.push_str(&prefix);
-            out.push_str(if options.timestamps { line } else { bare });
+            out.push_str(if options.timestamps { line } else { message });
             out.push('\n');
         }
 
@@ -433,6 +454,7 @@ impl Follow for Following {
             stream.is_over |= interval.is_none();
             pause = pause.min(interval.unwrap_or(POLL_INTERVAL));
         }
+
         self.is_first = false;
         if self.streams.iter().all(|stream| stream.is_over) || cx.out.is_full() {
             return Ok(Pause::Over);

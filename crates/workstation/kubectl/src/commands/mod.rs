@@ -252,39 +252,51 @@ pub fn place(cx: &mut Cx<'_>, args: &Args, by_user: bool) -> Result<Scope> {
     if args.command != "config" {
         check_connection(cx, args, by_user)?;
     }
+
     let name = args.text("context").unwrap_or(cx.home.context());
     let context = cx.home.named("contexts", name);
     if context.is_none() && args.has("context") {
         return fail(format!("context \"{name}\" does not exist"));
     }
+
     // An empty namespace, as from an unset variable, must not stand for all of them.
     let namespace = args.text("namespace").filter(|namespace| !namespace.is_empty());
     let namespace = namespace.map_or_else(|| cx.home.namespace_of(name), Str::from);
     let connection_error = cx.home.connection_error(name).filter(|_| !args.has("server"));
     let user = context.map_or("", |context| context.text("context.user"));
     let user = args.text("user").filter(|_| by_user).unwrap_or(user).to_string();
+
     // `config` sends no request, and has to work in order to repair broken credentials.
-    let mut who = match args.command.as_str() {
+    let mut headers = match args.command.as_str() {
         "config" => Vec::new(),
         _ => cx.home.headers_of(&user, |path| cx.server.file(path))?,
     };
     if let Some(token) = args.text("token") {
-        who = vec![("Authorization".into(), format!("Bearer {token}").into())];
+        headers = vec![("Authorization".into(), format!("Bearer {token}").into())];
     }
+    headers.extend(impersonation_headers(args, &user)?);
+
+    let level = args.int("v")?.unwrap_or(0);
+    Ok(Scope { namespace, who: headers, level, connection_error, ..Scope::default() })
+}
+
+/// Returns the headers for `--as`, `--as-uid` and `--as-group`.
+fn impersonation_headers(args: &Args, user: &str) -> Result<Vec<(Str, Str)>> {
     if !args.has("as") && (args.has("as-group") || args.has("as-uid")) {
         return fail(format!(
             "requesting uid, groups or user-extra for {user} without impersonating a user"
         ));
     }
+
+    let mut headers = Vec::new();
     for (flag, header) in [
         ("as", "Impersonate-User"),
         ("as-uid", "Impersonate-Uid"),
         ("as-group", "Impersonate-Group"),
     ] {
-        who.extend(args.all(flag).into_iter().map(|value| (header.into(), value.into())));
+        headers.extend(args.all(flag).into_iter().map(|value| (header.into(), value.into())));
     }
-    let level = args.int("v")?.unwrap_or(0);
-    Ok(Scope { namespace, who, level, connection_error, ..Scope::default() })
+    Ok(headers)
 }
 
 /// Checks the flags that choose a cluster, server or kubeconfig user.

@@ -28,11 +28,11 @@ pub(crate) const UNCORDON: Command = Command {
 
 const FLAGS: &[Flag] = &[text("selector").short('l'), optional("dry-run", "unchanged")];
 
-fn run(cx: &mut Cx<'_>, args: &Args, wanted: bool) -> Result<Outcome> {
+fn run(cx: &mut Cx<'_>, args: &Args, unschedulable: bool) -> Result<Outcome> {
     let dry_run = DryRun::of(args)?;
     let mut failures = Vec::new();
     for name in nodes(cx, args)? {
-        if let Err(failure) = mark(cx, &name, wanted, dry_run) {
+        if let Err(failure) = mark(cx, &name, unschedulable, dry_run) {
             failures.push(failure);
         }
     }
@@ -42,34 +42,41 @@ fn run(cx: &mut Cx<'_>, args: &Args, wanted: bool) -> Result<Outcome> {
 /// Returns the names of the nodes that a command selects.
 pub(super) fn nodes(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<String>> {
     if let Some(selector) = args.text("selector") {
-        let found = cx.list(&resource::known("nodes"), "", &[("labelSelector", selector)])?;
-        return Ok(found.iter().map(|node| node.text("metadata.name").to_string()).collect());
+        let nodes = cx.list(&resource::known("nodes"), "", &[("labelSelector", selector)])?;
+        return Ok(nodes.iter().map(|node| node.text("metadata.name").to_string()).collect());
     }
+
     if args.words.is_empty() {
         return usage(&args.command, &format!("USAGE: {} NODE [flags]", args.command));
     }
-    let bare = |word: &String| match word.split_once('/') {
+    let without_kind = |word: &String| match word.split_once('/') {
         Some((_, name)) => name.to_string(),
         None => word.clone(),
     };
-    Ok(args.words.iter().map(bare).collect())
+    Ok(args.words.iter().map(without_kind).collect())
 }
 
 /// Cordons or uncordons a node and prints the result.
-pub(super) fn mark(cx: &mut Cx<'_>, name: &str, wanted: bool, dry_run: DryRun) -> Result<()> {
+pub(super) fn mark(
+    cx: &mut Cx<'_>,
+    name: &str,
+    unschedulable: bool,
+    dry_run: DryRun,
+) -> Result<()> {
     let path = resource::path(&resource::known("nodes"), "", name)?;
     let node = cx.get(&path)?;
-    let what = if wanted { "cordoned" } else { "uncordoned" };
-    if node.is("spec.unschedulable") == wanted {
-        cx.print(&format!("node/{name} {}\n", dry_run.note(&format!("already {what}"))));
+    let result = if unschedulable { "cordoned" } else { "uncordoned" };
+    if node.is("spec.unschedulable") == unschedulable {
+        cx.print(&format!("node/{name} {}\n", dry_run.note(&format!("already {result}"))));
         return Ok(());
     }
+
     if dry_run != DryRun::Client {
-        let value = if wanted { Json::Bool(true) } else { Json::Null };
+        let value = if unschedulable { Json::Bool(true) } else { Json::Null };
         let patch = object([("spec", object([("unschedulable", value)]))]);
         let path = resource::with_query(&path, &[("dryRun", dry_run.query())]);
         cx.patch(&path, STRATEGIC, &patch)?;
     }
-    cx.print(&format!("node/{name} {}\n", dry_run.note(what)));
+    cx.print(&format!("node/{name} {}\n", dry_run.note(result)));
     Ok(())
 }

@@ -36,63 +36,93 @@ const FLAGS: &[Flag] = &[
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let format = Format::of(args)?;
     let dry_run = DryRun::of(args)?;
-    let text = match (args.text("patch"), args.text("patch-file")) {
-        (Some(_), Some(_)) => return fail("cannot specify --patch and --patch-file together"),
-        (Some(text), None) => text.to_string(),
-        (None, Some(path)) => match cx.server.file(path) {
-            Some(text) => text,
-            None => {
-                return fail(format!(
-                    "unable to read patch file: open {path}: no such file or directory"
-                ));
-            }
-        },
-        (None, None) => {
-            return fail(
-                "must specify --patch or --patch-file containing the contents of the patch",
-            );
-        }
-    };
-    let content_type = match args.text("type").map(str::to_ascii_lowercase).as_deref() {
-        None | Some("strategic") => STRATEGIC,
-        Some("merge") => MERGE,
-        Some("json") => JSON_PATCH,
-        Some(other) => {
-            return fail(format!("--type must be one of [json merge strategic], not \"{other}\""));
-        }
-    };
-    let body = to_json(&text)?;
-    let (all, mut failures) = selected(cx, args)?;
-    for Selected { kind, mut path, object } in all {
-        let mut before = Ok(object);
-        if let Some(subresource) = args.text("subresource") {
-            path = format!("{path}/{subresource}");
-            before = cx.get(&path);
-        }
-        let outcome = before.and_then(|before| {
-            if dry_run == DryRun::Client || args.is("local") {
-                return Ok((before.clone(), locally(kind, before, content_type, &body)?));
-            }
-            let manager = args.text("field-manager").unwrap_or("kubectl-patch");
-            let query = [("fieldManager", manager), ("dryRun", dry_run.query())];
-            let path = resource::with_query(&path, &query);
-            let after = cx.send("PATCH", &path, content_type, body.as_bytes())?;
-            Ok((before, after))
-        });
-        match outcome {
-            Ok((before, after)) => {
-                let what = if before == after && dry_run == DryRun::No {
-                    "patched (no change)"
-                } else {
-                    "patched"
-                };
-                let text = output::changed(&format, &after, &dry_run.note(what))?;
+    let patch = Patch::of(cx, args)?;
+
+    let (objects, mut failures) = selected(cx, args)?;
+    for selected in objects {
+        match patch.apply(cx, args, selected, dry_run) {
+            Ok(Patched { before, after }) => {
+                let is_unchanged = before == after && dry_run == DryRun::No;
+                let result = if is_unchanged { "patched (no change)" } else { "patched" };
+                let text = output::changed(&format, &after, &dry_run.note(result))?;
                 cx.print(&text);
             }
             Err(failure) => failures.push(failure),
         }
     }
     get::end(cx, failures)
+}
+
+/// The patch that the flags describe.
+struct Patch {
+    content_type: &'static str,
+    /// The patch as JSON text. The server reports any syntax error in it.
+    body: String,
+}
+
+/// An object before and after a patch.
+struct Patched {
+    before: Json,
+    after: Json,
+}
+
+impl Patch {
+    fn of(cx: &mut Cx<'_>, args: &Args) -> Result<Patch> {
+        let text = patch_text(cx, args)?;
+        let content_type = match args.text("type").map(str::to_ascii_lowercase).as_deref() {
+            None | Some("strategic") => STRATEGIC,
+            Some("merge") => MERGE,
+            Some("json") => JSON_PATCH,
+            Some(other) => {
+                return fail(format!(
+                    "--type must be one of [json merge strategic], not \"{other}\""
+                ));
+            }
+        };
+        Ok(Patch { content_type, body: to_json(&text)? })
+    }
+
+    /// Patches an object, or its `--subresource`.
+    fn apply(
+        &self,
+        cx: &mut Cx<'_>,
+        args: &Args,
+        selected: Selected,
+        dry_run: DryRun,
+    ) -> Result<Patched> {
+        let Selected { kind, mut path, object: mut before } = selected;
+        if let Some(subresource) = args.text("subresource") {
+            path = format!("{path}/{subresource}");
+            before = cx.get(&path)?;
+        }
+
+        let after = if dry_run == DryRun::Client || args.is("local") {
+            locally(kind, before.clone(), self.content_type, &self.body)?
+        } else {
+            let manager = args.text("field-manager").unwrap_or("kubectl-patch");
+            let query = [("fieldManager", manager), ("dryRun", dry_run.query())];
+            let path = resource::with_query(&path, &query);
+            cx.send("PATCH", &path, self.content_type, self.body.as_bytes())?
+        };
+        Ok(Patched { before, after })
+    }
+}
+
+/// Returns the text of `--patch` or `--patch-file`.
+fn patch_text(cx: &mut Cx<'_>, args: &Args) -> Result<String> {
+    match (args.text("patch"), args.text("patch-file")) {
+        (Some(_), Some(_)) => fail("cannot specify --patch and --patch-file together"),
+        (Some(text), None) => Ok(text.to_string()),
+        (None, Some(path)) => match cx.server.file(path) {
+            Some(text) => Ok(text),
+            None => {
+                fail(format!("unable to read patch file: open {path}: no such file or directory"))
+            }
+        },
+        (None, None) => {
+            fail("must specify --patch or --patch-file containing the contents of the patch")
+        }
+    }
 }
 
 /// Applies a patch on the client, without contacting the server.

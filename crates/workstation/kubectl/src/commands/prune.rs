@@ -79,40 +79,48 @@ fn kinds(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<Kind>> {
 /// `applied`.
 pub(super) fn prune(cx: &mut Cx<'_>, args: &Args, applied: &[Json], dry_run: DryRun) -> Result<()> {
     let format = Format::of(args)?;
-    let mut places: Vec<&str> =
+    let mut namespaces: Vec<&str> =
         applied.iter().map(|manifest| manifest.text("metadata.namespace")).collect();
-    places.retain(|place| !place.is_empty());
-    base::sort::naturally(&mut places);
-    places.dedup();
+    namespaces.retain(|namespace| !namespace.is_empty());
+    base::sort::naturally(&mut namespaces);
+    namespaces.dedup();
+
     let query = [("labelSelector", args.text("selector").unwrap_or(""))];
     for kind in kinds(cx, args)? {
-        let namespaces = if kind.namespaced { &places[..] } else { &[""][..] };
-        for place in namespaces {
-            for found in cx.list(&kind, place, &query)? {
-                let is_applied = found.look("metadata.annotations").get(LAST_APPLIED).is_some();
-                let uid = found.text("metadata.uid");
-                if !is_applied
-                    || applied.iter().any(|manifest| manifest.text("metadata.uid") == uid)
-                {
+        let scopes = if kind.namespaced { &namespaces[..] } else { &[""][..] };
+        for namespace in scopes {
+            for live in cx.list(&kind, namespace, &query)? {
+                if !is_obsolete(&live, applied) {
                     continue;
                 }
+
                 if dry_run != DryRun::Client {
-                    let mut options =
-                        object([("propagationPolicy", delete::propagation(args)?.into())]);
-                    if let Some(seconds) = args.int("grace-period")?.filter(|seconds| *seconds >= 0)
-                    {
-                        options.set("gracePeriodSeconds", seconds);
-                    }
-                    if dry_run == DryRun::Server {
-                        options.set("dryRun", Json::Array(vec!["All".into()]));
-                    }
-                    let path = resource::path(&kind, place, found.text("metadata.name"))?;
+                    let options = delete_options(args, dry_run)?;
+                    let path = resource::path(&kind, namespace, live.text("metadata.name"))?;
                     cx.delete(&path, &options)?;
                 }
-                let text = output::changed(&format, &found, &dry_run.note("pruned"))?;
+                let text = output::changed(&format, &live, &dry_run.note("pruned"))?;
                 cx.print(&text);
             }
         }
     }
     Ok(())
+}
+
+/// Returns whether an earlier `kubectl apply` wrote an object, but this one didn't.
+fn is_obsolete(live: &Json, applied: &[Json]) -> bool {
+    let uid = live.text("metadata.uid");
+    live.look("metadata.annotations").get(LAST_APPLIED).is_some()
+        && !applied.iter().any(|manifest| manifest.text("metadata.uid") == uid)
+}
+
+fn delete_options(args: &Args, dry_run: DryRun) -> Result<Json> {
+    let mut options = object([("propagationPolicy", delete::propagation(args)?.into())]);
+    if let Some(seconds) = args.int("grace-period")?.filter(|seconds| *seconds >= 0) {
+        options.set("gracePeriodSeconds", seconds);
+    }
+    if dry_run == DryRun::Server {
+        options.set("dryRun", Json::Array(vec!["All".into()]));
+    }
+    Ok(options)
 }

@@ -74,20 +74,22 @@ fn recreate(
 }
 
 fn update(cx: &mut Cx<'_>, args: &Args, loaded: &Loaded, dry_run: DryRun) -> Result<api::Json> {
-    let mut whole = loaded.object.clone();
-    apply::save_config(args, &mut whole);
+    let mut manifest = loaded.object.clone();
+    apply::save_config(args, &mut manifest);
     if dry_run == DryRun::Client {
-        return Ok(whole);
+        return Ok(manifest);
     }
+
     let manager = args.text("field-manager").unwrap_or("kubectl-replace");
     let validation = load::validation(args)?;
-    if whole.text("metadata.resourceVersion").is_empty()
+    if manifest.text("metadata.resourceVersion").is_empty()
         && let Ok(current) = cx.get(&loaded.path()?)
     {
         // Some kinds require a resourceVersion on update, so use the current one.
-        whole.entry("metadata").set("resourceVersion", current.text("metadata.resourceVersion"));
+        manifest.entry("metadata").set("resourceVersion", current.text("metadata.resourceVersion"));
     }
+
     let query =
         [("fieldManager", manager), ("fieldValidation", validation), ("dryRun", dry_run.query())];
-    cx.put(&resource::with_query(&loaded.path()?, &query), &whole)
+    cx.put(&resource::with_query(&loaded.path()?, &query), &manifest)
 }

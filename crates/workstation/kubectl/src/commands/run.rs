@@ -60,6 +60,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let Some(image) = args.text("image").filter(|image| !image.is_empty()) else {
         return fail("--image is required");
     };
+
     let attaches = args.on("attach", args.is("stdin"));
     if args.is("tty") && !args.is("stdin") {
         return usage("run", "-i/--stdin is required for containers with -t/--tty=true");
@@ -76,8 +77,9 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     }
     let timeout = args.duration("timeout")?.unwrap_or(base::Duration::ZERO);
     let format = Format::of(args)?;
-    let made = submit(cx, args, pod(args, name, image)?, dry_run, "kubectl-run")?;
-    let mut message = output::changed(&format, &made, &dry_run.note("created"))?;
+
+    let created = submit(cx, args, pod(args, name, image)?, dry_run, "kubectl-run")?;
+    let mut message = output::changed(&format, &created, &dry_run.note("created"))?;
     if args.is("expose") {
         let service = exposed(cx, args, name, dry_run)?;
         message = output::changed(&format, &service, &dry_run.note("created"))? + &message;
@@ -86,11 +88,17 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         cx.print(&message);
         return Ok(Outcome::Done);
     }
+
     let input = Input::of(args.is("stdin"), args.stdin.as_ref());
     let tty = args.is("tty") && input == Input::Terminal;
-    let (namespace, pod) = (made.text("metadata.namespace").to_string(), name.clone());
-    let to = StreamTarget { namespace, pod, container: name.clone(), input, tty };
-    let mut attached = Attached::new(to, args.is("rm"), true);
+    let target = StreamTarget {
+        namespace: created.text("metadata.namespace").to_string(),
+        pod: name.clone(),
+        container: name.clone(),
+        input,
+        tty,
+    };
+    let mut attached = Attached::new(target, args.is("rm"), true);
     attached.deletion_timeout = args.is("wait").then_some(timeout);
     attached.start_timeout =
         args.duration("pod-running-timeout")?.unwrap_or(attached.start_timeout);
@@ -99,16 +107,36 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 }
 
 fn pod(args: &Args, name: &str, image: &str) -> Result<Json> {
-    let mut made = plain("v1", "Pod", name);
-    let labels = match args.text("labels") {
-        Some(text) => expose::pairs(text)?,
-        None => object([("run", name.into())]),
-    };
-    put(&mut made, "metadata.labels", labels);
+    let mut pod = plain("v1", "Pod", name);
+    put(&mut pod, "metadata.labels", labels(args, name)?);
     for text in args.all("annotations") {
         let (key, value) = super::create::pair(text, "annotations")?;
-        made.entry("metadata").entry("annotations").set(key, value);
+        pod.entry("metadata").entry("annotations").set(key, value);
     }
+
+    let container = container(args, name, image)?;
+    let restart = args.text("restart").unwrap_or("Always");
+    if !matches!(restart, "Always" | "OnFailure" | "Never") {
+        return fail(format!(
+            "invalid restart policy: {restart}\nSee 'kubectl run -h' for help and examples"
+        ));
+    }
+
+    put(&mut pod, "spec.containers", Json::Array(vec![container]));
+    put(&mut pod, "spec.dnsPolicy", "ClusterFirst");
+    put(&mut pod, "spec.restartPolicy", restart);
+    overridden(pod, "pods", args)
+}
+
+/// Returns the Pod's labels, which are also the selector for `--expose`.
+fn labels(args: &Args, name: &str) -> Result<Json> {
+    match args.text("labels") {
+        Some(text) => expose::pairs(text),
+        None => Ok(object([("run", name.into())])),
+    }
+}
+
+fn container(args: &Args, name: &str, image: &str) -> Result<Json> {
     let mut container = object([("image", image.into()), ("name", name.into())]);
     let words = match &args.after_dashes {
         Some(words) => words.as_slice(),
@@ -121,6 +149,7 @@ fn pod(args: &Args, name: &str, image: &str) -> Result<Json> {
     if let Some(policy) = args.text("image-pull-policy") {
         container.set("imagePullPolicy", policy);
     }
+
     let mut env = Vec::new();
     for text in args.all("env") {
         let Some((key, value)) = text.split_once('=').filter(|(key, _)| !key.is_empty()) else {
@@ -131,10 +160,12 @@ fn pod(args: &Args, name: &str, image: &str) -> Result<Json> {
     if !env.is_empty() {
         container.set("env", Json::Array(env));
     }
+
     if let Some(port) = args.int("port")? {
         container.set("ports", Json::Array(vec![object([("containerPort", port.into())])]));
     }
     container.set("resources", Json::object());
+
     if args.is("stdin") {
         container.set("stdin", true);
     }
@@ -147,26 +178,17 @@ fn pod(args: &Args, name: &str, image: &str) -> Result<Json> {
     if args.is("privileged") {
         put(&mut container, "securityContext.privileged", true);
     }
-    let restart = args.text("restart").unwrap_or("Always");
-    if !matches!(restart, "Always" | "OnFailure" | "Never") {
-        return fail(format!(
-            "invalid restart policy: {restart}\nSee 'kubectl run -h' for help and examples"
-        ));
-    }
-    put(&mut made, "spec.containers", Json::Array(vec![container]));
-    put(&mut made, "spec.dnsPolicy", "ClusterFirst");
-    put(&mut made, "spec.restartPolicy", restart);
-    overridden(made, "pods", args)
+    Ok(container)
 }
 
 /// Applies `--overrides` to a generated object. `kind` is its resource name, such as `pods`.
-pub(super) fn overridden(made: Json, kind: &str, args: &Args) -> Result<Json> {
-    let Some(text) = args.text("overrides") else { return Ok(made) };
+pub(super) fn overridden(manifest: Json, kind: &str, args: &Args) -> Result<Json> {
+    let Some(text) = args.text("overrides") else { return Ok(manifest) };
     let Ok(overrides) = Json::parse(text.as_bytes()) else { return fail("Invalid JSON Patch") };
     let patched = match args.text("override-type").unwrap_or("merge") {
-        "merge" => patch::merge::apply(made, &overrides),
-        "json" => patch::json_patch::apply(&made, &overrides),
-        "strategic" => patch::strategic::apply(made, overrides, resource::known(kind).schema),
+        "merge" => patch::merge::apply(manifest, &overrides),
+        "json" => patch::json_patch::apply(&manifest, &overrides),
+        "strategic" => patch::strategic::apply(manifest, overrides, resource::known(kind).schema),
         other => return fail(format!("invalid override type: {other}")),
     };
     patched.or_else(|error| fail(error.to_string()))
@@ -174,14 +196,10 @@ pub(super) fn overridden(made: Json, kind: &str, args: &Args) -> Result<Json> {
 
 fn exposed(cx: &mut Cx<'_>, args: &Args, name: &str, dry_run: DryRun) -> Result<Json> {
     let port = args.int("port")?.unwrap_or_default();
-    let mut made = plain("v1", "Service", name);
+    let mut service = plain("v1", "Service", name);
     let port =
         object([("port", port.into()), ("protocol", "TCP".into()), ("targetPort", port.into())]);
-    put(&mut made, "spec.ports", Json::Array(vec![port]));
-    let selector = match args.text("labels") {
-        Some(text) => expose::pairs(text)?,
-        None => object([("run", name.into())]),
-    };
-    put(&mut made, "spec.selector", selector);
-    submit(cx, args, made, dry_run, "kubectl-run")
+    put(&mut service, "spec.ports", Json::Array(vec![port]));
+    put(&mut service, "spec.selector", labels(args, name)?);
+    submit(cx, args, service, dry_run, "kubectl-run")
 }

@@ -7,7 +7,7 @@ use crate::cx::{Cx, MERGE};
 use crate::failure::{Result, fail};
 use crate::flags::{Args, Flag, optional, switch, text};
 use crate::json_ext::{JsonExt, object};
-use crate::load::DryRun;
+use crate::load::{self, DryRun, Loaded};
 use crate::resource::{self, Target};
 use crate::text::output::{self, Format};
 
@@ -43,6 +43,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             "The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0",
         );
     };
+
     if args.words.is_empty() && !args.has_files() {
         return fail("You must provide one or more resources by argument or filename.");
     }
@@ -50,36 +51,49 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if targets.is_empty() {
         return fail("no objects passed to scale");
     }
+
     let timeout = args.duration("timeout")?.filter(|span| *span > Duration::ZERO);
-    let (mut failures, mut pending) = (Vec::new(), Vec::new());
+    let mut failures = Vec::new();
+    let mut pending = Vec::new();
     for target in &targets {
-        match one(cx, args, target, replicas, dry_run, &format) {
+        match scale(cx, args, target, replicas, dry_run, &format) {
             Ok(text) if timeout.is_some() && dry_run == DryRun::No => {
                 let name = target.name.clone().unwrap_or_default();
-                pending.push((resource::path(&target.kind, &cx.place.namespace, &name)?, text));
+                let path = resource::path(&target.kind, &cx.place.namespace, &name)?;
+                pending.push(Pending { path, text });
             }
             Ok(text) => cx.print(&text),
             Err(failure) => failures.push(failure),
         }
     }
+
     let Some(timeout) = timeout.filter(|_| failures.is_empty()) else {
-        pending.iter().for_each(|(_, text)| cx.print(text));
+        for Pending { text, .. } in &pending {
+            cx.print(text);
+        }
         return get::end(cx, failures);
     };
     Ok(Outcome::Follow(Box::new(Scaling { pending, deadline: cx.now + timeout })))
 }
 
+/// An object that has been scaled, but whose controller hasn't caught up.
+#[derive(Clone, Debug)]
+struct Pending {
+    path: String,
+    /// What to print once it has.
+    text: String,
+}
+
 /// Waits until the controllers report the new number of replicas, for `--timeout`.
 #[derive(Clone, Debug)]
 struct Scaling {
-    /// The path of each remaining object, and its message.
-    pending: Vec<(String, String)>,
+    pending: Vec<Pending>,
     deadline: Instant,
 }
 
 impl Follow for Scaling {
     fn step(&mut self, cx: &mut Cx<'_>) -> Result<Pause> {
-        while let Some((path, text)) = self.pending.first() {
+        while let Some(Pending { path, text }) = self.pending.first() {
             let scale = cx.get(&format!("{path}/scale"))?;
             if scale.int("status.replicas") == scale.int("spec.replicas") {
                 cx.print(text);
@@ -102,7 +116,7 @@ impl Follow for Scaling {
 }
 
 /// Scales one object, and returns the text to print.
-fn one(
+fn scale(
     cx: &mut Cx<'_>,
     args: &Args,
     target: &Target,
@@ -113,16 +127,18 @@ fn one(
     let name = target.name.as_deref().unwrap_or("");
     let namespace = cx.place.namespace.clone();
     let current = cx.object(&target.kind, &namespace, name)?;
-    if let Some(expected) = args.int("current-replicas")?.filter(|n| *n >= 0) {
-        let is = current.int("spec.replicas");
-        if is != expected {
-            return fail(format!("Expected replicas to be {expected}, was {is}"));
+
+    if let Some(expected) = args.int("current-replicas")?.filter(|count| *count >= 0) {
+        let actual = current.int("spec.replicas");
+        if actual != expected {
+            return fail(format!("Expected replicas to be {expected}, was {actual}"));
         }
     }
     let version = current.text("metadata.resourceVersion");
     if let Some(expected) = args.text("resource-version").filter(|expected| *expected != version) {
         return fail(format!("Expected resource version to be {expected}, was {version}"));
     }
+
     if dry_run != DryRun::Client {
         let path = resource::path(&target.kind, &namespace, name)? + "/scale";
         let path = resource::with_query(&path, &[("dryRun", dry_run.query())]);
@@ -135,24 +151,9 @@ fn one(
 /// Returns a command's targets by name, resolving selectors and `--all`. With files, also switches to their namespace.
 pub(crate) fn named(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<Target>> {
     if args.has_files() {
-        let (loaded, mut failures) = crate::load::load(cx, args)?;
-        if !failures.is_empty() {
-            return Err(failures.remove(0));
-        }
-        let mut namespaces =
-            loaded.iter().map(|manifest| &manifest.namespace).filter(|name| !name.is_empty());
-        if let Some(first) = namespaces.next() {
-            if namespaces.any(|other| other != first) {
-                return fail(format!(
-                    "in the simulator, the objects passed to {} must be in one namespace",
-                    args.command
-                ));
-            }
-            cx.place.namespace = first.as_str().into();
-        }
-        let target = |l: crate::load::Loaded| Target { kind: l.kind, name: Some(l.name.into()) };
-        return Ok(loaded.into_iter().map(target).collect());
+        return named_in_files(cx, args);
     }
+
     let mut named = Vec::new();
     for target in resource::targets(cx, &args.words)? {
         if target.name.is_some() {
@@ -162,6 +163,7 @@ pub(crate) fn named(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<Target>> {
         if !args.is("all") && args.text("selector").is_none_or(str::is_empty) {
             return fail("resource(s) were provided, but no name was specified");
         }
+
         let namespace =
             if args.is("all-namespaces") { Default::default() } else { cx.place.namespace.clone() };
         let selector = args.text("selector").unwrap_or("");
@@ -170,4 +172,27 @@ pub(crate) fn named(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<Target>> {
         }
     }
     Ok(named)
+}
+
+fn named_in_files(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<Target>> {
+    let (manifests, mut failures) = load::load(cx, args)?;
+    if !failures.is_empty() {
+        return Err(failures.remove(0));
+    }
+
+    // A `Target` has no namespace of its own.
+    let mut namespaces =
+        manifests.iter().map(|manifest| &manifest.namespace).filter(|name| !name.is_empty());
+    if let Some(first) = namespaces.next() {
+        if namespaces.any(|other| other != first) {
+            return fail(format!(
+                "in the simulator, the objects passed to {} must be in one namespace",
+                args.command
+            ));
+        }
+        cx.place.namespace = first.as_str().into();
+    }
+
+    let target = |Loaded { kind, name, .. }| Target { kind, name: Some(name.into()) };
+    Ok(manifests.into_iter().map(target).collect())
 }

@@ -66,12 +66,12 @@ struct Wording {
 }
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
-    let Some((sub, rest)) = args.words.split_first() else {
+    let Some((subcommand, rest)) = args.words.split_first() else {
         return super::help::of(cx, &COMMAND, &[]);
     };
     let args = args.with_words(rest.to_vec());
     let workloads = rest.iter().filter(|word| !is_pair(word)).cloned().collect();
-    match sub.as_str() {
+    match subcommand.as_str() {
         "image" => settle::run(cx, &args, workloads, images),
         "env" => settle::run(cx, &args, workloads, env::run),
         "resources" => settle::run(cx, &args, workloads, resources),
@@ -83,7 +83,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 }
 
 /// Applies a change to each selected object.
-fn each(cx: &mut Cx<'_>, args: &Args, words: &Wording, change: &Change<'_>) -> Result<Outcome> {
+fn each(cx: &mut Cx<'_>, args: &Args, wording: &Wording, change: &Change<'_>) -> Result<Outcome> {
     let format = Format::of(args)?;
     let dry_run = DryRun::of(args)?;
     let is_local = args.is("local");
@@ -97,15 +97,17 @@ fn each(cx: &mut Cx<'_>, args: &Args, words: &Wording, change: &Change<'_>) -> R
             "one or more resources must be specified as <resource> <name> or <resource>/<name>",
         );
     }
-    let (all, mut failures) = selected(cx, args)?;
-    for Selected { kind, path, object: before } in all {
+
+    let (objects, mut failures) = selected(cx, args)?;
+    for Selected { kind, path, object: before } in objects {
         let mut after = before.clone();
-        let known = failures.len();
+        let failures_before = failures.len();
         change(cx, kind, &mut after, &mut failures);
-        if after == before && (!words.always || failures.len() > known) {
+        if after == before && (!wording.always || failures.len() > failures_before) {
             continue;
         }
-        let shown = if is_local || dry_run == DryRun::Client {
+
+        let result = if is_local || dry_run == DryRun::Client {
             Ok(output::typed(kind, &after))
         } else {
             let manager = args.text("field-manager").unwrap_or("kubectl-set");
@@ -114,12 +116,13 @@ fn each(cx: &mut Cx<'_>, args: &Args, words: &Wording, change: &Change<'_>) -> R
             let patch = patch.map_err(|error| Failure::Plain(error.to_string()));
             patch
                 .and_then(|patch| cx.patch(&resource::with_query(&path, &query), STRATEGIC, &patch))
-                .map_err(|f| match words.refused {
-                    "" => f,
-                    refused => Failure::Raw(format!("{refused} {}", f.message())),
+                .map_err(|failure| match wording.refused {
+                    "" => failure,
+                    refused => Failure::Raw(format!("{refused} {}", failure.message())),
                 })
         };
-        match shown.and_then(|shown| output::changed(&format, &shown, &dry_run.note(words.done))) {
+        let note = dry_run.note(wording.done);
+        match result.and_then(|object| output::changed(&format, &object, &note)) {
             Ok(text) => cx.print(&text),
             Err(failure) => failures.push(failure),
         }
@@ -134,7 +137,7 @@ fn in_pod_spec(
     failures: &mut Vec<Failure>,
     change: impl FnOnce(&mut Json, &mut Vec<Failure>),
 ) {
-    let place = match kind.kind {
+    let path = match kind.kind {
         "Pod" => "spec",
         "CronJob" => "spec.jobTemplate.spec.template.spec",
         "Deployment"
@@ -153,21 +156,25 @@ fn in_pod_spec(
             return;
         }
     };
-    let mut spec = object.look(place).clone();
+
+    let mut spec = object.look(path).clone();
     change(&mut spec, failures);
-    put(object, place, spec);
+    put(object, path, spec);
 }
 
 /// Returns the containers whose names match a pattern, init containers last.
 fn containers<'a>(spec: &'a mut Json, pattern: &str) -> Vec<&'a mut Json> {
-    let (mut regular, mut inits) = (Vec::new(), Vec::new());
+    let mut regular = Vec::new();
+    let mut inits = Vec::new();
     if let Json::Object(fields) = spec {
         for (key, list) in fields {
             let Some(list) = list.as_array_mut() else { continue };
-            let found = list.iter_mut().filter(|container| fits(container.text("name"), pattern));
+            let matching = list
+                .iter_mut()
+                .filter(|container| matches_pattern(container.text("name"), pattern));
             match key.as_str() {
-                "containers" => regular.extend(found),
-                "initContainers" => inits.extend(found),
+                "containers" => regular.extend(matching),
+                "initContainers" => inits.extend(matching),
                 _ => {}
             }
         }
@@ -177,13 +184,13 @@ fn containers<'a>(spec: &'a mut Json, pattern: &str) -> Vec<&'a mut Json> {
 }
 
 /// Returns whether a name matches a pattern in which `*` is a wildcard.
-fn fits(name: &str, pattern: &str) -> bool {
+fn matches_pattern(name: &str, pattern: &str) -> bool {
     match pattern.split_once('*') {
         None => name == pattern,
-        Some((start, rest)) => name.strip_prefix(start).is_some_and(|left| {
+        Some((start, rest)) => name.strip_prefix(start).is_some_and(|tail| {
             rest.is_empty()
-                || left.char_indices().any(|(at, _)| fits(&left[at..], rest))
-                || fits("", rest)
+                || tail.char_indices().any(|(index, _)| matches_pattern(&tail[index..], rest))
+                || matches_pattern("", rest)
         }),
     }
 }
@@ -191,15 +198,15 @@ fn fits(name: &str, pattern: &str) -> bool {
 /// Splits the arguments into resources and the changes that follow them.
 fn split<'a>(
     words: &'a [String],
-    what: &str,
+    noun: &str,
     is_change: impl Fn(&str) -> bool,
 ) -> Result<(Vec<String>, &'a [String])> {
-    let at = words.iter().position(|word| is_change(word)).unwrap_or(words.len());
-    let (named, changes) = words.split_at(at);
-    if let Some(late) = changes.iter().find(|word| !is_change(word)) {
-        return fail(format!("all resources must be specified before {what} changes: {late}"));
+    let first_change = words.iter().position(|word| is_change(word)).unwrap_or(words.len());
+    let (resources, changes) = words.split_at(first_change);
+    if let Some(misplaced) = changes.iter().find(|word| !is_change(word)) {
+        return fail(format!("all resources must be specified before {noun} changes: {misplaced}"));
     }
-    Ok((named.to_vec(), changes))
+    Ok((resources.to_vec(), changes))
 }
 
 /// Returns whether an argument is `KEY=VALUE` or `KEY-`.
@@ -208,35 +215,37 @@ fn is_pair(word: &str) -> bool {
 }
 
 fn images(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
-    let (named, changes) = split(&args.words, "image", is_pair)?;
-    if let Some(bad) = changes.iter().find(|word| !word.contains('=')) {
-        return fail(format!("invalid image format: {bad}"));
+    let (resources, changes) = split(&args.words, "image", is_pair)?;
+    if let Some(word) = changes.iter().find(|word| !word.contains('=')) {
+        return fail(format!("invalid image format: {word}"));
     }
     if changes.is_empty() {
         return fail("at least one image update is required");
     }
-    let wished: Vec<(&str, &str)> = changes.iter().filter_map(|c| c.split_once('=')).collect();
-    if wished.len() > 1 && wished.iter().any(|(name, _)| *name == "*") {
+    let images: Vec<(&str, &str)> =
+        changes.iter().filter_map(|change| change.split_once('=')).collect();
+    if images.len() > 1 && images.iter().any(|(name, _)| *name == "*") {
         return fail(
             "all containers are already specified by *, but saw more than one \
              container_name=container_image pairs",
         );
     }
-    let words = Wording {
+
+    let wording = Wording {
         done: "image updated",
         refused: "failed to patch image update to pod template:",
         always: false,
     };
-    let args = args.with_words(named);
-    each(cx, &args, &words, &|_, kind, object, failures| {
+    let args = args.with_words(resources);
+    each(cx, &args, &wording, &|_, kind, object, failures| {
         in_pod_spec(kind, object, failures, |spec, failures| {
-            for (name, image) in &wished {
-                let found = containers(spec, "*")
-                    .into_iter()
-                    .filter(|container| *name == "*" || container.text("name") == *name)
-                    .map(|container| container.set("image", *image))
-                    .count();
-                if found == 0 {
+            for (name, image) in &images {
+                let mut matching = containers(spec, "*");
+                matching.retain(|container| *name == "*" || container.text("name") == *name);
+                for container in &mut matching {
+                    container.set("image", *image);
+                }
+                if matching.is_empty() {
                     let text = format!("unable to find container named \"{name}\"");
                     failures.push(Failure::Plain(text));
                 }
@@ -246,27 +255,28 @@ fn images(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 }
 
 fn resources(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
-    let wished = [("limits", amounts(args, "limits")?), ("requests", amounts(args, "requests")?)];
-    if wished.iter().all(|(_, amounts)| amounts.is_empty()) {
+    let updates = [("limits", amounts(args, "limits")?), ("requests", amounts(args, "requests")?)];
+    if updates.iter().all(|(_, amounts)| amounts.is_empty()) {
         return fail(
             "you must specify an update to requests or limits (in the form of --requests/--limits)",
         );
     }
+
     let pattern = args.text("containers").unwrap_or("*");
-    let words = Wording {
+    let wording = Wording {
         done: "resource requirements updated",
         refused: "failed to patch resources update to pod template",
         always: false,
     };
-    each(cx, args, &words, &|_, kind, object, failures| {
+    each(cx, args, &wording, &|_, kind, object, failures| {
         in_pod_spec(kind, object, failures, |spec, failures| {
-            let found = containers(spec, pattern);
-            if found.is_empty() {
+            let matching = containers(spec, pattern);
+            if matching.is_empty() {
                 let text = format!("unable to find container named {pattern}");
                 failures.push(Failure::Plain(text));
             }
-            for container in found {
-                for (field, amounts) in &wished {
+            for container in matching {
+                for (field, amounts) in &updates {
                     for (name, amount) in amounts {
                         container.entry("resources").entry(field).set(*name, *amount);
                     }
@@ -291,12 +301,12 @@ fn amounts<'a>(args: &'a Args, flag: &str) -> Result<Vec<(&'a str, &'a str)>> {
 
 fn account(cx: &mut Cx<'_>, mut args: Args) -> Result<Outcome> {
     let Some(name) = args.words.pop() else { return fail("serviceaccount is required") };
-    let words = Wording {
+    let wording = Wording {
         done: "serviceaccount updated",
         refused: "failed to patch ServiceAccountName",
         always: true,
     };
-    each(cx, &args, &words, &|_, kind, object, failures| {
+    each(cx, &args, &wording, &|_, kind, object, failures| {
         in_pod_spec(kind, object, failures, |spec, _| {
             spec.set("serviceAccountName", name.as_str());
         });
@@ -305,18 +315,19 @@ fn account(cx: &mut Cx<'_>, mut args: Args) -> Result<Outcome> {
 
 fn selector(cx: &mut Cx<'_>, mut args: Args) -> Result<Outcome> {
     let Some(text) = args.words.pop() else { return fail("one selector is required") };
-    let mut wished = Json::object();
+    let mut selector = Json::object();
     for part in text.split(',').filter(|part| !part.is_empty()) {
         match part.split_once("==").or_else(|| part.split_once('=')) {
-            Some((key, value)) => wished.set(key.trim(), value.trim()),
+            Some((key, value)) => selector.set(key.trim(), value.trim()),
             None => {
                 return fail(format!("match expression [{part}] not supported on this object"));
             }
         }
     }
-    let words = Wording { done: "selector updated", refused: "", always: true };
-    each(cx, &args, &words, &|_, kind, object, failures| match kind.kind {
-        "Service" => object.entry("spec").set("selector", wished.clone()),
+
+    let wording = Wording { done: "selector updated", refused: "", always: true };
+    each(cx, &args, &wording, &|_, kind, object, failures| match kind.kind {
+        "Service" => object.entry("spec").set("selector", selector.clone()),
         _ => failures
             .push(Failure::Plain("setting a selector is only supported for Services".into())),
     })
@@ -324,16 +335,16 @@ fn selector(cx: &mut Cx<'_>, mut args: Args) -> Result<Outcome> {
 
 /// Implements `set subject`, which adds missing users, groups and ServiceAccounts to a binding.
 fn subject(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
-    let wished = super::create::subjects(args)?;
-    if wished.is_empty() {
+    let additions = super::create::subjects(args)?;
+    if additions.is_empty() {
         return fail("you must specify at least one value of user, group or serviceaccount");
     }
-    let words = Wording {
+    let wording = Wording {
         done: "subjects updated",
         refused: "failed to patch subjects to rolebinding:",
         always: false,
     };
-    each(cx, args, &words, &|_, kind, object, failures| {
+    each(cx, args, &wording, &|_, kind, object, failures| {
         if !matches!(kind.kind, "RoleBinding" | "ClusterRoleBinding") {
             failures.push(Failure::Raw(format!(
                 "error: {}/{} setting subjects is only supported for RoleBinding/ClusterRoleBinding\n\n",
@@ -342,9 +353,11 @@ fn subject(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             )));
             return;
         }
+
         let mut subjects = object.list("subjects").to_vec();
-        subjects
-            .extend(wished.iter().filter(|new| !object.list("subjects").contains(new)).cloned());
+        subjects.extend(
+            additions.iter().filter(|subject| !object.list("subjects").contains(subject)).cloned(),
+        );
         object.set("subjects", Json::Array(subjects));
     })
 }

@@ -22,6 +22,16 @@ const INTERRUPT_GRACE: Duration = Duration::secs(1);
 /// The exit code after SIGINT.
 const INTERRUPTED: i32 = 130;
 
+// The channels of the Kubernetes remote command protocol. Any other one carries the final status.
+const STDIN: u8 = 0;
+const STDOUT: u8 = 1;
+const STDERR: u8 = 2;
+/// A message on this channel closes the channel that it names.
+const CLOSE: u8 = 255;
+
+/// Ends the input if there is no TTY to interpret it.
+const CTRL_D: char = '\u{4}';
+
 /// The source of a container process's stdin.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Input {
@@ -69,28 +79,30 @@ pub(super) struct Stream {
 
 impl Stream {
     /// Runs a command in a container, or attaches to its main process if `command` is empty.
-    pub fn open(cx: &mut Cx<'_>, to: &StreamTarget, command: &[String]) -> Result<Stream> {
-        let what = if command.is_empty() { "attach" } else { "exec" };
+    pub fn open(cx: &mut Cx<'_>, target: &StreamTarget, command: &[String]) -> Result<Stream> {
+        let subresource = if command.is_empty() { "attach" } else { "exec" };
         let flag = |on: bool| if on { "true" } else { "" };
         let mut query: Vec<(&str, &str)> =
             command.iter().map(|word| ("command", word.as_str())).collect();
         query.extend([
-            ("container", to.container.as_str()),
-            ("stdin", flag(to.input != Input::Nothing)),
+            ("container", target.container.as_str()),
+            ("stdin", flag(target.input != Input::Nothing)),
             ("stdout", "true"),
-            ("stderr", flag(!to.tty)),
-            ("tty", flag(to.tty)),
+            ("stderr", flag(!target.tty)),
+            ("tty", flag(target.tty)),
         ]);
-        let path = resource::path(&resource::known("pods"), &to.namespace, &to.pod)?;
-        let id = cx.open(&resource::with_query(&format!("{path}/{what}"), &query))?;
-        if let Input::Text(text) = &to.input {
-            cx.server.feed(id, 0, &base::bytes::bytes(text));
-            cx.server.feed(id, 255, &[0]);
+
+        let path = resource::path(&resource::known("pods"), &target.namespace, &target.pod)?;
+        let id = cx.open(&resource::with_query(&format!("{path}/{subresource}"), &query))?;
+        if let Input::Text(text) = &target.input {
+            cx.server.feed(id, STDIN, &base::bytes::bytes(text));
+            cx.server.feed(id, CLOSE, &[STDIN]);
         }
+
         Ok(Stream {
             id,
-            input: to.input.clone(),
-            tty: to.tty,
+            input: target.input.clone(),
+            tty: target.tty,
             is_at_prompt: false,
             interrupted_at: None,
             kept: None,
@@ -113,36 +125,10 @@ impl Stream {
     /// Forwards input and output. Returns the exit code once the process has exited.
     pub fn step(&mut self, cx: &mut Cx<'_>) -> Result<Option<i32>> {
         if self.input == Input::Terminal {
-            cx.out.reads = true;
-            let typed = std::mem::take(&mut cx.out.typed);
-            match typed.split_once('\u{4}').filter(|_| !self.tty) {
-                Some((last, _)) => {
-                    cx.server.feed(self.id, 0, last.as_bytes());
-                    cx.server.feed(self.id, 255, &[0]);
-                    self.input = Input::Nothing;
-                }
-                None if typed.is_empty() => {}
-                None => {
-                    self.interrupted_at = typed.ends_with(CTRL_C).then_some(cx.now);
-                    cx.server.feed(self.id, 0, typed.as_bytes());
-                }
-            }
+            self.send_input(cx);
         }
-        let mut end = None;
-        for (channel, bytes) in cx.server.take(self.id) {
-            if !bytes.is_empty() {
-                self.is_at_prompt = PROMPT_ENDS.iter().any(|ending| bytes.ends_with(ending));
-            }
-            match channel {
-                1 => match &mut self.kept {
-                    Some(kept) => kept.extend(&bytes),
-                    None => cx.print(&String::from_utf8_lossy(&bytes)),
-                },
-                2 => cx.eprint(&String::from_utf8_lossy(&bytes)),
-                _ => end = Some(Json::parse(&bytes).unwrap_or_default()),
-            }
-        }
-        let Some(status) = end else { return Ok(None) };
+        let Some(status) = self.receive_output(cx) else { return Ok(None) };
+
         cx.out.reads = false;
         if status.text("status") != "Failure" {
             return Ok(Some(0));
@@ -152,6 +138,45 @@ impl Stream {
             Some(cause) => Ok(Some(cause.text("message").parse().unwrap_or(1))),
             None => fail(status.text("message")),
         }
+    }
+
+    /// Sends what was typed in the terminal since the last step.
+    fn send_input(&mut self, cx: &mut Cx<'_>) {
+        cx.out.reads = true;
+        let typed = std::mem::take(&mut cx.out.typed);
+
+        match typed.split_once(CTRL_D).filter(|_| !self.tty) {
+            Some((last, _)) => {
+                cx.server.feed(self.id, STDIN, last.as_bytes());
+                cx.server.feed(self.id, CLOSE, &[STDIN]);
+                self.input = Input::Nothing;
+            }
+            None if typed.is_empty() => {}
+            None => {
+                self.interrupted_at = typed.ends_with(CTRL_C).then_some(cx.now);
+                cx.server.feed(self.id, STDIN, typed.as_bytes());
+            }
+        }
+    }
+
+    /// Prints or keeps the process's new output. Returns its `Status` if it has exited.
+    fn receive_output(&mut self, cx: &mut Cx<'_>) -> Option<Json> {
+        let mut status = None;
+        for (channel, bytes) in cx.server.take(self.id) {
+            if !bytes.is_empty() {
+                self.is_at_prompt = PROMPT_ENDS.iter().any(|ending| bytes.ends_with(ending));
+            }
+
+            match channel {
+                STDOUT => match &mut self.kept {
+                    Some(kept) => kept.extend(&bytes),
+                    None => cx.print(&String::from_utf8_lossy(&bytes)),
+                },
+                STDERR => cx.eprint(&String::from_utf8_lossy(&bytes)),
+                _ => status = Some(Json::parse(&bytes).unwrap_or_default()),
+            }
+        }
+        status
     }
 
     pub fn close(&self, cx: &mut Cx<'_>) {
@@ -166,14 +191,20 @@ const POLL_INTERVAL: Duration = Duration::millis(250);
 /// The state of attaching to a container.
 #[derive(Clone, Debug)]
 enum State {
-    /// Waiting until the deadline, if any, for the Pod to disappear. Also holds the exit code.
-    Deleting(Option<base::Instant>, i32),
-    /// Waiting for the container to start, until this deadline.
-    Starts(Option<Instant>),
+    /// Waiting for the container to start. The first step sets the deadline.
+    Starting {
+        deadline: Option<Instant>,
+    },
     Open(Stream),
-    /// Attaching isn't possible, so the log is shown instead. Holds the number of bytes already
-    /// printed.
-    Log(usize),
+    /// Attaching isn't possible, so the log is shown instead.
+    Log {
+        printed_bytes: usize,
+    },
+    /// Waiting for the Pod to disappear.
+    Deleting {
+        deadline: Option<Instant>,
+        exit_code: i32,
+    },
 }
 
 /// Attaches to a container until it exits, then deletes its Pod if requested.
@@ -201,7 +232,7 @@ impl Attached {
             deletion_timeout: None,
             start_timeout: START_MAX,
             is_quiet: false,
-            state: State::Starts(None),
+            state: State::Starting { deadline: None },
         }
     }
 
@@ -241,14 +272,16 @@ impl Attached {
     }
 
     fn end(&mut self, cx: &mut Cx<'_>, code: i32) -> Result<Pause> {
-        let (namespace, name) = (self.to.namespace.clone(), self.to.pod.clone());
+        let namespace = self.to.namespace.clone();
+        let name = self.to.pod.clone();
         let pod = self.pod(cx).unwrap_or_default();
-        let ended = logs::status_of(&pod, &self.to.container).look("state.terminated").clone();
+        let terminated = logs::status_of(&pod, &self.to.container).look("state.terminated").clone();
+
         if self.removes {
             self.remove(cx, &pod)?;
         } else if self.whole
             && !self.is_quiet
-            && ended.is_null()
+            && terminated.is_null()
             && self.to.input == Input::Terminal
         {
             cx.eprint(&format!(
@@ -256,18 +289,81 @@ impl Attached {
                 self.to.container
             ));
         }
-        let code =
-            if self.whole && ended.has("exitCode") { ended.int("exitCode") as i32 } else { code };
+
+        let code = if self.whole && terminated.has("exitCode") {
+            terminated.int("exitCode") as i32
+        } else {
+            code
+        };
         if code != 0 && self.whole {
-            cx.eprint(&format!("pod {namespace}/{name} terminated ({})\n", ended.text("reason")));
+            cx.eprint(&format!(
+                "pod {namespace}/{name} terminated ({})\n",
+                terminated.text("reason")
+            ));
         }
+
         let Some(timeout) = self.deletion_timeout.filter(|_| self.removes) else {
             return exit(code);
         };
         self.close(cx);
-        self.state =
-            State::Deleting((timeout > base::Duration::ZERO).then(|| cx.now + timeout), code);
+        let deadline = (timeout > Duration::ZERO).then(|| cx.now + timeout);
+        self.state = State::Deleting { deadline, exit_code: code };
         self.step(cx)
+    }
+
+    /// Attaches if the container runs, and otherwise keeps waiting until the deadline.
+    fn await_start(&mut self, cx: &mut Cx<'_>, deadline: Option<Instant>) -> Result<Pause> {
+        let status = logs::status_of(&self.pod(cx)?, &self.to.container);
+        if status.has("state.terminated") {
+            self.log(cx, 0);
+            return self.end(cx, status.int("state.terminated.exitCode") as i32);
+        }
+
+        if status.has("state.running") {
+            // A stream carries only new output, so the log supplies what came before.
+            let printed_bytes = self.log(cx, 0);
+            self.state = match Stream::open(cx, &self.to, &[]) {
+                Ok(stream) => State::Open(stream),
+                Err(_) => State::Log { printed_bytes },
+            };
+            if self.to.tty && self.to.input == Input::Terminal && !self.is_quiet {
+                cx.eprint("If you don't see a command prompt, try pressing enter.\n");
+            }
+            return Ok(Pause::Events);
+        }
+
+        let deadline = deadline.unwrap_or(cx.now + self.start_timeout);
+        if cx.now >= deadline {
+            return fail("timed out waiting for the condition");
+        }
+        self.state = State::Starting { deadline: Some(deadline) };
+        Ok(Pause::Until(cx.now + POLL_INTERVAL))
+    }
+
+    fn follow_log(&mut self, cx: &mut Cx<'_>, printed_bytes: usize) -> Result<Pause> {
+        let status = logs::status_of(&self.pod(cx)?, &self.to.container);
+        self.state = State::Log { printed_bytes: self.log(cx, printed_bytes) };
+
+        if status.has("state.terminated") {
+            return self.end(cx, status.int("state.terminated.exitCode") as i32);
+        }
+        Ok(Pause::Until(cx.now + POLL_INTERVAL))
+    }
+
+    fn await_deletion(
+        &self,
+        cx: &mut Cx<'_>,
+        deadline: Option<Instant>,
+        exit_code: i32,
+    ) -> Result<Pause> {
+        match self.pod(cx) {
+            Err(failure) if failure.is_not_found() => exit(exit_code),
+            Err(failure) => Err(failure),
+            Ok(_) if deadline.is_some_and(|deadline| cx.now >= deadline) => {
+                fail("timed out waiting for the condition")
+            }
+            Ok(_) => Ok(Pause::Until(cx.now + POLL_INTERVAL)),
+        }
     }
 }
 
@@ -277,18 +373,9 @@ fn exit(code: i32) -> Result<Pause> {
 
 impl Follow for Attached {
     fn step(&mut self, cx: &mut Cx<'_>) -> Result<Pause> {
-        if let State::Deleting(deadline, code) = self.state {
-            return match self.pod(cx) {
-                Err(failure) if failure.is_not_found() => exit(code),
-                Err(failure) => Err(failure),
-                Ok(_) if deadline.is_some_and(|at| cx.now >= at) => {
-                    fail("timed out waiting for the condition")
-                }
-                Ok(_) => Ok(Pause::Until(cx.now + POLL_INTERVAL)),
-            };
-        }
-        if let State::Open(stream) = &mut self.state {
-            return match stream.step(cx)? {
+        match self.state {
+            State::Starting { deadline } => self.await_start(cx, deadline),
+            State::Open(ref mut stream) => match stream.step(cx)? {
                 Some(code) => self.end(cx, code),
                 None if stream.ignores_interrupt(cx.now) => {
                     if self.removes {
@@ -298,37 +385,10 @@ impl Follow for Attached {
                     exit(INTERRUPTED)
                 }
                 None => Ok(Pause::Events),
-            };
+            },
+            State::Log { printed_bytes } => self.follow_log(cx, printed_bytes),
+            State::Deleting { deadline, exit_code } => self.await_deletion(cx, deadline, exit_code),
         }
-        let status = logs::status_of(&self.pod(cx)?, &self.to.container);
-        if let State::Log(shown) = self.state {
-            self.state = State::Log(self.log(cx, shown));
-        }
-        if status.has("state.terminated") {
-            if matches!(self.state, State::Starts(_)) {
-                self.log(cx, 0);
-            }
-            return self.end(cx, status.int("state.terminated.exitCode") as i32);
-        }
-        if let State::Starts(until) = self.state {
-            if status.has("state.running") {
-                let shown = self.log(cx, 0);
-                self.state = match Stream::open(cx, &self.to, &[]) {
-                    Ok(stream) => State::Open(stream),
-                    Err(_) => State::Log(shown),
-                };
-                if self.to.tty && self.to.input == Input::Terminal && !self.is_quiet {
-                    cx.eprint("If you don't see a command prompt, try pressing enter.\n");
-                }
-                return Ok(Pause::Events);
-            }
-            let until = until.unwrap_or(cx.now + self.start_timeout);
-            if cx.now >= until {
-                return fail("timed out waiting for the condition");
-            }
-            self.state = State::Starts(Some(until));
-        }
-        Ok(Pause::Until(cx.now + POLL_INTERVAL))
     }
 
     fn close(&mut self, cx: &mut Cx<'_>) {

@@ -37,11 +37,35 @@ struct Taint {
     effect: String,
 }
 
+impl Taint {
+    /// Returns whether a node's taint has this key and effect. An empty effect matches any.
+    fn matches(&self, existing: &Json) -> bool {
+        existing.text("key") == self.key
+            && (self.effect.is_empty() || existing.text("effect") == self.effect)
+    }
+
+    fn to_json(&self) -> Json {
+        let mut taint =
+            object([("effect", self.effect.as_str().into()), ("key", self.key.as_str().into())]);
+        if !self.value.is_empty() {
+            taint.set("value", self.value.as_str());
+        }
+        taint
+    }
+}
+
+/// The taints that the arguments add and remove.
+#[derive(Default)]
+struct Changes {
+    add: Vec<Taint>,
+    remove: Vec<Taint>,
+}
+
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let is_change = |word: &String| word.contains([':', '=']) || word.ends_with('-');
-    let at = args.words.iter().position(is_change).unwrap_or(args.words.len());
-    let (named, changes) = args.words.split_at(at);
-    if named.is_empty() {
+    let first_change = args.words.iter().position(is_change).unwrap_or(args.words.len());
+    let (resources, changes) = args.words.split_at(first_change);
+    if resources.is_empty() {
         return fail(
             "one or more resources must be specified as <resource> <name> or <resource>/<name>",
         );
@@ -49,10 +73,9 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if changes.is_empty() {
         return fail("at least one taint update is required");
     }
-    let (add, remove) = parse(changes)?;
-    let mut only = args.clone();
-    only.words = named.to_vec();
-    let targets = super::scale::named(cx, &only)?;
+
+    let changes = parse(changes)?;
+    let targets = super::scale::named(cx, &args.with_words(resources.to_vec()))?;
     if targets.iter().any(|target| target.kind.kind != "Node") {
         return fail("invalid resource type, only nodes are supported");
     }
@@ -62,82 +85,69 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let mut failures = Vec::new();
     for target in targets {
         let name = target.name.as_deref().unwrap_or("");
-        match one(cx, args, name, &add, &remove, dry_run) {
-            Ok((node, what)) => cx.print(&output::changed(&format, &node, &dry_run.note(what))?),
+        match update(cx, args, name, &changes, dry_run) {
+            Ok((node, result)) => {
+                cx.print(&output::changed(&format, &node, &dry_run.note(result))?)
+            }
             Err(failure) => failures.push(failure),
         }
     }
     get::end(cx, failures)
 }
 
-fn parse(changes: &[String]) -> Result<(Vec<Taint>, Vec<Taint>)> {
-    let (mut add, mut remove) = (Vec::new(), Vec::new());
-    for change in changes {
-        let (text, goes) = match change.strip_suffix('-') {
+fn parse(words: &[String]) -> Result<Changes> {
+    let mut changes = Changes::default();
+    for change in words {
+        let (text, is_removal) = match change.strip_suffix('-') {
             Some(text) => (text, true),
             None => (change.as_str(), false),
         };
         let (head, effect) = text.split_once(':').unwrap_or((text, ""));
         let (key, value) = head.split_once('=').unwrap_or((head, ""));
+
         let is_known = matches!(effect, "NoSchedule" | "PreferNoSchedule" | "NoExecute");
-        if !(is_known || goes && effect.is_empty()) {
+        if !(is_known || is_removal && effect.is_empty()) {
             let text = format!("invalid taint effect: {effect}, unsupported taint effect");
             return usage("taint", &text);
         }
-        if let Some(why) = names::qualified_name(key).first() {
-            return usage("taint", &format!("invalid taint spec: {change}, {why}"));
+        if let Some(error) = names::qualified_name(key).first() {
+            return usage("taint", &format!("invalid taint spec: {change}, {error}"));
         }
+
         let taint = Taint { key: key.into(), value: value.into(), effect: effect.into() };
-        if goes { remove.push(taint) } else { add.push(taint) }
+        if is_removal { changes.remove.push(taint) } else { changes.add.push(taint) }
     }
-    Ok((add, remove))
+    Ok(changes)
 }
 
-fn one(
+/// Changes a node's taints. Returns the node and the word that reports the result.
+fn update(
     cx: &mut Cx<'_>,
     args: &Args,
     name: &str,
-    add: &[Taint],
-    remove: &[Taint],
+    Changes { add, remove }: &Changes,
     dry_run: DryRun,
 ) -> Result<(Json, &'static str)> {
     let path = resource::path(&resource::known("nodes"), "", name)?;
     let node = cx.get(&path)?;
-    let now = node.list("spec.taints");
-    let same = |old: &Json, new: &Taint| {
-        old.text("key") == new.key && (new.effect.is_empty() || old.text("effect") == new.effect)
-    };
-    let clashes: Vec<&str> = add
-        .iter()
-        .filter(|new| now.iter().any(|old| same(old, new)))
-        .map(|new| new.key.as_str())
-        .collect();
+    let existing = node.list("spec.taints");
+    let exists = |taint: &&Taint| existing.iter().any(|old| taint.matches(old));
+    let clashes: Vec<&str> = add.iter().filter(exists).map(|taint| taint.key.as_str()).collect();
+
     if !clashes.is_empty() && !args.is("overwrite") {
         return fail(format!(
             "node {name} already has {} taint(s) with same effect(s) and --overwrite is false",
             clashes.join(",")
         ));
     }
-    for gone in remove {
-        if !now.iter().any(|old| same(old, gone)) {
-            let effect =
-                if gone.effect.is_empty() { String::new() } else { format!(":{}", gone.effect) };
-            return fail(format!("taint \"{}{effect}\" not found", gone.key));
-        }
+    if let Some(Taint { key, effect, .. }) = remove.iter().find(|taint| !exists(taint)) {
+        let separator = if effect.is_empty() { "" } else { ":" };
+        return fail(format!("taint \"{key}{separator}{effect}\" not found"));
     }
-    let mut taints: Vec<Json> = add
-        .iter()
-        .map(|new| {
-            let mut taint =
-                object([("effect", new.effect.as_str().into()), ("key", new.key.as_str().into())]);
-            if !new.value.is_empty() {
-                taint.set("value", new.value.as_str());
-            }
-            taint
-        })
-        .collect();
-    let stays = |old: &&Json| !add.iter().chain(remove).any(|change| same(old, change));
-    taints.extend(now.iter().filter(stays).cloned());
+
+    let mut taints: Vec<Json> = add.iter().map(Taint::to_json).collect();
+    let is_untouched = |old: &&Json| !add.iter().chain(remove).any(|change| change.matches(old));
+    taints.extend(existing.iter().filter(is_untouched).cloned());
 
     let value = if taints.is_empty() { Json::Null } else { Json::Array(taints) };
     let patch = object([("spec", object([("taints", value)]))]);

@@ -43,19 +43,20 @@ const METRICS: &str = "/apis/metrics.k8s.io/v1beta1";
 const METRICS_DELAY: Duration = Duration::mins(2);
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
-    let what = match args.words.first().map(String::as_str) {
+    let subcommand = match args.words.first().map(String::as_str) {
         Some("node" | "nodes" | "no") => nodes,
         Some("pod" | "pods" | "po") => pods,
         None => return super::help::of(cx, &COMMAND, &[]),
         Some(other) => return fail(format!("unknown command \"{other}\" for \"kubectl top\"")),
     };
+
     if !matches!(args.text("sort-by"), None | Some("" | "cpu" | "memory")) {
         return fail("--sort-by accepts only cpu or memory");
     }
     if args.words.len() > 1 && args.text("selector").is_some_and(|text| !text.is_empty()) {
         return fail("only one of NAME or --selector can be provided");
     }
-    what(cx, args)
+    subcommand(cx, args)
 }
 
 /// Fetches the metrics of a collection, sorted. Fails without a metrics server.
@@ -68,14 +69,15 @@ fn measured(cx: &mut Cx<'_>, args: &Args, collection: &str) -> Result<Vec<Json>>
     if cx.get(GROUP).is_err() {
         return fail("Metrics API not available");
     }
+
     let answer = cx.get(&resource::with_query(&format!("{collection}{name}"), &query))?;
     let mut items = match answer.look("items").as_array() {
         Some(items) => items.to_vec(),
         None => vec![answer],
     };
     base::sort::by_cached_key(&mut items, |item| {
-        let place = |key: &str| item.text(key).to_string();
-        (busiest(args, item), place("metadata.namespace"), place("metadata.name"))
+        let field = |key: &str| item.text(key).to_string();
+        (busiest(args, item), field("metadata.namespace"), field("metadata.name"))
     });
     Ok(items)
 }
@@ -96,12 +98,34 @@ fn usage(item: &Json, resource: &str) -> Quantity {
         return read(item.look("usage"));
     }
     let mut sum = Quantity::ZERO;
-    item.list("containers").iter().for_each(|c| sum.add(&read(c.look("usage"))));
+    for container in item.list("containers") {
+        sum.add(&read(container.look("usage")));
+    }
     sum
 }
 
-fn amounts(item: &Json) -> (i64, i64) {
-    (usage(item, "cpu").milli_value(), usage(item, "memory").value())
+/// The CPU and memory usage of a node, Pod or container.
+#[derive(Clone, Copy, Default)]
+struct Usage {
+    millicores: i64,
+    bytes: i64,
+}
+
+impl Usage {
+    fn of(item: &Json) -> Usage {
+        Usage { millicores: usage(item, "cpu").milli_value(), bytes: usage(item, "memory").value() }
+    }
+
+    fn mebibytes(self) -> i64 {
+        self.bytes >> 20
+    }
+}
+
+/// Returns the share of a node's `resources` that `used` is, in percent.
+fn percent(used: i64, resources: &Json, name: &str) -> i64 {
+    let total = Quantity::parse(&scalar(resources.look(name))).unwrap_or(Quantity::ZERO);
+    let total = if name == "cpu" { total.milli_value() } else { total.value() };
+    if total > 0 { used * 100 / total } else { 0 }
 }
 
 fn nodes(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
@@ -109,33 +133,33 @@ fn nodes(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if items.is_empty() {
         return fail("metrics not available yet");
     }
+
     let query = [("labelSelector", args.text("selector").unwrap_or(""))];
     let mut nodes = cx.list(&resource::known("nodes"), "", &query)?;
     if let Some(name) = args.words.get(1) {
         nodes.retain(|node| node.text("metadata.name") == name);
     }
+
     let mut text = String::new();
     if !args.is("no-headers") {
         text.push_str("NAME\tCPU(cores)\tCPU(%)\tMEMORY(bytes)\tMEMORY(%)\t\n");
     }
-    let part = if args.is("show-capacity") { "status.capacity" } else { "status.allocatable" };
+    let field = if args.is("show-capacity") { "status.capacity" } else { "status.allocatable" };
     for item in &items {
         let name = item.text("metadata.name");
-        let (cpu, memory) = amounts(item);
+        let usage = Usage::of(item);
         let node = nodes.iter().find(|node| node.text("metadata.name") == name);
-        let total = |key: &str| {
-            let text = node.map(|node| scalar(node.look(part).look(key)));
-            Quantity::parse(&text.unwrap_or_default()).unwrap_or(Quantity::ZERO)
-        };
-        let share = |used: i64, total: i64| if total > 0 { used * 100 / total } else { 0 };
+        let resources = node.map_or(&Json::Null, |node| node.look(field));
         let _ = writeln!(
             text,
-            "{name}\t{cpu}m\t{}%\t{}Mi\t{}%\t",
-            share(cpu, total("cpu").milli_value()),
-            memory >> 20,
-            share(memory, total("memory").value())
+            "{name}\t{}m\t{}%\t{}Mi\t{}%\t",
+            usage.millicores,
+            percent(usage.millicores, resources, "cpu"),
+            usage.mebibytes(),
+            percent(usage.bytes, resources, "memory")
         );
     }
+
     let is_measured = |name: &str| items.iter().any(|item| item.text("metadata.name") == name);
     for name in nodes.iter().map(|node| node.text("metadata.name")) {
         if !is_measured(name) {
@@ -147,72 +171,90 @@ fn nodes(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 }
 
 fn pods(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
-    let (all, apart) = (args.is("all-namespaces"), args.is("containers"));
-    let path = match all {
+    let all_namespaces = args.is("all-namespaces");
+    let by_container = args.is("containers");
+    let path = match all_namespaces {
         true => format!("{METRICS}/pods"),
         false => format!("{METRICS}/namespaces/{}/pods", cx.place.namespace),
     };
     let items = measured(cx, args, &path)?;
     if items.is_empty() {
-        return none(cx, args, all);
+        return explain_empty(cx, args, all_namespaces);
     }
+
     let mut text = String::new();
     if !args.is("no-headers") {
-        text.push_str(if all { "NAMESPACE\t" } else { "" });
-        text.push_str(if apart { "POD\tNAME\t" } else { "NAME\t" });
+        text.push_str(if all_namespaces { "NAMESPACE\t" } else { "" });
+        text.push_str(if by_container { "POD\tNAME\t" } else { "NAME\t" });
         text.push_str("CPU(cores)\tMEMORY(bytes)\t\n");
     }
-    let (mut cpu_sum, mut memory_sum) = (0, 0);
-    for item in &items {
-        let place =
-            if all { format!("{}\t", item.text("metadata.namespace")) } else { String::new() };
-        let name = item.text("metadata.name");
-        let mut parts: Vec<(String, &Json)> = vec![(name.to_string(), item)];
-        if apart {
-            let of = |c| (format!("{name}\t{}", JsonExt::text(c, "name")), c);
-            parts = item.list("containers").iter().map(of).collect();
-            base::sort::by_cached_key(&mut parts, |(name, c)| (busiest(args, c), name.clone()));
-        }
-        for (label, part) in parts {
-            let (cpu, memory) = amounts(part);
-            (cpu_sum, memory_sum) = (cpu_sum + cpu, memory_sum + memory);
-            let _ = writeln!(text, "{place}{label}\t{cpu}m\t{}Mi\t", memory >> 20);
+    let mut sum = Usage::default();
+    for pod in &items {
+        for (label, item) in pod_rows(args, pod) {
+            let usage = Usage::of(item);
+            sum.millicores += usage.millicores;
+            sum.bytes += usage.bytes;
+            if all_namespaces {
+                let _ = write!(text, "{}\t", pod.text("metadata.namespace"));
+            }
+            let _ = writeln!(text, "{label}\t{}m\t{}Mi\t", usage.millicores, usage.mebibytes());
         }
     }
+
     if args.is("sum") {
         // Without headers, upstream doesn't count the columns before the name.
-        let before =
-            if args.is("no-headers") { 1 } else { 1 + usize::from(all) + usize::from(apart) };
-        let gap = "\t".repeat(before);
+        let columns_before = if args.is("no-headers") {
+            1
+        } else {
+            1 + usize::from(all_namespaces) + usize::from(by_container)
+        };
+        let gap = "\t".repeat(columns_before);
         let _ = writeln!(text, "{gap}________\t________\t");
-        let _ = writeln!(text, "{gap}{cpu_sum}m\t{}Mi\t", memory_sum >> 20);
+        let _ = writeln!(text, "{gap}{}m\t{}Mi\t", sum.millicores, sum.mebibytes());
     }
     cx.print(&Tabs::get().align(&text));
     Ok(Outcome::Done)
 }
 
+/// Returns the name cells and metrics of a Pod's rows: its own, or one for each container.
+fn pod_rows<'a>(args: &Args, pod: &'a Json) -> Vec<(String, &'a Json)> {
+    let name = pod.text("metadata.name");
+    if !args.is("containers") {
+        return vec![(name.to_string(), pod)];
+    }
+
+    let row = |container: &'a Json| (format!("{name}\t{}", container.text("name")), container);
+    let mut rows: Vec<_> = pod.list("containers").iter().map(row).collect();
+    base::sort::by_cached_key(&mut rows, |(label, container)| {
+        (busiest(args, container), label.clone())
+    });
+    rows
+}
+
 /// Explains why there are no Pod metrics: no Pods exist, they are too new, or metrics are
 /// unavailable.
-fn none(cx: &mut Cx<'_>, args: &Args, all: bool) -> Result<Outcome> {
-    let namespace = if all { lit!("") } else { cx.place.namespace.clone() };
+fn explain_empty(cx: &mut Cx<'_>, args: &Args, all_namespaces: bool) -> Result<Outcome> {
+    let namespace = if all_namespaces { lit!("") } else { cx.place.namespace.clone() };
     let query = [
         ("labelSelector", args.text("selector").unwrap_or("")),
         ("fieldSelector", args.text("field-selector").unwrap_or("")),
     ];
     let pods = cx.list(&resource::known("pods"), &namespace, &query)?;
     for pod in &pods {
-        let Ok(made) = Time::parse(pod.text("metadata.creationTimestamp")) else { continue };
-        let age = cx.now.since(made.instant());
+        let Ok(created) = Time::parse(pod.text("metadata.creationTimestamp")) else { continue };
+        let age = cx.now.since(created.instant());
         if age > METRICS_DELAY {
-            let (namespace, name) = (pod.text("metadata.namespace"), pod.text("metadata.name"));
+            let namespace = pod.text("metadata.namespace");
+            let name = pod.text("metadata.name");
             let age = age_text(age);
             return fail(format!("Metrics not available for pod {namespace}/{name}, age: {age}"));
         }
     }
+
     if !pods.is_empty() {
         return fail("metrics not available yet");
     }
-    super::get::say_empty(cx, !all);
+    super::get::say_empty(cx, !all_namespaces);
     Ok(Outcome::Done)
 }
 

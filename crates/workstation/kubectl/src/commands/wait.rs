@@ -41,8 +41,15 @@ const FLAGS: &[Flag] = &[
 enum Goal {
     Delete,
     Create,
-    Condition(String, String),
-    Path(Template, Option<String>),
+    Condition {
+        name: String,
+        status: String,
+    },
+    /// Without a value, any match meets the goal.
+    Path {
+        template: Template,
+        value: Option<String>,
+    },
 }
 
 fn goal(text: &str) -> Result<Goal> {
@@ -53,17 +60,19 @@ fn goal(text: &str) -> Result<Goal> {
     if lower == "create" {
         return Ok(Goal::Create);
     }
+
     if let Some(rest) = text.strip_prefix("condition=") {
-        let (name, value) = rest.split_once('=').unwrap_or((rest, "true"));
-        return Ok(Goal::Condition(name.to_string(), value.to_string()));
+        let (name, status) = rest.split_once('=').unwrap_or((rest, "true"));
+        return Ok(Goal::Condition { name: name.to_string(), status: status.to_string() });
     }
     if let Some(rest) = text.strip_prefix("jsonpath=") {
-        let end = rest.find('}').map_or(rest.len(), |at| at + 1);
+        let end = rest.find('}').map_or(rest.len(), |index| index + 1);
         let (path, value) = rest.split_at(end);
-        let value = value.strip_prefix('=').map(|v| v.trim_matches(['"', '\'']).to_string());
+        let value =
+            value.strip_prefix('=').map(|value| value.trim_matches(['"', '\'']).to_string());
         return match Template::relaxed(path) {
-            Ok(template) => Ok(Goal::Path(template, value)),
-            Err(why) => fail(why),
+            Ok(template) => Ok(Goal::Path { template, value }),
+            Err(error) => fail(error),
         };
     }
     fail(format!("unrecognized condition: \"{text}\""))
@@ -72,6 +81,7 @@ fn goal(text: &str) -> Result<Goal> {
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let goal = goal(args.text("for").unwrap_or(""))?;
     let mut targets = targets(cx, args)?;
+
     if targets.is_empty() {
         if matches!(goal, Goal::Delete) {
             return Ok(Outcome::Done);
@@ -80,10 +90,12 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     }
     if matches!(goal, Goal::Delete) {
         // Objects that are already gone aren't reported.
-        targets.retain(|target| !target.fetch(cx).is_err_and(|why| why.is_not_found()));
+        targets.retain(|target| !target.fetch(cx).is_err_and(|failure| failure.is_not_found()));
     }
+
     targets.reverse();
     let timeout = args.duration("timeout")?.unwrap_or(Duration::secs(30));
+    // As upstream, a negative timeout means a week.
     let timeout = if timeout < Duration::ZERO { Duration::secs(7 * 86_400) } else { timeout };
     let deadline = cx.now + timeout;
     let waiting = Waiting { targets, goal, deadline, format: Format::of(args)? };
@@ -189,26 +201,30 @@ fn meets(object: &Json, goal: &Goal) -> bool {
     match goal {
         Goal::Delete => false,
         Goal::Create => true,
-        Goal::Condition(name, value) => {
-            let generation = object.int("metadata.generation");
+        Goal::Condition { name, status } => {
             object.list("status.conditions").iter().any(|condition| {
-                let observed = match condition.has("observedGeneration") {
-                    true => condition.int("observedGeneration"),
-                    false => {
-                        object.look("status.observedGeneration").as_i64().unwrap_or(generation)
-                    }
-                };
                 condition.text("type").eq_ignore_ascii_case(name)
-                    && condition.text("status").eq_ignore_ascii_case(value)
-                    && observed >= generation
+                    && condition.text("status").eq_ignore_ascii_case(status)
+                    && is_current(object, condition)
             })
         }
-        Goal::Path(template, value) => {
-            let Ok(found) = template.find(object) else { return false };
+        Goal::Path { template, value } => {
+            let Ok(matches) = template.find(object) else { return false };
             match value {
-                None => !found.is_empty(),
-                Some(value) => found.len() == 1 && scalar(&found[0]) == *value,
+                None => !matches.is_empty(),
+                Some(value) => matches.len() == 1 && scalar(&matches[0]) == *value,
             }
         }
     }
+}
+
+/// Returns whether a condition describes the object's latest spec, as far as that is recorded.
+fn is_current(object: &Json, condition: &Json) -> bool {
+    let generation = object.int("metadata.generation");
+    let observed = if condition.has("observedGeneration") {
+        condition.int("observedGeneration")
+    } else {
+        object.look("status.observedGeneration").as_i64().unwrap_or(generation)
+    };
+    observed >= generation
 }

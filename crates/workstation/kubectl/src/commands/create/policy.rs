@@ -14,28 +14,28 @@ use crate::text::output::{self, Format};
 
 /// `create quota NAME --hard=K=V,…`
 pub(super) fn quota(args: &Args, name: &str) -> Result<Json> {
-    let mut made = plain("v1", "ResourceQuota", name);
+    let mut quota = plain("v1", "ResourceQuota", name);
     let mut hard = Json::object();
     for text in args.text("hard").unwrap_or("").split(',').filter(|text| !text.is_empty()) {
         let (key, value) = pair(text, "hard")?;
         hard.set(key, value);
     }
-    put(&mut made, "spec.hard", hard);
+    put(&mut quota, "spec.hard", hard);
     if let Some(scopes) = args.text("scopes") {
-        put(&mut made, "spec.scopes", texts(scopes.split(',')));
+        put(&mut quota, "spec.scopes", texts(scopes.split(',')));
     }
-    Ok(made)
+    Ok(quota)
 }
 
 /// `create poddisruptionbudget NAME --selector=… --min-available=…`
 pub(super) fn disruption_budget(args: &Args, name: &str) -> Result<Json> {
-    let (min, max) = (args.text("min-available"), args.text("max-unavailable"));
-    let (field, value) = match (min, max) {
+    let (field, value) = match (args.text("min-available"), args.text("max-unavailable")) {
         (Some(min), None) => ("minAvailable", min),
         (None, Some(max)) => ("maxUnavailable", max),
         (None, None) => return fail("one of min-available or max-unavailable must be specified"),
         _ => return fail("min-available and max-unavailable cannot be both specified"),
     };
+
     let Some(selector) = args.text("selector").filter(|text| !text.is_empty()) else {
         return fail("a selector must be specified");
     };
@@ -44,25 +44,26 @@ pub(super) fn disruption_budget(args: &Args, name: &str) -> Result<Json> {
         let (key, value) = pair(text, "selector")?;
         labels.set(key, value);
     }
-    let mut made = plain("policy/v1", "PodDisruptionBudget", name);
+
+    let mut budget = plain("policy/v1", "PodDisruptionBudget", name);
     let value = value.parse::<i64>().map_or_else(|_| Json::from(value), Json::from);
-    put(&mut made, &format!("spec.{field}"), value);
-    put(&mut made, "spec.selector.matchLabels", labels);
-    Ok(made)
+    put(&mut budget, &format!("spec.{field}"), value);
+    put(&mut budget, "spec.selector.matchLabels", labels);
+    Ok(budget)
 }
 
 /// `create priorityclass NAME --value=N`
 pub(super) fn priority_class(args: &Args, name: &str) -> Result<Json> {
-    let mut made = plain("scheduling.k8s.io/v1", "PriorityClass", name);
-    made.set("value", args.int("value")?.unwrap_or(0));
+    let mut class = plain("scheduling.k8s.io/v1", "PriorityClass", name);
+    class.set("value", args.int("value")?.unwrap_or(0));
     if args.is("global-default") {
-        made.set("globalDefault", true);
+        class.set("globalDefault", true);
     }
     if let Some(text) = args.text("description") {
-        made.set("description", text);
+        class.set("description", text);
     }
-    made.set("preemptionPolicy", args.text("preemption-policy").unwrap_or("PreemptLowerPriority"));
-    Ok(made)
+    class.set("preemptionPolicy", args.text("preemption-policy").unwrap_or("PreemptLowerPriority"));
+    Ok(class)
 }
 
 fn listed<'a>(args: &'a Args, flag: &str) -> Vec<&'a str> {
@@ -76,11 +77,12 @@ fn aggregated(rule: &str, name: &str) -> Result<Json> {
         let (key, value) = pair(text, "aggregation-rule")?;
         labels.set(key, value);
     }
-    let mut made = plain("rbac.authorization.k8s.io/v1", "ClusterRole", name);
+
+    let mut role = plain("rbac.authorization.k8s.io/v1", "ClusterRole", name);
     let selector = object([("matchLabels", labels)]);
-    put(&mut made, "aggregationRule.clusterRoleSelectors", Json::Array(vec![selector]));
-    made.set("rules", Json::Array(Vec::new()));
-    Ok(made)
+    put(&mut role, "aggregationRule.clusterRoleSelectors", Json::Array(vec![selector]));
+    role.set("rules", Json::Array(Vec::new()));
+    Ok(role)
 }
 
 /// `create role NAME --verb=… --resource=…`
@@ -93,6 +95,7 @@ pub(super) fn role(cx: &mut Cx<'_>, args: &Args, name: &str, kind: &str) -> Resu
         }
         return aggregated(rule, name);
     }
+
     let verbs = listed(args, "verb");
     if verbs.is_empty() {
         return fail("at least one verb must be specified");
@@ -102,74 +105,86 @@ pub(super) fn role(cx: &mut Cx<'_>, args: &Args, name: &str, kind: &str) -> Resu
     if resources.is_empty() && urls.is_empty() {
         return fail("at least one resource must be specified");
     }
+
     for verb in verbs.iter().filter(|verb| !resources.is_empty() && !VERBS.contains(verb)) {
         cx.warn(&format!("'{verb}' is not a standard resource verb"));
     }
-    let mut groups: Vec<(&str, Vec<String>)> = Vec::new();
-    for word in resources {
-        let (word, sub) = word.split_once('/').unwrap_or((word, ""));
-        if word == "*" {
-            groups = vec![("*", vec!["*".into()])];
-            break;
-        }
-        // Upstream prints this without the `error:` prefix.
-        let found =
-            resource::kind_of(cx, word).map_err(|failure| Failure::Raw(failure.message()))?;
-        let full = match sub {
-            "" => found.plural.to_string(),
-            sub => format!("{}/{sub}", found.plural),
-        };
-        match groups.iter_mut().find(|(group, _)| *group == found.0.group) {
-            Some((_, all)) => all.push(full),
-            None => groups.push((found.0.group, vec![full])),
-        }
-    }
+
     let names = listed(args, "resource-name");
-    let mut rules: Vec<Json> = groups
-        .into_iter()
-        .map(|(group, all)| {
-            let mut rule = object([
-                ("apiGroups", texts([group])),
-                ("resources", texts(all.iter().map(String::as_str))),
-            ]);
-            if !names.is_empty() {
-                rule.set("resourceNames", texts(names.iter().copied()));
-            }
-            rule.set("verbs", texts(verbs.iter().copied()));
-            rule
-        })
-        .collect();
+    let mut rules = Vec::new();
+    for GroupResources { group, resources } in by_group(cx, &resources)? {
+        let mut rule = object([
+            ("apiGroups", texts([group])),
+            ("resources", texts(resources.iter().map(String::as_str))),
+        ]);
+        if !names.is_empty() {
+            rule.set("resourceNames", texts(names.iter().copied()));
+        }
+        rule.set("verbs", texts(verbs.iter().copied()));
+        rules.push(rule);
+    }
     if !urls.is_empty() {
         rules.push(object([
             ("nonResourceURLs", texts(urls)),
             ("verbs", texts(verbs.iter().copied())),
         ]));
     }
-    let mut made = plain("rbac.authorization.k8s.io/v1", kind, name);
-    made.set("rules", Json::Array(rules));
-    Ok(made)
+
+    let mut role = plain("rbac.authorization.k8s.io/v1", kind, name);
+    role.set("rules", Json::Array(rules));
+    Ok(role)
+}
+
+/// The resources of one API group, which share a rule.
+struct GroupResources {
+    group: &'static str,
+    resources: Vec<String>,
+}
+
+/// Resolves `RESOURCE[/SUBRESOURCE]` arguments and groups them. `*` replaces all others.
+fn by_group(cx: &mut Cx<'_>, words: &[&str]) -> Result<Vec<GroupResources>> {
+    let mut groups: Vec<GroupResources> = Vec::new();
+    for word in words {
+        let (word, subresource) = word.split_once('/').unwrap_or((word, ""));
+        if word == "*" {
+            return Ok(vec![GroupResources { group: "*", resources: vec!["*".into()] }]);
+        }
+
+        // Upstream prints this without the `error:` prefix.
+        let kind =
+            resource::kind_of(cx, word).map_err(|failure| Failure::Raw(failure.message()))?;
+        let resource = match subresource {
+            "" => kind.plural.to_string(),
+            subresource => format!("{}/{subresource}", kind.plural),
+        };
+        match groups.iter_mut().find(|entry| entry.group == kind.group) {
+            Some(entry) => entry.resources.push(resource),
+            None => groups.push(GroupResources { group: kind.group, resources: vec![resource] }),
+        }
+    }
+    Ok(groups)
 }
 
 /// Returns the RBAC subjects from `--user`, `--group` and `--serviceaccount`.
 pub(crate) fn subjects(args: &Args) -> Result<Vec<Json>> {
     let mut subjects = Vec::new();
     for (flag, kind) in [("user", "User"), ("group", "Group")] {
-        for who in args.all(flag) {
+        for name in args.all(flag) {
             subjects.push(object([
                 ("apiGroup", "rbac.authorization.k8s.io".into()),
                 ("kind", kind.into()),
-                ("name", who.into()),
+                ("name", name.into()),
             ]));
         }
     }
-    for who in args.all("serviceaccount") {
-        let Some((space, account)) = who.split_once(':') else {
+    for account in args.all("serviceaccount") {
+        let Some((namespace, name)) = account.split_once(':') else {
             return fail("serviceaccount must be <namespace>:<name>");
         };
         subjects.push(object([
             ("kind", "ServiceAccount".into()),
-            ("name", account.into()),
-            ("namespace", space.into()),
+            ("name", name.into()),
+            ("namespace", namespace.into()),
         ]));
     }
     Ok(subjects)
@@ -183,17 +198,18 @@ pub(super) fn binding(args: &Args, name: &str, kind: &str) -> Result<Json> {
         _ => return fail("exactly one of clusterrole or role must be specified"),
     };
     let subjects = subjects(args)?;
-    let mut made = plain("rbac.authorization.k8s.io/v1", kind, name);
+
+    let mut binding = plain("rbac.authorization.k8s.io/v1", kind, name);
     let role = object([
         ("apiGroup", "rbac.authorization.k8s.io".into()),
         ("kind", role_kind.into()),
         ("name", role.into()),
     ]);
-    made.set("roleRef", role);
+    binding.set("roleRef", role);
     if !subjects.is_empty() {
-        made.set("subjects", Json::Array(subjects));
+        binding.set("subjects", Json::Array(subjects));
     }
-    Ok(made)
+    Ok(binding)
 }
 
 /// `create token SERVICEACCOUNT`
@@ -204,6 +220,7 @@ pub(super) fn token(cx: &mut Cx<'_>, args: &Args, name: &str) -> Result<Outcome>
     let format = Format::of(args)?;
     let namespace = cx.place.namespace.clone();
     let path = resource::path(&resource::known("sa"), &namespace, name)? + "/token";
+
     let mut request = object([
         ("apiVersion", "authentication.k8s.io/v1".into()),
         ("kind", "TokenRequest".into()),
@@ -216,7 +233,10 @@ pub(super) fn token(cx: &mut Cx<'_>, args: &Args, name: &str) -> Result<Outcome>
     if !audiences.is_empty() {
         put(&mut request, "spec.audiences", texts(audiences));
     }
-    let answer = cx.post(&path, &request).map_err(|no| no.with_prefix("failed to create token"))?;
+
+    let answer = cx
+        .post(&path, &request)
+        .map_err(|failure| failure.with_prefix("failed to create token"))?;
     cx.print(&match format.is_table() {
         true => format!("{}\n", answer.text("status.token")),
         false => output::changed(&format, &answer, "")?,

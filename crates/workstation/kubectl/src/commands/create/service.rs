@@ -2,18 +2,14 @@
 
 use api::Json;
 
-use super::plain;
+use super::{Generated, name_at, plain};
 use crate::failure::{Result, fail};
 use crate::flags::Args;
 use crate::json_ext::{JsonExt, object, put};
 
-/// Implements `create service TYPE NAME`. Returns the object and the prefix for errors.
-pub(super) fn service<'a>(
-    args: &Args,
-    sub: &str,
-    name: impl Fn() -> Result<&'a str>,
-) -> Result<(Json, &'static str)> {
-    let (kind, failed) = match sub {
+/// Generates the object for `create service TYPE NAME`.
+pub(super) fn service(args: &Args, subtype: &str) -> Result<Generated> {
+    let (service_type, error_prefix) = match subtype {
         "clusterip" => ("ClusterIP", "failed to create ClusterIP service:"),
         "nodeport" => ("NodePort", "failed to create NodePort service:"),
         "loadbalancer" => ("LoadBalancer", "failed to create LoadBalancer service:"),
@@ -24,127 +20,160 @@ pub(super) fn service<'a>(
             );
         }
     };
-    let name = name()?;
+    let name = name_at(args, 2)?;
+
     let mut ports = Vec::new();
     for text in args.all("tcp").iter().flat_map(|list| list.split(',')) {
-        ports.push(port(text, args.int("node-port")?, kind == "NodePort")?);
+        let node_port = args.int("node-port")?.filter(|_| service_type == "NodePort");
+        ports.push(port(text, node_port)?);
     }
     let is_headless = args.text("clusterip") == Some("None");
-    if ports.is_empty() && kind != "ExternalName" && !is_headless {
+    if ports.is_empty() && service_type != "ExternalName" && !is_headless {
         return fail("at least one tcp port specifier must be provided");
     }
-    let mut made = plain("v1", "Service", name);
+
+    let mut service = plain("v1", "Service", name);
     let labels = object([("app", name.into())]);
-    put(&mut made, "metadata.labels", labels.clone());
+    put(&mut service, "metadata.labels", labels.clone());
     if !ports.is_empty() {
-        put(&mut made, "spec.ports", Json::Array(ports));
+        put(&mut service, "spec.ports", Json::Array(ports));
     }
-    put(&mut made, "spec.selector", labels);
-    put(&mut made, "spec.type", kind);
+    put(&mut service, "spec.selector", labels);
+    put(&mut service, "spec.type", service_type);
     if let Some(ip) = args.text("clusterip") {
-        put(&mut made, "spec.clusterIP", ip);
+        put(&mut service, "spec.clusterIP", ip);
     }
-    if kind == "ExternalName" {
+    if service_type == "ExternalName" {
         let Some(host) = args.text("external-name") else {
             return fail("required flag(s) \"external-name\" not set");
         };
-        put(&mut made, "spec.externalName", host);
+        put(&mut service, "spec.externalName", host);
     }
-    Ok((made, failed))
+    Ok(Generated { manifest: service, error_prefix })
 }
 
 /// Parses `PORT[:TARGET]` into a Service port.
-fn port(text: &str, node_port: Option<i64>, is_node_port: bool) -> Result<Json> {
+fn port(text: &str, node_port: Option<i64>) -> Result<Json> {
     let (port, target) = text.split_once(':').unwrap_or((text, text));
     let Ok(number) = port.parse::<i64>() else {
         return fail(format!("invalid port: {port}"));
     };
     let target = target.parse::<i64>().map_or_else(|_| Json::from(target), Json::from);
-    let mut made = object([
+
+    let mut port = object([
         ("name", text.replace(':', "-").into()),
         ("port", number.into()),
         ("protocol", "TCP".into()),
         ("targetPort", target),
     ]);
-    if let Some(number) = node_port.filter(|n| is_node_port && *n != 0) {
-        made.set("nodePort", number);
+    if let Some(number) = node_port.filter(|number| *number != 0) {
+        port.set("nodePort", number);
     }
-    Ok(made)
+    Ok(port)
 }
 
 /// `create ingress NAME --rule=HOST/PATH[*]=SERVICE:PORT[,tls[=SECRET]]`
 pub(super) fn ingress(args: &Args, name: &str) -> Result<Json> {
-    let mut made = plain("networking.k8s.io/v1", "Ingress", name);
+    let mut ingress = plain("networking.k8s.io/v1", "Ingress", name);
     for annotation in args.all("annotation") {
         let (key, value) = super::pair(annotation, "annotation")?;
-        made.entry("metadata").entry("annotations").set(key, value);
+        ingress.entry("metadata").entry("annotations").set(key, value);
     }
     if let Some(class) = args.text("class") {
-        put(&mut made, "spec.ingressClassName", class);
+        put(&mut ingress, "spec.ingressClassName", class);
     }
     if let Some(text) = args.text("default-backend") {
-        put(&mut made, "spec.defaultBackend", backend(text)?);
+        put(&mut ingress, "spec.defaultBackend", backend(text)?);
     }
+
     let rules = args.all("rule");
     if rules.is_empty() && !args.has("default-backend") {
         return fail(
             "not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) or a list of rules (which catch specific paths)",
         );
     }
-    let (mut hosts, mut secrets): (Vec<(String, Vec<Json>)>, Vec<Json>) = Default::default();
-    for rule in rules {
-        let (rule, tls) = match rule.split_once(",tls") {
+    let rules = rules.into_iter().map(IngressRule::parse).collect::<Result<Vec<_>>>()?;
+
+    let tls: Vec<Json> = rules.iter().filter_map(IngressRule::tls).collect();
+    if !tls.is_empty() {
+        put(&mut ingress, "spec.tls", Json::Array(tls));
+    }
+    if !rules.is_empty() {
+        put(&mut ingress, "spec.rules", rules_by_host(rules));
+    }
+    assert!(ingress.has("spec"));
+    Ok(ingress)
+}
+
+/// One `--rule` of `create ingress`.
+struct IngressRule<'a> {
+    host: &'a str,
+    /// The entry of `http.paths`.
+    path: Json,
+    /// Set if the rule asks for TLS. Empty for the default certificate.
+    tls_secret: Option<&'a str>,
+}
+
+impl<'a> IngressRule<'a> {
+    fn parse(text: &'a str) -> Result<Self> {
+        let (rule, tls_secret) = match text.split_once(",tls") {
             Some((rule, tls)) => (rule, Some(tls.strip_prefix('=').unwrap_or(""))),
-            None => (rule, None),
+            None => (text, None),
         };
         let parts = rule.split_once('=').filter(|(_, target)| target.contains(':'));
-        let Some((place, target)) = parts else {
+        let Some((url, target)) = parts else {
             return fail(format!(
                 "rule {rule} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]"
             ));
         };
-        let (host, path) = place.split_once('/').unwrap_or((place, ""));
-        let (path, kind) = match path.strip_suffix('*') {
-            Some(path) => (format!("/{path}"), "Prefix"),
-            None => (format!("/{path}"), "Exact"),
+
+        let (host, path) = url.split_once('/').unwrap_or((url, ""));
+        let (path, path_type) = match path.strip_suffix('*') {
+            Some(prefix) => (prefix, "Prefix"),
+            None => (path, "Exact"),
         };
         let path = object([
             ("backend", backend(target)?),
-            ("path", path.into()),
-            ("pathType", kind.into()),
+            ("path", format!("/{path}").into()),
+            ("pathType", path_type.into()),
         ]);
-        match hosts.iter_mut().find(|(known, _)| known == host) {
-            Some((_, paths)) => paths.push(path),
-            None => hosts.push((host.to_string(), vec![path])),
+        Ok(IngressRule { host, path, tls_secret })
+    }
+
+    /// Returns the rule's entry of `spec.tls`, if it has one.
+    fn tls(&self) -> Option<Json> {
+        let secret = self.tls_secret?;
+        let mut entry = Json::object();
+        if !self.host.is_empty() {
+            entry.set("hosts", Json::Array(vec![self.host.into()]));
         }
-        if let Some(secret) = tls {
-            let mut entry = Json::object();
-            if !host.is_empty() {
-                entry.set("hosts", Json::Array(vec![host.into()]));
-            }
-            if !secret.is_empty() {
-                entry.set("secretName", secret);
-            }
-            secrets.push(entry);
+        if !secret.is_empty() {
+            entry.set("secretName", secret);
+        }
+        Some(entry)
+    }
+}
+
+/// Builds `spec.rules`, with one rule for all paths of a host.
+fn rules_by_host(rules: Vec<IngressRule<'_>>) -> Json {
+    let mut hosts: Vec<(&str, Vec<Json>)> = Vec::new();
+    for rule in rules {
+        match hosts.iter_mut().find(|(host, _)| *host == rule.host) {
+            Some((_, paths)) => paths.push(rule.path),
+            None => hosts.push((rule.host, vec![rule.path])),
         }
     }
-    if !secrets.is_empty() {
-        put(&mut made, "spec.tls", Json::Array(secrets));
-    }
-    let rules = hosts.into_iter().map(|(host, paths)| {
+
+    let mut merged = Vec::new();
+    for (host, paths) in hosts {
         let mut rule = Json::object();
         if !host.is_empty() {
             rule.set("host", host);
         }
         put(&mut rule, "http.paths", Json::Array(paths));
-        rule
-    });
-    let rules: Vec<Json> = rules.collect();
-    if !rules.is_empty() {
-        put(&mut made, "spec.rules", Json::Array(rules));
+        merged.push(rule);
     }
-    assert!(made.has("spec"));
-    Ok(made)
+    Json::Array(merged)
 }
 
 /// Parses `SERVICE:PORT` into an Ingress backend.

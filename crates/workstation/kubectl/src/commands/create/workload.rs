@@ -20,6 +20,7 @@ pub(super) fn deployment(args: &Args, name: &str) -> Result<Json> {
     if images.len() > 1 && !command.is_empty() {
         return fail("cannot specify multiple --image options and command");
     }
+
     let mut containers = Vec::new();
     for image in images {
         let mut container =
@@ -35,19 +36,21 @@ pub(super) fn deployment(args: &Args, name: &str) -> Result<Json> {
     {
         first.set("ports", Json::Array(vec![object([("containerPort", port.into())])]));
     }
+
     let replicas = args.int("replicas")?.unwrap_or(1);
     if replicas < 0 {
         return fail(format!("invalid argument \"{replicas}\" for --replicas"));
     }
+
     let labels = object([("app", name.into())]);
-    let mut made = plain("apps/v1", "Deployment", name);
-    put(&mut made, "metadata.labels", labels.clone());
-    put(&mut made, "spec.replicas", replicas);
-    put(&mut made, "spec.selector.matchLabels", labels.clone());
-    put(&mut made, "spec.strategy", Json::object());
-    put(&mut made, "spec.template.metadata.labels", labels);
-    put(&mut made, "spec.template.spec.containers", Json::Array(containers));
-    Ok(made)
+    let mut deployment = plain("apps/v1", "Deployment", name);
+    put(&mut deployment, "metadata.labels", labels.clone());
+    put(&mut deployment, "spec.replicas", replicas);
+    put(&mut deployment, "spec.selector.matchLabels", labels.clone());
+    put(&mut deployment, "spec.strategy", Json::object());
+    put(&mut deployment, "spec.template.metadata.labels", labels);
+    put(&mut deployment, "spec.template.spec.containers", Json::Array(containers));
+    Ok(deployment)
 }
 
 /// Derives a container name from an image: the last path segment, without tag or digest.
@@ -63,42 +66,46 @@ pub(crate) fn container_name(image: &str) -> String {
 
 /// Generates the object for `create job`.
 pub(super) fn job(cx: &mut Cx<'_>, args: &Args, name: &str) -> Result<Json> {
-    let Some(from) = args.text("from") else {
-        let Some(image) = args.text("image").filter(|image| !image.is_empty()) else {
-            return fail("either --image or --from must be specified");
-        };
-        let mut made = plain("batch/v1", "Job", name);
-        put(&mut made, "spec.template.spec", pod_of(args, name, image, "Never"));
-        return Ok(made);
-    };
-    if args.has("image") {
-        return fail("either --image or --from must be specified");
+    match (args.text("from"), args.text("image")) {
+        (Some(from), None) => job_from_cron_job(cx, name, from),
+        (None, Some(image)) if !image.is_empty() => {
+            let mut job = plain("batch/v1", "Job", name);
+            put(&mut job, "spec.template.spec", pod_of(args, name, image, "Never"));
+            Ok(job)
+        }
+        _ => fail("either --image or --from must be specified"),
     }
+}
+
+/// Generates a Job from the template of the CronJob that `--from` names.
+fn job_from_cron_job(cx: &mut Cx<'_>, name: &str, from: &str) -> Result<Json> {
     let targets = resource::targets(cx, &[from.to_string()])?;
     let source = match targets.as_slice() {
         [target] if target.kind.kind == "CronJob" => target.name.clone().unwrap_or_default(),
         _ => return fail(format!("from must be an existing cronjob: {from}")),
     };
     let namespace = cx.place.namespace.clone();
-    let cron = cx.object(&resource::known("cronjobs"), &namespace, &source)?;
-    let template = cron.look("spec.jobTemplate");
-    let mut made = plain("batch/v1", "Job", name);
+    let cron_job = cx.object(&resource::known("cronjobs"), &namespace, &source)?;
+
+    let template = cron_job.look("spec.jobTemplate");
+    let mut job = plain("batch/v1", "Job", name);
     let mut annotations = template.look("metadata.annotations").clone();
     annotations.set("cronjob.kubernetes.io/instantiate", "manual");
-    put(&mut made, "metadata.annotations", annotations);
+    put(&mut job, "metadata.annotations", annotations);
     if template.has("metadata.labels") {
-        put(&mut made, "metadata.labels", template.look("metadata.labels").clone());
+        put(&mut job, "metadata.labels", template.look("metadata.labels").clone());
     }
+
     let owner = object([
         ("apiVersion", "batch/v1".into()),
         ("kind", "CronJob".into()),
         ("name", source.clone().into()),
-        ("uid", cron.text("metadata.uid").into()),
+        ("uid", cron_job.text("metadata.uid").into()),
         ("controller", true.into()),
     ]);
-    put(&mut made, "metadata.ownerReferences", Json::Array(vec![owner]));
-    made.set("spec", template.look("spec").clone());
-    Ok(made)
+    put(&mut job, "metadata.ownerReferences", Json::Array(vec![owner]));
+    job.set("spec", template.look("spec").clone());
+    Ok(job)
 }
 
 /// Generates the object for `create cronjob`.
@@ -110,11 +117,12 @@ pub(super) fn cron_job(args: &Args, name: &str) -> Result<Json> {
         return fail("required flag(s) \"schedule\" not set");
     };
     let restart = args.text("restart").unwrap_or("OnFailure");
-    let mut made = plain("batch/v1", "CronJob", name);
-    put(&mut made, "spec.jobTemplate.metadata.name", name);
-    put(&mut made, "spec.jobTemplate.spec.template.spec", pod_of(args, name, image, restart));
-    put(&mut made, "spec.schedule", schedule);
-    Ok(made)
+
+    let mut cron_job = plain("batch/v1", "CronJob", name);
+    put(&mut cron_job, "spec.jobTemplate.metadata.name", name);
+    put(&mut cron_job, "spec.jobTemplate.spec.template.spec", pod_of(args, name, image, restart));
+    put(&mut cron_job, "spec.schedule", schedule);
+    Ok(cron_job)
 }
 
 fn pod_of(args: &Args, name: &str, image: &str, restart: &str) -> Json {

@@ -90,31 +90,17 @@ impl Page {
         let specific = flags::specific(command.flags);
         let Some(listed) = self.lines("flags:").next() else { return specific.collect() };
         let names = self.described().map(|(name, ..)| name).chain(listed.split_whitespace());
-        names.filter_map(|name| specific.clone().chain(GLOBAL).find(|f| f.long == name)).collect()
+        names
+            .filter_map(|name| specific.clone().chain(GLOBAL).find(|flag| flag.long == name))
+            .collect()
     }
 
     /// Formats the page.
     pub fn render(self, command: &Command) -> String {
         let mut out = String::new();
-        if self.body.is_empty() {
-            let why = "The full help couldn't be downloaded. Check your connection and try again.";
-            let _ = writeln!(out, "{}.\n\n{why}\n", command.brief);
-        }
-        for (i, paragraph) in self.paragraphs().enumerate() {
-            let _ = writeln!(out, "{}\n", wrap(paragraph, if i == 0 { "" } else { " " }));
-        }
-        if let Some((parent, word)) =
-            self.name.rsplit_once(' ').filter(|_| !self.aliases.is_empty())
-        {
-            let _ = writeln!(out, "Aliases:\n  kubectl {parent} {word}, {}\n", self.aliases);
-        }
-        for (i, (comment, line)) in self.lines("# ").zip(self.lines("$ ")).enumerate() {
-            let _ = writeln!(
-                out,
-                "{}  # {comment}\n  {line}\n",
-                if i == 0 { "Examples:\n" } else { "" }
-            );
-        }
+        self.write_description(command, &mut out);
+        self.write_examples(&mut out);
+
         let subcommands: Vec<_> = self.subcommands().collect();
         if let Some(width) = subcommands.iter().map(|(word, _)| word.len()).max() {
             out += "Available Commands:\n";
@@ -124,17 +110,20 @@ impl Page {
             }
             out.push('\n');
         }
+
         let flags = self.flags(command);
         if !flags.is_empty() {
             out += "Options:\n";
             self.write_flags(flags, command.name, &mut out);
         }
+
         out += "Usage:\n";
         let general = command.usage.lines().filter(|_| self.name == command.name);
         for line in self.lines("> ").chain(general) {
             let _ = writeln!(out, "  {}", line.trim());
         }
         out.push('\n');
+
         if !subcommands.is_empty() {
             let _ = writeln!(
                 out,
@@ -143,6 +132,33 @@ impl Page {
             );
         }
         out + "Use \"kubectl options\" to list the options that work with every command.\n"
+    }
+
+    fn write_description(self, command: &Command, out: &mut String) {
+        if self.body.is_empty() {
+            let notice =
+                "The full help couldn't be downloaded. Check your connection and try again.";
+            let _ = writeln!(out, "{}.\n\n{notice}\n", command.brief);
+        }
+        for (index, paragraph) in self.paragraphs().enumerate() {
+            let indent = if index == 0 { "" } else { " " };
+            let _ = writeln!(out, "{}\n", wrap(paragraph, indent));
+        }
+
+        if !self.aliases.is_empty()
+            && let Some((parent, word)) = self.name.rsplit_once(' ')
+        {
+            let _ = writeln!(out, "Aliases:\n  kubectl {parent} {word}, {}\n", self.aliases);
+        }
+    }
+
+    fn write_examples(self, out: &mut String) {
+        for (index, (comment, line)) in self.lines("# ").zip(self.lines("$ ")).enumerate() {
+            if index == 0 {
+                out.push_str("Examples:\n");
+            }
+            let _ = writeln!(out, "  # {comment}\n  {line}\n");
+        }
     }
 
     fn write_flags(self, mut flags: Vec<&Flag>, command: &str, out: &mut String) {
@@ -165,7 +181,8 @@ impl Page {
 
 /// Wraps text at [`COLUMNS`] and indents each line.
 fn wrap(text: &str, indent: &str) -> String {
-    let (mut out, mut line_start) = (indent.to_string(), 0);
+    let mut out = indent.to_string();
+    let mut line_start = 0;
     for (i, word) in text.split(' ').enumerate() {
         if i > 0 && out.len() - line_start + word.len() >= COLUMNS {
             line_start = out.len() + 1;

@@ -29,6 +29,7 @@ pub(super) fn restart(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
                 current.text("metadata.name")
             ));
         }
+
         let annotations = object([("kubectl.kubernetes.io/restartedAt", now.as_str().into())]);
         let meta = object([("annotations", annotations)]);
         Ok(object([("spec", object([("template", object([("metadata", meta)]))]))]))
@@ -36,9 +37,9 @@ pub(super) fn restart(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 }
 
 pub(super) fn pause(cx: &mut Cx<'_>, args: &Args, paused: bool) -> Result<Outcome> {
-    let (what, is_so) =
+    let (result, no_change) =
         if paused { ("paused", "is already paused") } else { ("resumed", "is not paused") };
-    each(cx, args, what, |target, current| {
+    each(cx, args, result, |target, current| {
         let name = current.text("metadata.name");
         let resource = target.kind.resource();
         if target.kind.kind != "Deployment" {
@@ -46,8 +47,9 @@ pub(super) fn pause(cx: &mut Cx<'_>, args: &Args, paused: bool) -> Result<Outcom
             return fail(format!("{resource} \"{name}\" {verb} is not supported"));
         }
         if current.is("spec.paused") == paused {
-            return fail(format!("{resource} \"{name}\" {is_so}"));
+            return fail(format!("{resource} \"{name}\" {no_change}"));
         }
+
         let value = if paused { Json::Bool(true) } else { Json::Null };
         Ok(object([("spec", object([("paused", value)]))]))
     })
@@ -56,12 +58,13 @@ pub(super) fn pause(cx: &mut Cx<'_>, args: &Args, paused: bool) -> Result<Outcom
 fn each(
     cx: &mut Cx<'_>,
     args: &Args,
-    what: &str,
+    result: &str,
     change: impl Fn(&Target, &Json) -> Result<Json>,
 ) -> Result<Outcome> {
     if args.words.is_empty() && !args.has_files() {
         return fail("required resource not specified");
     }
+
     let format = Format::of(args)?;
     let manager = args.text("field-manager").unwrap_or("kubectl-rollout");
     let mut failures = Vec::new();
@@ -73,7 +76,7 @@ fn each(
             let path = resource::with_query(&path, &[("fieldManager", manager)]);
             cx.patch(&path, STRATEGIC, &patch)
         });
-        match outcome.and_then(|changed| output::changed(&format, &changed, what)) {
+        match outcome.and_then(|changed| output::changed(&format, &changed, result)) {
             Ok(text) => cx.print(&text),
             Err(failure) => failures.push(failure),
         }

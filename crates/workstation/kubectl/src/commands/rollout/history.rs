@@ -42,10 +42,11 @@ pub(super) fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             "--output is not supported for rollout history in the simulator; use --revision=N",
         );
     }
+
     let wanted = args.int("revision")?.unwrap_or(0);
     let mut failures = Vec::new();
     for target in targets(cx, args)? {
-        match one(cx, &target, wanted) {
+        match history(cx, &target, wanted) {
             Ok(text) => cx.print(&text),
             Err(failure) => failures.push(failure),
         }
@@ -53,7 +54,8 @@ pub(super) fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     get::end(cx, failures)
 }
 
-fn one(cx: &mut Cx<'_>, target: &Target, wanted: i64) -> Result<String> {
+/// Formats a workload's list of revisions, or the template of revision `wanted` if that is positive.
+fn history(cx: &mut Cx<'_>, target: &Target, wanted: i64) -> Result<String> {
     let name = target.name.as_deref().unwrap_or("");
     if !matches!(target.kind.kind, "Deployment" | "DaemonSet" | "StatefulSet") {
         return fail(format!(
@@ -61,44 +63,49 @@ fn one(cx: &mut Cx<'_>, target: &Target, wanted: i64) -> Result<String> {
             target.kind.kind, target.kind.group
         ));
     }
+
     let namespace = cx.place.namespace.clone();
     let workload = cx.object(&target.kind, &namespace, name)?;
     let revisions = revisions(cx, target, &workload)?;
-    let full = target.kind.named(name);
+    let full_name = target.kind.named(name);
+
     if wanted > 0 {
-        let Some(revision) = revisions.iter().find(|r| r.number == wanted) else {
+        let Some(revision) = revisions.iter().find(|revision| revision.number == wanted) else {
             return fail("unable to find the specified revision");
         };
         let template = describe::template_raw(&revision.shown);
-        return Ok(format!("{full} with revision #{wanted}\n{template}\n"));
+        return Ok(format!("{full_name} with revision #{wanted}\n{template}\n"));
     }
+
     if revisions.is_empty() {
-        return Ok(format!("{full} \nNo rollout history found.\n"));
+        return Ok(format!("{full_name} \nNo rollout history found.\n"));
     }
     let mut text = String::from("REVISION\tCHANGE-CAUSE\n");
     for revision in &revisions {
         let cause = if revision.cause.is_empty() { "<none>" } else { &revision.cause };
         text.push_str(&format!("{}\t{cause}\n", revision.number));
     }
-    Ok(format!("{full} \n{}\n", Tabs::describe().align(&text)))
+    Ok(format!("{full_name} \n{}\n", Tabs::describe().align(&text)))
 }
 
 /// Returns a workload's revisions, oldest first.
 fn revisions(cx: &mut Cx<'_>, target: &Target, workload: &Json) -> Result<Vec<Revision>> {
     let uid = workload.text("metadata.uid").to_string();
-    let owned = |item: &Json| {
+    let is_owned = |item: &Json| {
         item.list("metadata.ownerReferences")
             .iter()
             .any(|owner| owner.is("controller") && owner.text("uid") == uid)
     };
+
     let is_deployment = target.kind.kind == "Deployment";
     let kind = resource::known(if is_deployment { "replicasets" } else { "controllerrevisions" });
     let namespace = cx.place.namespace.clone();
     let selector = crate::commands::logs::selector_of(workload);
     let items = cx.list(&kind, &namespace, &[("labelSelector", &selector)])?;
+
     let mut revisions: Vec<Revision> = items
         .iter()
-        .filter(|item| owned(item))
+        .filter(|item| is_owned(item))
         .filter_map(|item| match is_deployment {
             true => of_replica_set(item),
             false => of_controller_revision(item, workload, target),
@@ -134,8 +141,8 @@ fn of_replica_set(set: &Json) -> Option<Revision> {
 
 fn of_controller_revision(item: &Json, workload: &Json, target: &Target) -> Option<Revision> {
     let patch = item.look("data").clone();
-    let whole = strategic::apply(workload.clone(), patch.clone(), target.kind.0.schema).ok()?;
-    let template = whole.look("spec.template").clone();
+    let restored = strategic::apply(workload.clone(), patch.clone(), target.kind.0.schema).ok()?;
+    let template = restored.look("spec.template").clone();
     let mut shown = template.clone();
     let cause = annotation(item, CAUSE).to_string();
     if !cause.is_empty() {
@@ -155,16 +162,19 @@ pub(super) fn undo(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if args.words.is_empty() && !args.has_files() {
         return fail("required resource not specified");
     }
-    let to = args.int("to-revision")?.unwrap_or(0);
-    let (format, dry_run) = (Format::of(args)?, DryRun::of(args)?);
+
+    let to_revision = args.int("to-revision")?.unwrap_or(0);
+    let format = Format::of(args)?;
+    let dry_run = DryRun::of(args)?;
+
     let mut failures = Vec::new();
     for target in targets(cx, args)? {
-        let printed = undo_one(cx, &target, to, dry_run).and_then(|text| {
+        let printed = roll_back(cx, &target, to_revision, dry_run).and_then(|text| {
             if format.is_table() {
                 return Ok(text);
             }
-            let (namespace, name) =
-                (cx.place.namespace.clone(), target.name.as_deref().unwrap_or(""));
+            let namespace = cx.place.namespace.clone();
+            let name = target.name.as_deref().unwrap_or("");
             output::changed(&format, &cx.object(&target.kind, &namespace, name)?, "")
         });
         match printed {
@@ -175,12 +185,18 @@ pub(super) fn undo(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     get::end(cx, failures)
 }
 
-fn undo_one(cx: &mut Cx<'_>, target: &Target, to: i64, dry_run: DryRun) -> Result<String> {
+/// Restores a revision, or the previous one if `to_revision` is 0. Returns the text to print.
+fn roll_back(
+    cx: &mut Cx<'_>,
+    target: &Target,
+    to_revision: i64,
+    dry_run: DryRun,
+) -> Result<String> {
     let name = target.name.as_deref().unwrap_or("");
-    let word = target.kind.kind.to_ascii_lowercase();
     if !matches!(target.kind.kind, "Deployment" | "DaemonSet" | "StatefulSet") {
         return fail(format!("no rollbacker has been implemented for \"{}\"", target.kind.kind));
     }
+
     let namespace = cx.place.namespace.clone();
     let workload = cx.object(&target.kind, &namespace, name)?;
     if !annotation(&workload, LAST_APPLIED).is_empty() {
@@ -193,48 +209,53 @@ fn undo_one(cx: &mut Cx<'_>, target: &Target, to: i64, dry_run: DryRun) -> Resul
         ));
     }
     if workload.is("spec.paused") {
-        return fail("you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again".to_string());
+        return fail(
+            "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again",
+        );
     }
+
     let revisions = revisions(cx, target, &workload)?;
-    let found = match to {
+    let found = match to_revision {
         0 if revisions.len() < 2 => {
-            return fail(format!("no rollout history found for {word} \"{name}\""));
+            let kind = target.kind.kind.to_ascii_lowercase();
+            return fail(format!("no rollout history found for {kind} \"{name}\""));
         }
         0 => revisions.get(revisions.len() - 2),
-        to => revisions.iter().find(|revision| revision.number == to),
+        number => revisions.iter().find(|revision| revision.number == number),
     };
     let Some(revision) = found else {
-        return fail(format!("unable to find specified revision {to} in history"));
+        return fail(format!("unable to find specified revision {to_revision} in history"));
     };
-    let full = target.kind.named(name);
+    let full_name = target.kind.named(name);
     if revision.template == *workload.look("spec.template") {
         return Ok(format!(
-            "{full} skipped rollback (current template already matches revision {})\n",
+            "{full_name} skipped rollback (current template already matches revision {})\n",
             revision.number
         ));
     }
+
     if dry_run != DryRun::Client {
         let query = [("fieldManager", "kubectl-rollout"), ("dryRun", dry_run.query())];
         let path = resource::with_query(&resource::path(&target.kind, &namespace, name)?, &query);
-        let (kind, patch) = match target.kind.kind {
+        let (content_type, patch) = match target.kind.kind {
             "Deployment" => (JSON_PATCH, deployment_patch(&workload, revision)),
             _ => (STRATEGIC, revision.patch.clone()),
         };
-        cx.patch(&path, kind, &patch).map_err(|f| {
+        cx.patch(&path, content_type, &patch).map_err(|failure| {
             Failure::Plain(format!(
                 "failed restoring revision {}: {}",
                 revision.number,
-                f.message()
+                failure.message()
             ))
         })?;
     }
-    Ok(format!("{full} {}\n", dry_run.note("rolled back")))
+    Ok(format!("{full_name} {}\n", dry_run.note("rolled back")))
 }
 
 /// Builds the patch that restores a revision's template and annotations, except those that the
 /// Deployment controller manages.
 fn deployment_patch(workload: &Json, revision: &Revision) -> Json {
-    const OWN: &[&str] = &[
+    const CONTROLLER_ANNOTATIONS: &[&str] = &[
         LAST_APPLIED,
         REVISION,
         "deployment.kubernetes.io/revision-history",
@@ -242,17 +263,19 @@ fn deployment_patch(workload: &Json, revision: &Revision) -> Json {
         "deployment.kubernetes.io/max-replicas",
         "deprecated.deployment.rollback.to",
     ];
+
     let mut annotations = Json::object();
     for (key, value) in workload.look("metadata.annotations").fields() {
-        if OWN.contains(&key.as_str()) {
+        if CONTROLLER_ANNOTATIONS.contains(&key.as_str()) {
             annotations.set(key.clone(), value.clone());
         }
     }
     for (key, value) in revision.annotations.fields() {
-        if !OWN.contains(&key.as_str()) {
+        if !CONTROLLER_ANNOTATIONS.contains(&key.as_str()) {
             annotations.set(key.clone(), value.clone());
         }
     }
+
     let replace = |path: &str, value: Json| {
         object([("op", "replace".into()), ("path", path.into()), ("value", value)])
     };

@@ -31,14 +31,16 @@ pub(super) fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         if is_done || !args.on("watch", true) {
             continue;
         }
+
         let collection = resource::collection(&target.kind, &namespace);
-        let from = object.text("metadata.resourceVersion").to_string();
-        let watch = Watch::of_one(cx, &collection, name, &from)?;
+        let version = object.text("metadata.resourceVersion").to_string();
+        let watch = Watch::of_one(cx, &collection, name, &version)?;
         waiting.push(Waiting { watch, kind: target.kind.kind, name: name.to_string() });
     }
     if waiting.is_empty() {
         return Ok(Outcome::Done);
     }
+
     waiting.reverse();
     let deadline = timeout.map(|span| cx.now + span);
     let revision = revision(args)?;
@@ -111,6 +113,16 @@ struct RolloutStatus {
     is_done: bool,
 }
 
+impl RolloutStatus {
+    fn waiting(text: impl Into<String>) -> Result<RolloutStatus> {
+        Ok(RolloutStatus { text: text.into(), is_done: false })
+    }
+
+    fn done(text: String) -> Result<RolloutStatus> {
+        Ok(RolloutStatus { text, is_done: true })
+    }
+}
+
 /// Returns the status of a workload's rollout.
 fn of(kind: &str, object: &Json, revision: i64) -> Result<RolloutStatus> {
     match kind {
@@ -125,51 +137,43 @@ fn deployment(object: &Json, revision: i64) -> Result<RolloutStatus> {
     let name = object.text("metadata.name");
     if revision > 0 {
         let annotations = object.look("metadata.annotations");
-        let is = annotations.get("deployment.kubernetes.io/revision").and_then(Json::as_str);
-        if is.and_then(|is| is.parse().ok()) != Some(revision) {
+        let running = annotations.get("deployment.kubernetes.io/revision").and_then(Json::as_str);
+        if running.and_then(|text| text.parse().ok()) != Some(revision) {
             return fail(format!(
                 "desired revision ({revision}) is different from the running revision ({})",
-                is.unwrap_or("")
+                running.unwrap_or("")
             ));
         }
     }
+
     let status = object.look("status");
     if object.int("metadata.generation") > status.int("observedGeneration") {
-        return Ok(RolloutStatus {
-            text: "Waiting for deployment spec update to be observed...\n".into(),
-            is_done: false,
-        });
+        return RolloutStatus::waiting("Waiting for deployment spec update to be observed...\n");
     }
-    let late = status
-        .list("conditions")
-        .iter()
-        .any(|c| c.text("type") == "Progressing" && c.text("reason") == "ProgressDeadlineExceeded");
-    if late {
+    let is_timed_out = |condition: &Json| {
+        condition.text("type") == "Progressing"
+            && condition.text("reason") == "ProgressDeadlineExceeded"
+    };
+    if status.list("conditions").iter().any(is_timed_out) {
         return fail(format!("deployment \"{name}\" exceeded its progress deadline"));
     }
-    let wanted = object.int("spec.replicas");
-    let (all, updated) = (status.int("replicas"), status.int("updatedReplicas"));
+
+    let desired = object.int("spec.replicas");
+    let total = status.int("replicas");
+    let updated = status.int("updatedReplicas");
     let available = status.int("availableReplicas");
-    let waiting = format!("Waiting for deployment \"{name}\" rollout to finish: ");
-    if updated < wanted {
-        let text = format!("{updated} out of {wanted} new replicas have been updated...\n");
-        return Ok(RolloutStatus { text: waiting + &text, is_done: false });
-    }
-    if all > updated {
-        let old = all - updated;
-        return Ok(RolloutStatus {
-            text: format!("{waiting}{old} old replicas are pending termination...\n"),
-            is_done: false,
-        });
-    }
-    if available < updated {
-        let text = format!("{available} of {updated} updated replicas are available...\n");
-        return Ok(RolloutStatus { text: waiting + &text, is_done: false });
-    }
-    Ok(RolloutStatus {
-        text: format!("deployment \"{name}\" successfully rolled out\n"),
-        is_done: true,
-    })
+    let progress = if updated < desired {
+        format!("{updated} out of {desired} new replicas have been updated")
+    } else if total > updated {
+        format!("{} old replicas are pending termination", total - updated)
+    } else if available < updated {
+        format!("{available} of {updated} updated replicas are available")
+    } else {
+        return RolloutStatus::done(format!("deployment \"{name}\" successfully rolled out\n"));
+    };
+    RolloutStatus::waiting(format!(
+        "Waiting for deployment \"{name}\" rollout to finish: {progress}...\n"
+    ))
 }
 
 const ONLY_ROLLING: &str = "rollout status is only available for RollingUpdate strategy type";
@@ -178,29 +182,25 @@ fn daemon_set(object: &Json) -> Result<RolloutStatus> {
     if object.text("spec.updateStrategy.type") != "RollingUpdate" {
         return fail(ONLY_ROLLING);
     }
-    let (name, status) = (object.text("metadata.name"), object.look("status"));
+    let status = object.look("status");
     if object.int("metadata.generation") > status.int("observedGeneration") {
-        return Ok(RolloutStatus {
-            text: "Waiting for daemon set spec update to be observed...\n".into(),
-            is_done: false,
-        });
+        return RolloutStatus::waiting("Waiting for daemon set spec update to be observed...\n");
     }
-    let wanted = status.int("desiredNumberScheduled");
+
+    let name = object.text("metadata.name");
+    let desired = status.int("desiredNumberScheduled");
     let updated = status.int("updatedNumberScheduled");
     let available = status.int("numberAvailable");
-    let waiting = format!("Waiting for daemon set \"{name}\" rollout to finish: ");
-    if updated < wanted {
-        let text = format!("{updated} out of {wanted} new pods have been updated...\n");
-        return Ok(RolloutStatus { text: waiting + &text, is_done: false });
-    }
-    if available < wanted {
-        let text = format!("{available} of {wanted} updated pods are available...\n");
-        return Ok(RolloutStatus { text: waiting + &text, is_done: false });
-    }
-    Ok(RolloutStatus {
-        text: format!("daemon set \"{name}\" successfully rolled out\n"),
-        is_done: true,
-    })
+    let progress = if updated < desired {
+        format!("{updated} out of {desired} new pods have been updated")
+    } else if available < desired {
+        format!("{available} of {desired} updated pods are available")
+    } else {
+        return RolloutStatus::done(format!("daemon set \"{name}\" successfully rolled out\n"));
+    };
+    RolloutStatus::waiting(format!(
+        "Waiting for daemon set \"{name}\" rollout to finish: {progress}...\n"
+    ))
 }
 
 fn stateful_set(object: &Json) -> Result<RolloutStatus> {
@@ -210,49 +210,38 @@ fn stateful_set(object: &Json) -> Result<RolloutStatus> {
     let status = object.look("status");
     let observed = status.int("observedGeneration");
     if observed == 0 || object.int("metadata.generation") > observed {
-        return Ok(RolloutStatus {
-            text: "Waiting for statefulset spec update to be observed...\n".into(),
-            is_done: false,
-        });
+        return RolloutStatus::waiting("Waiting for statefulset spec update to be observed...\n");
     }
-    let (wanted, ready) = (object.int("spec.replicas"), status.int("readyReplicas"));
-    if ready < wanted {
-        return Ok(RolloutStatus {
-            text: format!("Waiting for {} pods to be ready...\n", wanted - ready),
-            is_done: false,
-        });
+
+    let desired = object.int("spec.replicas");
+    let ready = status.int("readyReplicas");
+    if ready < desired {
+        let missing = desired - ready;
+        return RolloutStatus::waiting(format!("Waiting for {missing} pods to be ready...\n"));
     }
+
+    // Pods with an ordinal below the partition keep the old revision.
     let updated = status.int("updatedReplicas");
     if object.has("spec.updateStrategy.rollingUpdate.partition") {
-        let partition = object.int("spec.updateStrategy.rollingUpdate.partition");
-        if updated < wanted - partition {
-            return Ok(RolloutStatus {
-                text: format!(
-                    "Waiting for partitioned roll out to finish: {updated} out of {} new pods have been updated...\n",
-                    wanted - partition
-                ),
-                is_done: false,
-            });
+        let to_update = desired - object.int("spec.updateStrategy.rollingUpdate.partition");
+        if updated < to_update {
+            return RolloutStatus::waiting(format!(
+                "Waiting for partitioned roll out to finish: {updated} out of {to_update} new pods have been updated...\n"
+            ));
         }
-        let text =
-            format!("partitioned roll out complete: {updated} new pods have been updated...\n");
-        return Ok(RolloutStatus { text, is_done: true });
+        return RolloutStatus::done(format!(
+            "partitioned roll out complete: {updated} new pods have been updated...\n"
+        ));
     }
+
     let revision = status.text("updateRevision");
     if revision != status.text("currentRevision") {
-        return Ok(RolloutStatus {
-            text: format!(
-                "waiting for statefulset rolling update to complete {updated} pods at revision {revision}...\n"
-            ),
-            is_done: false,
-        });
+        return RolloutStatus::waiting(format!(
+            "waiting for statefulset rolling update to complete {updated} pods at revision {revision}...\n"
+        ));
     }
     let current = status.int("currentReplicas");
-    let revision = status.text("currentRevision");
-    Ok(RolloutStatus {
-        text: format!(
-            "statefulset rolling update complete {current} pods at revision {revision}...\n"
-        ),
-        is_done: true,
-    })
+    RolloutStatus::done(format!(
+        "statefulset rolling update complete {current} pods at revision {revision}...\n"
+    ))
 }

@@ -5,7 +5,7 @@
 
 use api::{Json, names};
 
-use super::{Wording, containers, each, fits, in_pod_spec};
+use super::{Wording, containers, each, in_pod_spec, matches_pattern};
 use crate::commands::{Outcome, scale};
 use crate::cx::Cx;
 use crate::failure::{Result, fail};
@@ -15,9 +15,10 @@ use crate::json_ext::{JsonExt, object, scalar};
 use crate::resource;
 
 pub(super) fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
-    let is_change = |word: &str| word.find('=').is_some_and(|at| at > 0) || word.ends_with('-');
-    let at = args.words.iter().position(|word| is_change(word)).unwrap_or(args.words.len());
-    let (named, changes) = args.words.split_at(at);
+    let is_change =
+        |word: &str| word.find('=').is_some_and(|index| index > 0) || word.ends_with('-');
+    let index = args.words.iter().position(|word| is_change(word)).unwrap_or(args.words.len());
+    let (resources, changes) = args.words.split_at(index);
     if !changes.iter().all(|word| is_change(word)) {
         return fail(format!(
             "all resources must be specified before environment changes: {}",
@@ -30,91 +31,100 @@ pub(super) fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if args.has("keys") && !args.has("from") {
         return fail("when specifying --keys, a configmap or secret must be provided with --from");
     }
+
     let changes = args.all("env").into_iter().chain(changes.iter().map(String::as_str));
-    let (mut sets, removes) = read(args, changes)?;
+    let mut changes = EnvChanges::parse(args, changes)?;
     if let Some(from) = args.text("from").filter(|from| !from.is_empty()) {
-        sets.extend(keys_of(cx, args, from)?);
+        changes.sets.extend(keys_of(cx, args, from)?);
     }
     let prefix = args.text("prefix").unwrap_or("");
-    for variable in &mut sets {
+    for variable in &mut changes.sets {
         let name = format!("{prefix}{}", variable.text("name"));
         variable.set("name", name);
     }
-    let args = args.with_words(named.to_vec());
-    let words = Wording {
+
+    let args = args.with_words(resources.to_vec());
+    let wording = Wording {
         done: "env updated",
         refused: "failed to patch env update to pod template:",
         always: false,
     };
-    let pattern = args.text("containers").unwrap_or("*");
-    each(cx, &args, &words, &|cx, kind, object, failures| {
-        let whole = object.clone();
+    each(cx, &args, &wording, &|cx, kind, object, failures| {
+        let owner = object.clone();
         in_pod_spec(kind, object, failures, |spec, _| {
-            let found = containers(spec, pattern);
-            let of = (kind.kind, whole.text("metadata.name"));
-            if found.is_empty() {
-                let (kind, name) = of;
-                let text =
-                    format!("{kind}/{name} does not have any containers matching {pattern:?}");
-                cx.warn(&text);
-            }
-            for container in found {
-                let changed = changed(container.list("env"), &sets, &removes);
-                if args.is("list") {
-                    let (kind, name) = of;
-                    cx.print(&format!("# {kind} {name}, container {}\n", container.text("name")));
-                    list(cx, &changed, args.is("resolve").then_some(&whole));
-                } else if changed != container.list("env") {
-                    container.set("env", Json::Array(changed));
-                }
-            }
+            changes.apply(cx, &args, kind.kind, &owner, spec);
         });
     })
 }
 
-/// Parses `KEY=VALUE` and `KEY-` into variables to set and remove. `-` reads them from stdin.
-fn read<'a>(
-    args: &Args,
-    changes: impl Iterator<Item = &'a str>,
-) -> Result<(Vec<Json>, Vec<&'a str>)> {
-    let variable = |key: &str, value: &str| object([("name", key.into()), ("value", value.into())]);
-    let (mut sets, mut removes) = (Vec::new(), Vec::new());
-    for change in changes {
-        match change.split_once('=') {
-            _ if change == "-" => {
+/// The variables to set and the names of those to remove.
+#[derive(Default)]
+struct EnvChanges<'a> {
+    sets: Vec<Json>,
+    removes: Vec<&'a str>,
+}
+
+impl<'a> EnvChanges<'a> {
+    /// Parses `KEY=VALUE` and `KEY-` arguments. `-` reads `KEY=VALUE` lines from stdin.
+    fn parse(args: &Args, words: impl Iterator<Item = &'a str>) -> Result<Self> {
+        let variable =
+            |key: &str, value: &str| object([("name", key.into()), ("value", value.into())]);
+        let mut changes = EnvChanges::default();
+        for word in words {
+            if word == "-" {
                 let text = args.stdin.as_deref().unwrap_or("");
                 let lines = text.lines().filter(|line| !line.trim_start().starts_with('#'));
                 let pairs = lines.filter_map(|line| line.split_once('='));
-                sets.extend(pairs.map(|(key, value)| variable(key, value)));
-            }
-            Some((key, value)) => {
-                let complaints = names::env_var_name(key);
-                if !complaints.is_empty() {
-                    let why = complaints.join(";");
-                    return fail(format!("{key:?} is not a valid key name: {why}"));
+                changes.sets.extend(pairs.map(|(key, value)| variable(key, value)));
+            } else if let Some((key, value)) = word.split_once('=') {
+                let errors = names::env_var_name(key);
+                if !errors.is_empty() {
+                    return fail(format!("{key:?} is not a valid key name: {}", errors.join(";")));
                 }
-                sets.push(variable(key, value));
+                changes.sets.push(variable(key, value));
+            } else if let Some(key) = word.strip_suffix('-') {
+                changes.removes.push(key);
+            } else {
+                return fail(format!("unknown environment variable: {word}"));
             }
-            None => match change.strip_suffix('-') {
-                Some(key) => removes.push(key),
-                None => return fail(format!("unknown environment variable: {change}")),
-            },
+        }
+
+        if changes.sets.iter().any(|set| changes.removes.contains(&set.text("name"))) {
+            return fail(
+                "can not both modify and remove the same environment variable in the same command",
+            );
+        }
+        Ok(changes)
+    }
+
+    /// Updates the selected containers in `owner`'s Pod spec. With `--list`, only prints the result.
+    fn apply(&self, cx: &mut Cx<'_>, args: &Args, kind: &str, owner: &Json, spec: &mut Json) {
+        let name = owner.text("metadata.name");
+        let pattern = args.text("containers").unwrap_or("*");
+        let matching = containers(spec, pattern);
+        if matching.is_empty() {
+            cx.warn(&format!("{kind}/{name} does not have any containers matching {pattern:?}"));
+        }
+
+        for container in matching {
+            let variables = changed(container.list("env"), &self.sets, &self.removes);
+            if args.is("list") {
+                cx.print(&format!("# {kind} {name}, container {}\n", container.text("name")));
+                list(cx, &variables, args.is("resolve").then_some(owner));
+            } else if variables != container.list("env") {
+                container.set("env", Json::Array(variables));
+            }
         }
     }
-    if sets.iter().any(|set| removes.contains(&set.text("name"))) {
-        return fail(
-            "can not both modify and remove the same environment variable in the same command",
-        );
-    }
-    Ok((sets, removes))
 }
 
 /// Returns a variable for each selected key of the `--from` ConfigMap or Secret.
 fn keys_of(cx: &mut Cx<'_>, args: &Args, from: &str) -> Result<Vec<Json>> {
     let wanted: Vec<&str> = args.all("keys").iter().flat_map(|list| list.split(',')).collect();
-    let only = args.with_words(vec![from.into()]);
+    let source_args = args.with_words(vec![from.into()]);
+
     let mut variables = Vec::new();
-    for target in scale::named(cx, &only)? {
+    for target in scale::named(cx, &source_args)? {
         let field = match target.kind.kind {
             "Secret" => "secretKeyRef",
             "ConfigMap" => "configMapKeyRef",
@@ -122,13 +132,15 @@ fn keys_of(cx: &mut Cx<'_>, args: &Args, from: &str) -> Result<Vec<Json>> {
         };
         let name = target.name.as_deref().unwrap_or("");
         let source = cx.get(&resource::path(&target.kind, &cx.place.namespace, name)?)?;
+
         for (key, _) in source.map("data") {
             if !wanted.is_empty() && !wanted.contains(&key) {
                 continue;
             }
-            let clean =
+
+            let to_variable_char =
                 |c: char| if c.is_ascii_alphanumeric() { c.to_ascii_uppercase() } else { '_' };
-            let variable: String = key.chars().map(clean).collect();
+            let variable: String = key.chars().map(to_variable_char).collect();
             if variable != key {
                 cx.warn(&format!("key {key} transferred to {variable}"));
             }
@@ -144,25 +156,28 @@ fn keys_of(cx: &mut Cx<'_>, args: &Args, from: &str) -> Result<Vec<Json>> {
 
 /// Returns a container's updated variables. Existing ones keep their position, and new ones are
 /// appended.
-fn changed(now: &[Json], sets: &[Json], removes: &[&str]) -> Vec<Json> {
-    let mut all: Vec<Json> = Vec::new();
-    let has = |all: &[Json], name: &str| all.iter().any(|existing| existing.text("name") == name);
-    for existing in now.iter().filter(|existing| !removes.contains(&existing.text("name"))) {
-        let new = sets.iter().find(|new| new.text("name") == existing.text("name"));
-        if new.is_none() || !has(&all, existing.text("name")) {
-            all.push(new.unwrap_or(existing).clone());
+fn changed(current: &[Json], sets: &[Json], removes: &[&str]) -> Vec<Json> {
+    let mut variables: Vec<Json> = Vec::new();
+    let has = |variables: &[Json], name: &str| {
+        variables.iter().any(|existing| existing.text("name") == name)
+    };
+    for existing in current.iter().filter(|existing| !removes.contains(&existing.text("name"))) {
+        let update = sets.iter().find(|update| update.text("name") == existing.text("name"));
+        if update.is_none() || !has(&variables, existing.text("name")) {
+            variables.push(update.unwrap_or(existing).clone());
         }
     }
-    for new in sets {
-        if !has(&all, new.text("name")) {
-            all.push(new.clone());
+
+    for update in sets {
+        if !has(&variables, update.text("name")) {
+            variables.push(update.clone());
         }
     }
-    all
+    variables
 }
 
-/// Prints variables. If `of` gives the object that they belong to, references are resolved.
-fn list(cx: &mut Cx<'_>, variables: &[Json], of: Option<&Json>) {
+/// Prints variables. If `owner` gives the object that they belong to, references are resolved.
+fn list(cx: &mut Cx<'_>, variables: &[Json], owner: Option<&Json>) {
     let mut missing: Vec<(String, Vec<&str>)> = Vec::new();
     for variable in variables {
         let name = variable.text("name");
@@ -170,45 +185,48 @@ fn list(cx: &mut Cx<'_>, variables: &[Json], of: Option<&Json>) {
             cx.print(&format!("{name}={}\n", scalar(variable.look("value"))));
             continue;
         };
-        match of.map(|of| value(cx, from, of)) {
+        match owner.map(|owner| value(cx, from, owner)) {
             Some(Ok(value)) => cx.print(&format!("{name}={value}\n")),
-            looked => {
+            lookup => {
                 cx.print(&format!("# {name} from {}\n", source(from)));
-                if let Some(Err(why)) = looked {
-                    match missing.iter_mut().find(|(known, _)| *known == why) {
+                if let Some(Err(error)) = lookup {
+                    match missing.iter_mut().find(|(known, _)| *known == error) {
                         Some((_, names)) => names.push(name),
-                        None => missing.push((why, vec![name])),
+                        None => missing.push((error, vec![name])),
                     }
                 }
             }
         }
     }
+
     base::sort::by(&mut missing, |a, b| a.1.cmp(&b.1));
-    for (why, names) in missing {
-        cx.eprint(&format!("error retrieving reference for {}: {why}\n", names.join(", ")));
+    for (error, names) in missing {
+        cx.eprint(&format!("error retrieving reference for {}: {error}\n", names.join(", ")));
     }
 }
 
 /// Resolves a `valueFrom` reference.
-fn value(cx: &mut Cx<'_>, from: &Json, of: &Json) -> std::result::Result<String, String> {
-    for (field, kind, words) in
+fn value(cx: &mut Cx<'_>, from: &Json, owner: &Json) -> std::result::Result<String, String> {
+    for (field, kind, noun) in
         [("secretKeyRef", "secrets", "secret"), ("configMapKeyRef", "configmaps", "config map")]
     {
         let Some(from) = from.get(field) else { continue };
-        let (name, key) = (from.text("name"), from.text("key"));
+        let name = from.text("name");
+        let key = from.text("key");
         let path = resource::path(&resource::known(kind), &cx.place.namespace, name);
         let source = path.and_then(|path| cx.get(&path)).map_err(|failure| failure.message())?;
         let text = source.look("data").get(key).and_then(Json::as_str);
-        let text = text.ok_or_else(|| format!("key {key} not found in {words} {name}"))?;
+        let text = text.ok_or_else(|| format!("key {key} not found in {noun} {name}"))?;
         return Ok(if field == "secretKeyRef" { decoded(text) } else { text.into() });
     }
+
     let path = from.text("fieldRef.fieldPath");
     match path {
-        "metadata.name" | "metadata.namespace" | "metadata.uid" => Ok(of.text(path).into()),
+        "metadata.name" | "metadata.namespace" | "metadata.uid" => Ok(owner.text(path).into()),
         _ => {
             let entry = path.strip_suffix("']").and_then(|path| path.split_once("['"));
-            match entry.filter(|(map, _)| fits(map, "metadata.*")) {
-                Some((map, key)) => Ok(of.look(map).get(key).map(scalar).unwrap_or_default()),
+            match entry.filter(|(map, _)| matches_pattern(map, "metadata.*")) {
+                Some((map, key)) => Ok(owner.look(map).get(key).map(scalar).unwrap_or_default()),
                 None => Err(format!("unsupported fieldPath: {path}")),
             }
         }
@@ -217,9 +235,9 @@ fn value(cx: &mut Cx<'_>, from: &Json, of: &Json) -> std::result::Result<String,
 
 /// Describes a `valueFrom` reference.
 fn source(from: &Json) -> String {
-    let describe_key_ref = |kind: &str, what: &str| {
+    let describe_key_ref = |kind: &str, noun: &str| {
         let from = from.look(kind);
-        format!("{what} {}, key {}", from.text("name"), from.text("key"))
+        format!("{noun} {}, key {}", from.text("name"), from.text("key"))
     };
     let resource = from.look("resourceFieldRef");
     if from.has("fieldRef") {
