@@ -11,12 +11,14 @@ use crate::text::human::{duration, rfc1123};
 use crate::text::table;
 
 pub(super) fn request(object: &Json, sheet: &mut Describer) -> Result<()> {
-    let (meta, spec) = (object.look("metadata"), object.look("spec"));
+    let meta = object.look("metadata");
+    let spec = object.look("spec");
     let mut bytes = Bytes::default();
     bytes.take(spec.look("request").clone(), &mut Decode::new());
     let Some(request) = Request::of_pem(&bytes.0) else {
         return fail("Error parsing CSR: PEM block type must be CERTIFICATE REQUEST");
     };
+
     sheet.field(0, "Name", meta.text("name"));
     for (title, key) in [("Labels", "labels"), ("Annotations", "annotations")] {
         sheet.field(0, title, table::labels(meta.look(key)));
@@ -29,46 +31,59 @@ pub(super) fn request(object: &Json, sheet: &mut Describer) -> Result<()> {
         sheet.field(0, "Requested Duration", duration(span));
     }
     sheet.field(0, "Status", status(object.look("status")));
+
+    subject(&request, sheet);
+    alternative_names(&request, sheet);
+    Ok(())
+}
+
+fn subject(request: &Request, sheet: &mut Describer) {
     sheet.line(0, "Subject:");
     sheet.line(0, format!("\tCommon Name:\t{}", request.subject.common_name()));
     sheet.line(0, "\tSerial Number:\t");
-    let parts = [
+
+    let attributes = [
         ("Organization", "O"),
         ("Organizational Unit", "OU"),
         ("Country", "C"),
         ("Locality", "L"),
         ("Province", "ST"),
     ];
-    for (title, key) in parts {
-        let all = request.subject.0.iter().filter(|(attribute, _)| *attribute == key);
-        list(title, all.map(|(_, text)| text.clone()).collect(), sheet);
+    for (title, key) in attributes {
+        let values = request.subject.0.iter().filter(|(attribute, _)| *attribute == key);
+        list(title, values.map(|(_, text)| text.clone()).collect(), sheet);
     }
+}
+
+fn alternative_names(request: &Request, sheet: &mut Describer) {
     if !request.names.is_empty() {
         sheet.line(0, "Subject Alternative Names:");
     }
-    let sorts: [(&str, fn(&AlternativeName) -> bool); 4] = [
+
+    let types: [(&str, fn(&AlternativeName) -> bool); 4] = [
         ("DNS Names", |name| matches!(name, AlternativeName::Dns(_))),
         ("Email Addresses", |name| matches!(name, AlternativeName::Email(_))),
         ("URIs", |name| matches!(name, AlternativeName::Uri(_))),
         ("IP Addresses", |name| matches!(name, AlternativeName::Ip(_))),
     ];
-    for (title, is) in sorts {
-        let names = request.names.iter().filter(|name| is(name));
+    for (title, has_type) in types {
+        let names = request.names.iter().filter(|name| has_type(name));
         list(title, names.map(ToString::to_string).collect(), sheet);
     }
-    Ok(())
 }
 
 /// Prints a titled list with one value per line, unless it is empty.
 fn list(title: &str, values: Vec<String>, sheet: &mut Describer) {
-    for (at, value) in values.iter().enumerate() {
-        let head = if at == 0 { format!("{title}:") } else { String::new() };
+    for (index, value) in values.iter().enumerate() {
+        let head = if index == 0 { format!("{title}:") } else { String::new() };
         sheet.line(0, format!("\t{head}\t{value}"));
     }
 }
 
 fn status(status: &Json) -> String {
-    let has = |kind: &str| status.list("conditions").iter().any(|c| c.text("type") == kind);
+    let has = |kind: &str| {
+        status.list("conditions").iter().any(|condition| condition.text("type") == kind)
+    };
     let first = match (has("Denied"), has("Approved")) {
         (true, _) => "Denied",
         (_, true) => "Approved",

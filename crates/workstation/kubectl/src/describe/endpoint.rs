@@ -10,6 +10,7 @@ pub(super) fn slice(object: &Json, sheet: &mut Describer) {
     sheet.labels(object);
     sheet.annotations(object);
     sheet.field(0, "AddressType", object.text("addressType"));
+
     if object.list("ports").is_empty() {
         sheet.line(0, "Ports: <unset>");
     } else {
@@ -22,6 +23,7 @@ pub(super) fn slice(object: &Json, sheet: &mut Describer) {
             sheet.line(1, format!("{name}\t{}\t{}", or(&number, "<unset>"), port.text("protocol")));
         }
     }
+
     if object.list("endpoints").is_empty() {
         sheet.line(0, "Endpoints: <none>");
         return;
@@ -32,7 +34,11 @@ pub(super) fn slice(object: &Json, sheet: &mut Describer) {
         sheet.line(1, format!("- Addresses:\t{}", addresses.join(",")));
         sheet.line(2, "Conditions:");
         let ready = endpoint.look("conditions.ready");
-        sheet.field(3, "Ready", ready.as_bool().map_or("<unset>".into(), |r| r.to_string()));
+        sheet.field(
+            3,
+            "Ready",
+            ready.as_bool().map_or("<unset>".into(), |ready| ready.to_string()),
+        );
         sheet.field(2, "Hostname", or(endpoint.text("hostname"), "<unset>"));
         if endpoint.has("targetRef") {
             let target = endpoint.look("targetRef");
@@ -51,10 +57,12 @@ pub(super) fn endpoints(object: &Json, sheet: &mut Describer) {
     for subset in object.list("subsets") {
         for (title, key) in [("Addresses", "addresses"), ("NotReadyAddresses", "notReadyAddresses")]
         {
-            let all: Vec<&str> = subset.list(key).iter().map(|a| a.text("ip")).collect();
-            let all = all.join(",");
-            sheet.field(1, title, or(&all, "<none>"));
+            let addresses: Vec<&str> =
+                subset.list(key).iter().map(|address| address.text("ip")).collect();
+            let addresses = addresses.join(",");
+            sheet.field(1, title, or(&addresses, "<none>"));
         }
+
         if !subset.list("ports").is_empty() {
             sheet.line(1, "Ports:");
             sheet.line(2, "Name\tPort\tProtocol");

@@ -17,31 +17,34 @@ pub(super) fn of(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) -> Resul
         "Node" => meta.text("name"),
         _ => meta.text("uid"),
     };
-    let parts = [
+    let selector = [
         ("involvedObject.name", meta.text("name")),
         ("involvedObject.namespace", meta.text("namespace")),
         ("involvedObject.kind", object.text("kind")),
         ("involvedObject.uid", uid),
     ];
-    let mut events = search(cx, meta.text("namespace"), &parts)?;
+
+    let mut events = search(cx, meta.text("namespace"), &selector)?;
     if object.text("kind") == "Node" && uid != meta.text("uid") {
-        let mut parts = parts;
-        parts[3].1 = meta.text("uid");
-        events.extend(search(cx, "", &parts)?);
+        let mut selector = selector;
+        selector[3].1 = meta.text("uid");
+        events.extend(search(cx, "", &selector)?);
     }
     print(cx, events, sheet);
     Ok(())
 }
 
-fn search(cx: &mut Cx<'_>, namespace: &str, parts: &[(&str, &str)]) -> Result<Vec<Json>> {
-    let fields: Vec<String> = parts
+fn search(cx: &mut Cx<'_>, namespace: &str, selector: &[(&str, &str)]) -> Result<Vec<Json>> {
+    let fields: Vec<String> = selector
         .iter()
         .filter(|(_, value)| !value.is_empty())
         .map(|(field, value)| format!("{field}={value}"))
         .collect();
-    let query = [("fieldSelector", fields.join(",")), ("limit", "500".to_string())];
-    let query: Vec<(&str, &str)> = query.iter().map(|(k, v)| (*k, v.as_str())).collect();
-    cx.list(&resource::known("events"), namespace, &query)
+    cx.list(
+        &resource::known("events"),
+        namespace,
+        &[("fieldSelector", &fields.join(",")), ("limit", "500")],
+    )
 }
 
 fn print(cx: &Cx<'_>, mut events: Vec<Json>, sheet: &mut Describer) {
@@ -49,6 +52,7 @@ fn print(cx: &Cx<'_>, mut events: Vec<Json>, sheet: &mut Describer) {
         sheet.line(0, "Events:\t<none>");
         return;
     }
+
     base::sort::by_cached_key(&mut events, |event| human::instant(event.look("lastTimestamp")));
     sheet.line(0, "Events:");
     sheet.line(1, "Type\tReason\tAge\tFrom\tMessage");

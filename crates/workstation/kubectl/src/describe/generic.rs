@@ -12,6 +12,7 @@ pub(super) fn describe(object: &Json, sheet: &mut Describer) {
     sheet.annotations(object);
     sheet.field(0, "API Version", object.text("apiVersion"));
     sheet.field(0, "Kind", object.text("kind"));
+
     sheet.line(0, "Metadata:");
     let skip = ["name", "namespace", "labels", "annotations", "managedFields"];
     fields(object.look("metadata"), 1, &skip, sheet);
@@ -19,10 +20,10 @@ pub(super) fn describe(object: &Json, sheet: &mut Describer) {
 }
 
 fn fields(value: &Json, level: usize, skip: &[&str], sheet: &mut Describer) {
-    let mut all: Vec<(&str, &Json)> =
+    let mut sorted: Vec<(&str, &Json)> =
         value.fields().iter().map(|(key, value)| (key.as_str(), value)).collect();
-    base::sort::by_key(&mut all, |field| field.0);
-    for (key, value) in all {
+    base::sort::by_key(&mut sorted, |field| field.0);
+    for (key, value) in sorted {
         if skip.contains(&key) {
             continue;
         }
@@ -52,13 +53,15 @@ fn title(key: &str) -> String {
     if key.contains(['.', '/', '-']) {
         return key.to_string();
     }
+
     let chars: Vec<char> = key.chars().collect();
     let mut out = String::new();
     for (i, c) in chars.iter().enumerate() {
-        let begins = c.is_uppercase()
+        let starts_word = c.is_uppercase()
             && i > 0
-            && (!chars[i - 1].is_uppercase() || chars.get(i + 1).is_some_and(|n| n.is_lowercase()));
-        if begins {
+            && (!chars[i - 1].is_uppercase()
+                || chars.get(i + 1).is_some_and(|next| next.is_lowercase()));
+        if starts_word {
             out.push(' ');
         }
         if i == 0 { out.extend(c.to_uppercase()) } else { out.push(*c) }

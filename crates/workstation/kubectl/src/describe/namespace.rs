@@ -13,25 +13,8 @@ pub(super) fn describe(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) ->
     sheet.labels(object);
     sheet.annotations(object);
     sheet.field(0, "Status", object.text("status.phase"));
-    let conditions = object.list("status.conditions");
-    if !conditions.is_empty() {
-        sheet.line(0, "Conditions:");
-        sheet.line(1, "Type\tStatus\tLastTransitionTime\tReason\tMessage");
-        sheet.line(1, "----\t------\t------------------\t------\t-------");
-        for condition in conditions {
-            let at = crate::text::human::rfc1123(condition.look("lastTransitionTime"));
-            sheet.line(
-                1,
-                format!(
-                    "{}\t{}\t{at}\t{}\t{}",
-                    condition.text("type"),
-                    condition.text("status"),
-                    condition.text("reason"),
-                    condition.text("message")
-                ),
-            );
-        }
-    }
+    conditions(object.list("status.conditions"), sheet);
+
     let name = object.text("metadata.name");
     let quotas = cx.list(&resource::known("resourcequotas"), name, &[])?;
     sheet.line(0, "");
@@ -45,6 +28,7 @@ pub(super) fn describe(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) ->
             amounts(quota, "  ", sheet);
         }
     }
+
     let ranges = cx.list(&resource::known("limitranges"), name, &[])?;
     sheet.line(0, "");
     if ranges.is_empty() {
@@ -54,6 +38,24 @@ pub(super) fn describe(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) ->
         limits(&ranges, " ", sheet);
     }
     Ok(())
+}
+
+fn conditions(conditions: &[Json], sheet: &mut Describer) {
+    if conditions.is_empty() {
+        return;
+    }
+
+    sheet.line(0, "Conditions:");
+    sheet.line(1, "Type\tStatus\tLastTransitionTime\tReason\tMessage");
+    sheet.line(1, "----\t------\t------------------\t------\t-------");
+    for condition in conditions {
+        let time = crate::text::human::rfc1123(condition.look("lastTransitionTime"));
+        let text = |key: &str| condition.text(key);
+        sheet.line(
+            1,
+            [text("type"), text("status"), &time, text("reason"), text("message")].join("\t"),
+        );
+    }
 }
 
 /// Describes a ResourceQuota on its own.
@@ -88,6 +90,7 @@ fn scopes(quota: &Json, indent: &str, sheet: &mut Describer) {
     if scopes.is_empty() {
         return;
     }
+
     base::sort::naturally(&mut scopes);
     sheet.line(0, format!("{indent}Scopes:\t{}", scopes.join(", ")));
     // Inside a Namespace's description, scopes use its indent. Otherwise they use one space.

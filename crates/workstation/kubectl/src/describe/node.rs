@@ -10,26 +10,20 @@ use crate::resource;
 use crate::text::human::{self, rfc1123};
 
 pub(super) fn describe(cx: &mut Cx<'_>, node: &Json, sheet: &mut Describer) -> Result<()> {
-    let (spec, status) = (node.look("spec"), node.look("status"));
+    let spec = node.look("spec");
+    let status = node.look("status");
     let name = node.text("metadata.name");
+
     sheet.field(0, "Name", name);
     sheet.field(0, "Roles", roles(node));
     sheet.labels(node);
     sheet.annotations(node);
     sheet.field(0, "CreationTimestamp", rfc1123(node.look("metadata.creationTimestamp")));
-    let mut taints: Vec<&Json> = spec.list("taints").iter().collect();
-    base::sort::by_key(&mut taints, |taint| (taint.text("effect"), taint.text("key")));
-    let taints: Vec<String> = taints
-        .into_iter()
-        .map(|taint| match taint.text("value") {
-            "" => format!("{}:{}", taint.text("key"), taint.text("effect")),
-            value => format!("{}={value}:{}", taint.text("key"), taint.text("effect")),
-        })
-        .collect();
-    sheet.lines("", "Taints", &taints);
+    sheet.lines("", "Taints", &taints(spec));
     sheet.field(0, "Unschedulable", spec.is("unschedulable").to_string());
     lease(cx, name, sheet);
     conditions(status, sheet);
+
     sheet.line(0, "Addresses:");
     for address in status.list("addresses") {
         sheet.field(1, address.text("type"), address.text("address"));
@@ -43,16 +37,29 @@ pub(super) fn describe(cx: &mut Cx<'_>, node: &Json, sheet: &mut Describer) -> R
         }
     }
     system(status.look("nodeInfo"), sheet);
+
     sheet.field_if(0, "PodCIDR", spec.text("podCIDR"));
     let ranges: Vec<String> = spec.list("podCIDRs").iter().map(scalar).collect();
     sheet.field_if(0, "PodCIDRs", ranges.join(","));
     sheet.field_if(0, "ProviderID", spec.text("providerID"));
+
     let field = format!("spec.nodeName={name},status.phase!=Failed,status.phase!=Succeeded");
     let pods = cx.list(&resource::known("pods"), "", &[("fieldSelector", &field)])?;
     let total = status.look(if status.has("allocatable") { "allocatable" } else { "capacity" });
     pod_table(cx, &pods, total, sheet);
     allocated(&pods, total, sheet);
     Ok(())
+}
+
+fn taints(spec: &Json) -> Vec<String> {
+    let mut taints: Vec<&Json> = spec.list("taints").iter().collect();
+    base::sort::by_key(&mut taints, |taint| (taint.text("effect"), taint.text("key")));
+
+    let line = |taint: &Json| match taint.text("value") {
+        "" => format!("{}:{}", taint.text("key"), taint.text("effect")),
+        value => format!("{}={value}:{}", taint.text("key"), taint.text("effect")),
+    };
+    taints.into_iter().map(line).collect()
 }
 
 fn roles(node: &Json) -> String {
@@ -73,11 +80,12 @@ fn roles(node: &Json) -> String {
 fn lease(cx: &mut Cx<'_>, name: &str, sheet: &mut Describer) {
     let lease = match cx.object(&resource::known("leases"), "kube-node-lease", name) {
         Ok(lease) => lease,
-        Err(why) => {
-            sheet.field(0, "Lease", format!("Failed to get lease: {}", why.message()));
+        Err(failure) => {
+            sheet.field(0, "Lease", format!("Failed to get lease: {}", failure.message()));
             return;
         }
     };
+
     sheet.line(0, "Lease:");
     sheet.field(1, "HolderIdentity", or(lease.text("spec.holderIdentity"), "<unset>"));
     for (title, key) in [("AcquireTime", "acquireTime"), ("RenewTime", "renewTime")] {
@@ -92,20 +100,21 @@ fn conditions(status: &Json, sheet: &mut Describer) {
     if status.list("conditions").is_empty() {
         return;
     }
+
     sheet.line(0, "Conditions:");
     sheet.line(1, "Type\tStatus\tLastHeartbeatTime\tLastTransitionTime\tReason\tMessage");
     sheet.line(1, "----\t------\t-----------------\t------------------\t------\t-------");
-    for c in status.list("conditions") {
+    for condition in status.list("conditions") {
         sheet.line(
             1,
             format!(
                 "{} \t{} \t{} \t{} \t{} \t{}",
-                c.text("type"),
-                c.text("status"),
-                rfc1123(c.look("lastHeartbeatTime")),
-                rfc1123(c.look("lastTransitionTime")),
-                c.text("reason"),
-                c.text("message")
+                condition.text("type"),
+                condition.text("status"),
+                rfc1123(condition.look("lastHeartbeatTime")),
+                rfc1123(condition.look("lastTransitionTime")),
+                condition.text("reason"),
+                condition.text("message")
             ),
         );
     }
@@ -132,36 +141,45 @@ fn system(info: &Json, sheet: &mut Describer) {
 /// Returns a Pod's effective request or limit: the larger of its containers' sum and its largest
 /// init container, including sidecars and overhead.
 fn amount(pod: &Json, list: &str, resource: &str) -> Quantity {
-    let of = |holder: &Json| {
-        let value = holder.look("resources").look(list).get(resource).map(scalar);
+    let amount_of = |container: &Json| {
+        let value = container.look("resources").look(list).get(resource).map(scalar);
         value.and_then(|text| Quantity::parse(&text).ok()).unwrap_or(Quantity::ZERO)
     };
     let spec = pod.look("spec");
     let mut sum = Quantity::ZERO;
-    spec.list("containers").iter().for_each(|c| sum.add(&of(c)));
-    let (mut sidecars, mut peak) = (Quantity::ZERO, Quantity::ZERO);
+    for container in spec.list("containers") {
+        sum.add(&amount_of(container));
+    }
+
+    // An init container runs beside the sidecars that started before it.
+    let mut sidecars = Quantity::ZERO;
+    let mut peak = Quantity::ZERO;
     for container in spec.list("initContainers") {
-        let mut now = of(container);
+        let mut in_use = amount_of(container);
         if container.text("restartPolicy") == "Always" {
-            sum.add(&now);
-            sidecars.add(&now);
-            now = sidecars.clone();
+            sum.add(&in_use);
+            sidecars.add(&in_use);
+            in_use = sidecars.clone();
         } else {
-            now.add(&sidecars);
+            in_use.add(&sidecars);
         }
-        peak = if now > peak { now } else { peak };
+        peak = if in_use > peak { in_use } else { peak };
     }
     let mut sum = if peak > sum { peak } else { sum };
+
+    // Pod-level resources take precedence over those of the containers.
     if let Some(pod_level) = spec.look("resources").look(list).get(resource)
         && let Ok(pod_level) = Quantity::parse(&scalar(pod_level))
     {
         sum = pod_level;
     }
-    if let Some(extra) = spec.look("overhead").get(resource)
+
+    // Overhead doesn't create a limit where there is none.
+    if let Some(overhead) = spec.look("overhead").get(resource)
         && (list == "requests" || !sum.is_zero())
-        && let Ok(extra) = Quantity::parse(&scalar(extra))
+        && let Ok(overhead) = Quantity::parse(&scalar(overhead))
     {
-        sum.add(&extra);
+        sum.add(&overhead);
     }
     sum
 }
@@ -215,29 +233,30 @@ fn allocated(pods: &[Json], total: &Json, sheet: &mut Describer) {
     sheet.line(1, "(Total limits may be over 100 percent, i.e., overcommitted.)");
     sheet.line(1, "Resource\tRequests\tLimits");
     sheet.line(1, "--------\t--------\t------");
-    let mut names = vec!["cpu", "memory", "ephemeral-storage"];
-    let known = ["cpu", "memory", "ephemeral-storage", "pods"];
-    let mut fields: Vec<&str> = total.fields().iter().map(|(name, _)| name.as_str()).collect();
-    base::sort::naturally(&mut fields);
-    names.extend(fields.iter().filter(|name| name.starts_with("hugepages-")));
-    let extended: Vec<&str> = fields
-        .into_iter()
-        .filter(|name| !known.contains(name) && !name.starts_with("hugepages-"))
-        .collect();
-    for name in names {
-        let cell = |list: &str| {
-            let mut sum = Quantity::ZERO;
-            pods.iter().for_each(|pod| sum.add(&amount(pod, list, name)));
-            share(&sum, total, name)
-        };
+
+    const STANDARD: [&str; 3] = ["cpu", "memory", "ephemeral-storage"];
+    let mut others: Vec<&str> = total.fields().iter().map(|(name, _)| name.as_str()).collect();
+    others.retain(|name| !STANDARD.contains(name) && *name != "pods");
+    base::sort::naturally(&mut others);
+    let is_huge_pages = |name: &&str| name.starts_with("hugepages-");
+
+    for name in STANDARD.into_iter().chain(others.iter().copied().filter(is_huge_pages)) {
+        let cell = |list: &str| share(&sum_over(pods, list, name), total, name);
         sheet.line(1, format!("{name}\t{}\t{}", cell("requests"), cell("limits")));
     }
-    for name in extended {
-        let cell = |list: &str| {
-            let mut sum = Quantity::ZERO;
-            pods.iter().for_each(|pod| sum.add(&amount(pod, list, name)));
-            sum.to_string()
-        };
+
+    // Extended resources are shown without a percentage.
+    for name in others.into_iter().filter(|name| !is_huge_pages(name)) {
+        let cell = |list: &str| sum_over(pods, list, name);
         sheet.line(1, format!("{name}\t{}\t{}", cell("requests"), cell("limits")));
     }
+}
+
+/// Adds up the effective requests or limits of Pods.
+fn sum_over(pods: &[Json], list: &str, resource: &str) -> Quantity {
+    let mut sum = Quantity::ZERO;
+    for pod in pods {
+        sum.add(&amount(pod, list, resource));
+    }
+    sum
 }

@@ -8,70 +8,69 @@ use crate::json_ext::{JsonExt, scalar};
 use crate::text::human::rfc1123;
 
 pub(super) fn autoscaler(object: &Json, sheet: &mut Describer) {
-    let (spec, status) = (object.look("spec"), object.look("status"));
+    let spec = object.look("spec");
+    let status = object.look("status");
     sheet.names(object);
     sheet.labels(object);
     sheet.annotations(object);
     sheet.field(0, "CreationTimestamp", rfc1123(object.look("metadata.creationTimestamp")));
+
     let target = spec.look("scaleTargetRef");
     sheet.field(0, "Reference", format!("{}/{}", target.text("kind"), target.text("name")));
     sheet.line(0, "Metrics:\t( current / target )");
     for metric in spec.list("metrics") {
-        let resource = metric.look("resource");
-        if resource.is_null() {
-            sheet.line(1, format!("{} metric", metric.text("type")));
-            continue;
-        }
-        let name = resource.text("name");
-        let current = status
-            .list("currentMetrics")
-            .iter()
-            .map(|m| m.look("resource"))
-            .find(|m| m.text("name") == name)
-            .map(|m| m.look("current"));
-        let part = |key: &str| current.map(|c| scalar(c.look(key))).unwrap_or_default();
-        let amount = part("averageValue");
-        if resource.has("target.averageUtilization") {
-            let percent = part("averageUtilization");
-            let now = match percent.is_empty() {
-                true => "<unknown>".to_string(),
-                false => format!("{percent}% ({amount})"),
-            };
-            let wanted = resource.int("target.averageUtilization");
-            sheet.line(
-                1,
-                format!(
-                    "resource {name} on pods  (as a percentage of request):\t{now} / {wanted}%"
-                ),
-            );
-        } else {
-            let wanted = scalar(resource.look("target.averageValue"));
-            sheet.line(
-                1,
-                format!("resource {name} on pods:\t{} / {wanted}", or(&amount, "<unknown>")),
-            );
-        }
+        sheet.line(1, metric_line(metric, status));
     }
+
     let min = scalar(spec.look("minReplicas"));
     sheet.field(0, "Min replicas", or(&min, "<unset>"));
     sheet.field(0, "Max replicas", spec.int("maxReplicas").to_string());
-    let (current, desired) = (status.int("currentReplicas"), status.int("desiredReplicas"));
+    let current = status.int("currentReplicas");
+    let desired = status.int("desiredReplicas");
     let title = format!("{} pods", target.text("kind"));
     sheet.field(0, &title, format!("{current} current / {desired} desired"));
+
     let conditions = status.list("conditions");
     if !conditions.is_empty() {
         sheet.line(0, "Conditions:");
         sheet.line(1, "Type\tStatus\tReason\tMessage");
         sheet.line(1, "----\t------\t------\t-------");
-        for c in conditions {
-            let (kind, is) = (c.text("type"), c.text("status"));
-            sheet.line(1, format!("{kind}\t{is}\t{}\t{}", c.text("reason"), c.text("message")));
+        for condition in conditions {
+            let cells = ["type", "status", "reason", "message"].map(|key| condition.text(key));
+            sheet.line(1, cells.join("\t"));
         }
     }
 }
 
+/// Formats one of an autoscaler's metrics with its current and target values.
+fn metric_line(metric: &Json, status: &Json) -> String {
+    let resource = metric.look("resource");
+    if resource.is_null() {
+        return format!("{} metric", metric.text("type"));
+    }
+
+    let name = resource.text("name");
+    let mut measurements = status.list("currentMetrics").iter();
+    let measurement = measurements.find(|measurement| measurement.text("resource.name") == name);
+    let current =
+        measurement.map_or(&Json::Null, |measurement| measurement.look("resource.current"));
+    let amount = scalar(current.look("averageValue"));
+    if !resource.has("target.averageUtilization") {
+        let target = scalar(resource.look("target.averageValue"));
+        return format!("resource {name} on pods:\t{} / {target}", or(&amount, "<unknown>"));
+    }
+
+    let utilization = match scalar(current.look("averageUtilization")).as_str() {
+        "" => "<unknown>".to_string(),
+        percent => format!("{percent}% ({amount})"),
+    };
+    let target = resource.int("target.averageUtilization");
+    format!("resource {name} on pods  (as a percentage of request):\t{utilization} / {target}%")
+}
+
 pub(super) fn disruption_budget(object: &Json, sheet: &mut Describer) {
-    let (spec, status) = (object.look("spec"), object.look("status"));
+    let spec = object.look("spec");
+    let status = object.look("status");
     sheet.names(object);
     if spec.has("minAvailable") {
         sheet.field(0, "Min available", scalar(spec.look("minAvailable")));
@@ -80,6 +79,7 @@ pub(super) fn disruption_budget(object: &Json, sheet: &mut Describer) {
     }
     let selector = super::selector(spec.look("selector"));
     sheet.field(0, "Selector", or(&selector, "<unset>"));
+
     sheet.line(0, "Status:");
     for (title, key) in [
         ("Allowed disruptions", "disruptionsAllowed"),
@@ -123,17 +123,18 @@ pub(crate) fn rules(rules: &[Json]) -> Vec<String> {
             list(rule, "resourceNames"),
             list(rule, "verbs")
         );
+
         if rule.list("resources").is_empty() {
             lines.push(format!("\t{rest}"));
         }
         for resource in rule.list("resources").iter().map(scalar) {
             for group in rule.list("apiGroups").iter().map(scalar) {
-                let full = match (group.is_empty(), resource.split_once('/')) {
+                let full_name = match (group.is_empty(), resource.split_once('/')) {
                     (true, _) => resource.clone(),
-                    (false, Some((name, sub))) => format!("{name}.{group}/{sub}"),
+                    (false, Some((name, subresource))) => format!("{name}.{group}/{subresource}"),
                     (false, None) => format!("{resource}.{group}"),
                 };
-                lines.push(format!("{full}\t{rest}"));
+                lines.push(format!("{full_name}\t{rest}"));
             }
         }
     }
@@ -152,8 +153,7 @@ pub(super) fn binding(object: &Json, sheet: &mut Describer) {
     sheet.line(1, "Kind\tName\tNamespace");
     sheet.line(1, "----\t----\t---------");
     for subject in object.list("subjects") {
-        let (kind, name) = (subject.text("kind"), subject.text("name"));
-        sheet.line(1, format!("{kind}\t{name}\t{}", subject.text("namespace")));
+        sheet.line(1, ["kind", "name", "namespace"].map(|key| subject.text(key)).join("\t"));
     }
 }
 
@@ -167,6 +167,7 @@ pub(super) fn network_policy(object: &Json, sheet: &mut Describer) {
     );
     sheet.labels(object);
     sheet.annotations(object);
+
     sheet.line(0, "Spec:");
     let selector = super::selector(spec.look("podSelector"));
     let selector = match selector.is_empty() {
@@ -174,55 +175,85 @@ pub(super) fn network_policy(object: &Json, sheet: &mut Describer) {
         false => selector,
     };
     sheet.line(1, format!("PodSelector:     {selector}"));
+
     let types: Vec<String> = spec.list("policyTypes").iter().map(scalar).collect();
-    for (kind, word, key) in [("Ingress", "ingress", "from"), ("Egress", "egress", "to")] {
-        if !types.iter().any(|t| t == kind) {
-            sheet.line(1, format!("Not affecting {word} traffic"));
-            continue;
-        }
-        sheet.line(1, format!("Allowing {word} traffic:"));
-        let rules = spec.list(word);
-        if rules.is_empty() {
-            sheet.line(2, format!("<none> (Selected pods are isolated for {word} connectivity)"));
-        }
-        for (i, rule) in rules.iter().enumerate() {
-            if i > 0 {
-                sheet.line(2, "----------");
-            }
-            peers(rule, key, sheet);
+    for direction in [INGRESS, EGRESS] {
+        if types.iter().any(|policy_type| policy_type == direction.policy_type) {
+            traffic_rules(spec, &direction, sheet);
+        } else {
+            sheet.line(1, format!("Not affecting {} traffic", direction.rules_field));
         }
     }
     sheet.line(1, format!("Policy Types: {}", types.join(", ")));
 }
 
-fn peers(rule: &Json, key: &str, sheet: &mut Describer) {
-    let title = if key == "from" { "From" } else { "To" };
-    if rule.list("ports").is_empty() {
+/// The fields and terms in which a NetworkPolicy's ingress and egress rules differ.
+struct Direction {
+    policy_type: &'static str,
+    rules_field: &'static str,
+    peers_field: &'static str,
+    peers_title: &'static str,
+    peer_noun: &'static str,
+}
+
+const INGRESS: Direction = Direction {
+    policy_type: "Ingress",
+    rules_field: "ingress",
+    peers_field: "from",
+    peers_title: "From",
+    peer_noun: "source",
+};
+
+const EGRESS: Direction = Direction {
+    policy_type: "Egress",
+    rules_field: "egress",
+    peers_field: "to",
+    peers_title: "To",
+    peer_noun: "destination",
+};
+
+fn traffic_rules(spec: &Json, direction: &Direction, sheet: &mut Describer) {
+    let field = direction.rules_field;
+    let rules = spec.list(field);
+    sheet.line(1, format!("Allowing {field} traffic:"));
+    if rules.is_empty() {
+        sheet.line(2, format!("<none> (Selected pods are isolated for {field} connectivity)"));
+    }
+
+    for (index, rule) in rules.iter().enumerate() {
+        if index > 0 {
+            sheet.line(2, "----------");
+        }
+        ports(rule.list("ports"), sheet);
+        peers(rule.list(direction.peers_field), direction, sheet);
+    }
+}
+
+fn ports(ports: &[Json], sheet: &mut Describer) {
+    if ports.is_empty() {
         sheet.line(2, "To Port: <any> (traffic allowed to all ports)");
     }
-    for port in rule.list("ports") {
+
+    for port in ports {
         let number = scalar(port.look("port"));
         let number = or(&number, "<any>");
         let protocol = or(port.text("protocol"), "TCP");
-        sheet.line(
-            2,
-            match port.int("endPort") {
-                0 => format!("To Port: {number}/{protocol}"),
-                end => format!("To Port Range: {number}-{end}/{protocol}"),
-            },
-        );
+        let line = match port.int("endPort") {
+            0 => format!("To Port: {number}/{protocol}"),
+            end => format!("To Port Range: {number}-{end}/{protocol}"),
+        };
+        sheet.line(2, line);
     }
-    if rule.list(key).is_empty() {
-        sheet.line(
-            2,
-            format!(
-                "{title}: <any> (traffic not restricted by {})",
-                if key == "from" { "source" } else { "destination" }
-            ),
-        );
+}
+
+fn peers(peers: &[Json], direction: &Direction, sheet: &mut Describer) {
+    let Direction { peers_title, peer_noun, .. } = direction;
+    if peers.is_empty() {
+        sheet.line(2, format!("{peers_title}: <any> (traffic not restricted by {peer_noun})"));
     }
-    for peer in rule.list(key) {
-        sheet.line(2, format!("{title}:"));
+
+    for peer in peers {
+        sheet.line(2, format!("{peers_title}:"));
         for (label, field) in
             [("NamespaceSelector", "namespaceSelector"), ("PodSelector", "podSelector")]
         {

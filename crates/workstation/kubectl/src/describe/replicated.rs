@@ -11,11 +11,13 @@ use crate::resource;
 use crate::text::human::rfc1123;
 
 pub(super) fn deployment(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) -> Result<()> {
-    let (spec, status) = (object.look("spec"), object.look("status"));
+    let spec = object.look("spec");
+    let status = object.look("status");
     sheet.names(object);
     sheet.field(0, "CreationTimestamp", rfc1123(object.look("metadata.creationTimestamp")));
     sheet.labels(object);
     sheet.annotations(object);
+
     sheet.field(0, "Selector", super::selector(spec.look("selector")));
     sheet.field(
         0,
@@ -29,6 +31,7 @@ pub(super) fn deployment(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) 
             status.int("unavailableReplicas")
         ),
     );
+
     sheet.field(0, "StrategyType", spec.text("strategy.type"));
     sheet.field(0, "MinReadySeconds", spec.int("minReadySeconds").to_string());
     if let Some(rolling) = spec.look("strategy").get("rollingUpdate") {
@@ -42,28 +45,40 @@ pub(super) fn deployment(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) 
             ),
         );
     }
+
     template::describe(spec.look("template"), sheet);
     conditions(status, sheet);
-    let (old, new) = replica_sets(cx, object)?;
-    let words = |sets: &[Json]| {
-        let each = sets.iter().map(|set| {
-            format!(
-                "{} ({}/{} replicas created)",
-                set.text("metadata.name"),
-                set.int("status.replicas"),
-                set.int("spec.replicas")
-            )
-        });
-        let text = each.collect::<Vec<_>>().join(", ");
-        if text.is_empty() { "<none>".to_string() } else { text }
-    };
-    sheet.field(0, "OldReplicaSets", words(&old));
-    sheet.field(0, "NewReplicaSet", words(&new));
+
+    let ReplicaSets { old, new } = replica_sets(cx, object)?;
+    sheet.field(0, "OldReplicaSets", replica_set_list(&old));
+    sheet.field(0, "NewReplicaSet", replica_set_list(new.as_slice()));
     Ok(())
 }
 
-/// Returns a Deployment's old ReplicaSets, and the new one that matches its template.
-fn replica_sets(cx: &mut Cx<'_>, deployment: &Json) -> Result<(Vec<Json>, Vec<Json>)> {
+fn replica_set_list(sets: &[Json]) -> String {
+    if sets.is_empty() {
+        return "<none>".into();
+    }
+
+    let summary = |set: &Json| {
+        format!(
+            "{} ({}/{} replicas created)",
+            set.text("metadata.name"),
+            set.int("status.replicas"),
+            set.int("spec.replicas")
+        )
+    };
+    sets.iter().map(summary).collect::<Vec<_>>().join(", ")
+}
+
+/// The ReplicaSets that a Deployment controls.
+struct ReplicaSets {
+    old: Vec<Json>,
+    /// The oldest one that matches the Deployment's template.
+    new: Option<Json>,
+}
+
+fn replica_sets(cx: &mut Cx<'_>, deployment: &Json) -> Result<ReplicaSets> {
     let uid = deployment.text("metadata.uid");
     let selector = super::selector(deployment.look("spec.selector"));
     let namespace = deployment.text("metadata.namespace");
@@ -76,6 +91,7 @@ fn replica_sets(cx: &mut Cx<'_>, deployment: &Json) -> Result<(Vec<Json>, Vec<Js
     base::sort::by_cached_key(&mut sets, |set| {
         (set.text("metadata.creationTimestamp").to_string(), set.text("metadata.name").to_string())
     });
+
     let matches_template = |set: &Json| {
         let mut template = set.look("spec.template").clone();
         if let Some(labels) = template.entry("metadata").get_mut("labels") {
@@ -83,22 +99,22 @@ fn replica_sets(cx: &mut Cx<'_>, deployment: &Json) -> Result<(Vec<Json>, Vec<Js
         }
         template == *deployment.look("spec.template")
     };
-    let at = sets.iter().position(matches_template);
-    let new = at.map(|at| sets.remove(at));
-    Ok((sets, new.into_iter().collect()))
+    let new = sets.iter().position(matches_template).map(|index| sets.remove(index));
+    Ok(ReplicaSets { old: sets, new })
 }
 
 fn conditions(status: &Json, sheet: &mut Describer) {
-    let all = status.list("conditions");
-    if all.is_empty() {
+    let conditions = status.list("conditions");
+    if conditions.is_empty() {
         return;
     }
+
     sheet.line(0, "Conditions:");
     sheet.line(1, "Type\tStatus\tReason");
     sheet.line(1, "----\t------\t------");
-    for condition in all {
-        let (kind, is) = (condition.text("type"), condition.text("status"));
-        sheet.line(1, format!("{kind} \t{is}\t{}", condition.text("reason")));
+    for condition in conditions {
+        let text = |key: &str| condition.text(key);
+        sheet.line(1, format!("{} \t{}\t{}", text("type"), text("status"), text("reason")));
     }
 }
 
@@ -108,7 +124,8 @@ pub(super) fn replica_set(
     sheet: &mut Describer,
     by_struct: bool,
 ) -> Result<()> {
-    let (spec, status) = (object.look("spec"), object.look("status"));
+    let spec = object.look("spec");
+    let status = object.look("status");
     sheet.names(object);
     let selector = if by_struct {
         super::selector(spec.look("selector"))
@@ -119,8 +136,10 @@ pub(super) fn replica_set(
     sheet.labels(object);
     sheet.annotations(object);
     sheet.controlled_by(object);
-    let (current, desired) = (status.int("replicas"), spec.int("replicas"));
+    let current = status.int("replicas");
+    let desired = spec.int("replicas");
     sheet.field(0, "Replicas", format!("{current} current / {desired} desired"));
+
     let pods = pods_status(cx, object, &selector)?;
     sheet.field(0, "Pods Status", pods);
     template::describe(spec.look("template"), sheet);
@@ -134,12 +153,13 @@ pub(super) fn pods_status(cx: &mut Cx<'_>, object: &Json, selector: &str) -> Res
     let uid = object.text("metadata.uid");
     let pods = cx.list(&resource::known("pods"), namespace, &[("labelSelector", selector)])?;
     let count = |phase: &str| {
-        let is = |pod: &&Json| {
+        let is_counted = |pod: &&Json| {
             let owners = pod.list("metadata.ownerReferences");
-            let owned = owners.iter().any(|o| o.is("controller") && o.text("uid") == uid);
+            let owned =
+                owners.iter().any(|owner| owner.is("controller") && owner.text("uid") == uid);
             owned && pod.text("status.phase") == phase
         };
-        pods.iter().filter(is).count()
+        pods.iter().filter(is_counted).count()
     };
     Ok(format!(
         "{} Running / {} Waiting / {} Succeeded / {} Failed",
@@ -151,20 +171,24 @@ pub(super) fn pods_status(cx: &mut Cx<'_>, object: &Json, selector: &str) -> Res
 }
 
 pub(super) fn stateful_set(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) -> Result<()> {
-    let (spec, status) = (object.look("spec"), object.look("status"));
+    let spec = object.look("spec");
+    let status = object.look("status");
     let selector = super::selector(spec.look("selector"));
     sheet.names(object);
     sheet.field(0, "CreationTimestamp", rfc1123(object.look("metadata.creationTimestamp")));
     sheet.field(0, "Selector", &selector);
     sheet.labels(object);
     sheet.annotations(object);
-    let (desired, total) = (spec.int("replicas"), status.int("replicas"));
+
+    let desired = spec.int("replicas");
+    let total = status.int("replicas");
     sheet.field(0, "Replicas", format!("{desired} desired | {total} total"));
     sheet.field(0, "Update Strategy", spec.text("updateStrategy.type"));
     if spec.has("updateStrategy.rollingUpdate") {
         let partition = spec.int("updateStrategy.rollingUpdate.partition");
         sheet.field(1, "Partition", partition.to_string());
     }
+
     let pods = pods_status(cx, object, &selector)?;
     sheet.field(0, "Pods Status", pods);
     template::describe(spec.look("template"), sheet);
@@ -193,7 +217,8 @@ fn claims(claims: &[Json], sheet: &mut Describer) {
 }
 
 pub(super) fn daemon_set(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) -> Result<()> {
-    let (spec, status) = (object.look("spec"), object.look("status"));
+    let spec = object.look("spec");
+    let status = object.look("status");
     let selector = super::selector(spec.look("selector"));
     sheet.names(object);
     sheet.field(0, "Selector", &selector);
@@ -201,6 +226,7 @@ pub(super) fn daemon_set(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) 
     sheet.field(0, "Node-Selector", nodes);
     sheet.labels(object);
     sheet.annotations(object);
+
     for (title, key) in [
         ("Desired Number of Nodes Scheduled", "desiredNumberScheduled"),
         ("Current Number of Nodes Scheduled", "currentNumberScheduled"),
@@ -211,6 +237,7 @@ pub(super) fn daemon_set(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) 
         // These lines have no tab, so they don't widen the other lines' first column.
         sheet.line(0, format!("{title}: {}", status.int(key)));
     }
+
     let pods = pods_status(cx, object, &selector)?;
     sheet.field(0, "Pods Status", pods);
     template::describe(spec.look("template"), sheet);

@@ -77,17 +77,18 @@ impl Describer {
     }
 
     pub fn annotation_lines(&mut self, indent: &str, map: &Json) {
-        let mut shown: Vec<(&str, &str)> = map
+        let mut annotations: Vec<(&str, &str)> = map
             .fields()
             .iter()
             .map(|(key, value)| (key.as_str(), value.as_str().unwrap_or("")))
             .filter(|(key, _)| *key != crate::commands::apply::LAST_APPLIED)
             .collect();
-        base::sort::naturally(&mut shown);
-        if shown.is_empty() {
+        base::sort::naturally(&mut annotations);
+
+        if annotations.is_empty() {
             let _ = writeln!(self.text, "{indent}Annotations:\t<none>");
         }
-        for (i, (key, value)) in shown.into_iter().enumerate() {
+        for (i, (key, value)) in annotations.into_iter().enumerate() {
             let head = if i == 0 { format!("{indent}Annotations:") } else { indent.to_string() };
             let value = value.strip_suffix('\n').unwrap_or(value);
             if key.len() + value.len() + 2 > ANNOTATION_LEN_MAX || value.contains('\n') {
@@ -107,7 +108,8 @@ impl Describer {
 
     /// Writes the `Controlled By` field.
     pub fn controlled_by(&mut self, object: &Json) {
-        let owner = object.list("metadata.ownerReferences").iter().find(|o| o.is("controller"));
+        let owner =
+            object.list("metadata.ownerReferences").iter().find(|owner| owner.is("controller"));
         if let Some(owner) = owner {
             let text = format!("{}/{}", owner.text("kind"), owner.text("name"));
             self.field(0, "Controlled By", text);
@@ -153,6 +155,7 @@ pub(crate) fn selector(selector: &Json) -> String {
         };
         terms.push((key.to_string(), text));
     }
+
     base::sort::naturally(&mut terms);
     terms.into_iter().map(|(_, text)| text).collect::<Vec<_>>().join(",")
 }

@@ -23,8 +23,8 @@ fn modes(list: &[Json]) -> String {
 }
 
 fn finalizers(object: &Json) -> String {
-    let all: Vec<String> = object.list("metadata.finalizers").iter().map(scalar).collect();
-    format!("[{}]", all.join(" "))
+    let finalizers: Vec<String> = object.list("metadata.finalizers").iter().map(scalar).collect();
+    format!("[{}]", finalizers.join(" "))
 }
 
 fn status(cx: &Cx<'_>, object: &Json) -> String {
@@ -50,18 +50,20 @@ pub(super) fn persistent_volume(cx: &mut Cx<'_>, object: &Json, sheet: &mut Desc
         }
         false => sheet.field(0, "Claim", ""),
     }
+
     sheet.field(0, "Reclaim Policy", spec.text("persistentVolumeReclaimPolicy"));
     sheet.field(0, "Access Modes", modes(spec.list("accessModes")));
     sheet.field_if(0, "VolumeMode", spec.text("volumeMode"));
     sheet.field(0, "Capacity", scalar(spec.look("capacity.storage")));
     node_affinity(spec.list("nodeAffinity.required.nodeSelectorTerms"), sheet);
     sheet.field(0, "Message", object.text("status.message"));
-    sheet.line(0, "Source:");
-    const OWN: &[&str] = &["capacity", "claimRef", "nodeAffinity"];
+
+    // Without its other object fields, the spec looks like a Pod's volume.
     let mut source = spec.clone();
-    OWN.iter().for_each(|key| {
+    for key in ["capacity", "claimRef", "nodeAffinity"] {
         source.remove(key);
-    });
+    }
+    sheet.line(0, "Source:");
     volume::source(&source, sheet);
 }
 
@@ -70,20 +72,21 @@ fn node_affinity(terms: &[Json], sheet: &mut Describer) {
         sheet.field(0, "Node Affinity", "<none>");
         return;
     }
+
     sheet.field(0, "Node Affinity", "");
     sheet.field(1, "Required Terms", "");
     for (i, term) in terms.iter().enumerate() {
         let lines: Vec<String> = term
             .list("matchExpressions")
             .iter()
-            .map(|e| {
-                let values: Vec<String> = e.list("values").iter().map(scalar).collect();
-                let operator = e.text("operator").to_ascii_lowercase();
+            .map(|expression| {
+                let values: Vec<String> = expression.list("values").iter().map(scalar).collect();
+                let operator = expression.text("operator").to_ascii_lowercase();
                 let values = match values.is_empty() {
                     true => String::new(),
                     false => format!(" [{}]", values.join(", ")),
                 };
-                format!("{} {operator}{values}", e.text("key"))
+                format!("{} {operator}{values}", expression.text("key"))
             })
             .collect();
         sheet.lines("    ", &format!("Term {i}"), &lines);
@@ -95,27 +98,37 @@ pub(super) fn claim(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) -> Re
     sheet.field(0, "StorageClass", object.text("spec.storageClassName"));
     sheet.field(0, "Status", status(cx, object));
     claim_spec(object, 0, Some(finalizers(object)), sheet);
-    let name = object.text("metadata.name");
+
     let pods = cx.list(&resource::known("pods"), object.text("metadata.namespace"), &[])?;
-    let uses = |pod: &&Json| {
-        let volumes = pod.list("spec.volumes");
-        let owners = object.list("metadata.ownerReferences").iter();
-        volumes.iter().any(|v| v.text("persistentVolumeClaim.claimName") == name)
-            || owners
-                .filter(|o| o.text("kind") == "Pod")
-                .any(|o| o.text("uid") == pod.text("metadata.uid"))
-    };
-    let users: Vec<String> =
-        pods.iter().filter(uses).map(|pod| pod.text("metadata.name").to_string()).collect();
+    let users = pods.iter().filter(|pod| uses_claim(pod, object));
+    let users: Vec<String> = users.map(|pod| pod.text("metadata.name").to_string()).collect();
     sheet.lines("", "Used By", &users);
-    let conditions = object.list("status.conditions");
-    if !conditions.is_empty() {
-        sheet.line(0, "Conditions:");
-        sheet.line(1, "Type\tStatus\tLastProbeTime\tLastTransitionTime\tReason\tMessage");
-        sheet.line(1, "----\t------\t-----------------\t------------------\t------\t-------");
+
+    claim_conditions(object.list("status.conditions"), sheet);
+    Ok(())
+}
+
+/// Returns whether a Pod names a PVC, or owns it as an ephemeral volume.
+fn uses_claim(pod: &Json, claim: &Json) -> bool {
+    let names_claim = |volume: &Json| {
+        volume.text("persistentVolumeClaim.claimName") == claim.text("metadata.name")
+    };
+    let is_pod =
+        |owner: &Json| owner.text("kind") == "Pod" && owner.text("uid") == pod.text("metadata.uid");
+    pod.list("spec.volumes").iter().any(names_claim)
+        || claim.list("metadata.ownerReferences").iter().any(is_pod)
+}
+
+fn claim_conditions(conditions: &[Json], sheet: &mut Describer) {
+    if conditions.is_empty() {
+        return;
     }
+
+    sheet.line(0, "Conditions:");
+    sheet.line(1, "Type\tStatus\tLastProbeTime\tLastTransitionTime\tReason\tMessage");
+    sheet.line(1, "----\t------\t-----------------\t------------------\t------\t-------");
     for condition in conditions {
-        let at = |key: &str| human::rfc1123(condition.look(key));
+        let time = |key: &str| human::rfc1123(condition.look(key));
         let text = |key: &str| condition.text(key);
         sheet.line(
             1,
@@ -123,14 +136,13 @@ pub(super) fn claim(cx: &mut Cx<'_>, object: &Json, sheet: &mut Describer) -> Re
                 "{} \t{} \t{} \t{} \t{} \t{}",
                 text("type"),
                 text("status"),
-                at("lastProbeTime"),
-                at("lastTransitionTime"),
+                time("lastProbeTime"),
+                time("lastTransitionTime"),
                 text("reason"),
                 text("message")
             ),
         );
     }
-    Ok(())
 }
 
 /// Describes a PVC's spec and status. Also used for an ephemeral volume's claim template, which has
@@ -149,17 +161,16 @@ pub(super) fn claim_spec(
     if let Some(finalizers) = finalizers {
         sheet.field(level, "Finalizers", finalizers);
     }
-    let is_bound = !spec.text("volumeName").is_empty();
-    let (capacity, access) = match is_bound {
-        true => (
-            scalar(object.look("status.capacity.storage")),
-            modes(object.list("status.accessModes")),
-        ),
-        false => Default::default(),
-    };
-    sheet.field(level, "Capacity", capacity);
-    sheet.field(level, "Access Modes", access);
+
+    if spec.text("volumeName").is_empty() {
+        sheet.field(level, "Capacity", "");
+        sheet.field(level, "Access Modes", "");
+    } else {
+        sheet.field(level, "Capacity", scalar(object.look("status.capacity.storage")));
+        sheet.field(level, "Access Modes", modes(object.list("status.accessModes")));
+    }
     sheet.field_if(level, "VolumeMode", spec.text("volumeMode"));
+
     let source = spec.look("dataSource");
     if !source.is_null() {
         sheet.line(level, "DataSource:");
@@ -175,12 +186,7 @@ pub(super) fn class(object: &Json, sheet: &mut Describer) {
     let default = annotations.get("storageclass.kubernetes.io/is-default-class");
     let is_default = default.and_then(Json::as_str) == Some("true");
     sheet.field(0, "IsDefaultClass", if is_default { "Yes" } else { "No" });
-    let pairs = |map: &Json| {
-        let mut all: Vec<String> =
-            map.fields().iter().map(|(k, v)| format!("{k}={}", scalar(v))).collect();
-        base::sort::naturally(&mut all);
-        all.join(",")
-    };
+
     sheet.field(0, "Annotations", or(&pairs(annotations), "<none>"));
     sheet.field(0, "Provisioner", object.text("provisioner"));
     sheet.field(0, "Parameters", or(&pairs(object.look("parameters")), "<none>"));
@@ -189,6 +195,7 @@ pub(super) fn class(object: &Json, sheet: &mut Describer) {
         None => "<unset>",
     };
     sheet.field(0, "AllowVolumeExpansion", expands);
+
     let options: Vec<String> = object.list("mountOptions").iter().map(scalar).collect();
     match options.is_empty() {
         true => sheet.field(0, "MountOptions", "<none>"),
@@ -199,4 +206,12 @@ pub(super) fn class(object: &Json, sheet: &mut Describer) {
     }
     sheet.field_if(0, "ReclaimPolicy", object.text("reclaimPolicy"));
     sheet.field_if(0, "VolumeBindingMode", object.text("volumeBindingMode"));
+}
+
+/// Formats a map as sorted `key=value` pairs on one line.
+fn pairs(map: &Json) -> String {
+    let pair = |(key, value): &(base::Str, Json)| format!("{key}={}", scalar(value));
+    let mut pairs: Vec<String> = map.fields().iter().map(pair).collect();
+    base::sort::naturally(&mut pairs);
+    pairs.join(",")
 }

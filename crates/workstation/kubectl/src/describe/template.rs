@@ -13,12 +13,15 @@ pub(super) fn describe(template: &Json, sheet: &mut Describer) {
         sheet.line(1, "<unset>");
         return;
     }
-    let (meta, spec) = (template.look("metadata"), template.look("spec"));
+
+    let meta = template.look("metadata");
+    let spec = template.look("spec");
     sheet.pairs("  ", "Labels", meta.look("labels"), &[]);
     if !meta.look("annotations").fields().is_empty() {
         sheet.annotation_lines("  ", meta.look("annotations"));
     }
     sheet.field_if(1, "Service Account", spec.text("serviceAccountName"));
+
     if !spec.list("initContainers").is_empty() {
         container::list(
             "Init Containers",
@@ -31,6 +34,7 @@ pub(super) fn describe(template: &Json, sheet: &mut Describer) {
     }
     container::list("Containers", spec.list("containers"), None, template, "  ", sheet);
     volume::list(spec.list("volumes"), "  ", sheet);
+
     pod::spread(spec, "  ", sheet);
     sheet.field_if(1, "Priority Class Name", spec.text("priorityClassName"));
     sheet.pairs("  ", "Node-Selectors", spec.look("nodeSelector"), &[]);

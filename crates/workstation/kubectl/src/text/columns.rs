@@ -23,7 +23,7 @@ impl Columns {
             };
             match Template::relaxed(path) {
                 Ok(template) => columns.push((header.to_string(), template)),
-                Err(why) => return fail(why),
+                Err(error) => return fail(error),
             }
         }
         Ok(Columns(columns))
@@ -37,6 +37,7 @@ impl Columns {
             text.push_str(&names.join("\t"));
             text.push('\n');
         }
+
         for object in objects {
             let cells = self.0.iter().map(|(_, template)| cell(template, object));
             text.push_str(&cells.collect::<Result<Vec<String>>>()?.join("\t"));
@@ -49,7 +50,7 @@ impl Columns {
 fn cell(template: &Template, object: &Json) -> Result<String> {
     let values = match template.find(object) {
         Ok(values) => values,
-        Err(why) => return fail(why),
+        Err(error) => return fail(error),
     };
     if values.is_empty() {
         return Ok("<none>".into());
@@ -64,14 +65,16 @@ fn cell(template: &Template, object: &Json) -> Result<String> {
 
 /// Splits at commas outside brackets.
 fn outside_brackets(text: &str) -> Vec<&str> {
-    let (mut parts, mut start, mut depth) = (Vec::new(), 0, 0i32);
-    for (at, c) in text.char_indices() {
+    let mut parts = Vec::new();
+    let mut start = 0;
+    let mut depth = 0i32;
+    for (index, c) in text.char_indices() {
         match c {
             '[' | '{' | '(' => depth += 1,
             ']' | '}' | ')' => depth -= 1,
             ',' if depth <= 0 => {
-                parts.push(&text[start..at]);
-                start = at + 1;
+                parts.push(&text[start..index]);
+                start = index + 1;
             }
             _ => {}
         }

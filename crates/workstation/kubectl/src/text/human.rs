@@ -18,21 +18,23 @@ pub(crate) fn duration(span: Duration) -> String {
     if seconds < 0 {
         return "0s".into();
     }
-    let two = |big: i64, unit: &str, small: i64, sub: &str| match small {
+
+    let two_units = |big: i64, unit: &str, small: i64, small_unit: &str| match small {
         0 => format!("{big}{unit}"),
-        small => format!("{big}{unit}{small}{sub}"),
+        small => format!("{big}{unit}{small}{small_unit}"),
     };
-    let (minutes, hours) = (seconds / 60, seconds / 3600);
+    let minutes = seconds / 60;
+    let hours = seconds / 3600;
     let days = hours / 24;
     match () {
         () if seconds < 120 => format!("{seconds}s"),
-        () if minutes < 10 => two(minutes, "m", seconds % 60, "s"),
+        () if minutes < 10 => two_units(minutes, "m", seconds % 60, "s"),
         () if minutes < 180 => format!("{minutes}m"),
-        () if hours < 8 => two(hours, "h", minutes % 60, "m"),
+        () if hours < 8 => two_units(hours, "h", minutes % 60, "m"),
         () if hours < 48 => format!("{hours}h"),
-        () if hours < 192 => two(days, "d", hours % 24, "h"),
+        () if hours < 192 => two_units(days, "d", hours % 24, "h"),
         () if days < 730 => format!("{days}d"),
-        () if days < 2920 => two(days / 365, "y", days % 365, "d"),
+        () if days < 2920 => two_units(days / 365, "y", days % 365, "d"),
         () => format!("{}y", days / 365),
     }
 }

@@ -13,55 +13,64 @@ pub(crate) fn document(value: &Json) -> String {
 }
 
 fn write(value: &Json, depth: usize, out: &mut String) {
-    let line = |depth: usize, out: &mut String| out.extend(["\n", &"  ".repeat(depth)]);
     match value {
-        Json::Object(_) if !value.fields().is_empty() => {
-            out.push('{');
-            for (key, inner) in value.fields() {
-                line(depth + 1, out);
-                out.extend([&key_of(key), ": "]);
-                write(inner, depth + 1, out);
-                out.push(',');
-            }
-            line(depth, out);
-            out.push('}');
-        }
-        // Nested braces and brackets go on the same line as the enclosing brackets.
-        Json::Array(items)
-            if items.iter().all(|item| item.is_object() || item.as_array().is_some()) =>
-        {
-            out.push('[');
-            for (at, item) in items.iter().enumerate() {
-                out.push_str(if at > 0 { ", " } else { "" });
-                write(item, depth, out);
-            }
-            out.push(']');
-        }
-        Json::Array(items) => {
-            out.push('[');
-            for item in items {
-                line(depth + 1, out);
-                write(item, depth + 1, out);
-                out.push(',');
-            }
-            line(depth, out);
-            out.push(']');
-        }
-        Json::Str(text) if text.contains('\n') => {
-            out.push_str("\"\\");
-            for row in text.split_inclusive('\n') {
-                line(depth + 1, out);
-                let quoted = quoted(row);
-                // Escape a leading space, which YAML would otherwise strip.
-                out.push(if row.starts_with(' ') { '\\' } else { ' ' });
-                out.extend([&quoted[1..quoted.len() - 1], "\\"]);
-            }
-            line(depth + 1, out);
-            out.push('"');
-        }
+        Json::Object(_) if !value.fields().is_empty() => write_object(value, depth, out),
+        Json::Array(items) => write_array(items, depth, out),
+        Json::Str(text) if text.contains('\n') => write_multiline(text, depth, out),
         Json::Str(text) => out.push_str(&quoted(text)),
         other => out.push_str(&other.to_string()),
     }
+}
+
+fn write_object(object: &Json, depth: usize, out: &mut String) {
+    out.push('{');
+    for (key, value) in object.fields() {
+        new_line(depth + 1, out);
+        out.extend([&key_of(key), ": "]);
+        write(value, depth + 1, out);
+        out.push(',');
+    }
+    new_line(depth, out);
+    out.push('}');
+}
+
+fn write_array(items: &[Json], depth: usize, out: &mut String) {
+    out.push('[');
+
+    // Nested braces and brackets go on the same line as the enclosing brackets.
+    if items.iter().all(|item| item.is_object() || item.as_array().is_some()) {
+        for (index, item) in items.iter().enumerate() {
+            out.push_str(if index > 0 { ", " } else { "" });
+            write(item, depth, out);
+        }
+    } else {
+        for item in items {
+            new_line(depth + 1, out);
+            write(item, depth + 1, out);
+            out.push(',');
+        }
+        new_line(depth, out);
+    }
+
+    out.push(']');
+}
+
+/// Writes one quoted string over several lines, each ending with an escaped line break.
+fn write_multiline(text: &str, depth: usize, out: &mut String) {
+    out.push_str("\"\\");
+    for line in text.split_inclusive('\n') {
+        new_line(depth + 1, out);
+        let quoted = quoted(line);
+        // Escape a leading space, which YAML would otherwise strip.
+        out.push(if line.starts_with(' ') { '\\' } else { ' ' });
+        out.extend([&quoted[1..quoted.len() - 1], "\\"]);
+    }
+    new_line(depth + 1, out);
+    out.push('"');
+}
+
+fn new_line(depth: usize, out: &mut String) {
+    out.extend(["\n", &"  ".repeat(depth)]);
 }
 
 fn key_of(key: &str) -> String {

@@ -82,7 +82,9 @@ impl Format {
             "jsonpath" | "jsonpath-as-json" => {
                 let mut parsed = match Template::parse(template) {
                     Ok(parsed) => parsed,
-                    Err(why) => return fail(format!("error parsing jsonpath {template}, {why}")),
+                    Err(error) => {
+                        return fail(format!("error parsing jsonpath {template}, {error}"));
+                    }
                 };
                 parsed.allow_missing = true;
                 Format::JsonPath(JsonPath { template: parsed, as_json: name != "jsonpath" })
@@ -96,9 +98,9 @@ impl Format {
             }
             "go-template" | "template" => match GoTemplate::parse(template) {
                 Ok(parsed) => Format::GoTemplate(parsed),
-                Err(why) => {
+                Err(error) => {
                     return fail(format!(
-                        "error parsing template {template}, template: output:1: {why}"
+                        "error parsing template {template}, template: output:1: {error}"
                     ));
                 }
             },
@@ -128,11 +130,13 @@ pub(crate) fn read_template_file(cx: &mut Cx<'_>, args: &mut Args) -> Result<()>
     ) {
         return Ok(());
     }
+
     let Some(mut text) = cx.server.file(path) else {
         return fail(format!(
             "error reading --template {path}, open {path}: no such file or directory"
         ));
     };
+
     let name = name.trim_end_matches("file").trim_end_matches('-');
     if name == "custom-columns" {
         let (headers, paths) = text.split_once('\n').unwrap_or((&text, ""));
@@ -176,11 +180,13 @@ pub(crate) fn gather(mut objects: Vec<Json>, is_single: bool) -> Json {
 /// Returns an object's `-o name` form, such as `deployment.apps/web`.
 pub(crate) fn name_of(object: &Json) -> String {
     let name = object.text("metadata.name");
-    let (version, kind) = (object.text("apiVersion"), object.text("kind"));
+    let version = object.text("apiVersion");
+    let kind = object.text("kind");
     match resource::of_object(version, kind) {
         Some(kind) => kind.named(name),
         None => {
-            let group = version.split_once('/').map_or(String::new(), |(g, _)| format!(".{g}"));
+            let group =
+                version.split_once('/').map_or(String::new(), |(group, _)| format!(".{group}"));
             format!("{}{group}/{name}", kind.to_ascii_lowercase())
         }
     }
@@ -198,18 +204,18 @@ pub(crate) fn document(value: &Json, yaml: bool) -> String {
 
 /// Formats the result of a change: a line such as `pod/a created`, or the object in the `-o`
 /// format.
-pub(crate) fn changed(format: &Format, object: &Json, what: &str) -> Result<String> {
+pub(crate) fn changed(format: &Format, object: &Json, result: &str) -> Result<String> {
     let mut object = object.clone();
     without_managed_fields(&mut object);
     Ok(match format {
-        Format::Table { .. } => format!("{} {what}\n", name_of(&object)),
+        Format::Table { .. } => format!("{} {result}\n", name_of(&object)),
         Format::Name => format!("{}\n", name_of(&object)),
         Format::Json => document(&object, false),
         Format::Yaml => document(&object, true),
         Format::Kyaml => super::kyaml::document(&object),
         Format::JsonPath(template) => match template.print(&object) {
             Ok(text) => text,
-            Err(why) => return fail(format!("error executing jsonpath: {why}")),
+            Err(error) => return fail(format!("error executing jsonpath: {error}")),
         },
         Format::GoTemplate(template) => templated(template, &object)?,
         Format::Columns(columns) => columns.print(&[object], true)?,
@@ -220,7 +226,7 @@ pub(crate) fn changed(format: &Format, object: &Json, what: &str) -> Result<Stri
 pub(crate) fn templated(template: &GoTemplate, document: &Json) -> Result<String> {
     match template.print(document) {
         Ok(text) => Ok(text),
-        Err(why) => fail(format!("error executing template: {why}")),
+        Err(error) => fail(format!("error executing template: {error}")),
     }
 }
 

@@ -14,20 +14,23 @@ use manifest::jsonpath::Template;
 pub(crate) fn sort<T>(items: &mut [T], path: &str, object: impl Fn(&T) -> &Json) -> Result<()> {
     let template = match Template::relaxed(path) {
         Ok(template) => template,
-        Err(why) => return fail(why),
+        Err(error) => return fail(error),
     };
-    let key = |item: &T| template.find(object(item)).ok().and_then(|v| v.into_iter().next());
-    let found: Vec<Option<Json>> = items.iter().map(key).collect();
-    if !items.is_empty() && found.iter().all(Option::is_none) {
+
+    let key =
+        |item: &T| template.find(object(item)).ok().and_then(|values| values.into_iter().next());
+    let values: Vec<Option<Json>> = items.iter().map(key).collect();
+    if !items.is_empty() && values.iter().all(Option::is_none) {
         return fail(format!(
             "couldn't find any field with path \"{path}\" in the list of objects"
         ));
     }
+
     // Compare strings as quantities only if all of them are quantities. A mix wouldn't be a total
     // order.
-    let texts = found.iter().flatten().filter_map(Json::as_str).filter(|text| !text.is_empty());
+    let texts = values.iter().flatten().filter_map(Json::as_str).filter(|text| !text.is_empty());
     let quantities = texts.into_iter().all(|text| Quantity::parse(text).is_ok());
-    let mut keys = found.into_iter().map(|value| Key::of(value.unwrap_or_default(), quantities));
+    let mut keys = values.into_iter().map(|value| Key::of(value.unwrap_or_default(), quantities));
     base::sort::by_cached_key(items, |_| keys.next());
     Ok(())
 }

@@ -46,18 +46,20 @@ impl Layout<'_> {
     /// Formats a range of lines, given the widths of the columns to the left.
     fn format(&mut self, mut from: usize, to: usize) {
         let column = self.widths.len();
-        let mut at = from;
-        while at < to {
-            if column + 1 >= self.lines[at].len() {
-                at += 1;
+        let mut line = from;
+        while line < to {
+            if column + 1 >= self.lines[line].len() {
+                line += 1;
                 continue;
             }
-            self.write(from, at);
-            from = at;
+
+            // The consecutive lines that have this column form a block, which shares its width.
+            self.write(from, line);
+            from = line;
             let mut width = self.tabs.width_min;
-            while at < to && column + 1 < self.lines[at].len() {
-                width = width.max(self.lines[at][column].chars().count() + self.tabs.padding);
-                at += 1;
+            while line < to && column + 1 < self.lines[line].len() {
+                width = width.max(self.lines[line][column].chars().count() + self.tabs.padding);
+                line += 1;
             }
             if let Some(remembered) = &mut self.tabs.remembered {
                 if remembered.len() <= column {
@@ -66,26 +68,27 @@ impl Layout<'_> {
                 width = width.max(remembered[column]);
                 remembered[column] = width;
             }
+
             self.widths.push(width);
-            self.format(from, at);
+            self.format(from, line);
             self.widths.pop();
-            from = at;
+            from = line;
         }
         self.write(from, to);
     }
 
     fn write(&mut self, from: usize, to: usize) {
-        for at in from..to {
-            for (column, cell) in self.lines[at].iter().enumerate() {
+        for line in from..to {
+            for (column, cell) in self.lines[line].iter().enumerate() {
                 self.out.push_str(cell);
                 if let Some(width) = self.widths.get(column)
-                    && column + 1 < self.lines[at].len()
+                    && column + 1 < self.lines[line].len()
                 {
                     let fill = width.saturating_sub(cell.chars().count());
                     self.out.extend(std::iter::repeat_n(' ', fill));
                 }
             }
-            if at + 1 < self.lines.len() {
+            if line + 1 < self.lines.len() {
                 self.out.push('\n');
             }
         }

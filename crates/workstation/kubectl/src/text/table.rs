@@ -30,13 +30,21 @@ pub struct Options {
     pub events: bool,
 }
 
+/// A column that the server has defined.
+#[derive(Clone, Debug)]
+struct Column {
+    name: String,
+    /// Whether it is shown only with `-o wide`.
+    is_wide: bool,
+}
+
 /// Prints successive tables of one kind.
 #[derive(Clone, Debug)]
 pub struct Printer {
     /// The columns and headers to print.
     pub options: Options,
     tabs: Tabs,
-    columns: Vec<(String, bool)>,
+    columns: Vec<Column>,
     has_header: bool,
 }
 
@@ -63,7 +71,10 @@ impl Printer {
 
     /// Records a table's column definitions without printing its rows.
     pub fn columns_of(&mut self, table: &Json) {
-        let column = |c: &Json| (c.text("name").to_string(), c.int("priority") == 0);
+        let column = |definition: &Json| Column {
+            name: definition.text("name").to_string(),
+            is_wide: definition.int("priority") != 0,
+        };
         let columns: Vec<_> = table.list("columnDefinitions").iter().map(column).collect();
         if !columns.is_empty() {
             self.columns = columns;
@@ -83,9 +94,10 @@ impl Printer {
         if self.options.namespaces {
             cells.push("NAMESPACE".to_string());
         }
-        for (name, is_narrow) in &self.columns {
-            if self.options.wide || *is_narrow {
-                cells.push(name.to_uppercase());
+
+        for column in &self.columns {
+            if self.options.wide || !column.is_wide {
+                cells.push(column.name.to_uppercase());
             }
         }
         for label in &self.options.label_columns {
@@ -107,20 +119,21 @@ impl Printer {
         if self.options.namespaces {
             cells.push(meta.text("namespace").to_string());
         }
-        for (at, cell) in row.list("cells").iter().enumerate() {
-            let Some((_, is_narrow)) = self.columns.get(at) else { break };
-            if !self.options.wide && !is_narrow {
+
+        for (index, (cell, column)) in row.list("cells").iter().zip(&self.columns).enumerate() {
+            if column.is_wide && !self.options.wide {
                 continue;
             }
             let text = cell_text(cell);
-            match (&self.options.prefix, at) {
+            match (&self.options.prefix, index) {
                 (Some(prefix), 0) => cells.push(format!("{prefix}/{text}")),
                 _ => cells.push(text),
             }
         }
+
         for label in &self.options.label_columns {
             let value = meta.look("labels").get(label).and_then(Json::as_str).unwrap_or("");
-            cells.push(if value.is_empty() { "".into() } else { value.to_string() });
+            cells.push(value.to_string());
         }
         if self.options.show_labels {
             cells.push(labels(meta.look("labels")));

@@ -27,32 +27,46 @@ pub(crate) struct LoggedRequest<'a> {
 pub(crate) fn log_lines(
     level: i64,
     now: Instant,
-    asked: &LoggedRequest<'_>,
-    answer: &Response,
+    request: &LoggedRequest<'_>,
+    response: &Response,
 ) -> String {
     let head = format!("I{} 1 round_trippers.go]", shell::commands::date(now, "%m%d %T.%6N"));
-    let about = format!("verb=\"{}\" url=\"{SERVER}{}\"", asked.method, asked.path);
-    let body = |what: &str, bytes: &[u8]| {
-        let text = String::from_utf8_lossy(&bytes[..bytes.len().min(BODY_MAX)]);
-        let cut = bytes.len().saturating_sub(BODY_MAX);
-        let more = if cut > 0 { format!(" [truncated {cut} chars]") } else { String::new() };
-        match level > FROM + 1 && !bytes.is_empty() {
-            true => format!("{head} \"{what} Body\" body=<\n\t{}{more}\n >\n", text.trim_end()),
-            false => String::new(),
-        }
-    };
-    let mut out = body("Request", asked.body);
+    let target = format!("verb=\"{}\" url=\"{SERVER}{}\"", request.method, request.path);
+    let logs_bodies = level > FROM + 1;
+
+    let mut out = String::new();
+    if logs_bodies {
+        out += &body_lines(&head, "Request", request.body);
+    }
     if level > FROM {
-        out += &format!("{head} \"Request\" {about} headers=<\n");
-        for (name, value) in asked.headers {
+        out += &format!("{head} \"Request\" {target} headers=<\n");
+        for (name, value) in request.headers {
             let value =
                 if name.eq_ignore_ascii_case("authorization") { "Bearer <masked>" } else { value };
             out += &format!("\t{name}: {value}\n");
         }
         out += " >\n";
     }
+
     let status =
-        format!("{} {}", answer.code, network::HttpResponse::new(answer.code, "").reason());
-    out += &format!("{head} \"Response\" {about} status=\"{status}\" milliseconds=0\n");
-    out + &body("Response", &answer.body)
+        format!("{} {}", response.code, network::HttpResponse::new(response.code, "").reason());
+    out += &format!("{head} \"Response\" {target} status=\"{status}\" milliseconds=0\n");
+    if logs_bodies {
+        out += &body_lines(&head, "Response", &response.body);
+    }
+    out
+}
+
+/// Formats the start of a body, unless it is empty.
+fn body_lines(head: &str, direction: &str, body: &[u8]) -> String {
+    if body.is_empty() {
+        return String::new();
+    }
+
+    let text = String::from_utf8_lossy(&body[..body.len().min(BODY_MAX)]);
+    let notice = match body.len().saturating_sub(BODY_MAX) {
+        0 => String::new(),
+        omitted => format!(" [truncated {omitted} chars]"),
+    };
+    format!("{head} \"{direction} Body\" body=<\n\t{}{notice}\n >\n", text.trim_end())
 }
