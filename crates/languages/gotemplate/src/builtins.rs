@@ -15,23 +15,18 @@ pub const NAMES: [&str; 18] = [
 pub fn call(name: &str, arguments: &[Value]) -> Option<Result<Value, String>> {
     let ordered =
         |a, b, holds: fn(Ordering) -> bool| compare(a, b).map(|order| holds(order).into());
+
     Some(match (name, arguments) {
         // The executor has already stopped at an earlier argument that decides the result.
         ("and" | "or", [.., last]) => Ok(last.clone()),
         ("not", [value]) => Ok((!value.is_true()).into()),
-        ("len", [Value::Nil]) => Err("len of nil pointer".into()),
-        ("len", [value]) => value
-            .length()
-            .map(|length| Value::Int(length as i64))
-            .ok_or_else(|| format!("len of type {}", value.type_name())),
+        ("len", [value]) => length(value),
         ("index", [value, keys @ ..]) => {
             keys.iter().try_fold(value.clone(), |value, key| index(&value, key))
         }
         ("slice", [value, bounds @ ..]) => slice(value, bounds),
         ("print", _) => Ok(print(arguments).into()),
-        ("println", _) => {
-            Ok((arguments.iter().map(Value::to_string).collect::<Vec<_>>().join(" ") + "\n").into())
-        }
+        ("println", _) => Ok(print_line(arguments).into()),
         ("printf", [Value::Str(format), rest @ ..]) => Ok(sprintf(format, rest).into()),
         ("eq", [a, others @ ..]) if !others.is_empty() => {
             others.iter().try_fold(false, |found, b| Ok(found || equal(a, b)?)).map(Value::Bool)
@@ -49,10 +44,19 @@ pub fn call(name: &str, arguments: &[Value]) -> Option<Result<Value, String>> {
     })
 }
 
+fn length(value: &Value) -> Result<Value, String> {
+    match (value, value.length()) {
+        (Value::Nil, _) => Err("len of nil pointer".into()),
+        (_, Some(length)) => Ok(Value::Int(length as i64)),
+        (_, None) => Err(format!("len of type {}", value.type_name())),
+    }
+}
+
 /// Returns an element of a map, slice or string.
 pub fn index(value: &Value, key: &Value) -> Result<Value, String> {
     let out_of_range = |at: &i64| format!("index out of range: {at}");
     let position = |at: &i64| usize::try_from(*at).unwrap_or(usize::MAX);
+
     match (value.plain(), key) {
         (Value::Nil, _) => Err("index of untyped nil".into()),
         (Value::Map(dict), Value::Str(key)) => Ok(dict.get(key).unwrap_or_default()),
@@ -84,6 +88,7 @@ fn slice(value: &Value, bounds: &[Value]) -> Result<Value, String> {
         Some(_) => usize::MAX,
     };
     let range = bound(0, 0)..bound(1, value.length().unwrap_or(0));
+
     let sliced = match (value, value.as_list()) {
         (Value::Str(text), _) => {
             base::bytes::bytes(text).get(range).map(|part| base::bytes::text(part).into())
@@ -97,13 +102,19 @@ fn slice(value: &Value, bounds: &[Value]) -> Result<Value, String> {
 
 /// Formats like `fmt.Sprint`, which puts a space between two operands if neither is a string.
 fn print(arguments: &[Value]) -> String {
-    let (mut out, mut after_string) = (String::new(), true);
+    let mut out = String::new();
+    let mut after_string = true;
     for value in arguments {
         let is_string = matches!(value, Value::Str(_));
         let _ = write!(out, "{}{value}", if is_string || after_string { "" } else { " " });
         after_string = is_string;
     }
     out
+}
+
+/// Formats like `fmt.Sprintln`.
+fn print_line(arguments: &[Value]) -> String {
+    arguments.iter().map(Value::to_string).collect::<Vec<_>>().join(" ") + "\n"
 }
 
 fn equal(a: &Value, b: &Value) -> Result<bool, String> {

@@ -2,6 +2,10 @@
 
 use base::Duration;
 
+/// Each unit with its length in microseconds. `ms` must come before `m`.
+const UNITS: [(&str, f64); 7] =
+    [("ms", 1e3), ("us", 1.0), ("µs", 1.0), ("ns", 1e-3), ("h", 3.6e9), ("m", 6e7), ("s", 1e6)];
+
 /// Formats a duration in whole seconds as Go does: `12s`, `1m30s`.
 pub fn go_duration(span: Duration) -> String {
     let seconds = span.as_secs();
@@ -25,24 +29,18 @@ pub fn parse_duration(text: &str) -> Option<Duration> {
     if rest.is_empty() {
         return None;
     }
+
     let mut micros = 0f64;
     while !rest.is_empty() {
         let digits = rest.find(|c: char| !c.is_ascii_digit() && c != '.')?;
         let number: f64 = rest[..digits].parse().ok()?;
         rest = &rest[digits..];
-        let units = [
-            ("ms", 1e3),
-            ("us", 1.0),
-            ("µs", 1.0),
-            ("ns", 1e-3),
-            ("h", 3.6e9),
-            ("m", 6e7),
-            ("s", 1e6),
-        ];
-        let (unit, size) = units.iter().find(|(unit, _)| rest.starts_with(unit))?;
+
+        let (unit, size) = UNITS.iter().find(|(unit, _)| rest.starts_with(unit))?;
         rest = &rest[unit.len()..];
         micros += number * size;
     }
+
     let micros = micros as i64;
     Some(Duration::micros(if negative { -micros } else { micros }))
 }

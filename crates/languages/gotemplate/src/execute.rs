@@ -165,6 +165,7 @@ impl<'a> Executor<'a> {
     }
 
     fn node(&mut self, frame: &mut Frame, node: &Node, dot: &Value) -> Result<Flow, Error> {
+        // Variables that a control action declares end with it. Those of a plain action stay.
         let scope = frame.variables.len();
         let flow = match node {
             Node::Text(text) => {
@@ -178,19 +179,15 @@ impl<'a> Executor<'a> {
                     Value::Nil => frame.out.push_str("<no value>"),
                     value => drop(write!(frame.out, "{value}")),
                 }
-                return self
-                    .spend((frame.out.len() - before) / ELEMENTS_PER_STEP)
-                    .map(|()| Flow::Next);
+                let printed = frame.out.len() - before;
+                return self.spend(printed / ELEMENTS_PER_STEP).map(|()| Flow::Next);
             }
             Node::Choose { sets_dot, branches, otherwise } => 'chosen: {
                 for (condition, body) in branches {
                     let value = self.assign(frame, condition, dot)?;
                     if value.is_true() {
-                        break 'chosen self.nodes(
-                            frame,
-                            body,
-                            if *sets_dot { &value } else { dot },
-                        )?;
+                        let dot = if *sets_dot { &value } else { dot };
+                        break 'chosen self.nodes(frame, body, dot)?;
                     }
                 }
                 self.nodes(frame, otherwise, dot)?
@@ -207,6 +204,7 @@ impl<'a> Executor<'a> {
             Node::Break => Flow::Break,
             Node::Continue => Flow::Continue,
         };
+
         frame.variables.truncate(scope);
         Ok(flow)
     }
@@ -228,6 +226,7 @@ impl<'a> Executor<'a> {
             Value::List(_) | Value::Map(_) => collection.length().unwrap_or(0),
             other => return Err(format!("range can't iterate over {other}").into()),
         };
+
         let scope = frame.variables.len();
         for index in 0..count {
             let position = Value::Int(index as i64);
@@ -236,9 +235,12 @@ impl<'a> Executor<'a> {
                 (_, Some((key, value))) => (key.clone().into(), value.clone()),
                 _ => (position.clone(), position),
             };
+
+            // A single variable gets the element. With two, the first gets the key.
             for (name, value) in over.variables.iter().rev().zip([element.clone(), key]) {
                 frame.set(name, value, over.declares)?;
             }
+
             let flow = self.nodes(frame, body, &element)?;
             frame.variables.truncate(scope);
             if flow == Flow::Break {
@@ -290,6 +292,7 @@ impl<'a> Executor<'a> {
             Term::Function(name) if first.fields.is_empty() => Some(name.as_str()),
             _ => None,
         };
+
         let mut arguments = Vec::with_capacity(rest.len() + usize::from(piped.is_some()));
         for operand in rest {
             let value = self.command(frame, operand, &[], None, dot)?;
@@ -300,9 +303,11 @@ impl<'a> Executor<'a> {
             arguments.push(value);
         }
         arguments.extend(piped);
+
         if let Some(name) = function {
             return self.call(name, &arguments);
         }
+
         let receiver = match &first.term {
             Term::Dot => dot.clone(),
             Term::Variable(name) => frame.variable(name)?.clone(),
@@ -326,6 +331,7 @@ impl<'a> Executor<'a> {
             Some(result) => result.map_err(|message| format!("error calling {name}: {message}"))?,
             None => library.call(self, name, arguments)?,
         };
+
         let length = result.length().unwrap_or(0);
         if length > OUTPUT_BYTES_MAX {
             return Err(
@@ -347,6 +353,7 @@ impl<'a> Executor<'a> {
         if names.is_empty() && !arguments.is_empty() {
             return Err("can't give argument to non-function".into());
         }
+
         for (index, name) in names.iter().enumerate() {
             let arguments = if index + 1 == names.len() { arguments } else { &[] };
             let entry = if let Value::Map(dict) = &value { dict.get(name) } else { None };
@@ -355,6 +362,7 @@ impl<'a> Executor<'a> {
                     return Err(format!("{name} is not a method but has arguments"));
                 }
                 (Some(entry), _) => entry,
+                // The value that the chain starts from may be missing, but not one along the way.
                 (_, Value::Nil) if index == 0 => return Ok(Value::Nil),
                 (_, Value::Nil) => {
                     return Err(format!("nil pointer evaluating interface {{}}.{name}"));

@@ -17,25 +17,19 @@ struct Spec {
 
 /// Formats like `fmt.Sprintf`, including its notes on missing, extra and mismatched arguments.
 pub fn sprintf(format: &str, arguments: &[Value]) -> String {
-    let (mut out, mut rest, mut next, mut is_reordered) = (String::new(), format, 0, false);
+    let mut out = String::new();
+    let mut rest = format;
+    let mut next = 0;
+    let mut is_reordered = false;
     while let Some((before, after)) = rest.split_once('%') {
         out.push_str(before);
-        rest = after.trim_start_matches(['-', '+', '#', ' ', '0']);
-        let mut spec = Spec {
-            flags: after[..after.len() - rest.len()].into(),
-            width: number(&mut rest),
-            precision: None,
-        };
-        if let Some(after) = rest.strip_prefix('.') {
-            rest = after;
-            spec.precision = Some(number(&mut rest));
+        rest = after;
+        let spec = Spec::parse(&mut rest);
+        if let Some(index) = argument_index(&mut rest) {
+            next = index;
+            is_reordered = true;
         }
-        if let Some((position, after)) =
-            rest.strip_prefix('[').and_then(|rest| rest.split_once(']'))
-        {
-            (next, rest, is_reordered) =
-                (position.parse().unwrap_or(1usize).saturating_sub(1), after, true);
-        }
+
         let Some(verb) = rest.chars().next() else { return out + "%!(NOVERB)" };
         rest = &rest[verb.len_utf8()..];
         match (verb, arguments.get(next)) {
@@ -50,12 +44,37 @@ pub fn sprintf(format: &str, arguments: &[Value]) -> String {
             break;
         }
     }
+
     out.push_str(rest);
     if next < arguments.len() && !is_reordered {
         let extra: Vec<_> = arguments[next..].iter().map(with_type).collect();
         let _ = write!(out, "%!(EXTRA {})", extra.join(", "));
     }
     out
+}
+
+impl Spec {
+    /// Consumes the flags, width and precision at the start of `text`.
+    fn parse(text: &mut &str) -> Spec {
+        let after_flags = text.trim_start_matches(['-', '+', '#', ' ', '0']);
+        let flags = text[..text.len() - after_flags.len()].into();
+        *text = after_flags;
+
+        let width = number(text);
+        let mut precision = None;
+        if let Some(after_dot) = text.strip_prefix('.') {
+            *text = after_dot;
+            precision = Some(number(text));
+        }
+        Spec { flags, width, precision }
+    }
+}
+
+/// Consumes an explicit argument index such as `[2]`, and returns it counted from 0.
+fn argument_index(text: &mut &str) -> Option<usize> {
+    let (position, rest) = text.strip_prefix('[')?.split_once(']')?;
+    *text = rest;
+    Some(position.parse().unwrap_or(1usize).saturating_sub(1))
 }
 
 fn number(text: &mut &str) -> usize {
@@ -71,9 +90,11 @@ fn with_type(value: &Value) -> String {
     }
 }
 
+/// Formats a value for one verb, without padding. Lists and maps apply the verb to their elements.
 fn apply(verb: char, spec: &Spec, value: &Value) -> String {
     let sign = |is_negative: bool| if spec.flags.contains('+') && !is_negative { "+" } else { "" };
     let digits = spec.precision.unwrap_or(6).min(300);
+
     match (verb, value.plain()) {
         ('T', _) => value.type_name().into(),
         ('s' | 'v', Value::Str(text)) => {

@@ -84,6 +84,7 @@ impl<'a> Lexer<'a> {
             text = text.trim_end_matches(SPACES);
             self.take(2);
         }
+
         if !text.is_empty() {
             self.tokens.push((Token::Text(text), self.line));
         }
@@ -94,6 +95,7 @@ impl<'a> Lexer<'a> {
                 .then_some(())
                 .ok_or("comment ends before closing delimiter".into());
         }
+
         if has_action {
             self.tokens.push((Token::Open, self.line));
             while !self.close() {
@@ -123,6 +125,7 @@ impl<'a> Lexer<'a> {
         let mut chars = self.rest.chars();
         let first = chars.next().ok_or("unclosed action")?;
         let before_digit = chars.next().is_some_and(|c| c.is_ascii_digit());
+
         Ok(match first {
             '"' | '\'' | '`' => Token::Literal(self.quoted(first)?),
             _ if first.is_ascii_digit() || "+-.".contains(first) && before_digit => {
@@ -130,9 +133,8 @@ impl<'a> Lexer<'a> {
             }
             '.' => Token::Fields(self.fields()),
             '$' => {
-                let name = self.take(
-                    self.rest[1..].find(|c| !is_name(c)).map_or(self.rest.len(), |at| at + 1),
-                );
+                let end = self.rest[1..].find(|c| !is_name(c));
+                let name = self.take(end.map_or(self.rest.len(), |index| index + 1));
                 Token::Variable(name, self.fields())
             }
             _ if is_name(first) => match self.take_while(is_name) {
@@ -179,6 +181,7 @@ impl<'a> Lexer<'a> {
             text.push(self.escape().ok_or("invalid syntax")?);
         }
         self.take(1);
+
         Ok(match quote {
             '\'' => Literal::Int(text.chars().next().ok_or("malformed character constant")? as i64),
             '`' => Literal::Str(text.replace('\r', "").into()),

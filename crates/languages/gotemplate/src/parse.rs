@@ -82,17 +82,25 @@ pub fn file(
     let file = Str::from(name);
     let error = |line, message| Error { file: name.into(), line, message };
     let tokens = tokens(text).map_err(|(line, message)| error(line, message))?;
-    let (variables, defined) = (vec!["$"], Vec::new());
-    let mut parser =
-        Parser { tokens: &tokens, line: 1, variables, depth: 0, loops: 0, defined, has_function };
+
+    let mut parser = Parser {
+        tokens: &tokens,
+        line: 1,
+        variables: vec!["$"],
+        depth: 0,
+        loops: 0,
+        defined: Vec::new(),
+        has_function,
+    };
     let nodes = match parser.list() {
         Ok((nodes, End::File)) => nodes,
         Ok((_, End::Block)) => return Err(error(parser.line, "unexpected {{end}}".into())),
         Ok((_, End::Else)) => return Err(error(parser.line, "unexpected {{else}}".into())),
         Err(message) => return Err(error(parser.line, message)),
     };
-    let all = parser.defined.into_iter().chain([(file.clone(), nodes)]);
-    Ok(all.map(|(name, nodes)| (name, Body { file: file.clone(), nodes })).collect())
+
+    let templates = parser.defined.into_iter().chain([(file.clone(), nodes)]);
+    Ok(templates.map(|(name, nodes)| (name, Body { file: file.clone(), nodes })).collect())
 }
 
 /// What ended a list of nodes.
@@ -120,7 +128,8 @@ struct Parser<'a> {
 impl<'a> Parser<'a> {
     fn next(&mut self) -> Option<&'a Token<'a>> {
         let ((token, line), rest) = self.tokens.split_first()?;
-        (self.tokens, self.line) = (rest, *line);
+        self.tokens = rest;
+        self.line = *line;
         Some(token)
     }
 
@@ -184,6 +193,7 @@ impl<'a> Parser<'a> {
         else {
             return Ok(Some(Node::Print(self.action_pipeline("command")?)));
         };
+
         let scope = self.variables.len();
         let node = match keyword {
             "if" | "with" => self.choose(keyword)?,
@@ -237,13 +247,14 @@ impl<'a> Parser<'a> {
             true => Pipeline { line: self.line, ..Pipeline::default() },
             false => self.action_pipeline(keyword)?,
         };
+
         if keyword != "template" {
-            let outer = (
-                std::mem::replace(&mut self.variables, vec!["$"]),
-                std::mem::take(&mut self.loops),
-            );
+            // A definition sees neither the variables nor the loops around it.
+            let outer_variables = std::mem::replace(&mut self.variables, vec!["$"]);
+            let outer_loops = std::mem::take(&mut self.loops);
             let nodes = self.last_list()?;
-            (self.variables, self.loops) = outer;
+            self.variables = outer_variables;
+            self.loops = outer_loops;
             self.defined.push((name.clone(), nodes));
         }
         Ok((keyword != "define").then(|| Node::Template(name.clone(), data)))
@@ -256,30 +267,17 @@ impl<'a> Parser<'a> {
 
     fn pipeline(&mut self, context: &str) -> Result<Pipeline, String> {
         let mut pipeline = Pipeline { line: self.line, ..Pipeline::default() };
-        let mut names = Vec::new();
-        while let (
-            Some(Token::Variable(name, "")),
-            Some(after @ (Token::Comma | Token::Declare | Token::Assign)),
-        ) = (self.peek(0), self.peek(1))
-        {
-            self.tokens = &self.tokens[2..];
-            names.push(*name);
-            pipeline.declares = *after == Token::Declare;
-            if *after != Token::Comma {
-                break;
-            }
-        }
-        pipeline.variables = names.iter().copied().map(Str::from).collect();
-        self.variables.extend(names);
+        self.assignment(&mut pipeline);
+
         loop {
             let mut command = Vec::new();
-            while !matches!(
-                self.peek(0),
-                Some(Token::Pipe | Token::Close | Token::RightParen(_)) | None
-            ) {
+            while !self.is_at_command_end() {
                 command.push(self.operand()?);
             }
-            pipeline.commands.extend((!command.is_empty()).then_some(command));
+            if !command.is_empty() {
+                pipeline.commands.push(command);
+            }
+
             if pipeline.commands.is_empty() {
                 return Err(format!("missing value for {context}"));
             }
@@ -287,6 +285,25 @@ impl<'a> Parser<'a> {
                 return Ok(pipeline);
             }
         }
+    }
+
+    /// Parses the `$a :=`, `$a =` or `$a, $b :=` that a pipeline may start with.
+    fn assignment(&mut self, pipeline: &mut Pipeline) {
+        while let Some(Token::Variable(name, "")) = self.peek(0)
+            && let Some(operator @ (Token::Comma | Token::Declare | Token::Assign)) = self.peek(1)
+        {
+            self.tokens = &self.tokens[2..];
+            self.variables.push(name);
+            pipeline.variables.push(Str::from(*name));
+            pipeline.declares = *operator == Token::Declare;
+            if *operator != Token::Comma {
+                break;
+            }
+        }
+    }
+
+    fn is_at_command_end(&self) -> bool {
+        matches!(self.peek(0), Some(Token::Pipe | Token::Close | Token::RightParen(_)) | None)
     }
 
     fn operand(&mut self) -> Result<Operand, String> {

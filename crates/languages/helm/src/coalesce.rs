@@ -21,7 +21,8 @@ enum Nulls {
 /// Returns the chart with aliases applied and disabled subcharts removed, and its final values.
 pub fn resolve(chart: &Chart, values: &Values) -> Result<(Chart, Dict), String> {
     let mut chart = chart.clone();
-    select_subcharts(&mut chart, &values.0, "", &mut { CHARTS_MAX })?;
+    let mut charts_left = CHARTS_MAX;
+    select_subcharts(&mut chart, &values.0, "", &mut charts_left)?;
     import_values(&mut chart)?;
     let combined = combine(&chart, table(&values.0), Nulls::Remove)?;
     Ok((chart, combined))
@@ -51,47 +52,72 @@ pub fn at(values: &Dict, path: &str) -> Option<Value> {
     })
 }
 
+/// Applies aliases and removes disabled subcharts, at every depth.
+///
 /// `values` are those of the root chart, in which `path` leads to this chart's.
 fn select_subcharts(
     chart: &mut Chart,
     values: &Json,
     path: &str,
-    room: &mut usize,
+    charts_left: &mut usize,
 ) -> Result<(), String> {
     let mut dependencies = chart.dependencies().to_vec();
     if dependencies.is_empty() {
         return Ok(());
     }
-    let provides = |chart: &Chart, dependency: &Json| {
-        let version = Version::parse(chart.field("version")).unwrap_or_default();
-        chart.name() == text(dependency, "name")
-            && version.satisfies(text(dependency, "version")) == Ok(true)
-    };
-    let available = std::mem::take(&mut chart.subcharts);
-    let unlisted = available.iter().filter(|sub| !dependencies.iter().any(|d| provides(sub, d)));
-    chart.subcharts.extend(unlisted.cloned());
-    for dependency in &mut dependencies {
-        *room = room.checked_sub(1).ok_or("the chart has too many dependencies")?;
-        let mut found = available.iter().find(|sub| provides(sub, dependency)).cloned();
-        if let Some(alias) = dependency.get("alias").filter(|alias| **alias != "".into()).cloned() {
-            found.iter_mut().for_each(|sub| sub.metadata.set("name", alias.clone()));
-            dependency.set("name", alias);
-        }
-        dependency.set("enabled", true);
-        chart.subcharts.extend(found);
-    }
+    apply_aliases(chart, &mut dependencies, charts_left)?;
+
+    // Conditions and tags see the defaults of all subcharts, including those that they disable.
     let combined = combine(chart, table(values), Nulls::Remove)?;
     dependencies.retain(|dependency| {
         let is_kept = is_enabled(dependency, &combined, path);
-        chart.subcharts.retain(|sub| is_kept || sub.name() != text(dependency, "name"));
+        chart.subcharts.retain(|subchart| is_kept || subchart.name() != text(dependency, "name"));
         is_kept
     });
     chart.metadata.set("dependencies", dependencies);
+
     let combined = exact_json(&combined.into());
-    chart.subcharts.iter_mut().try_for_each(|sub| {
-        let path = format!("{path}{}.", sub.name());
-        select_subcharts(sub, &combined, &path, room)
-    })
+    for subchart in &mut chart.subcharts {
+        let path = format!("{path}{}.", subchart.name());
+        select_subcharts(subchart, &combined, &path, charts_left)?;
+    }
+    Ok(())
+}
+
+/// Gives each dependency its own copy of its subchart, named after the alias if it has one.
+/// Subcharts that no dependency lists stay as they are.
+fn apply_aliases(
+    chart: &mut Chart,
+    dependencies: &mut [Json],
+    charts_left: &mut usize,
+) -> Result<(), String> {
+    let available = std::mem::take(&mut chart.subcharts);
+    let is_listed =
+        |subchart: &Chart| dependencies.iter().any(|dependency| provides(subchart, dependency));
+    chart.subcharts.extend(available.iter().filter(|subchart| !is_listed(subchart)).cloned());
+
+    for dependency in dependencies {
+        *charts_left = charts_left.checked_sub(1).ok_or("the chart has too many dependencies")?;
+
+        let mut subchart =
+            available.iter().find(|subchart| provides(subchart, dependency)).cloned();
+        if let Some(alias) = dependency.get("alias").filter(|alias| **alias != "".into()).cloned() {
+            if let Some(subchart) = &mut subchart {
+                subchart.metadata.set("name", alias.clone());
+            }
+            dependency.set("name", alias);
+        }
+        dependency.set("enabled", true);
+        chart.subcharts.extend(subchart);
+    }
+    Ok(())
+}
+
+/// Returns whether a chart has the name and version that a dependency asks for.
+fn provides(chart: &Chart, dependency: &Json) -> bool {
+    let version = Version::parse(chart.field("version")).unwrap_or_default();
+    chart.name() == text(dependency, "name")
+        && version.satisfies(text(dependency, "version")) == Ok(true)
 }
 
 /// The first condition that is set decides. Otherwise, one true tag is enough.
@@ -112,22 +138,26 @@ fn import_values(chart: &mut Chart) -> Result<(), String> {
     if chart.dependencies().is_empty() {
         return Ok(());
     }
-    let (defaults, imported) = (combine(chart, Dict::default(), Nulls::Keep)?, Dict::default());
+
+    let defaults = combine(chart, Dict::default(), Nulls::Keep)?;
+    let imported = Dict::default();
     for dependency in chart.dependencies() {
         for import in items(dependency, "import-values") {
             let (child, parent) = match import.as_str() {
                 Some(name) => (format!("exports.{name}"), "."),
                 None => (text(import, "child").into(), text(import, "parent")),
             };
-            let found = at(&defaults, &format!("{}.{child}", text(dependency, "name")));
-            let Some(found @ Value::Map(_)) = found else { continue };
+            let exported = at(&defaults, &format!("{}.{child}", text(dependency, "name")));
+            let Some(exported @ Value::Map(_)) = exported else { continue };
+
             let keys = parent.rsplit('.').filter(|key| !key.is_empty());
-            let nested = keys.fold(found, |inner, key| Value::map([(key, inner)]));
+            let nested = keys.fold(exported, |inner, key| Value::map([(key, inner)]));
             if let Value::Map(nested) = nested.deep_copy()? {
                 fill(&imported, &nested, Nulls::Keep);
             }
         }
     }
+
     fill(&defaults, &imported, Nulls::Keep);
     chart.values = Values(exact_json(&defaults.into()));
     Ok(())
@@ -137,7 +167,7 @@ fn import_values(chart: &mut Chart) -> Result<(), String> {
 fn combine(chart: &Chart, values: Dict, nulls: Nulls) -> Result<Dict, String> {
     for (key, default) in table(&chart.values.0).entries() {
         // A null for a subchart must survive until that chart's defaults are added.
-        let is_subchart = chart.subcharts.iter().any(|sub| sub.name() == key);
+        let is_subchart = chart.subcharts.iter().any(|subchart| subchart.name() == key);
         match (values.get(&key), &default) {
             (Some(Value::Nil), _) if nulls == Nulls::Remove => values.remove(&key),
             (Some(Value::Map(overrides)), Value::Map(defaults)) => {
@@ -150,14 +180,15 @@ fn combine(chart: &Chart, values: Dict, nulls: Nulls) -> Result<Dict, String> {
             (None, _) => values.set(key, default),
         }
     }
-    for sub in &chart.subcharts {
-        let inner = match values.get(sub.name()) {
+
+    for subchart in &chart.subcharts {
+        let inner = match values.get(subchart.name()) {
             None => Dict::default(),
             Some(Value::Map(inner)) => inner,
-            Some(other) => return Err(format!("type mismatch on {}: {other}", sub.name())),
+            Some(other) => return Err(format!("type mismatch on {}: {other}", subchart.name())),
         };
         inherit_globals(&inner, &values)?;
-        values.set(sub.name(), combine(sub, inner, nulls)?);
+        values.set(subchart.name(), combine(subchart, inner, nulls)?);
     }
     Ok(values)
 }

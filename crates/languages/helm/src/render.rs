@@ -93,11 +93,12 @@ impl Rendered {
     pub fn show_only(&self, patterns: &[&str]) -> Result<String, String> {
         let mut out = String::new();
         for pattern in patterns {
-            let (glob, before) = (crate::pattern::glob(pattern)?, out.len());
-            let all = self.manifests.iter().chain(&self.hooks);
-            let chosen = all.filter(|manifest| glob.is_match(in_chart(&manifest.source)));
-            out.extend(chosen.map(Manifest::with_source));
-            if out.len() == before {
+            let glob = crate::pattern::glob(pattern)?;
+            let length_before = out.len();
+            let manifests = self.manifests.iter().chain(&self.hooks);
+            let matching = manifests.filter(|manifest| glob.is_match(in_chart(&manifest.source)));
+            out.extend(matching.map(Manifest::with_source));
+            if out.len() == length_before {
                 return Err(format!("could not find template {pattern} in chart"));
             }
         }
@@ -132,7 +133,8 @@ fn crd_files(chart: &Chart, chart_path: &str) -> Vec<(Str, Str)> {
         chart.files.iter().filter(|(path, _)| path.starts_with("crds/") && is_manifest(path));
     let with_paths =
         definitions.map(|(path, text)| (format!("{chart_path}/{path}").into(), text.clone()));
-    let nested = |sub: &Chart| crd_files(sub, &format!("{chart_path}/charts/{}", sub.name()));
+    let nested =
+        |subchart: &Chart| crd_files(subchart, &format!("{chart_path}/charts/{}", subchart.name()));
     with_paths.chain(chart.subcharts.iter().flat_map(nested)).collect()
 }
 
@@ -143,6 +145,7 @@ pub fn render(chart: &Chart, values: &Values, options: &Options<'_>) -> Result<R
     if options.validates_schema {
         schema::check(&chart, &values)?;
     }
+
     let release = Value::map([
         ("Name", options.name.into()),
         ("Namespace", options.namespace.into()),
@@ -155,6 +158,7 @@ pub fn render(chart: &Chart, values: &Values, options: &Options<'_>) -> Result<R
     let shared = [("Release", release), ("Capabilities", functions.capabilities())];
     let mut sources = Sources { shared, templates: Vec::new() };
     sources.add(&chart, chart.name(), values);
+
     let mut rendered = Rendered { crds: crd_files(&chart, chart.name()), ..Rendered::default() };
     let notes = format!("{}/templates/NOTES.txt", chart.name());
     for (path, output) in execute(sources.templates, &functions).map_err(template_error)? {
@@ -164,6 +168,7 @@ pub fn render(chart: &Chart, values: &Values, options: &Options<'_>) -> Result<R
             add_manifests(&mut rendered, &path, &output)?;
         }
     }
+
     manifests::sort(&mut rendered.manifests);
     manifests::sort(&mut rendered.hooks);
     Ok(rendered)
@@ -171,9 +176,11 @@ pub fn render(chart: &Chart, values: &Values, options: &Options<'_>) -> Result<R
 
 fn check_installable(chart: &Chart, options: &Options<'_>) -> Result<(), String> {
     check_release_name(options.name)?;
-    let (range, version) = (chart.field("kubeVersion"), &options.capabilities.kube_version);
+    let range = chart.field("kubeVersion");
+    let version = &options.capabilities.kube_version;
     let release = Version { prerelease: String::new(), ..Version::parse(version)? };
     chart.check_dependencies()?;
+
     if chart.field("type") == "library" {
         Err("library charts are not installable".into())
     } else if !range.is_empty() && release.satisfies(range) != Ok(true) {
@@ -202,23 +209,32 @@ struct Sources {
 impl Sources {
     /// Adds a chart, and returns the object that its templates see as `.`.
     fn add(&mut self, chart: &Chart, chart_path: &str, values: Dict) -> Dict {
-        let (scope, subcharts) = (Dict::default(), Dict::default());
+        let scope = Dict::default();
+        let subcharts = Dict::default();
         let files = chart.files.iter().map(|(path, text)| (path.clone(), text.clone().into()));
-        self.shared.iter().for_each(|(key, value)| scope.set(*key, value.clone()));
+        for (key, value) in &self.shared {
+            scope.set(*key, value.clone());
+        }
         scope.set("Chart", chart_object(&chart.metadata, !chart_path.contains('/')));
         scope.set("Files", Value::typed(FILES, Value::map(files)));
         scope.set("Values", values.clone());
         scope.set("Subcharts", subcharts.clone());
-        let full = |path: &str| Str::from(format!("{chart_path}/{path}"));
-        for sub in &chart.subcharts {
-            let Some(Value::Map(values)) = values.get(sub.name()) else { continue };
-            subcharts
-                .set(sub.name(), self.add(sub, &full(&format!("charts/{}", sub.name())), values));
+
+        for subchart in &chart.subcharts {
+            let name = subchart.name();
+            let Some(Value::Map(values)) = values.get(name) else { continue };
+            subcharts.set(name, self.add(subchart, &format!("{chart_path}/charts/{name}"), values));
         }
+
+        // A library chart only provides definitions.
         for (path, text) in chart.templates.iter() {
             if is_partial(path) || chart.field("type") != "library" {
-                let (path, text, scope) = (full(path), text.clone(), scope.clone());
-                self.templates.push(Source { path, text, chart_path: chart_path.into(), scope });
+                self.templates.push(Source {
+                    path: format!("{chart_path}/{path}").into(),
+                    text: text.clone(),
+                    chart_path: chart_path.into(),
+                    scope: scope.clone(),
+                });
             }
         }
         scope
@@ -231,38 +247,45 @@ fn is_partial(path: &str) -> bool {
 
 /// Builds `.Chart`, whose fields have the names of Helm's Go struct.
 fn chart_object(metadata: &Json, is_root: bool) -> Dict {
-    fn record(object: &Json, strings: &str, lists: &str) -> Dict {
-        let key = |field: &str| match field {
-            "APIVersion" => "apiVersion".into(),
-            "ImportValues" => "import-values".into(),
-            "URL" => "url".into(),
-            _ => field[..1].to_lowercase() + &field[1..],
-        };
-        let record = Dict::default();
-        strings.split(' ').for_each(|field| record.set(field, text(object, &key(field))));
-        for field in lists.split_terminator(' ') {
-            record.set(field, Value::list(items(object, &key(field))));
-        }
-        record
-    }
     let strings =
         "APIVersion AppVersion Condition Description Home Icon KubeVersion Name Tags Type Version";
     let chart = record(metadata, strings, "Keywords Sources");
+
+    let maintainer = |object| record(object, "Email Name URL", "");
+    chart.set("Maintainers", Value::list(items(metadata, "maintainers").iter().map(maintainer)));
+
     let dependency = |object| {
         let record = record(object, "Alias Condition Name Repository Version", "ImportValues Tags");
         record.set("Enabled", true);
         record
     };
-    let maintainers = items(metadata, "maintainers").iter();
-    chart.set(
-        "Maintainers",
-        Value::list(maintainers.map(|maintainer| record(maintainer, "Email Name URL", ""))),
-    );
     chart.set("Dependencies", Value::list(items(metadata, "dependencies").iter().map(dependency)));
+
     chart.set("Annotations", metadata.get("annotations").unwrap_or(&Json::object()));
     chart.set("Deprecated", metadata.get("deprecated") == Some(&Json::Bool(true)));
     chart.set("IsRoot", is_root);
     chart
+}
+
+/// Copies the string and list fields with these Go names, separated by spaces, from `Chart.yaml`.
+fn record(object: &Json, strings: &str, lists: &str) -> Dict {
+    let record = Dict::default();
+    for field in strings.split(' ') {
+        record.set(field, text(object, &yaml_key(field)));
+    }
+    for field in lists.split_terminator(' ') {
+        record.set(field, Value::list(items(object, &yaml_key(field))));
+    }
+    record
+}
+
+fn yaml_key(go_field: &str) -> String {
+    match go_field {
+        "APIVersion" => "apiVersion".into(),
+        "ImportValues" => "import-values".into(),
+        "URL" => "url".into(),
+        _ => go_field[..1].to_lowercase() + &go_field[1..],
+    }
 }
 
 /// Runs the templates, and returns their output sorted by path.
@@ -273,27 +296,28 @@ fn execute(
     // Subcharts come first, so that a parent's definitions replace theirs.
     let depth = |source: &Source| source.path.matches('/').count();
     base::sort::by(&mut sources, |a, b| (depth(b), &b.path).cmp(&(depth(a), &a.path)));
+
     let mut templates = Templates::default();
     for source in &sources {
-        templates.parse(&source.path, &source.text, &|name| functions.has(name)).map_err(
-            |error| gotemplate::Error {
-                message: format!("parse error: {}", error.message),
-                ..error
-            },
-        )?;
+        let parsed = templates.parse(&source.path, &source.text, &|name| functions.has(name));
+        parsed.map_err(|error| gotemplate::Error {
+            message: format!("parse error: {}", error.message),
+            ..error
+        })?;
     }
+
     let mut executor = Executor::new(templates, functions).missing_key_zero();
     let mut outputs = base::BTreeMap::new();
     for Source { path, chart_path, scope, .. } in sources {
-        if !is_partial(&path) {
-            let base_path = format!("{chart_path}/templates").into();
-            scope.set(
-                "Template",
-                Value::map([("Name", path.clone().into()), ("BasePath", base_path)]),
-            );
-            let output = executor.render(&path, &scope.into())?;
-            outputs.insert(path, output.replace("<no value>", ""));
+        if is_partial(&path) {
+            continue;
         }
+
+        let base_path = format!("{chart_path}/templates").into();
+        let template = Value::map([("Name", path.clone().into()), ("BasePath", base_path)]);
+        scope.set("Template", template);
+        let output = executor.render(&path, &scope.into())?;
+        outputs.insert(path, output.replace("<no value>", ""));
     }
     Ok(outputs)
 }
@@ -314,18 +338,19 @@ fn template_error(error: gotemplate::Error) -> Error {
 }
 
 fn add_manifests(rendered: &mut Rendered, path: &Str, output: &str) -> Result<(), Error> {
-    let invalid = |why: String| Error {
-        message: format!("YAML parse error on {path}: {why}"),
+    let invalid = |cause: String| Error {
+        message: format!("YAML parse error on {path}: {cause}"),
         file: in_chart(path).into(),
         line: 0,
     };
-    for manifest in manifests::split(path, output).map_err(|why| invalid(why.to_string()))? {
+    for manifest in manifests::split(path, output).map_err(|cause| invalid(cause.to_string()))? {
         if !manifest.object.is_null() && !manifest.object.is_object() {
             return Err(invalid(format!(
                 "expected a map, but found {}",
                 manifest.object.type_name()
             )));
         }
+
         let events = manifest.hook_events();
         if events.is_empty() {
             rendered.manifests.push(manifest);

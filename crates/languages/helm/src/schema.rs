@@ -32,7 +32,7 @@ fn check_chart(chart: &Chart, values: &Json, report: &mut String) -> Result<(), 
     if let Some(text) = &chart.schema {
         let name = chart.name();
         let root = Json::parse(text.as_bytes())
-            .map_err(|why| format!("cannot load values.schema.json of {name}: {why}"))?;
+            .map_err(|error| format!("cannot load values.schema.json of {name}: {error}"))?;
         let mut validator = Validator { root: &root, problems: Vec::new(), depth: 0, steps: 0 };
         validator.check(&root, values, "");
         if validator.steps > STEPS_MAX {
@@ -42,8 +42,9 @@ fn check_chart(chart: &Chart, values: &Json, report: &mut String) -> Result<(), 
             *report += &format!("{name}:\n{}", validator.problems.concat());
         }
     }
-    chart.subcharts.iter().try_for_each(|sub| {
-        values.get(sub.name()).map_or(Ok(()), |values| check_chart(sub, values, report))
+
+    chart.subcharts.iter().try_for_each(|subchart| {
+        values.get(subchart.name()).map_or(Ok(()), |values| check_chart(subchart, values, report))
     })
 }
 
@@ -54,7 +55,7 @@ struct Validator<'a> {
     steps: usize,
 }
 
-impl Validator<'_> {
+impl<'a> Validator<'a> {
     fn report(&mut self, path: &str, problem: &str) {
         self.problems.push(format!("- at '{path}': {problem}\n"));
     }
@@ -73,11 +74,14 @@ impl Validator<'_> {
         if *schema == Json::Bool(false) {
             self.report(path, "false schema");
         }
+
         self.depth += 1;
         for (keyword, rule) in schema.fields() {
             let problem = assertion(keyword, rule, value)
                 .or_else(|| self.combination(schema, keyword, rule, value, path));
-            problem.iter().for_each(|problem| self.report(path, problem));
+            if let Some(problem) = problem {
+                self.report(path, &problem);
+            }
         }
         self.check_children(schema, value, path);
         self.depth -= 1;
@@ -103,21 +107,37 @@ impl Validator<'_> {
                 value.fields().iter().all(|(key, _)| self.passes(rule, &key.clone().into()))
             }
             _ => {
-                let applied = match keyword {
-                    "allOf" => rule.items(),
-                    "if" => std::slice::from_ref(schema.get(if self.passes(rule, value) {
-                        "then"
-                    } else {
-                        "else"
-                    })?),
-                    "$ref" => std::slice::from_ref(resolve(self.root, rule.as_str()?)?),
-                    _ => &[],
-                };
-                applied.iter().for_each(|schema| self.check(schema, value, path));
+                // These keywords report the problems that their schemas find, and none of their own.
+                for subschema in self.applied_schemas(schema, keyword, rule, value)? {
+                    self.check(subschema, value, path);
+                }
                 true
             }
         };
+
         (!is_valid).then(|| format!("'{keyword}' failed"))
+    }
+
+    /// Returns the schemas that `allOf`, `if` or `$ref` applies to a value.
+    fn applied_schemas<'s>(
+        &mut self,
+        schema: &'s Json,
+        keyword: &str,
+        rule: &'s Json,
+        value: &Json,
+    ) -> Option<&'s [Json]>
+    where
+        'a: 's,
+    {
+        match keyword {
+            "allOf" => Some(rule.items()),
+            "if" => {
+                let branch = if self.passes(rule, value) { "then" } else { "else" };
+                schema.get(branch).map(std::slice::from_ref)
+            }
+            "$ref" => resolve(self.root, rule.as_str()?).map(std::slice::from_ref),
+            _ => None,
+        }
     }
 
     fn check_children(&mut self, schema: &Json, value: &Json, path: &str) {
@@ -131,14 +151,18 @@ impl Validator<'_> {
                 Some(Json::Bool(false)) => unexpected.push(format!("'{key}'")),
                 other => rules.extend(other),
             }
-            rules.iter().for_each(|rule| self.check(rule, child, &format!("{path}/{key}")));
+            for rule in rules {
+                self.check(rule, child, &format!("{path}/{key}"));
+            }
         }
+
         if !unexpected.is_empty() {
             self.report(
                 path,
                 &format!("additional properties {} not allowed", unexpected.join(", ")),
             );
         }
+
         for (index, item) in value.items().iter().enumerate() {
             let positional =
                 ["prefixItems", "items"].iter().find_map(|key| items(schema, key).get(index));
@@ -166,37 +190,48 @@ fn shown(value: &Json) -> String {
 
 /// Applies a keyword that looks only at the value itself, and returns the problem.
 fn assertion(keyword: &str, rule: &Json, value: &Json) -> Option<String> {
-    let list = |values: &mut dyn Iterator<Item = &Json>| values.map(shown).collect::<Vec<_>>();
-    let is_same =
-        |other: &Json| other == value || other.as_f64().is_some_and(|n| Some(n) == value.as_f64());
+    // JSON Schema doesn't distinguish 1 from 1.0.
+    let is_same = |other: &Json| {
+        other == value || other.as_f64().is_some_and(|number| Some(number) == value.as_f64())
+    };
+
     match keyword {
-        "type" => {
-            let actual = if value.as_bool().is_some() { "boolean" } else { value.type_name() };
-            let wanted = rule.as_array().unwrap_or(std::slice::from_ref(rule));
-            let wanted: Vec<_> = wanted.iter().filter_map(Json::as_str).collect();
-            let fits =
-                wanted.contains(&actual) || wanted.contains(&"integer") && value.as_i64().is_some();
-            (!fits).then(|| format!("got {actual}, want {}", wanted.join(" or ")))
-        }
+        "type" => wrong_type(rule, value),
         "enum" if !rule.items().iter().any(is_same) => {
-            Some(format!("value must be one of {}", list(&mut rule.items().iter()).join(", ")))
+            let choices: Vec<String> = rule.items().iter().map(shown).collect();
+            Some(format!("value must be one of {}", choices.join(", ")))
         }
         "const" if !is_same(rule) => Some(format!("value must be {}", shown(rule))),
         "pattern" if !matches(rule.as_str()?, value.as_str()?) => {
             Some(format!("{} does not match pattern {}", shown(value), shown(rule)))
         }
-        "required" if value.is_object() => {
-            let is_missing = |key: &&Json| key.as_str().is_some_and(|key| value.get(key).is_none());
-            let missing = list(&mut rule.items().iter().filter(is_missing));
-            let noun = if missing.len() == 1 { "property" } else { "properties" };
-            missing.first().map(|_| format!("missing {noun} {}", missing.join(", ")))
-        }
+        "required" if value.is_object() => missing_properties(rule, value),
         "uniqueItems" if rule.as_bool()? => {
-            let all = value.items();
-            let later = (0..all.len()).find(|at| all[..*at].contains(&all[*at]))?;
-            Some(format!("the item at {later} is equal to an earlier one"))
+            let items = value.items();
+            let repeat = (0..items.len()).find(|index| items[..*index].contains(&items[*index]))?;
+            Some(format!("the item at {repeat} is equal to an earlier one"))
         }
         _ => bound(keyword, rule.as_f64()?, value),
+    }
+}
+
+fn wrong_type(rule: &Json, value: &Json) -> Option<String> {
+    let actual = if value.as_bool().is_some() { "boolean" } else { value.type_name() };
+    let allowed = rule.as_array().unwrap_or(std::slice::from_ref(rule));
+    let allowed: Vec<_> = allowed.iter().filter_map(Json::as_str).collect();
+
+    let is_valid =
+        allowed.contains(&actual) || allowed.contains(&"integer") && value.as_i64().is_some();
+    (!is_valid).then(|| format!("got {actual}, want {}", allowed.join(" or ")))
+}
+
+fn missing_properties(rule: &Json, object: &Json) -> Option<String> {
+    let is_missing = |key: &&Json| key.as_str().is_some_and(|key| object.get(key).is_none());
+    let missing: Vec<String> = rule.items().iter().filter(is_missing).map(shown).collect();
+    match missing.as_slice() {
+        [] => None,
+        [key] => Some(format!("missing property {key}")),
+        keys => Some(format!("missing properties {}", keys.join(", "))),
     }
 }
 
@@ -210,6 +245,7 @@ fn bound(keyword: &str, limit: f64, value: &Json) -> Option<String> {
         }
         _ => return None,
     };
+
     let holds = match keyword {
         "exclusiveMinimum" => actual > limit,
         "exclusiveMaximum" => actual < limit,

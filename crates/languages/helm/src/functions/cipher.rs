@@ -15,10 +15,13 @@ const DERIVATIONS_MAX: u32 = 32;
 
 pub const FUNCTIONS: &[Entry] = &[
     ("encryptAES", 2, |a| {
-        let (aes, mut plain) = (Aes::new(&a.bytes(0)?), a.bytes(1)?);
+        let aes = Aes::new(&a.bytes(0)?);
+        let mut plain = a.bytes(1)?;
         if plain.is_empty() {
             return ok("");
         }
+
+        // PKCS #7 padding, then CBC mode with the initialization vector as the first block.
         let padding = BLOCK - plain.len() % BLOCK;
         plain.resize(plain.len() + padding, padding as u8);
         let mut out = a.random_bytes(BLOCK);
@@ -28,10 +31,13 @@ pub const FUNCTIONS: &[Entry] = &[
         ok(base64(&out))
     }),
     ("decryptAES", 2, |a| {
-        let (aes, data) = (Aes::new(&a.bytes(0)?), from_base64(a.text(1)?)?);
+        let aes = Aes::new(&a.bytes(0)?);
+        let data = from_base64(a.text(1)?)?;
+
         let pairs = data.windows(2 * BLOCK).step_by(BLOCK).map(|pair| pair.split_at(BLOCK));
         let plain: Vec<u8> =
             pairs.flat_map(|(previous, block)| xor(&aes.decrypt(block), previous)).collect();
+
         let length =
             plain.len().checked_sub(plain.last().map_or(0, |padding| usize::from(*padding)));
         ok(base::bytes::text(&plain[..length.ok_or("wrong password")?]))
@@ -71,13 +77,19 @@ struct Aes {
 impl Aes {
     /// As in Sprig, the key is the password, cut or padded with zeros.
     fn new(password: &[u8]) -> Aes {
-        let (mut sbox, mut inverse_sbox) = ([0x63; 256], [0; 256]);
-        let (mut power, mut inverse) = (1u8, 1u8);
+        // The powers of 3 are all the field's elements but 0, and 0xf6 is the inverse of 3.
+        let mut sbox = [0x63; 256];
+        let mut inverse_sbox = [0; 256];
+        let mut power = 1u8;
+        let mut inverse = 1u8;
         for _ in 0..255 {
             let byte = (0..5).fold(0x63, |sum, turn| sum ^ inverse.rotate_left(turn));
-            (sbox[usize::from(power)], inverse_sbox[usize::from(byte)]) = (byte, power);
-            (power, inverse) = (multiply(power, 3), multiply(inverse, 0xf6));
+            sbox[usize::from(power)] = byte;
+            inverse_sbox[usize::from(byte)] = power;
+            power = multiply(power, 3);
+            inverse = multiply(inverse, 0xf6);
         }
+
         let mut keys = password.to_vec();
         keys.resize(32, 0);
         for at in (32..(ROUNDS + 1) * BLOCK).step_by(4) {
@@ -130,7 +142,9 @@ fn stretch(password: &[u8], salt: &[u8], blocks: u32) -> Vec<u8> {
 fn block_mix(input: &[u32; 256]) -> [u32; 256] {
     const COLUMNS: [[usize; 4]; 4] = [[0, 4, 8, 12], [5, 9, 13, 1], [10, 14, 2, 6], [15, 3, 7, 11]];
     const ROWS: [[usize; 4]; 4] = [[0, 1, 2, 3], [5, 6, 7, 4], [10, 11, 8, 9], [15, 12, 13, 14]];
-    let (mut out, mut state) = ([0; 256], std::array::from_fn::<u32, 16, _>(|at| input[240 + at]));
+    let mut out = [0; 256];
+    let mut state: [u32; 16] = std::array::from_fn(|at| input[240 + at]);
+
     for (index, block) in input.chunks(16).enumerate() {
         let start: [u32; 16] = std::array::from_fn(|at| state[at] ^ block[at]);
         let mut x = start;
@@ -152,12 +166,13 @@ fn scrypt(password: &[u8], salt: &[u8]) -> Vec<u8> {
     let mut mixed = Vec::new();
     for lane in stretch(password, salt, 64).chunks(1024) {
         let word = |at: usize| u32::from_le_bytes(std::array::from_fn(|k| lane[at * 4 + k]));
-        let (mut x, mut table): ([u32; 256], _) =
-            (std::array::from_fn(word), Vec::with_capacity(N));
+        let mut x: [u32; 256] = std::array::from_fn(word);
+        let mut table = Vec::with_capacity(N);
         for _ in 0..N {
             table.push(x);
             x = block_mix(&x);
         }
+
         for _ in 0..N {
             let other = &table[x[240] as usize % N];
             x = block_mix(&std::array::from_fn(|at| x[at] ^ other[at]));
@@ -168,8 +183,32 @@ fn scrypt(password: &[u8], salt: &[u8]) -> Vec<u8> {
 }
 
 /// The Master Password algorithm. Takes a counter, a type, a password, a user and a site.
-fn derive_password(a: &Args<'_>) -> Outcome {
-    let templates = match a.text(1)? {
+fn derive_password(args: &Args<'_>) -> Outcome {
+    let password_type = args.text(1)?;
+    let Some(templates) = password_templates(password_type) else {
+        return ok(format!("cannot find password template {password_type}"));
+    };
+    spend(&args.host.derivations)?;
+
+    let key = scrypt(&args.bytes(2)?, &scoped(&args.bytes(3)?));
+    let mut message = scoped(&args.bytes(4)?);
+    message.extend((args.int(0)? as u32).to_be_bytes());
+    let seed = hmac(&key, &message);
+
+    // The seed's first byte picks the template, and each further byte picks a character.
+    let template = templates.split(' ').cycle().nth(usize::from(seed[0])).unwrap_or_default();
+    let characters = template.chars().zip(&seed[1..]).map(|(class, byte)| character(class, *byte));
+    ok(characters.collect::<String>())
+}
+
+/// Prefixes a user or site name with the algorithm's scope and the name's length.
+fn scoped(name: &[u8]) -> Vec<u8> {
+    [&b"com.lyndir.masterpassword"[..], &(name.len() as u32).to_be_bytes(), name].concat()
+}
+
+/// Returns the templates of a password type, separated by spaces. Each letter is a character class.
+fn password_templates(password_type: &str) -> Option<&'static str> {
+    Some(match password_type {
         "maximum" => "anoxxxxxxxxxxxxxxxxx axxxxxxxxxxxxxxxxxno",
         "long" => {
             "CvcvnoCvcvCvcv CvcvCvcvnoCvcv CvcvCvcvCvcvno CvccnoCvcvCvcv CvccCvcvnoCvcv \
@@ -182,28 +221,21 @@ fn derive_password(a: &Args<'_>) -> Outcome {
         "short" => "Cvcn",
         "basic" => "aaanaaan aannaaan aaannaaa",
         "pin" => "nnnn",
-        other => return ok(format!("cannot find password template {other}")),
+        _ => return None,
+    })
+}
+
+fn character(class: char, byte: u8) -> char {
+    let choices = match class {
+        'C' => "BCDFGHJKLMNPQRSTVWXYZ",
+        'v' => "aeiou",
+        'c' => "bcdfghjklmnpqrstvwxyz",
+        'a' => "AEIOUaeiouBCDFGHJKLMNPQRSTVWXYZbcdfghjklmnpqrstvwxyz",
+        'n' => "0123456789",
+        'o' => "@&%?,=[]_:-+*$#!'^~;()/.",
+        _ => "AEIOUaeiouBCDFGHJKLMNPQRSTVWXYZbcdfghjklmnpqrstvwxyz0123456789!@#$%^&*()",
     };
-    spend(&a.host.derivations)?;
-    let scoped = |name: Vec<u8>| {
-        [&b"com.lyndir.masterpassword"[..], &(name.len() as u32).to_be_bytes(), &name].concat()
-    };
-    let key = scrypt(&a.bytes(2)?, &scoped(a.bytes(3)?));
-    let seed = hmac(&key, &[&scoped(a.bytes(4)?)[..], &(a.int(0)? as u32).to_be_bytes()].concat());
-    let template = templates.split(' ').cycle().nth(usize::from(seed[0])).unwrap_or_default();
-    let character = |(class, byte): (char, &u8)| {
-        let choices = match class {
-            'C' => "BCDFGHJKLMNPQRSTVWXYZ",
-            'v' => "aeiou",
-            'c' => "bcdfghjklmnpqrstvwxyz",
-            'a' => "AEIOUaeiouBCDFGHJKLMNPQRSTVWXYZbcdfghjklmnpqrstvwxyz",
-            'n' => "0123456789",
-            'o' => "@&%?,=[]_:-+*$#!'^~;()/.",
-            _ => "AEIOUaeiouBCDFGHJKLMNPQRSTVWXYZbcdfghjklmnpqrstvwxyz0123456789!@#$%^&*()",
-        };
-        char::from(choices.as_bytes()[usize::from(*byte) % choices.len()])
-    };
-    ok(template.chars().zip(&seed[1..]).map(character).collect::<String>())
+    char::from(choices.as_bytes()[usize::from(byte) % choices.len()])
 }
 
 fn spend(derivations: &Cell<u32>) -> Result<(), String> {

@@ -51,22 +51,22 @@ pub const FUNCTIONS: &[Entry] = &[
 
 /// Calls a method of `time.Time`.
 pub fn method(receiver: &Value, a: &Args<'_>) -> Result<Option<Value>, String> {
-    let at = seconds(a, receiver);
+    let timestamp = seconds(a, receiver);
     Ok(Some(match a.name {
-        "Unix" => at.into(),
-        "UnixMilli" => (at * 1000).into(),
-        "UnixNano" => at.wrapping_mul(1_000_000_000).into(),
+        "Unix" => timestamp.into(),
+        "UnixMilli" => (timestamp * 1000).into(),
+        "UnixNano" => timestamp.wrapping_mul(1_000_000_000).into(),
         "UTC" | "Local" => receiver.clone(),
-        "Format" => format(a.text(0)?, at).into(),
-        "Year" => i64::from(civil(at).year).into(),
-        "Month" => format("January", at).into(),
-        "Weekday" => format("Monday", at).into(),
-        "Day" => i64::from(civil(at).day).into(),
-        "Hour" => i64::from(civil(at).hour).into(),
-        "Minute" => i64::from(civil(at).minute).into(),
-        "Second" => i64::from(civil(at).second).into(),
-        "Before" => (at < seconds(a, a.value(0)?)).into(),
-        "After" => (at > seconds(a, a.value(0)?)).into(),
+        "Format" => format(a.text(0)?, timestamp).into(),
+        "Year" => i64::from(civil(timestamp).year).into(),
+        "Month" => format("January", timestamp).into(),
+        "Weekday" => format("Monday", timestamp).into(),
+        "Day" => i64::from(civil(timestamp).day).into(),
+        "Hour" => i64::from(civil(timestamp).hour).into(),
+        "Minute" => i64::from(civil(timestamp).minute).into(),
+        "Second" => i64::from(civil(timestamp).second).into(),
+        "Before" => (timestamp < seconds(a, a.value(0)?)).into(),
+        "After" => (timestamp > seconds(a, a.value(0)?)).into(),
         _ => return Ok(None),
     }))
 }
@@ -81,12 +81,12 @@ fn civil(seconds: i64) -> Civil {
 
 /// Reads a time or a Unix timestamp. As in Sprig, anything else means now.
 fn seconds(a: &Args<'_>, value: &Value) -> i64 {
-    let read = match value {
+    let seconds = match value {
         Value::Int(seconds) => Some(*seconds).filter(|seconds| SECONDS.contains(seconds)),
         Value::Typed(TIME, text) => parse(PRINTED, &text.to_string()),
         _ => None,
     };
-    read.unwrap_or(a.host.options.now.unix_seconds())
+    seconds.unwrap_or(a.host.options.now.unix_seconds())
 }
 
 fn age(a: &Args<'_>, value: &Value) -> i64 {
@@ -117,71 +117,109 @@ fn elements(mut layout: &str) -> impl Iterator<Item = &str> {
 }
 
 fn format(layout: &str, seconds: i64) -> String {
-    let at = civil(seconds);
+    let time = civil(seconds);
+    elements(layout).map(|element| format_element(element, &time)).collect()
+}
+
+fn format_element(element: &str, time: &Civil) -> String {
     let name =
         |names: &'static str, index: u32| names.split(' ').nth(index as usize).unwrap_or("???");
-    let (month, weekday) = (name(MONTHS, at.month - 1), name(WEEKDAYS, at.weekday()));
-    let piece = |element: &str| {
-        let number = match element {
-            "2006" => at.year as u32,
-            "06" => at.year as u32 % 100,
-            "01" | "1" => at.month,
-            "02" | "2" => at.day,
-            "15" => at.hour,
-            "03" | "3" => (at.hour + 11) % 12 + 1,
-            "04" | "4" => at.minute,
-            "05" | "5" => at.second,
-            "_2" => return format!("{:2}", at.day),
-            "January" => return month.into(),
-            "Jan" => return month[..3].into(),
-            "Monday" => return weekday.into(),
-            "Mon" => return weekday[..3].into(),
-            "MST" => return "UTC".into(),
-            "Z07:00" | "Z0700" => return "Z".into(),
-            "PM" if at.hour < 12 => return "AM".into(),
-            "pm" if at.hour < 12 => return "am".into(),
-            _ if element.starts_with(".9") => return String::new(),
-            _ => return element.replace("-07", "+00"),
-        };
-        format!("{number:0width$}", width = element.len())
+    let month = || name(MONTHS, time.month - 1);
+    let weekday = || name(WEEKDAYS, time.weekday());
+
+    let number = match element {
+        "2006" => time.year as u32,
+        "06" => time.year as u32 % 100,
+        "01" | "1" => time.month,
+        "02" | "2" => time.day,
+        "15" => time.hour,
+        "03" | "3" => (time.hour + 11) % 12 + 1,
+        "04" | "4" => time.minute,
+        "05" | "5" => time.second,
+        "_2" => return format!("{:2}", time.day),
+        "January" => return month().into(),
+        "Jan" => return month()[..3].into(),
+        "Monday" => return weekday().into(),
+        "Mon" => return weekday()[..3].into(),
+        "MST" => return "UTC".into(),
+        "Z07:00" | "Z0700" => return "Z".into(),
+        "PM" if time.hour < 12 => return "AM".into(),
+        "pm" if time.hour < 12 => return "am".into(),
+        _ if element.starts_with(".9") => return String::new(),
+        _ => return element.replace("-07", "+00"),
     };
-    elements(layout).map(piece).collect()
+    format!("{number:0width$}", width = element.len())
 }
 
 /// Parses a time in a Go layout, and returns the seconds since 1970.
 fn parse(layout: &str, mut text: &str) -> Option<i64> {
-    let (mut parts, mut zone) = ([0, 1, 1, 0, 0, 0], String::from("Z"));
+    let mut parsed =
+        ParsedTime { year: 0, month: 1, day: 1, hour: 0, minute: 0, second: 0, zone: "Z".into() };
     for element in elements(layout) {
-        let run = |is_part: fn(&u8) -> bool| text.bytes().take_while(is_part).count();
-        let numeric = ["2006 06", "01 1", "02 2 _2", "15 03 3", "04 4", "05 5"];
-        let length = match numeric.iter().position(|names| names.split(' ').any(|n| n == element)) {
-            Some(part) => {
-                let length = run(u8::is_ascii_digit).min(element.len().max(2));
-                parts[part] =
-                    text[..length].parse::<usize>().ok()? + if element == "06" { 2000 } else { 0 };
-                length
-            }
-            None if element.starts_with("Jan") => {
-                parts[1] = 1 + MONTHS.split(' ').position(|month| text.starts_with(&month[..3]))?;
-                run(u8::is_ascii_alphabetic)
-            }
-            None if element.contains("07") => {
-                let length = run(|byte| b"Z+-:0123456789".contains(byte));
-                zone = text[..length].into();
-                if length == 5 {
-                    zone.insert(3, ':');
-                }
-                length
-            }
-            None if element.len() > 1 && element.is_ascii() => {
-                parts[3] += if text.starts_with(['P', 'p']) && parts[3] < 12 { 12 } else { 0 };
-                run(|byte| byte.is_ascii_alphanumeric() && *byte != b'Z' || *byte == b'.')
-            }
-            None => text.starts_with(element).then_some(element.len())?,
-        };
+        let length = parsed.read(element, text)?;
         text = &text[length..];
     }
-    let [year, month, day, hour, minute, second] = parts;
-    let standard = format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}{zone}");
-    Time::parse(&standard).ok().filter(|_| text.is_empty()).map(Time::unix_seconds)
+    if !text.is_empty() {
+        return None;
+    }
+
+    let ParsedTime { year, month, day, hour, minute, second, zone } = parsed;
+    let rfc3339 = format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}{zone}");
+    Time::parse(&rfc3339).ok().map(Time::unix_seconds)
+}
+
+/// The fields of a time, before their ranges are checked.
+struct ParsedTime {
+    year: usize,
+    month: usize,
+    day: usize,
+    hour: usize,
+    minute: usize,
+    second: usize,
+    /// `Z` or an offset such as `+01:00`.
+    zone: String,
+}
+
+impl ParsedTime {
+    /// Reads one element of a layout from the start of `text`, and returns its length in bytes.
+    fn read(&mut self, element: &str, text: &str) -> Option<usize> {
+        let span = |is_part: fn(&u8) -> bool| text.bytes().take_while(is_part).count();
+
+        if let Some(field) = self.numeric_field(element) {
+            let length = span(u8::is_ascii_digit).min(element.len().max(2));
+            let century = if element == "06" { 2000 } else { 0 };
+            *field = century + text[..length].parse::<usize>().ok()?;
+            Some(length)
+        } else if element.starts_with("Jan") {
+            self.month = 1 + MONTHS.split(' ').position(|month| text.starts_with(&month[..3]))?;
+            Some(span(u8::is_ascii_alphabetic))
+        } else if element.contains("07") {
+            let length = span(|byte| b"Z+-:0123456789".contains(byte));
+            self.zone = text[..length].into();
+            if length == "+0100".len() {
+                self.zone.insert(3, ':');
+            }
+            Some(length)
+        } else if element.len() > 1 && element.is_ascii() {
+            // Of weekdays, zone names, fractions and AM or PM, only the last changes the time.
+            if text.starts_with(['P', 'p']) && self.hour < 12 {
+                self.hour += 12;
+            }
+            Some(span(|byte| byte.is_ascii_alphanumeric() && *byte != b'Z' || *byte == b'.'))
+        } else {
+            text.starts_with(element).then_some(element.len())
+        }
+    }
+
+    fn numeric_field(&mut self, element: &str) -> Option<&mut usize> {
+        Some(match element {
+            "2006" | "06" => &mut self.year,
+            "01" | "1" => &mut self.month,
+            "02" | "2" | "_2" => &mut self.day,
+            "15" | "03" | "3" => &mut self.hour,
+            "04" | "4" => &mut self.minute,
+            "05" | "5" => &mut self.second,
+            _ => return None,
+        })
+    }
 }
