@@ -93,6 +93,7 @@ impl IngressController {
             Some(domain) => certificate::wildcard(domain, Instant::START),
             None => certificate::fake(Instant::START),
         };
+
         IngressController {
             config,
             classes: BTreeMap::new(),
@@ -138,7 +139,7 @@ impl IngressController {
     /// Switches to another configuration, which takes effect with the next input.
     pub fn reconfigure(&mut self, now: Instant, config: Config) {
         self.config = config;
-        self.all_unsure(Trigger::Timer);
+        self.invalidate_ingresses(Trigger::Timer);
         self.gateways.references_changed(Trigger::Timer);
 
         for ingress in self.ingresses.values().cloned().collect::<Vec<_>>() {
@@ -214,6 +215,7 @@ impl IngressController {
                 return respond(rejection);
             }
         }
+
         let backend = self.backend_for(&route, request);
         let mut next = request.clone();
         next.path = rewrite::apply(&route, &request.path);
@@ -228,8 +230,8 @@ impl IngressController {
     fn note_rule(&mut self, kind: &'static str, object: &Key, host: &str, path: &str) {
         if let Some(routing) = &mut self.routing {
             let Key { namespace, name } = object.clone();
-            let (host, path) = (host.into(), path.into());
-            routing.rule = Some(MatchedRule { kind, namespace, name, host, path });
+            routing.rule =
+                Some(MatchedRule { kind, namespace, name, host: host.into(), path: path.into() });
         }
     }
 
@@ -246,7 +248,7 @@ impl IngressController {
             },
             has_service: service.is_some(),
             has_port: has_endpoint
-                || service.is_some_and(|it| backend.port.find(&it.spec).is_some()),
+                || service.is_some_and(|service| backend.port.find(&service.spec).is_some()),
             has_endpoint,
         });
     }
@@ -301,41 +303,52 @@ impl IngressController {
         if change == Change::Bookmark {
             return;
         }
-        let gone = change == Change::Deleted;
-        let (key, trigger) = (Key::of(object.meta()), Trigger::Revision(revision));
+
+        let is_deleted = change == Change::Deleted;
+        let key = Key::of(object.meta());
+        let trigger = Trigger::Revision(revision);
         match watch {
-            CLASSES => {
-                self.classes.remove(&key.name);
-                if let Some(class) = object.arc::<IngressClass>().filter(|_| !gone) {
-                    self.classes.insert(key.name, class);
-                }
-                self.all_unsure(trigger);
+            CLASSES => self.apply_class(key.name, object.arc().filter(|_| !is_deleted), trigger),
+            INGRESSES => {
+                self.apply_ingress(now, key, object.arc().filter(|_| !is_deleted), trigger)
             }
-            INGRESSES => self.apply_ingress(now, key, object.arc().filter(|_| !gone), trigger),
-            SERVICES => {
-                if self.config.publish == Publish::Service(key.clone()) {
-                    self.all_unsure(trigger);
-                }
-                self.services.remove(&key);
-                if let Some(service) = object.arc::<Service>().filter(|_| !gone) {
-                    self.services.insert(key, service);
-                }
-                self.gateways.references_changed(trigger);
-            }
+            SERVICES => self.apply_service(key, object.arc().filter(|_| !is_deleted), trigger),
             SLICES => {
                 if let Some(slice) = object.arc::<EndpointSlice>() {
-                    self.slice_changed(now, slice, gone);
+                    self.slice_changed(now, slice, is_deleted);
                 }
             }
-            SECRETS => self.apply_secret(now, key, object.arc().filter(|_| !gone), trigger),
+            SECRETS => self.apply_secret(now, key, object.arc().filter(|_| !is_deleted), trigger),
             NAMESPACES => {
-                let labels = (!gone).then(|| object.meta().labels.clone());
+                let labels = (!is_deleted).then(|| object.meta().labels.clone());
                 self.gateways.namespace_changed(key.name, labels, trigger);
             }
-            _ => self
-                .gateways
-                .apply(watch - BUILTIN_WATCHES, WatchEvent { change, object, revision }),
+            _ => {
+                let event = WatchEvent { change, object, revision };
+                self.gateways.apply(watch - BUILTIN_WATCHES, event);
+            }
         }
+    }
+
+    fn apply_class(&mut self, name: Str, class: Option<Arc<IngressClass>>, trigger: Trigger) {
+        self.classes.remove(&name);
+        if let Some(class) = class {
+            self.classes.insert(name, class);
+        }
+        self.invalidate_ingresses(trigger);
+    }
+
+    fn apply_service(&mut self, key: Key, service: Option<Arc<Service>>, trigger: Trigger) {
+        // Every Ingress reports the addresses of the controller's own Service.
+        if self.config.publish == Publish::Service(key.clone()) {
+            self.invalidate_ingresses(trigger);
+        }
+
+        self.services.remove(&key);
+        if let Some(service) = service {
+            self.services.insert(key, service);
+        }
+        self.gateways.references_changed(trigger);
     }
 
     fn apply_ingress(
@@ -348,6 +361,7 @@ impl IngressController {
         let old = self.ingresses.remove(&key);
         self.stale = true;
         let Some(ingress) = ingress else { return };
+
         let changed = old.is_none_or(|old| {
             old.spec != ingress.spec || old.metadata.annotations != ingress.metadata.annotations
         });
@@ -360,6 +374,7 @@ impl IngressController {
             };
             self.recorder.record(now, &note, trigger);
         }
+
         self.report_assumptions(now, &ingress, trigger);
         self.status_dirty.insert(key.clone(), trigger);
         self.ingresses.insert(key, ingress);
@@ -379,12 +394,13 @@ impl IngressController {
             self.certificates.insert(key.clone(), Arc::new(certificate));
         }
         self.secrets.insert(key.clone(), secret);
-        let uses_it = |ingress: &&Arc<Ingress>| {
+
+        let uses_secret = |ingress: &&Arc<Ingress>| {
             ingress.metadata.namespace == key.namespace
                 && BasicAuth::new(Annotations(&ingress.metadata))
                     .is_some_and(|auth| auth.secret.as_ref() == Some(&key))
         };
-        for ingress in self.ingresses.values().filter(uses_it).cloned().collect::<Vec<_>>() {
+        for ingress in self.ingresses.values().filter(uses_secret).cloned().collect::<Vec<_>>() {
             self.report_assumptions(now, &ingress, trigger);
         }
     }
@@ -394,6 +410,7 @@ impl IngressController {
         if !self.is_ours(ingress) {
             return;
         }
+
         let annotations = Annotations(&ingress.metadata);
         let has_cache = cache::validity(annotations).is_some();
         let mut ignored = annotations.ignored();
@@ -410,6 +427,7 @@ impl IngressController {
                  weren't set, so test it on a real cluster."
             )
         });
+
         let auth = BasicAuth::new(annotations).and_then(|auth| {
             auth.assumption(self.secrets.get(auth.secret.as_ref()?)?).map(str::to_owned)
         });
@@ -418,7 +436,8 @@ impl IngressController {
         }
     }
 
-    fn all_unsure(&mut self, trigger: Trigger) {
+    /// Marks the routing table and the status of every Ingress as out of date.
+    fn invalidate_ingresses(&mut self, trigger: Trigger) {
         self.stale = true;
         let keys = self.ingresses.keys().cloned();
         self.status_dirty.extend(keys.map(|key| (key, trigger)));
@@ -434,6 +453,7 @@ impl IngressController {
             NAMESPACES => self.gateways.namespaces.clear(),
             _ => self.gateways.clear(watch - BUILTIN_WATCHES),
         }
+
         self.stale = true;
         for object in objects {
             self.apply(now, watch, WatchEvent { change: Change::Added, object, revision });
@@ -453,36 +473,11 @@ impl IngressController {
 
     /// The addresses at which the controller is reached.
     pub fn published(&self) -> Vec<IngressLoadBalancerIngress> {
-        let at = |ip: &Str| IngressLoadBalancerIngress { ip: ip.clone(), ..Default::default() };
-        let key = match &self.config.publish {
-            Publish::Service(key) => key,
-            Publish::Addresses(addresses) => {
-                let entry = |name: &Str| match name.parse::<IpAddr>() {
-                    Ok(_) => at(name),
-                    Err(_) => {
-                        IngressLoadBalancerIngress { hostname: name.clone(), ..Default::default() }
-                    }
-                };
-                return addresses.iter().map(entry).collect();
+        match &self.config.publish {
+            Publish::Service(key) => {
+                self.services.get(key).map(|service| service_addresses(service)).unwrap_or_default()
             }
-        };
-        let Some(service) = self.services.get(key) else { return Vec::new() };
-        let spec = &*service.spec;
-        match spec.type_.as_str() {
-            "LoadBalancer" => {
-                let balancers = service.status.load_balancer.ingress.iter();
-                let balancers = balancers.map(|i| IngressLoadBalancerIngress {
-                    hostname: i.hostname.clone(),
-                    ip: i.ip.clone(),
-                    ..Default::default()
-                });
-                balancers.chain(spec.external_ips.iter().map(at)).collect()
-            }
-            "NodePort" if !spec.external_ips.is_empty() => {
-                spec.external_ips.iter().map(at).collect()
-            }
-            "ClusterIP" | "NodePort" => vec![at(&spec.cluster_ip)],
-            _ => Vec::new(),
+            Publish::Addresses(addresses) => addresses.iter().map(ip_or_hostname).collect(),
         }
     }
 
@@ -491,6 +486,7 @@ impl IngressController {
         if self.status_dirty.is_empty() || self.retry_at.is_some() {
             return;
         }
+
         let wanted: Vec<_> = self.published();
         for (key, trigger) in std::mem::take(&mut self.status_dirty) {
             let Some(ingress) = self.ingresses.get(&key) else { continue };
@@ -498,15 +494,16 @@ impl IngressController {
             if is_equal || !self.is_ours(ingress) {
                 continue;
             }
-            if self.in_flight.values().any(|busy| *busy == key) {
+            if self.in_flight.values().any(|pending| *pending == key) {
                 self.status_dirty.insert(key, trigger);
                 continue;
             }
-            let mut new = Ingress::clone(ingress);
-            let status = Arc::make_mut(&mut new.status);
+
+            let mut updated = Ingress::clone(ingress);
+            let status = Arc::make_mut(&mut updated.status);
             status.load_balancer.ingress = wanted.iter().cloned().collect();
             let cause = Cause { actor: lit!("nginx-ingress-controller"), trigger };
-            let request = Request::update_status(Object::new(new));
+            let request = Request::update_status(Object::new(updated));
             self.sent += 1;
             self.in_flight.insert(self.sent, key);
             out.send(self.sent, request.by("nginx-ingress-controller", cause));
@@ -521,11 +518,43 @@ impl IngressController {
             self.recorder.answered(id & !EVENT_BIT, reply);
             return;
         }
+
         let Some(key) = self.in_flight.remove(&id) else { return };
         if reply.is_err() {
             self.status_dirty.insert(key, Trigger::Timer);
             self.retry_at = Some(now + RETRY_AFTER);
         }
+    }
+}
+
+/// Returns the addresses at which a Service is reached.
+fn service_addresses(service: &Service) -> Vec<IngressLoadBalancerIngress> {
+    let spec = &*service.spec;
+    let external_ips = spec.external_ips.iter().map(ip_address);
+
+    match spec.type_.as_str() {
+        "LoadBalancer" => {
+            let balancers = service.status.load_balancer.ingress.iter();
+            let balancers = balancers.map(|balancer| IngressLoadBalancerIngress {
+                hostname: balancer.hostname.clone(),
+                ..ip_address(&balancer.ip)
+            });
+            balancers.chain(external_ips).collect()
+        }
+        "NodePort" if !spec.external_ips.is_empty() => external_ips.collect(),
+        "ClusterIP" | "NodePort" => vec![ip_address(&spec.cluster_ip)],
+        _ => Vec::new(),
+    }
+}
+
+fn ip_address(ip: &Str) -> IngressLoadBalancerIngress {
+    IngressLoadBalancerIngress { ip: ip.clone(), ..Default::default() }
+}
+
+fn ip_or_hostname(address: &Str) -> IngressLoadBalancerIngress {
+    match address.parse::<IpAddr>() {
+        Ok(_) => ip_address(address),
+        Err(_) => IngressLoadBalancerIngress { hostname: address.clone(), ..Default::default() },
     }
 }
 
@@ -597,9 +626,11 @@ impl Component for IngressController {
             Input::Wake => self.retry_at = self.retry_at.filter(|at| *at > now),
             Input::Called(..) | Input::Cloud(..) => {}
         }
+
         if self.sync_at.is_some_and(|at| at <= now) {
             self.sync_endpoints();
         }
+
         self.refresh();
         self.refresh_gateways();
         self.write_status(out);

@@ -40,32 +40,33 @@ pub fn parse(rest: &str) -> Name<'_> {
     if rest.is_empty() {
         return Name::Apex;
     }
+
     let labels: Vec<&str> = rest.split('.').collect();
     let (branch, labels) = labels.split_last().expect("a text has at least one part");
-    let service = match *branch {
+    let is_service = match *branch {
         "svc" => true,
         "pod" => false,
         _ => return Name::Nothing,
     };
-    let bare = |label: &'_ str| label.strip_prefix('_').map(str::len);
-    match (labels, service) {
-        ([], _) => Name::Branch,
-        ([namespace], _) => Name::Namespace(namespace),
-        ([address, namespace], false) => Name::Pod { address, namespace },
-        ([service, namespace], true) => {
+
+    match *labels {
+        [] => Name::Branch,
+        [namespace] => Name::Namespace(namespace),
+        [address, namespace] if !is_service => Name::Pod { address, namespace },
+        _ if !is_service => Name::Nothing,
+        [service, namespace] => {
             Name::Service { port: "", protocol: "", endpoint: "", service, namespace }
         }
-        ([endpoint, service, namespace], true) => {
+        [endpoint, service, namespace] => {
             Name::Service { port: "", protocol: "", endpoint, service, namespace }
         }
-        ([port, protocol, service, namespace], true) => {
-            let strip = |label| match bare(label) {
-                Some(_) => &label[1..],
-                None => label,
-            };
-            let (port, protocol) = (strip(port), strip(protocol));
-            Name::Service { port, protocol, endpoint: "", service, namespace }
-        }
+        [port, protocol, service, namespace] => Name::Service {
+            port: port.strip_prefix('_').unwrap_or(port),
+            protocol: protocol.strip_prefix('_').unwrap_or(protocol),
+            endpoint: "",
+            service,
+            namespace,
+        },
         _ => Name::Nothing,
     }
 }
@@ -108,6 +109,7 @@ pub fn reversed(name: &str) -> Option<IpAddr> {
         let text: Vec<&str> = digits.split('.').rev().collect();
         return text.join(".").parse::<Ipv4Addr>().ok().map(IpAddr::V4);
     }
+
     let digits = name.strip_suffix(".ip6.arpa.")?;
     let digits: Vec<&str> = digits.split('.').rev().collect();
     if digits.len() != 32 || digits.iter().any(|digit| digit.len() != 1) {

@@ -38,13 +38,17 @@ impl Chain<'_> {
             return Answer::of(Code::Refused);
         };
         let name = rewrite(server, asked);
+
         let answer = server.all("hosts").find_map(|plugin| hosts(plugin, &name, kind));
         let kubernetes = |plugin| self.kubernetes(server, plugin, &name, kind);
         let answer = answer.or_else(|| server.all("kubernetes").find_map(kubernetes));
         let forward = |plugin| self.forward(plugin, &name, kind);
         let answer = answer.or_else(|| server.all("forward").find_map(forward));
         let mut answer = answer.unwrap_or(Answer::of(Code::ServerFailure));
-        for record in answer.answers.iter_mut().filter(|it| name != asked && *it.name == name) {
+
+        for record in
+            answer.answers.iter_mut().filter(|record| name != asked && *record.name == name)
+        {
             record.name = asked.into();
         }
         answer
@@ -61,11 +65,14 @@ impl Chain<'_> {
             true => std::slice::from_ref(&server.zone),
             false => &plugin.args,
         };
-        let is_reverse = |zone: &str| in_zone(zone, "arpa");
-        let matched = zones.iter().filter(|zone| in_zone(name, zone)).max_by_key(|it| it.len())?;
+        let matched =
+            zones.iter().filter(|zone| in_zone(name, zone)).max_by_key(|zone| zone.len())?;
         if !self.dns.is_ready() {
             return Some(Answer::of(Code::ServerFailure));
         }
+
+        // A reverse query is answered with names in the first forward zone.
+        let is_reverse = |zone: &str| in_zone(zone, "arpa");
         let domain = [matched].into_iter().chain(zones).find(|zone| !is_reverse(zone))?;
         let mode = plugin.option("pods").and_then(<[Str]>::first);
         let exposed = plugin.option("namespaces").map(|names| names.iter().cloned().collect());
@@ -76,6 +83,7 @@ impl Chain<'_> {
             pod_records: mode.is_some_and(|mode| *mode != "disabled"),
             ..self.dns.zone.clone()
         };
+
         let follow = |alias: &str, kind| match self.depth < ALIASES_MAX {
             true => Chain { depth: self.depth + 1, ..self }.query(alias, kind),
             false => Answer::of(Code::ServerFailure),
@@ -90,8 +98,10 @@ impl Chain<'_> {
         if !in_zone(name, from) || except.iter().any(|zone| in_zone(name, zone)) {
             return None;
         }
+
         let outside = &self.dns.outside;
-        let answers = |target: &Str| upstream(target).is_none_or(|at| outside.resolves(at.ip()));
+        let answers =
+            |target: &Str| upstream(target).is_none_or(|address| outside.resolves(address.ip()));
         Some(match targets.iter().any(answers) {
             true => outside.answer(&Question { name: name.into(), kind }, self.dns.zone.ttl),
             false => Answer::of(Code::ServerFailure),
@@ -104,6 +114,7 @@ fn hosts(plugin: &Plugin, name: &str, kind: Type) -> Option<Answer> {
     if !zones.is_empty() && !zones.iter().any(|zone| in_zone(name, zone)) {
         return None;
     }
+
     let entries = plugin.options.iter().filter_map(|words| words.split_first());
     let entries = entries.filter(|(_, names)| names.iter().any(|known| normal(known) == name));
     let ips: Vec<IpAddr> = entries.filter_map(|(ip, _)| ip.parse().ok()).collect();
@@ -111,6 +122,7 @@ fn hosts(plugin: &Plugin, name: &str, kind: Type) -> Option<Answer> {
         // The plugin has no SOA record for an NXDOMAIN response.
         return (!falls_through(plugin, name)).then(|| Answer::of(Code::ServerFailure));
     }
+
     let ttl = ttl(plugin).unwrap_or(HOSTS_TTL);
     let records = ips.into_iter().filter(|ip| kind.fits(*ip));
     let answers = records.map(|ip| Record::address(name, ttl, ip)).collect();

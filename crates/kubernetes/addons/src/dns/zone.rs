@@ -56,7 +56,7 @@ impl Default for Zone {
 }
 
 /// One target that a name resolves to.
-struct Found {
+struct Target {
     /// The target's DNS name.
     name: String,
     host: Host,
@@ -72,7 +72,7 @@ enum Host {
 /// The result of looking up a name.
 enum Lookup {
     /// The name exists and has these targets.
-    Exists(Vec<Found>),
+    Exists(Vec<Target>),
     /// The name doesn't exist (NXDOMAIN).
     Nothing,
 }
@@ -122,6 +122,7 @@ impl Zone {
             let ip = reversed(name)?;
             return self.pointers(name, ip, kind);
         };
+
         let special = match (rest, kind) {
             ("", Type::Soa) => vec![self.authority()],
             ("", Type::Ns) => vec![self.name_server()],
@@ -135,9 +136,10 @@ impl Zone {
         if !special.is_empty() {
             return Some(Answer { answers: special, ..Answer::of(Code::Success) });
         }
+
         let mut answer = match self.known(rest) {
             Lookup::Nothing => Answer::of(Code::NameError),
-            Lookup::Exists(found) => self.answer(name, kind, &found, outside, 0),
+            Lookup::Exists(targets) => self.answer(name, kind, &targets, outside, 0),
         };
         if answer.answers.is_empty() {
             answer.authority.push(self.authority());
@@ -167,48 +169,48 @@ impl Zone {
     }
 
     fn known(&self, rest: &str) -> Lookup {
-        let nothing_there = Lookup::Exists(Vec::new());
+        let no_records = Lookup::Exists(Vec::new());
         match parse(rest) {
-            Name::Apex | Name::Branch => nothing_there,
-            Name::Namespace(namespace) if self.is_exposed(namespace) => nothing_there,
+            Name::Apex | Name::Branch => no_records,
+            Name::Namespace(namespace) if self.is_exposed(namespace) => no_records,
             Name::Pod { address, namespace } if self.pod_records && self.is_exposed(namespace) => {
                 let ip = undashed(address);
                 ip.map_or(Lookup::Nothing, |ip| {
                     let name = format!("{rest}.{}", self.domain);
-                    Lookup::Exists(vec![Found { name, host: Host::Ip(ip), port: None }])
+                    Lookup::Exists(vec![Target { name, host: Host::Ip(ip), port: None }])
                 })
             }
             Name::Service { port, protocol, endpoint, service, namespace }
                 if self.is_exposed(namespace) =>
             {
-                self.service(namespace, service, endpoint, (port, protocol))
+                self.service(namespace, service, endpoint, PortQuery { name: port, protocol })
             }
             _ => Lookup::Nothing,
         }
     }
 
-    fn service(&self, namespace: &str, name: &str, endpoint: &str, port: (&str, &str)) -> Lookup {
+    fn service(&self, namespace: &str, name: &str, endpoint: &str, port: PortQuery<'_>) -> Lookup {
         let key = Key::new(namespace, name);
         let Some(service) = self.services.get(&key) else { return Lookup::Nothing };
         let spec = &*service.spec;
         let own_name = self.name_of(&key);
-        let found: Vec<Found> = if spec.type_ == "ExternalName" {
-            let plain = endpoint.is_empty() && port == ("", "");
-            let alias = plain.then(|| super::name::normal(&spec.external_name));
-            let host = alias.map(Host::Alias).into_iter();
-            host.map(|host| Found { name: own_name.clone(), host, port: Some(0) }).collect()
+
+        let targets: Vec<Target> = if spec.type_ == "ExternalName" {
+            let is_plain = endpoint.is_empty() && port.name.is_empty() && port.protocol.is_empty();
+            if !is_plain {
+                return Lookup::Nothing;
+            }
+            let host = Host::Alias(super::name::normal(&spec.external_name));
+            vec![Target { name: own_name, host, port: Some(0) }]
         } else if spec.cluster_ip == "None" || !endpoint.is_empty() {
-            let all = self.endpoints(&key);
-            let wanted = all.into_iter().filter(|e| endpoint.is_empty() || e.hostname == endpoint);
-            wanted.flat_map(|e| e.found(&own_name, port)).collect()
+            let endpoints = self.endpoints(&key).into_iter();
+            let wanted =
+                endpoints.filter(|candidate| endpoint.is_empty() || candidate.hostname == endpoint);
+            wanted.flat_map(|endpoint| endpoint.targets(&own_name, port)).collect()
         } else {
-            let ips = cluster_ips(service);
-            let ports = spec.ports.iter().filter(|p| fits(port, &p.name, or_tcp(&p.protocol)));
-            let each = ports.flat_map(|p| ips.iter().map(|ip| (u16::try_from(p.port).ok(), *ip)));
-            each.map(|(port, ip)| Found { name: own_name.clone(), host: Host::Ip(ip), port })
-                .collect()
+            cluster_ip_targets(service, &own_name, port)
         };
-        if found.is_empty() { Lookup::Nothing } else { Lookup::Exists(found) }
+        if targets.is_empty() { Lookup::Nothing } else { Lookup::Exists(targets) }
     }
 
     fn name_of(&self, key: &Key) -> String {
@@ -218,28 +220,34 @@ impl Zone {
     /// Ready endpoints of a Service, in the order of slices.
     fn endpoints(&self, key: &Key) -> Vec<Endpoint> {
         let slices = self.slices.get(key);
-        slices.iter().flat_map(|slices| slices.values()).flat_map(|s| endpoints_of(s)).collect()
+        slices
+            .iter()
+            .flat_map(|slices| slices.values())
+            .flat_map(|slice| endpoints_of(slice))
+            .collect()
     }
 
     fn answer(
         &self,
         name: &str,
         kind: Type,
-        found: &[Found],
+        targets: &[Target],
         outside: Outside<'_>,
         depth: usize,
     ) -> Answer {
         let mut answer = Answer::of(Code::Success);
         match kind {
-            Type::A | Type::Aaaa => self.addresses(name, kind, found, outside, depth, &mut answer),
+            Type::A | Type::Aaaa => {
+                self.addresses(name, kind, targets, outside, depth, &mut answer)
+            }
             Type::Cname => {
-                let alias = found.iter().find_map(|f| match &f.host {
+                let alias = targets.iter().find_map(|target| match &target.host {
                     Host::Alias(alias) => Some(self.alias(name, alias)),
                     Host::Ip(_) => None,
                 });
                 answer.answers.extend(alias);
             }
-            Type::Srv => self.services_at(name, found, outside, &mut answer),
+            Type::Srv => self.services_at(name, targets, outside, &mut answer),
             Type::Ptr | Type::Txt | Type::Ns | Type::Soa => {}
         }
         answer
@@ -254,44 +262,50 @@ impl Zone {
         &self,
         name: &str,
         kind: Type,
-        found: &[Found],
+        targets: &[Target],
         outside: Outside<'_>,
         depth: usize,
         answer: &mut Answer,
     ) {
         let mut seen = BTreeSet::new();
-        for thing in found {
-            match &thing.host {
+        for target in targets {
+            match &target.host {
                 Host::Ip(ip) if kind.fits(*ip) && seen.insert(*ip) => {
                     answer.answers.push(Record::address(name, self.ttl, *ip));
                 }
-                Host::Ip(_) => {}
                 Host::Alias(to) if depth < ALIASES_MAX && to != name => {
-                    let next = match self.before_domain(to) {
-                        Some(rest) => match self.known(rest) {
-                            Lookup::Exists(found) => {
-                                self.answer(to, kind, &found, outside, depth + 1)
-                            }
-                            Lookup::Nothing => continue,
-                        },
-                        None => outside(to, kind),
-                    };
+                    let Some(next) = self.follow(to, kind, outside, depth + 1) else { continue };
                     answer.answers.push(self.alias(name, to));
                     answer.answers.extend(next.answers);
                 }
-                Host::Alias(_) => {}
+                Host::Ip(_) | Host::Alias(_) => {}
             }
         }
     }
 
+    /// Resolves the target of an alias. Returns `None` for a name in the zone that doesn't exist.
+    fn follow(&self, name: &str, kind: Type, outside: Outside<'_>, depth: usize) -> Option<Answer> {
+        let Some(rest) = self.before_domain(name) else { return Some(outside(name, kind)) };
+        match self.known(rest) {
+            Lookup::Exists(targets) => Some(self.answer(name, kind, &targets, outside, depth)),
+            Lookup::Nothing => None,
+        }
+    }
+
     /// SRV records with the addresses of their hosts.
-    fn services_at(&self, name: &str, found: &[Found], outside: Outside<'_>, answer: &mut Answer) {
-        let weight = (100 / found.len().max(1)) as u16;
+    fn services_at(
+        &self,
+        name: &str,
+        targets: &[Target],
+        outside: Outside<'_>,
+        answer: &mut Answer,
+    ) {
+        let weight = (100 / targets.len().max(1)) as u16;
         let mut hosts = BTreeSet::new();
-        for thing in found {
-            let Some(port) = thing.port else { continue };
-            let target: &str = match &thing.host {
-                Host::Ip(_) => &thing.name,
+        for entry in targets {
+            let Some(port) = entry.port else { continue };
+            let target: &str = match &entry.host {
+                Host::Ip(_) => &entry.name,
                 Host::Alias(to) => to,
             };
             let data = Data::Service { weight, port, target: target.into() };
@@ -299,7 +313,8 @@ impl Zone {
             if !answer.answers.contains(&record) {
                 answer.answers.push(record);
             }
-            match &thing.host {
+
+            match &entry.host {
                 Host::Ip(ip) if hosts.insert((target.to_string(), Some(*ip))) => {
                     answer.extra.push(Record::address(target, self.ttl, *ip));
                 }
@@ -319,16 +334,22 @@ impl Zone {
                 names.insert(self.name_of(key));
             }
         }
+
         if names.is_empty() {
-            for (key, slices) in self.slices.iter().filter(|(k, _)| self.is_exposed(&k.namespace)) {
+            for (key, slices) in
+                self.slices.iter().filter(|(key, _)| self.is_exposed(&key.namespace))
+            {
                 let endpoints = slices.values().flat_map(|slice| endpoints_of(slice));
-                let here = endpoints.filter(|endpoint| endpoint.ip == ip);
-                names.extend(here.map(|e| format!("{}.{}", e.hostname, self.name_of(key))));
+                let matching = endpoints.filter(|endpoint| endpoint.ip == ip);
+                names.extend(
+                    matching.map(|endpoint| format!("{}.{}", endpoint.hostname, self.name_of(key))),
+                );
             }
         }
         if names.is_empty() {
             return None;
         }
+
         let mut answer = Answer::of(Code::Success);
         if kind == Type::Ptr {
             answer.answers.extend(names.into_iter().map(|target| Record {
@@ -345,31 +366,68 @@ impl Zone {
 struct Endpoint {
     hostname: String,
     ip: IpAddr,
-    /// Name, protocol and number of each port.
-    ports: Vec<(Str, Str, Option<u16>)>,
+    ports: Vec<Port>,
+}
+
+/// A port of an endpoint.
+#[derive(Clone, Default)]
+struct Port {
+    name: Str,
+    protocol: Str,
+    number: Option<u16>,
+}
+
+/// The `_port._protocol` prefix of a query, without the underscores.
+#[derive(Clone, Copy)]
+struct PortQuery<'a> {
+    name: &'a str,
+    protocol: &'a str,
+}
+
+impl PortQuery<'_> {
+    /// Whether a port has the queried name and protocol. An empty value matches anything.
+    fn matches(self, name: &str, protocol: &str) -> bool {
+        let equal = |want: &str, have: &str| want.is_empty() || want.eq_ignore_ascii_case(have);
+        equal(self.name, name) && equal(self.protocol, protocol)
+    }
 }
 
 impl Endpoint {
     /// Returns this endpoint's targets for a query on its Service.
-    fn found(&self, service: &str, port: (&str, &str)) -> Vec<Found> {
-        let fitting = self.ports.iter().filter(|(name, protocol, _)| fits(port, name, protocol));
+    fn targets(&self, service: &str, query: PortQuery<'_>) -> Vec<Target> {
         let name = format!("{}.{service}", self.hostname);
-        let each = fitting.map(|(.., number)| Found {
-            name: name.clone(),
-            host: Host::Ip(self.ip),
-            port: *number,
-        });
-        each.collect()
+        let ports = self.ports.iter().filter(|port| query.matches(&port.name, &port.protocol));
+        ports
+            .map(|port| Target { name: name.clone(), host: Host::Ip(self.ip), port: port.number })
+            .collect()
     }
 }
 
-fn endpoints_of(slice: &EndpointSlice) -> Vec<Endpoint> {
-    let mut ports: Vec<(Str, Str, Option<u16>)> = slice.ports.iter().map(port_of).collect();
-    if ports.is_empty() {
-        ports.push((Str::new(), Str::new(), None));
+/// Returns a target for each cluster IP on each matching port of a Service.
+fn cluster_ip_targets(service: &Service, name: &str, query: PortQuery<'_>) -> Vec<Target> {
+    let ips = cluster_ips(service);
+    let mut targets = Vec::new();
+    for port in
+        service.spec.ports.iter().filter(|port| query.matches(&port.name, or_tcp(&port.protocol)))
+    {
+        let port = u16::try_from(port.port).ok();
+        targets.extend(ips.iter().map(|ip| Target {
+            name: name.into(),
+            host: Host::Ip(*ip),
+            port,
+        }));
     }
-    let ready = slice.endpoints.iter().filter(|e| e.conditions.ready.unwrap_or(true));
-    let each = ready.flat_map(|endpoint| {
+    targets
+}
+
+fn endpoints_of(slice: &EndpointSlice) -> Vec<Endpoint> {
+    let mut ports: Vec<Port> = slice.ports.iter().map(port_of).collect();
+    if ports.is_empty() {
+        ports.push(Port::default());
+    }
+
+    let ready = slice.endpoints.iter().filter(|endpoint| endpoint.conditions.ready.unwrap_or(true));
+    let endpoints = ready.flat_map(|endpoint| {
         endpoint.addresses.iter().filter_map(|ip| {
             let ip: IpAddr = ip.parse().ok()?;
             let declared_name = endpoint.hostname.as_ref().filter(|name| !name.is_empty());
@@ -378,13 +436,15 @@ fn endpoints_of(slice: &EndpointSlice) -> Vec<Endpoint> {
             Some(Endpoint { hostname, ip, ports: ports.clone() })
         })
     });
-    each.collect()
+    endpoints.collect()
 }
 
-fn port_of(port: &api::discovery::v1::EndpointPort) -> (Str, Str, Option<u16>) {
-    let name = port.name.clone().unwrap_or_default();
-    let protocol = or_tcp(port.protocol.as_deref().unwrap_or("")).into();
-    (name, protocol, port.port.and_then(|number| u16::try_from(number).ok()))
+fn port_of(port: &api::discovery::v1::EndpointPort) -> Port {
+    Port {
+        name: port.name.clone().unwrap_or_default(),
+        protocol: or_tcp(port.protocol.as_deref().unwrap_or("")).into(),
+        number: port.port.and_then(|number| u16::try_from(number).ok()),
+    }
 }
 
 /// A port without a protocol is a TCP port.
@@ -392,16 +452,10 @@ fn or_tcp(protocol: &str) -> &str {
     if protocol.is_empty() { "TCP" } else { protocol }
 }
 
-/// Whether a port matches the queried name and protocol. An empty value matches anything.
-fn fits((port, protocol): (&str, &str), name: &str, of: &str) -> bool {
-    let equal = |want: &str, have: &str| want.is_empty() || want.eq_ignore_ascii_case(have);
-    equal(port, name) && equal(protocol, of)
-}
-
 fn cluster_ips(service: &Service) -> Vec<IpAddr> {
     let spec = &*service.spec;
-    let all: Vec<IpAddr> = spec.cluster_ips.iter().filter_map(|ip| ip.parse().ok()).collect();
-    if all.is_empty() { spec.cluster_ip.parse().ok().into_iter().collect() } else { all }
+    let ips: Vec<IpAddr> = spec.cluster_ips.iter().filter_map(|ip| ip.parse().ok()).collect();
+    if ips.is_empty() { spec.cluster_ip.parse().ok().into_iter().collect() } else { ips }
 }
 
 fn service_of(slice: &EndpointSlice) -> Option<Key> {

@@ -67,23 +67,26 @@ impl Gateways {
 
     /// The objects of a kind, which may not be served yet.
     fn all(&self, kind: &str) -> impl Iterator<Item = (&Key, &Object)> {
-        self.watched.iter().filter(move |(known, _)| known.kind == kind).flat_map(|(_, all)| all)
+        self.watched
+            .iter()
+            .filter(move |(known, _)| known.kind == kind)
+            .flat_map(|(_, objects)| objects)
     }
 
     /// Clears the cached objects of the kind at this index.
-    pub(super) fn clear(&mut self, at: usize) {
-        if let Some((_, all)) = self.watched.get_mut(at) {
-            all.clear();
+    pub(super) fn clear(&mut self, index: usize) {
+        if let Some((_, objects)) = self.watched.get_mut(index) {
+            objects.clear();
         }
         self.stale = Some(Trigger::Start);
     }
 
-    pub(super) fn apply(&mut self, at: usize, event: WatchEvent) {
+    pub(super) fn apply(&mut self, index: usize, event: WatchEvent) {
         let key = Key::of(event.object.meta());
-        let Some((_, all)) = self.watched.get_mut(at) else { return };
+        let Some((_, objects)) = self.watched.get_mut(index) else { return };
         match event.change {
-            Change::Deleted => all.remove(&key),
-            _ => all.insert(key, event.object),
+            Change::Deleted => objects.remove(&key),
+            _ => objects.insert(key, event.object),
         };
         self.stale = Some(Trigger::Revision(event.revision));
     }
@@ -120,6 +123,31 @@ impl Gateways {
         self.table.secret(server_name)
     }
 
+    /// Returns the status that this controller gives an object, unless the object already has it.
+    fn new_status(
+        &self,
+        kind: &KindInfo,
+        key: &Key,
+        object: &Object,
+        addresses: &Addresses,
+        now: Instant,
+    ) -> Option<Json> {
+        let old = field(object, "status");
+        let context = status::StatusContext { old, generation: object.meta().generation, now };
+
+        let new = match kind.kind {
+            CLASS if text(spec(object), "controllerName") == CONTROLLER => {
+                status::of_class(&context)
+            }
+            GATEWAY if self.is_ours(object) => {
+                status::of_gateway(&context, &self.table, key, addresses)
+            }
+            ROUTE => status::of_route(&context, &self.table, key)?,
+            _ => return None,
+        };
+        (new != *old).then_some(new)
+    }
+
     /// Whether the Gateway's class belongs to this controller.
     fn is_ours(&self, gateway: &Object) -> bool {
         let class = text(spec(gateway), "gatewayClassName");
@@ -142,6 +170,7 @@ impl IngressController {
         if let Some((status, to)) = filter::redirect(&rule.filters, request, prefix) {
             return Some(redirect(status, to));
         }
+
         let turn = self.gateways.turns.entry((rule.route.clone(), rule.number)).or_default();
         let target = rule.choose(turn.wrapping_add(self.skipped_turns));
         *turn = turn.wrapping_add(1);
@@ -155,6 +184,7 @@ impl IngressController {
     /// Rebuilds the routing table if its inputs have changed.
     pub(super) fn refresh_gateways(&mut self) {
         let Some(trigger) = self.gateways.stale.take() else { return };
+
         let known = &self.gateways;
         let gateways =
             known.all(GATEWAY).map(|(_, gateway)| gateway).filter(|gateway| known.is_ours(gateway));
@@ -163,16 +193,19 @@ impl IngressController {
             known.all(ROUTE).map(|(_, route)| object_view(route)).collect();
         let has_port = |key: &Key, port: u16| {
             let service = self.services.get(key);
-            service.is_some_and(|s| s.spec.ports.iter().any(|p| p.port == i32::from(port)))
+            service.is_some_and(|service| {
+                service.spec.ports.iter().any(|service_port| service_port.port == i32::from(port))
+            })
         };
         let grants: Vec<ObjectView<'_>> =
             known.all(GRANT).map(|(_, grant)| object_view(grant)).collect();
         let references =
             References { has_port: &has_port, namespaces: &known.namespaces, grants: &grants };
         let table = Table::new(&gateways, &routes, references);
-        let left = |rule: &Rule| (rule.route.clone(), rule.number);
-        let left: Vec<(Key, usize)> = table.rules().map(left).collect();
-        self.gateways.turns.retain(|key, _| left.contains(key));
+
+        let rule_id = |rule: &Rule| (rule.route.clone(), rule.number);
+        let remaining: Vec<(Key, usize)> = table.rules().map(rule_id).collect();
+        self.gateways.turns.retain(|id, _| remaining.contains(id));
         self.gateways.table = Arc::new(table);
         self.gateways.status_dirty = Some(trigger);
     }
@@ -183,42 +216,36 @@ impl IngressController {
             return;
         }
         let Some(trigger) = self.gateways.status_dirty.take() else { return };
-        let addresses: Addresses = self
-            .published()
-            .into_iter()
-            .map(|at| if at.ip.is_empty() { (false, at.hostname) } else { (true, at.ip) })
-            .collect();
-        let mut wanted: Vec<(usize, Key, Object)> = Vec::new();
-        for (place, (kind, all)) in self.gateways.watched.iter().enumerate() {
-            for (key, object) in all {
-                let old = field(object, "status");
-                let generation = object.meta().generation;
-                let from = status::StatusContext { old, generation, now };
-                let new = match kind.kind {
-                    CLASS if text(spec(object), "controllerName") == CONTROLLER => {
-                        Some(status::of_class(&from))
+        let addresses: Addresses =
+            self.published()
+                .into_iter()
+                .map(|address| {
+                    if address.ip.is_empty() {
+                        (false, address.hostname)
+                    } else {
+                        (true, address.ip)
                     }
-                    GATEWAY if self.gateways.is_ours(object) => {
-                        Some(status::of_gateway(&from, &self.gateways.table, key, &addresses))
-                    }
-                    ROUTE => status::of_route(&from, &self.gateways.table, key),
-                    _ => None,
+                })
+                .collect();
+
+        for (index, (kind, objects)) in self.gateways.watched.iter().enumerate() {
+            for (key, object) in objects {
+                let Some(status) = self.gateways.new_status(kind, key, object, &addresses, now)
+                else {
+                    continue;
                 };
-                let Some(new) = new.filter(|new| new != old) else { continue };
                 let mut json = object.to_json();
-                json.set("status", new);
+                json.set("status", status);
                 // Decoding can't fail: the object came from the API server, and we generated the
                 // status.
                 let object = Object::decode(kind, json, &mut Decode::new());
-                wanted.push((place, key.clone(), object));
+
+                let cause = Cause { actor: lit!("nginx-gateway-controller"), trigger };
+                let request = Request::update_status(object).by("nginx-gateway-controller", cause);
+                self.sent += 1;
+                self.gateways.in_flight.insert(self.sent, (index, key.clone()));
+                out.send(self.sent | BIT, request);
             }
-        }
-        for (place, key, object) in wanted {
-            let cause = Cause { actor: lit!("nginx-gateway-controller"), trigger };
-            self.sent += 1;
-            self.gateways.in_flight.insert(self.sent, (place, key));
-            let request = Request::update_status(object).by("nginx-gateway-controller", cause);
-            out.send(self.sent | BIT, request);
         }
     }
 
@@ -246,8 +273,8 @@ fn object_view(object: &Object) -> ObjectView<'_> {
 }
 
 /// Returns a string field, or an empty string.
-fn text(of: &Json, name: &str) -> Str {
-    of.get(name).and_then(Json::as_str).unwrap_or_default().into()
+fn text(object: &Json, name: &str) -> Str {
+    object.get(name).and_then(Json::as_str).unwrap_or_default().into()
 }
 
 #[cfg(test)]

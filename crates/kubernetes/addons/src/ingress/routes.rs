@@ -127,15 +127,22 @@ impl Routes {
     /// Builds the routes of these Ingresses. If two define the same host and path, the older one
     /// wins.
     pub fn new<'a>(ingresses: impl Iterator<Item = &'a Ingress>) -> Routes {
-        let mut all: Vec<&Ingress> = ingresses.collect();
-        base::sort::by_key(&mut all, |i| (i.metadata.creation_timestamp, Key::of(&i.metadata)));
+        let mut ingresses: Vec<&Ingress> = ingresses.collect();
+        base::sort::by_key(&mut ingresses, |ingress| {
+            (ingress.metadata.creation_timestamp, Key::of(&ingress.metadata))
+        });
+
         let mut routes = Routes::default();
-        let is_canary = |it: &&Ingress| Annotations(&it.metadata).flag("canary") == Some(true);
-        let (canaries, primaries): (Vec<_>, Vec<_>) = all.into_iter().partition(is_canary);
+        let is_canary =
+            |ingress: &&Ingress| Annotations(&ingress.metadata).flag("canary") == Some(true);
+        let (canaries, primaries): (Vec<_>, Vec<_>) = ingresses.into_iter().partition(is_canary);
         primaries.into_iter().for_each(|ingress| routes.add(ingress));
         canaries.into_iter().for_each(|ingress| routes.add_canary(ingress));
+
         for host in routes.hosts.values_mut() {
-            base::sort::by_key(&mut host.paths, |r| (std::cmp::Reverse(r.path.len()), r.kind));
+            base::sort::by_key(&mut host.paths, |route| {
+                (std::cmp::Reverse(route.path.len()), route.kind)
+            });
             if host.paths.iter().any(|route| route.regular) {
                 let pattern = |route: &Route| Regex::new(&format!("^{}", route.path), true).ok();
                 host.patterns = host.paths.iter().map(pattern).collect();
@@ -145,9 +152,8 @@ impl Routes {
     }
 
     fn add(&mut self, ingress: &Ingress) {
-        let namespace = &ingress.metadata.namespace;
-        let fallback =
-            ingress.spec.default_backend.as_ref().and_then(|b| default_route(ingress, b));
+        let default_backend = ingress.spec.default_backend.as_ref();
+        let fallback = default_backend.and_then(|backend| default_route(ingress, backend));
         for rule in &ingress.spec.rules {
             let name: Str = rule.host.to_ascii_lowercase().into();
             let host = self.hosts.entry(name).or_default();
@@ -156,8 +162,9 @@ impl Routes {
             }
             for path in rule.http.iter().flat_map(|http| &http.paths) {
                 let Some(route) = route(ingress, &rule.host, path) else { continue };
-                let taken = |r: &Route| r.path == route.path && r.kind == route.kind;
-                if !host.paths.iter().any(taken) {
+                let is_duplicate =
+                    |other: &Route| other.path == route.path && other.kind == route.kind;
+                if !host.paths.iter().any(is_duplicate) {
                     host.paths.push(route);
                 }
             }
@@ -165,11 +172,18 @@ impl Routes {
         if ingress.spec.rules.is_empty() && self.fallback.is_none() {
             self.fallback = fallback;
         }
+
+        self.add_certificates(ingress);
+    }
+
+    fn add_certificates(&mut self, ingress: &Ingress) {
         for tls in &ingress.spec.tls {
-            let secret = Key::new(namespace.clone(), tls.secret_name.clone());
-            let ruled = ingress.spec.rules.iter().map(|rule| &rule.host);
-            let ruled = ruled.filter(|host| tls.hosts.is_empty() && !host.is_empty());
-            for host in tls.hosts.iter().chain(ruled) {
+            let secret = Key::new(ingress.metadata.namespace.clone(), tls.secret_name.clone());
+
+            // An entry without hosts covers the hosts of the rules.
+            let rule_hosts = ingress.spec.rules.iter().map(|rule| &rule.host);
+            let rule_hosts = rule_hosts.filter(|host| tls.hosts.is_empty() && !host.is_empty());
+            for host in tls.hosts.iter().chain(rule_hosts) {
                 let host = host.to_ascii_lowercase().into();
                 self.certificates.entry(host).or_insert_with(|| secret.clone());
             }
@@ -184,44 +198,36 @@ impl Routes {
                 primary.canary.get_or_insert_with(|| Box::new(canary));
             }
         };
+
         for rule in &ingress.spec.rules {
             let Some(host) = self.hosts.get_mut(&*rule.host.to_ascii_lowercase()) else { continue };
             for path in rule.http.iter().flat_map(|http| &http.paths) {
                 let Some(canary_route) = route(ingress, &rule.host, path) else { continue };
-                let primary = host
-                    .paths
-                    .iter_mut()
-                    .find(|r| r.path == canary_route.path && r.kind == canary_route.kind);
+                let primary = host.paths.iter_mut().find(|route| {
+                    route.path == canary_route.path && route.kind == canary_route.kind
+                });
                 attach(primary, Some(canary_route));
             }
         }
+
         let default = ingress.spec.default_backend.as_ref();
-        attach(self.fallback.as_mut(), default.and_then(|it| default_route(ingress, it)));
+        attach(self.fallback.as_mut(), default.and_then(|backend| default_route(ingress, backend)));
     }
 
     /// The route of a request: the host's own rules, a wildcard's, those for all hosts, then default backends.
     pub fn find(&self, host: &str, path: &str) -> Option<Route> {
         let host = host.trim_end_matches('.').to_ascii_lowercase();
         let path = if path.is_empty() { "/" } else { path };
-        let found = [Some(host.clone()), wildcard(&host), Some(String::new())];
-        let found = found.into_iter().flatten().find_map(|name| self.hosts.get(name.as_str()));
-        let route = found.and_then(|host| {
-            if !host.patterns.is_empty() {
-                let fits =
-                    |pattern: &Option<Regex>| pattern.as_ref().is_some_and(|p| p.is_match(path));
-                let found = host.patterns.iter().position(fits).map(|at| &host.paths[at]);
-                return found.or(host.fallback.as_ref());
-            }
-            let exact = host.paths.iter().find(|r| r.kind == PathKind::Exact && r.fits(path));
-            let first = || host.paths.iter().find(|r| r.fits(path));
-            exact.or_else(first).or(host.fallback.as_ref())
-        });
+        let names = [Some(host.clone()), wildcard(&host), Some(String::new())];
+        let host = names.into_iter().flatten().find_map(|name| self.hosts.get(name.as_str()));
+
+        let route = host.and_then(|host| host.find(path).or(host.fallback.as_ref()));
         route.or(self.fallback.as_ref()).cloned()
     }
 
     /// All routes, by host and in the order in which they are tried.
     pub fn all(&self) -> impl Iterator<Item = &Route> {
-        let hosts = self.hosts.values().flat_map(|h| h.paths.iter().chain(&h.fallback));
+        let hosts = self.hosts.values().flat_map(|host| host.paths.iter().chain(&host.fallback));
         hosts.chain(&self.fallback)
     }
 
@@ -230,6 +236,22 @@ impl Routes {
         let host = host.to_ascii_lowercase();
         let exact_secret = self.certificates.get(host.as_str());
         exact_secret.or_else(|| self.certificates.get(wildcard(&host)?.as_str()))
+    }
+}
+
+impl Host {
+    /// Returns the first matching pattern's route, or else an exact match or the longest prefix.
+    fn find(&self, path: &str) -> Option<&Route> {
+        if !self.patterns.is_empty() {
+            let is_match = |pattern: &Option<Regex>| {
+                pattern.as_ref().is_some_and(|regex| regex.is_match(path))
+            };
+            return self.patterns.iter().position(is_match).map(|index| &self.paths[index]);
+        }
+
+        let exact =
+            self.paths.iter().find(|route| route.kind == PathKind::Exact && route.fits(path));
+        exact.or_else(|| self.paths.iter().find(|route| route.fits(path)))
     }
 }
 
@@ -269,26 +291,31 @@ fn route(ingress: &Ingress, host: &Str, path: &HTTPIngressPath) -> Option<Route>
     Some(Route { host: host.clone(), path: text, kind, ..base })
 }
 
+/// Builds a route with the settings from an Ingress's annotations, but without a host or path.
 fn default_route(ingress: &Ingress, backend: &IngressBackend) -> Option<Route> {
     let service = backend.service.as_ref()?;
     let port = match service.port.number.and_then(|number| u16::try_from(number).ok()) {
         Some(number) if number != 0 => PortRef::Number(number),
         _ => PortRef::Name(service.port.name.clone()),
     };
+
     let meta = &ingress.metadata;
     let annotations = Annotations(meta);
-    let note = |name: &str| annotations.text(name);
+    let annotation = |name: &str| annotations.text(name);
     let flag = |name: &str| annotations.flag(name);
-    let rewrite = note("rewrite-target");
-    let code = || note("permanent-redirect-code").and_then(|code| code.parse().ok()).unwrap_or(301);
-    let moved = note("permanent-redirect").map(|to| (code(), to));
-    let ranges =
-        note("whitelist-source-range").or(note("allowlist-source-range")).unwrap_or_default();
+    let rewrite = annotation("rewrite-target");
+    let code =
+        || annotation("permanent-redirect-code").and_then(|code| code.parse().ok()).unwrap_or(301);
+    let permanent = annotation("permanent-redirect").map(|url| (code(), url));
+    let ranges = annotation("whitelist-source-range")
+        .or(annotation("allowlist-source-range"))
+        .unwrap_or_default();
     let ranges = ranges.split(',').filter_map(|range| range.trim().parse().ok());
+
     Some(Route {
         regular: rewrite.is_some() || flag("use-regex") == Some(true),
-        redirect: moved.or(note("temporal-redirect").map(|to| (302, to))),
-        app_root: note("app-root"),
+        redirect: permanent.or(annotation("temporal-redirect").map(|url| (302, url))),
+        app_root: annotation("app-root"),
         cache: super::cache::validity(annotations),
         source_ranges: ranges.collect(),
         auth: BasicAuth::new(annotations),
@@ -304,6 +331,7 @@ fn default_route(ingress: &Ingress, backend: &IngressBackend) -> Option<Route> {
         rewrite,
         ssl_redirect: flag("ssl-redirect"),
         force_ssl_redirect: flag("force-ssl-redirect").unwrap_or(false),
-        https: note("backend-protocol").is_some_and(|p| p.eq_ignore_ascii_case("https")),
+        https: annotation("backend-protocol")
+            .is_some_and(|protocol| protocol.eq_ignore_ascii_case("https")),
     })
 }

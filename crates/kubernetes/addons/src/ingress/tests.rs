@@ -18,8 +18,8 @@ fn meta(namespace: &str, name: &str) -> ObjectMeta {
 
 /// An Ingress with rules written as `host path kind service`, annotations as `name=value`, and hosts with a certificate
 /// as `host` or `host=secret`.
-fn ingress(name: &str, words: &[&str], notes: &[&str], tls: &[&str]) -> Object {
-    let rules = words.iter().map(|rule| {
+fn ingress(name: &str, rules: &[&str], annotations: &[&str], tls: &[&str]) -> Object {
+    let rules = rules.iter().map(|rule| {
         let parts: Vec<&str> = rule.split(' ').collect();
         let port = ServiceBackendPort { number: Some(80), ..Default::default() };
         let service = IngressServiceBackend { name: parts[3].into(), port };
@@ -32,8 +32,8 @@ fn ingress(name: &str, words: &[&str], notes: &[&str], tls: &[&str]) -> Object {
         let host = if parts[0] == "*" { Str::new() } else { parts[0].into() };
         IngressRule { host, http: Some(Box::new(http)) }
     });
-    let tls = tls.iter().map(|words| {
-        let (host, secret) = words.split_once('=').unwrap_or((words, "cert"));
+    let tls = tls.iter().map(|entry| {
+        let (host, secret) = entry.split_once('=').unwrap_or((entry, "cert"));
         IngressTLS { hosts: [Str::from(host)].into_iter().collect(), secret_name: secret.into() }
     });
     let spec = IngressSpec {
@@ -42,14 +42,18 @@ fn ingress(name: &str, words: &[&str], notes: &[&str], tls: &[&str]) -> Object {
         tls: tls.collect(),
         ..IngressSpec::default()
     };
+
     let mut metadata = meta("shop", name);
-    for note in notes {
-        let (key, value) = note.split_once('=').unwrap();
+    for annotation in annotations {
+        let (key, value) = annotation.split_once('=').unwrap();
         let key = format!("nginx.ingress.kubernetes.io/{key}");
         metadata.annotations.insert(key, Str::from(value));
     }
-    let (metadata, spec) = (Arc::new(metadata), Arc::new(spec));
-    Object::new(Ingress { metadata, spec, ..Ingress::default() })
+    Object::new(Ingress {
+        metadata: Arc::new(metadata),
+        spec: Arc::new(spec),
+        ..Ingress::default()
+    })
 }
 
 fn service(namespace: &str, name: &str, type_: &str) -> Service {
@@ -89,9 +93,10 @@ fn controller(ingresses: Vec<Object>) -> (IngressController, Outbox) {
         }),
     };
     let mut front = service("ingress-nginx", "ingress-nginx-controller", "LoadBalancer");
-    let at = LoadBalancerIngress { ip: "203.0.113.10".into(), ..Default::default() };
-    Arc::make_mut(&mut front.status).load_balancer.ingress = [at].into_iter().collect();
-    let fixture = ["a", "b", "none"].map(|name| Object::new(service("shop", name, "ClusterIP")));
+    let address = LoadBalancerIngress { ip: "203.0.113.10".into(), ..Default::default() };
+    Arc::make_mut(&mut front.status).load_balancer.ingress = [address].into_iter().collect();
+    let services = ["a", "b", "none"].map(|name| Object::new(service("shop", name, "ClusterIP")));
+
     let secret = |name: &str, pem: &str| {
         let bytes = |text: &str| Bytes(text.bytes().collect());
         let data = [("tls.crt", bytes(pem)), ("tls.key", bytes("a key"))].into_iter().collect();
@@ -100,7 +105,7 @@ fn controller(ingresses: Vec<Object>) -> (IngressController, Outbox) {
     let lists = [
         vec![Object::new(class)],
         ingresses,
-        fixture.into_iter().chain([Object::new(front)]).collect(),
+        services.into_iter().chain([Object::new(front)]).collect(),
         vec![slice("a", &["10.244.1.2", "10.244.1.3"]), slice("b", &["10.244.1.4"])],
         vec![
             secret("cert", include_str!("certificates/shop.pem")),
@@ -108,6 +113,7 @@ fn controller(ingresses: Vec<Object>) -> (IngressController, Outbox) {
             secret("odd", "no certificate"),
         ],
     ];
+
     let mut controller = IngressController::new(Config::default());
     let mut out = Outbox::default();
     for (watch, objects) in lists.into_iter().enumerate() {

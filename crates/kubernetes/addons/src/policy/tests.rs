@@ -40,12 +40,14 @@ fn check(policies: &[(&str, &str)], from: &str, to: &str, want: &str) {
         let meta = format!(r#"{{"name":"{name}","labels":{{"team":"{name}s"}}}}"#);
         object(Namespace::INFO, &format!(r#"{{"metadata":{meta}}}"#))
     };
+
     let mut agents = Policies::default();
     let lists = [policies.iter().map(policy).collect(), ["shop", "lab"].map(namespace).to_vec()];
     for (watch, objects) in lists.into_iter().enumerate() {
         let listed = Input::Listed { watch, objects, revision: 1 };
         agents.handle(Instant::START, listed, &mut Outbox::default());
     }
+
     let (to, port) = to.rsplit_once(':').unwrap();
     let ((source, sender), (target, receiver)) = (end(from), end(to));
     let (sender, receiver) = (sender.as_ref(), receiver.as_ref());
@@ -57,6 +59,7 @@ fn check(policies: &[(&str, &str)], from: &str, to: &str, want: &str) {
         port: port.parse().unwrap(),
         protocol: Protocol::Tcp,
     };
+
     for turn in ["first", "second"] {
         let got = match agents.admits(&connection) {
             Ok(by) => by.map_or("free".into(), |by| format!("by {by}")),

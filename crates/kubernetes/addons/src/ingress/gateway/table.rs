@@ -96,11 +96,11 @@ impl Rule {
     /// Picks the backend for the rule's request number `turn`.
     pub fn choose(&self, turn: usize) -> Option<&Target> {
         let sum: usize = self.targets.iter().map(|target| target.weight).sum();
-        let mut at = turn.wrapping_mul(STRIDE).checked_rem(sum)?;
+        let mut offset = turn.wrapping_mul(STRIDE).checked_rem(sum)?;
         self.targets.iter().find(|target| {
-            let found = at < target.weight;
-            at = at.saturating_sub(target.weight);
-            found
+            let is_chosen = offset < target.weight;
+            offset = offset.saturating_sub(target.weight);
+            is_chosen
         })
     }
 }
@@ -112,9 +112,9 @@ enum Value {
 }
 
 impl Value {
-    fn new(of: &Json) -> Option<Value> {
-        let value = text(of, "value");
-        if text(of, "type") == "RegularExpression" {
+    fn new(matcher: &Json) -> Option<Value> {
+        let value = text(matcher, "value");
+        if text(matcher, "type") == "RegularExpression" {
             return Regex::new(&format!("^({value})$"), false).ok().map(Value::Like);
         }
         Some(Value::Is(value))
@@ -154,20 +154,22 @@ impl Entry {
             None if self.exact => path == self.path,
             None => is_below(path, &self.path),
         };
+
         let header = |(name, value): &(Str, Value)| {
             request.header(name).is_some_and(|actual| value.fits(actual))
         };
         let query = request.path.split_once('?').map_or("", |(_, query)| query);
-        let asked = |(name, value): &(Str, Value)| {
+        let parameter = |(name, value): &(Str, Value)| {
             let mut pairs = query.split('&').map(|pair| pair.split_once('=').unwrap_or((pair, "")));
             pairs.any(|(param, actual)| param == name.as_str() && value.fits(actual))
         };
+
         self.tls == request.tls
             && path_fits
             && (self.host.is_empty() || self.host == host || covers(&self.host, host))
             && (self.method.is_empty() || self.method == request.method)
             && self.headers.iter().all(header)
-            && self.query.iter().all(asked)
+            && self.query.iter().all(parameter)
     }
 }
 
@@ -195,17 +197,21 @@ impl Table {
                 .collect();
             table.listeners.insert(Key::of(gateway.meta), listeners);
         }
+
         let mut routes = routes.to_vec();
-        base::sort::by_key(&mut routes, |r| (r.meta.creation_timestamp, Key::of(r.meta)));
+        base::sort::by_key(&mut routes, |route| {
+            (route.meta.creation_timestamp, Key::of(route.meta))
+        });
         for route in routes {
             table.add(route, references);
         }
+
         // The most specific match comes first. On a tie, the older route wins.
         base::sort::by_key(&mut table.entries, |entry| {
             let host = (!entry.host.starts_with('*') && !entry.host.is_empty(), entry.host.len());
             let kind = if entry.exact { 2 } else { usize::from(entry.pattern.is_some()) };
-            let more = (!entry.method.is_empty(), entry.headers.len(), entry.query.len());
-            Reverse((host, kind, entry.path.len(), more))
+            let matchers = (!entry.method.is_empty(), entry.headers.len(), entry.query.len());
+            Reverse((host, kind, entry.path.len(), matchers))
         });
         table
     }
@@ -219,16 +225,21 @@ impl Table {
         if hosts.is_empty() {
             hosts.push(Str::new());
         }
+
         for parent in route.spec.get("parentRefs").into_iter().flat_map(Json::items) {
             let Some(listeners) = self.parent(parent, &key) else { continue };
-            let found = attach(listeners, parent, &key, &hosts, references);
-            let (refused, ways) = match found {
-                Ok(ways) => (None, ways),
+            let (refused, attachments) = match attach(listeners, parent, &key, &hosts, references) {
+                Ok(attachments) => (None, attachments),
                 Err(problem) => (Some(problem), Vec::new()),
             };
-            for (tls, host) in ways {
+
+            for Attachment { tls, host } in attachments {
                 for (rule, matches) in &rules {
-                    self.entries.extend(matches.iter().filter_map(|m| entry(tls, &host, m, rule)));
+                    self.entries.extend(
+                        matches
+                            .iter()
+                            .filter_map(|route_match| entry(tls, &host, route_match, rule)),
+                    );
                 }
             }
             let verdict =
@@ -239,9 +250,10 @@ impl Table {
 
     /// The listeners that a reference is for, if it is for a Gateway of this controller.
     fn parent(&mut self, parent: &Json, route: &Key) -> Option<&mut Vec<Listener>> {
-        let is =
-            |name: &str, usual: &str| parent.get(name).is_none_or(|v| v.as_str() == Some(usual));
-        if !is("group", GROUP) || !is("kind", GATEWAY) {
+        let is_default = |name: &str, default: &str| {
+            parent.get(name).is_none_or(|value| value.as_str() == Some(default))
+        };
+        if !is_default("group", GROUP) || !is_default("kind", GATEWAY) {
             return None;
         }
         self.listeners.get_mut(&target(parent, &route.namespace))
@@ -257,19 +269,29 @@ impl Table {
     /// Returns the certificate Secret of the listener for an SNI name.
     pub fn secret(&self, server_name: &str) -> Option<&Key> {
         let name = server_name.to_ascii_lowercase();
-        let all = self.listeners.values().flatten().filter(|l| l.tls && l.problem.is_none());
-        let fits = |l: &&Listener| l.host.is_empty() || *l.host == *name || covers(&l.host, &name);
-        all.filter(fits).max_by_key(|l| (!l.host.starts_with('*'), l.host.len()))?.secret.as_ref()
+        let valid = self
+            .listeners
+            .values()
+            .flatten()
+            .filter(|listener| listener.tls && listener.problem.is_none());
+        let fits = |listener: &&Listener| {
+            listener.host.is_empty() || *listener.host == *name || covers(&listener.host, &name)
+        };
+        valid
+            .filter(fits)
+            .max_by_key(|listener| (!listener.host.starts_with('*'), listener.host.len()))?
+            .secret
+            .as_ref()
     }
 
     /// The listeners of a Gateway.
     pub fn listeners(&self, gateway: &Key) -> &[Listener] {
-        self.listeners.get(gateway).map_or(&[], |all| all)
+        self.listeners.get(gateway).map_or(&[], |listeners| listeners)
     }
 
     /// Returns a route's status for each parent.
     pub fn verdicts(&self, route: &Key) -> &[Verdict] {
-        self.verdicts.get(route).map_or(&[], |all| all)
+        self.verdicts.get(route).map_or(&[], |verdicts| verdicts)
     }
 
     /// All rules that requests can reach.
@@ -289,7 +311,9 @@ fn listener(gateway: &ObjectMeta, spec: &Json, references: References<'_>) -> Li
         }
         _ => Some(("UnsupportedProtocol", format!("Protocol {protocol} is not supported"))),
     };
-    let certificate = spec.at(&["tls", "certificateRefs"]).and_then(|all| all.items().first());
+
+    let certificate =
+        spec.at(&["tls", "certificateRefs"]).and_then(|references| references.items().first());
     let secret = certificate.map(|reference| target(reference, &gateway.namespace));
     if let Some(secret) = &secret
         && !references.permits(GATEWAY, &gateway.namespace, "Secret", secret)
@@ -298,15 +322,7 @@ fn listener(gateway: &ObjectMeta, spec: &Json, references: References<'_>) -> Li
             format!("Certificate ref to secret {secret} not permitted by any ReferenceGrant");
         problem = Some(("RefNotPermitted", message));
     }
-    let allowed = spec.at(&["allowedRoutes", "namespaces"]);
-    let from = match allowed.map(|allowed| text(allowed, "from")).as_deref() {
-        Some("All") => Namespaces::All,
-        Some("Selector") => {
-            let selector = allowed.and_then(|allowed| allowed.get("selector"));
-            Namespaces::Selected(selector.map_or(Selector::nothing(), selected))
-        }
-        _ => Namespaces::Same,
-    };
+
     Listener {
         name: text(spec, "name"),
         port,
@@ -315,7 +331,21 @@ fn listener(gateway: &ObjectMeta, spec: &Json, references: References<'_>) -> Li
         secret,
         problem,
         routes: 0,
-        from,
+        from: allowed_namespaces(spec),
+    }
+}
+
+/// Returns the namespaces from which a listener takes routes.
+fn allowed_namespaces(listener: &Json) -> Namespaces {
+    let Some(allowed) = listener.at(&["allowedRoutes", "namespaces"]) else {
+        return Namespaces::Same;
+    };
+    match &*text(allowed, "from") {
+        "All" => Namespaces::All,
+        "Selector" => {
+            Namespaces::Selected(allowed.get("selector").map_or(Selector::nothing(), selected))
+        }
+        _ => Namespaces::Same,
     }
 }
 
@@ -340,56 +370,71 @@ fn selected(label_selector: &Json) -> Selector {
     selector.unwrap_or(Selector::nothing())
 }
 
-/// Attaches a route to a Gateway. Returns its hostnames, each with whether it uses TLS.
+/// A hostname under which a listener serves a route.
+struct Attachment {
+    tls: bool,
+    host: Str,
+}
+
+/// Attaches a route to the listeners of a Gateway that its `parentRef` names.
 fn attach(
     listeners: &mut [Listener],
     parent: &Json,
     route: &Key,
     hosts: &[Str],
     references: References<'_>,
-) -> Result<Vec<(bool, Str)>, Problem> {
+) -> Result<Vec<Attachment>, Problem> {
     let section = parent.get("sectionName").and_then(Json::as_str);
     let port = parent.get("port").and_then(Json::as_i64);
-    let meant = |l: &Listener| {
-        section.is_none_or(|name| l.name == name) && port.is_none_or(|port| l.port == port)
+    let is_named = |listener: &Listener| {
+        section.is_none_or(|name| listener.name == name)
+            && port.is_none_or(|port| listener.port == port)
     };
-    let lets_in = |l: &Listener| match &l.from {
+    let allows_route = |listener: &Listener| match &listener.from {
         Namespaces::All => true,
         Namespaces::Same => target(parent, &route.namespace).namespace == route.namespace,
         Namespaces::Selected(selector) => references.selects(selector, &route.namespace),
     };
-    if !listeners.iter().any(&meant) {
+
+    if !listeners.iter().any(&is_named) {
         return Err(("NoMatchingParent", "The Gateway has no such listener".into()));
     }
-    if !listeners.iter().any(|l| meant(l) && lets_in(l)) {
-        let words = format!("No listener takes routes of the namespace {}", route.namespace);
-        return Err(("NotAllowedByListeners", words));
+    if !listeners.iter().any(|listener| is_named(listener) && allows_route(listener)) {
+        let message = format!("No listener takes routes of the namespace {}", route.namespace);
+        return Err(("NotAllowedByListeners", message));
     }
-    let mut ways = Vec::new();
-    for listener in listeners.iter_mut().filter(|l| meant(l) && lets_in(l)) {
-        let common = hosts.iter().filter_map(|host| common(&listener.host, host));
-        let before = ways.len();
-        ways.extend(common.map(|host| (listener.tls, host)));
-        listener.routes += usize::from(ways.len() > before);
-        if listener.problem.is_some() {
-            ways.truncate(before);
+
+    let mut attachments = Vec::new();
+    for listener in
+        listeners.iter_mut().filter(|listener| is_named(listener) && allows_route(listener))
+    {
+        let mut common = hosts.iter().filter_map(|host| common(&listener.host, host)).peekable();
+        // An invalid listener counts its routes, but doesn't serve them.
+        listener.routes += usize::from(common.peek().is_some());
+        if listener.problem.is_none() {
+            attachments.extend(common.map(|host| Attachment { tls: listener.tls, host }));
         }
     }
-    if ways.is_empty() && !listeners.iter().any(|l| meant(l) && l.problem.is_some()) {
+
+    if attachments.is_empty()
+        && !listeners.iter().any(|listener| is_named(listener) && listener.problem.is_some())
+    {
         return Err((
             "NoMatchingListenerHostname",
             "No listener is for a host of the route".into(),
         ));
     }
-    Ok(ways)
+    Ok(attachments)
 }
 
 /// Intersects two hostnames, returning the more specific one.
 fn common(a: &Str, b: &Str) -> Option<Str> {
-    match () {
-        () if a.is_empty() || a == b || covers(a, b) => Some(b.clone()),
-        () if b.is_empty() || covers(b, a) => Some(a.clone()),
-        () => None,
+    if a.is_empty() || a == b || covers(a, b) {
+        Some(b.clone())
+    } else if b.is_empty() || covers(b, a) {
+        Some(a.clone())
+    } else {
+        None
     }
 }
 
@@ -409,6 +454,7 @@ fn rules(route: &Key, spec: &Json, references: References<'_>) -> (Rules, Option
         let backend = found.map_err(|found| problem.get_or_insert(found).clone()).ok();
         Target { backend, weight: usize::try_from(weight).unwrap_or(0) }
     };
+
     let rules = spec.get("rules").into_iter().flat_map(Json::items).enumerate();
     let rules = rules.map(|(number, rule_spec)| {
         let list = |name: &str| rule_spec.get(name).into_iter().flat_map(Json::items);
@@ -433,16 +479,19 @@ fn backend(
     backend_ref: &Json,
     references: References<'_>,
 ) -> Result<Backend, Problem> {
-    let (name, kind) = (text(backend_ref, "name"), text(backend_ref, "kind"));
+    let name = text(backend_ref, "name");
+    let kind = text(backend_ref, "kind");
     if !kind.is_empty() && kind != "Service" {
         return Err(("InvalidKind", format!("A {kind} is no backend")));
     }
+
     let service = target(backend_ref, &route.namespace);
     if !references.permits(ROUTE, &route.namespace, "Service", &service) {
         let message =
             format!("Backend ref to Service {service} not permitted by any ReferenceGrant");
         return Err(("RefNotPermitted", message));
     }
+
     let port =
         backend_ref.get("port").and_then(Json::as_i64).and_then(|port| u16::try_from(port).ok());
     match port.filter(|port| (references.has_port)(&service, *port)) {
@@ -458,8 +507,8 @@ fn entry(tls: bool, host: &Str, route_match: &Json, rule: &Arc<Rule>) -> Option<
     let value = value.unwrap_or(lit!("/"));
     let pattern = (kind == "RegularExpression").then(|| Regex::new(&format!("^{value}"), false));
     let pairs = |name: &str| -> Option<Vec<(Str, Value)>> {
-        let all = route_match.get(name).into_iter().flat_map(Json::items);
-        all.map(|matcher| Some((text(matcher, "name"), Value::new(matcher)?))).collect()
+        let matchers = route_match.get(name).into_iter().flat_map(Json::items);
+        matchers.map(|matcher| Some((text(matcher, "name"), Value::new(matcher)?))).collect()
     };
     Some(Entry {
         tls,
