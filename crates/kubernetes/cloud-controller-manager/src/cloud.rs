@@ -126,20 +126,21 @@ impl Cloud {
     /// Creates a cloud with the initial VMs already running.
     pub fn new(setup: Setup) -> Cloud {
         let model = setup.provider.model();
-        let first = NodeGroup {
+        let default_group = NodeGroup {
             name: model.group().into(),
             nodes: setup.machines,
             min: setup.min,
             max: setup.max,
             ..NodeGroup::default()
         };
-        let group = |known: &NodeGroup| Group {
-            type_: known.type_of(setup.provider, setup.cpu_milli, setup.memory),
-            size: known.nodes,
+        let group = |spec: &NodeGroup| Group {
+            type_: spec.type_of(setup.provider, setup.cpu_milli, setup.memory),
+            size: spec.nodes,
             made: 0,
-            known: known.clone(),
+            known: spec.clone(),
         };
-        let groups = std::iter::once(&first).chain(&setup.groups).map(group).collect();
+        let groups = std::iter::once(&default_group).chain(&setup.groups).map(group).collect();
+
         let mut cloud = Cloud {
             model,
             groups,
@@ -157,6 +158,7 @@ impl Cloud {
             changes: Vec::new(),
             setup,
         };
+
         for group in 0..cloud.groups.len() {
             for _ in 0..cloud.groups[group].size {
                 cloud.add_machine(Instant::START, group, MachineState::Running);
@@ -198,6 +200,7 @@ impl Cloud {
         if !self.reachable {
             return (Duration::ZERO, Err(self.unreachable()));
         }
+
         let reply = match request {
             CloudRequest::Machine { provider_id, node } => {
                 Ok(CloudAnswer::Machine(self.facts(&provider_id, &node).map(Box::new)))
@@ -205,8 +208,8 @@ impl Cloud {
             CloudRequest::EnsureBalancer(spec) => self.ensure_balancer(now, *spec),
             CloudRequest::UpdateBalancer { name, nodes } => self.update_balancer(&name, nodes),
             CloudRequest::FindBalancer(name) => {
-                let found = self.balancers.get(&name).map(|balancer| balancer.address());
-                Ok(CloudAnswer::Balancer(found))
+                let address = self.balancers.get(&name).map(|balancer| balancer.address());
+                Ok(CloudAnswer::Balancer(address))
             }
             CloudRequest::DeleteBalancer(name) => {
                 self.delete_balancer(&name);

@@ -42,6 +42,7 @@ impl NodeGroup {
         if let Some((key, _)) = spec.fields().iter().find(|(key, _)| !FIELDS.contains(&&**key)) {
             return Err(format!("unknown field {key:?}; valid fields are {}", FIELDS.join(", ")));
         }
+
         let name = text(spec, "name")?;
         if name.is_empty() {
             return Err("a node group needs a name".to_owned());
@@ -52,23 +53,26 @@ impl NodeGroup {
         if name == provider.model().group() {
             return Err(format!("{name:?} is the name of the default node group"));
         }
+
         let machine_type = text(spec, "type")?;
         if !machine_type.is_empty() && named(provider, &machine_type).is_none() {
             let types = provider.model().types().iter().map(|known| known.name);
             let known = types.collect::<Vec<_>>().join(", ");
             return Err(format!("unknown machine type {machine_type:?}; use {known}"));
         }
+
         let zones = spec.get("zones").map_or(&[][..], Json::items);
         let zones: Option<Vec<Str>> =
             zones.iter().map(|zone| zone.as_str().map(Str::from)).collect();
-        let min = whole(spec, "min")?.unwrap_or(0);
-        let nodes = whole(spec, "nodes")?.unwrap_or(min);
-        let max = whole(spec, "max")?.unwrap_or(nodes.max(min));
+        let min = size(spec, "min")?.unwrap_or(0);
+        let nodes = size(spec, "nodes")?.unwrap_or(min);
+        let max = size(spec, "max")?.unwrap_or(nodes.max(min));
         if max < min || nodes < min || nodes > max {
             return Err(format!(
                 "min is {min}, nodes is {nodes}, max is {max}: nodes must be between min and max"
             ));
         }
+
         let labels = spec.get("labels").map_or(&[][..], Json::fields);
         let label = |(key, value): &(Str, Json)| Some((key.clone(), Str::from(value.as_str()?)));
         let labels: Option<Map<Str>> = labels.iter().map(label).collect();
@@ -136,17 +140,18 @@ fn text(spec: &Json, key: &str) -> Result<Str, String> {
     }
 }
 
-fn whole(spec: &Json, key: &str) -> Result<Option<usize>, String> {
+fn size(spec: &Json, key: &str) -> Result<Option<usize>, String> {
     let Some(value) = spec.get(key).filter(|value| !value.is_null()) else { return Ok(None) };
-    let known = value.as_i64().filter(|n| (0..=MACHINES_MAX).contains(n));
-    let known = known.ok_or_else(|| {
+    let number = value.as_i64().filter(|number| (0..=MACHINES_MAX).contains(number));
+    let number = number.ok_or_else(|| {
         format!("{key:?} must be an integer from 0 to {MACHINES_MAX}, not {value}")
     })?;
-    Ok(Some(known as usize))
+    Ok(Some(number as usize))
 }
 
 fn taint(spec: &Json) -> Result<Taint, String> {
-    let (key, effect) = (text(spec, "key")?, text(spec, "effect")?);
+    let key = text(spec, "key")?;
+    let effect = text(spec, "effect")?;
     if key.is_empty() || !EFFECTS.contains(&&*effect) {
         return Err(format!("a taint needs a key and one of the effects {}", EFFECTS.join(", ")));
     }

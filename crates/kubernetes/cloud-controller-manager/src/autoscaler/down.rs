@@ -34,6 +34,19 @@ const EVICTION_TIMEOUT: Duration = Duration::mins(2);
 const TERMINATION_TIMEOUT: Duration = Duration::mins(10);
 const DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
 
+/// A node group that can shrink.
+struct Budget<'a> {
+    group: &'a GroupInfo,
+    /// The number of nodes that it can still lose.
+    nodes_left: usize,
+}
+
+/// An underutilized node whose Pods fit elsewhere.
+struct Candidate {
+    name: Str,
+    pods_to_move: usize,
+}
+
 impl Autoscaler {
     /// Advances the node removals in progress.
     pub(super) fn advance_removals(&mut self, cx: &Cx<'_>, groups: &[GroupInfo], plan: &mut Plan) {
@@ -45,18 +58,20 @@ impl Autoscaler {
                 plan.update(untainted(node, TO_BE_DELETED)).ignore_failure();
             }
         }
+
         for name in self.leaving.keys().cloned().collect::<Vec<_>>() {
             let leaving = &self.leaving[&name];
             let Some(node) = cx.nodes().named("", &name) else { continue };
             if leaving.termination_requested {
                 continue;
             }
+
             let pods: Vec<&Pod> = to_move(cx, &name).collect();
             let waited = cx.now - leaving.since;
-            let refused = pods.iter().any(|pod| pod.metadata.deletion_timestamp.is_none());
+            let is_blocked = pods.iter().any(|pod| pod.metadata.deletion_timestamp.is_none());
             if pods.is_empty() {
                 self.terminate(node, plan);
-            } else if waited > TERMINATION_TIMEOUT || refused && waited > EVICTION_TIMEOUT {
+            } else if waited > TERMINATION_TIMEOUT || is_blocked && waited > EVICTION_TIMEOUT {
                 self.leaving.remove(&name);
                 self.failed = Some(cx.now);
                 let text = "failed to drain the node, aborting ScaleDown";
@@ -70,47 +85,48 @@ impl Autoscaler {
 
     /// Finds unneeded nodes, and removes those that have been unneeded long enough.
     pub(super) fn shrink(&mut self, cx: &Cx<'_>, groups: &[GroupInfo], plan: &mut Plan) {
-        // The groups that can shrink, each with the number of nodes that it can lose.
-        let mut budgets: Vec<(&GroupInfo, usize)> = groups
-            .iter()
-            .map(|group| (group, self.budget(group)))
-            .filter(|(_, n)| *n > 0)
-            .collect();
-        let found = self.find_unneeded(cx, &budgets);
-        let before = std::mem::take(&mut self.unneeded);
-        for (name, _) in &found {
-            let since = before.get(name).copied().unwrap_or(cx.now);
+        let budgets = groups.iter().map(|group| Budget { group, nodes_left: self.budget(group) });
+        let mut budgets: Vec<Budget<'_>> = budgets.filter(|budget| budget.nodes_left > 0).collect();
+        let candidates = self.find_unneeded(cx, &budgets);
+
+        // A node that is needed again, even for one scan, starts its wait over.
+        let previous = std::mem::take(&mut self.unneeded);
+        for Candidate { name, .. } in &candidates {
+            let since = previous.get(name).copied().unwrap_or(cx.now);
             self.unneeded.insert(name.clone(), since);
         }
-        let backoffs = |at: Option<base::Instant>, pause| at.is_some_and(|at| cx.now < at + pause);
-        if backoffs(self.grown, AFTER_GROWTH) || backoffs(self.failed, AFTER_FAILURE) {
+
+        let is_recent =
+            |time: Option<base::Instant>, delay| time.is_some_and(|time| cx.now < time + delay);
+        if is_recent(self.grown, AFTER_GROWTH) || is_recent(self.failed, AFTER_FAILURE) {
             return;
         }
-        let ripe = |name: &Str| {
-            let node = cx.nodes().named("", name)?;
-            let wait = if is_ready(node) { UNNEEDED } else { UNREADY };
-            (cx.now >= self.unneeded[name] + wait).then_some(node)
-        };
-        let ripe: Vec<(&Node, usize)> =
-            found.iter().filter_map(|(name, pods)| Some((ripe(name)?, *pods))).collect();
-        let mut may_go = |node: &&Node| {
-            let removable =
-                |(group, _): &&mut (&GroupInfo, usize)| group.nodes.contains(&node.metadata.name);
-            let left = budgets.iter_mut().find(removable).filter(|(_, left)| *left > 0);
-            left.map(|(_, left)| *left -= 1).is_some()
-        };
-        let empty = ripe.iter().filter(|(_, pods)| *pods == 0).map(|(node, _)| *node);
-        let empty: Vec<&Node> = empty.filter(&mut may_go).take(EMPTY_MAX).collect();
-        let draining = self.leaving.values().any(|leaving| !leaving.empty);
+
+        // Empty nodes are removed in bulk, within the budgets of their groups.
+        let empty = candidates.iter().filter(|candidate| candidate.pods_to_move == 0);
+        let empty = empty.filter_map(|candidate| self.due_for_removal(cx, candidate));
+        let empty: Vec<&Node> =
+            empty.filter(|node| spend(&mut budgets, node)).take(EMPTY_MAX).collect();
         for node in &empty {
             self.mark(cx, node, true, plan);
         }
+
+        // Other nodes are drained one at a time.
+        let is_draining = self.leaving.values().any(|leaving| !leaving.empty);
         if empty.is_empty()
-            && !draining
-            && let Some((node, _)) = ripe.first()
+            && !is_draining
+            && let Some(node) =
+                candidates.iter().find_map(|candidate| self.due_for_removal(cx, candidate))
         {
             self.mark(cx, node, false, plan);
         }
+    }
+
+    /// Returns a candidate's node if it has been unneeded long enough.
+    fn due_for_removal<'a>(&self, cx: &Cx<'a>, candidate: &Candidate) -> Option<&'a Node> {
+        let node = cx.nodes().named("", &candidate.name)?;
+        let wait = if is_ready(node) { UNNEEDED } else { UNREADY };
+        (cx.now >= self.unneeded[&candidate.name] + wait).then_some(node)
     }
 
     /// Returns how many more nodes the group can lose, besides removals in progress.
@@ -122,48 +138,48 @@ impl Autoscaler {
         group.size.saturating_sub(group.min + leaving)
     }
 
-    /// Returns the underutilized nodes whose Pods fit elsewhere, each with its number of Pods to
-    /// move.
-    fn find_unneeded(&self, cx: &Cx<'_>, groups: &[(&GroupInfo, usize)]) -> Vec<(Str, usize)> {
-        let mut found: Vec<(Str, usize)> = Vec::new();
+    /// Returns the underutilized nodes whose Pods fit elsewhere, even if all of them are removed.
+    fn find_unneeded(&self, cx: &Cx<'_>, budgets: &[Budget<'_>]) -> Vec<Candidate> {
+        let mut candidates = Vec::new();
         let mut sim_nodes: Option<BTreeMap<Str, SimulatedNode<'_>>> = None;
-        for name in groups.iter().flat_map(|(group, _)| &group.nodes) {
+        for name in budgets.iter().flat_map(|budget| &budget.group.nodes) {
             let Some(node) = cx.nodes().named("", name) else { continue };
-            let candidate = !self.leaving.contains_key(name)
+            let is_eligible = !self.leaving.contains_key(name)
                 && !is_tainted(node, UNINITIALIZED)
                 && node.metadata.annotations.text(DISABLED) != Some("true")
-                && used(cx, node).2 < UTILIZATION_THRESHOLD;
-            let Some(pods) = movable(cx, name).filter(|_| candidate) else { continue };
+                && Utilization::of(cx, node).highest() < UTILIZATION_THRESHOLD;
+            let Some(pods) = movable(cx, name).filter(|_| is_eligible) else { continue };
             if pods.is_empty() {
-                found.push((name.clone(), 0));
+                candidates.push(Candidate { name: name.clone(), pods_to_move: 0 });
                 if let Some(sim_nodes) = &mut sim_nodes {
                     sim_nodes.remove(name);
                 }
                 continue;
             }
-            let sim_nodes = sim_nodes.get_or_insert_with(|| self.sim_nodes(cx, &found));
+
+            let sim_nodes = sim_nodes.get_or_insert_with(|| self.sim_nodes(cx, &candidates));
             let removed = sim_nodes.remove(name);
-            let count = pods.len();
+            let pods_to_move = pods.len();
             if place_all(pods, sim_nodes) {
-                found.push((name.clone(), count));
+                candidates.push(Candidate { name: name.clone(), pods_to_move });
             } else {
                 sim_nodes.extend(removed.map(|sim_node| (name.clone(), sim_node)));
             }
         }
-        found
+        candidates
     }
 
     /// Returns the free capacity of the ready nodes that aren't being removed.
     fn sim_nodes<'a>(
         &self,
         cx: &Cx<'a>,
-        without: &[(Str, usize)],
+        without: &[Candidate],
     ) -> BTreeMap<Str, SimulatedNode<'a>> {
         let stays = |node: &&Node| {
             let name = &node.metadata.name;
             is_ready(node)
                 && !self.leaving.contains_key(name)
-                && !without.iter().any(|(gone, _)| gone == name)
+                && !without.iter().any(|candidate| candidate.name == *name)
         };
         let nodes = cx.nodes().all().filter(stays);
         nodes.map(|node| (node.metadata.name.clone(), SimulatedNode::of(cx, node))).collect()
@@ -175,21 +191,25 @@ impl Autoscaler {
         self.unneeded.remove(name);
         let leaving = Removal { since: cx.now, empty, termination_requested: false };
         self.leaving.insert(name.clone(), leaving);
+
         let pods: Vec<&Pod> = to_move(cx, name).collect();
         if empty {
             let text = format!("Scale-down: removing empty node {name:?}");
             plan.note(status_note("Normal", "ScaleDownEmpty", text));
         } else {
-            let (cpu, memory, most) = used(cx, node);
+            let utilization = Utilization::of(cx, node);
+            let Utilization { cpu, memory } = utilization;
+            let highest = utilization.highest();
             let resource = if cpu > memory { "cpu" } else { "memory" };
             let names: Vec<&str> = pods.iter().map(|pod| pod.metadata.name.as_str()).collect();
             let text = format!(
-                "Scale-down: removing node {name}, utilization: {{{cpu} {memory} 0 0 {resource} {most}}}, \
+                "Scale-down: removing node {name}, utilization: {{{cpu} {memory} 0 0 {resource} {highest}}}, \
                  pods to reschedule: {}",
                 names.join(",")
             );
             plan.note(status_note("Normal", "ScaleDown", text));
         }
+
         let since = cx.now.unix_seconds().to_string();
         let text = "marked the node as toBeDeleted/unschedulable";
         let marked = EventSpec::new(node, "Normal", "ScaleDown", text);
@@ -197,6 +217,7 @@ impl Autoscaler {
         let failed = EventSpec::new(node, "Warning", "ScaleDownFailed", text);
         let node_marked = tainted(node, TO_BE_DELETED, since.into(), None);
         plan.update(node_marked).on_success(marked).on_failure(failed);
+
         if empty {
             self.terminate(node, plan);
         } else {
@@ -212,6 +233,7 @@ impl Autoscaler {
         let text = "failed to delete the node: {error}";
         let failed = EventSpec::new(node, "Warning", "ScaleDownFailed", text);
         plan.ask(CloudRequest::Terminate { node: name.clone() }).on_failure(failed);
+
         let (reason, text) = match leaving.empty {
             true => ("ScaleDownEmpty", format!("Scale-down: empty node {name} removed")),
             false => ("ScaleDown", format!("Scale-down: node {name} removed with drain")),
@@ -220,6 +242,17 @@ impl Autoscaler {
             EventSpec::new(node, "Normal", "ScaleDown", "node removed by cluster autoscaler");
         let notes = vec![node_event, status_note("Normal", reason, text)];
         self.after.push_back(FollowUp { notes, grown: None });
+    }
+}
+
+/// Takes a node out of its group's budget. Returns `false` if nothing is left of that.
+fn spend(budgets: &mut [Budget<'_>], node: &Node) -> bool {
+    match budgets.iter_mut().find(|budget| budget.group.nodes.contains(&node.metadata.name)) {
+        Some(budget) if budget.nodes_left > 0 => {
+            budget.nodes_left -= 1;
+            true
+        }
+        _ => false,
     }
 }
 
@@ -260,14 +293,30 @@ fn evict(pods: Vec<&Pod>, plan: &mut Plan) {
     }
 }
 
-/// Returns the requested fractions of a node's CPU and memory, and the larger of the two.
-fn used(cx: &Cx<'_>, node: &Node) -> (f64, f64, f64) {
-    let mut sum = Resources::default();
-    for pod in cx.pods().on_node(&node.metadata.name).filter(|pod| !has_ended(pod)) {
-        sum.add(&of_pod(&pod.spec, false));
+/// The requested fractions of a node's CPU and memory.
+#[derive(Clone, Copy)]
+struct Utilization {
+    cpu: f64,
+    memory: f64,
+}
+
+impl Utilization {
+    fn of(cx: &Cx<'_>, node: &Node) -> Utilization {
+        let mut requested = Resources::default();
+        for pod in cx.pods().on_node(&node.metadata.name).filter(|pod| !has_ended(pod)) {
+            requested.add(&of_pod(&pod.spec, false));
+        }
+
+        let allocatable = Resources::of(&node.status.allocatable);
+        let share =
+            |used: i64, total: i64| if total > 0 { used as f64 / total as f64 } else { 0.0 };
+        Utilization {
+            cpu: share(requested.cpu, allocatable.cpu),
+            memory: share(requested.memory, allocatable.memory),
+        }
     }
-    let all = Resources::of(&node.status.allocatable);
-    let share = |used: i64, all: i64| if all > 0 { used as f64 / all as f64 } else { 0.0 };
-    let (cpu, memory) = (share(sum.cpu, all.cpu), share(sum.memory, all.memory));
-    (cpu, memory, cpu.max(memory))
+
+    fn highest(self) -> f64 {
+        self.cpu.max(self.memory)
+    }
 }

@@ -16,7 +16,7 @@ const SETTLING: Duration = Duration::secs(60);
 /// The minimum interval between identical events for a Pod.
 const EVENT_INTERVAL: Duration = Duration::mins(5);
 const AT_MAX: &str = "max node group size reached";
-const RESTS: &str = "in backoff after failed scale-up";
+const IN_BACKOFF: &str = "in backoff after failed scale-up";
 
 /// The estimated result of scaling up one group.
 struct ScaleUpOption<'g, 'a> {
@@ -29,6 +29,15 @@ struct ScaleUpOption<'g, 'a> {
     waste: f64,
 }
 
+/// What the node groups can do for one Pod.
+#[derive(Clone, Default)]
+struct Verdict {
+    /// Why groups can't help.
+    reasons: Vec<String>,
+    /// Whether a new node of any group would fit the Pod.
+    is_helped: bool,
+}
+
 impl Autoscaler {
     /// Adds nodes for unschedulable Pods. Returns `true` if there are any.
     ///
@@ -39,35 +48,42 @@ impl Autoscaler {
         if waiting.is_empty() {
             return false;
         }
-        let sim_nodes: Vec<SimulatedNode<'_>> =
-            groups.iter().map(|group| SimulatedNode::new_machine(cx, group)).collect();
-        let (without_volume, waiting): (Vec<&Pod>, Vec<&Pod>) =
-            waiting.into_iter().partition(|pod| lacks_volume(pod).is_some());
-        for pod in without_volume {
-            if let Some(why) = lacks_volume(pod) {
-                let text = format!("pod didn't trigger scale-up: {} {why}", groups.len());
-                self.say_seldom(cx, pod, text, plan);
+
+        // A new node doesn't help a Pod that waits for a volume.
+        let mut without_node = Vec::new();
+        for pod in waiting {
+            match lacks_volume(pod) {
+                Some(reason) => {
+                    self.report_no_scale_up(cx, pod, &format!("{} {reason}", groups.len()), plan)
+                }
+                None => without_node.push(pod),
             }
         }
-        let waiting = self.still_unschedulable(cx, groups, &sim_nodes, waiting);
+        let templates: Vec<SimulatedNode<'_>> =
+            groups.iter().map(|group| SimulatedNode::new_machine(cx, group)).collect();
+        let waiting = self.still_unschedulable(cx, groups, &templates, without_node);
+
+        // As with the `least-waste` expander, the group that leaves the least capacity idle wins.
         let mut best: Option<ScaleUpOption<'_, '_>> = None;
-        // For each Pod, the groups' rejection reasons and whether any group fits.
-        let mut verdicts: Vec<(Vec<String>, bool)> = vec![Default::default(); waiting.len()];
-        for (group, sim_node) in groups.iter().zip(&sim_nodes) {
+        let mut verdicts = vec![Verdict::default(); waiting.len()];
+        for (group, template) in groups.iter().zip(&templates) {
             if self.in_backoff(cx.now, &group.name) {
-                verdicts.iter_mut().for_each(|(reasons, _)| reasons.push(RESTS.to_owned()));
+                for verdict in &mut verdicts {
+                    verdict.reasons.push(IN_BACKOFF.to_owned());
+                }
                 continue;
             }
-            let growth = estimate(group, sim_node, &waiting, &mut verdicts);
-            let is_better = best.as_ref().is_none_or(|best| growth.waste < best.waste);
-            if growth.count > 0 && is_better {
-                best = Some(growth);
+
+            let option = estimate(group, template, &waiting, &mut verdicts);
+            let is_better = best.as_ref().is_none_or(|best| option.waste < best.waste);
+            if option.count > 0 && is_better {
+                best = Some(option);
             }
         }
-        for (pod, (reasons, _)) in waiting.iter().zip(verdicts).filter(|(_, (_, helped))| !helped) {
-            if !reasons.is_empty() {
-                let text = format!("pod didn't trigger scale-up: {}", counted(reasons));
-                self.say_seldom(cx, pod, text, plan);
+
+        for (pod, Verdict { reasons, is_helped }) in waiting.iter().zip(verdicts) {
+            if !is_helped && !reasons.is_empty() {
+                self.report_no_scale_up(cx, pod, &counted(reasons), plan);
             }
         }
         if let Some(ScaleUpOption { group, count, helped, .. }) = &best {
@@ -87,12 +103,14 @@ impl Autoscaler {
         let GroupInfo { name, size: old, max, .. } = group;
         let new = old + count;
         let sizes = format!("{new} instead of {old} (max: {max})");
+
         let text = format!("Scale-up: setting group {name} size to {sizes}");
         plan.note(status_note("Normal", "ScaledUpGroup", text));
         let text = format!("Scale-up failed for group {name}: {{error}}");
         let failed = status_note("Warning", "FailedToScaleUpGroup", text);
         let request = CloudRequest::Grow { group: name.clone(), size: new };
         plan.ask(request).on_failure(failed);
+
         let text = format!("Scale-up: group {name} size set to {sizes}");
         let mut notes = vec![status_note("Normal", "ScaledUpGroup", text)];
         let text =
@@ -108,46 +126,49 @@ impl Autoscaler {
         &self,
         cx: &Cx<'a>,
         groups: &[GroupInfo],
-        empty: &[SimulatedNode<'a>],
+        templates: &[SimulatedNode<'a>],
         pods: Vec<&'a Pod>,
     ) -> Vec<&'a Pod> {
-        let (mut coming, mut settled) = (Vec::new(), Vec::new());
-        let known: BTreeMap<&str, _> =
-            cx.nodes().all().map(|n| (n.metadata.name.as_str(), n)).collect();
-        for (group, empty) in groups.iter().zip(empty) {
-            let comes =
-                |name: &&Str| !known.contains_key(name.as_str()) && !self.is_lost(cx.now, name);
-            let booting = group.nodes.iter().filter(comes);
-            coming.extend(booting.map(|_| empty.clone()));
+        let mut upcoming = Vec::new();
+        let mut settled = Vec::new();
+        let registered: BTreeMap<&str, _> =
+            cx.nodes().all().map(|node| (node.metadata.name.as_str(), node)).collect();
+        for (group, template) in groups.iter().zip(templates) {
+            let is_booting = |name: &&Str| {
+                !registered.contains_key(name.as_str()) && !self.is_lost(cx.now, name)
+            };
+            upcoming.extend(group.nodes.iter().filter(is_booting).map(|_| template.clone()));
         }
-        for node in known.into_values() {
-            let born = node.metadata.creation_timestamp;
-            let young = born.is_none_or(|at| cx.now < at.instant() + SETTLING);
-            let starts = is_tainted(node, UNINITIALIZED) || young;
-            if starts {
-                coming.push(SimulatedNode::of(cx, node));
+
+        for node in registered.into_values() {
+            let created = node.metadata.creation_timestamp;
+            let is_new = created.is_none_or(|time| cx.now < time.instant() + SETTLING);
+            let is_starting = is_tainted(node, UNINITIALIZED) || is_new;
+            if is_starting {
+                upcoming.push(SimulatedNode::of(cx, node));
             } else if is_ready(node) {
                 settled.push(SimulatedNode::of(cx, node));
             }
         }
+
         let Some(first) = groups.first() else { return Vec::new() };
         let mut pods: Vec<&Pod> = by_size(first, &pods).into_iter().map(|(_, pod)| pod).collect();
         pods.retain(|pod| {
-            let soon = coming.iter_mut().any(|sim_node| sim_node.takes(pod));
+            let fits_upcoming = upcoming.iter_mut().any(|sim_node| sim_node.takes(pod));
             // Trust the scheduler's result for Pods with inter-Pod constraints.
-            !soon
+            !fits_upcoming
                 && (has_inter_pod_constraints(pod)
                     || !settled.iter_mut().any(|sim_node| sim_node.takes(pod)))
         });
         pods
     }
 
-    fn say_seldom(&mut self, cx: &Cx<'_>, pod: &Pod, text: String, plan: &mut Plan) {
-        let (key, text) = (Key::of(&pod.metadata), Str::from(text));
-        let known = self.last_messages.get(&key);
-        if known.is_some_and(|(last_messages, at)| {
-            *last_messages == text && cx.now < *at + EVENT_INTERVAL
-        }) {
+    /// Records a `NotTriggerScaleUp` event, unless the Pod recently got the same one.
+    fn report_no_scale_up(&mut self, cx: &Cx<'_>, pod: &Pod, reason: &str, plan: &mut Plan) {
+        let key = Key::of(&pod.metadata);
+        let text = Str::from(format!("pod didn't trigger scale-up: {reason}"));
+        let last = self.last_messages.get(&key);
+        if last.is_some_and(|(message, time)| *message == text && cx.now < *time + EVENT_INTERVAL) {
             return;
         }
         plan.event(pod, "Normal", "NotTriggerScaleUp", text.clone());
@@ -159,41 +180,44 @@ impl Autoscaler {
 /// fit.
 fn estimate<'g, 'a>(
     group: &'g GroupInfo,
-    empty: &SimulatedNode<'a>,
+    template: &SimulatedNode<'a>,
     waiting: &[&'a Pod],
-    verdicts: &mut [(Vec<String>, bool)],
+    verdicts: &mut [Verdict],
 ) -> ScaleUpOption<'g, 'a> {
-    let free = group.max.saturating_sub(group.size);
-    let mut fresh: Vec<SimulatedNode<'_>> = Vec::new();
+    let nodes_max = group.max.saturating_sub(group.size);
+    let mut new_nodes: Vec<SimulatedNode<'_>> = Vec::new();
     let mut helped = Vec::new();
     let mut needs = Resources::default();
-    for (at, pod) in by_size(group, waiting) {
-        let (reasons, is_helped) = &mut verdicts[at];
-        if free == 0 {
+    for (index, pod) in by_size(group, waiting) {
+        let Verdict { reasons, is_helped } = &mut verdicts[index];
+        if nodes_max == 0 {
             reasons.push(AT_MAX.to_owned());
             continue;
         }
-        let mut sim_node = empty.clone();
+
+        let mut sim_node = template.clone();
         let refusals = sim_node.refusals(pod);
         if !refusals.is_empty() {
             reasons.extend(refusals);
             continue;
         }
+
         *is_helped = true;
-        if !fresh.iter_mut().any(|sim_node| sim_node.takes(pod)) {
-            if fresh.len() == free {
+        if !new_nodes.iter_mut().any(|sim_node| sim_node.takes(pod)) {
+            if new_nodes.len() == nodes_max {
                 continue;
             }
             sim_node.take(pod);
-            fresh.push(sim_node);
+            new_nodes.push(sim_node);
         }
         needs.add(&of_pod(&pod.spec, false));
         helped.push(pod);
     }
-    let count = fresh.len();
-    let idle = |need: i64, of: i64| {
-        let all = (of * count as i64).max(1) as f64;
-        (all - need as f64) / all
+
+    let count = new_nodes.len();
+    let idle = |need: i64, per_node: i64| {
+        let total = (per_node * count as i64).max(1) as f64;
+        (total - need as f64) / total
     };
     let waste = idle(needs.cpu, group.cpu_milli) + idle(needs.memory, group.memory);
     ScaleUpOption { group, count, helped, waste }
@@ -213,18 +237,22 @@ fn by_size<'a>(group: &GroupInfo, pods: &[&'a Pod]) -> Vec<(usize, &'a Pod)> {
 
 /// Whether the scheduler has found no node for the Pod.
 fn is_unschedulable(pod: &Pod) -> bool {
-    let placed = pod.status.conditions.iter().find(|c| c.type_ == "PodScheduled");
+    let scheduled =
+        pod.status.conditions.iter().find(|condition| condition.type_ == "PodScheduled");
     pod.metadata.deletion_timestamp.is_none()
-        && placed.is_some_and(|c| c.status == "False" && c.reason == "Unschedulable")
+        && scheduled.is_some_and(|condition| {
+            condition.status == "False" && condition.reason == "Unschedulable"
+        })
 }
 
 /// Returns the scheduler's volume-related failure reason, if a new node would fail in the same way.
 fn lacks_volume(pod: &Pod) -> Option<&str> {
-    let placed = pod.status.conditions.iter().find(|c| c.type_ == "PodScheduled")?;
-    let (_, why) = placed.message.split_once("nodes are available: ")?;
-    let why = why.split(". ").next().unwrap_or(why).trim_end_matches('.');
-    let is_claim = why.starts_with("persistentvolumeclaim ");
-    (is_claim || why == "pod has unbound immediate PersistentVolumeClaims").then_some(why)
+    let scheduled =
+        pod.status.conditions.iter().find(|condition| condition.type_ == "PodScheduled")?;
+    let (_, reason) = scheduled.message.split_once("nodes are available: ")?;
+    let reason = reason.split(". ").next().unwrap_or(reason).trim_end_matches('.');
+    let is_claim = reason.starts_with("persistentvolumeclaim ");
+    (is_claim || reason == "pod has unbound immediate PersistentVolumeClaims").then_some(reason)
 }
 
 /// How many groups have each reason: `1 Insufficient cpu, 2 max node group size reached`.

@@ -141,25 +141,28 @@ impl Cloud {
         let mut shape = self.model.balancer(&spec, &mut self.rng)?;
         let name = spec.name.clone();
         match self.balancers.get_mut(&name) {
-            Some(known) => {
-                if known.shape.provisioning == shape.provisioning && known.shape.waits.is_none() {
-                    shape.hostname = known.shape.hostname.clone();
+            Some(existing) => {
+                if existing.shape.provisioning == shape.provisioning
+                    && existing.shape.waits.is_none()
+                {
+                    shape.hostname = existing.shape.hostname.clone();
                 }
-                known.health.retain(|node, _| spec.nodes.contains(node));
-                known.spec = spec;
-                known.shape = shape;
+                existing.health.retain(|node, _| spec.nodes.contains(node));
+                existing.spec = spec;
+                existing.shape = shape;
                 self.publish(&name);
             }
             None => {
-                let at = now + self.draw(shape.provisioning);
+                let active_at = now + self.draw(shape.provisioning);
                 self.balancer_numbers += 1;
                 let ip = balancer_ip(self.balancer_numbers);
                 let health = BTreeMap::new();
                 let balancer = Balancer { spec, shape, ip, active: false, health };
                 self.balancers.insert(name.clone(), balancer);
-                self.plan(at, Due::Active(name.clone()));
+                self.plan(active_at, Due::Active(name.clone()));
             }
         }
+
         let balancer = &self.balancers[&name];
         match balancer.shape.waits.filter(|_| !balancer.active) {
             Some(wait) => Err(CloudError {
@@ -198,9 +201,10 @@ impl Cloud {
         let Some(balancer) = self.balancers.get(name).filter(|balancer| balancer.active) else {
             return;
         };
-        let (probes, every) = (balancer.probes(), balancer.shape.check_every);
+        let probes = balancer.probes();
+        let interval = balancer.shape.check_every;
         self.changes.push(Change::Check { balancer: name.into(), probes });
-        self.plan(now + every, Due::Check(name.into()));
+        self.plan(now + interval, Due::Check(name.into()));
     }
 
     /// Applies a load balancer's health check results, given by node.

@@ -49,9 +49,11 @@ impl Cloud {
     }
 
     fn create_disk(&mut self, spec: &DiskSpec) -> Done {
-        if let Some(known) = self.disks.values().find(|disk| disk.name == spec.name) {
-            return Ok((Duration::ZERO, CloudAnswer::Disk(Box::new(known.facts.clone()))));
+        // A retry must not create a second disk.
+        if let Some(existing) = self.disks.values().find(|disk| disk.name == spec.name) {
+            return Ok((Duration::ZERO, CloudAnswer::Disk(Box::new(existing.facts.clone()))));
         }
+
         let limits = self.model.disks();
         let wanted =
             |(kind, ..): &&(&'static str, i64, i64)| spec.kind.is_empty() || spec.kind == **kind;
@@ -59,6 +61,7 @@ impl Cloud {
             return Err(CloudError::new(format!("invalid volume type {:?}", spec.kind)));
         };
         in_range(spec.gib, *min, *max)?;
+
         let zone = if !limits.zonal {
             Str::new()
         } else if spec.zone.is_empty() {
@@ -66,6 +69,7 @@ impl Cloud {
         } else {
             spec.zone.clone()
         };
+
         let id = Str::from(self.model.disk_id(&mut self.rng));
         let facts = DiskInfo {
             id: id.clone(),
@@ -92,20 +96,23 @@ impl Cloud {
     fn attach_disk(&mut self, id: &str, node: &str) -> Done {
         let limits = self.model.disks();
         let disk = self.disks.get(id).ok_or_else(|| not_found(id))?;
-        let machine = self.machines.get(node).filter(|m| m.state != MachineState::ShuttingDown);
+        let machine =
+            self.machines.get(node).filter(|machine| machine.state != MachineState::ShuttingDown);
         let Some(machine) = machine else {
             return Err(CloudError::new(format!("instance of node {node:?} not found")));
         };
+
         match &disk.node {
-            Some(known) if known == node => {
+            Some(current) if current == node => {
                 return Ok((Duration::ZERO, CloudAnswer::Disk(Box::new(disk.facts.clone()))));
             }
-            Some(known) => {
-                let text = format!("VolumeInUse: {id} is already attached to {known}");
+            Some(current) => {
+                let text = format!("VolumeInUse: {id} is already attached to {current}");
                 return Err(CloudError::new(text));
             }
             None => {}
         }
+
         if limits.zonal && disk.facts.zone != machine.zone {
             let text = format!(
                 "InvalidVolume.ZoneMismatch: The volume {id:?} is not in the same availability zone as instance {:?}",
@@ -119,6 +126,7 @@ impl Cloud {
             let text = format!("too many volumes are attached to {node}: {count}");
             return Err(CloudError::new(text));
         }
+
         let device = self.free_device(id, node);
         let disk = self.disks.get_mut(id).expect("the entry was just looked up");
         disk.node = Some(node.into());
@@ -131,16 +139,18 @@ impl Cloud {
     fn free_device(&self, id: &str, node: &str) -> Str {
         let name = &self.disks[id].name;
         let used = |device: &str| {
-            let mut here = self.disks.values().filter(|disk| disk.node.as_deref() == Some(node));
-            here.any(|disk| disk.facts.device == device)
+            let mut attached =
+                self.disks.values().filter(|disk| disk.node.as_deref() == Some(node));
+            attached.any(|disk| disk.facts.device == device)
         };
-        let devices = (0..=self.model.disks().per_machine).map(|n| self.model.device(name, n));
+        let devices =
+            (0..=self.model.disks().per_machine).map(|index| self.model.device(name, index));
         devices.map(Str::from).find(|device| !used(device)).unwrap_or_default()
     }
 
     fn detach_disk(&mut self, id: &str, node: &str) -> (Duration, CloudAnswer) {
-        let there = self.disks.get_mut(id).filter(|disk| disk.node.as_deref() == Some(node));
-        let Some(disk) = there else { return (Duration::ZERO, CloudAnswer::Done) };
+        let attached = self.disks.get_mut(id).filter(|disk| disk.node.as_deref() == Some(node));
+        let Some(disk) = attached else { return (Duration::ZERO, CloudAnswer::Done) };
         disk.node = None;
         disk.facts.device = Str::new();
         (self.draw(self.model.times().attach), CloudAnswer::Done)
@@ -152,6 +162,7 @@ impl Cloud {
         if gib <= disk.facts.gib {
             return Ok((Duration::ZERO, CloudAnswer::Disk(Box::new(disk.facts.clone()))));
         }
+
         if let Some((_, min, max)) = limits.kinds.iter().find(|(kind, ..)| *kind == disk.kind) {
             in_range(gib, *min, *max)?;
         }
@@ -160,6 +171,7 @@ impl Cloud {
                 "VolumeModificationRateExceeded: You've reached the maximum modification rate per volume limit",
             ));
         }
+
         disk.grown = Some(now);
         disk.facts.gib = gib;
         let facts = Box::new(disk.facts.clone());

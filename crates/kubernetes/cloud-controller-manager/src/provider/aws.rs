@@ -126,12 +126,13 @@ impl Model for Aws {
         if !spec.address.is_empty() {
             return Err(CloudError::new("LoadBalancerIP cannot be specified for AWS ELB"));
         }
-        let network = spec.annotations.text(BALANCER_TYPE).is_some_and(|kind| kind == "nlb");
-        if !network && spec.ports.iter().any(|port| port.protocol != "TCP") {
+        let is_nlb = spec.annotations.text(BALANCER_TYPE).is_some_and(|kind| kind == "nlb");
+        if !is_nlb && spec.ports.iter().any(|port| port.protocol != "TCP") {
             return Err(CloudError::new("Only TCP LoadBalancer is supported for AWS ELB"));
         }
+
         let name = &spec.name;
-        let (hostname, provisioning) = if network {
+        let (hostname, provisioning) = if is_nlb {
             let host = format!("{name}-{}.elb.{REGION}.amazonaws.com", hex(rng, 16));
             (host, (Duration::secs(90), Duration::secs(150)))
         } else {
@@ -139,16 +140,17 @@ impl Model for Aws {
             let host = format!("{name}-{number}.{REGION}.elb.amazonaws.com");
             (host, (Duration::secs(15), Duration::secs(45)))
         };
+
         Ok(BalancerBehavior {
             hostname: Some(hostname.into()),
             ip_mode: None,
             waits: None,
-            hides_client: !network,
-            fails_open: network,
+            hides_client: !is_nlb,
+            fails_open: is_nlb,
             provisioning,
             check_every: Duration::secs(10),
-            passes: if network { 3 } else { 2 },
-            fails: if network { 3 } else { 6 },
+            passes: if is_nlb { 3 } else { 2 },
+            fails: if is_nlb { 3 } else { 6 },
         })
     }
 

@@ -8,23 +8,28 @@ use super::wants_balancer;
 
 /// Returns `None` if no update is needed, and otherwise the event to record, if any.
 pub(super) fn needed(old: &Service, new: &Service) -> Option<Option<EventSpec>> {
-    let (was, is) = (wants_balancer(old), wants_balancer(new));
-    if !was && !is {
+    let was_wanted = wants_balancer(old);
+    let is_wanted = wants_balancer(new);
+    if !was_wanted && !is_wanted {
         return None;
     }
-    let (before, after) = (&old.spec, &new.spec);
-    let note = |reason: &'static str, text: String| {
+
+    let before = &old.spec;
+    let after = &new.spec;
+    let event = |reason: &'static str, text: String| {
         Some(Some(EventSpec::new(new, "Normal", reason, text)))
     };
-    let arrow = |reason, a: &str, b: &str| note(reason, format!("{a} -> {b}"));
-    if was != is {
-        return arrow("Type", &before.type_, &after.type_);
+    let changed = |reason, from: &str, to: &str| event(reason, format!("{from} -> {to}"));
+
+    if was_wanted != is_wanted {
+        return changed("Type", &before.type_, &after.type_);
     }
     if before.load_balancer_source_ranges != after.load_balancer_source_ranges {
-        let a = list(before.load_balancer_source_ranges.iter());
-        let b = list(after.load_balancer_source_ranges.iter());
-        return arrow("LoadBalancerSourceRanges", &a, &b);
+        let from = list(before.load_balancer_source_ranges.iter());
+        let to = list(after.load_balancer_source_ranges.iter());
+        return changed("LoadBalancerSourceRanges", &from, &to);
     }
+
     let same_ports = before.ports.len() == after.ports.len()
         && before.ports.iter().zip(&after.ports).all(|(a, b)| same_port(a, b));
     if !same_ports
@@ -34,29 +39,36 @@ pub(super) fn needed(old: &Service, new: &Service) -> Option<Option<EventSpec>> 
         return Some(None);
     }
     if before.load_balancer_ip != after.load_balancer_ip {
-        return arrow("LoadbalancerIP", &before.load_balancer_ip, &after.load_balancer_ip);
+        return changed("LoadbalancerIP", &before.load_balancer_ip, &after.load_balancer_ip);
     }
-    let (a, b) = (&before.external_ips, &after.external_ips);
-    if a.len() != b.len() {
-        return note("ExternalIP", format!("Count: {} -> {}", a.len(), b.len()));
+
+    let old_ips = &before.external_ips;
+    let new_ips = &after.external_ips;
+    if old_ips.len() != new_ips.len() {
+        return event("ExternalIP", format!("Count: {} -> {}", old_ips.len(), new_ips.len()));
     }
-    if let Some((_, added)) = a.iter().zip(b.iter()).find(|(a, b)| a != b) {
-        return note("ExternalIP", format!("Added: {added}"));
+    if let Some((_, added)) = old_ips.iter().zip(new_ips.iter()).find(|(old, new)| old != new) {
+        return event("ExternalIP", format!("Added: {added}"));
     }
+
     if old.metadata.annotations != new.metadata.annotations {
         return Some(None);
     }
     if old.metadata.uid != new.metadata.uid {
-        return arrow("UID", &old.metadata.uid, &new.metadata.uid);
+        return changed("UID", &old.metadata.uid, &new.metadata.uid);
     }
     if before.external_traffic_policy != after.external_traffic_policy {
-        let (a, b) = (&before.external_traffic_policy, &after.external_traffic_policy);
-        return arrow("ExternalTrafficPolicy", a, b);
+        return changed(
+            "ExternalTrafficPolicy",
+            &before.external_traffic_policy,
+            &after.external_traffic_policy,
+        );
     }
-    let (a, b) = (before.health_check_node_port, after.health_check_node_port);
-    if a != b {
-        return note("HealthCheckNodePort", format!("{a} -> {b}"));
+    if before.health_check_node_port != after.health_check_node_port {
+        let text = format!("{} -> {}", before.health_check_node_port, after.health_check_node_port);
+        return event("HealthCheckNodePort", text);
     }
+
     // Families are compared last, as upstream does.
     (before.ip_families != after.ip_families).then_some(None)
 }
