@@ -12,7 +12,7 @@ pub trait ArithmeticVariables {
 
 /// Evaluates an arithmetic expression. An invalid part is reported to `numbers` and evaluates to 0.
 pub fn sum(text: &str, numbers: &mut dyn ArithmeticVariables) -> i64 {
-    let mut calc = Evaluator {
+    let mut evaluator = Evaluator {
         text: text.as_bytes(),
         at: 0,
         numbers,
@@ -23,10 +23,11 @@ pub fn sum(text: &str, numbers: &mut dyn ArithmeticVariables) -> i64 {
     if text.trim().is_empty() {
         return 0;
     }
-    let value = calc.list();
-    let rest = (calc.at < text.len()).then_some(SYNTAX_ERROR);
-    if let Some(why) = calc.error.or(rest) {
-        numbers.fail(text, why);
+
+    let value = evaluator.list();
+    let rest = (evaluator.at < text.len()).then_some(SYNTAX_ERROR);
+    if let Some(error) = evaluator.error.or(rest) {
+        numbers.fail(text, error);
     }
     value
 }
@@ -68,6 +69,7 @@ const OPS: &[(&str, u8)] = &[
 const DEPTH_MAX: usize = 256;
 /// The maximum nesting of array indexes, each of which is evaluated recursively.
 const INDEX_DEPTH_MAX: usize = 8;
+const INCREMENTS: [(&str, i64); 2] = [("++", 1), ("--", -1)];
 const ASSIGNS: &[&str] = &["+=", "-=", "*=", "/=", "%=", "&=", "|=", "^=", "<<=", ">>="];
 
 impl Evaluator<'_> {
@@ -101,9 +103,9 @@ impl Evaluator<'_> {
         value
     }
 
-    fn fail(&mut self, why: &'static str) -> i64 {
+    fn fail(&mut self, error: &'static str) -> i64 {
         if !self.is_skipping && self.depth <= DEPTH_MAX {
-            self.error.get_or_insert(why);
+            self.error.get_or_insert(error);
         }
         0
     }
@@ -122,24 +124,28 @@ impl Evaluator<'_> {
         }
     }
 
+    /// Evaluates operands that are joined by operators with a higher precedence than `floor`.
     fn level(&mut self, floor: u8) -> i64 {
         self.depth += 1;
         let mut left = self.atom();
         loop {
             self.space();
             let rest = &self.text[self.at..];
-            let Some((op, binds)) = OPS.iter().find(|(op, _)| rest.starts_with(op.as_bytes()))
+            let Some((op, precedence)) = OPS.iter().find(|(op, _)| rest.starts_with(op.as_bytes()))
             else {
                 break;
             };
-            if *binds <= floor {
+            if *precedence <= floor {
                 break;
             }
             self.at += op.len();
+
             let is_decided = *op == if left == 0 { "&&" } else { "||" };
-            let right = self.unless(is_decided, if *op == "**" { binds - 1 } else { *binds });
+            let right =
+                self.unless(is_decided, if *op == "**" { precedence - 1 } else { *precedence });
             left = self.apply(op, left, right);
         }
+
         if floor == 0 && self.eat("?") {
             let yes = self.unless(left == 0, 0);
             self.eat(":");
@@ -168,52 +174,55 @@ impl Evaluator<'_> {
             self.eat(")");
             return value;
         }
-        for (op, by) in [("++", 1), ("--", -1)] {
-            let follows =
-                self.text.get(self.at + 2).is_some_and(|c| c.is_ascii_alphabetic() || *c == b'_');
-            if follows && self.eat(op) {
-                let name = self.name();
-                let value = self.numbers.get(&name).wrapping_add(by);
-                self.set(&name, value);
-                return value;
-            }
+        if let Some(value) = self.prefix_increment() {
+            return value;
         }
-        if self.eat("-") {
-            return self.atom().wrapping_neg();
+
+        match ["-", "+", "!", "~"].into_iter().find(|op| self.eat(op)) {
+            Some("-") => self.atom().wrapping_neg(),
+            Some("+") => self.atom(),
+            Some("!") => i64::from(self.atom() == 0),
+            Some(_) => !self.atom(),
+            None => self.number_or_variable(),
         }
-        if self.eat("+") {
-            return self.atom();
-        }
-        if self.eat("!") {
-            return i64::from(self.atom() == 0);
-        }
-        if self.eat("~") {
-            return !self.atom();
-        }
+    }
+
+    /// Evaluates `++name` or `--name`. Before anything but a name, these are two signs.
+    fn prefix_increment(&mut self) -> Option<i64> {
+        self.text.get(self.at + 2).filter(|c| c.is_ascii_alphabetic() || **c == b'_')?;
+        let (_, change) = INCREMENTS.into_iter().find(|(op, _)| self.eat(op))?;
+
+        let name = self.name();
+        let value = self.numbers.get(&name).wrapping_add(change);
+        self.set(&name, value);
+        Some(value)
+    }
+
+    fn number_or_variable(&mut self) -> i64 {
         let name = self.name();
         if name.is_empty() {
-            return self.fail(SYNTAX_ERROR);
+            self.fail(SYNTAX_ERROR)
+        } else if name.starts_with(|c: char| c.is_ascii_digit()) {
+            number(&name).unwrap_or_else(|| self.fail("value too great for base"))
+        } else {
+            self.assigned(&name)
         }
-        if name.starts_with(|c: char| c.is_ascii_digit()) {
-            return number(&name).unwrap_or_else(|| self.fail("value too great for base"));
-        }
-        self.assigned(&name)
     }
 
     /// Evaluates a variable, or an assignment to it such as `i++`, `n = 5` or `n += 2`.
     fn assigned(&mut self, name: &str) -> i64 {
         let old = self.numbers.get(name);
-        for (op, by) in [("++", 1), ("--", -1)] {
-            if self.eat(op) {
-                self.set(name, old.wrapping_add(by));
-                return old;
-            }
-        }
-        let op = ASSIGNS.iter().find(|op| self.eat(op));
-        let plain = op.is_none() && !self.text[self.at..].starts_with(b"==") && self.eat("=");
-        if op.is_none() && !plain {
+        if let Some((_, change)) = INCREMENTS.into_iter().find(|(op, _)| self.eat(op)) {
+            self.set(name, old.wrapping_add(change));
             return old;
         }
+
+        let op = ASSIGNS.iter().find(|op| self.eat(op));
+        let is_plain = op.is_none() && !self.text[self.at..].starts_with(b"==") && self.eat("=");
+        if op.is_none() && !is_plain {
+            return old;
+        }
+
         let right = self.level(0);
         let value = op.map_or(right, |op| self.apply(&op[..op.len() - 1], old, right));
         self.set(name, value);
@@ -228,12 +237,14 @@ impl Evaluator<'_> {
         while self.text.get(self.at).is_some_and(part) {
             self.at += 1;
         }
+
         if self.at > start && self.text.get(self.at) == Some(&b'[') {
             while self.text.get(self.at).is_some_and(|c| *c != b']') {
                 self.at += 1;
             }
             self.at = (self.at + 1).min(self.text.len());
         }
+
         let name = String::from_utf8_lossy(&self.text[start..self.at]);
         if name.matches('[').count() > INDEX_DEPTH_MAX { String::new() } else { name.into_owned() }
     }

@@ -17,47 +17,54 @@ const FIRST_PIECE: u32 = 0xf_0000;
 /// Returns the words that a word stands for.
 pub(crate) fn expand_braces(word: &Word, is_enabled: bool) -> impl Iterator<Item = Cow<'_, Word>> {
     let has_brace = |piece: &Piece| matches!(piece, Piece::Text(text, false) if text.contains('{'));
-    let texts = (is_enabled && word.iter().any(has_brace)).then(|| {
-        let text = |(code, piece): (u32, &Piece)| match piece {
-            Piece::Text(text, false) => text.clone(),
-            _ => char::from_u32(code).map(String::from).unwrap_or_default(),
-        };
-        braces(&(FIRST_PIECE..).zip(word).map(text).collect::<String>())
-    });
-    let restore = move |text: String| {
-        let mut pieces = Word::new();
-        for c in text.chars() {
-            let original =
-                u32::from(c).checked_sub(FIRST_PIECE).and_then(|at| word.get(at as usize));
-            match (original, pieces.last_mut()) {
-                (Some(piece), _) => pieces.push(piece.clone()),
-                (None, Some(Piece::Text(text, false))) => text.push(c),
-                (None, _) => pieces.push(Piece::Text(c.into(), false)),
-            }
+    let expands = is_enabled && word.iter().any(has_brace);
+
+    let unchanged = (!expands).then_some(Cow::Borrowed(word));
+    let texts = if expands { braces(&flatten(word)) } else { Vec::new() };
+    unchanged.into_iter().chain(texts.into_iter().map(|text| Cow::Owned(restore(&text, word))))
+}
+
+/// Returns a word as text, with a private-use character for each piece that isn't unquoted text.
+fn flatten(word: &Word) -> String {
+    let mut flat = String::new();
+    for (code, piece) in (FIRST_PIECE..).zip(word) {
+        match piece {
+            Piece::Text(text, false) => flat.push_str(text),
+            _ => flat.extend(char::from_u32(code)),
         }
-        Cow::Owned(pieces)
-    };
-    texts
-        .is_none()
-        .then_some(Cow::Borrowed(word))
-        .into_iter()
-        .chain(texts.into_iter().flatten().map(restore))
+    }
+    flat
+}
+
+/// Reverses [`flatten`] for a text that was made from `original`.
+fn restore(flat: &str, original: &Word) -> Word {
+    let mut word = Word::new();
+    for c in flat.chars() {
+        let piece = u32::from(c).checked_sub(FIRST_PIECE).and_then(|at| original.get(at as usize));
+        match (piece, word.last_mut()) {
+            (Some(piece), _) => word.push(piece.clone()),
+            (None, Some(Piece::Text(text, false))) => text.push(c),
+            (None, _) => word.push(Piece::Text(c.into(), false)),
+        }
+    }
+    word
 }
 
 /// Expands the brace groups in a text.
 fn braces(pattern: &str) -> Vec<String> {
-    let whole = || vec![pattern.to_string()];
-    if !(1..=BRACES_MAX).contains(&pattern.matches('{').count()) {
-        return whole();
-    }
-    let mut opens = pattern.char_indices().filter(|(_, c)| *c == '{');
-    let Some((open, close, parts)) = opens.find_map(|(open, _)| brace_group(pattern, open)) else {
-        return whole();
+    let is_within_limit = pattern.matches('{').count() <= BRACES_MAX;
+    let mut opens = pattern.match_indices('{').filter(|_| is_within_limit);
+    let Some(Group { before, alternatives, after }) =
+        opens.find_map(|(open, _)| Group::at(pattern, open))
+    else {
+        return vec![pattern.to_string()];
     };
-    let (head, tail) = (&pattern[..open], &pattern[close + 1..]);
-    let tails = braces(tail);
-    let each = parts.iter().flat_map(|part| braces(part));
-    let words = each.flat_map(|part| tails.iter().map(move |tail| format!("{head}{part}{tail}")));
+
+    let tails = braces(after);
+    let middles = alternatives.iter().flat_map(|alternative| braces(alternative));
+    let words =
+        middles.flat_map(|middle| tails.iter().map(move |tail| format!("{before}{middle}{tail}")));
+
     // Stop just past the limits, so that the caller reports them.
     let mut bytes = 0;
     let within = |word: &String| {
@@ -68,46 +75,80 @@ fn braces(pattern: &str) -> Vec<String> {
     words.take(WORDS_MAX + 1).take_while(within).collect()
 }
 
-/// Returns the offsets of the braces of the group at `open` and its alternatives, unless it is plain text.
-fn brace_group(pattern: &str, open: usize) -> Option<(usize, usize, Vec<String>)> {
-    let (mut depth, mut cuts) = (0, vec![open]);
-    for (at, c) in pattern[open..].char_indices().map(|(at, c)| (open + at, c)) {
-        match c {
-            '{' => depth += 1,
-            ',' if depth == 1 => cuts.push(at),
-            '}' if depth > 1 => depth -= 1,
-            '}' if cuts.len() == 1 => return Some((open, at, range(&pattern[open + 1..at])?)),
-            '}' => {
-                cuts.push(at);
-                return Some((
-                    open,
-                    at,
-                    cuts.windows(2).map(|cut| pattern[cut[0] + 1..cut[1]].into()).collect(),
-                ));
-            }
-            _ => {}
-        }
-    }
-    None
+/// A brace group, and the text around it.
+struct Group<'a> {
+    before: &'a str,
+    alternatives: Vec<String>,
+    after: &'a str,
 }
 
-fn range(text: &str) -> Option<Vec<String>> {
-    let mut ends = text.split("..");
-    let (first, last) = (ends.next()?, ends.next()?);
-    if let (Ok(a), Ok(b)) = (first.parse::<i64>(), last.parse::<i64>()) {
-        let step = ends.next().and_then(|s| s.parse::<i64>().ok()).unwrap_or(1);
-        let (a, b, step) = (i128::from(a), i128::from(b), i128::from(step).abs().max(1));
-        let count = ((b - a).abs() / step).min(WORDS_MAX as i128);
-        let is_padded = [first, last].iter().any(|end| end.len() > 1 && end.starts_with('0'));
-        let width = if is_padded { first.len().max(last.len()).min(1_000) } else { 1 };
-        let sign = if b < a { -step } else { step };
-        return Some(
-            (0..=count).map(|i| zero_padded(&(a + i * sign).to_string(), width)).collect(),
-        );
+impl<'a> Group<'a> {
+    /// Parses the group whose opening brace is at `open`. Returns `None` if it is plain text.
+    fn at(pattern: &'a str, open: usize) -> Option<Group<'a>> {
+        let mut alternatives = Vec::new();
+        let mut start = open + 1;
+        let mut depth = 0;
+
+        for (at, c) in pattern[open..].char_indices().map(|(at, c)| (open + at, c)) {
+            match c {
+                '{' => depth += 1,
+                '}' if depth > 1 => depth -= 1,
+                ',' if depth == 1 => {
+                    alternatives.push(pattern[start..at].into());
+                    start = at + 1;
+                }
+                '}' => {
+                    if alternatives.is_empty() {
+                        alternatives = range(&pattern[start..at])?;
+                    } else {
+                        alternatives.push(pattern[start..at].into());
+                    }
+                    return Some(Group {
+                        before: &pattern[..open],
+                        alternatives,
+                        after: &pattern[at + 1..],
+                    });
+                }
+                _ => {}
+            }
+        }
+        None
     }
+}
+
+/// Expands a range of numbers such as `01..10..2`, or of letters such as `a..e`.
+fn range(text: &str) -> Option<Vec<String>> {
+    let mut parts = text.split("..");
+    let first = parts.next()?;
+    let last = parts.next()?;
+    let step = parts.next().and_then(|step| step.parse().ok()).unwrap_or(1);
+    number_range(first, last, step).or_else(|| letter_range(first, last))
+}
+
+fn number_range(first: &str, last: &str, step: i64) -> Option<Vec<String>> {
+    let from = i128::from(first.parse::<i64>().ok()?);
+    let to = i128::from(last.parse::<i64>().ok()?);
+    let step = i128::from(step).abs().max(1);
+    let steps = ((to - from).abs() / step).min(WORDS_MAX as i128);
+    let change = if to < from { -step } else { step };
+
+    let is_padded = [first, last].iter().any(|end| end.len() > 1 && end.starts_with('0'));
+    let width = if is_padded { first.len().max(last.len()).min(1_000) } else { 1 };
+    Some(
+        (0..=steps).map(|index| zero_padded(&(from + index * change).to_string(), width)).collect(),
+    )
+}
+
+fn letter_range(first: &str, last: &str) -> Option<Vec<String>> {
     let letter = |text: &str| text.chars().next().filter(|_| text.len() == 1);
-    let (a, b) = (letter(first)?, letter(last)?);
-    Some((a..=b).chain((b..=a).rev().filter(|_| b < a)).map(String::from).collect())
+    let from = letter(first)?;
+    let to = letter(last)?;
+
+    Some(if from <= to {
+        (from..=to).map(String::from).collect()
+    } else {
+        (to..=from).rev().map(String::from).collect()
+    })
 }
 
 #[cfg(test)]

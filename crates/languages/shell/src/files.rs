@@ -26,8 +26,8 @@ pub type Tree = BTreeMap<Str, Node>;
 
 /// Returns the nodes whose paths start with `start`, each with the rest of its path.
 pub fn below<'a>(tree: &'a Tree, start: &'a str) -> impl Iterator<Item = (&'a str, &'a Node)> {
-    let all = tree.range::<str, _>((Bound::Included(start), Bound::Unbounded));
-    all.map_while(move |(path, node)| Some((path.strip_prefix(start)?, node)))
+    let nodes = tree.range::<str, _>((Bound::Included(start), Bound::Unbounded));
+    nodes.map_while(move |(path, node)| Some((path.strip_prefix(start)?, node)))
 }
 
 /// Returns the total size of a tree's files, in bytes.
@@ -156,11 +156,17 @@ impl User {
 
     /// Returns whether the user has a permission on a node: 4 is read, 2 is write, 1 is execute.
     pub fn may(&self, node: &Node, bit: u16) -> bool {
-        let shift = match () {
-            () if self.uid == 0 => return bit != 1 || node.mode & 0o111 != 0,
-            () if self.uid == node.uid => 6,
-            () if self.gid == node.gid || self.groups.contains(&node.gid) => 3,
-            () => 0,
+        // Even root needs an execute bit.
+        if self.uid == 0 {
+            return bit != EXECUTE || node.mode & 0o111 != 0;
+        }
+
+        let shift = if self.uid == node.uid {
+            6
+        } else if self.gid == node.gid || self.groups.contains(&node.gid) {
+            3
+        } else {
+            0
         };
         node.mode >> shift & bit != 0
     }
@@ -193,6 +199,13 @@ pub struct Files<'a> {
 /// The file mode creation mask that processes start with.
 pub const UMASK: u16 = 0o022;
 
+/// The permission bit for reading, as [`User::may`] takes it.
+pub(crate) const READ: u16 = 4;
+/// The permission bit for writing.
+pub(crate) const WRITE: u16 = 2;
+/// The permission bit for executing.
+pub(crate) const EXECUTE: u16 = 1;
+
 /// An error message, as `strerror` words it.
 pub type Why = &'static str;
 
@@ -213,8 +226,8 @@ const NOT_DIR: Why = "Not a directory";
 const NOT_PERMITTED: Why = "Operation not permitted";
 
 /// Returns the typed form of an error, if it has one.
-pub fn file_error(why: Why) -> Option<FileError> {
-    Some(match why {
+pub fn file_error(error: Why) -> Option<FileError> {
+    Some(match error {
         MISSING => FileError::NotFound,
         DENIED | NOT_PERMITTED => FileError::PermissionDenied,
         READ_ONLY => FileError::ReadOnly,
@@ -352,16 +365,16 @@ impl<'a> Files<'a> {
         if self.mounted(path).is_some() || below(self.own, &start[1..]).next().is_some() {
             return !self.list(path).is_empty();
         }
-        let mut some = false;
-        self.below.names(start, &mut |_| some = true);
-        some
+        let mut has_entries = false;
+        self.below.names(start, &mut |_| has_entries = true);
+        has_entries
     }
 
-    /// Records that an access failed, and returns `why`.
-    pub fn fail(&self, path: &str, why: Why) -> Why {
+    /// Records that an access failed, and returns `error`.
+    pub fn fail(&self, path: &str, error: Why) -> Why {
         let failure = |error| Detail::File { path: clean(path).into(), error };
-        self.set_failure(file_error(why).map(failure));
-        why
+        self.set_failure(file_error(error).map(failure));
+        error
     }
 
     /// Replaces the record of the latest failed access.
@@ -383,7 +396,7 @@ impl<'a> Files<'a> {
 
     /// Returns the contents of a file, or records and returns the reason that it can't be read.
     pub fn load(&self, path: &str) -> Result<Str, Why> {
-        self.contents(path).map_err(|why| self.fail(path, why))
+        self.contents(path).map_err(|error| self.fail(path, error))
     }
 
     /// Like [`Self::load`], but records nothing.
@@ -393,7 +406,7 @@ impl<'a> Files<'a> {
             return asked.ok_or(MISSING);
         };
         match &node.kind {
-            _ if !self.user.may(&node, 4) => Err(DENIED),
+            _ if !self.user.may(&node, READ) => Err(DENIED),
             Kind::File(text, _) => self.open(&node).map(|()| text.clone()),
             _ => Err(IS_DIR),
         }
@@ -418,40 +431,52 @@ impl<'a> Files<'a> {
     /// Returns the names in a directory, sorted.
     pub fn list(&self, path: &str) -> Vec<String> {
         let path = self.through_var_run(clean(path));
-        let start = if path == "/" { path.clone() } else { format!("{path}/") };
+        let prefix = if path == "/" { path.clone() } else { format!("{path}/") };
+        let mut names = self.stored_names(&path, &prefix);
+
+        // A mount point appears in its parent even if no node exists for it.
+        for mount in self.visible_mounts() {
+            let name =
+                mount.path.strip_prefix(prefix.as_str()).and_then(|rest| rest.split('/').next());
+            names.extend(name.filter(|name| !name.is_empty()).map(str::to_string));
+        }
+
+        base::sort::naturally(&mut names);
+        names.dedup();
+        names
+    }
+
+    /// Returns the names that the volume or the layers have in a directory, in any order and with
+    /// repetitions. `prefix` is the path with a trailing slash.
+    fn stored_names(&self, path: &str, prefix: &str) -> Vec<String> {
         let mut names = Vec::new();
-        let mut gone = Vec::new();
-        let mut add = |rest: &str, node: Option<&Node>| {
-            let first = rest.split('/').next().unwrap_or_default();
-            let exists = node.is_none_or(|node| node.kind != Kind::Gone);
-            if !exists && first.len() == rest.len() {
-                gone.push(first.to_string());
-            } else if exists && !first.is_empty() {
-                names.push(first.to_string());
+        let mut whiteouts = Vec::new();
+        let mut add = |relative: &str, is_whiteout: bool| {
+            let name = relative.split('/').next().unwrap_or_default();
+            if is_whiteout && name == relative {
+                whiteouts.push(name.to_string());
+            } else if !is_whiteout && !name.is_empty() {
+                names.push(name.to_string());
             }
         };
-        match self.mounted(&path) {
+
+        match self.mounted(path) {
             Some((mount, inner)) => {
-                let start = if inner.is_empty() { inner } else { format!("{inner}/") };
-                let tree = self.volumes.get(mount.volume);
-                if let Some(tree) = tree {
-                    below(tree, &start).for_each(|(rest, node)| add(rest, Some(node)));
+                let prefix = if inner.is_empty() { inner } else { format!("{inner}/") };
+                if let Some(tree) = self.volumes.get(mount.volume) {
+                    below(tree, &prefix)
+                        .for_each(|(relative, node)| add(relative, node.kind == Kind::Gone));
                 }
             }
             None => {
-                self.below.observe(Access::List(&start));
-                below(self.own, &start[1..]).for_each(|(rest, node)| add(rest, Some(node)));
-                self.below.names(&start, &mut |name| add(&name[start.len()..], None));
+                self.below.observe(Access::List(prefix));
+                below(self.own, &prefix[1..])
+                    .for_each(|(relative, node)| add(relative, node.kind == Kind::Gone));
+                self.below.names(prefix, &mut |path| add(&path[prefix.len()..], false));
             }
         }
-        names.retain(|name| !gone.contains(name));
-        let inside = |mount: &Mount| {
-            let rest = mount.path.strip_prefix(start.as_str())?;
-            rest.split('/').next().filter(|first| !first.is_empty()).map(str::to_string)
-        };
-        names.extend(self.visible_mounts().iter().filter_map(inside));
-        base::sort::naturally(&mut names);
-        names.dedup();
+
+        names.retain(|name| !whiteouts.contains(name));
         names
     }
 

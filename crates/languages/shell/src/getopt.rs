@@ -44,7 +44,8 @@ impl<'a> Options<'a> {
                 && spec.split_whitespace().any(|word| word.as_bytes() == [marker])
         };
 
-        let (mut options, mut args) = (Options::default(), args.iter().copied());
+        let mut options = Options::default();
+        let mut args = args.iter().copied();
         while let Some(arg) = args.next() {
             let parsed = match arg.strip_prefix('-').filter(|rest| !rest.is_empty()) {
                 Some("-") => break,
@@ -62,7 +63,7 @@ impl<'a> Options<'a> {
                     Ok(())
                 }
             };
-            parsed.map_err(|why| format!("{name}: {why}\n{}", supported(name, spec)))?;
+            parsed.map_err(|error| format!("{name}: {error}\n{}", supported(name, spec)))?;
         }
         options.words.extend(args);
         Ok(options)
@@ -74,8 +75,7 @@ impl<'a> Options<'a> {
         text: &str,
         args: &mut Args<'a, '_>,
     ) -> Result<(), String> {
-        let (name, attached) =
-            text.split_once('=').map_or((text, None), |(name, value)| (name, Some(value)));
+        let (name, attached) = crate::text::split_value(text);
         let option = definitions(spec).find(|option| option.long == name && !name.is_empty());
         let option = option.ok_or_else(|| format!("unrecognized option: {name}"))?;
         if option.takes.is_empty() && attached.is_some() {
@@ -135,6 +135,11 @@ impl<'a> Options<'a> {
     /// Returns whether an option is present.
     pub fn has(&self, letter: char) -> bool {
         self.value(letter).is_some()
+    }
+
+    /// Returns whether an option without a letter is present.
+    pub fn has_long(&self, name: &str) -> bool {
+        self.long.iter().any(|(known, _)| *known == name)
     }
 
     /// Returns the last value of an option.
@@ -230,7 +235,7 @@ mod tests {
                 options.words.join(" ")
             )
         });
-        assert_eq!(shown.unwrap_or_else(|why| why), want, "{line}");
+        assert_eq!(shown.unwrap_or_else(|error| error), want, "{line}");
     }
 
     #[test]
@@ -251,13 +256,13 @@ mod tests {
     #[test]
     fn anything_else_is_an_error() {
         let help = "In the simulator, t supports -v -n --color\n";
-        for (line, why) in [
+        for (line, error) in [
             ("-vz", "unrecognized option: z"),
             ("--zero", "unrecognized option: zero"),
             ("-n", "option requires an argument: n"),
             ("--verbose=1", "option doesn't allow an argument: verbose"),
         ] {
-            check("v=verbose n: --color?", line, &format!("t: {why}\n{help}"));
+            check("v=verbose n: --color?", line, &format!("t: {error}\n{help}"));
         }
     }
 }

@@ -1,5 +1,7 @@
 //! The shell's lexer.
 
+mod expansion;
+
 use crate::parse::{NESTING_MAX, TOO_DEEP};
 use crate::tools::{Escapes, expand_escapes};
 
@@ -57,6 +59,14 @@ struct HereDocument {
     strips_tabs: bool,
 }
 
+/// An open construct, inside which a `)` doesn't end a command substitution.
+#[derive(PartialEq)]
+enum Enclosure {
+    Parenthesis,
+    /// A `case` command, whose patterns end with a parenthesis.
+    Case,
+}
+
 /// Splits a script into tokens.
 pub(crate) struct Lexer {
     text: Vec<char>,
@@ -85,10 +95,12 @@ impl Lexer {
     }
 
     fn eat(&mut self, text: &str) -> bool {
-        let fits =
-            { text.chars() }.enumerate().all(|(i, c)| self.text.get(self.at + i) == Some(&c));
-        self.at += if fits { text.chars().count() } else { 0 };
-        fits
+        let is_next =
+            text.chars().enumerate().all(|(offset, c)| self.text.get(self.at + offset) == Some(&c));
+        if is_next {
+            self.at += text.chars().count();
+        }
+        is_next
     }
 
     /// Skips whitespace, comments and line continuations.
@@ -114,9 +126,11 @@ impl Lexer {
 
     /// Reads the commands of `$( … )`, and returns their text.
     fn substitution(&mut self) -> Result<String, String> {
-        let (start, outer) = (self.at, std::mem::take(&mut self.here));
+        let start = self.at;
+        let outer_documents = std::mem::take(&mut self.here);
         self.tokens(true)?;
-        self.here = outer;
+        self.here = outer_documents;
+
         if !self.eat(")") {
             return Err("sh: syntax error: unexpected end of file (expecting \")\")".into());
         }
@@ -125,54 +139,72 @@ impl Lexer {
 
     /// Reads tokens up to the end, or with `is_nested` up to an unmatched closing parenthesis.
     fn tokens(&mut self, is_nested: bool) -> Result<Vec<Token>, String> {
-        let mut out: Vec<Token> = Vec::new();
-        // The open parentheses, and `c` for each open `case`, whose patterns end with a parenthesis.
-        let mut open = Vec::new();
+        let mut out = Vec::new();
+        let mut enclosures = Vec::new();
+
         loop {
             self.space();
-            let Some(c) = self.peek().filter(|c| !is_nested || *c != ')' || !open.is_empty())
-            else {
-                break;
-            };
-            if c == '\n' {
-                self.at += 1;
-                out.push(Token::Op("\n"));
-                self.read_here(&mut out)?;
-            } else if c == '(' && begins(&out) && self.sum(&mut out) {
-                // `sum` has consumed an arithmetic command.
-            } else if let Some(redirect) = self.redirect() {
-                out.push(Token::Redirect(redirect.0, redirect.1));
-                if redirect.1 == "<<" {
-                    self.begin_here(&mut out);
-                }
-            } else if let Some(op) = self.op() {
-                match op {
-                    "(" => open.push('('),
-                    ")" => drop(open.pop_if(|last| *last == '(')),
-                    _ => {}
-                }
-                out.push(Token::Op(op));
-            } else {
-                let starts = begins(&out);
-                let mut word = self.word(&|c| BREAKS.contains(c))?;
-                if self.peek() == Some('(') && takes_list(&word) {
+            match self.peek() {
+                None => break,
+                Some(')') if is_nested && enclosures.is_empty() => break,
+                Some('\n') => {
                     self.at += 1;
-                    word.push(Raw::List(self.list()?));
+                    out.push(Token::Op("\n"));
+                    self.read_here(&mut out)?;
                 }
-                match word.as_slice() {
-                    [Raw::Text(text, false)] if starts && text == "case" => open.push('c'),
-                    [Raw::Text(text, false)] if starts && text == "esac" => drop(open.pop()),
-                    _ => {}
-                }
-                let tests = starts && word == [Raw::Text("[[".into(), false)];
-                out.push(Token::Word(word));
-                if tests {
-                    self.test(&mut out)?;
-                }
+                Some('(') if begins(&out) && self.sum(&mut out) => {}
+                Some(_) => self.token(&mut out, &mut enclosures)?,
             }
         }
+
         self.read_here(&mut out)?;
         Ok(out)
+    }
+
+    /// Reads a redirection, an operator or a word.
+    fn token(
+        &mut self,
+        out: &mut Vec<Token>,
+        enclosures: &mut Vec<Enclosure>,
+    ) -> Result<(), String> {
+        if let Some((stream, op)) = self.redirect() {
+            out.push(Token::Redirect(stream, op));
+            if op == "<<" {
+                self.begin_here(out);
+            }
+            return Ok(());
+        }
+
+        if let Some(op) = self.op() {
+            match op {
+                "(" => enclosures.push(Enclosure::Parenthesis),
+                ")" => drop(enclosures.pop_if(|last| *last == Enclosure::Parenthesis)),
+                _ => {}
+            }
+            out.push(Token::Op(op));
+            return Ok(());
+        }
+
+        let mut word = self.word(&|c| BREAKS.contains(c))?;
+        if self.peek() == Some('(') && takes_list(&word) {
+            self.at += 1;
+            word.push(Raw::List(self.list()?));
+        }
+
+        // A reserved word counts only where a command starts.
+        let reserved = match word.as_slice() {
+            [Raw::Text(text, false)] if begins(out) => text.as_str(),
+            _ => "",
+        };
+        match reserved {
+            "case" => enclosures.push(Enclosure::Case),
+            "esac" => drop(enclosures.pop()),
+            _ => {}
+        }
+
+        let starts_test = reserved == "[[";
+        out.push(Token::Word(word));
+        if starts_test { self.test(out) } else { Ok(()) }
     }
 
     fn op(&mut self) -> Option<&'static str> {
@@ -202,18 +234,22 @@ impl Lexer {
             if self.peek().is_none() {
                 return Err("sh: syntax error: unexpected end of file (expecting \"]]\")".into());
             }
+
             let after = self.text.get(self.at + 2).copied();
             if after.is_none_or(|c| BREAKS.contains(c)) && self.eat("]]") {
                 out.push(Token::Word(vec![Raw::Text("]]".into(), false)]));
                 return Ok(());
             }
-            let pattern = out.last() == Some(&Token::Word(vec![Raw::Text("=~".into(), false)]));
-            let op = ["&&", "||", "(", ")"].into_iter().find(|op| !pattern && self.eat(op));
+
+            // Parentheses and `|` belong to a regular expression.
+            let is_regex = out.last() == Some(&Token::Word(vec![Raw::Text("=~".into(), false)]));
+            let op = ["&&", "||", "(", ")"].into_iter().find(|op| !is_regex && self.eat(op));
             if let Some(op) = op {
                 out.push(Token::Op(op));
                 continue;
             }
-            let word = self.word(&|c| c.is_whitespace() || c == ')' && !pattern)?;
+
+            let word = self.word(&|c| c.is_whitespace() || c == ')' && !is_regex)?;
             // A line continuation leaves an empty word.
             out.extend((!word.is_empty()).then_some(Token::Word(word)));
         }
@@ -246,8 +282,11 @@ impl Lexer {
         if self.eat("&>") {
             return Some((BOTH, ">"));
         }
+
         let digit = self.peek().and_then(|c| c.to_digit(10));
         self.at += usize::from(digit.is_some());
+
+        // `<(` starts a process substitution.
         let substitutes = matches!(self.text.get(self.at + 1), Some('('));
         let ops = [">>", ">&", ">|", "<<<", "<<", "<&", "<>", ">", "<"];
         let found = ops.into_iter().find(|op| !substitutes && self.eat(op));
@@ -255,61 +294,64 @@ impl Lexer {
             self.at = start;
             return None;
         };
+
         let default = u8::from(op.starts_with('>'));
         Some((digit.map_or(default, |d| d as u8), op))
     }
 
+    /// Reads a here-document's delimiter, and leaves an empty word for its body.
     fn begin_here(&mut self, out: &mut Vec<Token>) {
-        let strip = self.eat("-");
+        let strips_tabs = self.eat("-");
         while self.eat(" ") {}
-        let mut word = String::new();
-        let mut quoted = false;
+
+        let mut delimiter = String::new();
+        let mut expands = true;
         while let Some(c) = self.peek().filter(|c| !BREAKS.contains(*c)) {
             self.at += 1;
             if matches!(c, '"' | '\'' | '\\') {
-                quoted = true;
+                expands = false;
             } else {
-                word.push(c);
+                delimiter.push(c);
             }
         }
+
+        self.here.push(HereDocument { token: out.len(), delimiter, expands, strips_tabs });
         out.push(Token::Word(Vec::new()));
-        self.here.push(HereDocument {
-            token: out.len() - 1,
-            delimiter: word,
-            expands: !quoted,
-            strips_tabs: strip,
-        });
     }
 
+    /// Reads the bodies of the pending here-documents into their tokens.
     fn read_here(&mut self, out: &mut [Token]) -> Result<(), String> {
         for document in std::mem::take(&mut self.here) {
-            let HereDocument { token: place, delimiter: end, expands, strips_tabs: strip } =
-                document;
-            let mut body = String::new();
-            loop {
-                if self.at >= self.text.len() {
-                    return Err("sh: syntax error: unexpected end of file (here-document)".into());
-                }
-                let mut line = String::new();
-                while let Some(c) = self.next().filter(|c| *c != '\n') {
-                    line.push(c);
-                }
-                let line = if strip { line.trim_start_matches('\t') } else { &line };
-                if line == end {
-                    break;
-                }
-                body.push_str(line);
-                body.push('\n');
-            }
-            out[place] =
-                Token::Word(if expands { quoted(&body)? } else { vec![Raw::Text(body, true)] });
+            let body = self.here_body(&document)?;
+            let word = if document.expands { quoted(&body)? } else { vec![Raw::Text(body, true)] };
+            out[document.token] = Token::Word(word);
         }
         Ok(())
     }
 
+    fn here_body(&mut self, document: &HereDocument) -> Result<String, String> {
+        let mut body = String::new();
+        while self.at < self.text.len() {
+            let mut line = String::new();
+            while let Some(c) = self.next().filter(|c| *c != '\n') {
+                line.push(c);
+            }
+
+            let line = if document.strips_tabs { line.trim_start_matches('\t') } else { &line };
+            if line == document.delimiter {
+                return Ok(body);
+            }
+            body.push_str(line);
+            body.push('\n');
+        }
+        Err("sh: syntax error: unexpected end of file (here-document)".into())
+    }
+
+    /// Reads a word, up to an unquoted character for which `ends` is true.
     fn word(&mut self, ends: &dyn Fn(char) -> bool) -> Result<Vec<Raw>, String> {
         let mut out = Vec::new();
         let mut text = String::new();
+
         while let Some(c) = self.peek() {
             if matches!(c, '<' | '>') && self.text.get(self.at + 1) == Some(&'(') {
                 self.at += 2;
@@ -320,34 +362,42 @@ impl Lexer {
             if ends(c) {
                 break;
             }
+
             self.at += 1;
-            if !"\\'\"$`".contains(c) {
+            if "\\'\"$`".contains(c) {
+                flush(&mut out, &mut text, false);
+                self.quote_or_expansion(c, &mut out)?;
+            } else {
                 text.push(c);
-                continue;
-            }
-            flush(&mut out, &mut text, false);
-            match c {
-                '\\' => match self.next() {
-                    Some('\n') | None => {}
-                    Some(c) => out.push(Raw::Text(c.into(), true)),
-                },
-                '\'' => out.push(Raw::Text(self.until('\'', false)?, true)),
-                '$' if self.eat("'") => {
-                    out.push(Raw::Text(
-                        expand_escapes(&self.until('\'', true)?, Escapes::C).0,
-                        true,
-                    ));
-                }
-                '$' if self.peek() == Some('"') => {}
-                '"' => {
-                    out.push(Raw::Text(String::new(), true));
-                    self.quoted(&mut out, Some('"'))?;
-                }
-                c => out.push(self.dollar(c, false)?),
             }
         }
+
         flush(&mut out, &mut text, false);
         Ok(out)
+    }
+
+    /// Reads the rest of an escape, a quoted string or an expansion that starts with `first`.
+    fn quote_or_expansion(&mut self, first: char, out: &mut Vec<Raw>) -> Result<(), String> {
+        match first {
+            '\\' => match self.next() {
+                Some('\n') | None => {}
+                Some(c) => out.push(Raw::Text(c.into(), true)),
+            },
+            '\'' => out.push(Raw::Text(self.until('\'', false)?, true)),
+            '$' if self.eat("'") => {
+                let (text, _) = expand_escapes(&self.until('\'', true)?, Escapes::C);
+                out.push(Raw::Text(text, true));
+            }
+            // `$"…"` asks for a translation, and is otherwise the same as `"…"`.
+            '$' if self.peek() == Some('"') => {}
+            '"' => {
+                // Even an empty string makes a field.
+                out.push(Raw::Text(String::new(), true));
+                self.quoted(out, Some('"'))?;
+            }
+            _ => out.push(self.dollar(first, false)?),
+        }
+        Ok(())
     }
 
     fn quoted(&mut self, out: &mut Vec<Raw>, end: Option<char>) -> Result<(), String> {
@@ -377,10 +427,6 @@ impl Lexer {
         Ok(())
     }
 
-    fn dollar(&mut self, first: char, is_quoted: bool) -> Result<Raw, String> {
-        self.nested(|lexer| lexer.expansion(first, is_quoted))
-    }
-
     fn nested<T>(
         &mut self,
         read: impl FnOnce(&mut Lexer) -> Result<T, String>,
@@ -394,126 +440,6 @@ impl Lexer {
         result
     }
 
-    fn expansion(&mut self, first: char, is_quoted: bool) -> Result<Raw, String> {
-        if first == '`' {
-            return Ok(Raw::Command(self.backquoted()?, is_quoted));
-        }
-        let start = self.at;
-        if self.eat("((") {
-            let inside = self.balanced()?;
-            if self.eat(")") {
-                let mut pieces = Vec::new();
-                Lexer { depth: self.depth, ..Lexer::new(&inside) }.quoted(&mut pieces, None)?;
-                return Ok(Raw::Sum(pieces));
-            }
-            self.at = start;
-        }
-        if self.eat("(") {
-            let mut text = self.substitution()?;
-            // `$(<file)` expands to the file's contents.
-            if text
-                .trim_start()
-                .strip_prefix('<')
-                .is_some_and(|rest| rest.split_whitespace().count() == 1)
-            {
-                text.insert_str(0, "cat ");
-            }
-            return Ok(Raw::Command(text, is_quoted));
-        }
-        if self.eat("{") {
-            return self.braced(is_quoted);
-        }
-        let name = self.name();
-        Ok(if name.is_empty() {
-            Raw::Text("$".into(), is_quoted)
-        } else {
-            Raw::Var(Box::new(RawVar { name, quoted: is_quoted, ..RawVar::default() }))
-        })
-    }
-
-    /// Reads the name of a variable or special parameter.
-    fn name(&mut self) -> String {
-        let mut name = String::new();
-        match self.peek() {
-            Some(c) if "?$!#@*-".contains(c) || c.is_ascii_digit() => {
-                self.at += 1;
-                name.push(c);
-            }
-            _ => {
-                while let Some(c) = self.peek().filter(|c| c.is_ascii_alphanumeric() || *c == '_') {
-                    name.push(c);
-                    self.at += 1;
-                }
-            }
-        }
-        name
-    }
-
-    fn braced(&mut self, quoted: bool) -> Result<Raw, String> {
-        let later = self.text.get(self.at + 1).copied();
-        let ends = matches!(later, Some('}' | ':' | '-' | '=' | '+' | '?' | '%') | None);
-        let length = !ends && self.eat("#");
-        let names = !ends && self.eat("!");
-        let mut name = self.name();
-        while name.chars().all(|c| c.is_ascii_digit()) && !name.is_empty() {
-            let Some(c) = self.peek().filter(char::is_ascii_digit) else { break };
-            self.at += 1;
-            name.push(c);
-        }
-        let mut var = RawVar { name, quoted, ..RawVar::default() };
-        if self.eat("[") {
-            var.index = Some(self.word(&|c| c == ']')?);
-            self.eat("]");
-        }
-        if length {
-            var.op = Some('l');
-        } else if names {
-            var.op = Some(if var.index.is_some() { 'K' } else { '!' });
-        }
-        if !self.eat("}") {
-            self.operation(&mut var)?;
-            if !self.eat("}") {
-                return Err("sh: syntax error: unterminated \"${\"".into());
-            }
-        }
-        Ok(Raw::Var(Box::new(var)))
-    }
-
-    /// Reads the operator and arguments of `${name…}`.
-    fn operation(&mut self, var: &mut RawVar) -> Result<(), String> {
-        var.colon = self.eat(":");
-        let Some(c) = self.peek() else { return Ok(()) };
-        if var.colon && !"-=+?".contains(c) {
-            var.op = Some('s');
-            var.args.push(self.word(&|c| matches!(c, ':' | '}'))?);
-            if self.eat(":") {
-                var.args.push(self.word(&|c| c == '}')?);
-            }
-            return Ok(());
-        }
-        self.at += 1;
-        let doubled = "#%^,/".contains(c) && self.eat(&c.to_string());
-        var.op = Some(match (c, doubled) {
-            ('#', true) => 'H',
-            ('%', true) => 'P',
-            ('^', true) => 'U',
-            (',', true) => 'L',
-            ('/', true) => 'G',
-            ('/', false) if self.eat("#") => 'B',
-            ('/', false) if self.eat("%") => 'E',
-            (c, _) => c,
-        });
-        if c == '/' {
-            var.args.push(self.word(&|c| matches!(c, '/' | '}'))?);
-            self.eat("/");
-        }
-        if !"-=+?#%^,/@".contains(c) {
-            return Err("sh: syntax error: bad substitution".into());
-        }
-        var.args.push(self.word(&|c| c == '}')?);
-        Ok(())
-    }
-
     /// Reads up to the closing quote `end`. With `escapes`, a backslash escapes the quote.
     fn until(&mut self, end: char, escapes: bool) -> Result<String, String> {
         let mut text = String::new();
@@ -525,22 +451,6 @@ impl Lexer {
                     text.push('\\');
                     text.extend(self.next());
                 }
-                Some(c) => text.push(c),
-            }
-        }
-    }
-
-    fn backquoted(&mut self) -> Result<String, String> {
-        let mut text = String::new();
-        loop {
-            match self.next() {
-                None => return Err("sh: syntax error: unterminated quoted string".into()),
-                Some('`') => return Ok(text),
-                Some('\\') => match self.next() {
-                    Some(c @ ('`' | '\\' | '$')) => text.push(c),
-                    Some(c) => text.extend(['\\', c]),
-                    None => {}
-                },
                 Some(c) => text.push(c),
             }
         }

@@ -84,14 +84,15 @@ struct Parser<'a> {
 /// An enclosing loop, for `break` and `continue`.
 #[derive(Default)]
 struct Loop {
-    words: bool,
+    /// Whether it is a `for` loop over words, which the process has to drop when it leaves.
+    has_words: bool,
     breaks: Vec<usize>,
     continues: Vec<usize>,
 }
 
 const RESERVED: &[&str] = &["then", "else", "elif", "fi", "do", "done", "esac", "}", "in"];
 /// Builtins whose arguments are parsed as assignments.
-const DECLARES: &[&str] = &["export", "local", "readonly", "declare", "typeset"];
+pub(crate) const DECLARES: &[&str] = &["export", "local", "readonly", "declare", "typeset"];
 
 impl Parser<'_> {
     fn new(tokens: Vec<Token>, out: &mut Script, depth: usize) -> Parser<'_> {
@@ -109,20 +110,34 @@ impl Parser<'_> {
         }
     }
 
-    fn op(&mut self, op: &str) -> bool {
-        let fits = matches!(self.peek(), Some(Token::Op(o)) if *o == op);
-        self.at += usize::from(fits);
-        fits
+    fn eat_op(&mut self, op: &str) -> bool {
+        let is_next = matches!(self.peek(), Some(Token::Op(o)) if *o == op);
+        self.at += usize::from(is_next);
+        is_next
     }
 
-    fn word_is(&mut self, word: &str) -> bool {
-        let fits = self.plain() == Some(word);
-        self.at += usize::from(fits);
-        fits
+    fn eat_word(&mut self, word: &str) -> bool {
+        let is_next = self.plain() == Some(word);
+        self.at += usize::from(is_next);
+        is_next
     }
 
-    fn need(&mut self, word: &str) -> Result<(), String> {
-        if self.word_is(word) {
+    /// Consumes the next token if it is a word.
+    fn next_word(&mut self) -> Option<Vec<Raw>> {
+        let Token::Word(raw) = self.peek()?.clone() else { return None };
+        self.at += 1;
+        Some(raw)
+    }
+
+    /// Consumes the next token if it is `(( … ))`, and returns the expression.
+    fn eat_arithmetic(&mut self) -> Option<String> {
+        let Some(Token::Sum(expression)) = self.tokens.get(self.at) else { return None };
+        self.at += 1;
+        Some(expression.clone())
+    }
+
+    fn expect(&mut self, word: &str) -> Result<(), String> {
+        if self.eat_word(word) {
             return Ok(());
         }
         match self.peek() {
@@ -131,8 +146,8 @@ impl Parser<'_> {
         }
     }
 
-    fn lines(&mut self) {
-        while self.op("\n") || self.op(";") {}
+    fn skip_separators(&mut self) {
+        while self.eat_op("\n") || self.eat_op(";") {}
     }
 
     fn emit(&mut self, code: Code) -> usize {
@@ -146,21 +161,27 @@ impl Parser<'_> {
 
     /// Patches the jump at `place` to target the next instruction.
     fn patch_jump(&mut self, place: usize) {
-        let way = self.here() as isize - place as isize;
+        let offset = self.here() as isize - place as isize;
         match &mut self.out.code[place] {
-            Code::Jump(to) | Code::IfFail(to) | Code::IfOk(to) | Code::Next(to) => *to = way,
-            Code::Fork(_, to) | Code::Define(_, to) | Code::Unless(_, _, to) => *to = way,
+            Code::Jump(to) | Code::IfFail(to) | Code::IfOk(to) | Code::Next(to) => *to = offset,
+            Code::Fork(_, to) | Code::Define(_, to) | Code::Unless(_, _, to) => *to = offset,
             other => unreachable!("{other:?} does not jump"),
         }
     }
 
-    fn back(&mut self, to: usize) {
-        let way = to as isize - self.here() as isize;
-        self.emit(Code::Jump(way));
+    fn patch_jumps(&mut self, places: &[usize]) {
+        for place in places {
+            self.patch_jump(*place);
+        }
+    }
+
+    fn jump_back(&mut self, to: usize) {
+        let offset = to as isize - self.here() as isize;
+        self.emit(Code::Jump(offset));
     }
 
     /// Exempts the code since `from` from `set -e`, because its status is tested.
-    fn tested(&mut self, from: usize) {
+    fn mark_tested(&mut self, from: usize) {
         for code in &mut self.out.code[from..] {
             if *code == Code::Check {
                 *code = Code::Nop;
@@ -169,8 +190,8 @@ impl Parser<'_> {
     }
 
     /// Compiles a command list that must not be empty.
-    fn some(&mut self, ends: &[&str]) -> Result<(), String> {
-        self.lines();
+    fn required_list(&mut self, ends: &[&str]) -> Result<(), String> {
+        self.skip_separators();
         if self.plain().is_some_and(|word| ends.contains(&word)) {
             return Err(self.peek().map(unexpected).unwrap_or_default());
         }
@@ -179,7 +200,7 @@ impl Parser<'_> {
 
     fn list(&mut self, ends: &[&str]) -> Result<(), String> {
         loop {
-            self.lines();
+            self.skip_separators();
             let Some(token) = self.peek() else { return Ok(()) };
             if matches!(token, Token::Op(")" | ";;")) {
                 return Ok(());
@@ -187,11 +208,13 @@ impl Parser<'_> {
             if self.plain().is_some_and(|word| ends.contains(&word)) {
                 return Ok(());
             }
+
             let start = self.emit(Code::Nop);
             self.and_or()?;
-            if self.op("&") {
-                self.child(start, Fork::Job);
-            } else if !(self.op(";") || self.op("\n")) {
+
+            if self.eat_op("&") {
+                self.run_in_child(start, Fork::Job);
+            } else if !(self.eat_op(";") || self.eat_op("\n")) {
                 match self.peek() {
                     None | Some(Token::Op(")" | ";;")) => return Ok(()),
                     Some(_) if self.plain().is_some_and(|word| ends.contains(&word)) => {}
@@ -202,7 +225,7 @@ impl Parser<'_> {
     }
 
     /// Makes the code since `start` run in a child process.
-    fn child(&mut self, start: usize, fork: Fork) {
+    fn run_in_child(&mut self, start: usize, fork: Fork) {
         self.emit(Code::End);
         self.out.code[start] = Code::Fork(fork, 0);
         self.patch_jump(start);
@@ -212,16 +235,17 @@ impl Parser<'_> {
         let mut start = self.here();
         self.pipeline()?;
         loop {
-            let jump = if self.op("&&") {
+            let jump = if self.eat_op("&&") {
                 Code::IfFail(0)
-            } else if self.op("||") {
+            } else if self.eat_op("||") {
                 Code::IfOk(0)
             } else {
                 return Ok(());
             };
-            self.tested(start);
+
+            self.mark_tested(start);
             let place = self.emit(jump);
-            while self.op("\n") {}
+            while self.eat_op("\n") {}
             start = self.here();
             self.pipeline()?;
             self.patch_jump(place);
@@ -229,34 +253,39 @@ impl Parser<'_> {
     }
 
     fn pipeline(&mut self) -> Result<(), String> {
-        let mut not = false;
-        while self.word_is("!") {
-            not = !not;
+        let mut is_negated = false;
+        while self.eat_word("!") {
+            is_negated = !is_negated;
         }
-        let begin = self.here();
-        let compound =
+
+        let pipeline_start = self.here();
+        let is_compound =
             matches!(self.plain(), Some("if" | "while" | "until" | "for" | "case" | "{"));
-        let mut start = self.emit(Code::Nop);
+
+        // Each command starts with a placeholder, which becomes a fork if there is a pipe.
+        let mut command_start = self.emit(Code::Nop);
         self.command()?;
-        let mut piped = false;
+        let mut is_piped = false;
         loop {
-            let both = self.op("|&");
-            if !both && !self.op("|") {
+            let both = self.eat_op("|&");
+            if !both && !self.eat_op("|") {
                 break;
             }
-            piped = true;
-            self.child(start, Fork::Stage { last: false, both });
-            while self.op("\n") {}
-            start = self.emit(Code::Nop);
+            is_piped = true;
+            self.run_in_child(command_start, Fork::Stage { last: false, both });
+
+            while self.eat_op("\n") {}
+            command_start = self.emit(Code::Nop);
             self.command()?;
         }
-        if piped {
-            self.child(start, Fork::Stage { last: true, both: false });
+        if is_piped {
+            self.run_in_child(command_start, Fork::Stage { last: true, both: false });
         }
-        if not {
-            self.tested(begin);
+
+        if is_negated {
+            self.mark_tested(pipeline_start);
             self.emit(Code::Not);
-        } else if compound && !piped {
+        } else if is_compound && !is_piped {
             // The commands inside are checked individually. A failure that is exempt there stays exempt.
             self.emit(Code::Nop);
         } else {
@@ -276,12 +305,13 @@ impl Parser<'_> {
     }
 
     fn nested_command(&mut self) -> Result<(), String> {
+        let start = self.emit(Code::Nop);
         let word = self.plain().map(str::to_string);
-        let place = self.emit(Code::Nop);
+
         match word.as_deref() {
-            Some("if") => self.branch()?,
-            Some(kind @ ("while" | "until")) => self.repeat(kind == "until")?,
-            Some("for") => self.each()?,
+            Some("if") => self.if_command()?,
+            Some(keyword @ ("while" | "until")) => self.while_loop(keyword)?,
+            Some("for") => self.for_loop()?,
             Some("case") => self.case()?,
             Some("[[") => self.test()?,
             Some("function") => {
@@ -291,37 +321,48 @@ impl Parser<'_> {
             Some("{") => {
                 self.at += 1;
                 self.list(&["}"])?;
-                self.need("}")?;
+                self.expect("}")?;
             }
-            None if self.op("(") => {
-                let start = self.emit(Code::Nop);
-                self.list(&[])?;
-                if !self.op(")") {
-                    return Err(self.peek().map_or_else(|| ended(")"), unexpected));
-                }
-                self.child(start, Fork::Sub);
-            }
-            None if matches!(self.peek(), Some(Token::Sum(_))) => {
-                let Some(Token::Sum(text)) = self.peek().cloned() else { return Ok(()) };
-                self.at += 1;
-                self.sum(&text)?;
-            }
+            None if self.eat_op("(") => self.subshell()?,
+            None if let Some(expression) = self.eat_arithmetic() => self.sum(&expression)?,
             Some(word) if RESERVED.contains(&word) => {
                 return Err(format!("sh: syntax error: unexpected \"{word}\""));
             }
             _ => return self.simple(),
         }
+
         if matches!(self.peek(), Some(Token::Redirect(..))) {
-            // The redirections are compiled after the command but run before it.
-            self.emit(Code::Restore);
-            let skip = self.emit(Code::Jump(0));
-            self.out.code[place] = Code::Jump(0);
-            self.patch_jump(place);
-            let redirects = self.redirects()?;
-            self.emit(Code::Open(redirects));
-            self.back(place + 1);
-            self.patch_jump(skip);
+            self.redirect_compound(start)?;
         }
+        Ok(())
+    }
+
+    /// Compiles `( … )`, from after its opening parenthesis.
+    fn subshell(&mut self) -> Result<(), String> {
+        let start = self.emit(Code::Nop);
+        self.list(&[])?;
+        if !self.eat_op(")") {
+            return Err(self.peek().map_or_else(|| ended(")"), unexpected));
+        }
+
+        self.run_in_child(start, Fork::Sub);
+        Ok(())
+    }
+
+    /// Compiles the redirections of the compound command that follows the placeholder at `start`.
+    ///
+    /// They are compiled after the command but run before it, so the placeholder becomes a jump to them.
+    fn redirect_compound(&mut self, start: usize) -> Result<(), String> {
+        self.emit(Code::Restore);
+        let jump_to_end = self.emit(Code::Jump(0));
+
+        self.out.code[start] = Code::Jump(0);
+        self.patch_jump(start);
+        let redirects = self.redirects()?;
+        self.emit(Code::Open(redirects));
+        self.jump_back(start + 1);
+
+        self.patch_jump(jump_to_end);
         Ok(())
     }
 
@@ -331,78 +372,86 @@ impl Parser<'_> {
         Ok(())
     }
 
+    /// Compiles a simple command, or a function definition such as `name() …`.
     fn simple(&mut self) -> Result<(), String> {
-        if let [Some(Token::Word(_)), Some(Token::Op("(")), Some(Token::Op(")"))] =
-            [0, 1, 2].map(|i| self.tokens.get(self.at + i))
+        if let Some([Token::Word(_), Token::Op("("), Token::Op(")"), ..]) =
+            self.tokens.get(self.at..)
         {
             return self.function();
         }
-        let mut out = Simple::default();
-        let mut first = None;
-        loop {
-            match self.peek().cloned() {
-                Some(Token::Word(raw)) => {
-                    self.at += 1;
-                    let takes = first.as_deref().is_none_or(|word| DECLARES.contains(&word));
-                    match assignment(&raw).filter(|_| takes) {
-                        Some(written) => {
-                            let assign = self.assign(written)?;
-                            out.assign.push(assign);
-                        }
-                        None => {
-                            first.get_or_insert(plain(&raw).unwrap_or_default().to_string());
-                            let word = self.compile_word(raw)?;
-                            out.words.push(word);
-                        }
-                    }
-                }
-                Some(Token::Redirect(..)) => out.redirects.extend(self.redirects()?),
-                _ => break,
-            }
-        }
-        if out == Simple::default() {
+
+        let mut command = Simple::default();
+        let name = self.simple_parts(&mut command)?;
+        if command == Simple::default() {
             return Err(self.peek().map_or_else(|| ended(""), unexpected));
         }
-        match first.as_deref() {
-            Some(word @ ("break" | "continue")) if !self.loops.is_empty() => {
-                self.leave_loops(word == "break", out.words.get(1));
-            }
-            _ => {
-                let refused = socket::connect(&mut out).map(|connect| {
-                    self.emit(Code::Run(Arc::new(connect)));
-                    self.emit(Code::IfFail(0))
-                });
-                self.emit(Code::Run(Arc::new(out)));
-                refused.into_iter().for_each(|place| self.patch_jump(place));
-            }
+
+        if let Some(name @ ("break" | "continue")) = name.as_deref()
+            && !self.loops.is_empty()
+        {
+            self.leave_loops(name, command.words.get(1));
+            return Ok(());
         }
+
+        // A redirection to a socket connects first, and a failure skips the command.
+        let jump_if_refused = socket::connect(&mut command).map(|connect| {
+            self.emit(Code::Run(Arc::new(connect)));
+            self.emit(Code::IfFail(0))
+        });
+        self.emit(Code::Run(Arc::new(command)));
+        self.patch_jumps(jump_if_refused.as_slice());
         Ok(())
     }
 
-    fn leave_loops(&mut self, breaks: bool, count: Option<&Word>) {
+    /// Reads a command's assignments, words and redirections. Returns its name, which is empty
+    /// unless it is plain text.
+    fn simple_parts(&mut self, command: &mut Simple) -> Result<Option<String>, String> {
+        let mut name: Option<String> = None;
+        loop {
+            if matches!(self.peek(), Some(Token::Redirect(..))) {
+                command.redirects.extend(self.redirects()?);
+            }
+            let Some(raw) = self.next_word() else { return Ok(name) };
+
+            let takes_assignments = name.as_deref().is_none_or(|name| DECLARES.contains(&name));
+            if takes_assignments && let Some(written) = assignment(&raw) {
+                command.assign.push(self.assign(written)?);
+            } else {
+                name.get_or_insert_with(|| plain(&raw).unwrap_or_default().to_string());
+                command.words.push(self.compile_word(raw)?);
+            }
+        }
+    }
+
+    /// Compiles `break` or `continue`, with its optional number of loops.
+    fn leave_loops(&mut self, builtin: &str, count: Option<&Word>) {
+        let is_break = builtin == "break";
         let count = match count.map(Vec::as_slice) {
             Some([Piece::Text(text, _)]) => text.parse().unwrap_or(1),
             _ => 1usize,
         };
         let target = self.loops.len() - count.clamp(1, self.loops.len());
-        let inner = &self.loops[target + usize::from(!breaks)..];
-        let words = inner.iter().filter(|enclosing| enclosing.words).count();
-        if words > 0 {
-            self.emit(Code::Leave(words));
+
+        let abandoned = &self.loops[target + usize::from(!is_break)..];
+        let word_lists = abandoned.iter().filter(|enclosing| enclosing.has_words).count();
+        if word_lists > 0 {
+            self.emit(Code::Leave(word_lists));
         }
+
         self.emit(Code::Ok);
-        let place = self.emit(Code::Jump(0));
-        let this = &mut self.loops[target];
-        if breaks { this.breaks.push(place) } else { this.continues.push(place) }
+        let jump = self.emit(Code::Jump(0));
+        let target = &mut self.loops[target];
+        if is_break { target.breaks.push(jump) } else { target.continues.push(jump) }
     }
 
     fn function(&mut self) -> Result<(), String> {
         let name = self.plain().unwrap_or_default().to_string();
         self.at += 1;
-        if self.op("(") {
-            self.op(")");
+        if self.eat_op("(") {
+            self.eat_op(")");
         }
-        self.lines();
+        self.skip_separators();
+
         let place = self.emit(Code::Define(name, 0));
         let outer = std::mem::take(&mut self.loops);
         self.command()?;
@@ -416,10 +465,10 @@ impl Parser<'_> {
         let mut out = Vec::new();
         while let Some(Token::Redirect(stream, op)) = self.peek().cloned() {
             self.at += 1;
-            let Some(Token::Word(raw)) = self.peek().cloned() else {
+            let Some(raw) = self.next_word() else {
                 return Err("sh: syntax error: unexpected redirection".into());
             };
-            self.at += 1;
+
             let mut word = self.compile_word(raw)?;
             let to = match op {
                 ">" | ">|" | "<>" => Target::Write(word),
@@ -432,10 +481,11 @@ impl Parser<'_> {
                 "<<" => Target::Text(word),
                 _ => Target::Stream(word),
             };
+
             if stream == BOTH {
                 out.push(Redirect { stream: 1, to });
-                let first = Target::Stream(vec![Piece::Text("1".into(), false)]);
-                out.push(Redirect { stream: 2, to: first });
+                let stdout = Target::Stream(vec![Piece::Text("1".into(), false)]);
+                out.push(Redirect { stream: 2, to: stdout });
             } else {
                 out.push(Redirect { stream, to });
             }

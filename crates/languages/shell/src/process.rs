@@ -1,12 +1,12 @@
 //! The state of a process: variables, file descriptors and position in its script.
 
+mod variables;
+
 use std::sync::Arc;
 
 use base::{BTreeMap, Instant, Str};
 
-use crate::arithmetic::sum;
 use crate::cause::Causes;
-use crate::expand::ProcessVariables;
 use crate::files::Root;
 use crate::guess::Guesses;
 use crate::parse::Script;
@@ -128,15 +128,43 @@ pub(crate) enum Wait {
     Room(u32),
     /// Waiting for a command that the host runs.
     Host(u64),
-    /// Waiting for a child to exit. For a command substitution, also holds the pipe and the slot
-    /// for the output.
-    Child(u32, Option<(u32, usize)>),
+    /// Waiting for the foreground children to exit.
+    Child {
+        /// The last child, or 0 if it couldn't be forked.
+        pid: u32,
+        /// Set for a command substitution.
+        capture: Option<Capture>,
+    },
     /// Waiting for these background jobs, or for all if there are none. With `any`, only for the first to end.
     Jobs { pids: Vec<u32>, any: bool },
     /// Waiting for a signal.
     Signal,
     /// Exited with this status.
     Ended(i32),
+}
+
+/// Where the output of a command substitution goes.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Capture {
+    /// The pipe that collects the output while the command runs.
+    pub pipe: u32,
+    /// The slot that receives it afterward.
+    pub slot: usize,
+}
+
+/// When `timeout` kills a process, and the exit status that it reports.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Deadline {
+    pub time: Instant,
+    pub status: i32,
+}
+
+/// The last output of a command, and its exit status.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Completion {
+    pub out: String,
+    pub err: String,
+    pub status: i32,
 }
 
 /// Where a read ends: after a delimiter, or after a number of characters.
@@ -172,8 +200,8 @@ pub(crate) struct Running {
     pub unset: Vec<Str>,
     /// The number of commands that have handed over to another, up to this one.
     pub replaced: u8,
-    /// The stdout, stderr and exit status to deliver when the wait ends.
-    pub later: Option<(String, String, i32)>,
+    /// The result to deliver when the wait ends.
+    pub later: Option<Completion>,
     /// Whether the input has reached EOF.
     pub ended: bool,
     /// Whether the host needs the whole input first.
@@ -230,7 +258,8 @@ pub struct Process {
     pub(crate) fault: Option<String>,
     /// The read end of the pipe for the next command of the pipeline being started.
     pub(crate) pipe: Option<u32>,
-    pub(crate) parts: Vec<u32>,
+    /// The children that the current command waits for.
+    pub(crate) foreground: Vec<u32>,
     /// The PID of the latest background job (`$!`).
     pub(crate) job: u32,
     pub(crate) signal: Option<Str>,
@@ -238,8 +267,7 @@ pub struct Process {
     pub(crate) sends: Vec<(u32, Str)>,
     /// The status to exit with once the `EXIT` trap has run.
     pub(crate) leaving: Option<i32>,
-    /// When to kill the process and with which exit status, for `timeout`.
-    pub(crate) deadline: Option<(Instant, i32)>,
+    pub(crate) deadline: Option<Deadline>,
     /// Whether the shell reads its commands from stdin.
     pub(crate) reads: bool,
     pub(crate) partial: String,
@@ -262,14 +290,11 @@ pub struct Process {
     pub(crate) umask: u16,
     /// The time at which `SECONDS` was 0.
     pub(crate) seconds_from: Instant,
-    /// Whether [`VARIABLE_BYTES_MAX`] applies.
+    /// Whether each variable has a size limit, because the host enforces no memory limit.
     pub(crate) limits_variables: bool,
     pub(crate) causes: Causes,
     pub(crate) guesses: Guesses,
 }
-
-/// The maximum size of a variable, unless the host enforces a memory limit.
-const VARIABLE_BYTES_MAX: usize = 1 << 20;
 
 /// The maximum depth of the call stack.
 pub(crate) const FRAMES_MAX: usize = 512;
@@ -277,6 +302,7 @@ pub(crate) const FRAMES_MAX: usize = 512;
 impl Process {
     pub(crate) fn new(pid: u32, script: Arc<Script>, args: Vec<Str>, env: Arc<Env>) -> Process {
         let slots = vec![Str::new(); script.slots];
+
         Process {
             pid,
             parent: 0,
@@ -305,7 +331,7 @@ impl Process {
             quiet: false,
             fault: None,
             pipe: None,
-            parts: Vec::new(),
+            foreground: Vec::new(),
             job: 0,
             signal: None,
             sends: Vec::new(),
@@ -348,8 +374,25 @@ impl Process {
         }
     }
 
-    /// Pushes a call frame and continues in `script` at `pc`.
-    pub(crate) fn enter(
+    /// Replaces the current script, and continues at its start.
+    pub(crate) fn load_script(&mut self, script: Arc<Script>) {
+        self.slots = vec![Str::new(); script.slots];
+        self.script = script;
+        self.pc = 0;
+    }
+
+    /// Runs code as part of the current function, as `eval` and traps do.
+    pub(crate) fn include(&mut self, script: Arc<Script>) {
+        self.push_frame(script, 0, None, false);
+    }
+
+    /// Calls a function or a sourced file, which `return` leaves. Without `args`, it shares the
+    /// caller's positional parameters.
+    pub(crate) fn call(&mut self, script: Arc<Script>, pc: usize, args: Option<Vec<Str>>) {
+        self.push_frame(script, pc, args, true);
+    }
+
+    fn push_frame(
         &mut self,
         script: Arc<Script>,
         pc: usize,
@@ -359,6 +402,7 @@ impl Process {
         if self.frames.len() >= FRAMES_MAX {
             return self.fatal_error("sh", "maximum nesting level exceeded");
         }
+
         let slots = vec![Str::new(); script.slots];
         self.frames.push(Frame {
             script: std::mem::replace(&mut self.script, script),
@@ -373,9 +417,17 @@ impl Process {
         });
     }
 
+    /// Makes the current command's redirections last until the innermost frame returns.
+    pub(crate) fn keep_redirections_in_frame(&mut self) {
+        if let Some(frame) = self.frames.last_mut() {
+            frame.opens = frame.opens.saturating_sub(1);
+        }
+    }
+
     /// Pops a call frame. Returns false if the stack is empty.
     pub(crate) fn leave(&mut self) -> bool {
         let Some(frame) = self.frames.pop() else { return false };
+
         self.script = frame.script;
         self.pc = frame.pc;
         if let Some(args) = frame.args {
@@ -383,6 +435,7 @@ impl Process {
         }
         self.slots = frame.slots;
         self.quiet = frame.quiet;
+
         self.loops.truncate(frame.loops);
         while self.opens.len() > frame.opens {
             self.shut();
@@ -426,189 +479,6 @@ impl Process {
         for (number, handle) in self.opens.pop().into_iter().flatten().rev() {
             self.redirect(number, handle);
         }
-    }
-
-    /// Returns a variable's value as a string.
-    pub fn get(&self, name: &str) -> Option<Str> {
-        Some(match name {
-            "?" => self.status.to_string().into(),
-            "$" => self.pid.to_string().into(),
-            "!" => self.job.to_string().into(),
-            "#" => self.args.len().to_string().into(),
-            "-" => self.flags.letters().into(),
-            "0" => match &self.script_name {
-                Some(name) => name.clone(),
-                None => self.name.split(' ').next().unwrap_or("sh").into(),
-            },
-            "RANDOM" => (self.random >> 8 & 0x7fff).to_string().into(),
-            "SECONDS" if self.flags.bash => {
-                self.now.since(self.seconds_from).as_secs().to_string().into()
-            }
-            "UID" | "EUID"
-                if self.flags.bash
-                    && !self.env.contains_key(name)
-                    && !self.vars.contains_key(name) =>
-            {
-                self.uid.to_string().into()
-            }
-            "BASH_SOURCE" if self.flags.bash => self.script_name.clone()?,
-            "PIPESTATUS" => self.statuses.first().unwrap_or(&self.status).to_string().into(),
-            "PWD" => self.cwd.clone(),
-            "IFS" if !self.vars.contains_key(name) => base::lit!(" \t\n"),
-            "PPID" => self.parent.to_string().into(),
-            _ => match name.parse::<usize>() {
-                Ok(n) => self.args.get(n.checked_sub(1)?)?.clone(),
-                Err(_) => match self.vars.get(name).map(|var| &var.value) {
-                    Some(Value::Text(text)) => text.clone(),
-                    Some(Value::List(list)) => list.first()?.1.clone(),
-                    Some(Value::Gone) => return None,
-                    None => self.env.get(name)?.clone(),
-                },
-            },
-        })
-    }
-
-    /// Sets a variable to a string.
-    pub fn set(&mut self, name: &str, value: impl Into<Str>) {
-        self.put(name, Value::Text(value.into()));
-    }
-
-    pub(crate) fn put(&mut self, name: &str, mut value: Value) {
-        match (self.vars.get(name), &value) {
-            (Some(Variable { is_read_only: true, .. }), _) => {
-                return self.fatal_error(name, "readonly variable");
-            }
-            (Some(Variable { is_integer: true, .. }), Value::Text(text)) => {
-                value = Value::Text(sum(text, &mut ProcessVariables(self)).to_string().into());
-            }
-            (_, Value::Text(text)) if name == "SECONDS" => {
-                self.seconds_from =
-                    self.now - base::Duration::secs(text.parse::<i32>().unwrap_or(0).into());
-            }
-            _ => {}
-        }
-        if self.limits_variables && value.memory() > VARIABLE_BYTES_MAX {
-            return self.fatal_error(name, "value too large (the limit is 1 MiB)");
-        }
-        let exported = self.env.contains_key(name);
-        let vars = Arc::make_mut(&mut self.vars);
-        match vars.get_mut(name) {
-            Some(var) => match (&mut var.value, value) {
-                // Assigning a string to an array sets its first element.
-                (Value::List(list), Value::Text(text)) if !list.is_empty() => list[0].1 = text,
-                (old, value) => *old = value,
-            },
-            None => {
-                drop(vars.insert(name.into(), Variable { value, exported, ..Variable::default() }))
-            }
-        }
-        if let Some(var) = vars.get_mut(name).filter(|_| self.flags.export_all) {
-            var.exported = true;
-        }
-    }
-
-    pub(crate) fn export(&mut self, name: &str) {
-        if !self.vars.contains_key(name) {
-            let value = self.env.get(name).cloned().map_or(Value::Gone, Value::Text);
-            self.put(name, value);
-        }
-        if let Some(var) = Arc::make_mut(&mut self.vars).get_mut(name) {
-            var.exported = true;
-        }
-    }
-
-    /// Declares a variable with a builtin such as `local` and its option letters. `assign` gives it its value.
-    pub(crate) fn declare(
-        &mut self,
-        builtin: &str,
-        letters: &str,
-        name: &str,
-        assign: impl FnOnce(&mut Process),
-    ) {
-        let has = |letter| letters.contains(letter);
-        let in_function = self.frames.iter().any(|frame| frame.function);
-        if in_function
-            && !matches!(builtin, "export" | "readonly")
-            && !has('g')
-            && self.localize(name)
-        {
-            let exported =
-                self.vars.get(name).map_or(self.env.contains_key(name), |var| var.exported);
-            Arc::make_mut(&mut self.vars)
-                .insert(name.into(), Variable { exported, ..Variable::default() });
-        } else if !self.vars.contains_key(name) {
-            self.put(name, self.env.get(name).cloned().map_or(Value::Gone, Value::Text));
-        }
-        let change = |process: &mut Process, change: &dyn Fn(&mut Variable)| {
-            Arc::make_mut(&mut process.vars).get_mut(name).map(change)
-        };
-        change(self, &|var| {
-            (var.map, var.is_integer) = (var.map || has('A'), var.is_integer || has('i'));
-            if (has('a') || has('A')) && var.value == Value::Gone {
-                var.value = Value::List(Vec::new());
-            }
-        });
-        assign(self);
-        change(self, &|var| {
-            var.exported = !has('n') && (var.exported || has('x') || builtin == "export");
-            var.is_read_only |= has('r') || builtin == "readonly";
-        });
-    }
-
-    pub(crate) fn is_map(&self, name: &str) -> bool {
-        self.vars.get(name).is_some_and(|var| var.map)
-    }
-
-    /// Returns an array's keys and values. A string counts as an array of one element.
-    pub(crate) fn elements(&self, name: &str) -> Vec<(Str, Str)> {
-        match self.vars.get(name).map(|var| &var.value) {
-            Some(Value::List(list)) => list.clone(),
-            _ if name == "PIPESTATUS" && !self.statuses.is_empty() => {
-                let text = |number: i32| Str::from(number.to_string());
-                (0..).zip(&self.statuses).map(|(i, status)| (text(i), text(*status))).collect()
-            }
-            _ => self.get(name).map(|text| (base::lit!("0"), text)).into_iter().collect(),
-        }
-    }
-
-    pub(crate) fn element(&self, name: &str, key: &str) -> Option<Str> {
-        let list = self.elements(name);
-        let key = match key.parse::<i64>() {
-            // A negative index counts from the end.
-            Ok(n) if n < 0 => (list.len() as i64 + n).to_string(),
-            _ => key.to_string(),
-        };
-        list.into_iter().find(|(name, _)| *name == key.as_str()).map(|(_, value)| value)
-    }
-
-    pub(crate) fn set_element(&mut self, name: &str, key: &str, value: Str) {
-        let mut list = match self.vars.get(name).map(|var| &var.value) {
-            Some(Value::Gone) | None => Vec::new(),
-            _ => self.elements(name),
-        };
-        match list.iter_mut().find(|(name, _)| *name == key) {
-            Some((_, old)) => *old = value,
-            None => {
-                list.push((key.into(), value));
-                if !self.is_map(name) {
-                    base::sort::by_key(&mut list, |(key, _)| key.parse::<i64>().unwrap_or(0));
-                }
-            }
-        }
-        self.put(name, Value::List(list));
-    }
-
-    /// Returns the environment that a child process inherits.
-    pub fn environment(&self) -> Env {
-        let mut env = (*self.env).clone();
-        for (name, var) in self.vars.iter() {
-            match &var.value {
-                Value::Text(text) if var.exported => drop(env.insert(name.clone(), text.clone())),
-                Value::Gone => drop(env.remove(name)),
-                _ => {}
-            }
-        }
-        env
     }
 
     /// Returns the bytes used by variables, large arguments and buffered input.

@@ -24,6 +24,18 @@ pub struct Terminal {
 pub const INPUT_MAX: usize = 16 << 20;
 const PAST_MAX: usize = 50;
 
+const CTRL_C: char = '\x03';
+const CTRL_D: char = '\x04';
+const BACKSPACE: char = '\x08';
+const CTRL_L: char = '\x0c';
+const CTRL_U: char = '\x15';
+const ESCAPE: char = '\x1b';
+const DELETE: char = '\x7f';
+
+/// The output that removes the character before the cursor.
+const ERASE: &str = "\x08 \x08";
+const CLEAR_SCREEN: &str = "\x1b[H\x1b[J";
+
 /// A control key that does more than edit the line.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Key {
@@ -39,76 +51,92 @@ impl Terminal {
 
     /// Processes typed input. Returns the text to echo and any control keys.
     pub(crate) fn input(&mut self, text: &str) -> (String, Vec<Key>) {
-        let (mut shows, mut keys) = (String::new(), Vec::new());
+        let mut echo = String::new();
+        let mut keys = Vec::new();
         if !self.open || self.ready.len() + text.len() > INPUT_MAX {
-            return (shows, keys);
+            return (echo, keys);
         }
         if !self.is_tty {
             self.ready.push_str(text);
-            return (shows, keys);
+            return (echo, keys);
         }
+
         for c in text.chars() {
-            if !self.escape.is_empty() || c == '\x1b' {
-                self.escape.push(c);
-                if c.is_ascii_alphabetic() || c == '~' {
-                    let way = std::mem::take(&mut self.escape);
-                    self.recall(way.ends_with('A'), way.ends_with('B'), &mut shows);
-                }
-                continue;
-            }
-            match c {
-                '\r' | '\n' => {
-                    shows.push_str("\r\n");
-                    let line = std::mem::take(&mut self.line);
-                    if !line.trim().is_empty() && self.past.last() != Some(&line) {
-                        self.past.push(line.clone());
-                        self.past.drain(..self.past.len().saturating_sub(PAST_MAX));
-                    }
-                    self.back = 0;
-                    self.ready.push_str(&line);
-                    self.ready.push('\n');
-                }
-                '\x03' => {
-                    shows.push_str("^C\r\n");
-                    self.line.clear();
-                    keys.push(Key::Interrupt);
-                }
-                '\x04' if self.line.is_empty() => self.ended = true,
-                '\x04' => self.ready.push_str(&std::mem::take(&mut self.line)),
-                '\x7f' | '\x08' => {
-                    let gone = self.line.pop();
-                    shows.push_str(gone.map_or("", |_| "\x08 \x08"));
-                }
-                '\x15' => self.replace(String::new(), &mut shows),
-                '\x0c' => {
-                    shows.push_str("\x1b[H\x1b[J");
-                    keys.push(Key::Clear);
-                }
-                c if c >= ' ' => {
-                    self.line.push(c);
-                    shows.push(c);
-                }
-                _ => {}
+            if c == ESCAPE || !self.escape.is_empty() {
+                self.continue_escape(c, &mut echo);
+            } else {
+                keys.extend(self.press(c, &mut echo));
             }
         }
-        (shows, keys)
+        (echo, keys)
     }
 
-    /// Replaces the line with the previous or next history entry.
-    fn recall(&mut self, up: bool, down: bool, shows: &mut String) {
-        let back = match (up, down) {
-            (true, _) => (self.back + 1).min(self.past.len()),
-            (_, true) => self.back.saturating_sub(1),
-            _ => return,
-        };
+    /// Handles one key. Returns it if the caller has to act on it too.
+    fn press(&mut self, c: char, echo: &mut String) -> Option<Key> {
+        match c {
+            '\r' | '\n' => {
+                echo.push_str("\r\n");
+                self.submit_line();
+            }
+            CTRL_C => {
+                echo.push_str("^C\r\n");
+                self.line.clear();
+                return Some(Key::Interrupt);
+            }
+            CTRL_D if self.line.is_empty() => self.ended = true,
+            CTRL_D => self.ready.push_str(&std::mem::take(&mut self.line)),
+            DELETE | BACKSPACE => echo.extend(self.line.pop().map(|_| ERASE)),
+            CTRL_U => self.replace(String::new(), echo),
+            CTRL_L => {
+                echo.push_str(CLEAR_SCREEN);
+                return Some(Key::Clear);
+            }
+            ' '.. => {
+                self.line.push(c);
+                echo.push(c);
+            }
+            _ => {}
+        }
+        None
+    }
+
+    /// Makes the line readable, and adds it to the history.
+    fn submit_line(&mut self) {
+        let line = std::mem::take(&mut self.line);
+        self.ready.push_str(&line);
+        self.ready.push('\n');
+
+        self.back = 0;
+        if !line.trim().is_empty() && self.past.last() != Some(&line) {
+            self.past.push(line);
+            self.past.drain(..self.past.len().saturating_sub(PAST_MAX));
+        }
+    }
+
+    /// Adds a character to an escape sequence. Only the up and down arrows have an effect.
+    fn continue_escape(&mut self, c: char, echo: &mut String) {
+        if !c.is_ascii_alphabetic() && c != '~' {
+            return self.escape.push(c);
+        }
+
+        self.escape.clear();
+        match c {
+            'A' => self.recall((self.back + 1).min(self.past.len()), echo),
+            'B' => self.recall(self.back.saturating_sub(1), echo),
+            _ => {}
+        }
+    }
+
+    /// Replaces the line with a history entry, counted from the newest. Entry 0 is an empty line.
+    fn recall(&mut self, back: usize, echo: &mut String) {
         self.back = back;
         let line = self.past.len().checked_sub(back).and_then(|at| self.past.get(at)).cloned();
-        self.replace(line.unwrap_or_default(), shows);
+        self.replace(line.unwrap_or_default(), echo);
     }
 
-    fn replace(&mut self, line: String, shows: &mut String) {
-        shows.push_str(&"\x08 \x08".repeat(self.line.chars().count()));
-        shows.push_str(&line);
+    fn replace(&mut self, line: String, echo: &mut String) {
+        echo.push_str(&ERASE.repeat(self.line.chars().count()));
+        echo.push_str(&line);
         self.line = line;
     }
 

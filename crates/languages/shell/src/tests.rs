@@ -75,6 +75,7 @@ impl Harness {
     fn new(shell: &str, script: Option<&str>, terminal: Terminal) -> Harness {
         let mut processes = Processes::default();
         processes.terminals.insert(0, terminal);
+
         let words = script.map(|script| command(&[shell, "-c", script]));
         processes.start(
             Start {
@@ -92,9 +93,11 @@ impl Harness {
             },
             Instant::START,
         );
+
         let mut root = Tree::new();
         root.insert("tmp".into(), Node::new(crate::files::Kind::Dir, 0o1777));
         root.insert("etc/passwd".into(), Node::file("root:x:0:0:root:/root:/bin/sh\n"));
+
         Harness {
             processes,
             host: TestHost::default(),

@@ -1,4 +1,4 @@
-//! The pattern operators of parameter expansion, and helpers for numbers in text.
+//! The pattern operators of parameter expansion, and helpers for numbers and words.
 
 pub use base::glob::matches as fits;
 use base::glob::{Element, Wildcards};
@@ -13,19 +13,108 @@ pub(crate) fn count(text: &str) -> Option<usize> {
     valid.then(|| digits.parse().unwrap_or(usize::MAX))
 }
 
+/// Splits `name=value`. Without an equals sign, the whole text is the name.
+pub(crate) fn split_value(text: &str) -> (&str, Option<&str>) {
+    text.split_once('=').map_or((text, None), |(name, value)| (name, Some(value)))
+}
+
 /// Pads a number with zeros after its sign. Unlike `format!`, this accepts any width.
 pub(crate) fn zero_padded(number: &str, width: usize) -> String {
     let (sign, digits) = number.split_at(usize::from(number.starts_with('-')));
     [sign, &"0".repeat(width.saturating_sub(number.len())), digits].concat()
 }
 
-/// A glob pattern that is matched against the start or the end of a text, in one pass.
-struct Anchored<'a> {
-    /// The elements of the pattern, in matching order.
-    elements: Vec<Element<'a>>,
+/// Which of several possible matches is taken.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Extent {
+    Shortest,
+    Longest,
 }
 
-/// The result of [`Anchored::scan`].
+/// Which matches [`replace`] replaces.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Occurrence {
+    First,
+    All,
+    Prefix,
+    Suffix,
+}
+
+/// Implements `${name#pattern}` and `${name##pattern}`.
+pub(crate) fn strip_prefix<'a>(value: &'a str, pattern: &str, extent: Extent) -> &'a str {
+    &value[prefix_bytes(value, pattern, extent).unwrap_or(0)..]
+}
+
+/// Implements `${name%pattern}` and `${name%%pattern}`.
+pub(crate) fn strip_suffix<'a>(value: &'a str, pattern: &str, extent: Extent) -> &'a str {
+    &value[..value.len() - suffix_bytes(value, pattern, extent).unwrap_or(0)]
+}
+
+/// Implements `${name/pattern/replacement}` and its variants, with longest matches.
+pub(crate) fn replace(
+    value: &str,
+    pattern: &str,
+    replacement: &str,
+    occurrence: Occurrence,
+) -> String {
+    let replaced = match occurrence {
+        Occurrence::Prefix => prefix_bytes(value, pattern, Extent::Longest)
+            .map(|length| [replacement, &value[length..]].concat()),
+        Occurrence::Suffix => suffix_bytes(value, pattern, Extent::Longest)
+            .map(|length| [&value[..value.len() - length], replacement].concat()),
+        Occurrence::First => Some(replace_matches(value, pattern, replacement, 1)),
+        Occurrence::All => Some(replace_matches(value, pattern, replacement, usize::MAX)),
+    };
+    replaced.unwrap_or_else(|| value.into())
+}
+
+/// Replaces up to `count` matches that aren't empty.
+fn replace_matches(value: &str, pattern: &str, replacement: &str, mut count: usize) -> String {
+    let elements = elements(pattern);
+    let mut out = String::new();
+    let mut rest = value;
+
+    while let Some(first) =
+        rest.chars().next().filter(|_| count > 0 && out.len() <= EXPANSION_BYTES_MAX)
+    {
+        let scan = scan(&elements, rest.chars(), Extent::Longest);
+        match scan.length.filter(|length| *length > 0) {
+            Some(length) => {
+                out.push_str(replacement);
+                rest = &rest[length..];
+                count -= 1;
+            }
+            None if scan.reached_star => break,
+            None => {
+                out.push(first);
+                rest = &rest[first.len_utf8()..];
+            }
+        }
+    }
+
+    out + rest
+}
+
+fn prefix_bytes(value: &str, pattern: &str, extent: Extent) -> Option<usize> {
+    scan(&elements(pattern), value.chars(), extent).length
+}
+
+fn suffix_bytes(value: &str, pattern: &str, extent: Extent) -> Option<usize> {
+    let mut elements = elements(pattern);
+    elements.reverse();
+    scan(&elements, value.chars().rev(), extent).length
+}
+
+fn elements(mut pattern: &str) -> Vec<Element<'_>> {
+    let mut elements = Vec::new();
+    while let Some((element, rest)) = Element::split(pattern, Wildcards::Posix) {
+        elements.push(element);
+        pattern = rest;
+    }
+    elements
+}
+
+/// The result of [`scan`].
 struct Scan {
     /// The length of the match in bytes.
     length: Option<usize>,
@@ -33,101 +122,42 @@ struct Scan {
     reached_star: bool,
 }
 
-impl<'a> Anchored<'a> {
-    fn new(mut pattern: &'a str, from_end: bool) -> Self {
-        let mut elements = Vec::new();
-        while let Some((element, rest)) = Element::split(pattern, Wildcards::Posix) {
-            elements.push(element);
-            pattern = rest;
+/// Matches a pattern against the start of `text`, in one pass.
+fn scan(elements: &[Element<'_>], mut text: impl Iterator<Item = char>, extent: Extent) -> Scan {
+    let is_star = |state: usize| elements.get(state) == Some(&Element::Star);
+    let mut scan = Scan { length: None, reached_star: false };
+
+    // Each state is a number of matched elements. The states are in ascending order.
+    let mut states = vec![0];
+    let mut length = 0;
+    while !states.is_empty() {
+        // A `*` can match nothing, and anything that an earlier state can.
+        while let Some(index) =
+            states.iter().position(|state| is_star(*state) && !states.contains(&(state + 1)))
+        {
+            let state = states[index];
+            states.splice(..=index, [state, state + 1]);
+            scan.reached_star = true;
         }
 
-        if from_end {
-            elements.reverse();
-        }
-        Anchored { elements }
-    }
-
-    /// Finds the shortest or longest match at the start of `text`.
-    fn scan(&self, mut text: impl Iterator<Item = char>, longest: bool) -> Scan {
-        let is_star = |state: usize| self.elements.get(state) == Some(&Element::Star);
-        let mut scan = Scan { length: None, reached_star: false };
-        // Each state is a number of matched elements. The states are in ascending order.
-        let (mut states, mut length) = (vec![0], 0);
-        while !states.is_empty() {
-            while let Some(star) =
-                states.iter().position(|state| is_star(*state) && !states.contains(&(state + 1)))
-            {
-                // A `*` can match anything that an earlier state can.
-                let state = states[star];
-                states.splice(..=star, [state, state + 1]);
-                scan.reached_star = true;
-            }
-            if states.last() == Some(&self.elements.len()) {
-                scan.length = Some(length);
-                if !longest {
-                    break;
-                }
-            }
-            let Some(c) = text.next() else { break };
-            length += c.len_utf8();
-            states.retain_mut(|state| {
-                if is_star(*state) {
-                    return true;
-                }
-                let element = self.elements.get(*state);
-                *state += 1;
-                element.is_some_and(|element| element.matches(c))
-            });
-            states.dedup();
-        }
-        scan
-    }
-}
-
-/// Implements `${name#pattern}` and related forms. `op` is `#` or `H` for the shortest or longest
-/// prefix, `%` or `P` for the shortest or longest suffix.
-pub fn strip(value: &str, op: char, pattern: &str) -> String {
-    let (from_end, longest) = (matches!(op, '%' | 'P'), matches!(op, 'H' | 'P'));
-    let pattern = Anchored::new(pattern, from_end);
-    if from_end {
-        value[..value.len() - pattern.scan(value.chars().rev(), longest).length.unwrap_or(0)].into()
-    } else {
-        value[pattern.scan(value.chars(), longest).length.unwrap_or(0)..].into()
-    }
-}
-
-/// Implements `${name/pattern/other}` with longest matches. `op` is `/` for the first match, `G`
-/// for all, `B` for a prefix, `E` for a suffix.
-pub fn replace(value: &str, op: char, pattern: &str, other: &str) -> String {
-    let pattern = Anchored::new(pattern, op == 'E');
-    if op == 'E' {
-        let length = pattern.scan(value.chars().rev(), true).length;
-        return length
-            .map_or(value.into(), |length| [&value[..value.len() - length], other].concat());
-    }
-    if op == 'B' {
-        let length = pattern.scan(value.chars(), true).length;
-        return length.map_or(value.into(), |length| [other, &value[length..]].concat());
-    }
-    let (mut out, mut rest) = (String::new(), value);
-    while let Some(c) = rest.chars().next().filter(|_| out.len() <= EXPANSION_BYTES_MAX) {
-        let scan = pattern.scan(rest.chars(), true);
-        match scan.length.filter(|length| *length > 0) {
-            Some(length) => {
-                out.push_str(other);
-                rest = &rest[length..];
-                if op != 'G' {
-                    break;
-                }
-            }
-            None if scan.reached_star => break,
-            None => {
-                out.push(c);
-                rest = &rest[c.len_utf8()..];
+        if states.last() == Some(&elements.len()) {
+            scan.length = Some(length);
+            if extent == Extent::Shortest {
+                break;
             }
         }
+
+        let Some(c) = text.next() else { break };
+        length += c.len_utf8();
+        states.retain_mut(|state| {
+            let Some(element) = elements.get(*state) else { return false };
+            *state += usize::from(*element != Element::Star);
+            element.matches(c)
+        });
+        states.dedup();
     }
-    out + rest
+
+    scan
 }
 
 #[cfg(test)]
@@ -136,13 +166,14 @@ mod tests {
 
     #[test]
     fn parts_are_stripped_and_replaced() {
-        assert_eq!(strip("web-12", 'H', "*-"), "12");
-        assert_eq!(strip("a/b/c", '#', "*/"), "b/c");
-        assert_eq!(strip("a/b/c", '%', "/*"), "a/b");
-        assert_eq!(strip("a/b/c", 'P', "/*"), "a");
-        assert_eq!(replace("a-b-c", '/', "-", "+"), "a+b-c");
-        assert_eq!(replace("a-b-c", 'G', "-", ""), "abc");
-        assert_eq!(replace("a-b-c", 'E', "-c", "!"), "a-b!");
+        assert_eq!(strip_prefix("web-12", "*-", Extent::Longest), "12");
+        assert_eq!(strip_prefix("a/b/c", "*/", Extent::Shortest), "b/c");
+        assert_eq!(strip_suffix("a/b/c", "/*", Extent::Shortest), "a/b");
+        assert_eq!(strip_suffix("a/b/c", "/*", Extent::Longest), "a");
+
+        assert_eq!(replace("a-b-c", "-", "+", Occurrence::First), "a+b-c");
+        assert_eq!(replace("a-b-c", "-", "", Occurrence::All), "abc");
+        assert_eq!(replace("a-b-c", "-c", "!", Occurrence::Suffix), "a-b!");
     }
 
     #[test]
@@ -158,13 +189,23 @@ mod tests {
                 || (0..=text.len()).filter(|at| base::glob::matches(&pattern, &text[..*at]));
             let tails =
                 || (0..=text.len()).filter(|at| base::glob::matches(&pattern, &text[*at..]));
-            for (op, want) in [
-                ('#', &text[heads().min().unwrap_or(0)..]),
-                ('H', &text[heads().max().unwrap_or(0)..]),
-                ('%', &text[..tails().max().unwrap_or(text.len())]),
-                ('P', &text[..tails().min().unwrap_or(text.len())]),
+
+            for (extent, head, tail) in [
+                (Extent::Shortest, heads().min(), tails().max()),
+                (Extent::Longest, heads().max(), tails().min()),
             ] {
-                assert_eq!(strip(&text, op, &pattern), want, "{text} {op} {pattern}");
+                let without_prefix = &text[head.unwrap_or(0)..];
+                let without_suffix = &text[..tail.unwrap_or(text.len())];
+                assert_eq!(
+                    strip_prefix(&text, &pattern, extent),
+                    without_prefix,
+                    "{text} {pattern}"
+                );
+                assert_eq!(
+                    strip_suffix(&text, &pattern, extent),
+                    without_suffix,
+                    "{text} {pattern}"
+                );
             }
         }
     }

@@ -12,7 +12,8 @@ pub const REDIRECTS_MAX: u8 = 50;
 /// Returns the URL at index `place` of a glob, or `None` past the end. The last list or range
 /// varies fastest.
 pub fn nth(pattern: &str, mut place: u64) -> Option<String> {
-    let (mut rest, mut url) = (pattern, String::new());
+    let mut rest = pattern;
+    let mut url = String::new();
     while let Some(at) = rest.rfind(['[', '{']) {
         let (before, part) = rest.split_at(at);
         url.insert_str(0, chosen(part, &mut place).as_deref().unwrap_or(part));
@@ -29,9 +30,11 @@ fn chosen(part: &str, place: &mut u64) -> Option<String> {
         let value = list.split(',').nth(pick(list.split(',').count() as u64) as usize)?;
         return Some(format!("{value}{after}"));
     }
+
     let (range, after) = part.strip_prefix('[')?.split_once(']')?;
     let (low, high) = range.split_once('-')?;
-    let (first, width) = (low.parse::<u64>().ok()?, low.len().min(20));
+    let first = low.parse::<u64>().ok()?;
+    let width = low.len().min(20);
     let count = high.parse::<u64>().ok()?.checked_sub(first)?.checked_add(1)?;
     Some(format!("{:0width$}{after}", first + pick(count)))
 }

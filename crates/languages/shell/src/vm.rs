@@ -5,6 +5,8 @@
 //!   shell.
 //! - A busy loop runs about 20,000 instructions per virtual second.
 
+mod children;
+mod io;
 mod memory;
 mod pipes;
 mod programs;
@@ -19,7 +21,7 @@ use base::{BTreeMap, Duration, Instant, Str};
 use crate::files::{FILE_BYTES_MAX, Files, Root};
 use crate::guess::{Basis, Guesses};
 use crate::parse::Script;
-use crate::process::{Env, Flags, Handle, Process, Until, Variable, Wait};
+use crate::process::{Capture, Env, Flags, Handle, Process, Until, Variable, Wait};
 use crate::terminal::{Key, Terminal};
 
 pub(crate) use memory::LARGE;
@@ -116,50 +118,62 @@ pub const REST: Duration = Duration::millis(500);
 /// The time slice of one process, in instructions.
 const SLICE: usize = 256;
 pub(crate) const PROCESSES_MAX: usize = 64;
+pub(crate) const FORK_FAILED: &str = "sh: can't fork: Resource temporarily unavailable\n";
 const PIPE_MAX: usize = 64 * 1024;
 
 /// The result of reading from a file descriptor.
 pub(crate) enum ReadResult {
-    Text(String),
+    /// Some input, and whether EOF follows it.
+    Text { text: String, at_end: bool },
+    /// Nothing has arrived yet.
     Later,
+    /// EOF.
     End,
+}
+
+/// The unread input of a file descriptor.
+pub(crate) struct Buffered {
+    pub bytes: usize,
+    /// Whether no more can follow.
+    pub at_end: bool,
 }
 
 impl Processes {
     /// Starts a process and returns its PID. [`Processes::take_ended`] reports when it exits.
     pub fn start(&mut self, start: Start, now: Instant) -> u32 {
         self.last += 1;
-        let reads = start.script.is_none();
+        let reads_stdin = start.script.is_none();
         let (script, args) = start.script.unwrap_or_default();
         let mut process = Process::new(self.last, script, args, start.env);
-        (process.started, process.seconds_from) = (now, now);
+
+        process.started = now;
+        process.seconds_from = now;
         process.random ^= self.seed;
-        process.flags = process.script.startup.flags;
-        process.script_name = process.script.startup.name.clone();
-        process.flags.bash = start.name.split(' ').next().is_some_and(|sh| sh.ends_with("bash"));
-        process.name = start.name;
         process.cwd = start.cwd;
         process.root = start.root;
-        process.reads = reads;
+
+        process.flags = process.script.startup.flags;
+        process.flags.bash = start.name.split(' ').next().is_some_and(|sh| sh.ends_with("bash"));
+        process.script_name = process.script.startup.name.clone();
+        process.name = start.name;
+
+        process.reads = reads_stdin;
         if let Handle::Terminal(id, _) = start.streams[0] {
-            process.flags.prompts = reads && self.terminals.get(&id).is_some_and(|t| t.is_tty);
+            process.flags.prompts = reads_stdin && self.is_tty(id);
         }
         process.terminal = start.streams.iter().find_map(|handle| match handle {
             Handle::Terminal(id, _) => Some(*id),
             _ => None,
         });
         process.streams = (0..).zip(start.streams).collect();
+
         if let Some(state) = start.state {
-            process.vars = state.vars;
-            process.functions = state.functions;
-            process.aliases = state.aliases;
-            process.flags = Flags { prompts: process.flags.prompts, ..state.flags };
-            process.cwd = state.cwd;
-            process.status = state.status;
+            process.inherit(state);
         }
         process.set("PS1", start.prompt);
         process.set("HOSTNAME", start.hostname);
         process.export("HOSTNAME");
+
         self.list.push(process);
         self.last
     }
@@ -168,9 +182,8 @@ impl Processes {
     /// host.
     pub fn adopt(&mut self, name: Str, now: Instant) -> u32 {
         self.last += 1;
-        let mut process = Process::new(self.last, Arc::default(), Vec::new(), Arc::default());
-        (process.name, process.started, process.wait) = (name, now, Wait::Signal);
-        self.list.push(process);
+        let process = Process::new(self.last, Arc::default(), Vec::new(), Arc::default());
+        self.list.push(Process { name, started: now, wait: Wait::Signal, ..process });
         self.last
     }
 
@@ -192,37 +205,47 @@ impl Processes {
     /// Runs until every process is blocked. Returns when to run again, if a timer is pending.
     pub fn run(&mut self, world: &mut World<'_>) -> Option<Instant> {
         let mut budget = BUDGET;
-        let mut moved = true;
-        while moved && budget > 0 && !self.full {
-            moved = false;
+        let mut has_progressed = true;
+        while has_progressed && budget > 0 && !self.full {
+            has_progressed = false;
+
+            // A child that is forked during a round gets its turn in the same round.
             let mut at = 0;
             while at < self.list.len() && !self.full {
-                moved |= self.turn(at, &mut budget, world);
+                has_progressed |= self.run_slice(at, &mut budget, world);
                 at += 1;
             }
+
             if self.list.len() > PROCESSES_MAX / 2 {
                 self.reap();
             }
         }
+
         self.resume = None;
         if budget == 0 {
-            self.busy = self.busy + REST;
-            let resume = self.throttled.max(world.now + REST);
-            let rest = Wait::Until(resume);
-            self.resume = self.list.iter().any(Process::lives).then_some(resume);
-            for process in &mut self.list {
-                let goes_on = match process.wait {
-                    Wait::Ready => true,
-                    Wait::Until(at) => at <= world.now,
-                    _ => false,
-                };
-                if goes_on {
-                    process.wait = rest.clone();
-                }
-            }
+            self.pause(world.now);
         }
+
         self.reap();
         self.next()
+    }
+
+    /// Charges a full budget of CPU time, and makes the runnable processes sleep through it.
+    fn pause(&mut self, now: Instant) {
+        self.busy = self.busy + REST;
+        let resume = self.throttled.max(now + REST);
+        self.resume = self.list.iter().any(Process::lives).then_some(resume);
+
+        for process in &mut self.list {
+            let is_runnable = match process.wait {
+                Wait::Ready => true,
+                Wait::Until(time) => time <= now,
+                _ => false,
+            };
+            if is_runnable {
+                process.wait = Wait::Until(resume);
+            }
+        }
     }
 
     /// Returns the next time that a process needs to run.
@@ -233,207 +256,70 @@ impl Processes {
                 Wait::Ready => Some(Instant(0)),
                 _ => None,
             };
-            until.into_iter().chain(process.deadline.map(|(at, _)| at))
+            until.into_iter().chain(process.deadline.map(|deadline| deadline.time))
         });
         moments.chain(self.resume).min()
     }
 
     /// Runs a process for one time slice. Returns false if it is blocked.
-    fn turn(&mut self, at: usize, budget: &mut usize, world: &mut World<'_>) -> bool {
-        if !self.wakes(at, world) {
+    fn run_slice(&mut self, at: usize, budget: &mut usize, world: &mut World<'_>) -> bool {
+        if !self.wake(at, world) {
             return false;
         }
+
         let process = &mut self.list[at];
         process.limits_variables = !world.host.ends_when_full();
-        (process.now, process.uid) = (world.now, world.files.user.uid);
+        process.now = world.now;
+        process.uid = world.files.user.uid;
         world.files.umask = process.umask;
-        world.files.root.clone_from(&self.list[at].root);
+        world.files.root.clone_from(&process.root);
+
         for _ in 0..SLICE {
             if self.list[at].wait != Wait::Ready || *budget == 0 || self.full {
                 break;
             }
             match self.list[at].running.take() {
-                Some(running) => self.tool(at, running, world),
+                Some(running) => self.run_command(at, running, world),
                 None => self.step(at, world),
             }
             self.kill_if_full(at, world);
             *budget = budget.saturating_sub(1 + std::mem::take(&mut self.work));
         }
-        (world.files.root, world.files.umask) = (None, crate::files::UMASK);
+
+        world.files.root = None;
+        world.files.umask = crate::files::UMASK;
         true
     }
 
-    /// Returns whether a blocked process can continue.
-    fn wakes(&mut self, at: usize, world: &mut World<'_>) -> bool {
+    /// Unblocks a process if what it waits for has happened. Returns whether it has.
+    fn wake(&mut self, at: usize, world: &mut World<'_>) -> bool {
         let process = &self.list[at];
-        if let Some((_, status)) = process.deadline.filter(|(when, _)| *when <= world.now)
+        if let Some(deadline) = process.deadline
+            && deadline.time <= world.now
             && process.lives()
         {
-            self.end(at, status, world);
+            self.end(at, deadline.status, world);
             return true;
         }
-        let ready = match process.wait {
+
+        let is_ready = match process.wait {
             Wait::Ready => true,
-            Wait::Until(until) => until <= world.now,
-            Wait::Input(number) => self.readable(at, number),
-            Wait::Record(number, seen) => self.buffered(at, number) != (seen, false),
-            Wait::Room(pipe) => !self.crowded(pipe),
-            Wait::Child(_, slot) => return self.children_ended(at, slot),
-            Wait::Jobs { ref pids, any } => {
-                let is_meant = |job: &&Process| {
-                    job.parent == process.pid && (pids.is_empty() || pids.contains(&job.pid))
-                };
-                let jobs = || self.list.iter().filter(is_meant);
-                let ended =
-                    jobs().find(|job| !job.lives() && (any || pids.last() == Some(&job.pid)));
-                if jobs().any(Process::lives) && !(any && ended.is_some()) {
-                    return false;
-                }
-                let (pid, status) = ended.map_or((0, 0), |job| (job.pid, job.ended_with()));
-                let cause = ended.and_then(|job| job.causes.of_exit(status));
-                if let Some(guesses) = ended.map(|job| job.guesses.clone()) {
-                    self.list[at].guesses.join_command(&guesses, status);
-                }
-                self.list[at].causes.note(cause);
-                // `wait -n` reports each job once.
-                self.list
-                    .iter_mut()
-                    .filter(|job| any && job.pid == pid)
-                    .for_each(|job| job.parent = 0);
-                self.finish(at, status);
-                true
+            Wait::Until(time) => time <= world.now,
+            Wait::Input(stream) => self.readable(at, stream),
+            Wait::Record(stream, seen_bytes) => {
+                let buffered = self.buffered(at, stream);
+                buffered.bytes != seen_bytes || buffered.at_end
             }
+            Wait::Room(pipe) => !self.is_pipe_full(pipe),
+            Wait::Child { capture, .. } => return self.collect_children(at, capture),
+            Wait::Jobs { .. } => self.collect_jobs(at),
             Wait::Host(_) | Wait::Signal | Wait::Ended(_) => false,
         };
-        if ready {
+
+        if is_ready {
             self.list[at].wait = Wait::Ready;
         }
-        ready
-    }
-
-    /// Collects the exit status of a process's children once all of them have exited.
-    fn children_ended(&mut self, at: usize, slot: Option<(u32, usize)>) -> bool {
-        let parts = &self.list[at].parts;
-        let find = |pid: &u32| self.list.iter().position(|process| process.pid == *pid);
-        let places: Vec<usize> = parts.iter().filter_map(find).collect();
-        if places.iter().any(|place| self.list[*place].lives()) {
-            return false;
-        }
-        let statuses: Vec<i32> = places.iter().map(|p| self.list[*p].ended_with()).collect();
-        let mut children = places.iter().map(|place| &self.list[*place]);
-        let cause = children.find_map(|child| child.causes.of_exit(child.ended_with()));
-        for (place, status) in places.iter().zip(&statuses) {
-            self.list[*place].parent = 0;
-
-            let child = std::mem::take(&mut self.list[*place].guesses);
-            let guesses = &mut self.list[at].guesses;
-            match (slot, places.len()) {
-                (Some(_), _) => guesses.join_substitution(&child),
-                (None, 1) => guesses.join_command(&child, *status),
-                (None, _) => guesses.join(&child),
-            }
-        }
-
-        let process = &mut self.list[at];
-        let last = statuses.last().copied().unwrap_or(0);
-        let failed = statuses.iter().rev().find(|status| **status != 0);
-        match failed {
-            _ if slot.is_some() => process.substituted = Some(last),
-            Some(status) if process.flags.pipefail => process.status = *status,
-            _ => process.status = last,
-        }
-        match slot {
-            None if process.running.is_some() => process.causes.note(cause),
-            None => {
-                process.causes.set(cause.filter(|_| process.status != 0));
-                process.guesses.end_command("", process.status);
-            }
-            Some(_) if last != 0 => process.causes.set(cause),
-            Some(_) => {}
-        }
-        if slot.is_none() {
-            process.statuses = statuses;
-        }
-        process.parts.clear();
-        process.wait = Wait::Ready;
-        if let Some((pipe, slot)) = slot {
-            let text = self.pipes.remove(&pipe).unwrap_or_default().replace('\0', "");
-            if let Some(place) = process.slots.get_mut(slot) {
-                *place = text.trim_end_matches('\n').into();
-            }
-        }
-        if process.running.is_some() {
-            let status = process.status;
-            self.finish(at, status);
-        }
-        true
-    }
-
-    /// Reaps exited processes whose status is no longer needed.
-    fn reap(&mut self) {
-        if self.pipes.is_empty() && self.list.iter().all(Process::lives) {
-            return;
-        }
-
-        let living: Vec<u32> = self.all().map(|process| process.pid).collect();
-        let awaited: Vec<u32> =
-            self.list.iter().flat_map(|process| process.parts.iter().copied()).collect();
-        // When the table is getting full, also reap finished background jobs.
-        let crowded = self.list.len() > PROCESSES_MAX / 2;
-        self.list.retain(|process| {
-            process.lives()
-                || awaited.contains(&process.pid)
-                || !crowded && living.contains(&process.parent)
-        });
-        let used = |pipe: &u32| {
-            self.list.iter().any(|process| {
-                let holds = |handle: &Handle| {
-                    matches!(handle, Handle::From(open) | Handle::Into(open) if open == pipe)
-                };
-                process.pipe == Some(*pipe)
-                    || matches!(process.wait, Wait::Child(_, Some((open, _))) if open == *pipe)
-                    || process.handles().any(holds)
-            })
-        };
-        let unused: Vec<u32> = self.pipes.keys().copied().filter(|pipe| !used(pipe)).collect();
-        unused.iter().for_each(|pipe| drop(self.pipes.remove(pipe)));
-    }
-
-    /// Terminates a process.
-    pub(crate) fn end(&mut self, at: usize, status: i32, world: &mut World<'_>) {
-        let process = &mut self.list[at];
-        if let Wait::Host(id) = process.wait {
-            world.host.end(id);
-        }
-        process.wait = Wait::Ended(status);
-        process.status = status;
-        process.running = None;
-        process.streams.clear();
-        process.opens.clear();
-        process.frames.clear();
-        let (pid, parent) = (process.pid, process.parent);
-        if parent == 0 {
-            let state = State {
-                vars: process.vars.clone(),
-                functions: process.functions.clone(),
-                aliases: process.aliases.clone(),
-                flags: process.flags,
-                cwd: process.cwd.clone(),
-                status,
-            };
-            let cause = process.causes.of_exit(status);
-            let guess = process.guesses.of_exit(status);
-            let is_unattended = process.guesses.is_unattended;
-            self.ended.push(Ended { pid, status, cause, guess, is_unattended, state });
-        }
-        // Foreground children terminate with it. Background jobs keep running.
-        let parts = std::mem::take(&mut self.list[at].parts);
-        for part in parts {
-            if let Some(place) = self.list.iter().position(|p| p.pid == part && p.lives()) {
-                self.list[place].parent = u32::MAX;
-                self.end(place, status, world);
-            }
-        }
+        is_ready
     }
 
     /// Ends a long-running command with this exit status.
@@ -466,60 +352,6 @@ impl Processes {
         self.list.iter().any(|process| process.pid == pid && process.is_alone())
     }
 
-    /// Delivers input to a terminal.
-    pub fn input(&mut self, id: u32, text: &str, world: &mut World<'_>) {
-        let front = self.list.iter().rev().find(|process| {
-            matches!(process.stream(0), Handle::Terminal(terminal, _) if terminal == id)
-                && process.lives()
-        });
-        if let Some(Wait::Host(command)) = front.map(|process| process.wait.clone())
-            && front.and_then(Process::program_id).is_none()
-            && !text.contains('\x03')
-        {
-            return world.host.input(command, text);
-        }
-        let Some(terminal) = self.terminals.get_mut(&id) else { return };
-        let (shows, keys) = terminal.input(text);
-        if !shows.is_empty() {
-            world.host.print(id, 1, &shows);
-        }
-        for key in keys {
-            match key {
-                Key::Interrupt => self.interrupt(id, world),
-                Key::Clear => {
-                    let line = self.terminals.get(&id).map(|t| t.line().to_string());
-                    if let Some(at) = self.reader(id) {
-                        self.prompt(at, world);
-                    }
-                    world.host.print(id, 1, &line.unwrap_or_default());
-                }
-            }
-        }
-    }
-
-    /// Closes a terminal's input.
-    pub fn close_input(&mut self, id: u32) {
-        if let Some(terminal) = self.terminals.get_mut(&id) {
-            terminal.open = false;
-        }
-    }
-
-    /// Returns the index of the innermost shell that reads commands from a terminal.
-    fn reader(&self, id: u32) -> Option<usize> {
-        self.list.iter().rposition(|process| {
-            process.reads
-                && process.lives()
-                && matches!(process.stream(0), Handle::Terminal(terminal, _) if terminal == id)
-        })
-    }
-
-    /// Returns whether the shell that reads commands from a terminal is at its prompt, or `None` if
-    /// there is no such shell.
-    pub fn is_at_prompt(&self, id: u32) -> Option<bool> {
-        let shell = &self.list[self.reader(id)?];
-        Some(shell.wait == Wait::Input(0) && shell.running.is_none())
-    }
-
     /// Returns whether a process is still waiting for the host command `id`.
     pub fn waits_for(&self, id: u64) -> bool {
         self.list.iter().any(|process| process.wait == Wait::Host(id))
@@ -537,9 +369,11 @@ impl Processes {
         let Some(at) = self.list.iter().position(|process| process.wait == Wait::Host(id)) else {
             return;
         };
+
         self.print(at, 1, out, world);
         self.print(at, 2, err, world);
         self.kill_if_full(at, world);
+
         if let Some(status) = status.filter(|_| self.list[at].wait == Wait::Host(id)) {
             self.list[at].wait = Wait::Ready;
             self.finish(at, status);
@@ -552,113 +386,69 @@ impl Processes {
         if !process.lives() {
             return;
         }
+
         let running = process.running.take();
         if running.is_some() {
             process.shut();
         }
-        process.statuses.clear();
+
         let write_failed = std::mem::take(&mut process.write_failed);
         process.status = if write_failed && status == 0 { 1 } else { status };
+        process.statuses.clear();
+
         let name = running.as_ref().and_then(|running| running.words.first());
         let name = name.map_or("", String::as_str);
         process.causes.end_command(name, process.status);
         process.guesses.end_command(name, process.status);
+
+        // A write never blocks, so the writer waits for room before its next command.
         process.wait = Wait::Ready;
-        let full = self.list[at].streams.iter().find_map(|(_, handle)| match handle {
-            Handle::Into(pipe) if self.crowded(*pipe) => Some(*pipe),
+        let full_pipe = self.list[at].streams.iter().find_map(|(_, handle)| match handle {
+            Handle::Into(pipe) if self.is_pipe_full(*pipe) => Some(*pipe),
             _ => None,
         });
-        if let Some(pipe) = full {
+        if let Some(pipe) = full_pipe {
             self.list[at].wait = Wait::Room(pipe);
         }
-    }
-
-    /// Writes to a process's file descriptor.
-    pub(crate) fn print(&mut self, at: usize, stream: u8, text: &str, world: &mut World<'_>) {
-        if text.is_empty() {
-            return;
-        }
-        self.work += text.len() / BYTES_PER_INSTRUCTION;
-        match self.list[at].stream(stream) {
-            Handle::Null | Handle::From(_) | Handle::Text(..) => {}
-            Handle::Terminal(id, stream) => {
-                let is_tty = self.terminals.get(&id).is_some_and(|terminal| terminal.is_tty);
-                if is_tty {
-                    world.host.print(id, stream, &text.replace('\n', "\r\n"));
-                } else {
-                    world.host.print(id, stream, text);
-                }
-            }
-            Handle::Into(pipe) if !self.has_reader(pipe) => self.end(at, 141, world),
-            Handle::Into(pipe) => {
-                self.pipes.entry(pipe).or_default().push_str(text);
-                self.account_memory(text.len(), world);
-            }
-            Handle::File(path, root) => {
-                let own_root = std::mem::replace(&mut world.files.root, root);
-                self.append(at, stream, &path, text, world);
-                world.files.root = own_root;
-            }
-        }
-    }
-
-    /// Appends a process's output to a file. A failure makes the current command fail.
-    fn append(&mut self, at: usize, stream: u8, path: &str, text: &str, world: &mut World<'_>) {
-        let before =
-            world.files.node(path).map_or(0, |node| node.text().map_or(0, |old| old.len()));
-        // An append copies the file.
-        self.work += before / LARGE;
-        let message = match world.files.write(path, text, true) {
-            Err(why) => {
-                self.list[at].write_failed |= stream != 2;
-                self.list[at].causes.note(world.files.take_failure());
-                self.list[at].guesses.note(Basis::Fact);
-                format!("sh: write error: {why}\n")
-            }
-            Ok(())
-                if before + text.len() > FILE_BYTES_MAX
-                    && !world.files.below.keeps_whole_files() =>
-            {
-                format!(
-                    "sh: {path}: dropped the oldest lines; the simulator stores 1 MiB of a file\n"
-                )
-            }
-            Ok(()) => return,
-        };
-        if stream != 2 {
-            self.print(at, 2, &message, world);
-        }
-    }
-
-    /// Forks a process. Returns `None` if the process table is full.
-    pub(crate) fn fork(&mut self, at: usize, now: Instant) -> Option<usize> {
-        if self.list.len() >= PROCESSES_MAX {
-            return None;
-        }
-        self.last += 1;
-        let parent = &self.list[at];
-        let mut child = parent.clone();
-        child.pid = self.last;
-        child.parent = parent.pid;
-        child.started = now;
-        child.random ^= self.seed.wrapping_mul(child.pid);
-        child.guesses = parent.guesses.fork();
-        child.frames.clear();
-        child.opens.clear();
-        child.parts.clear();
-        (child.pipe, child.running, child.signal, child.deadline) = (None, None, None, None);
-        (child.reads, child.flags.prompts, child.wait) = (false, false, Wait::Ready);
-        let kept = parent.traps.iter().filter(|(_, command)| command.is_empty());
-        child.traps =
-            Arc::new(kept.map(|(name, command)| (name.clone(), command.clone())).collect());
-        self.list.push(child);
-        Some(self.list.len() - 1)
     }
 }
 
 impl Process {
-    fn ended_with(&self) -> i32 {
+    /// Takes over the state of an earlier shell.
+    fn inherit(&mut self, state: State) {
+        self.vars = state.vars;
+        self.functions = state.functions;
+        self.aliases = state.aliases;
+        self.flags = Flags { prompts: self.flags.prompts, ..state.flags };
+        self.cwd = state.cwd;
+        self.status = state.status;
+    }
+
+    /// Returns the state for a later shell to inherit.
+    fn state(&self) -> State {
+        State {
+            vars: self.vars.clone(),
+            functions: self.functions.clone(),
+            aliases: self.aliases.clone(),
+            flags: self.flags,
+            cwd: self.cwd.clone(),
+            status: self.status,
+        }
+    }
+
+    /// Returns the exit status, or 0 while the process runs.
+    fn exit_status(&self) -> i32 {
         if let Wait::Ended(status) = self.wait { status } else { 0 }
+    }
+
+    /// Returns whether the process waits for a command substitution that writes to this pipe.
+    fn captures(&self, pipe: u32) -> bool {
+        matches!(self.wait, Wait::Child { capture: Some(capture), .. } if capture.pipe == pipe)
+    }
+
+    /// Returns whether stdin is this terminal.
+    fn reads_terminal(&self, id: u32) -> bool {
+        matches!(self.stream(0), Handle::Terminal(terminal, _) if terminal == id)
     }
 
     fn handles(&self) -> impl Iterator<Item = &Handle> {

@@ -7,7 +7,7 @@ use archives::gzip;
 use archives::tar::{self, Member};
 use base::{bytes, glob};
 
-use super::disk::below;
+use super::disk::{Follow, walk};
 use super::gzip::gunzip;
 use super::listing::format_mode;
 use super::{Cx, Step};
@@ -19,141 +19,175 @@ const OPTIONS: &str = "c=create x=extract t=list v=verbose z=gzip j=bzip2 J=xz f
     --no-overwrite-dir --strip-components: --exclude: --warning:";
 
 pub(super) fn tar(cx: &mut Cx<'_, '_>) -> Step {
-    // In the old style, the first argument holds the letters and their values follow in order.
-    if let Some((letters, rest)) =
-        cx.args.split_first().filter(|(first, _)| !first.starts_with('-'))
-    {
-        let (mut words, mut rest) =
-            (vec!["tar".to_string()], rest.iter().map(|word| word.to_string()));
-        for letter in letters.chars() {
-            words.push(format!("-{letter}"));
-            words.extend("fC".contains(letter).then(|| rest.next()).flatten());
+    match cx.args.split_first() {
+        Some((letters, rest)) if !letters.starts_with('-') => {
+            Step::Becomes(expand_old_style(letters, rest))
         }
-        return Step::Becomes(words.into_iter().chain(rest).collect());
+        _ => cx.with_options(OPTIONS, run),
     }
-    cx.with_options(OPTIONS, run)
+}
+
+/// Rewrites the old style, in which the first argument holds the letters and their values follow in order.
+fn expand_old_style(letters: &str, rest: &[&str]) -> Vec<String> {
+    let mut words = vec!["tar".to_string()];
+    let mut rest = rest.iter().map(|word| word.to_string());
+    for letter in letters.chars() {
+        words.push(format!("-{letter}"));
+        if "fC".contains(letter) {
+            words.extend(rest.next());
+        }
+    }
+
+    words.extend(rest);
+    words
 }
 
 fn run(cx: &mut Cx<'_, '_>) -> Step {
-    let Some(mode) = ['c', 'x', 't'].into_iter().find(|letter| cx.has(*letter)) else {
+    if !"cxt".chars().any(|letter| cx.has(letter)) {
         cx.err = "tar: You must specify one of the '-c', '-x' or '-t' options\n".into();
         return Step::Done(2);
-    };
-    let (file, dir, names) = (cx.value('f'), cx.value('C'), cx.plain());
-    let (loud, packs) = (cx.has('v'), cx.has('z'));
-    let strip =
-        cx.options.long("strip-components").last().and_then(crate::text::count).unwrap_or(0);
-    let skips: Vec<String> = cx.options.long("exclude").map(String::from).collect();
-    let base = dir.map_or(cx.process.cwd.to_string(), |dir| cx.path(&dir));
-    if !cx.world.files.is_dir(&base) {
-        cx.err = format!("tar: can't change directory to '{base}': {MISSING}\n");
+    }
+
+    let directory = cx.options.value('C').map_or(cx.process.cwd.to_string(), |path| cx.path(path));
+    if !cx.world.files.is_dir(&directory) {
+        cx.err = format!("tar: can't change directory to '{directory}': {MISSING}\n");
         return Step::Done(1);
     }
-    let file = file.filter(|name| name != "-");
-    if mode == 'c' {
-        let (archive, failed) = write(cx, &base, &names, &skips, loud && file.is_none());
-        if loud && file.is_some() {
-            read(cx, &archive, &base, true, false, 0);
-        }
-        let archive = bytes::text(&if packs { gzip::compress(&archive) } else { archive });
-        let Some(name) = file else {
-            cx.out = archive;
-            return Step::Done(i32::from(failed));
-        };
-        let path = cx.path(&name);
-        if let Err(why) = cx.world.files.write(&path, &archive, false) {
-            cx.err += &format!("tar: can't open '{name}': {why}\n");
-            return Step::Done(1);
-        }
-        return Step::Done(i32::from(failed));
+
+    let file = cx.value('f').filter(|name| name != "-");
+    if cx.has('c') {
+        create(cx, &directory, file.as_deref())
+    } else {
+        read(cx, &directory, file.as_deref())
     }
+}
+
+/// Writes an archive of the operands to a file, or to stdout.
+fn create(cx: &mut Cx<'_, '_>, directory: &str, file: Option<&str>) -> Step {
+    // With the archive on stdout, `-v` prints to stderr.
+    let selection = select(cx, directory, cx.has('v') && file.is_none());
+    let mut archive = tar::pack(&selection.members);
+    if cx.has('v') && file.is_some() {
+        let (members, _) = tar::members(&archive);
+        cx.out.extend(members.iter().map(|member| format!("{}\n", member.name)));
+    }
+
+    if cx.has('z') {
+        archive = gzip::compress(&archive);
+    }
+    let archive = bytes::text(&archive);
+
+    match file {
+        None => cx.out = archive,
+        Some(name) => {
+            let path = cx.path(name);
+            if let Err(error) = cx.world.files.write(&path, &archive, false) {
+                cx.err += &format!("tar: can't open '{name}': {error}\n");
+                return Step::Done(1);
+            }
+        }
+    }
+    Step::Done(i32::from(selection.has_failed))
+}
+
+/// The files that go into an archive.
+#[derive(Default)]
+struct Selection {
+    members: Vec<Member>,
+    /// Whether a file was missing or unreadable.
+    has_failed: bool,
+}
+
+/// Collects the operands and everything below them, except what `--exclude` matches.
+fn select(cx: &mut Cx<'_, '_>, directory: &str, names_to_stderr: bool) -> Selection {
+    let mut selection = Selection::default();
+    let mut has_warned = false;
+
+    for operand in cx.plain() {
+        let absolute = join(directory, &operand);
+        let entries = walk(cx, &absolute, Follow::Never);
+        if entries.is_empty() {
+            cx.err += &format!("tar: {operand}: {MISSING}\n");
+            selection.has_failed = true;
+        }
+        if operand.starts_with('/') && !has_warned {
+            cx.err += "tar: removing leading '/' from member names\n";
+            has_warned = true;
+        }
+
+        for (path, node) in entries {
+            let inner = &path[absolute.len().min(path.len())..];
+            let name = format!("{}{inner}", operand.trim_end_matches('/'));
+            let name = name.trim_start_matches('/');
+            if cx.options.long("exclude").any(|pattern| glob::matches(pattern, name)) {
+                continue;
+            }
+
+            if let Err(error) = cx.world.files.open(&node) {
+                cx.fail(name, error);
+                selection.has_failed = true;
+                continue;
+            }
+            if names_to_stderr {
+                cx.err += &format!("{name}\n");
+            }
+            selection.members.push(Member { name: name.into(), node });
+        }
+    }
+    selection
+}
+
+/// Extracts or lists the archive in a file, or on stdin.
+fn read(cx: &mut Cx<'_, '_>, directory: &str, file: Option<&str>) -> Step {
     let archive = match file {
-        Some(name) => match cx.load(&name) {
+        Some(name) => match cx.load(name) {
             Ok(text) => bytes::bytes(&text),
-            Err(why) => {
-                cx.err = format!("tar: can't open '{name}': {why}\n");
+            Err(error) => {
+                cx.err = format!("tar: can't open '{name}': {error}\n");
                 return Step::Done(1);
             }
         },
         None if !cx.running.ended => return Step::More,
         None => bytes::bytes(&std::mem::take(&mut cx.running.input)),
     };
-    let archive = if gzip::has_signature(&archive) { gunzip(&archive) } else { Ok(archive) };
-    match archive {
-        Ok(archive) => read(cx, &archive, &base, mode == 't', loud, strip),
-        Err(why) => cx.err = format!("tar: {why}\n"),
+
+    let unpacked = if gzip::has_signature(&archive) { gunzip(&archive) } else { Ok(archive) };
+    let (members, is_complete) = match unpacked {
+        Ok(archive) => tar::members(&archive),
+        Err(error) => {
+            cx.err = format!("tar: {error}\n");
+            return Step::Done(1);
+        }
+    };
+
+    for member in &members {
+        if cx.has('x') { extract(cx, directory, member) } else { list(cx, member) }
+    }
+    if !is_complete {
+        cx.err += "tar: short read\n";
     }
     cx.ended()
 }
 
-/// Archives these paths. Also returns whether any was missing.
-fn write(
-    cx: &mut Cx<'_, '_>,
-    base: &str,
-    names: &[String],
-    skips: &[String],
-    loud: bool,
-) -> (Vec<u8>, bool) {
-    let mut members = Vec::new();
-    let (mut has_warned, mut failed) = (false, false);
-    for name in names {
-        let full = join(base, name);
-        let found = below(cx, &full);
-        if found.is_empty() {
-            cx.err += &format!("tar: {name}: {MISSING}\n");
-            failed = true;
-        }
-        if name.starts_with('/') && !std::mem::replace(&mut has_warned, true) {
-            cx.err += "tar: removing leading '/' from member names\n";
-        }
-        for (path, node) in found {
-            let inner = &path[full.len().min(path.len())..];
-            let member = format!("{}{inner}", name.trim_end_matches('/'));
-            let member = member.trim_start_matches('/');
-            if skips.iter().any(|pattern| glob::matches(pattern, member)) {
-                continue;
-            }
-            if let Err(why) = cx.world.files.open(&node) {
-                cx.fail(member, why);
-                failed = true;
-                continue;
-            }
-            if loud {
-                cx.err += &format!("{member}\n");
-            }
-            members.push(Member { name: member.into(), node });
-        }
+fn list(cx: &mut Cx<'_, '_>, Member { name, node }: &Member) {
+    if cx.has('v') {
+        cx.out += &format!("{} root/root {:>9} ", format_mode(node), node.size());
     }
-    (tar::pack(&members), failed)
+    cx.out.extend([name, "\n"]);
 }
 
-fn read(cx: &mut Cx<'_, '_>, archive: &[u8], base: &str, lists: bool, loud: bool, strip: usize) {
-    let (members, whole) = tar::members(archive);
-    for Member { name, node } in members {
-        if lists {
-            let line = if loud {
-                format!("{} root/root {:>9} {name}\n", format_mode(&node), node.size())
-            } else {
-                format!("{name}\n")
-            };
-            cx.out += &line;
-            continue;
-        }
-        let parts: Vec<&str> =
-            name.split('/').filter(|part| !part.is_empty()).skip(strip).collect();
-        if parts.is_empty() || parts.contains(&"..") {
-            continue;
-        }
-        if loud {
-            cx.out += &format!("{name}\n");
-        }
-        let path = join(base, &parts.join("/"));
-        if let Err(why) = unpack(cx, &path, &node) {
-            cx.err += &format!("tar: can't open '{name}': {why}\n");
-        }
+fn extract(cx: &mut Cx<'_, '_>, directory: &str, Member { name, node }: &Member) {
+    let stripped =
+        cx.options.long("strip-components").last().and_then(crate::text::count).unwrap_or(0);
+    let segments: Vec<&str> =
+        name.split('/').filter(|segment| !segment.is_empty()).skip(stripped).collect();
+    if segments.is_empty() || segments.contains(&"..") {
+        return;
     }
-    if !whole {
-        cx.err += "tar: short read\n";
+
+    cx.verbose(format_args!("{name}"));
+    if let Err(error) = unpack(cx, &join(directory, &segments.join("/")), node) {
+        cx.err += &format!("tar: can't open '{name}': {error}\n");
     }
 }
 
@@ -164,6 +198,7 @@ fn unpack(cx: &mut Cx<'_, '_>, path: &str, node: &Node) -> Result<(), &'static s
             files.make(&path[..end], Kind::Dir, 0o755)?;
         }
     }
+
     match &node.kind {
         Kind::File(text, _) => files.write(path, text, false)?,
         Kind::Dir if files.is_dir(path) => return Ok(()),

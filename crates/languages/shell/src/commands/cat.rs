@@ -5,12 +5,10 @@ use base::Duration;
 use super::{Cx, Step};
 
 pub(super) fn cat(cx: &mut Cx<'_, '_>) -> Step {
-    let mut paths = cx.plain();
-    if paths.is_empty() {
-        paths.push("-".into());
-    }
+    let paths = cx.operands_or("-");
     let is_stdin = |path: &String| path == "-" || path == "/dev/stdin";
     let is_plain = cx.options.flags.iter().all(|(letter, _)| *letter == 'u');
+
     if paths.iter().any(is_stdin) && !cx.running.ended {
         // Input is passed on as it arrives, unless other text comes first or lines are counted.
         if is_stdin(&paths[0]) && is_plain {
@@ -18,6 +16,7 @@ pub(super) fn cat(cx: &mut Cx<'_, '_>) -> Step {
         }
         return Step::More;
     }
+
     for path in &paths {
         match cx.load(path) {
             _ if is_stdin(path) => cx.out.push_str(&std::mem::take(&mut cx.running.input)),
@@ -26,12 +25,14 @@ pub(super) fn cat(cx: &mut Cx<'_, '_>) -> Step {
             }
             Ok(text) => cx.out.push_str(&text),
             Err("Is a directory") => cx.err += "cat: read error: Is a directory\n",
-            Err(why) => cx.err += &format!("cat: can't open '{path}': {why}\n"),
+            Err(error) => cx.err += &format!("cat: can't open '{path}': {error}\n"),
         }
+
         if matches!(path.as_str(), "/dev/zero" | "/dev/urandom") {
             return Step::Again(Duration::ZERO);
         }
     }
+
     if !is_plain {
         cx.out = formatted(cx, &cx.out);
     }
@@ -40,32 +41,49 @@ pub(super) fn cat(cx: &mut Cx<'_, '_>) -> Step {
 
 /// Numbers lines, squeezes blank ones and shows invisible characters, as the options ask.
 fn formatted(cx: &Cx<'_, '_>, text: &str) -> String {
-    let any = |letters: &str| letters.chars().any(|letter| cx.has(letter));
-    let (shows_ends, shows_tabs, shows_controls) = (any("AEe"), any("ATt"), any("Avet"));
-    let (mut out, mut number, mut after_blank) = (Vec::new(), 0, false);
+    let has_any = |letters: &str| letters.chars().any(|letter| cx.has(letter));
+    let shows_ends = has_any("AEe");
+    let shows_tabs = has_any("ATt");
+    let shows_controls = has_any("Avet");
+
+    let mut out = Vec::new();
+    let mut number = 0;
+    let mut was_blank = false;
     for line in text.split_inclusive('\n') {
         let is_blank = line == "\n";
-        if std::mem::replace(&mut after_blank, is_blank) && is_blank && cx.has('s') {
+        if is_blank && was_blank && cx.has('s') {
             continue;
         }
-        if if cx.has('b') { !is_blank } else { cx.has('n') } {
+        was_blank = is_blank;
+
+        let is_numbered = if cx.has('b') { !is_blank } else { cx.has('n') };
+        if is_numbered {
             number += 1;
             out.extend(format!("{number:>6}\t").bytes());
         }
+
         for byte in base::bytes::bytes(line) {
             match byte {
                 b'\n' if shows_ends => out.extend(b"$\n"),
                 b'\t' if shows_tabs => out.extend(b"^I"),
-                _ if !shows_controls || matches!(byte, b'\n' | b'\t') => out.push(byte),
-                _ => {
-                    out.extend(if byte > 127 { &b"M-"[..] } else { b"" });
-                    match byte & 127 {
-                        low @ (0..32 | 127) => out.extend([b'^', low ^ 64]),
-                        low => out.push(low),
-                    }
+                _ if shows_controls && !matches!(byte, b'\n' | b'\t') => {
+                    push_visible(&mut out, byte)
                 }
+                _ => out.push(byte),
             }
         }
     }
+
     base::bytes::text(&out)
+}
+
+/// Appends a byte in the notation of `cat -v`: `M-` for the high bit, and `^` for a control character.
+fn push_visible(out: &mut Vec<u8>, byte: u8) {
+    if !byte.is_ascii() {
+        out.extend(b"M-");
+    }
+    match byte & 0x7f {
+        ascii if ascii.is_ascii_control() => out.extend([b'^', ascii ^ 0x40]),
+        ascii => out.push(ascii),
+    }
 }

@@ -1,7 +1,7 @@
 //! `test`, `[` and the comparisons of `[[ … ]]`.
 
 use super::{Cx, Step, load};
-use crate::files::{Kind, MISSING, join};
+use crate::files::{EXECUTE, Kind, MISSING, READ, WRITE, join};
 use crate::process::{Handle, Process};
 use crate::vm::World;
 
@@ -15,7 +15,7 @@ const BUILTINS: &[&str] = &[
     "local",
 ];
 
-pub(super) fn is_part(name: &str) -> bool {
+pub(super) fn is_builtin(name: &str) -> bool {
     BUILTINS.contains(&name)
 }
 
@@ -29,10 +29,11 @@ pub(super) fn test(cx: &mut Cx<'_, '_>) -> Step {
         cx.err = "sh: test: too many arguments\n".into();
         return Step::Done(2);
     }
+
     match holds(&args, cx.process, cx.world) {
         Ok(holds) => Step::Done(i32::from(!holds)),
-        Err(why) => {
-            cx.err = format!("sh: {why}\n");
+        Err(error) => {
+            cx.err = format!("sh: {error}\n");
             Step::Done(2)
         }
     }
@@ -51,12 +52,14 @@ fn holds(args: &[&str], process: &Process, world: &World<'_>) -> Result<bool, St
             _ => number(a).and(number(b)).map(|_| binary(a, op, b, process, world)),
         };
     }
+
     if let Some(at) = args.iter().position(|arg| *arg == "-o").filter(|at| *at > 0) {
         return Ok(holds(&args[..at], process, world)? || holds(&args[at + 1..], process, world)?);
     }
     if let Some(at) = args.iter().position(|arg| *arg == "-a").filter(|at| *at > 0) {
         return Ok(holds(&args[..at], process, world)? && holds(&args[at + 1..], process, world)?);
     }
+
     match *args {
         [] => Ok(false),
         ["(", ref inner @ .., ")"] => holds(inner, process, world),
@@ -75,38 +78,43 @@ fn is_binary(op: &str) -> bool {
 /// Evaluates a unary test such as `-f path` or `-z text`.
 pub(crate) fn unary(op: &str, text: &str, process: &Process, world: &World<'_>) -> bool {
     match op {
-        "-z" => return text.is_empty(),
-        "-n" => return !text.is_empty(),
-        "-v" => return process.get(text).is_some(),
+        "-z" => text.is_empty(),
+        "-n" => !text.is_empty(),
+        "-v" => process.get(text).is_some(),
         "-t" => {
             let stream = process.stream(text.parse().unwrap_or(0));
-            return matches!(stream, Handle::Terminal(..)) && process.flags.tty;
+            matches!(stream, Handle::Terminal(..)) && process.flags.tty
         }
-        _ => {}
+        _ => file_test(op, &join(&process.cwd, text), process, world),
     }
-    let path = join(&process.cwd, text);
+}
+
+fn file_test(op: &str, path: &str, process: &Process, world: &World<'_>) -> bool {
     if matches!(op, "-L" | "-h") {
-        return matches!(world.files.link(&path), Some(node) if matches!(node.kind, Kind::Link(_)));
+        return matches!(world.files.link(path), Some(node) if matches!(node.kind, Kind::Link(_)));
     }
     if path.starts_with("/dev/") && matches!(op, "-e" | "-c" | "-w" | "-r") {
         return true;
     }
-    let Some(node) = world.files.node(&path) else {
+
+    let Some(node) = world.files.node(path) else {
+        // Some files have no node, and are generated when they are read.
         if matches!(op, "-f" | "-e" | "-r" | "-x") {
-            return load(&path, process, world).is_ok();
+            return load(path, process, world).is_ok();
         }
-        world.files.fail(&path, MISSING);
+        world.files.fail(path, MISSING);
         return false;
     };
+
     let user = world.files.user;
     match op {
+        "-e" => true,
         "-f" => !node.is_dir(),
         "-d" => node.is_dir(),
         "-s" => node.size() > 0,
-        "-r" => user.may(&node, 4),
-        "-w" => user.may(&node, 2),
-        "-x" => user.may(&node, 1),
-        "-e" => true,
+        "-r" => user.may(&node, READ),
+        "-w" => user.may(&node, WRITE),
+        "-x" => user.may(&node, EXECUTE),
         "-O" => node.uid == user.uid,
         "-G" => node.gid == user.gid,
         _ => false,

@@ -1,10 +1,12 @@
 //! Commands that list and signal processes.
 
+use base::path::base_name;
 use base::posix_regex::Regex;
 use base::{Duration, Str};
 
 use super::{Cx, Step};
 use crate::process::{Running, Wait};
+use crate::text::split_value;
 use crate::vm::{Processes, World, signal_name};
 
 pub(super) const NAMES: &[&str] =
@@ -23,20 +25,30 @@ impl Processes {
     pub(super) fn rows(&self) -> Vec<Row> {
         let mut rows = Vec::new();
         for process in self.all() {
-            let words =
-                process.running.as_ref().map(|running| (running.pid, running.words.join(" ")));
-            let alone = process.is_alone();
-            let name = match &words {
-                Some((_, words)) if alone => words.as_str().into(),
+            let command_line = |running: &Running| Str::from(running.words.join(" "));
+            let is_alone = process.is_alone();
+
+            let name = match &process.running {
+                Some(running) if is_alone => command_line(running),
                 _ => process.name.clone(),
             };
             let time = if process.pid == 1 { self.busy } else { Duration::ZERO };
             rows.push(Row { pid: process.pid, parent: process.parent, name, time });
-            if let Some((pid, words)) = words.filter(|(pid, _)| *pid > 0 && !alone) {
-                let (name, parent) = (words.into(), process.pid);
-                rows.push(Row { pid, parent, name, time: Duration::ZERO });
+
+            // A command that has blocked appears as a child of its shell.
+            if let Some(running) =
+                process.running.as_ref().filter(|running| running.pid > 0 && !is_alone)
+            {
+                let name = command_line(running);
+                rows.push(Row {
+                    pid: running.pid,
+                    parent: process.pid,
+                    name,
+                    time: Duration::ZERO,
+                });
             }
         }
+
         base::sort::by_key(&mut rows, |row| row.pid);
         rows
     }
@@ -61,11 +73,9 @@ impl Processes {
             return rows;
         }
 
-        if running.pid == 0 {
-            self.last += 1;
-            running.pid = self.last;
-        }
-        rows.push(Row { pid: running.pid, parent: process.pid, name, time: Duration::ZERO });
+        let parent = process.pid;
+        self.assign_pid(running);
+        rows.push(Row { pid: running.pid, parent, name, time: Duration::ZERO });
         rows
     }
 
@@ -77,6 +87,7 @@ impl Processes {
         let Some(at) = place.filter(|at| !self.list[*at].is_alone()) else {
             return self.signal(pid, signal, false, world);
         };
+
         if signal != "KILL" && self.signal_program(at, signal, false) {
             return true;
         }
@@ -104,93 +115,124 @@ pub(super) fn run(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
         "killall" => "! q=quiet s:=signal",
         _ => "s",
     };
-    cx.with_options(spec, |cx| run_parsed(rows, cx))
+
+    cx.with_options(spec, |cx| match cx.name {
+        "ps" => ps(rows, cx),
+        "top" => top(rows, cx),
+        "jobs" => jobs(rows, cx),
+        _ => by_name(rows, cx),
+    })
 }
 
-fn run_parsed(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
-    match cx.name {
-        "ps" => list(rows, cx),
-        "top" => {
-            let memory = cx.world.files.read("/proc/meminfo").unwrap_or_default();
-            let of = |name: &str| {
-                let line = memory.lines().find(|line| line.starts_with(name)).unwrap_or_default();
-                line.split_whitespace().nth(1).unwrap_or("0").to_string()
-            };
-            let free = of("MemFree:");
-            cx.out = format!(
-                "Mem: {}K total, {free}K free\nCPU:   0% usr   0% sys 100% idle\n",
-                of("MemTotal:")
-            );
-            list(rows, cx);
-            let once = cx.has('b') && cx.value('n').is_some_and(|count| count == "1");
-            if once { Step::Done(0) } else { Step::Again(Duration::secs(5)) }
-        }
-        "jobs" => {
-            let children =
-                rows.iter().filter(|row| row.parent == cx.process.pid && row.pid != cx.process.pid);
-            for (i, row) in children.filter(|row| !row.name.starts_with("jobs")).enumerate() {
-                cx.out += &match cx.has('p') {
-                    true => format!("{}\n", row.pid),
-                    false => format!("[{}]+  Running                    {}\n", i + 1, row.name),
-                };
-            }
-            Step::Done(0)
-        }
-        _ => by_name(rows, cx),
+fn top(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
+    let meminfo = cx.world.files.read("/proc/meminfo").unwrap_or_default();
+    let kibibytes = |field: &str| {
+        let line = meminfo.lines().find(|line| line.starts_with(field)).unwrap_or_default();
+        line.split_whitespace().nth(1).unwrap_or("0")
+    };
+
+    cx.out = format!("Mem: {}K total, {}K free\n", kibibytes("MemTotal:"), kibibytes("MemFree:"));
+    cx.out += "CPU:   0% usr   0% sys 100% idle\n";
+    ps(rows, cx);
+
+    let runs_once = cx.has('b') && cx.options.value('n') == Some("1");
+    if runs_once { Step::Done(0) } else { Step::Again(Duration::secs(5)) }
+}
+
+fn jobs(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
+    let shell = cx.process.pid;
+    let jobs = rows
+        .iter()
+        .filter(|row| row.parent == shell && row.pid != shell && !row.name.starts_with("jobs"));
+
+    for (index, job) in jobs.enumerate() {
+        cx.out += &if cx.has('p') {
+            format!("{}\n", job.pid)
+        } else {
+            format!("[{}]+  Running                    {}\n", index + 1, job.name)
+        };
     }
+    Step::Done(0)
 }
 
 impl Row {
     /// Returns the name of the executable.
     fn program(&self) -> &str {
-        let program = self.name.split([' ', ':']).next().unwrap_or_default();
-        program.rsplit('/').next().unwrap_or_default()
+        base_name(self.name.split([' ', ':']).next().unwrap_or_default())
+    }
+
+    /// Returns the CPU time as minutes and seconds.
+    fn cpu_time(&self) -> String {
+        format!("{}:{:02}", self.time.as_secs() / 60, self.time.as_secs() % 60)
     }
 }
 
-fn list(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
-    let user = cx.name_of("/etc/passwd", cx.world.files.user.uid);
-    let time = |row: &Row| format!("{}:{:02}", row.time.as_secs() / 60, row.time.as_secs() % 60);
-    let is_chosen = |row: &&Row| {
-        cx.options
-            .value('p')
-            .is_none_or(|pids| pids.split(',').any(|pid| pid == row.pid.to_string()))
-    };
-    let rows: Vec<&Row> = rows.iter().filter(is_chosen).collect();
-    let names: Vec<&str> = cx.options.values('o').flat_map(|list| list.split([',', ' '])).collect();
-    let (mut header, mut lines) = (String::new(), vec![String::new(); rows.len()]);
-    if names.is_empty() {
-        header += "PID   USER     TIME  COMMAND";
-        lines = rows
-            .iter()
-            .map(|row| format!("{:>5} {user:<8} {:>5} {}", row.pid, time(row), row.name))
-            .collect();
+/// A column that `ps -o` can select.
+struct Column<'a> {
+    title: &'a str,
+    width: usize,
+    /// Formats a cell, given the user's name.
+    cell: fn(&Row, &str) -> String,
+}
+
+impl<'a> Column<'a> {
+    /// Parses `name` or `name=title`. The error is the unknown name.
+    fn parse(spec: &'a str) -> Result<Column<'a>, &'a str> {
+        let (name, title) = split_value(spec);
+        let column = match name {
+            "pid" => Column { title: "PID", width: 5, cell: |row, _| format!("{:>5}", row.pid) },
+            "ppid" => {
+                Column { title: "PPID", width: 5, cell: |row, _| format!("{:>5}", row.parent) }
+            }
+            "user" => Column { title: "USER", width: 8, cell: |_, user| user.into() },
+            "time" => Column { title: "TIME", width: 5, cell: |row, _| row.cpu_time() },
+            "comm" => Column { title: "COMMAND", width: 16, cell: |row, _| row.program().into() },
+            "args" | "cmd" | "command" => {
+                Column { title: "COMMAND", width: 0, cell: |row, _| row.name.to_string() }
+            }
+            _ => return Err(name),
+        };
+        Ok(Column { title: title.unwrap_or(column.title), ..column })
     }
-    for column in names {
-        let (name, title) =
-            column.split_once('=').map_or((column, None), |(name, title)| (name, Some(title)));
-        let (default, width, cell): (_, _, &dyn Fn(&Row) -> String) = match name {
-            "pid" => ("PID", 5, &|row| format!("{:>5}", row.pid)),
-            "ppid" => ("PPID", 5, &|row| format!("{:>5}", row.parent)),
-            "user" => ("USER", 8, &|_| user.clone()),
-            "time" => ("TIME", 5, &time),
-            "comm" => ("COMMAND", 16, &|row| row.program().into()),
-            "args" | "cmd" | "command" => ("COMMAND", 0, &|row| row.name.to_string()),
-            _ => {
-                cx.err = format!(
-                    "ps: bad -o argument '{name}', supported arguments: user,pid,ppid,time,comm,args\n"
-                );
-                return Step::Done(1);
+
+    fn pad(&self, text: &str) -> String {
+        format!("{text:width$} ", width = self.width)
+    }
+}
+
+fn ps(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
+    let user = cx.name_of("/etc/passwd", cx.world.files.user.uid);
+    let pids = cx.options.value('p');
+    let is_selected =
+        |row: &&Row| pids.is_none_or(|pids| pids.split(',').any(|pid| pid == row.pid.to_string()));
+    let rows: Vec<&Row> = rows.iter().filter(is_selected).collect();
+
+    let specs = cx.options.values('o').flat_map(|list| list.split([',', ' ']));
+    let columns: Vec<Column<'_>> = match specs.map(Column::parse).collect() {
+        Ok(columns) => columns,
+        Err(name) => {
+            cx.err = format!(
+                "ps: bad -o argument '{name}', supported arguments: user,pid,ppid,time,comm,args\n"
+            );
+            return Step::Done(1);
+        }
+    };
+
+    let header: String = match columns.as_slice() {
+        [] => "PID   USER     TIME  COMMAND".into(),
+        columns => columns.iter().map(|column| column.pad(column.title)).collect(),
+    };
+    if !header.trim().is_empty() && !cx.options.has_long("no-headers") {
+        cx.out.extend([header.trim_end(), "\n"]);
+    }
+
+    for row in &rows {
+        let line: String = match columns.as_slice() {
+            [] => format!("{:>5} {user:<8} {:>5} {}", row.pid, row.cpu_time(), row.name),
+            columns => {
+                columns.iter().map(|column| column.pad(&(column.cell)(row, &user))).collect()
             }
         };
-        header += &format!("{:width$} ", title.unwrap_or(default));
-        lines
-            .iter_mut()
-            .zip(&rows)
-            .for_each(|(line, row)| *line += &format!("{:width$} ", cell(row)));
-    }
-    let has_header = !header.trim().is_empty() && cx.options.long("no-headers").next().is_none();
-    for line in has_header.then_some(header).into_iter().chain(lines) {
         cx.out.extend([line.trim_end(), "\n"]);
     }
     Step::Done(i32::from(rows.is_empty()))
@@ -203,6 +245,7 @@ fn kill(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
         cx.out = "HUP INT QUIT KILL USR1 SEGV USR2 PIPE ALRM TERM CHLD CONT STOP WINCH\n".into();
         return Step::Done(0);
     }
+
     if let Some(flag) = args.next_if(|arg| arg.starts_with('-') && arg.len() > 1) {
         let name = if flag == "-s" { args.next().unwrap_or_default() } else { &flag[1..] };
         match signal_name(name) {
@@ -213,6 +256,7 @@ fn kill(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
             }
         }
     }
+
     for arg in args {
         let pid = match arg.strip_prefix('%') {
             Some(_) => Some(cx.process.job),
@@ -230,56 +274,63 @@ fn kill(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
 fn by_name(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
     let (flags, names): (Vec<String>, Vec<String>) =
         cx.plain().into_iter().partition(|word| word.starts_with('-'));
-    let named = flags.first().map(|flag| &flag[1..]).or(cx.options.long("signal").last());
-    let named = named.or(cx.options.value('s').filter(|_| cx.name == "killall")).unwrap_or("TERM");
-    let Some(signal) = signal_name(named) else {
-        cx.err = format!("{}: unrecognized option or signal: {named}\n", cx.name);
+
+    // The signal is given as `-TERM`, as `--signal TERM`, or to `killall` as `-s TERM`.
+    let requested = flags.first().map(|flag| &flag[1..]);
+    let requested = requested
+        .or(cx.options.long("signal").last())
+        .or(cx.options.value('s').filter(|_| cx.name == "killall"))
+        .unwrap_or("TERM");
+    let Some(signal) = signal_name(requested) else {
+        cx.err = format!("{}: unrecognized option or signal: {requested}\n", cx.name);
         return Step::Done(2);
     };
-    let looks = matches!(cx.name, "pgrep" | "pidof");
-    let patterns = names.iter().map(|name| {
-        Regex::new(&if cx.has('x') { format!("^({name})$") } else { name.clone() }, false)
-    });
-    let patterns: Vec<Regex> = patterns.flatten().collect();
-    let is_hit = |row: &&Row| {
+
+    let selected = select(rows, &names, cx);
+    match cx.name {
+        "pgrep" if cx.has('c') => cx.out = format!("{}\n", selected.len()),
+        "pgrep" if cx.has('l') || cx.has('a') => {
+            cx.out = selected.iter().map(|row| format!("{} {}\n", row.pid, row.name)).collect();
+        }
+        "pgrep" => cx.out = selected.iter().map(|row| format!("{}\n", row.pid)).collect(),
+        "pidof" if !selected.is_empty() => {
+            let pids: Vec<String> = selected.iter().map(|row| row.pid.to_string()).collect();
+            cx.out = pids.join(" ") + "\n";
+        }
+        "killall" if selected.is_empty() && !cx.has('q') => {
+            let name = names.first().map_or("", String::as_str);
+            cx.err = format!("killall: {name}: no process killed\n");
+        }
+        _ => cx.process.sends.extend(selected.iter().map(|row| (row.pid, signal.clone()))),
+    }
+    Step::Done(i32::from(selected.is_empty()))
+}
+
+/// Returns the other processes that match the names or patterns, and the options.
+fn select<'a>(rows: &'a [Row], names: &[String], cx: &Cx<'_, '_>) -> Vec<&'a Row> {
+    let anchored = |name: &String| if cx.has('x') { format!("^({name})$") } else { name.clone() };
+    let patterns: Vec<Regex> =
+        names.iter().filter_map(|name| Regex::new(&anchored(name), false).ok()).collect();
+    let parent = cx.options.value('P');
+
+    let mut selected = Vec::new();
+    for row in rows {
         let text = if cx.has('f') { &row.name } else { row.program() };
         let is_named = match cx.name {
             "killall" | "pidof" => names.iter().any(|name| name == text),
-            _ => {
-                names.is_empty() && cx.has('P')
-                    || patterns.iter().any(|pattern| pattern.is_match(text))
-            }
+            _ if names.is_empty() => parent.is_some(),
+            _ => patterns.iter().any(|pattern| pattern.is_match(text)),
         };
-        is_named
-            && row.pid != cx.process.pid
-            && cx.value('P').is_none_or(|parent| parent == row.parent.to_string())
-    };
-    let mut hits: Vec<&Row> = rows.iter().filter(is_hit).collect();
-    if cx.has('n') {
-        hits.drain(..hits.len().saturating_sub(1));
-    } else if cx.has('o') || cx.name == "pidof" && cx.has('s') {
-        hits.truncate(1);
-    }
-    let found = !hits.is_empty();
-    if cx.has('c') {
-        cx.out = format!("{}\n", std::mem::take(&mut hits).len());
-    }
-    for row in hits {
-        if looks {
-            let more =
-                if cx.has('l') || cx.has('a') { format!(" {}", row.name) } else { String::new() };
-            let glue = if cx.name == "pidof" { ' ' } else { '\n' };
-            cx.out += &format!("{}{more}{glue}", row.pid);
-        } else {
-            cx.process.sends.push((row.pid, signal.clone()));
+        let has_parent = parent.is_none_or(|parent| parent == row.parent.to_string());
+        if is_named && has_parent && row.pid != cx.process.pid {
+            selected.push(row);
         }
     }
-    if cx.name == "pidof" && found {
-        cx.out = format!("{}\n", cx.out.trim_end());
+
+    if cx.has('n') {
+        selected.drain(..selected.len().saturating_sub(1));
+    } else if cx.has('o') || cx.name == "pidof" && cx.has('s') {
+        selected.truncate(1);
     }
-    if !found && cx.name == "killall" && !cx.has('q') {
-        let name = names.first().cloned().unwrap_or_default();
-        cx.err = format!("killall: {name}: no process killed\n");
-    }
-    Step::Done(i32::from(!found))
+    selected
 }

@@ -1,48 +1,47 @@
 //! Commands for files and directories.
 
-use base::Duration;
+use base::path::base_name;
 
-use super::listing::human;
-use super::{Cx, Step};
-use crate::files::{Kind, MISSING, Node};
+use super::{Cx, Step, random_stream};
+use crate::files::{Kind, MISSING, Node, Why};
 use crate::guess::Basis;
-
-type Did = Result<(), &'static str>;
 
 /// Runs an operation on each path and reports the failures.
 fn each(
     cx: &mut Cx<'_, '_>,
     paths: &[String],
-    mut act: impl FnMut(&mut Cx<'_, '_>, &str) -> Did,
+    mut operation: impl FnMut(&mut Cx<'_, '_>, &str) -> Result<(), Why>,
 ) -> Step {
     if paths.is_empty() {
         cx.err = format!("{}: missing operand\n", cx.name);
         return Step::Done(1);
     }
+
     for path in paths {
-        let full = cx.path(path);
-        if let Err(why) = act(cx, &full) {
-            cx.world.files.fail(&full, why);
-            let text = match cx.name {
-                "mkdir" => format!("mkdir: can't create directory '{path}': {why}\n"),
-                "rm" => format!("rm: can't remove '{path}': {why}\n"),
-                name => format!("{name}: {path}: {why}\n"),
-            };
-            cx.err += &text;
-        } else {
-            match cx.name {
-                "mkdir" => cx.verbose(format_args!("mkdir: created directory '{path}'")),
-                "rm" => cx.verbose(format_args!("removed '{path}'")),
-                "chmod" => cx.verbose(format_args!("mode of '{path}' changed")),
-                _ => cx.verbose(format_args!("changed ownership of '{path}'")),
-            }
-        }
+        let absolute = cx.path(path);
+        let result =
+            operation(cx, &absolute).map_err(|error| cx.world.files.fail(&absolute, error));
+        report(cx, path, result);
     }
     cx.ended()
 }
 
+/// Prints the result of an operation on a path, in the words of the current command.
+fn report(cx: &mut Cx<'_, '_>, path: &str, result: Result<(), Why>) {
+    match (cx.name, result) {
+        ("mkdir", Err(error)) => cx.fail(&format!("can't create directory '{path}'"), error),
+        ("rm", Err(error)) => cx.fail(&format!("can't remove '{path}'"), error),
+        (_, Err(error)) => cx.fail(path, error),
+
+        ("mkdir", Ok(())) => cx.verbose(format_args!("mkdir: created directory '{path}'")),
+        ("rm", Ok(())) => cx.verbose(format_args!("removed '{path}'")),
+        ("chmod", Ok(())) => cx.verbose(format_args!("mode of '{path}' changed")),
+        (_, Ok(())) => cx.verbose(format_args!("changed ownership of '{path}'")),
+    }
+}
+
 pub(super) fn touch(cx: &mut Cx<'_, '_>) -> Step {
-    let Some(time) = super::output::chosen_time(cx) else { return Step::Done(1) };
+    let Some(time) = super::date::chosen_time(cx) else { return Step::Done(1) };
     let paths = cx.plain();
     each(cx, &paths, |cx, path| {
         match cx.world.files.node(path) {
@@ -66,145 +65,160 @@ pub(super) fn umask(cx: &mut Cx<'_, '_>) -> Step {
     };
     let symbolic = || changed_mode(&text, !cx.process.umask & 0o777, true).map(|mode| !mode);
     match u16::from_str_radix(&text, 8).ok().or_else(symbolic) {
-        Some(mask) => (cx.process.umask, cx.world.files.umask) = (mask & 0o777, mask & 0o777),
+        Some(mask) => {
+            cx.process.umask = mask & 0o777;
+            cx.world.files.umask = mask & 0o777;
+        }
         None => cx.fail(&text, "invalid mode"),
     }
     cx.ended()
 }
 
 pub(super) fn mkdir(cx: &mut Cx<'_, '_>) -> Step {
-    let default = 0o777 & !cx.process.umask;
-    let (parents, paths) = (cx.has('p'), cx.plain());
-    let Some(mode) = cx.value('m').map_or(Some(default), |mode| changed_mode(&mode, 0o777, true))
-    else {
+    let default_mode = 0o777 & !cx.process.umask;
+    let mode =
+        cx.options.value('m').map_or(Some(default_mode), |mode| changed_mode(mode, 0o777, true));
+    let Some(mode) = mode else {
         cx.err = "mkdir: invalid mode\n".into();
         return Step::Done(1);
     };
+
+    let paths = cx.plain();
     each(cx, &paths, |cx, path| {
-        if !parents {
+        if !cx.has('p') {
             return cx.world.files.make(path, Kind::Dir, mode);
         }
-        for (end, _) in path.match_indices('/').skip(1).chain([(path.len(), "")]) {
-            match cx.world.files.node(&path[..end]) {
+
+        // `-m` applies only to the last directory.
+        let parents = path.match_indices('/').skip(1).map(|(end, _)| (&path[..end], default_mode));
+        for (directory, mode) in parents.chain([(path, mode)]) {
+            match cx.world.files.node(directory) {
                 Some(node) if node.is_dir() => {}
                 Some(_) => return Err("File exists"),
-                None => cx.world.files.make(
-                    &path[..end],
-                    Kind::Dir,
-                    if end == path.len() { mode } else { default },
-                )?,
+                None => cx.world.files.make(directory, Kind::Dir, mode)?,
             }
         }
         Ok(())
     })
 }
 
+/// Implements `rm` and `rmdir`.
 pub(super) fn rm(cx: &mut Cx<'_, '_>) -> Step {
-    let (deep, force, dirs) = (cx.has('r') || cx.has('R'), cx.has('f'), cx.name == "rmdir");
+    let is_recursive = cx.has('r') || cx.has('R');
+    let is_forced = cx.has('f');
+    let is_rmdir = cx.name == "rmdir";
+    let removes_empty_directories = is_rmdir || cx.has('d') && !is_recursive;
+
     let paths = cx.plain();
-    if paths.is_empty() && force {
+    if paths.is_empty() && is_forced {
         return Step::Done(0);
     }
+
     each(cx, &paths, |cx, path| {
-        let Some(node) = cx.world.files.link(path) else {
-            return if force { Ok(()) } else { Err(MISSING) };
-        };
-        if dirs && !node.is_dir() {
-            return Err("Not a directory");
+        let files = &mut cx.world.files;
+        match files.link(path) {
+            None if is_forced => Ok(()),
+            None => Err(MISSING),
+            Some(node) if is_rmdir && !node.is_dir() => Err("Not a directory"),
+            Some(_) if removes_empty_directories && !files.list(path).is_empty() => {
+                Err("Directory not empty")
+            }
+            Some(node) if node.is_dir() && !is_recursive && !removes_empty_directories => {
+                Err("Is a directory")
+            }
+            Some(_) => files.remove(path),
         }
-        let dirs = dirs || cx.has('d') && !deep;
-        if dirs && !cx.world.files.list(path).is_empty() {
-            return Err("Directory not empty");
-        }
-        if node.is_dir() && !deep && !dirs {
-            return Err("Is a directory");
-        }
-        cx.world.files.remove(path)
     })
 }
 
-/// Returns a path and all its descendants, the path itself first.
-pub(super) fn below(cx: &Cx<'_, '_>, path: &str) -> Vec<(String, Node)> {
-    walk(cx, path, false, false)
+/// The symlinks that [`walk`] follows, as the options `-P`, `-H` and `-L` select them.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Follow {
+    Never,
+    /// Only a symlink at the starting path.
+    Start,
+    Always,
 }
 
-/// Like [`below`], but follows a symlink at the path itself or at every level.
-pub(super) fn walk(
-    cx: &Cx<'_, '_>,
-    path: &str,
-    follows_first: bool,
-    follows_all: bool,
-) -> Vec<(String, Node)> {
-    let (files, mut found) = (&cx.world.files, Vec::new());
-    let mut work = vec![path.to_string()];
-    while let Some(path) = work.pop() {
-        let follows = follows_all || follows_first && found.is_empty();
+/// The number of entries after which [`walk`] enters no more directories.
+const WALK_ENTRIES_MAX: usize = 20_000;
+
+/// Returns a path and all its descendants, the path itself first.
+pub(super) fn walk(cx: &Cx<'_, '_>, start: &str, follow: Follow) -> Vec<(String, Node)> {
+    let files = &cx.world.files;
+    let mut found = Vec::new();
+    let mut pending = vec![start.to_string()];
+
+    while let Some(path) = pending.pop() {
+        let follows = follow == Follow::Always || follow == Follow::Start && found.is_empty();
         let target = follows.then(|| files.node(&path)).flatten();
         let Some(node) = target.or_else(|| files.link(&path)).or_else(|| files.node(&path)) else {
             continue;
         };
-        if node.is_dir() && found.len() < 20_000 {
-            let glue = if path.ends_with('/') { "" } else { "/" };
+
+        if node.is_dir() && found.len() < WALK_ENTRIES_MAX {
+            let slash = if path.ends_with('/') { "" } else { "/" };
             let names = files.list(&files.real_path(&path));
-            work.extend(names.iter().rev().map(|name| format!("{path}{glue}{name}")));
+            pending.extend(names.iter().rev().map(|name| format!("{path}{slash}{name}")));
         }
         found.push((path, node));
     }
     found
 }
 
+/// Implements `ln`. A hard link is a copy.
 pub(super) fn link(cx: &mut Cx<'_, '_>) -> Step {
-    let (symbolic, force) = (cx.has('s'), cx.has('f'));
-    let [from, to] = match cx.plain().as_slice() {
-        [from] => [from.clone(), from.rsplit('/').next().unwrap_or_default().to_string()],
-        [from, to] => [from.clone(), to.clone()],
+    let (target, name) = match cx.options.words[..] {
+        [target] => (target, base_name(target)),
+        [target, name] => (target, name),
         _ => {
             cx.err = "Usage: ln [OPTIONS] TARGET [LINK]\n".into();
             return Step::Done(1);
         }
     };
-    let mut place = cx.path(&to);
+
+    let mut path = cx.path(name);
     let existing =
-        if cx.has('n') { cx.world.files.link(&place) } else { cx.world.files.node(&place) };
+        if cx.has('n') { cx.world.files.link(&path) } else { cx.world.files.node(&path) };
     if existing.is_some_and(|node| node.is_dir()) && !cx.has('T') {
-        place = format!("{place}/{}", from.rsplit('/').next().unwrap_or_default());
+        path = format!("{path}/{}", base_name(target));
     }
-    if force && cx.world.files.link(&place).is_some() {
+
+    if cx.has('f') && cx.world.files.link(&path).is_some() {
         // If the removal fails, creating the link fails too and reports the error.
-        let _ = cx.world.files.remove(&place);
+        let _ = cx.world.files.remove(&path);
     }
-    let done = if symbolic {
-        cx.world.files.make(&place, Kind::Link(from.as_str().into()), 0o777)
+
+    let result = if cx.has('s') {
+        cx.world.files.make(&path, Kind::Link(target.into()), 0o777)
     } else {
-        match cx.world.files.load(&cx.path(&from)) {
-            Ok(text) => cx.world.files.write(&place, &text, false),
-            Err(why) => Err(why),
-        }
+        let contents = cx.world.files.load(&cx.path(target));
+        contents.and_then(|text| cx.world.files.write(&path, &text, false))
     };
-    match done {
-        Ok(()) => cx.verbose(format_args!("'{to}' -> '{from}'")),
-        Err(why) => cx.fail(&to, why),
+    match result {
+        Ok(()) => cx.verbose(format_args!("'{name}' -> '{target}'")),
+        Err(error) => cx.fail(name, error),
     }
     cx.ended()
 }
 
 /// Parses the arguments of `chmod` and `chown` into the mode or owner, and the paths.
 fn changes(cx: &mut Cx<'_, '_>) -> Option<(String, Vec<String>)> {
-    let (deep, mut words) = (cx.has('R'), cx.plain().into_iter());
-    let Some(what) = words.next() else {
+    let Some((change, operands)) = cx.options.words.split_first() else {
         cx.err = format!("{}: missing operand\n", cx.name);
         return None;
     };
-    let paths: Vec<String> = words.collect();
-    if !deep {
-        return Some((what, paths));
-    }
+
     // A path that doesn't exist stays in the list, so that it is reported.
-    let all = |path: &String| {
-        let inner = below(cx, &cx.path(path)).into_iter().skip(1);
-        std::iter::once(path.clone()).chain(inner.map(|(path, _)| path))
-    };
-    Some((what, paths.iter().flat_map(all).collect()))
+    let mut paths = Vec::new();
+    for operand in operands {
+        paths.push(operand.to_string());
+        if cx.has('R') {
+            let descendants = walk(cx, &cx.path(operand), Follow::Never).into_iter().skip(1);
+            paths.extend(descendants.map(|(path, _)| path));
+        }
+    }
+    Some((change.to_string(), paths))
 }
 
 pub(super) fn chmod(cx: &mut Cx<'_, '_>) -> Step {
@@ -221,49 +235,54 @@ pub(super) fn chmod(cx: &mut Cx<'_, '_>) -> Step {
 }
 
 /// Applies a `chmod` mode such as `755`, `u+x,g-w`, `+x` or `a=rX`.
-pub(super) fn changed_mode(text: &str, old: u16, dir: bool) -> Option<u16> {
+pub(super) fn changed_mode(text: &str, old: u16, is_dir: bool) -> Option<u16> {
     if let Ok(mode) = u16::from_str_radix(text, 8) {
         return Some(mode & 0o7777);
     }
+
+    let is_executable = is_dir || old & 0o111 != 0;
     let mut mode = old;
-    for part in text.split(',') {
-        let at = part.find(['+', '-', '='])?;
-        let (who, what) = part.split_at(at);
-        let runs = dir || old & 0o111 != 0;
-        let bits = what[1..].chars().try_fold(0, |bits, c| {
-            Some(
-                bits | match c {
-                    'r' => 0o444,
-                    'w' => 0o222,
-                    'x' => 0o111,
-                    'X' => {
-                        if runs {
-                            0o111
-                        } else {
-                            0
-                        }
-                    }
-                    's' => 0o6000,
-                    't' => 0o1000,
-                    _ => return None,
-                },
-            )
-        })?;
-        let mask = who.chars().fold(if who.is_empty() { 0o7777 } else { 0 }, |mask, c| {
-            mask | match c {
-                'u' => 0o4700,
-                'g' => 0o2070,
-                'o' => 0o1007,
-                _ => 0o7777,
-            }
-        });
-        mode = match &what[..1] {
-            "+" => mode | bits & mask,
-            "-" => mode & !(bits & mask),
-            _ => mode & !mask | bits & mask,
+    for clause in text.split(',') {
+        let (classes, change) = clause.split_at(clause.find(['+', '-', '='])?);
+        let (op, permissions) = change.split_at(1);
+
+        let mask = class_mask(classes);
+        let bits = permission_bits(permissions, is_executable)? & mask;
+        mode = match op {
+            "+" => mode | bits,
+            "-" => mode & !bits,
+            _ => mode & !mask | bits,
         };
     }
     Some(mode)
+}
+
+/// Returns the mode bits that belong to classes of users, such as `ug`.
+fn class_mask(classes: &str) -> u16 {
+    let masks = classes.chars().map(|class| match class {
+        'u' => 0o4700,
+        'g' => 0o2070,
+        'o' => 0o1007,
+        _ => 0o7777,
+    });
+    masks.reduce(|a, b| a | b).unwrap_or(0o7777)
+}
+
+/// Returns the mode bits of permissions such as `rwX`, for all classes of users.
+fn permission_bits(permissions: &str, is_executable: bool) -> Option<u16> {
+    let mut bits = 0;
+    for permission in permissions.chars() {
+        bits |= match permission {
+            'r' => 0o444,
+            'w' => 0o222,
+            'X' if !is_executable => 0,
+            'x' | 'X' => 0o111,
+            's' => 0o6000,
+            't' => 0o1000,
+            _ => return None,
+        };
+    }
+    Some(bits)
 }
 
 pub(super) fn chown(cx: &mut Cx<'_, '_>) -> Step {
@@ -273,13 +292,16 @@ pub(super) fn chown(cx: &mut Cx<'_, '_>) -> Step {
         None if cx.name == "chgrp" => ("", who.as_str()),
         None => (who.as_str(), ""),
     };
-    let number = |file: &str, name: &str| {
+
+    let id_of = |file: &str, name: &str| {
         let text = cx.world.files.read(file).unwrap_or_default();
         let line = text.lines().find(|line| line.split(':').next() == Some(name));
         let known = line.and_then(|line| line.split(':').nth(2)?.parse::<u32>().ok());
         known.or(name.parse().ok())
     };
-    let (uid, gid) = (number("/etc/passwd", user), number("/etc/group", group));
+    let uid = id_of("/etc/passwd", user);
+    let gid = id_of("/etc/group", group);
+
     for (name, id, what) in [(user, uid, "user"), (group, gid, "group")] {
         if name.is_empty() || id.is_some() {
             continue;
@@ -317,7 +339,8 @@ pub(super) fn readlink(cx: &mut Cx<'_, '_>) -> Step {
     let follows = cx.name == "realpath" || cx.has('f') || cx.has('e') || cx.has('m');
     let end = if cx.has('n') { "" } else { "\n" };
     for path in cx.plain() {
-        let (files, full) = (&cx.world.files, cx.path(&path));
+        let files = &cx.world.files;
+        let full = cx.path(&path);
         match files.link(&full).map(|node| node.kind) {
             _ if cx.has('e') && files.node(&full).is_none() => return Step::Done(1),
             _ if follows => cx.out += &format!("{}{end}", files.real_path(&full)),
@@ -332,6 +355,7 @@ pub(super) fn tee(cx: &mut Cx<'_, '_>) -> Step {
     const FAILED: i64 = 2;
     let append = cx.has('a') || cx.running.state > 0;
     cx.running.state = cx.running.state.max(1);
+
     let text = std::mem::take(&mut cx.running.input);
     for path in cx.plain() {
         let full = cx.path(&path);
@@ -346,11 +370,12 @@ pub(super) fn tee(cx: &mut Cx<'_, '_>) -> Step {
             }
             _ => cx.world.files.write(&full, &text, append),
         };
-        if let Err(why) = done {
-            cx.fail(&path, why);
+        if let Err(error) = done {
+            cx.fail(&path, error);
             cx.running.state = FAILED;
         }
     }
+
     cx.out += &text;
     if cx.running.ended { Step::Done(i32::from(cx.running.state == FAILED)) } else { Step::More }
 }
@@ -369,77 +394,6 @@ pub(super) fn bytes(text: &str) -> Option<u64> {
     text[..end].parse::<u64>().ok()?.checked_mul(1 << shift)
 }
 
-pub(super) fn dd(cx: &mut Cx<'_, '_>) -> Step {
-    let args = cx.args.clone();
-    // The flags of `conv`, `iflag` and `oflag` that are accepted only affect caching.
-    let is_known = |arg: &str| match arg.split_once('=') {
-        Some(("conv" | "iflag" | "oflag", flags)) => flags.split(',').all(|flag| {
-            ["fsync", "fdatasync", "direct", "dsync", "sync", "fullblock"].contains(&flag)
-        }),
-        other => {
-            other.is_some_and(|(name, _)| ["if", "of", "bs", "count", "status"].contains(&name))
-        }
-    };
-    if let Some(arg) = args.iter().find(|arg| !is_known(arg)) {
-        cx.fail(arg, "invalid operand, or not supported in the simulator");
-        return Step::Done(1);
-    }
-    let value = |name: &str| args.iter().find_map(|arg| arg.strip_prefix(name));
-    let block = value("bs=").and_then(bytes).unwrap_or(512).max(1);
-    let count = value("count=").and_then(|text| text.parse::<u64>().ok());
-    let (from, to) = (value("if="), value("of="));
-    let endless = matches!(from, Some("/dev/zero" | "/dev/urandom" | "/dev/random"));
-    let text = match from {
-        _ if endless => String::new(),
-        Some(path) => match cx.load(path) {
-            Ok(text) => text.to_string(),
-            Err(why) => {
-                cx.err = format!("dd: can't open '{path}': {why}\n");
-                return Step::Done(1);
-            }
-        },
-        None if !cx.running.ended => return Step::More,
-        None => std::mem::take(&mut cx.running.input),
-    };
-    let total = match count {
-        Some(count) if endless => count.saturating_mul(block),
-        None if endless && to == Some("/dev/null") => return Step::Again(Duration::ZERO),
-        None if endless => u64::MAX,
-        Some(count) => (text.len() as u64).min(count.saturating_mul(block)),
-        None => text.len() as u64,
-    };
-    let mut status = 0;
-    match to {
-        Some("/dev/null") => {}
-        Some(path) => {
-            let full = cx.path(path);
-            let part = text.get(..total.min(text.len() as u64) as usize).unwrap_or(&text);
-            let more = total - part.len() as u64;
-            if let Err(why) = cx.world.files.write_more(&full, part, more, false) {
-                cx.err = format!("dd: error writing '{path}': {why}\n");
-                status = 1;
-            }
-        }
-        None if endless => match super::output::zeros(cx, total) {
-            Step::Done(code) => status = code,
-            more => return more,
-        },
-        None => cx.out = text.get(..total as usize).unwrap_or(&text).into(),
-    }
-    let (whole, rest) = (total / block, u64::from(total % block > 0));
-    let seconds = total as f64 / 1.2e9;
-    let report = format!(
-        "{whole}+{rest} records in\n{whole}+{rest} records out\n{total} bytes ({}) copied, {seconds:.6} seconds, \
-         {}/s\n",
-        human(total, true) + "B",
-        human((total as f64 / seconds.max(1e-6)) as u64, true) + "B"
-    );
-    if value("status=") != Some("none") {
-        cx.err += &report;
-    }
-    Step::Later(Duration::micros((seconds * 1e6) as i64), status)
-}
-
 /// Implements `truncate -s SIZE` and `fallocate -l SIZE`.
 pub(super) fn truncate(cx: &mut Cx<'_, '_>) -> Step {
     let text = cx.value('s').or(cx.value('l')).unwrap_or_default();
@@ -456,30 +410,38 @@ pub(super) fn truncate(cx: &mut Cx<'_, '_>) -> Step {
 }
 
 pub(super) fn mktemp(cx: &mut Cx<'_, '_>) -> Step {
-    let template = cx.plain().pop();
-    let named = cx.value('p').or(cx.options.long("tmpdir").last().map(String::from));
-    let has_directory = template.is_none() || cx.has('t') || named.is_some();
-    let directory = named
-        .filter(|name| !name.is_empty())
-        .or(cx.process.get("TMPDIR").map(|name| name.to_string()));
-    let directory = format!("{}/", directory.as_deref().unwrap_or("/tmp").trim_end_matches('/'));
-    let form = template.unwrap_or("tmp.XXXXXX".into());
-    let mut rng = base::Rng::stream(cx.world.now.0 as u64, &cx.process.random.to_string());
-    let letter = |c: char| if c == 'X' { char::from(b'a' + rng.below(26) as u8) } else { c };
-    let name: String = form.chars().map(letter).collect();
-    let suffix = cx.options.long("suffix").last().unwrap_or_default();
-    let path = format!("{}{name}{suffix}", if has_directory { directory.as_str() } else { "" });
-    let full = cx.path(&path);
-    let done = if cx.has('u') {
+    let path = temporary_path(cx);
+    let absolute = cx.path(&path);
+
+    let result = if cx.has('u') {
         Ok(())
     } else if cx.has('d') {
-        cx.world.files.make(&full, Kind::Dir, 0o700)
+        cx.world.files.make(&absolute, Kind::Dir, 0o700)
     } else {
-        cx.world.files.write(&full, "", false)
+        cx.world.files.write(&absolute, "", false)
     };
-    match done {
+    match result {
         Ok(()) => cx.out = format!("{path}\n"),
-        Err(why) => cx.fail(&path, why),
+        Err(error) => cx.fail(&path, error),
     }
     cx.ended()
+}
+
+/// Fills in the template of `mktemp`, and puts it in the directory that the options ask for.
+fn temporary_path(cx: &Cx<'_, '_>) -> String {
+    let template = cx.options.words.last().copied();
+    let mut rng = random_stream(cx.process, cx.world);
+    let fill = |c: char| if c == 'X' { char::from(b'a' + rng.below(26) as u8) } else { c };
+    let mut name: String = template.unwrap_or("tmp.XXXXXX").chars().map(fill).collect();
+    name += cx.options.long("suffix").last().unwrap_or_default();
+
+    let requested = cx.options.value('p').or(cx.options.long("tmpdir").last());
+    if template.is_some() && !cx.has('t') && requested.is_none() {
+        return name;
+    }
+
+    let tmpdir = cx.process.get("TMPDIR");
+    let directory =
+        requested.filter(|path| !path.is_empty()).or(tmpdir.as_deref()).unwrap_or("/tmp");
+    format!("{}/{name}", directory.trim_end_matches('/'))
 }

@@ -3,12 +3,15 @@
 //! Known deviations:
 //! - The commands of `-exec` run after the search, so their status can't be tested.
 
+use std::ops::RangeInclusive;
+
 use base::glob;
+use base::path::base_name;
 use base::posix_regex::Regex;
 
-use super::disk::walk;
+use super::disk::{Follow, changed_mode, walk};
 use super::{Cx, Step, commands};
-use crate::files::{Kind, MISSING, Node};
+use crate::files::{EXECUTE, Kind, MISSING, Node, READ, WRITE};
 use crate::text::count;
 
 /// The tests, options and actions that take a value, and those that don't.
@@ -25,8 +28,22 @@ enum Expression<'a> {
     Not(Box<Expression<'a>>),
     /// A test or an action, and its value.
     Primary(&'a str, &'a str),
-    /// `-exec`, its command, and whether it takes all paths at once.
-    Exec(&'a [&'a str], bool),
+    /// `-exec … ;`, which runs its command for each path.
+    Exec(&'a [&'a str]),
+    /// `-exec … +`, which runs its command once with all paths.
+    ExecBatch(&'a [&'a str]),
+}
+
+/// A parsed command line.
+struct Query<'a> {
+    starting_points: &'a [&'a str],
+    expression: Expression<'a>,
+    /// Whether the expression has an action. If not, the matching paths are printed.
+    has_action: bool,
+    depths: RangeInclusive<usize>,
+    follow: Follow,
+    /// Whether a directory comes after its contents (`-depth`).
+    is_depth_first: bool,
 }
 
 /// A search and what its actions have produced.
@@ -51,64 +68,71 @@ struct Found<'a> {
 }
 
 pub(super) fn find(cx: &mut Cx<'_, '_>) -> Step {
-    let all = std::mem::take(&mut cx.args);
-    let (options, args) =
-        all.split_at(all.iter().take_while(|arg| matches!(**arg, "-L" | "-H" | "-P")).count());
-    let (paths, words) =
-        args.split_at(args.iter().take_while(|arg| !arg.starts_with(['-', '!', '('])).count());
-    let mut parser = Parser { words, has_action: false };
-    let expression = match parser.any(0) {
-        Ok(expression) if parser.words.is_empty() => expression,
-        other => {
-            cx.err = format!("find: {}\n", other.err().unwrap_or("unexpected ')'".into()));
+    let args = std::mem::take(&mut cx.args);
+    let query = match Query::parse(&args) {
+        Ok(query) => query,
+        Err(error) => {
+            cx.err = format!("find: {error}\n");
             return Step::Done(1);
         }
     };
-    let depth = |name: &str| count(words.get(words.iter().position(|word| *word == name)? + 1)?);
-    let depths = depth("-mindepth").unwrap_or(0)..=depth("-maxdepth").unwrap_or(usize::MAX);
-    let follows = options.contains(&"-L") || words.contains(&"-follow");
+
     let mut search = Search::default();
-    for start in if paths.is_empty() { &["."] } else { paths } {
-        let full = cx.path(start);
-        let mut nodes = walk(cx, &full, options.contains(&"-H") || start.ends_with('/'), follows);
-        if nodes.is_empty() {
-            cx.fail(start, cx.world.files.fail(&cx.path(start), MISSING));
-        }
-        if words.contains(&"-depth") {
-            nodes.reverse();
-        }
-        for (place, node) in &nodes {
-            let inner = place[full.len()..].trim_start_matches('/');
-            let glue = if inner.is_empty() || start.ends_with('/') { "" } else { "/" };
-            let path = format!("{start}{glue}{inner}");
-            let is_pruned = search.pruned.as_ref().is_some_and(|pruned| path.starts_with(pruned));
-            if search.has_quit
-                || is_pruned
-                || !depths.contains(&inner.split_terminator('/').count())
-            {
-                continue;
-            }
-            if search.test(&expression, &Found { path: &path, inner, node }, cx)
-                && !parser.has_action
-            {
-                search.out.extend([&path, "\n"]);
-            }
-        }
+    for start in query.starting_points {
+        search.visit(start, &query, cx);
     }
+
+    // In reverse, a directory's contents are deleted before the directory.
     for path in search.deleted.iter().rev().filter(|path| *path != ".") {
-        let full = cx.path(path);
-        let is_empty = cx.world.files.list(&full).is_empty();
-        if let Err(why) =
-            if is_empty { cx.world.files.remove(&full) } else { Err("Directory not empty") }
-        {
-            cx.fail(path, why);
+        let absolute = cx.path(path);
+        if !cx.world.files.list(&absolute).is_empty() {
+            cx.fail(path, "Directory not empty");
+        } else if let Err(error) = cx.world.files.remove(&absolute) {
+            cx.fail(path, error);
         }
     }
+
     cx.out = search.out;
     if search.commands.is_empty() {
         cx.ended()
     } else {
         Step::Child(commands(&search.commands), Vec::new(), None)
+    }
+}
+
+impl<'a> Query<'a> {
+    fn parse(args: &'a [&'a str]) -> Result<Query<'a>, String> {
+        let option_count =
+            args.iter().take_while(|arg| matches!(**arg, "-L" | "-H" | "-P")).count();
+        let (options, args) = args.split_at(option_count);
+        let path_count = args.iter().take_while(|arg| !arg.starts_with(['-', '!', '('])).count();
+        let (paths, words) = args.split_at(path_count);
+
+        let mut parser = Parser { words, has_action: false };
+        let expression = parser.alternatives(0)?;
+        if !parser.words.is_empty() {
+            return Err("unexpected ')'".into());
+        }
+
+        // These options apply to the whole search, wherever they are in the expression.
+        let depth =
+            |name: &str| count(words.get(words.iter().position(|word| *word == name)? + 1)?);
+        let follow = if options.contains(&"-L") || words.contains(&"-follow") {
+            Follow::Always
+        } else if options.contains(&"-H") {
+            Follow::Start
+        } else {
+            Follow::Never
+        };
+
+        Ok(Query {
+            starting_points: if paths.is_empty() { &["."] } else { paths },
+            expression,
+            has_action: parser.has_action,
+            depths: depth("-mindepth").unwrap_or(0)..=depth("-maxdepth").unwrap_or(usize::MAX),
+            follow,
+            is_depth_first: words.contains(&"-depth"),
+        })
     }
 }
 
@@ -123,29 +147,30 @@ impl<'a> Parser<'a> {
             && self.words.split_off_first().is_some()
     }
 
-    fn any(&mut self, depth: usize) -> Result<Expression<'a>, String> {
+    fn alternatives(&mut self, depth: usize) -> Result<Expression<'a>, String> {
         let mut branches = Vec::new();
         loop {
-            let mut all = Vec::new();
+            let mut tests = Vec::new();
             while self.words.first().is_some_and(|word| !matches!(*word, "-o" | "-or" | ")")) {
                 self.take(&["-a", "-and"]);
-                all.push(self.one(depth)?);
+                tests.push(self.operand(depth)?);
             }
-            branches.push(Expression::All(all));
+            branches.push(Expression::All(tests));
             if !self.take(&["-o", "-or"]) {
                 return Ok(Expression::Any(branches));
             }
         }
     }
 
-    fn one(&mut self, depth: usize) -> Result<Expression<'a>, String> {
+    fn operand(&mut self, depth: usize) -> Result<Expression<'a>, String> {
         let word = *self.words.split_off_first().ok_or("expected an expression")?;
         let is_in = |names: &str| names.split_whitespace().any(|name| name == word);
         self.has_action |= word == "-exec" || ACTIONS.contains(&word);
+
         match word {
             _ if depth > NESTING_MAX => Err("the expression is nested too deeply".into()),
-            "!" | "-not" => Ok(Expression::Not(Box::new(self.one(depth + 1)?))),
-            "(" => self.any(depth + 1).and_then(|inner| {
+            "!" | "-not" => Ok(Expression::Not(Box::new(self.operand(depth + 1)?))),
+            "(" => self.alternatives(depth + 1).and_then(|inner| {
                 if self.take(&[")"]) { Ok(inner) } else { Err("unpaired '('".into()) }
             }),
             "-exec" => {
@@ -156,7 +181,11 @@ impl<'a> Parser<'a> {
                     .filter(|end| *end > 0);
                 let (command, rest) = self.words.split_at(end.ok_or("-exec requires an argument")?);
                 self.words = &rest[1..];
-                Ok(Expression::Exec(command, rest[0] == "+"))
+                Ok(if rest[0] == "+" {
+                    Expression::ExecBatch(command)
+                } else {
+                    Expression::Exec(command)
+                })
             }
             _ if is_in(WITHOUT_VALUE) => Ok(Expression::Primary(word, "")),
             _ if is_in(WITH_VALUE) => match self.words.split_off_first() {
@@ -171,49 +200,98 @@ impl<'a> Parser<'a> {
 }
 
 impl Search {
-    fn test(&mut self, expression: &Expression<'_>, found: &Found<'_>, cx: &Cx<'_, '_>) -> bool {
-        let path = found.path;
+    /// Evaluates the expression for everything below one starting point.
+    fn visit(&mut self, start: &str, query: &Query<'_>, cx: &mut Cx<'_, '_>) {
+        let absolute = cx.path(start);
+        let follow = match query.follow {
+            Follow::Never if start.ends_with('/') => Follow::Start,
+            follow => follow,
+        };
+
+        let mut nodes = walk(cx, &absolute, follow);
+        if nodes.is_empty() {
+            cx.fail(start, cx.world.files.fail(&absolute, MISSING));
+        }
+        if query.is_depth_first {
+            nodes.reverse();
+        }
+
+        for (full_path, node) in &nodes {
+            let inner = full_path[absolute.len()..].trim_start_matches('/');
+            let slash = if inner.is_empty() || start.ends_with('/') { "" } else { "/" };
+            let path = format!("{start}{slash}{inner}");
+
+            let depth = inner.split_terminator('/').count();
+            let is_pruned = self.pruned.as_ref().is_some_and(|pruned| path.starts_with(pruned));
+            if self.has_quit || is_pruned || !query.depths.contains(&depth) {
+                continue;
+            }
+
+            let found = Found { path: &path, inner, node };
+            if self.evaluate(&query.expression, &found, cx) && !query.has_action {
+                self.out.extend([&path, "\n"]);
+            }
+        }
+    }
+
+    fn evaluate(
+        &mut self,
+        expression: &Expression<'_>,
+        found: &Found<'_>,
+        cx: &Cx<'_, '_>,
+    ) -> bool {
         match expression {
             Expression::Any(branches) => {
-                return branches.iter().any(|branch| self.test(branch, found, cx));
+                branches.iter().any(|branch| self.evaluate(branch, found, cx))
             }
-            Expression::All(parts) => return parts.iter().all(|part| self.test(part, found, cx)),
-            Expression::Not(inner) => return !self.test(inner, found, cx),
-            Expression::Exec(words, false) => {
-                self.commands.push(words.iter().map(|word| word.replace("{}", path)).collect());
+            Expression::All(parts) => parts.iter().all(|part| self.evaluate(part, found, cx)),
+            Expression::Not(inner) => !self.evaluate(inner, found, cx),
+            Expression::Primary(name, value) => self.primary(name, value, found, cx),
+            Expression::Exec(words) => {
+                self.commands
+                    .push(words.iter().map(|word| word.replace("{}", found.path)).collect());
+                true
             }
-            Expression::Exec(words, true) => {
-                let start: Vec<String> = words
-                    .iter()
-                    .filter(|word| **word != "{}")
-                    .map(|word| word.to_string())
-                    .collect();
-                let known =
-                    self.batches.iter().find(|(_, known)| *known == start).map(|(at, _)| *at);
-                let at = known.unwrap_or_else(|| {
-                    self.batches.push((self.commands.len(), start.clone()));
-                    self.commands.push(start);
-                    self.commands.len() - 1
-                });
-                self.commands[at].push(path.into());
+            Expression::ExecBatch(words) => {
+                self.batch(words).push(found.path.into());
+                true
             }
-            Expression::Primary("-print", _) => self.out.extend([path, "\n"]),
-            Expression::Primary("-print0", _) => self.out.extend([path, "\0"]),
-            Expression::Primary("-printf", format) => self.out += &found.formatted(format),
-            Expression::Primary("-delete", _) => self.deleted.push(path.into()),
-            Expression::Primary("-prune", _) => {
-                self.pruned = Some(format!("{}/", path.trim_end_matches('/')))
-            }
-            Expression::Primary("-quit", _) => self.has_quit = true,
-            Expression::Primary(name, value) => return found.passes(name, value, cx),
+        }
+    }
+
+    /// Performs an action, which is always true, or evaluates a test.
+    fn primary(&mut self, name: &str, value: &str, found: &Found<'_>, cx: &Cx<'_, '_>) -> bool {
+        let path = found.path;
+        match name {
+            "-print" => self.out.extend([path, "\n"]),
+            "-print0" => self.out.extend([path, "\0"]),
+            "-printf" => self.out += &found.formatted(value),
+            "-delete" => self.deleted.push(path.into()),
+            "-prune" => self.pruned = Some(format!("{}/", path.trim_end_matches('/'))),
+            "-quit" => self.has_quit = true,
+            _ => return found.passes(name, value, cx),
         }
         true
+    }
+
+    /// Returns the command that collects the paths for `-exec … +`.
+    fn batch(&mut self, words: &[&str]) -> &mut Vec<String> {
+        let command: Vec<String> =
+            words.iter().filter(|word| **word != "{}").map(|word| word.to_string()).collect();
+        if let Some((index, _)) = self.batches.iter().find(|(_, known)| *known == command) {
+            return &mut self.commands[*index];
+        }
+
+        let index = self.commands.len();
+        self.batches.push((index, command.clone()));
+        self.commands.push(command);
+        &mut self.commands[index]
     }
 }
 
 impl Found<'_> {
     fn name(&self) -> &str {
-        self.path.trim_end_matches('/').rsplit('/').next().unwrap_or_default()
+        base_name(self.path.trim_end_matches('/'))
     }
 
     fn type_letter(&self) -> &'static str {
@@ -225,17 +303,10 @@ impl Found<'_> {
     }
 
     fn passes(&self, test: &str, value: &str, cx: &Cx<'_, '_>) -> bool {
-        let (node, files) = (self.node, &cx.world.files);
-        let compare = |actual: u64| {
-            let number =
-                value.trim_matches(|c: char| !c.is_ascii_digit()).parse().unwrap_or(u64::MAX);
-            match value.chars().next() {
-                Some('+') => actual > number,
-                Some('-') => actual < number,
-                _ => actual == number,
-            }
-        };
-        let age = cx.world.now.since(node.time).as_secs().max(0) as u64;
+        let node = self.node;
+        let files = &cx.world.files;
+        let age_seconds = cx.world.now.since(node.time).as_secs().max(0) as u64;
+
         match test {
             "-name" => glob::matches(value, self.name()),
             "-iname" => glob::matches(&value.to_lowercase(), &self.name().to_lowercase()),
@@ -245,35 +316,27 @@ impl Found<'_> {
                 let pattern = format!("^\\({}\\)$", value.replace('+', "\\+").replace('?', "\\?"));
                 Regex::basic(&pattern, false).is_ok_and(|regex| regex.is_match(self.path))
             }
+
             "-type" => value.split(',').any(|letter| letter == self.type_letter()),
             "-empty" if node.is_dir() => files.list(&cx.path(self.path)).is_empty(),
             "-empty" => node.size() == 0,
-            "-size" => {
-                let power = value.chars().last().and_then(|unit| "ckMG".find(unit));
-                compare(node.size().div_ceil(power.map_or(512, |power| 1 << (10 * power))))
-            }
-            "-mmin" => compare(age / 60),
-            "-mtime" => compare(age / 86_400),
+            "-size" => matches_number(value, node.size().div_ceil(size_unit(value))),
+
+            "-mmin" => matches_number(value, age_seconds / 60),
+            "-mtime" => matches_number(value, age_seconds / 86_400),
+            "-newer" => files.node(&cx.path(value)).is_some_and(|other| node.time > other.time),
+
             "-user" => {
                 cx.name_of("/etc/passwd", node.uid) == value || node.uid.to_string() == value
             }
             "-group" => {
                 cx.name_of("/etc/group", node.gid) == value || node.gid.to_string() == value
             }
-            "-perm" => {
-                let wanted =
-                    super::disk::changed_mode(value.trim_start_matches(['-', '/']), 0, true)
-                        .unwrap_or(0);
-                match value.chars().next() {
-                    Some('-') => node.mode & wanted == wanted,
-                    Some('/') => node.mode & wanted != 0,
-                    _ => node.mode == wanted,
-                }
-            }
-            "-newer" => files.node(&cx.path(value)).is_some_and(|other| node.time > other.time),
-            "-readable" => files.user.may(node, 4),
-            "-writable" => files.user.may(node, 2),
-            "-executable" => files.user.may(node, 1),
+            "-perm" => matches_mode(value, node.mode),
+            "-readable" => files.user.may(node, READ),
+            "-writable" => files.user.may(node, WRITE),
+            "-executable" => files.user.may(node, EXECUTE),
+
             // The options, which apply to the whole search, are always true.
             other => other != "-false",
         }
@@ -281,7 +344,8 @@ impl Found<'_> {
 
     /// Expands the format of `-printf`.
     fn formatted(&self, format: &str) -> String {
-        let (mut out, format) = (String::new(), crate::tools::unescape(format));
+        let format = crate::tools::unescape(format);
+        let mut out = String::new();
         let mut chars = format.chars();
         while let Some(c) = chars.next() {
             match (c == '%').then(|| chars.next()).flatten() {
@@ -297,5 +361,31 @@ impl Found<'_> {
             }
         }
         out
+    }
+}
+
+/// Tests a number against `n` (exactly), `+n` (more) or `-n` (less).
+fn matches_number(value: &str, actual: u64) -> bool {
+    let number = value.trim_matches(|c: char| !c.is_ascii_digit()).parse().unwrap_or(u64::MAX);
+    match value.chars().next() {
+        Some('+') => actual > number,
+        Some('-') => actual < number,
+        _ => actual == number,
+    }
+}
+
+/// Returns the bytes per unit of a `-size` value. Without a suffix, it counts blocks.
+fn size_unit(value: &str) -> u64 {
+    let power = value.chars().last().and_then(|unit| "ckMG".find(unit));
+    power.map_or(512, |power| 1 << (10 * power))
+}
+
+/// Tests permissions against `mode` (exactly), `-mode` (all bits) or `/mode` (any bit).
+fn matches_mode(value: &str, actual: u16) -> bool {
+    let wanted = changed_mode(value.trim_start_matches(['-', '/']), 0, true).unwrap_or(0);
+    match value.chars().next() {
+        Some('-') => actual & wanted == wanted,
+        Some('/') => actual & wanted != 0,
+        _ => actual == wanted,
     }
 }

@@ -21,50 +21,59 @@ pub(super) fn gunzip(packed: &[u8]) -> Result<Vec<u8>, &'static str> {
 }
 
 pub(super) fn gzip(cx: &mut Cx<'_, '_>) -> Step {
-    let (unpacks, prints) = (cx.name != "gzip" || cx.has('d'), cx.name == "zcat" || cx.has('c'));
-    let turn = |text: &str| {
-        let input = bytes::bytes(text);
-        if unpacks && input.is_empty() {
-            Ok(input)
-        } else if unpacks {
-            gunzip(&input)
-        } else {
-            Ok(gzip::compress(&input))
-        }
-        .map(|made| bytes::text(&made))
-    };
     let mut names = cx.plain();
     names.retain(|name| name != "-");
+
     if names.is_empty() {
         if !cx.running.ended {
             return Step::More;
         }
-        match turn(&cx.running.input) {
+        match convert(cx, &cx.running.input) {
             Ok(text) => cx.out = text,
-            Err(why) => cx.err = format!("{}: {why}\n", cx.name),
+            Err(error) => cx.err = format!("{}: {error}\n", cx.name),
         }
     }
+
     for name in names {
-        let done = cx.load(&name).and_then(|text| turn(&text)).and_then(|text| match prints {
-            true => {
-                cx.out += &text;
-                Ok(())
-            }
-            false => replace(cx, &name, &text, unpacks),
-        });
-        if let Err(why) = done {
-            cx.fail(&name, why);
+        if let Err(error) = convert_file(cx, &name) {
+            cx.fail(&name, error);
         }
     }
     cx.ended()
 }
 
+fn decompresses(cx: &Cx<'_, '_>) -> bool {
+    cx.name != "gzip" || cx.has('d')
+}
+
+/// Compresses or decompresses a file's contents.
+fn convert(cx: &Cx<'_, '_>, text: &str) -> Result<String, &'static str> {
+    let input = bytes::bytes(text);
+    let output = if !decompresses(cx) {
+        gzip::compress(&input)
+    } else if input.is_empty() {
+        input
+    } else {
+        gunzip(&input)?
+    };
+    Ok(bytes::text(&output))
+}
+
+fn convert_file(cx: &mut Cx<'_, '_>, name: &str) -> Result<(), &'static str> {
+    let text = convert(cx, &cx.load(name)?)?;
+    if cx.name == "zcat" || cx.has('c') {
+        cx.out += &text;
+        return Ok(());
+    }
+    replace(cx, name, &text)
+}
+
 /// Writes the compressed or decompressed file next to the original, and removes the original unless
 /// `-k` is given.
-fn replace(cx: &mut Cx<'_, '_>, name: &str, text: &str, unpacks: bool) -> Result<(), &'static str> {
+fn replace(cx: &mut Cx<'_, '_>, name: &str, text: &str) -> Result<(), &'static str> {
     let path = cx.path(name);
     let other = match (path.strip_suffix(".gz"), path.strip_suffix(".tgz")) {
-        _ if !unpacks => format!("{path}.gz"),
+        _ if !decompresses(cx) => format!("{path}.gz"),
         (Some(stem), _) => stem.into(),
         (_, Some(stem)) => format!("{stem}.tar"),
         _ => return Err("unknown suffix - ignored"),

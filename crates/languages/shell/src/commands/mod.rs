@@ -6,8 +6,12 @@ mod cat;
 pub(crate) mod condition;
 mod control;
 mod copy;
+mod date;
+mod dd;
 mod disk;
+mod driver;
 mod find;
+mod getopts;
 mod gzip;
 mod listing;
 mod options;
@@ -18,27 +22,23 @@ mod table;
 mod text_tools;
 mod xargs;
 
+pub use date::format_time as date;
 pub use options::{Launch, inline_script, script_file};
-pub use output::formatted as date;
 
 use std::sync::Arc;
 
 use api::evidence::{Detail, FileError};
 use base::path::base_name;
-use base::{Duration, Str};
+use base::{Duration, Rng, Str, bytes};
 
-use crate::cause::Causes;
-use crate::files::{Kind, MISSING, Root, join};
+use crate::files::{EXECUTE, Kind, MISSING, join};
 use crate::getopt::{Options, supported};
-use crate::parse::{Script, command, compile};
-use crate::process::{Handle, Process, Running, Until, Value, Variable, Wait};
+use crate::parse::{Code, Script, command, compile, without_byte_order_mark};
+use crate::process::{Completion, Deadline, Handle, Process, Running, Until, Wait};
 use crate::tools;
-use crate::vm::{Ask, Processes, ProgramAction, ReadResult, World};
+use crate::vm::{Ask, Processes, ProgramAction, World};
 use table::TOOLS;
 use text_tools::text_tool;
-
-/// The number of times that a command can hand over to another one, as `env` and `#!` do.
-const REPLACEMENTS_MAX: u8 = 40;
 
 /// The context of a running command.
 pub(crate) struct Cx<'a, 'w> {
@@ -68,9 +68,8 @@ pub(crate) enum Step {
     RunsForever,
     /// Run this other command instead.
     Becomes(Vec<String>),
-    /// Run a script in a child process, with an optional timeout and the exit status to use if it
-    /// expires.
-    Child(Arc<Script>, Vec<Str>, Option<(Duration, i32)>),
+    /// Run a script with these arguments in a child process, which is killed at the deadline.
+    Child(Arc<Script>, Vec<Str>, Option<Deadline>),
     /// Start a child shell that reads commands from stdin. The script is empty and only carries the options.
     Reads(Launch),
     /// Read one line or record from this file descriptor, leaving the rest unread.
@@ -81,6 +80,13 @@ pub(crate) enum Step {
     Left,
     /// The command ran out of memory.
     Full,
+}
+
+/// What one step of a command printed, and how the command goes on.
+struct Progress {
+    step: Step,
+    out: String,
+    err: String,
 }
 
 /// Returns whether the userland has a tool of this name.
@@ -124,8 +130,8 @@ impl Cx<'_, '_> {
                 self.options = options;
                 run(self)
             }
-            Err(why) => {
-                self.err = why;
+            Err(error) => {
+                self.err = error;
                 Step::Done(2)
             }
         }
@@ -134,6 +140,11 @@ impl Cx<'_, '_> {
     /// Returns the operands.
     pub fn plain(&self) -> Vec<String> {
         self.options.words.iter().map(|word| word.to_string()).collect()
+    }
+
+    /// Returns the operands, or `default` if there are none.
+    pub fn operands_or(&self, default: &str) -> Vec<String> {
+        if self.options.words.is_empty() { vec![default.into()] } else { self.plain() }
     }
 
     /// Returns whether an option is present.
@@ -153,9 +164,9 @@ impl Cx<'_, '_> {
         }
     }
 
-    /// Prints an error as `name: what: why`.
-    pub fn fail(&mut self, what: &str, why: &str) {
-        self.err += &format!("{}: {what}: {why}\n", self.name);
+    /// Prints an error as `name: what: error`.
+    pub fn fail(&mut self, what: &str, error: &str) {
+        self.err += &format!("{}: {what}: {error}\n", self.name);
     }
 
     /// Finishes with status 1 if an error was printed, and otherwise 0.
@@ -179,20 +190,13 @@ impl Cx<'_, '_> {
 
 /// Reads a file or device by absolute path.
 pub(crate) fn load(path: &str, process: &Process, world: &World<'_>) -> Result<Str, &'static str> {
-    let chance = |count: usize| -> Vec<u8> {
-        let mut rng = base::Rng::stream(world.now.0 as u64, &process.random.to_string());
-        (0..count).map(|_| rng.below(256) as u8).collect()
-    };
     match path {
         "/dev/null" => Ok(Str::new()),
         "/dev/zero" => Ok("\0".repeat(4_096).into()),
-        "/dev/urandom" | "/dev/random" => Ok(base::bytes::text(&chance(8_192)).into()),
-        "/proc/sys/kernel/random/uuid" => {
-            let mut id = chance(16);
-            (id[6], id[8]) = (id[6] & 0x0f | 0x40, id[8] & 0x3f | 0x80);
-            let parts = [0..4, 4..6, 6..8, 8..10, 10..16].map(|part| base::bytes::hex(&id[part]));
-            Ok(format!("{}\n", parts.join("-")).into())
+        "/dev/urandom" | "/dev/random" => {
+            Ok(bytes::text(&random_bytes(8_192, process, world)).into())
         }
+        "/proc/sys/kernel/random/uuid" => Ok(random_uuid(process, world).into()),
         path if !process.may_invent(path) && world.files.node(path).is_none() => {
             Err(world.files.fail(path, MISSING))
         }
@@ -200,261 +204,123 @@ pub(crate) fn load(path: &str, process: &Process, world: &World<'_>) -> Result<S
     }
 }
 
+/// Returns a random stream that differs for each process, instruction and time.
+fn random_stream(process: &Process, world: &World<'_>) -> Rng {
+    Rng::stream(world.now.0 as u64, &process.random.to_string())
+}
+
+fn random_bytes(count: usize, process: &Process, world: &World<'_>) -> Vec<u8> {
+    let mut rng = random_stream(process, world);
+    (0..count).map(|_| rng.below(256) as u8).collect()
+}
+
+/// Returns a line with a version 4 UUID.
+fn random_uuid(process: &Process, world: &World<'_>) -> String {
+    let mut id = random_bytes(16, process, world);
+    id[6] = id[6] & 0x0f | 0x40;
+    id[8] = id[8] & 0x3f | 0x80;
+
+    let groups = [0..4, 4..6, 6..8, 8..10, 10..16].map(|range| bytes::hex(&id[range]));
+    format!("{}\n", groups.join("-"))
+}
+
 impl Processes {
-    /// Runs the next step of a process's current command.
-    pub(crate) fn tool(&mut self, at: usize, mut running: Box<Running>, world: &mut World<'_>) {
-        loop {
-            if let Some((out, err, status)) = running.later.take() {
-                return self.done(at, running, (&out, &err), status, world);
-            }
-            let words = std::mem::take(&mut running.words);
-            let mut kept = Vec::new();
-            for name in &running.unset {
-                let gone = Variable::default();
-                kept.push((
-                    name.clone(),
-                    Arc::make_mut(&mut self.list[at].vars).insert(name.clone(), gone),
-                ));
-            }
-            for (name, value) in &running.vars {
-                kept.push((name.clone(), self.list[at].vars.get(name).cloned()));
-                self.list[at].set(name, value.clone());
-                self.list[at].export(name);
-            }
-            world.files.set_failure(None);
-            let (step, out, err) = self.act(at, &words, &mut running, world);
-            self.list[at].note_step(&words, &step, &running, &err, world);
-            self.list[at].restore(kept);
-            running.words = words;
-            match step {
-                Step::Done(status) => return self.done(at, running, (&out, &err), status, world),
-                Step::Left => return self.print(at, 2, &err, world),
-                Step::Exit(status) => {
-                    self.print(at, 2, &err, world);
-                    return self.exit(at, status, world);
-                }
-                Step::Full => {
-                    self.full = true;
-                    return;
-                }
-                _ => {
-                    self.print(at, 1, &out, world);
-                    self.print(at, 2, &err, world);
-                }
-            }
-            if !self.list[at].lives() {
-                return;
-            }
-            if self.list[at].write_failed && matches!(step, Step::More | Step::Again(_)) {
-                return self.done(at, running, ("", ""), 1, world);
-            }
-            let wait = match step {
-                Step::More => match self.take(at, 0, None) {
-                    (ReadResult::Text(text), ends) => {
-                        running.input.push_str(&text);
-                        running.ended = ends;
-                        self.list[at].running = Some(running);
-                        self.account_memory(text.len(), world);
-                        let Some(back) = self.list[at].running.take() else { return };
-                        running = back;
-                        continue;
-                    }
-                    (ReadResult::End, _) => {
-                        running.ended = true;
-                        continue;
-                    }
-                    (ReadResult::Later, _) => Wait::Input(0),
-                },
-                Step::Line(stream, until) => match self.take(at, stream, Some(until)).0 {
-                    ReadResult::Text(text) => {
-                        (running.input, running.ended) = (text, true);
-                        continue;
-                    }
-                    ReadResult::End => {
-                        running.ended = true;
-                        continue;
-                    }
-                    ReadResult::Later => Wait::Record(stream, self.buffered(at, stream).0),
-                },
-                Step::Becomes(words) => {
-                    // A script whose `#!` line names itself would never get to run.
-                    running.replaced += 1;
-                    if running.replaced > REPLACEMENTS_MAX {
-                        let why = "sh: Too many levels of symbolic links\n";
-                        return self.done(at, running, ("", why), 126, world);
-                    }
-                    running.words = words;
-                    continue;
-                }
-                Step::Again(after) => Wait::Until(world.now + after),
-                Step::Later(after, status) => {
-                    running.later = Some((String::new(), String::new(), status));
-                    Wait::Until(world.now + after)
-                }
-                Step::Child(script, args, limit) => {
-                    return self.child(at, running, (script, args), false, limit, world);
-                }
-                Step::Reads(launch) => return self.child(at, running, launch, true, None, world),
-                _ => match self.list[at].wait.clone() {
-                    // The host or a job sets the wait state itself.
-                    Wait::Ready => Wait::Signal,
-                    wait => wait,
-                },
-            };
-            if running.pid == 0 {
-                self.last += 1;
-                running.pid = self.last;
-            }
-            self.list[at].running = Some(running);
-            self.list[at].wait = wait;
-            return;
-        }
-    }
-
-    fn done(
-        &mut self,
-        at: usize,
-        running: Box<Running>,
-        output: (&str, &str),
-        status: i32,
-        world: &mut World<'_>,
-    ) {
-        // A reader of the archive stops at its end, so warnings must come first.
-        let warns_first = running.words.first().is_some_and(|name| name == "tar");
-        self.list[at].running = Some(running);
-        let (before, after) = if warns_first { (output.1, "") } else { ("", output.1) };
-        self.print(at, 2, before, world);
-        self.print(at, 1, output.0, world);
-        self.print(at, 2, after, world);
-        self.finish(at, status);
-    }
-
-    /// Starts a child process that runs a script and then, with `reads`, commands from stdin.
-    fn child(
-        &mut self,
-        at: usize,
-        running: Box<Running>,
-        (script, args): Launch,
-        reads: bool,
-        limit: Option<(Duration, i32)>,
-        world: &mut World<'_>,
-    ) {
-        self.list[at].running = Some(running);
-        let Some(place) = self.fork(at, world.now) else {
-            self.print(at, 2, "sh: can't fork: Resource temporarily unavailable\n", world);
-            return self.finish(at, 2);
-        };
-        let words = self.list[at].running.as_ref().map(|r| r.words.clone()).unwrap_or_default();
-        let vars = self.list[at].running.as_ref().map(|r| r.vars.clone()).unwrap_or_default();
-        let root = self.list[at].running.as_ref().and_then(|running| running.root.clone());
-        let unset = self.list[at].running.as_ref().map(|r| r.unset.clone()).unwrap_or_default();
-        let tty = self.is_tty(place);
-        let child = &mut self.list[place];
-        if let Some(root) = root {
-            child.enter_root(root);
-        }
-        for name in unset {
-            child.put(&name, Value::Gone);
-        }
-        for (name, value) in vars {
-            child.set(&name, value);
-            child.export(&name);
-        }
-        let kept = child
-            .vars
-            .iter()
-            .filter(|(name, var)| var.exported || var.value == Value::Gone || *name == "PS1");
-        let plain =
-            |var: &Variable| Variable { is_integer: false, is_read_only: false, ..var.clone() };
-        child.vars = Arc::new(kept.map(|(name, var)| (name.clone(), plain(var))).collect());
-        (child.functions, child.aliases) = Default::default();
-        child.flags = script.startup.flags;
-        child.script_name = script.startup.name.clone();
-        child.quiet = false;
-        child.causes = Causes::default();
-        child.flags.bash = words.first().is_some_and(|word| word.ends_with("bash"));
-        child.name = words.join(" ").into();
-        child.loops.clear();
-        child.deadline = limit.map(|(time, status)| (world.now + time, status));
-        (child.pc, child.seconds_from) = (0, world.now);
-        child.slots = vec![Str::new(); script.slots];
-        (child.script, child.args) = (script, args);
-        (child.reads, child.flags.prompts) = (reads, reads && tty);
-        let pid = child.pid;
-        self.list[at].parts = vec![pid];
-        self.list[at].wait = Wait::Child(pid, None);
-    }
-
-    /// Returns whether a process's stdin is a TTY.
-    fn is_tty(&self, at: usize) -> bool {
-        matches!(self.list[at].stream(0), Handle::Terminal(id, _)
-            if self.terminals.get(&id).is_some_and(|terminal| terminal.is_tty))
-    }
-
-    /// Dispatches a command. Returns its next step, stdout and stderr.
-    fn act(
+    /// Looks up a command, and runs one step of it.
+    fn dispatch(
         &mut self,
         at: usize,
         words: &[String],
         running: &mut Running,
         world: &mut World<'_>,
-    ) -> (Step, String, String) {
-        let Some(full) = words.first() else {
-            return (Step::Done(0), String::new(), String::new());
+    ) -> Progress {
+        let Some((path, args)) = words.split_first() else {
+            return Progress { step: Step::Done(0), out: String::new(), err: String::new() };
         };
-        let name = base_name(full);
-        let args = words[1..].iter().map(String::as_str).collect();
-        self.list[at].flags.tty = self.is_tty(at);
-        let open = matches!(self.list[at].stream(0), Handle::Terminal(id, _)
+        let name = base_name(path);
+
+        // A command sees only its own process, so collect what it needs of the others.
+        self.list[at].flags.tty = self.stream_is_tty(at, 0);
+        let is_stdin_open = matches!(self.list[at].stream(0), Handle::Terminal(id, _)
             if self.terminals.get(&id).is_some_and(|terminal| terminal.open));
         let rows = match name {
             "ps" | "top" => self.rows_with_command(at, words, running),
             _ if control::NAMES.contains(&name) => self.rows(),
             _ => Vec::new(),
         };
-        let process = &mut self.list[at];
-        let (out, err) = (String::new(), String::new());
-        let mut cx =
-            Cx { name, args, options: Options::default(), running, out, err, process, world };
-        let step = if name != full
-            && cx.world.host.shadows_tool(full, &cx.process.cwd, &cx.world.files)
-        {
-            host(words, &mut self.asked, open, &mut cx).unwrap_or_else(|| missing(full, &mut cx))
-        } else if let Some(step) = builtins::run(&mut cx) {
-            step
-        } else if let Some(step) = program(full, words, &mut cx) {
-            step
-        } else if cx.world.files.root.is_none() && cx.world.host.lacks(name, &cx.world.files) {
-            missing(full, &mut cx)
-        } else if cx.world.host.knows(name) {
-            host(words, &mut self.asked, open, &mut cx).unwrap_or_else(|| missing(full, &mut cx))
-        } else if control::NAMES.contains(&name) {
-            control::run(&rows, &mut cx)
-        } else if let Some((_, spec, tool)) = TOOLS.iter().find(|(known, ..)| *known == name) {
-            match spec {
-                Some(spec) => cx.with_options(spec, tool),
-                None => tool(&mut cx),
-            }
-        } else if is_shell(name) {
-            options::shell(&mut cx)
-        } else if tools::knows(name) {
-            text_tool(&mut cx)
-        } else if let Some(text) = script(name) {
-            scripted_tool(text, &mut cx)
-        } else if let Some(step) = host(words, &mut self.asked, open, &mut cx) {
-            step
-        } else if let Some(path) = in_path(full, &cx) {
-            program(&path, words, &mut cx).unwrap_or(Step::Done(126))
-        } else {
-            missing(full, &mut cx)
+
+        let mut cx = Cx {
+            name,
+            args: args.iter().map(String::as_str).collect(),
+            options: Options::default(),
+            running,
+            out: String::new(),
+            err: String::new(),
+            process: &mut self.list[at],
+            world,
         };
-        let (out, err) = (cx.out, cx.err);
+        let mut ask_host = |cx: &mut Cx<'_, '_>| host(words, &mut self.asked, is_stdin_open, cx);
+        let step = look_up_and_run(words, &rows, &mut ask_host, &mut cx)
+            .unwrap_or_else(|| missing(path, &mut cx));
+        let progress = Progress { step, out: cx.out, err: cx.err };
+
         for (pid, signal) in std::mem::take(&mut self.list[at].sends) {
             if !self.deliver(pid, &signal, world) {
                 self.list[at].status = 1;
             }
         }
-        (step, out, err)
+        progress
+    }
+}
+
+/// Runs the first implementation of a command, in order of precedence. Returns `None` if there is none.
+fn look_up_and_run(
+    words: &[String],
+    rows: &[control::Row],
+    ask_host: &mut dyn FnMut(&mut Cx<'_, '_>) -> Option<Step>,
+    cx: &mut Cx<'_, '_>,
+) -> Option<Step> {
+    let path = &words[0];
+    let name = cx.name;
+    if name != path && cx.world.host.shadows_tool(path, &cx.process.cwd, &cx.world.files) {
+        return ask_host(cx);
+    }
+
+    if let Some(step) = builtins::run(cx).or_else(|| program(path, words, cx)) {
+        return Some(step);
+    }
+
+    // The host can remove or override a standard tool.
+    if cx.world.files.root.is_none() && cx.world.host.lacks(name, &cx.world.files) {
+        return None;
+    }
+    if cx.world.host.knows(name) {
+        return ask_host(cx);
+    }
+
+    if let Some(step) = standard_tool(rows, cx).or_else(|| ask_host(cx)) {
+        return Some(step);
+    }
+
+    let found = in_path(path, cx)?;
+    Some(program(&found, words, cx).unwrap_or(Step::Done(126)))
+}
+
+/// Runs a tool of the userland. Returns `None` for any other command.
+fn standard_tool(rows: &[control::Row], cx: &mut Cx<'_, '_>) -> Option<Step> {
+    let name = cx.name;
+    if control::NAMES.contains(&name) {
+        Some(control::run(rows, cx))
+    } else if let Some((_, spec, tool)) = TOOLS.iter().find(|(known, ..)| *known == name) {
+        Some(match spec {
+            Some(spec) => cx.with_options(spec, tool),
+            None => tool(cx),
+        })
+    } else if is_shell(name) {
+        Some(options::shell(cx))
+    } else if tools::knows(name) {
+        Some(text_tool(cx))
+    } else {
+        script(name).map(|text| scripted_tool(text, cx))
     }
 }
 
@@ -496,6 +362,7 @@ fn host(words: &[String], asked: &mut u64, open: bool, cx: &mut Cx<'_, '_>) -> O
     if cx.running.gathers && !cx.running.ended {
         return Some(Step::More);
     }
+
     let ask = Ask {
         id: *asked,
         process: &*cx.process,
@@ -507,16 +374,19 @@ fn host(words: &[String], asked: &mut u64, open: bool, cx: &mut Cx<'_, '_>) -> O
         tty: matches!(cx.process.stream(1), Handle::Terminal(..)),
         last: cx.process.is_last(),
     };
-    Some(match cx.world.host.command(&ask, &mut cx.world.files)? {
+    let action = cx.world.host.command(&ask, &mut cx.world.files)?;
+
+    Some(match action {
         ProgramAction::Ends(after, out, err, status) if after == Duration::ZERO => {
-            (cx.out, cx.err) = (out, err);
+            cx.out = out;
+            cx.err = err;
             Step::Done(status)
         }
         ProgramAction::Ends(after, out, err, status) => {
-            cx.running.later = Some((out, err, status));
+            cx.running.later = Some(Completion { out, err, status });
             Step::Again(after)
         }
-        action @ (ProgramAction::Waits | ProgramAction::Spawns) => {
+        ProgramAction::Waits | ProgramAction::Spawns => {
             cx.running.is_program = matches!(action, ProgramAction::Spawns);
             cx.process.wait = Wait::Host(*asked);
             Step::RunsForever
@@ -543,49 +413,51 @@ fn program(path: &str, words: &[String], cx: &mut Cx<'_, '_>) -> Option<Step> {
     if !path.contains('/') {
         return None;
     }
+
     let full = cx.path(path);
     let Some(node) = cx.world.files.node(&full) else {
         // Most of an image's programs have no file, so a link to one runs it by name.
         let target = cx.world.files.real_path(&full);
-        let is_renamed = target.rsplit('/').next() != Some(cx.name);
+        let is_renamed = base_name(&target) != cx.name;
         return is_renamed.then(|| Step::Becomes([&[target], &words[1..]].concat()));
     };
+
     let failure = |error| Some(Detail::File { path: full.as_str().into(), error });
     let Kind::File(text, _) = &node.kind else {
         cx.world.files.set_failure(failure(FileError::IsDirectory));
         cx.fail(path, "Permission denied");
         return Some(Step::Done(126));
     };
+
     // An empty or placeholder file is a program of the image, so run it by name.
     if text.is_empty() || text.as_str() == INSTALLED {
         return None;
     }
-    if !cx.world.files.user.may(&node, 1) {
+
+    if !cx.world.files.user.may(&node, EXECUTE) {
         cx.world.files.set_failure(failure(FileError::NotExecutable));
         cx.err = format!("sh: {path}: Permission denied\n");
         return Some(Step::Done(126));
     }
-    if let Err(why) = cx.world.files.open(&node) {
-        cx.err = format!("sh: {path}: {why}\n");
+    if let Err(error) = cx.world.files.open(&node) {
+        cx.err = format!("sh: {path}: {error}\n");
         return Some(Step::Done(126));
     }
 
-    let first = crate::parse::without_byte_order_mark(text).lines().next().unwrap_or_default();
-    let mut line: Vec<String> = match first.strip_prefix("#!") {
-        Some(rest) => rest.split_whitespace().map(str::to_string).collect(),
-        None => vec!["sh".into()],
-    };
-    if line.first().is_some_and(|word| word.ends_with("/env")) {
-        line.remove(0);
-    }
     // A shell script sees its path as it was typed, in `$0`.
-    line.push(if line.first().is_some_and(|word| word.ends_with("sh")) {
-        path.into()
-    } else {
-        full
-    });
-    line.extend_from_slice(&words[1..]);
-    Some(Step::Becomes(line))
+    let mut command_line = interpreter(text);
+    let is_shell_script = command_line.first().is_some_and(|word| word.ends_with("sh"));
+    command_line.push(if is_shell_script { path.into() } else { full });
+    command_line.extend_from_slice(&words[1..]);
+    Some(Step::Becomes(command_line))
+}
+
+/// Returns the command in a script's `#!` line, without `env`. The default is `sh`.
+fn interpreter(script: &str) -> Vec<String> {
+    let first_line = without_byte_order_mark(script).lines().next().unwrap_or_default();
+    let mut words = first_line.strip_prefix("#!").unwrap_or("sh").split_whitespace().peekable();
+    words.next_if(|word| word.ends_with("/env"));
+    words.map(str::to_string).collect()
 }
 
 fn in_path(name: &str, cx: &Cx<'_, '_>) -> Option<String> {
@@ -595,53 +467,8 @@ fn in_path(name: &str, cx: &Cx<'_, '_>) -> Option<String> {
 }
 
 impl Process {
-    /// Records what a step of a command used, and why it failed.
-    fn note_step(
-        &mut self,
-        words: &[String],
-        step: &Step,
-        running: &Running,
-        error: &str,
-        world: &mut World<'_>,
-    ) {
-        let name = words.first().map_or("", |word| base_name(word));
-        let status = match (&running.later, step) {
-            (Some((.., status)), _) | (_, Step::Done(status) | Step::Later(_, status)) => {
-                Some(*status)
-            }
-            _ => None,
-        };
-        let failure = status.and_then(|_| world.files.take_failure());
-
-        // A test depends on a missing file whatever its result is.
-        let matters = status != Some(0) || matches!(name, "test" | "[");
-        self.weigh(failure.as_ref().filter(|_| matters), world);
-        if status.is_some_and(|status| status != 0) {
-            self.weigh_error(name, error);
-        }
-        self.causes.note(failure);
-
-        // These commands never finish. A bare `exit` or `return` passes the last status on.
-        if matches!(step, Step::Exit(_) | Step::Left) && words.len() > 1 {
-            self.guesses.end_command(name, 0);
-        }
-    }
-
-    /// Changes the root directory of a new process.
-    fn enter_root(&mut self, root: Arc<Root>) {
-        self.cwd = if root.is_login { "/root" } else { "/" }.into();
-        if root.is_login {
-            self.vars = Arc::default();
-            self.set("PS1", "\\u@\\h:\\w\\$ ");
-            self.set("HOSTNAME", root.hostname.clone());
-            self.export("HOSTNAME");
-        }
-        self.root = Some(root);
-    }
-
     /// Returns whether the current command is the script's last.
     pub(crate) fn is_last(&self) -> bool {
-        use crate::parse::Code;
         let rest = self.script.code.get(self.pc..).unwrap_or_default();
         self.frames.is_empty()
             && rest.iter().all(|code| matches!(code, Code::Nop | Code::Check | Code::End))
@@ -649,7 +476,6 @@ impl Process {
 
     /// Returns whether the process only runs its current command, as after `exec`.
     pub(crate) fn is_alone(&self) -> bool {
-        use crate::parse::Code;
         let runs = |code: &&Code| !matches!(code, Code::Nop | Code::Check);
         self.frames.is_empty() && self.script.code.iter().filter(runs).count() == 1
     }

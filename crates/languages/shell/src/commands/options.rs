@@ -156,7 +156,7 @@ pub fn inline_script(args: &[String]) -> Option<Result<Launch, String>> {
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
     match CommandLine::parse(&args) {
         Ok(line) => line.inline.then(|| line.launch_inline()),
-        Err(why) => Some(Err(format!("sh: {why}"))),
+        Err(error) => Some(Err(format!("sh: {error}"))),
     }
 }
 
@@ -165,24 +165,25 @@ pub fn script_file(path: &str, text: &str) -> Result<Arc<Script>, String> {
     let first = text.lines().next().and_then(|line| line.strip_prefix("#!")).unwrap_or_default();
     let words = first.split_whitespace().skip_while(|word| !word.ends_with("sh"));
     let args: Vec<&str> = words.skip(1).collect();
-    let line = CommandLine::parse(&args).map_err(|why| format!("sh: {why}"))?;
+    let line = CommandLine::parse(&args).map_err(|error| format!("sh: {error}"))?;
     Ok(line.launch(text, Some(path), &[])?.0)
 }
 
 /// Implements `sh`, `sh -c TEXT` and `sh FILE`.
 pub(super) fn shell(cx: &mut Cx<'_, '_>) -> Step {
-    start(cx).unwrap_or_else(|why| {
-        cx.err = format!("{why}\n");
+    start(cx).unwrap_or_else(|error| {
+        cx.err = format!("{error}\n");
         Step::Done(2)
     })
 }
 
 fn start(cx: &Cx<'_, '_>) -> Result<Step, String> {
-    let line = CommandLine::parse(&cx.args).map_err(|why| format!("sh: {why}"))?;
+    let line = CommandLine::parse(&cx.args).map_err(|error| format!("sh: {error}"))?;
     let (script, args) = match line.operands {
         _ if line.inline => line.launch_inline()?,
         [path, args @ ..] if !line.from_stdin => {
-            let text = cx.load(path).map_err(|why| format!("sh: can't open '{path}': {why}"))?;
+            let text =
+                cx.load(path).map_err(|error| format!("sh: can't open '{path}': {error}"))?;
             line.launch(&text, Some(path), args)?
         }
         _ if line.check_only => return Err("sh: -n needs a file or -c in the simulator".into()),
@@ -201,16 +202,19 @@ pub(super) fn set(cx: &mut Cx<'_, '_>) -> Step {
         }
         return Step::Done(0);
     }
-    let (mut args, mut replaces) = (cx.args.as_slice(), false);
+
+    let mut args = cx.args.as_slice();
+    let mut replaces = false;
     while !replaces && let Some(option) = next_option(&mut args) {
         replaces = option == "--";
         for letter in option.chars().skip(1).filter(|_| !replaces) {
-            if let Err(why) = flags.switch_letter(letter, option.starts_with('-'), &mut args) {
-                cx.err = format!("sh: set: {why}\n");
+            if let Err(error) = flags.switch_letter(letter, option.starts_with('-'), &mut args) {
+                cx.err = format!("sh: set: {error}\n");
                 return Step::Done(2);
             }
         }
     }
+
     if replaces || !args.is_empty() {
         cx.process.args = args.iter().map(|arg| Str::from(*arg)).collect();
     }
@@ -224,8 +228,8 @@ pub(super) fn shopt(cx: &mut Cx<'_, '_>) -> Step {
     for name in cx.plain() {
         if cx.has('s') || cx.has('u') {
             let on = cx.has('s');
-            if let Err(why) = cx.process.flags.switch(&name, on) {
-                cx.err += &format!("sh: shopt: {why}\n");
+            if let Err(error) = cx.process.flags.switch(&name, on) {
+                cx.err += &format!("sh: shopt: {error}\n");
             }
             continue;
         }

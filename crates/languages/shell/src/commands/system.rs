@@ -5,9 +5,13 @@ use std::sync::Arc;
 use base::{Duration, Str};
 
 use super::{Cx, Step, is_shell, knows, script};
-use crate::files::{MISSING, Mount, Root};
+use crate::files::{Files, MISSING, Mount, Root, Why};
 use crate::parse::command;
+use crate::process::Deadline;
 use crate::vm::{number, signal_name};
+
+const PASSWD: &str = "/etc/passwd";
+const GROUP: &str = "/etc/group";
 
 /// About 300 years.
 const SLEEP_MICROS_MAX: i64 = 10_000_000_000_000_000;
@@ -45,54 +49,77 @@ fn parse_duration(text: &str) -> Option<Duration> {
     Some(Duration::micros(((number * scale).clamp(0.0, 1e10) * 1e6) as i64))
 }
 
+/// Implements `id`, `whoami` and `groups`.
 pub(super) fn id(cx: &mut Cx<'_, '_>) -> Step {
-    let user = cx.world.files.user;
-    let (mut uid, mut gid, mut others) = (user.uid, user.gid, user.groups.as_slice());
-    if let Some(name) = cx.plain().pop() {
-        let text = cx.world.files.read("/etc/passwd").unwrap_or_default();
-        let ids = text.lines().find_map(|line| match line.split(':').collect::<Vec<_>>()[..] {
-            [known, _, uid, gid, ..] if name == known || name == uid => {
-                uid.parse().ok().zip(gid.parse().ok())
+    let identity = match cx.options.words.last() {
+        Some(name) => Identity::look_up(cx, name).ok_or_else(|| format!("unknown user {name}")),
+        None => Ok(Identity::current(cx)),
+    };
+
+    match identity.and_then(|identity| identity.describe(cx)) {
+        Ok(line) => cx.out = line + "\n",
+        Err(error) => cx.err = format!("{}: {error}\n", cx.name),
+    }
+    cx.ended()
+}
+
+/// A user and their groups.
+struct Identity {
+    uid: u32,
+    gid: u32,
+    /// All groups, starting with `gid`.
+    groups: Vec<u32>,
+}
+
+impl Identity {
+    fn current(cx: &Cx<'_, '_>) -> Identity {
+        let user = cx.world.files.user;
+        let mut groups = vec![user.gid];
+        groups.extend(user.groups.iter().filter(|group| **group != user.gid));
+        Identity { uid: user.uid, gid: user.gid, groups }
+    }
+
+    /// Finds a user in `/etc/passwd`, by name or ID.
+    fn look_up(cx: &Cx<'_, '_>, user: &str) -> Option<Identity> {
+        let passwd = cx.world.files.read(PASSWD)?;
+        passwd.lines().find_map(|line| match line.split(':').collect::<Vec<_>>()[..] {
+            [name, _, uid, gid, ..] if user == name || user == uid => {
+                let gid = gid.parse().ok()?;
+                Some(Identity { uid: uid.parse().ok()?, gid, groups: vec![gid] })
             }
             _ => None,
-        });
-        let Some(ids) = ids else {
-            cx.err = format!("{}: unknown user {name}\n", cx.name);
-            return Step::Done(1);
-        };
-        ((uid, gid), others) = (ids, &[]);
+        })
     }
-    let mut groups = vec![gid];
-    groups.extend(others.iter().copied().filter(|group| *group != gid));
-    let name = |cx: &Cx<'_, '_>, file: &str, id: u32| {
-        let name = cx.name_of(file, id);
-        (name != id.to_string()).then_some(name)
-    };
-    let shown = |cx: &Cx<'_, '_>, file: &str, id: u32| match name(cx, file, id) {
-        Some(name) => format!("{id}({name})"),
-        None => id.to_string(),
-    };
-    let named = cx.name != "id" || cx.has('n');
-    let format_id = |cx: &Cx<'_, '_>, file: &str, id: u32| {
-        if named { name(cx, file, id).unwrap_or(id.to_string()) } else { id.to_string() }
-    };
-    cx.out = if cx.name == "groups" || cx.has('G') {
-        groups.iter().map(|id| format_id(cx, "/etc/group", *id)).collect::<Vec<_>>().join(" ")
-    } else if cx.name == "whoami" || cx.has('u') {
-        if cx.name == "whoami" && name(cx, "/etc/passwd", uid).is_none() {
-            cx.err = format!("whoami: unknown uid {uid}\n");
-            return Step::Done(1);
-        }
-        format_id(cx, "/etc/passwd", uid)
-    } else if cx.has('g') {
-        format_id(cx, "/etc/group", gid)
-    } else {
-        let all: Vec<String> = groups.iter().map(|id| shown(cx, "/etc/group", *id)).collect();
-        let (user, group) = (shown(cx, "/etc/passwd", uid), shown(cx, "/etc/group", gid));
-        format!("uid={user} gid={group} groups={}", all.join(","))
-    };
-    cx.out.push('\n');
-    Step::Done(0)
+
+    /// Returns the line that the current command prints.
+    fn describe(&self, cx: &Cx<'_, '_>) -> Result<String, String> {
+        let Identity { uid, gid, ref groups } = *self;
+        let shows_names = cx.name != "id" || cx.has('n');
+        let short = |file, id: u32| if shows_names { cx.name_of(file, id) } else { id.to_string() };
+
+        Ok(if cx.name == "groups" || cx.has('G') {
+            groups.iter().map(|id| short(GROUP, *id)).collect::<Vec<_>>().join(" ")
+        } else if cx.name == "whoami" {
+            known_name(cx, PASSWD, uid).ok_or_else(|| format!("unknown uid {uid}"))?
+        } else if cx.has('u') {
+            short(PASSWD, uid)
+        } else if cx.has('g') {
+            short(GROUP, gid)
+        } else {
+            let groups: Vec<String> = groups.iter().map(|id| id_and_name(cx, GROUP, *id)).collect();
+            let user = id_and_name(cx, PASSWD, uid);
+            format!("uid={user} gid={} groups={}", id_and_name(cx, GROUP, gid), groups.join(","))
+        })
+    }
+}
+
+fn known_name(cx: &Cx<'_, '_>, file: &str, id: u32) -> Option<String> {
+    Some(cx.name_of(file, id)).filter(|name| *name != id.to_string())
+}
+
+/// Formats a user or group as `0(root)`, or as a number if it has no name.
+fn id_and_name(cx: &Cx<'_, '_>, file: &str, id: u32) -> String {
+    known_name(cx, file, id).map_or_else(|| id.to_string(), |name| format!("{id}({name})"))
 }
 
 pub(super) fn hostname(cx: &mut Cx<'_, '_>) -> Step {
@@ -100,6 +127,7 @@ pub(super) fn hostname(cx: &mut Cx<'_, '_>) -> Step {
         cx.err = "hostname: sethostname: Operation not permitted\n".into();
         return Step::Done(1);
     }
+
     cx.out = match cx.options.flags.last().map(|(letter, _)| letter) {
         Some('s') => format!("{}\n", cx.world.hostname().split('.').next().unwrap_or_default()),
         Some('i' | 'I') => {
@@ -124,20 +152,20 @@ pub(super) fn hostname(cx: &mut Cx<'_, '_>) -> Step {
 }
 
 pub(super) fn uname(cx: &mut Cx<'_, '_>) -> Step {
-    let (host, kernel) = (cx.world.hostname(), "6.1.0-generic");
     let parts = [
         ('s', "Linux"),
-        ('n', host),
-        ('r', kernel),
+        ('n', cx.world.hostname()),
+        ('r', "6.1.0-generic"),
         ('v', "#1 SMP PREEMPT_DYNAMIC"),
         ('m', "x86_64"),
         ('p', "unknown"),
         ('i', "unknown"),
         ('o', "GNU/Linux"),
     ];
-    let all = cx.has('a');
+
+    let shows_all = cx.has('a');
     let wanted = |(flag, word): &&(char, &str)| {
-        all && *word != "unknown" || cx.has(*flag) || cx.args.is_empty() && *flag == 's'
+        shows_all && *word != "unknown" || cx.has(*flag) || cx.args.is_empty() && *flag == 's'
     };
     let words: Vec<&str> = parts.iter().filter(wanted).map(|(_, word)| *word).collect();
     cx.out = format!("{}\n", words.join(" "));
@@ -156,18 +184,22 @@ pub(super) fn pwd(cx: &mut Cx<'_, '_>) -> Step {
 
 /// Implements `env` and `printenv`. Given a command, `env` runs it in the modified environment.
 pub(super) fn env(cx: &mut Cx<'_, '_>) -> Step {
-    let (mut all, end) = (cx.process.environment(), if cx.has('0') { '\0' } else { '\n' });
+    let mut environment = cx.process.environment();
+    let end = if cx.has('0') { '\0' } else { '\n' };
     let mut words = cx.plain().into_iter().peekable();
+
     if cx.name == "printenv" && words.peek().is_some() {
-        let values: Vec<Option<&Str>> = words.map(|name| all.get(name.as_str())).collect();
+        let values: Vec<Option<&Str>> = words.map(|name| environment.get(name.as_str())).collect();
         cx.out = values.iter().flatten().map(|value| format!("{value}{end}")).collect();
         return Step::Done(i32::from(values.contains(&None)));
     }
+
     let is_unset = |name: &&Str| cx.has('i') || cx.options.values('u').any(|unset| **name == unset);
-    let unset: Vec<Str> = all.keys().filter(is_unset).cloned().collect();
+    let unset: Vec<Str> = environment.keys().filter(is_unset).cloned().collect();
     cx.running.vars.retain(|(name, _)| !unset.contains(name));
-    all.retain(|name, _| !unset.contains(name));
+    environment.retain(|name, _| !unset.contains(name));
     cx.running.unset.extend(unset);
+
     while let Some((name, value)) = words.peek().and_then(|word| word.split_once('=')) {
         cx.running.vars.push((name.into(), value.into()));
         words.next();
@@ -175,8 +207,9 @@ pub(super) fn env(cx: &mut Cx<'_, '_>) -> Step {
     if words.peek().is_some() {
         return Step::Becomes(words.collect());
     }
-    all.extend(cx.running.vars.iter().cloned());
-    cx.out = all.iter().map(|(name, value)| format!("{name}={value}{end}")).collect();
+
+    environment.extend(cx.running.vars.iter().cloned());
+    cx.out = environment.iter().map(|(name, value)| format!("{name}={value}{end}")).collect();
     Step::Done(0)
 }
 
@@ -185,17 +218,18 @@ pub(super) fn envsubst(cx: &mut Cx<'_, '_>) -> Step {
     if !cx.running.ended {
         return Step::More;
     }
-    let all = cx.process.environment();
+    let environment = cx.process.environment();
     let wanted = |name: &str| {
         let among =
             |list: &&str| list.split('$').filter_map(variable).any(|listed| listed.0 == name);
         cx.args.first().is_none_or(among)
     };
+
     let mut parts = cx.running.input.split('$');
     let mut out = parts.next().unwrap_or_default().to_string();
     for part in parts {
         match variable(part).filter(|(name, _)| wanted(name)) {
-            Some((name, rest)) => out.extend([all.get(name).map_or("", Str::as_str), rest]),
+            Some((name, rest)) => out.extend([environment.get(name).map_or("", Str::as_str), rest]),
             None => out.extend(["$", part]),
         }
     }
@@ -240,68 +274,74 @@ pub(super) fn chroot(cx: &mut Cx<'_, '_>) -> Step {
         cx.err = "Usage: chroot NEWROOT [PROG ARGS]\n".into();
         return Step::Done(1);
     };
-    let (files, path) = (&cx.world.files, cx.path(directory));
-    let mount = match files.mounted(&path) {
-        _ if !files.is_dir(&path) => Err(MISSING),
-        _ if files.user.uid != 0 => Err("Operation not permitted"),
-        None => Err("the simulator supports this only for a directory in a volume"),
-        Some((mount, inner)) => {
-            Ok(Mount { path: Str::new(), sub_path: inner.into(), ..mount.clone() })
+
+    let mount = match root_mount(&cx.world.files, &cx.path(directory)) {
+        Ok(mount) => mount,
+        Err(error) => {
+            cx.err = format!("chroot: can't change root directory to '{directory}': {error}\n");
+            return Step::Done(1);
         }
     };
-    match mount {
-        Ok(mount) => {
-            let hostname = cx.world.hostname().into();
-            cx.running.root = Some(Arc::new(Root { mount, hostname, is_login: false }));
-            match words {
-                [] => Step::Becomes(vec!["sh".into()]),
-                words => Step::Child(command(words), Vec::new(), None),
-            }
-        }
-        Err(why) => {
-            cx.err = format!("chroot: can't change root directory to '{directory}': {why}\n");
-            Step::Done(1)
-        }
+
+    let hostname = cx.world.hostname().into();
+    cx.running.root = Some(Arc::new(Root { mount, hostname, is_login: false }));
+    match words {
+        [] => Step::Becomes(vec!["sh".into()]),
+        words => Step::Child(command(words), Vec::new(), None),
     }
 }
 
-pub(super) fn timeout(cx: &mut Cx<'_, '_>) -> Step {
-    let mut args = cx.options.words.iter().copied();
-    let time = args.next().and_then(parse_duration);
-    let words: Vec<&str> = args.collect();
-    match time {
-        Some(time) if !words.is_empty() => {
-            let signal =
-                cx.options.value('s').and_then(signal_name).map_or(15, |name| number(&name));
-            let is_gnu =
-                cx.world.host.lacks("busybox", &cx.world.files) || !cx.world.host.ends_when_full();
-            let reports_signal = signal == 9 || cx.options.long("preserve-status").next().is_some();
-            let status = if is_gnu && !reports_signal { 124 } else { 128 + signal };
-            Step::Child(command(&words), Vec::new(), Some((time, status)))
-        }
-        _ => {
-            cx.err = "Usage: timeout [-s SIG] SECS PROG ARGS\n".into();
-            Step::Done(1)
-        }
+/// Returns a mount of the directory at `path` as `/`.
+fn root_mount(files: &Files<'_>, path: &str) -> Result<Mount, Why> {
+    if !files.is_dir(path) {
+        return Err(MISSING);
     }
+    if files.user.uid != 0 {
+        return Err("Operation not permitted");
+    }
+
+    let (mount, inner) = files
+        .mounted(path)
+        .ok_or("the simulator supports this only for a directory in a volume")?;
+    Ok(Mount { path: Str::new(), sub_path: inner.into(), ..mount.clone() })
+}
+
+pub(super) fn timeout(cx: &mut Cx<'_, '_>) -> Step {
+    let mut operands = cx.options.words.iter().copied();
+    let limit = operands.next().and_then(parse_duration);
+    let words: Vec<&str> = operands.collect();
+    let Some(limit) = limit.filter(|_| !words.is_empty()) else {
+        cx.err = "Usage: timeout [-s SIG] SECS PROG ARGS\n".into();
+        return Step::Done(1);
+    };
+
+    // GNU's `timeout` exits with 124, while BusyBox's reports the signal.
+    let signal = cx.options.value('s').and_then(signal_name).map_or(15, |name| number(&name));
+    let is_gnu = cx.world.host.lacks("busybox", &cx.world.files) || !cx.world.host.ends_when_full();
+    let reports_signal = signal == 9 || cx.options.has_long("preserve-status");
+    let status = if is_gnu && !reports_signal { 124 } else { 128 + signal };
+
+    Step::Child(command(&words), Vec::new(), Some(Deadline { time: cx.world.now + limit, status }))
 }
 
 /// Returns the path of a program, as `which` does.
 pub(super) fn place(name: &str, cx: &Cx<'_, '_>) -> Option<String> {
     let directories = ["/usr/local/bin", "/usr/bin", "/bin", "/usr/sbin", "/sbin"];
-    let lies = |dir: &&&str| cx.world.files.node(&format!("{dir}/{name}")).is_some();
-    if let Some(dir) = directories.iter().find(lies) {
+    let has_program = |dir: &&&str| cx.world.files.node(&format!("{dir}/{name}")).is_some();
+    if let Some(dir) = directories.iter().find(has_program) {
         return Some(format!("{dir}/{name}"));
     }
-    let (host, files) = (&*cx.world.host, &cx.world.files);
-    let there =
+
+    let host = &*cx.world.host;
+    let files = &cx.world.files;
+    let exists =
         (knows(name) || host.knows(name) || host.provides(name, files)) && !host.lacks(name, files);
     let dir = if is_shell(name) || script(name).is_none() && name.len() < 6 {
         "/bin"
     } else {
         "/usr/bin"
     };
-    there.then(|| format!("{dir}/{name}"))
+    exists.then(|| format!("{dir}/{name}"))
 }
 
 pub(super) fn which(cx: &mut Cx<'_, '_>) -> Step {

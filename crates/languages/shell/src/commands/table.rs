@@ -33,9 +33,9 @@ pub(super) const TOOLS: &[(&str, Option<&str>, Tool)] = &[
     (
         "date",
         Some("u=utc d:=date s:=set r:=reference I?=iso-8601 R=rfc-email --rfc-3339:"),
-        output::date,
+        date::date,
     ),
-    ("dd", Some(""), disk::dd),
+    ("dd", Some(""), dd::dd),
     ("df", Some("h=human-readable k m P=portability"), listing::df),
     (
         "du",

@@ -6,7 +6,7 @@ use base::Str;
 
 use super::{
     DENIED, FILE_BYTES_MAX, FILES_MAX, FULL, Files, IS_DIR, Kind, MISSING, Mount, NOT_DIR,
-    NOT_PERMITTED, Node, READ_ONLY, WHOLE_FILE_BYTES_MAX, Why, clean, size,
+    NOT_PERMITTED, Node, READ_ONLY, WHOLE_FILE_BYTES_MAX, WRITE, Why, clean, size,
 };
 
 impl Files<'_> {
@@ -17,7 +17,7 @@ impl Files<'_> {
 
     /// Like [`Self::write`], but also grows the file's size by `more` bytes that aren't stored.
     pub fn write_more(&mut self, path: &str, text: &str, more: u64, add: bool) -> Result<(), Why> {
-        self.store(path, text, more, add).map_err(|why| self.fail(path, why))
+        self.store(path, text, more, add).map_err(|error| self.fail(path, error))
     }
 
     fn store(&mut self, path: &str, text: &str, more: u64, add: bool) -> Result<(), Why> {
@@ -36,16 +36,17 @@ impl Files<'_> {
         let free = free.filter(|_| path != "/dev/full").ok_or(FULL)?;
         let is_whole = self.below.keeps_whole_files();
         let kept = old.as_ref().and_then(Node::text).filter(|_| add).map_or(0, |old| old.len());
-        let fits = match is_whole {
-            true => kept + text.len() <= WHOLE_FILE_BYTES_MAX,
-            false => text.len() <= FILE_BYTES_MAX,
+        let fits = if is_whole {
+            kept + text.len() <= WHOLE_FILE_BYTES_MAX
+        } else {
+            text.len() <= FILE_BYTES_MAX
         };
         if !fits {
             return Err("File too large");
         }
         let mut node = match old {
             Some(node) if node.is_dir() => return Err(IS_DIR),
-            Some(node) if !self.user.may(&node, 2) => {
+            Some(node) if !self.user.may(&node, WRITE) => {
                 self.room(&path)?;
                 return Err(DENIED);
             }
@@ -115,7 +116,7 @@ impl Files<'_> {
         if !parent.is_dir() {
             return Err(NOT_DIR);
         }
-        if !self.user.may(&parent, 2) {
+        if !self.user.may(&parent, WRITE) {
             return Err(DENIED);
         }
         let inherits = parent.mode & 0o2000 != 0;
@@ -177,14 +178,14 @@ impl Files<'_> {
             None => self.place(path).0,
         };
         let node = self.new_node(&path, kind, mode);
-        node.and_then(|node| self.put(&path, node)).map_err(|why| self.fail(&path, why))
+        node.and_then(|node| self.put(&path, node)).map_err(|error| self.fail(&path, error))
     }
 
     /// Changes a node's owner, group or mode.
     pub fn change(&mut self, path: &str, change: impl FnOnce(&mut Node)) -> Result<(), Why> {
         let (path, node) = self.place(path);
         let mut node = node.ok_or_else(|| self.fail(&path, MISSING))?;
-        self.room(&path).map_err(|why| self.fail(&path, why))?;
+        self.room(&path).map_err(|error| self.fail(&path, error))?;
         if self.user.uid != 0 && self.user.uid != node.uid {
             return Err(self.fail(&path, NOT_PERMITTED));
         }
@@ -199,7 +200,7 @@ impl Files<'_> {
         let path = clean(&format!("{}/{name}", self.place(dir).0));
         self.room(&path)?;
         let parent = self.node(path.rsplit_once('/').map_or("/", |(dir, _)| dir));
-        if parent.is_some_and(|parent| !self.user.may(&parent, 2)) {
+        if parent.is_some_and(|parent| !self.user.may(&parent, WRITE)) {
             return Err(DENIED);
         }
         if self.visible_mounts().iter().any(|mount| mount.path == path) {

@@ -22,9 +22,10 @@ impl Process {
             return false;
         }
         let Some(end) = loop_end(&self.script.code, pc) else { return false };
-        let other_branch_leaves = match jumps {
-            true => target <= end && leaves(&self.script.code, pc + 1..target, end),
-            false => target > end,
+        let other_branch_leaves = if jumps {
+            target <= end && leaves(&self.script.code, pc + 1..target, end)
+        } else {
+            target > end
         };
         let Some(state) = self.guesses.state().filter(|_| other_branch_leaves) else {
             return false;

@@ -6,7 +6,7 @@ impl Parser<'_> {
     pub(super) fn test(&mut self) -> Result<(), String> {
         self.at += 1;
         let mut parts = Vec::new();
-        while !self.word_is("]]") {
+        while !self.eat_word("]]") {
             match self.peek().cloned() {
                 Some(Token::Word(raw)) => parts.push(Part::Word(self.compile_word(raw)?)),
                 Some(Token::Op(op)) => parts.push(Part::Op(op)),
@@ -19,151 +19,172 @@ impl Parser<'_> {
         Ok(())
     }
 
-    pub(super) fn branch(&mut self) -> Result<(), String> {
-        let mut ends = Vec::new();
+    pub(super) fn if_command(&mut self) -> Result<(), String> {
         self.at += 1;
+        let mut jumps_to_end = Vec::new();
         loop {
-            let start = self.here();
-            self.some(&["then"])?;
-            self.need("then")?;
-            self.tested(start);
-            let skip = self.emit(Code::IfFail(0));
-            self.some(&["elif", "else", "fi"])?;
-            ends.push(self.emit(Code::Jump(0)));
-            self.patch_jump(skip);
-            if self.word_is("elif") {
-                continue;
+            let condition = self.here();
+            self.required_list(&["then"])?;
+            self.expect("then")?;
+            self.mark_tested(condition);
+
+            let jump_to_next = self.emit(Code::IfFail(0));
+            self.required_list(&["elif", "else", "fi"])?;
+            jumps_to_end.push(self.emit(Code::Jump(0)));
+            self.patch_jump(jump_to_next);
+
+            if !self.eat_word("elif") {
+                break;
             }
-            if self.word_is("else") {
-                self.list(&["fi"])?;
-            } else {
-                self.emit(Code::Ok);
-            }
-            self.need("fi")?;
-            break;
         }
-        ends.into_iter().for_each(|place| self.patch_jump(place));
+
+        if self.eat_word("else") {
+            self.list(&["fi"])?;
+        } else {
+            self.emit(Code::Ok);
+        }
+        self.expect("fi")?;
+
+        self.patch_jumps(&jumps_to_end);
         Ok(())
     }
 
-    /// Compiles a loop body. `step` is the arithmetic expression that runs after each iteration.
-    pub(super) fn body(
-        &mut self,
-        start: usize,
-        leave: Option<usize>,
-        step: &str,
-    ) -> Result<(), String> {
-        self.lines();
-        let braces = self.word_is("{");
-        if !braces {
-            self.need("do")?;
+    /// Compiles the body of the loop that begins at `start`, and ends through the jump at `exit`.
+    /// `step` is the arithmetic expression that runs after each iteration.
+    fn loop_body(&mut self, start: usize, exit: Option<usize>, step: &str) -> Result<(), String> {
+        self.skip_separators();
+        let has_braces = self.eat_word("{");
+        if !has_braces {
+            self.expect("do")?;
         }
-        let words = leave.is_some_and(|at| matches!(self.out.code[at], Code::Next(_)));
-        self.loops.push(Loop { words, ..Loop::default() });
-        let end = if braces { "}" } else { "done" };
-        self.some(&[end])?;
-        self.need(end)?;
-        let this = self.loops.pop().expect("the loop was pushed");
-        this.continues.into_iter().for_each(|place| self.patch_jump(place));
-        let slot = (!words).then_some(self.out.slots);
-        self.out.slots += usize::from(!words);
-        self.out.code.extend(slot.map(Code::SaveStatus));
+
+        let has_words = exit.is_some_and(|at| matches!(self.out.code[at], Code::Next(_)));
+        self.loops.push(Loop { has_words, ..Loop::default() });
+        let end = if has_braces { "}" } else { "done" };
+        self.required_list(&[end])?;
+        self.expect(end)?;
+        let Loop { breaks, continues, .. } = self.loops.pop().expect("the loop was pushed");
+
+        // A loop's status is that of its body, which a condition would overwrite.
+        let status_slot = (!has_words).then_some(self.out.slots);
+        self.out.slots += usize::from(!has_words);
+
+        self.patch_jumps(&continues);
+        self.out.code.extend(status_slot.map(Code::SaveStatus));
         if !step.is_empty() {
             self.sum(step)?;
         }
-        self.back(start);
-        this.breaks.into_iter().for_each(|place| self.patch_jump(place));
-        self.out.code.extend(slot.map(Code::SaveStatus));
-        leave.into_iter().for_each(|place| self.patch_jump(place));
-        self.out.code.extend(slot.map(Code::TakeStatus));
+        self.jump_back(start);
+
+        self.patch_jumps(&breaks);
+        self.out.code.extend(status_slot.map(Code::SaveStatus));
+        self.patch_jumps(exit.as_slice());
+        self.out.code.extend(status_slot.map(Code::TakeStatus));
         Ok(())
     }
 
-    pub(super) fn repeat(&mut self, until: bool) -> Result<(), String> {
+    /// Compiles a loop whose keyword is `while` or `until`.
+    pub(super) fn while_loop(&mut self, keyword: &str) -> Result<(), String> {
         self.at += 1;
         let start = self.here();
-        self.some(&["do"])?;
-        self.tested(start);
-        let leave = self.emit(if until { Code::IfOk(0) } else { Code::IfFail(0) });
-        self.body(start, Some(leave), "")
+        self.required_list(&["do"])?;
+        self.mark_tested(start);
+
+        let exit = self.emit(if keyword == "until" { Code::IfOk(0) } else { Code::IfFail(0) });
+        self.loop_body(start, Some(exit), "")
     }
 
-    pub(super) fn each(&mut self) -> Result<(), String> {
+    pub(super) fn for_loop(&mut self) -> Result<(), String> {
         self.at += 1;
-        if let Some(Token::Sum(text)) = self.peek().cloned() {
-            self.at += 1;
-            let mut parts = text.splitn(3, ';').map(str::trim);
-            let mut part = || parts.next().unwrap_or_default();
-            let (first, holds, step) = (part(), part(), part());
-            self.sum(first)?;
-            let start = self.here();
-            let leave = if holds.is_empty() {
-                None
-            } else {
-                self.sum(holds)?;
-                Some(self.emit(Code::IfFail(0)))
-            };
-            return self.body(start, leave, step);
+        if let Some(header) = self.eat_arithmetic() {
+            return self.arithmetic_loop(&header);
         }
+
         let name = self.plain().unwrap_or_default().to_string();
         if !is_name(&name) {
             return Err("sh: syntax error: bad for loop variable".into());
         }
         self.at += 1;
-        self.lines();
-        let mut words = None;
-        if self.word_is("in") {
-            let mut all = Vec::new();
-            while let Some(Token::Word(raw)) = self.peek().cloned() {
-                self.at += 1;
-                all.push(self.compile_word(raw)?);
+        self.skip_separators();
+
+        let mut words = self.eat_word("in").then(Vec::new);
+        if let Some(words) = &mut words {
+            while let Some(raw) = self.next_word() {
+                words.push(self.compile_word(raw)?);
             }
-            words = Some(all);
         }
+
         self.emit(Code::For(name, words));
         let start = self.emit(Code::Next(0));
-        self.body(start, Some(start), "")
+        self.loop_body(start, Some(start), "")
+    }
+
+    /// Compiles `for (( initializer; condition; step ))`.
+    fn arithmetic_loop(&mut self, header: &str) -> Result<(), String> {
+        let mut expressions = header.splitn(3, ';').map(str::trim);
+        let initializer = expressions.next().unwrap_or_default();
+        let condition = expressions.next().unwrap_or_default();
+        let step = expressions.next().unwrap_or_default();
+        self.sum(initializer)?;
+
+        let start = self.here();
+        let mut exit = None;
+        if !condition.is_empty() {
+            self.sum(condition)?;
+            exit = Some(self.emit(Code::IfFail(0)));
+        }
+        self.loop_body(start, exit, step)
     }
 
     pub(super) fn case(&mut self) -> Result<(), String> {
         self.at += 1;
-        let Some(Token::Word(raw)) = self.peek().cloned() else { return Err(ended("")) };
-        self.at += 1;
-        let word = self.compile_word(raw)?;
-        self.lines();
-        self.need("in")?;
-        let mut ends = Vec::new();
+        let Some(raw) = self.next_word() else { return Err(ended("")) };
+        let subject = self.compile_word(raw)?;
+        self.skip_separators();
+        self.expect("in")?;
+
+        let mut jumps_to_end = Vec::new();
         loop {
-            self.lines();
-            if self.word_is("esac") {
+            self.skip_separators();
+            if self.eat_word("esac") {
                 break;
             }
             if self.peek().is_none() {
                 return Err(ended("esac"));
             }
-            self.op("(");
-            let mut patterns = Vec::new();
-            while let Some(Token::Word(raw)) = self.peek().cloned() {
-                self.at += 1;
-                patterns.push(self.compile_word(raw)?);
-                if !self.op("|") {
-                    break;
-                }
-            }
-            if !self.op(")") {
-                return Err("sh: syntax error: unexpected word (expecting \")\")".into());
-            }
-            let skip = self.emit(Code::Unless(word.clone(), patterns, 0));
+
+            let patterns = self.case_patterns()?;
+            let jump_to_next = self.emit(Code::Unless(subject.clone(), patterns, 0));
             self.list(&["esac"])?;
-            if self.here() == skip + 1 {
+
+            // An item without commands succeeds.
+            if self.here() == jump_to_next + 1 {
                 self.emit(Code::Ok);
             }
-            ends.push(self.emit(Code::Jump(0)));
-            self.patch_jump(skip);
-            self.op(";;");
+            jumps_to_end.push(self.emit(Code::Jump(0)));
+            self.patch_jump(jump_to_next);
+            self.eat_op(";;");
         }
+
         self.emit(Code::Ok);
-        ends.into_iter().for_each(|place| self.patch_jump(place));
+        self.patch_jumps(&jumps_to_end);
         Ok(())
+    }
+
+    /// Compiles the patterns of a `case` item, such as `a | b)`.
+    fn case_patterns(&mut self) -> Result<Vec<Word>, String> {
+        self.eat_op("(");
+        let mut patterns = Vec::new();
+        while let Some(raw) = self.next_word() {
+            patterns.push(self.compile_word(raw)?);
+            if !self.eat_op("|") {
+                break;
+            }
+        }
+
+        if !self.eat_op(")") {
+            return Err("sh: syntax error: unexpected word (expecting \")\")".into());
+        }
+        Ok(patterns)
     }
 }

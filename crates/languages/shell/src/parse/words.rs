@@ -1,6 +1,7 @@
 //! Compiles words and assignments.
 
 use super::*;
+use crate::lex::RawVar;
 
 impl Parser<'_> {
     /// Compiles a word, emitting its command substitutions before the command that uses it.
@@ -10,15 +11,7 @@ impl Parser<'_> {
             out.push(match piece {
                 Raw::Text(text, quoted) => Piece::Text(text, quoted),
                 Raw::Sum(raw) => Piece::Sum(self.compile_word(raw)?),
-                Raw::Var(var) => {
-                    let index = var.index.map(|raw| self.compile_word(raw)).transpose()?;
-                    let mut args = Vec::new();
-                    for arg in var.args {
-                        args.push(self.compile_word(arg)?);
-                    }
-                    let (name, op, colon, quoted) = (var.name, var.op, var.colon, var.quoted);
-                    Piece::Var(Box::new(Var { name, index, op, colon, args, quoted }))
-                }
+                Raw::Var(var) => Piece::Var(Box::new(self.compile_var(*var)?)),
                 Raw::Command(text, quoted) => Piece::Slot(self.capture(&text)?, quoted),
                 Raw::File(text) => Piece::File(self.capture(&text)?),
                 Raw::List(_) => return Err("sh: syntax error: unexpected \"(\"".into()),
@@ -27,12 +20,22 @@ impl Parser<'_> {
         Ok(out)
     }
 
+    fn compile_var(&mut self, var: RawVar) -> Result<Var, String> {
+        let index = var.index.map(|raw| self.compile_word(raw)).transpose()?;
+        let mut args = Vec::new();
+        for arg in var.args {
+            args.push(self.compile_word(arg)?);
+        }
+        Ok(Var { name: var.name, index, op: var.op, colon: var.colon, args, quoted: var.quoted })
+    }
+
+    /// Compiles a command substitution, and returns the slot for its output.
     pub(super) fn capture(&mut self, text: &str) -> Result<usize, String> {
         let slot = self.out.slots;
         self.out.slots += 1;
         let start = self.emit(Code::Nop);
         compile_into(text, self.out, self.depth + 1)?;
-        self.child(start, Fork::Capture(slot));
+        self.run_in_child(start, Fork::Capture(slot));
         Ok(slot)
     }
 
@@ -79,37 +82,51 @@ pub(super) struct RawAssignment {
     value: Vec<Raw>,
 }
 
-pub(super) fn assignment(raw: &[Raw]) -> Option<RawAssignment> {
-    let Some(Raw::Text(text, false)) = raw.first() else { return None };
-    let end = text.find(|c: char| !c.is_ascii_alphanumeric() && c != '_')?;
-    let (name, mut tail) = text.split_at(end);
+/// Recognizes a word such as `name=value`, `name+=value` or `name[index]=value`.
+pub(super) fn assignment(word: &[Raw]) -> Option<RawAssignment> {
+    let [Raw::Text(text, false), pieces @ ..] = word else { return None };
+    let name_length = text.find(|c: char| !c.is_ascii_alphanumeric() && c != '_')?;
+    let (name, text) = text.split_at(name_length);
     if !is_name(name) {
         return None;
     }
-    let (mut index, mut after) = (None, 1);
-    if let Some(inner) = tail.strip_prefix('[') {
-        let mut index_pieces = Vec::new();
-        let mut part = inner;
+
+    let mut rest = Rest { text, pieces };
+    let index = if text.starts_with('[') { Some(rest.take_index()?) } else { None };
+
+    let add = rest.text.starts_with("+=");
+    let value_start = rest.text.strip_prefix(if add { "+=" } else { "=" })?;
+    let mut value = vec![Raw::Text(value_start.into(), false)];
+    value.extend_from_slice(rest.pieces);
+    Some(RawAssignment { name: name.into(), index, add, value })
+}
+
+/// The unread part of a word: some unquoted text, and the pieces after it.
+struct Rest<'a> {
+    text: &'a str,
+    pieces: &'a [Raw],
+}
+
+impl Rest<'_> {
+    /// Reads `[index]`, which may contain quotes and expansions. Returns `None` if it isn't closed.
+    fn take_index(&mut self) -> Option<Vec<Raw>> {
+        self.text = &self.text[1..];
+        let mut index = Vec::new();
         loop {
-            if let Some((last, rest)) = part.split_once(']') {
-                index_pieces.push(Raw::Text(last.into(), false));
-                tail = rest;
-                break;
+            if let Some((inside, after)) = self.text.split_once(']') {
+                index.push(Raw::Text(inside.into(), false));
+                self.text = after;
+                return Some(index);
             }
-            index_pieces.push(Raw::Text(part.into(), false));
-            while let Some(piece) = raw.get(after).filter(|p| !matches!(p, Raw::Text(_, false))) {
-                index_pieces.push(piece.clone());
-                after += 1;
-            }
-            let Some(Raw::Text(next, false)) = raw.get(after) else { return None };
-            part = next;
-            after += 1;
+
+            // Only unquoted text can hold the closing bracket.
+            index.push(Raw::Text(self.text.into(), false));
+            self.text = loop {
+                match self.pieces.split_off_first()? {
+                    Raw::Text(text, false) => break text,
+                    piece => index.push(piece.clone()),
+                }
+            };
         }
-        index = Some(index_pieces);
     }
-    let add = tail.starts_with("+=");
-    let value = tail.strip_prefix(if add { "+=" } else { "=" })?;
-    let mut all = vec![Raw::Text(value.into(), false)];
-    all.extend_from_slice(&raw[after..]);
-    Some(RawAssignment { name: name.into(), index, add, value: all })
 }

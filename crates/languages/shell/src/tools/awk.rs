@@ -20,7 +20,7 @@ use super::{Done, Invocation, unescape};
 use evaluate::Flow;
 use input::Input;
 use output::Output;
-use syntax::{Program, When};
+use syntax::{Program, Rule, When};
 use value::Value;
 
 /// The maximum number of statements and expressions that a program may evaluate.
@@ -60,14 +60,18 @@ pub(super) fn awk(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
         [text, operands @ ..] => (text.to_string(), operands),
         [] => return Err(Done::fail("Usage: awk [OPTIONS] [AWK_PROGRAM] [FILE]...\n", 1)),
     };
-    let program = parse::program(&text).map_err(|why| Done::fail(format!("awk: {why}\n"), 2))?;
+    let program =
+        parse::program(&text).map_err(|error| Done::fail(format!("awk: {error}\n"), 2))?;
+
     let mut awk = Awk::new(&program, invocation, operands);
     awk.run();
+
     let splits_lines = awk.variable("RS").text() == "\n";
     let mut done = awk.output.finish(awk.status.max(i32::from(awk.input.has_failed)));
-    if let Some(why) = awk.error {
-        return Ok(Done { out: done.out, ..Done::fail(format!("{}awk: {why}\n", done.err), 2) });
+    if let Some(error) = awk.error {
+        return Ok(Done { out: done.out, ..Done::fail(format!("{}awk: {error}\n", done.err), 2) });
     }
+
     let only_prints = done.files.is_empty() && done.script.is_empty() && done.err.is_empty();
     done.is_per_line = splits_lines && only_prints && !keeps_state(&text);
     Ok(done)
@@ -103,30 +107,32 @@ impl<'a> Awk<'a> {
             unwinding: None,
             error: None,
         };
-        let separator = invocation.value('F').map_or(" ".into(), unescape);
-        for (name, text) in [
-            ("FS", separator.as_str()),
-            ("OFS", " "),
-            ("RS", "\n"),
-            ("ORS", "\n"),
-            ("SUBSEP", "\u{1c}"),
-        ] {
-            awk.vars.insert(name.into(), Value::Text(text.into()));
-        }
-        for (name, count) in [("NR", 0), ("FNR", 0), ("NF", 0), ("ARGC", operands.len() + 1)] {
-            awk.set(name, count as f64);
-        }
-        let arguments = ["awk"].iter().chain(operands).enumerate();
-        let arguments = arguments.map(|(at, word)| (at.to_string(), Value::input(word)));
-        awk.arrays.insert("ARGV".into(), arguments.collect());
-        let environment = invocation.context.environment();
-        let environment =
-            environment.iter().map(|(name, text)| (name.to_string(), Value::input(text)));
-        awk.arrays.insert("ENVIRON".into(), environment.collect());
+
+        awk.define_special_variables(operands);
         for assignment in invocation.values('v') {
             awk.assign_argument(assignment);
         }
         awk
+    }
+
+    fn define_special_variables(&mut self, operands: &[&str]) {
+        let field_separator = self.invocation.value('F').map_or(" ".into(), unescape);
+        self.vars.insert("FS".into(), Value::Text(field_separator));
+        for (name, separator) in [("OFS", " "), ("RS", "\n"), ("ORS", "\n"), ("SUBSEP", "\u{1c}")] {
+            self.vars.insert(name.into(), Value::Text(separator.into()));
+        }
+        for (name, count) in [("NR", 0), ("FNR", 0), ("NF", 0), ("ARGC", operands.len() + 1)] {
+            self.set(name, count as f64);
+        }
+
+        let arguments = ["awk"].iter().chain(operands).enumerate();
+        let arguments = arguments.map(|(index, word)| (index.to_string(), Value::input(word)));
+        self.arrays.insert("ARGV".into(), arguments.collect());
+
+        let environment = self.invocation.context.environment();
+        let environment =
+            environment.iter().map(|(name, text)| (name.to_string(), Value::input(text)));
+        self.arrays.insert("ENVIRON".into(), environment.collect());
     }
 
     /// Applies a command-line assignment such as `OFS=,`. Returns whether `word` is one.
@@ -139,13 +145,15 @@ impl<'a> Awk<'a> {
 
     fn run(&mut self) {
         let rules = &self.program.rules;
-        let of = |when: fn(&When) -> bool| rules.iter().filter(move |rule| when(&rule.when));
-        let exits =
-            of(|when| matches!(when, When::Begin)).any(|rule| self.list(&rule.body).exits());
-        if !exits && of(|when| !matches!(when, When::Begin)).next().is_some() {
+        let is_begin = |rule: &&Rule| matches!(rule.when, When::Begin);
+        let has_exited = rules.iter().filter(is_begin).any(|rule| self.list(&rule.body).exits());
+
+        // A program with only `BEGIN` rules reads no input.
+        if !has_exited && rules.iter().any(|rule| !is_begin(&rule)) {
             self.read_records();
         }
-        for rule in of(|when| matches!(when, When::End)) {
+
+        for rule in rules.iter().filter(|rule| matches!(rule.when, When::End)) {
             if self.list(&rule.body).exits() {
                 break;
             }
@@ -193,8 +201,8 @@ impl<'a> Awk<'a> {
     }
 
     /// Ends the program with an error, unless it already has one.
-    fn fail(&mut self, why: impl Into<String>) {
-        self.error.get_or_insert_with(|| why.into());
+    fn fail(&mut self, error: impl Into<String>) {
+        self.error.get_or_insert_with(|| error.into());
     }
 
     /// Returns `text`, or fails if it is too long.

@@ -44,7 +44,9 @@ pub(super) fn diff(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
 
 pub(super) fn cmp(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
     let [(old_name, old), (new_name, new)] = both(invocation)?;
-    let (old, new) = (bytes(&old), bytes(&new));
+    let old = bytes(&old);
+    let new = bytes(&new);
+
     let equal = old.iter().zip(&new).take_while(|(a, b)| a == b).count();
     Ok(if old == new {
         Done::default()
@@ -60,7 +62,8 @@ pub(super) fn cmp(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
 
 pub(super) fn comm(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
     let [(_, old), (_, new)] = both(invocation)?;
-    let (mut old, mut new) = (old.lines().peekable(), new.lines().peekable());
+    let mut old = old.lines().peekable();
+    let mut new = new.lines().peekable();
     let shown = ['1', '2', '3'].map(|column| !invocation.has(column));
     let mut out = String::new();
     loop {
@@ -75,6 +78,7 @@ pub(super) fn comm(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
             Ordering::Greater => (1, new.next()),
             Ordering::Equal => (2, old.next().and(new.next())),
         };
+
         if shown[column] {
             let tabs = "\t".repeat(shown[..column].iter().filter(|is| **is).count());
             let _ = writeln!(out, "{tabs}{}", line.unwrap_or_default());

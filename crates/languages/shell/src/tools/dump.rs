@@ -25,15 +25,21 @@ pub(super) fn sum(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
         let rows = texts.iter().map(|(name, content)| format!("{}  {name}\n", digest(content)));
         return Ok(ended(rows.collect(), missing));
     }
-    let (mut out, mut wrong, mut all) = (String::new(), 0, 0);
+
+    let mut out = String::new();
+    let mut wrong = 0;
+    let mut total = 0;
     for (sum, name) in texts.iter().flat_map(|(_, list)| list.lines()).filter_map(listed) {
-        let fits = (invocation.read)(name).is_some_and(|content| digest(&content) == sum);
-        (wrong, all) = (wrong + usize::from(!fits), all + 1);
-        out += &format!("{name}: {}\n", if fits { "OK" } else { "FAILED" });
+        let is_correct = (invocation.read)(name).is_some_and(|content| digest(&content) == sum);
+        wrong += usize::from(!is_correct);
+        total += 1;
+        out += &format!("{name}: {}\n", if is_correct { "OK" } else { "FAILED" });
     }
+
     if wrong > 0 {
         let name = invocation.name;
-        missing += &format!("{name}: WARNING: {wrong} of {all} computed checksums did NOT match\n");
+        missing +=
+            &format!("{name}: WARNING: {wrong} of {total} computed checksums did NOT match\n");
     }
     Ok(ended(out, missing))
 }
@@ -47,9 +53,9 @@ fn listed(line: &str) -> Option<(&str, &str)> {
 /// files.
 fn input(invocation: &Invocation<'_>, most: char) -> Result<(Vec<u8>, String), Done> {
     let (content, missing) = invocation.text(0);
-    let mut all = bytes(&content);
-    all.truncate(invocation.number(most)?.unwrap_or(usize::MAX));
-    Ok((all, missing))
+    let mut data = bytes(&content);
+    data.truncate(invocation.number(most)?.unwrap_or(usize::MAX));
+    Ok((data, missing))
 }
 
 fn is_printable(byte: u8) -> bool {
@@ -62,7 +68,7 @@ fn letters(row: &[u8]) -> String {
 }
 
 pub(super) fn od(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
-    let (all, missing) = input(invocation, 'N')?;
+    let (data, missing) = input(invocation, 'N')?;
     let cell: fn(&u8) -> String = match invocation.value('t') {
         Some("x1") => |byte| format!(" {byte:02x}"),
         Some("u1") => |byte| format!("{byte:4}"),
@@ -74,6 +80,7 @@ pub(super) fn od(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
                 .fail("the simulator only supports single-byte formats: -c, -b, -t x1 or -t u1"));
         }
     };
+
     let place = |at: usize| match invocation.value('A') {
         Some("n") => String::new(),
         Some("d") => format!("{at:07}"),
@@ -81,11 +88,11 @@ pub(super) fn od(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
         _ => format!("{at:07o}"),
     };
     let mut out = String::new();
-    for (at, row) in all.chunks(ROW).enumerate() {
+    for (at, row) in data.chunks(ROW).enumerate() {
         let _ = writeln!(out, "{}{}", place(at * ROW), row.iter().map(cell).collect::<String>());
     }
     if invocation.value('A') != Some("n") {
-        let _ = writeln!(out, "{}", place(all.len()));
+        let _ = writeln!(out, "{}", place(data.len()));
     }
     Ok(ended(out, missing))
 }
@@ -101,15 +108,15 @@ fn character(byte: &u8) -> String {
 }
 
 pub(super) fn hexdump(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
-    let (all, missing) = input(invocation, 'n')?;
+    let (data, missing) = input(invocation, 'n')?;
     let mut out = String::new();
-    for (at, row) in all.chunks(ROW).enumerate() {
+    for (at, row) in data.chunks(ROW).enumerate() {
         let half = |half: &[u8]| half.iter().map(|byte| format!("{byte:02x} ")).collect();
         let halves: Vec<String> = row.chunks(ROW / 2).map(half).collect();
         let _ = writeln!(out, "{:08x}  {:49} |{}|", at * ROW, halves.join(" "), letters(row));
     }
-    if !all.is_empty() {
-        let _ = writeln!(out, "{:08x}", all.len());
+    if !data.is_empty() {
+        let _ = writeln!(out, "{:08x}", data.len());
     }
     Ok(ended(out, missing))
 }
@@ -117,24 +124,25 @@ pub(super) fn hexdump(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
 pub(super) fn xxd(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
     /// The number of bytes per line for `xxd -p`.
     const PLAIN: usize = 30;
-    let (all, missing) = input(invocation, 'l')?;
+    let (data, missing) = input(invocation, 'l')?;
+
     if invocation.has('r') {
         if !invocation.has('p') {
             return Err(invocation.fail("the simulator only supports -r together with -p"));
         }
-        let digits: Vec<u32> = all.iter().filter_map(|c| char::from(*c).to_digit(16)).collect();
+        let digits: Vec<u32> = data.iter().filter_map(|c| char::from(*c).to_digit(16)).collect();
         let read: Vec<u8> =
             digits.chunks_exact(2).map(|two| (two[0] << 4 | two[1]) as u8).collect();
         return Ok(ended(text(&read), missing));
     }
+
     let mut out = String::new();
-    for (at, row) in all.chunks(if invocation.has('p') { PLAIN } else { ROW }).enumerate() {
-        let _ = match invocation.has('p') {
-            true => writeln!(out, "{}", hex(row)),
-            false => {
-                let pairs: Vec<String> = row.chunks(2).map(hex).collect();
-                writeln!(out, "{:08x}: {:39}  {}", at * ROW, pairs.join(" "), letters(row))
-            }
+    for (at, row) in data.chunks(if invocation.has('p') { PLAIN } else { ROW }).enumerate() {
+        let _ = if invocation.has('p') {
+            writeln!(out, "{}", hex(row))
+        } else {
+            let pairs: Vec<String> = row.chunks(2).map(hex).collect();
+            writeln!(out, "{:08x}: {:39}  {}", at * ROW, pairs.join(" "), letters(row))
         };
     }
     Ok(ended(out, missing))
@@ -143,7 +151,7 @@ pub(super) fn xxd(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
 pub(super) fn strings(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
     let least = invocation.number('n')?.unwrap_or(4).max(1);
     let (content, missing) = invocation.text(0);
-    let all = bytes(&content);
-    let runs = all.split(|byte| !is_printable(*byte)).filter(|run| run.len() >= least);
+    let data = bytes(&content);
+    let runs = data.split(|byte| !is_printable(*byte)).filter(|run| run.len() >= least);
     Ok(ended(runs.map(|run| letters(run) + "\n").collect(), missing))
 }

@@ -1,5 +1,7 @@
 //! Backslash escapes such as `\n`, `\x41` and `\101`, which each tool reads slightly differently.
 
+use base::bytes;
+
 /// A dialect of backslash escapes.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Escapes {
@@ -21,39 +23,66 @@ pub(crate) fn expand_escapes(text: &str, dialect: Escapes) -> (String, bool) {
     if !text.contains('\\') {
         return (text.into(), false);
     }
-    let (mut out, mut rest) = (Vec::with_capacity(text.len()), text);
-    while let Some((before, after)) = rest.split_once('\\') {
-        out.extend(base::bytes::bytes(before));
-        rest = after;
-        // For a numeric escape: the prefix length, the maximum number of digits and the radix.
-        let (skip, most, radix) = match rest.chars().next() {
-            Some('c') if dialect == Escapes::Echo => return (base::bytes::text(&out), true),
-            Some('x') => (1, 2, 16),
-            Some('u') => (1, 4, 16),
-            Some('U') => (1, 8, 16),
-            Some('0') if dialect != Escapes::C => (0, 4, 8),
-            _ if dialect != Escapes::Echo => (0, 3, 8),
-            _ => (0, 0, 8),
-        };
-        let digits = rest[skip..].chars().take(most).take_while(|c| c.is_digit(radix)).count();
-        if let Ok(code) = u32::from_str_radix(&rest[skip..skip + digits], radix) {
-            match char::from_u32(code).filter(|_| rest.starts_with(['u', 'U'])) {
+
+    let mut out = Vec::with_capacity(text.len());
+    let mut rest = text;
+    while let Some((before, escape)) = rest.split_once('\\') {
+        out.extend(bytes::bytes(before));
+        if dialect == Escapes::Echo && escape.starts_with('c') {
+            return (bytes::text(&out), true);
+        }
+
+        if let Some((code, after)) = split_number(escape, dialect) {
+            match char::from_u32(code).filter(|_| escape.starts_with(['u', 'U'])) {
                 Some(c) => out.extend(c.encode_utf8(&mut [0; 4]).bytes()),
                 None => out.push(code as u8),
             }
-            rest = &rest[skip + digits..];
-            continue;
+            rest = after;
+        } else if let Some(byte) =
+            escape.bytes().next().and_then(|letter| named_byte(letter, dialect))
+        {
+            out.push(byte);
+            rest = &escape[1..];
+        } else {
+            out.push(b'\\');
+            rest = escape;
         }
-        let known = rest.bytes().next().and_then(|letter| match letter {
-            b'e' | b'E' => Some(0x1b),
-            b'\\' => Some(letter),
-            b'"' | b'\'' if dialect != Escapes::Echo => Some(letter),
-            b'/' if dialect == Escapes::Any => Some(letter),
-            _ => b"abtnvfr".iter().position(|known| *known == letter).map(|at| 7 + at as u8),
-        });
-        out.push(known.unwrap_or(b'\\'));
-        rest = &rest[usize::from(known.is_some())..];
     }
-    out.extend(base::bytes::bytes(rest));
-    (base::bytes::text(&out), false)
+
+    out.extend(bytes::bytes(rest));
+    (bytes::text(&out), false)
+}
+
+/// Reads a hexadecimal or octal escape from after its backslash. Returns its value and the remaining text.
+fn split_number(escape: &str, dialect: Escapes) -> Option<(u32, &str)> {
+    let (digits, digits_max, radix) = match escape.chars().next()? {
+        'x' => (&escape[1..], 2, 16),
+        'u' => (&escape[1..], 4, 16),
+        'U' => (&escape[1..], 8, 16),
+        '0' if dialect != Escapes::C => (escape, 4, 8),
+        _ if dialect != Escapes::Echo => (escape, 3, 8),
+        _ => return None,
+    };
+
+    let length = digits.chars().take(digits_max).take_while(|c| c.is_digit(radix)).count();
+    let (digits, rest) = digits.split_at(length);
+    Some((u32::from_str_radix(digits, radix).ok()?, rest))
+}
+
+/// Returns the byte that an escape of one letter stands for.
+fn named_byte(letter: u8, dialect: Escapes) -> Option<u8> {
+    Some(match letter {
+        b'a' => 0x07,
+        b'b' => 0x08,
+        b't' => b'\t',
+        b'n' => b'\n',
+        b'v' => 0x0b,
+        b'f' => 0x0c,
+        b'r' => b'\r',
+        b'e' | b'E' => 0x1b,
+        b'\\' => letter,
+        b'"' | b'\'' if dialect != Escapes::Echo => letter,
+        b'/' if dialect == Escapes::Any => letter,
+        _ => return None,
+    })
 }

@@ -1,6 +1,7 @@
 //! `printf` formatting, for the shell and for awk.
 
-use super::{Escapes, expand_escapes};
+use super::unescape;
+use crate::text::zero_padded;
 
 /// The maximum number of decimal places.
 const PLACES_MAX: usize = 4_096;
@@ -25,13 +26,17 @@ impl Conversion {
             }
             None => take_while(format, |c| c.is_ascii_digit()).to_string(),
         };
+
         let width = number(format);
         flags.extend(width.starts_with('-').then_some('-'));
+
         let count = |text: &str| crate::text::count(text.trim_start_matches('-')).unwrap_or(0);
         let precision = format.strip_prefix('.').map(|rest| {
             *format = rest;
             count(&number(format))
         });
+
+        // Length modifiers have no effect.
         take_while(format, |c| "lh".contains(c));
         let mut chars = format.chars();
         let kind = chars.next();
@@ -40,55 +45,71 @@ impl Conversion {
     }
 
     /// Formats an argument. `integer` is its value for the integer conversions.
-    pub fn format(&self, text: &str, integer: i64) -> String {
-        let float = || text.trim().parse::<f64>().unwrap_or(0.0);
-        let places = self.precision.map(|places| places.min(PLACES_MAX));
-        let digits = |prefix: &str, digits: String| {
-            let digits = crate::text::zero_padded(
-                &digits,
-                places.unwrap_or(0) + usize::from(digits.starts_with('-')),
-            );
-            if self.flags.contains('#') && integer != 0 {
-                format!("{prefix}{digits}")
-            } else {
-                digits
-            }
-        };
-        let cut = |text: &str| text.chars().take(self.precision.unwrap_or(usize::MAX)).collect();
+    pub fn format(&self, argument: &str, integer: i64) -> String {
         let kind = self.kind.unwrap_or('s');
-        let mut text: String = match kind {
-            'd' | 'i' => digits("", integer.to_string()),
-            'u' => digits("", (integer as u64).to_string()),
-            'x' => digits("0x", format!("{integer:x}")),
-            'X' => digits("0X", format!("{integer:X}")),
-            'o' => digits("0", format!("{integer:o}")),
-            'f' | 'F' => format!("{:.*}", places.unwrap_or(6), float()),
-            'e' | 'E' => scientific(float(), places.unwrap_or(6)),
-            'g' | 'G' => general(float(), places.unwrap_or(6)),
-            'c' => text.chars().take(1).collect(),
-            'b' => cut(&expand_escapes(text, Escapes::Any).0),
-            'q' => shell_quoted(text),
-            _ => cut(text),
-        };
-        if matches!(kind, 'E' | 'G') {
-            text.make_ascii_uppercase();
-        }
+        let mut text = self.convert(kind, argument, integer);
+
         if let Some(sign) = ['+', ' '].into_iter().find(|sign| self.flags.contains(*sign))
             && "dieEfFgG".contains(kind)
             && !text.starts_with('-')
         {
             text.insert(0, sign);
         }
-        let missing = self.width.saturating_sub(text.chars().count());
-        let has_digits = "diuxXo".contains(kind) && places.is_some();
-        if self.flags.contains('-') {
-            text + &" ".repeat(missing)
-        } else if self.flags.contains('0') && !"scbq".contains(kind) && !has_digits {
-            let (sign, digits) = text.split_at(usize::from(text.starts_with(['-', '+', ' '])));
-            [sign, &"0".repeat(missing), digits].concat()
-        } else {
-            " ".repeat(missing) + &text
+        self.pad(kind, text)
+    }
+
+    /// Converts an argument to text with the precision, but without the width.
+    fn convert(&self, kind: char, argument: &str, integer: i64) -> String {
+        let float = || argument.trim().parse::<f64>().unwrap_or(0.0);
+        let places = self.precision.unwrap_or(6).min(PLACES_MAX);
+        let prefix = |prefix| if self.flags.contains('#') && integer != 0 { prefix } else { "" };
+        let truncated =
+            |text: &str| text.chars().take(self.precision.unwrap_or(usize::MAX)).collect();
+
+        match kind {
+            'd' | 'i' => self.digits("", &integer.to_string()),
+            'u' => self.digits("", &(integer as u64).to_string()),
+            'x' => self.digits(prefix("0x"), &format!("{integer:x}")),
+            'X' => self.digits(prefix("0X"), &format!("{integer:X}")),
+            'o' => self.digits(prefix("0"), &format!("{integer:o}")),
+
+            'f' | 'F' => format!("{:.places$}", float()),
+            'e' => scientific(float(), places),
+            'E' => scientific(float(), places).to_ascii_uppercase(),
+            'g' => general(float(), places),
+            'G' => general(float(), places).to_ascii_uppercase(),
+
+            'c' => argument.chars().take(1).collect(),
+            'b' => truncated(&unescape(argument)),
+            'q' => shell_quoted(argument),
+            _ => truncated(argument),
         }
+    }
+
+    /// Extends an integer to the precision, which is its minimum number of digits.
+    fn digits(&self, prefix: &str, number: &str) -> String {
+        let digits_min = self.precision.unwrap_or(0).min(PLACES_MAX);
+        let mut text = zero_padded(number, digits_min + usize::from(number.starts_with('-')));
+        text.insert_str(0, prefix);
+        text
+    }
+
+    /// Extends a text to the width.
+    fn pad(&self, kind: char, text: String) -> String {
+        let missing = self.width.saturating_sub(text.chars().count());
+        if self.flags.contains('-') {
+            return text + &" ".repeat(missing);
+        }
+
+        // The flag `0` is ignored for strings, and for integers with a precision.
+        let ignores_zero =
+            "scbq".contains(kind) || "diuxXo".contains(kind) && self.precision.is_some();
+        if !self.flags.contains('0') || ignores_zero {
+            return " ".repeat(missing) + &text;
+        }
+
+        let (sign, digits) = text.split_at(usize::from(text.starts_with(['-', '+', ' '])));
+        [sign, &"0".repeat(missing), digits].concat()
     }
 }
 
@@ -158,9 +179,12 @@ fn general(number: f64, digits: usize) -> String {
     let digits = digits.max(1);
     let text = scientific(number, digits - 1);
     let Some((mantissa, power)) = text.split_once('e') else { return text };
-    let trim = |text: &str| match text.contains('.') {
-        true => text.trim_end_matches('0').trim_end_matches('.').to_string(),
-        false => text.into(),
+    let trim = |text: &str| {
+        if text.contains('.') {
+            text.trim_end_matches('0').trim_end_matches('.').to_string()
+        } else {
+            text.into()
+        }
     };
     match power.parse::<i32>().unwrap_or(0) {
         power if (-4..digits as i32).contains(&power) => {

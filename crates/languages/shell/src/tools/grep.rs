@@ -4,6 +4,7 @@
 //! - With `-P`, a lookbehind must start the pattern and a lookahead must end it, and neither can be negative.
 
 use base::glob;
+use base::path::base_name;
 use base::posix_regex::{self, Regex, Syntax};
 
 use super::{Done, Invocation};
@@ -22,7 +23,7 @@ const END: &str = "_end";
 struct Search<'a> {
     invocation: &'a Invocation<'a>,
     patterns: Vec<Regex>,
-    most: usize,
+    count_max: usize,
     before: usize,
     after: usize,
     /// Whether each line starts with its file's name.
@@ -33,42 +34,35 @@ struct Search<'a> {
 }
 
 pub(super) fn grep(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
-    let (patterns, from) = patterns(invocation)?;
+    let (patterns, first_file) = patterns(invocation)?;
     let patterns =
         patterns.iter().map(|pattern| compile(invocation, pattern)).collect::<Result<_, _>>()?;
-    let (files, has_directory) = files(invocation, &invocation.words[from..]);
-    let around = invocation.number('C')?.unwrap_or(0);
-    let chosen = invocation.flags.iter().rfind(|(letter, _)| matches!(letter, 'h' | 'H'));
-    let mut search = Search {
-        invocation,
-        patterns,
-        most: invocation.number('m')?.unwrap_or(usize::MAX),
-        before: invocation.number('B')?.unwrap_or(around),
-        after: invocation.number('A')?.unwrap_or(around),
-        is_titled: chosen
-            .map_or(has_directory || invocation.words.len() - from > 1, |(letter, _)| {
-                *letter == 'H'
-            }),
-        has_group: false,
-        out: String::new(),
-    };
-    let (mut any, mut errors) = (false, String::new());
+    let operands = &invocation.words[first_file..];
+    let (files, has_directory) = files(invocation, operands);
+    let mut search = Search::new(invocation, patterns, has_directory || operands.len() > 1)?;
+
+    let mut has_match = false;
+    let mut errors = String::new();
     for name in &files {
+        let title = if name == "-" { "(standard input)" } else { name };
         match (invocation.read)(name) {
-            Some(text) => {
-                any |= search.file(if name == "-" { "(standard input)" } else { name }, &text)
-            }
+            Some(text) => has_match |= search.file(title, &text),
             None => errors += &invocation.unreadable(name),
         }
     }
-    let found = any && (errors.is_empty() || invocation.has('q'));
+
+    let status = match (has_match, errors.is_empty()) {
+        (true, true) => 0,
+        (true, false) if invocation.has('q') => 0,
+        (false, true) => 1,
+        (_, false) => 2,
+    };
     Ok(Done {
         out: search.out,
-        status: if found { 0 } else { 1 + i32::from(!errors.is_empty()) },
         err: if invocation.has('s') { String::new() } else { errors },
-        files: Vec::new(),
-        script: String::new(),
+        status,
         is_per_line: files.len() == 1 && !"cmnqlLABC".chars().any(|letter| invocation.has(letter)),
+        ..Done::default()
     })
 }
 
@@ -80,6 +74,7 @@ fn patterns(invocation: &Invocation<'_>) -> Result<(Vec<String>, usize), Done> {
         let usage = || Done::fail("Usage: grep [OPTION]... PATTERNS [FILE]...\n", 2);
         texts.push(invocation.words.first().ok_or_else(usage)?);
     }
+
     let mut patterns: Vec<String> =
         texts.iter().flat_map(|text| text.split('\n')).map(String::from).collect();
     for file in invocation.values('f') {
@@ -91,55 +86,88 @@ fn patterns(invocation: &Invocation<'_>) -> Result<(Vec<String>, usize), Done> {
 /// Returns the files to search, and whether any of them was found in a directory.
 fn files(invocation: &Invocation<'_>, operands: &[&str]) -> (Vec<String>, bool) {
     let is_recursive = invocation.has('r') || invocation.has('R');
-    let (mut files, mut has_directory) = (Vec::new(), false);
     let default = [if is_recursive { "" } else { "-" }];
+    let matches =
+        |option, name: &str| invocation.long(option).any(|pattern| glob::matches(pattern, name));
+
+    let mut files = Vec::new();
+    let mut has_directory = false;
     for operand in if operands.is_empty() { &default } else { operands } {
-        let Some(found) = is_recursive.then(|| invocation.context.walk(operand)).flatten() else {
+        let Some(mut found) = is_recursive.then(|| invocation.context.walk(operand)).flatten()
+        else {
             files.push(operand.to_string());
             continue;
         };
+
         has_directory = true;
-        let is_excluded = |path: &str| {
+        found.retain(|path| {
             let mut directories = path[operand.len()..].rsplit('/').skip(1);
-            directories
-                .any(|name| invocation.long("exclude-dir").any(|glob| glob::matches(glob, name)))
-        };
-        files.extend(found.into_iter().filter(|path| !is_excluded(path)));
+            !directories.any(|name| matches("exclude-dir", name))
+        });
+        files.extend(found);
     }
+
     files.retain(|path| {
-        let matches = |option| {
-            invocation
-                .long(option)
-                .any(|glob| glob::matches(glob, path.rsplit('/').next().unwrap_or(path)))
-        };
-        path == "-"
-            || !matches("exclude")
-                && (invocation.long("include").next().is_none() || matches("include"))
+        let name = base_name(path);
+        let is_included = !invocation.has_long("include") || matches("include", name);
+        path == "-" || is_included && !matches("exclude", name)
     });
     (files, has_directory)
 }
 
-impl Search<'_> {
+impl<'a> Search<'a> {
+    /// Searches one file, and returns whether it has a selected line.
+    fn new(
+        invocation: &'a Invocation<'a>,
+        patterns: Vec<Regex>,
+        has_several_files: bool,
+    ) -> Result<Search<'a>, Done> {
+        let context = invocation.number('C')?.unwrap_or(0);
+        let title_option = invocation.flags.iter().rfind(|(letter, _)| matches!(letter, 'h' | 'H'));
+
+        Ok(Search {
+            invocation,
+            patterns,
+            count_max: invocation.number('m')?.unwrap_or(usize::MAX),
+            before: invocation.number('B')?.unwrap_or(context),
+            after: invocation.number('A')?.unwrap_or(context),
+            is_titled: title_option.map_or(has_several_files, |(letter, _)| *letter == 'H'),
+            has_group: false,
+            out: String::new(),
+        })
+    }
+
     /// Searches one file, and returns whether it has a selected line.
     fn file(&mut self, name: &str, text: &str) -> bool {
         let invocation = self.invocation;
-        let lines: Vec<&str> = text.split_terminator('\n').collect();
-        let (inverts, by_word) = (invocation.has('v'), invocation.has('w') && !invocation.has('x'));
-        let matches = |line: &str| match by_word {
-            true => self.find(line, 0).is_some(),
-            false => self.patterns.iter().any(|regex| regex.is_match(line)),
+        let inverts = invocation.has('v');
+        let by_word = invocation.has('w') && !invocation.has('x');
+        let matches = |line: &str| {
+            if by_word {
+                self.find(line, 0).is_some()
+            } else {
+                self.patterns.iter().any(|regex| regex.is_match(line))
+            }
         };
-        let hits: Vec<usize> =
-            (0..lines.len()).filter(|i| matches(lines[*i]) != inverts).take(self.most).collect();
+
+        let lines: Vec<&str> = text.split_terminator('\n').collect();
+        let hits: Vec<usize> = (0..lines.len())
+            .filter(|index| matches(lines[*index]) != inverts)
+            .take(self.count_max)
+            .collect();
+        if invocation.has('q') {
+            return !hits.is_empty();
+        }
+
         let title = if self.is_titled { name } else { "" };
         if invocation.has('l') || invocation.has('L') {
-            if hits.is_empty() == invocation.has('L') && !invocation.has('q') {
+            if hits.is_empty() == invocation.has('L') {
                 self.out += &format!("{name}\n");
             }
-        } else if invocation.has('c') && !invocation.has('q') {
-            self.out +=
-                &format!("{title}{}{}\n", if self.is_titled { ":" } else { "" }, hits.len());
-        } else if !invocation.has('q') {
+        } else if invocation.has('c') {
+            let colon = if self.is_titled { ":" } else { "" };
+            self.out += &format!("{title}{colon}{}\n", hits.len());
+        } else {
             self.print(title, &lines, &hits);
         }
         !hits.is_empty()
@@ -147,62 +175,75 @@ impl Search<'_> {
 
     /// Prints the selected lines and their context.
     fn print(&mut self, title: &str, lines: &[&str], hits: &[usize]) {
-        let invocation = self.invocation;
-        let separates = "ABC".chars().any(|letter| invocation.has(letter))
-            && invocation.long("no-group-separator").next().is_none();
-        let mut shown = 0;
-        for (i, hit) in hits.iter().enumerate() {
-            let start = hit.saturating_sub(self.before).max(shown);
-            if std::mem::replace(&mut self.has_group, true)
-                && separates
-                && (i == 0 || start > shown)
-            {
+        let has_context = "ABC".chars().any(|letter| self.invocation.has(letter));
+        let separates_groups = has_context && !self.invocation.has_long("no-group-separator");
+
+        let mut end = 0;
+        for (index, &hit) in hits.iter().enumerate() {
+            let start = hit.saturating_sub(self.before).max(end);
+            let starts_group = index == 0 || start > end;
+            if separates_groups && starts_group && self.has_group {
                 self.out += "--\n";
             }
-            let next = hits.get(i + 1).copied().unwrap_or(lines.len());
-            shown = (hit + 1).saturating_add(self.after).min(next);
-            for (at, line) in (start..).zip(&lines[start..shown]) {
-                let mark = if at == *hit { ':' } else { '-' };
-                let mut prefix =
-                    if title.is_empty() { String::new() } else { format!("{title}{mark}") };
-                if invocation.has('n') {
-                    prefix += &format!("{}{mark}", at + 1);
-                }
-                let parts = match invocation.has('o') {
-                    true if (at == *hit) == invocation.has('v') => Vec::new(),
-                    true => self.parts(line),
-                    false => vec![*line],
-                };
-                parts.iter().for_each(|part| self.out.extend([&prefix, *part, "\n"]));
+            self.has_group = true;
+
+            // The trailing context stops at the next selected line.
+            let next_hit = hits.get(index + 1).copied().unwrap_or(lines.len());
+            end = (hit + 1).saturating_add(self.after).min(next_hit);
+            for (at, line) in (start..).zip(&lines[start..end]) {
+                self.print_line(title, at + 1, line, at == hit);
+            }
+        }
+    }
+
+    /// Prints a selected line or a line of context, or for `-o` its matching parts.
+    fn print_line(&mut self, title: &str, number: usize, line: &str, is_selected: bool) {
+        let mark = if is_selected { ':' } else { '-' };
+        let mut prefix = if title.is_empty() { String::new() } else { format!("{title}{mark}") };
+        if self.invocation.has('n') {
+            prefix += &format!("{number}{mark}");
+        }
+
+        if !self.invocation.has('o') {
+            self.out.extend([&prefix, line, "\n"]);
+        } else if is_selected != self.invocation.has('v') {
+            for part in self.parts(line) {
+                self.out.extend([&prefix, part, "\n"]);
             }
         }
     }
 
     /// Returns the leftmost match from byte `from` on, and the longest one on a tie.
     fn find(&self, line: &str, from: usize) -> Option<(usize, usize)> {
+        let matches = self.patterns.iter().filter_map(|regex| self.find_pattern(regex, line, from));
+        matches.min_by_key(|(start, end)| (*start, usize::MAX - end))
+    }
+
+    fn find_pattern(&self, regex: &Regex, line: &str, mut from: usize) -> Option<(usize, usize)> {
         let is_word = |c: char| c.is_alphanumeric() || c == '_';
-        let found = self.patterns.iter().filter_map(|regex| {
-            let mut from = from;
-            loop {
-                let groups = regex.find_from(line, from)?;
-                let mark =
-                    |name| groups[regex.group_names().position(|known| known == Some(name))?];
-                let (start, end) = groups[0]?;
-                if !self.invocation.has('w') || !line[..start].ends_with(is_word) {
-                    return Some((
-                        mark(START).map_or(start, |at| at.0),
-                        mark(END).map_or(end, |at| at.0),
-                    ));
-                }
+        loop {
+            let groups = regex.find_from(line, from)?;
+            let (start, end) = groups[0]?;
+
+            // For `-w`, the pattern itself checks only the end of the word.
+            if self.invocation.has('w') && line[..start].ends_with(is_word) {
                 from = start + line[start..].chars().next()?.len_utf8();
+                continue;
             }
-        });
-        found.min_by_key(|(start, end)| (*start, usize::MAX - end))
+
+            let mark = |name| {
+                let (offset, _) =
+                    groups[regex.group_names().position(|known| known == Some(name))?]?;
+                Some(offset)
+            };
+            return Some((mark(START).unwrap_or(start), mark(END).unwrap_or(end)));
+        }
     }
 
     /// Returns the matching parts of a line, for `-o`.
-    fn parts<'a>(&self, line: &'a str) -> Vec<&'a str> {
-        let (mut parts, mut at) = (Vec::new(), 0);
+    fn parts<'l>(&self, line: &'l str) -> Vec<&'l str> {
+        let mut parts = Vec::new();
+        let mut at = 0;
         while let Some((start, end)) = self.find(line, at) {
             at = end;
             if end > start {
@@ -251,6 +292,7 @@ fn with_marks(pattern: &str) -> String {
     {
         pattern = format!("{}(?<{END}>)(?:{}", &pattern[..at], &pattern[at + 3..]);
     }
+
     // Splitting at `\\` keeps an escaped backslash from being read as the start of `\K`.
     let parts = pattern.split("\\\\").map(|part| part.replace("\\K", &format!("(?<{START}>)")));
     parts.collect::<Vec<_>>().join("\\\\")
@@ -258,7 +300,9 @@ fn with_marks(pattern: &str) -> String {
 
 /// Returns the length of the group at the start of a pattern.
 fn group_end(pattern: &str) -> Option<usize> {
-    let (mut depth, mut in_bracket, mut chars) = (0, false, pattern.char_indices());
+    let mut depth = 0;
+    let mut in_bracket = false;
+    let mut chars = pattern.char_indices();
     loop {
         match chars.next()? {
             (_, '\\') => drop(chars.next()),

@@ -16,6 +16,7 @@ mod value;
 
 use std::cell::RefCell;
 use std::collections::VecDeque;
+use std::ops::ControlFlow;
 
 use api::Json;
 use jaq_core::compile::Undefined;
@@ -30,6 +31,10 @@ use value::Value;
 /// jaq's lexer, parser and compiler are recursive, so a program's brackets and nesting are limited.
 const BRACKETS_MAX: usize = 300;
 const PARSE_DEPTH_MAX: usize = 300;
+const TOO_COMPLEX: &str = "the program is too long or too deeply nested for the simulator";
+
+/// The exit status after a runtime error.
+const ERROR_STATUS: i32 = 5;
 
 thread_local! {
     /// The inputs that haven't been read yet. `input` and `inputs` share them with the main loop.
@@ -42,73 +47,107 @@ fn next_input() -> Option<Json> {
 
 pub(super) fn jq(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
     let (names, values): (Vec<String>, Vec<Json>) = variables(invocation)?.into_iter().unzip();
-    let first = invocation.words.first().copied().unwrap_or_default();
-    let program = if invocation.has('f') { invocation.load(first)? } else { first.into() };
+    let operand = invocation.words.first().copied().unwrap_or_default();
+    let program = if invocation.has('f') { invocation.load(operand)? } else { operand.into() };
     let program = if program.trim().is_empty() { "." } else { &program };
     let indent = indentation(invocation)?;
-    let filter = compile(program, &names).map_err(|why| {
+
+    let filter = compile(program, &names).map_err(|error| {
         Done::fail(
-            format!("jq: error: {why} at <top-level>, line 1:\n{program}\njq: 1 compile error\n"),
+            format!("jq: error: {error} at <top-level>, line 1:\n{program}\njq: 1 compile error\n"),
             3,
         )
     })?;
-    let reads = !invocation.has('n') || program.contains("input");
+
+    // With `-n`, only `input` and `inputs` read anything.
+    let reads_input = !invocation.has('n') || program.contains("input");
     let (text, missing) =
-        if reads { invocation.text(first_file(invocation)) } else { Default::default() };
+        if reads_input { invocation.text(first_file(invocation)) } else { Default::default() };
     let mut inputs = parse_inputs(invocation, &text)?;
     if invocation.has('n') {
         inputs.insert(0, Json::Null);
     }
+
     INPUTS.set(inputs.into());
     limits::reset();
-    let variables = Vars::new(values.into_iter().map(Value::new));
-    let mut done = super::ended(String::new(), missing);
-    let mut last_is_true = false;
-    'inputs: while let Some(input) = next_input() {
-        let context = Ctx::<Data>::new(&filter.lut, variables.clone());
+    let mut run = Run {
+        invocation,
+        filter: &filter,
+        variables: Vars::new(values.into_iter().map(Value::new)),
+        indent: &indent,
+        done: super::ended(String::new(), missing),
+        last_is_true: false,
+    };
+    while let Some(input) = next_input() {
+        if run.process(input).is_break() || invocation.has('n') {
+            break;
+        }
+    }
+    INPUTS.take();
+
+    if invocation.has('e') && run.done.status == 0 {
+        run.done.status = i32::from(!run.last_is_true);
+    }
+    Ok(run.done)
+}
+
+/// A compiled program and its output so far.
+struct Run<'a> {
+    invocation: &'a Invocation<'a>,
+    filter: &'a Filter<Data>,
+    variables: Vars<Value>,
+    indent: &'a str,
+    done: Done,
+    /// Whether the last output was neither `false` nor `null`, for `-e`.
+    last_is_true: bool,
+}
+
+impl Run<'_> {
+    /// Runs the program on one input. An error skips only that input, but `halt` or a limit ends the run.
+    fn process(&mut self, input: Json) -> ControlFlow<()> {
+        let context = Ctx::<Data>::new(&self.filter.lut, self.variables.clone());
         let mut error = None;
-        for output in filter.id.run((context, Value::new(input))) {
+
+        for output in self.filter.id.run((context, Value::new(input))) {
             match output.map_err(|exception| exception.get_err()) {
                 _ if !limits::spend(limits::STEP_COST) => break,
                 Ok(value) => {
-                    show(invocation, value.read(), &indent, &mut done.out);
-                    last_is_true = value.as_bool();
+                    show(self.invocation, value.read(), self.indent, &mut self.done.out);
+                    self.last_is_true = value.as_bool();
                 }
                 Err(Ok(raised)) => {
                     error = Some(print::raw(&raised.into_val().json));
                     break;
                 }
                 Err(Err(exception)) => {
-                    done.status = exception.get_halt().unwrap_or(5);
-                    break 'inputs;
+                    self.done.status = exception.get_halt().unwrap_or(ERROR_STATUS);
+                    return ControlFlow::Break(());
                 }
             }
         }
-        if let Some(why) = limits::exceeded().or(error.as_deref()) {
-            done.err += &format!("jq: error (at <stdin>:0): {why}\n");
-            done.status = 5;
+
+        if let Some(message) = limits::exceeded().or(error.as_deref()) {
+            self.done.err += &format!("jq: error (at <stdin>:0): {message}\n");
+            self.done.status = ERROR_STATUS;
         }
-        if invocation.has('n') || limits::exceeded().is_some() {
-            break;
+        if limits::exceeded().is_some() {
+            ControlFlow::Break(())
+        } else {
+            ControlFlow::Continue(())
         }
     }
-    INPUTS.take();
-    if invocation.has('e') && done.status == 0 {
-        done.status = i32::from(!last_is_true);
-    }
-    Ok(done)
 }
 
 /// Returns the index of the first operand that is a file. With `--args`, none is.
 fn first_file(invocation: &Invocation<'_>) -> usize {
-    if invocation.long("args").next().is_some() { invocation.words.len() } else { 1 }
+    if invocation.has_long("args") { invocation.words.len() } else { 1 }
 }
 
 /// Returns one level of indentation. It is empty for compact output.
 fn indentation(invocation: &Invocation<'_>) -> Result<String, Done> {
     match invocation.long("indent").last().map_or(Ok(2), str::parse) {
         _ if invocation.has('c') => Ok(String::new()),
-        _ if invocation.long("tab").next().is_some() => Ok("\t".into()),
+        _ if invocation.has_long("tab") => Ok("\t".into()),
         Ok(width @ 0..=7) => Ok(" ".repeat(width)),
         _ => Err(Done::fail("jq: --indent takes a number between 0 and 7\n", 2)),
     }
@@ -119,87 +158,104 @@ fn variables(invocation: &Invocation<'_>) -> Result<Vec<(String, Json)>, Done> {
     let mut named = Json::object();
     for option in ["arg", "argjson", "rawfile", "slurpfile"] {
         for text in invocation.long(option) {
-            let (name, value) = text.split_once('=').unwrap_or((text, ""));
-            let parse = |text: &str| {
-                let invalid =
-                    |_| Done::fail(format!("jq: Invalid JSON text passed to --{option}\n"), 2);
-                Json::parse(text.as_bytes()).map_err(invalid)
-            };
-            let value = match option {
-                "arg" => value.into(),
-                "argjson" => parse(value)?,
-                "rawfile" => invocation.load(value)?.into(),
-                _ => Json::Array(
-                    documents(&invocation.load(value)?)
-                        .into_iter()
-                        .map(parse)
-                        .collect::<Result<_, _>>()?,
-                ),
-            };
-            named.set(name, value);
+            let (name, argument) = text.split_once('=').unwrap_or((text, ""));
+            named.set(name, option_value(invocation, option, argument)?);
         }
     }
-    let environment = invocation.context.environment().into_iter();
+
     let positional = invocation.words.iter().take(first_file(invocation)).skip(1);
     let mut arguments = Json::object();
     arguments.set("positional", Json::Array(positional.map(|word| Json::from(*word)).collect()));
     arguments.set("named", named.clone());
     named.set("ARGS", arguments);
+
+    let environment = invocation.context.environment().into_iter();
     named.set(
         "ENV",
         Json::Object(environment.map(|(name, text)| (name, Json::Str(text))).collect()),
     );
     named.set("__now", Json::Float(invocation.context.now().0 as f64 / 1e6));
+
     Ok(named.fields().iter().map(|(name, value)| (format!("${name}"), value.clone())).collect())
 }
 
+/// Returns the value that an option such as `--argjson` gives its variable.
+fn option_value(invocation: &Invocation<'_>, option: &str, argument: &str) -> Result<Json, Done> {
+    let invalid = || Done::fail(format!("jq: Invalid JSON text passed to --{option}\n"), 2);
+    let parse = |text: &str| Json::parse(text.as_bytes()).map_err(|_| invalid());
+
+    match option {
+        "arg" => Ok(argument.into()),
+        "argjson" => parse(argument),
+        "rawfile" => Ok(invocation.load(argument)?.into()),
+        _ => {
+            let text = invocation.load(argument)?;
+            documents(&text).into_iter().map(parse).collect::<Result<_, _>>().map(Json::Array)
+        }
+    }
+}
+
 fn parse_inputs(invocation: &Invocation<'_>, text: &str) -> Result<Vec<Json>, Done> {
-    let inputs = match invocation.has('R') {
-        true if invocation.has('s') => return Ok(vec![text.into()]),
-        true => text.lines().map(Json::from).collect(),
-        false => documents(text)
-            .into_iter()
-            .map(|part| Json::parse(part.as_bytes()))
-            .collect::<Result<_, _>>()
-            .map_err(|why| Done::fail(format!("jq: parse error: {why}\n"), 2))?,
+    let is_raw = invocation.has('R');
+    let slurps = invocation.has('s');
+    if is_raw && slurps {
+        return Ok(vec![text.into()]);
+    }
+
+    let inputs = if is_raw {
+        text.lines().map(Json::from).collect()
+    } else {
+        let parsed: Result<_, _> =
+            documents(text).into_iter().map(|part| Json::parse(part.as_bytes())).collect();
+        parsed.map_err(|error| Done::fail(format!("jq: parse error: {error}\n"), 2))?
     };
-    Ok(if invocation.has('s') { vec![Json::Array(inputs)] } else { inputs })
+    Ok(if slurps { vec![Json::Array(inputs)] } else { inputs })
 }
 
 fn compile(program: &str, variables: &[String]) -> Result<Filter<Data>, String> {
-    const TOO_COMPLEX: &str = "the program is too long or too deeply nested for the simulator";
-    let expected =
-        |what: Option<&str>| format!("syntax error, expected {}", what.unwrap_or("a filter"));
-    if program.matches(['(', '[', '{']).count() > BRACKETS_MAX {
-        return Err(TOO_COMPLEX.into());
-    }
-    let tokens = Lexer::new(program).lex();
-    let tokens = tokens.map_err(|errors| expected(errors.first().map(|error| error.0.as_str())))?;
-    if limits::parse_depth(&tokens) > PARSE_DEPTH_MAX {
-        return Err(TOO_COMPLEX.into());
-    }
-    let body = Parser::new(&tokens).parse(|parser| parser.term());
-    let mut body = body.map_err(|errors| expected(errors.first().map(|error| error.0.as_str())))?;
+    let mut body = parse(program)?;
     limits::instrument(&mut body, true);
+
     // The loader accepts a syntax tree only as part of the prelude, so the program becomes a function.
     let mut prelude = functions::definitions();
     prelude.push(Def { name: "!main", args: Vec::new(), body });
     prelude.push(Def { name: "__main__", args: Vec::new(), body: Term::Call("!main", Vec::new()) });
     let arena = Arena::default();
     let modules = Loader::new(prelude).load(&arena, File { code: "__main__", path: () });
+
     let compiler = Compiler::default().with_funs(functions::natives());
     let compiler = compiler.with_global_vars(variables.iter().map(String::as_str));
-    compiler.compile(modules.map_err(|_| expected(None))?).map_err(|errors| {
+    compiler.compile(modules.map_err(|_| syntax_error(None))?).map_err(|errors| {
         match errors.iter().flat_map(|(_, errors)| errors).next() {
             Some((name, Undefined::Filter(arity))) => format!("{name}/{arity} is not defined"),
             Some((name, _)) => format!("{name} is not defined"),
-            None => expected(None),
+            None => syntax_error(None),
         }
     })
 }
 
+fn parse(program: &str) -> Result<Term<&str>, String> {
+    if program.matches(['(', '[', '{']).count() > BRACKETS_MAX {
+        return Err(TOO_COMPLEX.into());
+    }
+
+    let tokens = Lexer::new(program).lex();
+    let tokens =
+        tokens.map_err(|errors| syntax_error(errors.first().map(|error| error.0.as_str())))?;
+    if limits::parse_depth(&tokens) > PARSE_DEPTH_MAX {
+        return Err(TOO_COMPLEX.into());
+    }
+
+    let term = Parser::new(&tokens).parse(|parser| parser.term());
+    term.map_err(|errors| syntax_error(errors.first().map(|error| error.0.as_str())))
+}
+
+fn syntax_error(expected: Option<&str>) -> String {
+    format!("syntax error, expected {}", expected.unwrap_or("a filter"))
+}
+
 fn show(invocation: &Invocation<'_>, value: &Json, indent: &str, out: &mut String) {
-    let layout = (!indent.is_empty()).then_some((indent, 0));
+    let layout = print::Layout { indent, depth: 0 };
     match value {
         Json::Str(text) if invocation.has('r') || invocation.has('j') => out.push_str(text),
         value if invocation.has('S') => print::write(&value.clone().sorted(), layout, out),
@@ -215,14 +271,19 @@ fn show(invocation: &Invocation<'_>, value: &Json, indent: &str, out: &mut Strin
 
 /// Splits a stream of concatenated JSON documents.
 pub fn documents(text: &str) -> Vec<&str> {
-    let (mut parts, mut start, mut depth, mut quoted, mut escaped) =
-        (Vec::new(), 0, 0_usize, false, false);
+    let mut parts = Vec::new();
+    let mut start = 0;
+    let mut depth = 0_usize;
+    let mut quoted = false;
+    let mut escaped = false;
+
     for (at, c) in text.char_indices() {
         if quoted {
             quoted = escaped || c != '"';
             escaped = c == '\\' && !escaped;
             continue;
         }
+
         match c {
             '"' => quoted = true,
             '{' | '[' => depth += 1,
@@ -230,12 +291,14 @@ pub fn documents(text: &str) -> Vec<&str> {
             c if !c.is_whitespace() => continue,
             _ => {}
         }
+
         if depth == 0 && !quoted {
             let end = if c.is_whitespace() { at } else { at + 1 };
             parts.push(text[start..end].trim());
             start = end;
         }
     }
+
     parts.push(text[start..].trim());
     parts.retain(|part| !part.is_empty());
     parts

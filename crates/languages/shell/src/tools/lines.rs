@@ -17,10 +17,12 @@ pub(super) fn tail(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
 
 /// Prints the first or last lines or bytes of each file.
 fn part(invocation: &mut Invocation<'_>, from_start: bool) -> Result<Done, Done> {
-    let (size, lines) = (invocation.number('c')?, invocation.number('n')?);
+    let size = invocation.number('c')?;
+    let lines = invocation.number('n')?;
     let count = size.or(lines).unwrap_or(10);
     let sign =
         invocation.value('c').or(invocation.value('n')).and_then(|value| value.chars().next());
+
     let (texts, missing) = invocation.texts(0);
     let titled = (invocation.words.len() > 1 || invocation.has('v')) && !invocation.has('q');
     let mut out = String::new();
@@ -28,17 +30,19 @@ fn part(invocation: &mut Invocation<'_>, from_start: bool) -> Result<Done, Done>
         if titled {
             out += &format!("{}==> {name} <==\n", if i > 0 { "\n" } else { "" });
         }
-        let all = if size.is_some() { bytes::len(text) } else { text.lines().count() };
+
+        let total = if size.is_some() { bytes::len(text) } else { text.lines().count() };
         // The number of lines or bytes before the cut.
         let before = match (from_start, sign) {
-            (true, Some('-')) => all.saturating_sub(count),
-            (true, _) => count.min(all),
-            (false, Some('+')) => count.saturating_sub(1).min(all),
-            (false, _) => all.saturating_sub(count),
+            (true, Some('-')) => total.saturating_sub(count),
+            (true, _) => count.min(total),
+            (false, Some('+')) => count.saturating_sub(1).min(total),
+            (false, _) => total.saturating_sub(count),
         };
+
         if size.is_some() {
-            let all = bytes::bytes(text);
-            out += &bytes::text(if from_start { &all[..before] } else { &all[before..] });
+            let data = bytes::bytes(text);
+            out += &bytes::text(if from_start { &data[..before] } else { &data[before..] });
             continue;
         }
         let cut: usize = text.split_inclusive('\n').take(before).map(str::len).sum();
@@ -49,46 +53,60 @@ fn part(invocation: &mut Invocation<'_>, from_start: bool) -> Result<Done, Done>
 
 pub(super) fn wc(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
     let (texts, missing) = invocation.texts(0);
-    let wanted: Vec<char> = "lwmcL".chars().filter(|letter| invocation.has(*letter)).collect();
-    let wanted = if wanted.is_empty() { vec!['l', 'w', 'c'] } else { wanted };
-    let mut total = vec![0; wanted.len()];
+    let mut columns: Vec<char> = "lwmcL".chars().filter(|letter| invocation.has(*letter)).collect();
+    if columns.is_empty() {
+        columns = vec!['l', 'w', 'c'];
+    }
+
     let mut rows = Vec::new();
+    let mut totals = vec![0; columns.len()];
     for (name, text) in &texts {
-        let count = |letter: &char| match letter {
-            'l' => text.matches('\n').count(),
-            'w' => text.split_whitespace().count(),
-            'm' => text.chars().count(),
-            'L' => text.lines().map(|line| line.chars().count()).max().unwrap_or(0),
-            _ => bytes::len(text),
-        };
-        let counts: Vec<usize> = wanted.iter().map(count).collect();
-        total.iter_mut().zip(&counts).for_each(|(sum, count)| *sum += count);
+        let counts: Vec<usize> = columns.iter().map(|letter| measure(*letter, text)).collect();
+        totals.iter_mut().zip(&counts).for_each(|(total, count)| *total += count);
         rows.push((counts, if *name == "-" { "" } else { name }));
     }
     if rows.len() > 1 {
-        rows.push((total, "total"));
+        rows.push((totals, "total"));
     }
+
     // A single number isn't padded. Otherwise columns fit the largest number, with a wide default
     // for stdin.
-    let widest = rows.iter().flat_map(|(counts, _)| counts).max().copied().unwrap_or(0);
-    let width = match (wanted.len(), invocation.words.is_empty()) {
-        (1, _) if rows.len() == 1 => 0,
-        (_, true) => 7,
-        _ => widest.to_string().len(),
+    let largest = rows.iter().flat_map(|(counts, _)| counts).max().copied().unwrap_or(0);
+    let width = if columns.len() == 1 && rows.len() == 1 {
+        0
+    } else if invocation.words.is_empty() {
+        7
+    } else {
+        largest.to_string().len()
     };
-    let row = |(counts, name): &(Vec<usize>, &str)| {
-        let counts: Vec<String> = counts.iter().map(|count| format!("{count:width$}")).collect();
-        format!("{} {name}", counts.join(" ")).trim_end().to_string() + "\n"
-    };
-    Ok(ended(rows.iter().map(row).collect(), missing))
+
+    let mut out = String::new();
+    for (counts, name) in rows {
+        let cells: String = counts.iter().map(|count| format!("{count:width$} ")).collect();
+        out.extend([(cells + name).trim_end(), "\n"]);
+    }
+    Ok(ended(out, missing))
+}
+
+/// Counts what an option of `wc` asks for.
+fn measure(letter: char, text: &str) -> usize {
+    match letter {
+        'l' => text.matches('\n').count(),
+        'w' => text.split_whitespace().count(),
+        'm' => text.chars().count(),
+        'L' => text.lines().map(|line| line.chars().count()).max().unwrap_or(0),
+        _ => bytes::len(text),
+    }
 }
 
 pub(super) fn nl(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
     let width = invocation.number('w')?.unwrap_or(6).min(100);
-    let all = invocation.value('b') == Some("a");
-    let (mut number, separator) = (0, invocation.value('s').unwrap_or("\t"));
+    let numbers_empty_lines = invocation.value('b') == Some("a");
+    let separator = invocation.value('s').unwrap_or("\t");
+
+    let mut number = 0;
     Ok(invocation.lines(|line| {
-        if line.is_empty() && !all {
+        if line.is_empty() && !numbers_empty_lines {
             return Some(" ".repeat(width + separator.len()));
         }
         number += 1;

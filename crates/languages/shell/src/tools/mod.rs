@@ -171,7 +171,7 @@ pub(crate) fn run_in(
     if args == ["--help"] {
         return Some(Done::ok(supported(name, spec)));
     }
-    let options = Options::parse(name, spec, args).map_err(|why| Done::fail(why, 2));
+    let options = Options::parse(name, spec, args).map_err(|error| Done::fail(error, 2));
     let done = options.and_then(|options| tool(&mut Invocation { name, options, read, context }));
     Some(done.unwrap_or_else(|failure| failure))
 }
@@ -206,7 +206,8 @@ impl<'a> Invocation<'a> {
     /// Reads the files named by the arguments from index `from`, or stdin if there are none. Also
     /// returns the errors for missing files.
     fn texts(&self, from: usize) -> (Vec<(&'a str, String)>, String) {
-        let (mut texts, mut missing) = (Vec::new(), String::new());
+        let mut texts = Vec::new();
+        let mut missing = String::new();
         let files = self.words.get(from..).unwrap_or_default();
         for file in if files.is_empty() { &["-"] } else { files } {
             match (self.read)(file) {

@@ -5,8 +5,9 @@
 
 mod parse;
 
-use super::{Done, Invocation, OUTPUT_BYTES_MAX, TOO_LARGE};
 use base::posix_regex::Regex;
+
+use super::{Done, Invocation, OUTPUT_BYTES_MAX, TOO_LARGE};
 use parse::{Action, Address, Command, Substitution};
 
 pub(super) const OPTIONS: &str = "n=quiet n=silent e:=expression f:=file E=regexp-extended r i?=in-place \
@@ -16,41 +17,49 @@ pub(super) const OPTIONS: &str = "n=quiet n=silent e:=expression f:=file E=regex
 const LOOP_COST_MAX: usize = 2_000_000;
 
 pub(super) fn sed(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
-    let mut scripts = Vec::new();
-    for (letter, value) in invocation.flags.iter().filter(|(letter, _)| "ef".contains(*letter)) {
-        scripts.push(if *letter == 'f' { invocation.load(value)? } else { value.clone() });
-    }
-    let from = usize::from(scripts.is_empty());
-    if from == 1 {
-        let usage = || Done::fail("Usage: sed [OPTION]... {script} [input-file]...\n", 1);
-        scripts.push(invocation.words.first().ok_or_else(usage)?.to_string());
-    }
-    let commands = parse::script(&scripts.join("\n"), invocation.has('E') || invocation.has('r'));
-    let commands = commands.map_err(|why| invocation.fail(why))?;
-    if invocation.has('i') && invocation.words.len() == from {
+    let (script, first_file) = script(invocation)?;
+    let commands = parse::script(&script, invocation.has('E') || invocation.has('r'));
+    let commands = commands.map_err(|error| invocation.fail(error))?;
+    if invocation.has('i') && invocation.words.len() == first_file {
         return Err(invocation.fail("no input files"));
     }
-    let (texts, missing) = invocation.texts(from);
+
+    let (texts, missing) = invocation.texts(first_file);
     let status = if missing.is_empty() { 0 } else { 2 };
     let is_per_line =
         texts.len() == 1 && !invocation.has('z') && commands.iter().all(Command::is_per_line);
     let mut editor =
-        Editor::new(&commands, invocation, Done { status, is_per_line, ..Done::fail(missing, 0) });
+        Editor::new(&commands, invocation, Done { is_per_line, ..Done::fail(missing, status) });
+
     let is_separate = invocation.has('i') || invocation.has('s');
     for files in texts.chunks(if is_separate { 1 } else { texts.len().max(1) }) {
-        editor.run(files).map_err(|why| invocation.fail(why))?;
-        if let (Some(suffix), [(name, text)]) = (invocation.value('i'), files) {
-            if !suffix.is_empty() {
-                editor.done.files.push((format!("{name}{suffix}"), text.clone()));
-            }
-            editor.done.files.push((name.to_string(), std::mem::take(&mut editor.done.out)));
-            editor.lacks_newline = false;
+        editor.run(files).map_err(|error| invocation.fail(error))?;
+        if let (Some(backup_suffix), [(name, original)]) = (invocation.value('i'), files) {
+            editor.save_in_place(name, original, backup_suffix);
         }
         if editor.has_quit {
             break;
         }
     }
     Ok(editor.done)
+}
+
+/// Returns the script, and the index of the first operand that is a file.
+fn script(invocation: &Invocation<'_>) -> Result<(String, usize), Done> {
+    let mut parts = Vec::new();
+    for (letter, value) in &invocation.flags {
+        match letter {
+            'e' => parts.push(value.clone()),
+            'f' => parts.push(invocation.load(value)?),
+            _ => {}
+        }
+    }
+    if !parts.is_empty() {
+        return Ok((parts.join("\n"), 0));
+    }
+
+    let usage = || Done::fail("Usage: sed [OPTION]... {script} [input-file]...\n", 1);
+    Ok((invocation.words.first().ok_or_else(usage)?.to_string(), 1))
 }
 
 /// The state of a running script.
@@ -62,10 +71,8 @@ struct Editor<'a> {
     lines: Vec<&'a str>,
     /// The number of lines read, which is the current line's number.
     number: usize,
-    pattern: String,
-    hold: String,
-    /// Whether the pattern space and the hold space come from a line without a line ending.
-    is_unterminated: [bool; 2],
+    pattern: Space,
+    hold: Space,
     /// The state of each command's address range.
     ranges: Vec<Range>,
     /// The last regular expression used, which an empty one stands for.
@@ -79,6 +86,23 @@ struct Editor<'a> {
     has_quit: bool,
     loop_cost: usize,
     done: Done,
+}
+
+/// The pattern space or the hold space.
+#[derive(Clone, Default)]
+struct Space {
+    text: String,
+    /// Whether it comes from a line without a line ending.
+    is_unterminated: bool,
+}
+
+impl Space {
+    /// Appends a line ending and the other space.
+    fn append(&mut self, newline: char, other: &Space) {
+        self.text.push(newline);
+        self.text += &other.text;
+        self.is_unterminated = other.is_unterminated;
+    }
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -107,15 +131,15 @@ impl<'a> Editor<'a> {
                 .filter(|name| !name.starts_with("/dev/"))
                 .map(|name| (name.into(), String::new())),
         );
+
         Editor {
             commands,
             invocation,
             newline: if invocation.has('z') { '\0' } else { '\n' },
             lines: Vec::new(),
             number: 0,
-            pattern: String::new(),
-            hold: String::new(),
-            is_unterminated: [false; 2],
+            pattern: Space::default(),
+            hold: Space::default(),
             ranges: Vec::new(),
             last_regex: None,
             has_replaced: false,
@@ -131,16 +155,20 @@ impl<'a> Editor<'a> {
     fn run(&mut self, files: &'a [(&'a str, String)]) -> Result<(), &'static str> {
         let newline = self.newline;
         self.lines = files.iter().flat_map(|(_, text)| text.split_inclusive(newline)).collect();
-        (self.number, self.hold, self.is_unterminated) = Default::default();
+        self.number = 0;
+        self.hold = Space::default();
+
         let initial = |command: &Command| match command.from {
             Some(Address::Line(0)) => Range::Open(0),
             _ => Range::Unused,
         };
         self.ranges = self.commands.iter().map(initial).collect();
+
         while !self.has_quit
             && let Some(line) = self.read()
         {
-            (self.pattern, self.has_replaced) = (line.into(), false);
+            self.pattern.text = line.into();
+            self.has_replaced = false;
             if self.cycle()? && !self.invocation.has('n') {
                 self.print_pattern();
             }
@@ -149,28 +177,31 @@ impl<'a> Editor<'a> {
         Ok(())
     }
 
+    /// Replaces a file with the output so far, for `-i`. With a suffix, the original is kept too.
+    fn save_in_place(&mut self, name: &str, original: &str, backup_suffix: &str) {
+        if !backup_suffix.is_empty() {
+            self.done.files.push((format!("{name}{backup_suffix}"), original.into()));
+        }
+        self.done.files.push((name.into(), std::mem::take(&mut self.done.out)));
+        self.lacks_newline = false;
+    }
+
     /// Runs the commands on the pattern space, and returns whether to print it.
     fn cycle(&mut self) -> Result<bool, &'static str> {
-        let (mut at, mut looped_at) = (0, None);
+        let mut at = 0;
+        let mut line_of_last_loop = None;
+
         while let Some(command) = self.commands.get(at) {
-            let written: usize = self.done.files.iter().take(8).map(|(_, text)| text.len()).sum();
-            let sizes = [
-                self.pattern.len(),
-                self.hold.len(),
-                self.appended.len(),
-                self.done.out.len(),
-                written / 4,
-            ];
-            if sizes.iter().any(|size| *size > OUTPUT_BYTES_MAX) {
-                return Err(TOO_LARGE);
-            }
+            self.check_sizes()?;
+
             // A loop that reads no input may never end.
-            if looped_at == Some(self.number) {
-                self.loop_cost += 1 + self.pattern.len() / 16;
+            if line_of_last_loop == Some(self.number) {
+                self.loop_cost += 1 + self.pattern.text.len() / 16;
                 if self.loop_cost > LOOP_COST_MAX {
                     return Err("the script exceeded the simulator's limit on steps");
                 }
             }
+
             let flow = match &command.action {
                 _ if self.applies(at)? != command.is_negated => self.execute(at)?,
                 Action::Block(end) => Flow::Jump(*end),
@@ -178,13 +209,26 @@ impl<'a> Editor<'a> {
             };
             match flow {
                 Flow::Next => at += 1,
-                Flow::Jump(to) if to > at => at = to,
-                Flow::Jump(to) => (at, looped_at) = (to, Some(self.number)),
+                Flow::Jump(target) => {
+                    if target <= at {
+                        line_of_last_loop = Some(self.number);
+                    }
+                    at = target;
+                }
                 Flow::Print => break,
                 Flow::Delete => return Ok(false),
             }
         }
         Ok(true)
+    }
+
+    fn check_sizes(&self) -> Result<(), &'static str> {
+        let buffers = [&self.pattern.text, &self.hold.text, &self.appended, &self.done.out];
+        let written_bytes: usize = self.done.files.iter().take(8).map(|(_, text)| text.len()).sum();
+
+        let is_too_large = buffers.iter().any(|buffer| buffer.len() > OUTPUT_BYTES_MAX)
+            || written_bytes / 4 > OUTPUT_BYTES_MAX;
+        if is_too_large { Err(TOO_LARGE) } else { Ok(()) }
     }
 
     fn execute(&mut self, at: usize) -> Result<Flow, &'static str> {
@@ -194,33 +238,34 @@ impl<'a> Editor<'a> {
             Action::Simple(name) => return Ok(self.simple(*name)),
             Action::Quit(name, status) => {
                 self.has_quit = true;
-                self.is_unterminated[0] = false;
+                self.pattern.is_unterminated = false;
                 self.done.status = self.done.status.max(*status);
                 return Ok(if *name == 'q' { Flow::Print } else { Flow::Delete });
             }
-            Action::Branch(name, _, to) => {
+            Action::Branch(name, _, target) => {
                 if *name == 'b' || std::mem::take(&mut self.has_replaced) == (*name == 't') {
-                    return Ok(Flow::Jump(*to));
+                    return Ok(Flow::Jump(*target));
                 }
             }
+
             Action::Text('a', text) => self.appended.extend([text, "\n"]),
             Action::Text('i', text) => self.print(text),
             Action::Text('r', file) => {
-                self.appended +=
-                    &(self.invocation.read)(if file == "/dev/stdin" { "-" } else { file })
-                        .unwrap_or_default();
+                let file = if file == "/dev/stdin" { "-" } else { file };
+                self.appended += &(self.invocation.read)(file).unwrap_or_default();
             }
             Action::Text('w', file) => self.write(file),
             Action::Text(_, text) => {
-                // A range is replaced once, at its end.
+                // `c` replaces a range once, at its end.
                 if !matches!(self.ranges[at], Range::Open(_)) || command.is_negated {
                     self.print(text);
                 }
                 return Ok(Flow::Delete);
             }
+
             Action::Transliterate(from, to) => {
                 let map = |c| from.iter().position(|known| *known == c).map_or(c, |at| to[at]);
-                self.pattern = self.pattern.chars().map(map).collect();
+                self.pattern.text = self.pattern.text.chars().map(map).collect();
             }
             Action::Substitute(substitution) => self.substitute(substitution)?,
         }
@@ -229,90 +274,100 @@ impl<'a> Editor<'a> {
 
     /// Runs a command that has no argument.
     fn simple(&mut self, name: char) -> Flow {
-        let first_line = self.pattern.find(self.newline);
-        match name {
-            'g' | 'G' => self.is_unterminated[0] = self.is_unterminated[1],
-            'h' | 'H' => self.is_unterminated[1] = self.is_unterminated[0],
-            'x' => self.is_unterminated.reverse(),
-            _ => {}
-        }
+        let first_line_end = self.pattern.text.find(self.newline);
         match name {
             'd' => return Flow::Delete,
             'D' => {
-                let Some(end) = first_line else { return Flow::Delete };
-                self.pattern.drain(..=end);
+                let Some(end) = first_line_end else { return Flow::Delete };
+                self.pattern.text.drain(..=end);
                 self.flush();
                 return Flow::Jump(0);
             }
+
             'n' | 'N' if self.number == self.lines.len() => return Flow::Print,
-            'n' | 'N' => {
-                if name == 'N' {
-                    self.pattern.push(self.newline);
-                } else {
-                    if !self.invocation.has('n') {
-                        self.print_pattern();
-                    }
-                    self.pattern.clear();
+            'n' => {
+                if !self.invocation.has('n') {
+                    self.print_pattern();
                 }
-                self.flush();
-                let line = self.read().unwrap_or_default();
-                self.pattern += line;
+                self.pattern.text.clear();
+                self.append_next_line();
             }
-            'P' if let Some(end) = first_line => self.print(&String::from(&self.pattern[..end])),
+            'N' => {
+                self.pattern.text.push(self.newline);
+                self.append_next_line();
+            }
+
+            'P' if let Some(end) = first_line_end => {
+                self.print(&String::from(&self.pattern.text[..end]))
+            }
             'p' | 'P' => self.print_pattern(),
             '=' => self.print(&self.number.to_string()),
-            'l' => self.print(&unambiguous(&self.pattern)),
-            'g' => self.pattern.clone_from(&self.hold),
-            'G' => self.pattern += &format!("{}{}", self.newline, self.hold),
-            'h' => self.hold.clone_from(&self.pattern),
-            'H' => self.hold += &format!("{}{}", self.newline, self.pattern),
+            'l' => self.print(&unambiguous(&self.pattern.text)),
+
+            'g' => self.pattern = self.hold.clone(),
+            'G' => self.pattern.append(self.newline, &self.hold),
+            'h' => self.hold = self.pattern.clone(),
+            'H' => self.hold.append(self.newline, &self.pattern),
             'x' => std::mem::swap(&mut self.pattern, &mut self.hold),
-            _ => self.pattern.clear(),
+            _ => self.pattern.text.clear(),
         }
         Flow::Next
     }
 
+    fn append_next_line(&mut self) {
+        self.flush();
+        let line = self.read().unwrap_or_default();
+        self.pattern.text += line;
+    }
+
     fn substitute(&mut self, substitution: &'a Substitution) -> Result<(), &'static str> {
         let Substitution { regex, replacement, first, all, prints, file } = substitution;
-        let (regex, old, mut bytes) = (self.regex(regex)?, &self.pattern, 0);
+        let regex = self.regex(regex)?;
+        let old = &self.pattern.text;
+
+        let mut bytes = 0;
         let new = regex.replace(old, *first, *all, |found| {
-            let group = |group: usize| {
-                found.get(group).copied().flatten().map_or("", |(from, to)| &old[from..to])
+            let group = |index: usize| {
+                found.get(index).copied().flatten().map_or("", |(from, to)| &old[from..to])
             };
             let text =
                 if bytes > OUTPUT_BYTES_MAX { String::new() } else { filled(replacement, group) };
             bytes += text.len();
             text
         });
+
         if let Some(new) = new {
-            (self.pattern, self.has_replaced) = (new, true);
+            self.pattern.text = new;
+            self.has_replaced = true;
             if *prints {
                 self.print_pattern();
             }
-            file.iter().for_each(|file| self.write(file));
+            if let Some(file) = file {
+                self.write(file);
+            }
         }
         if bytes > OUTPUT_BYTES_MAX { Err(TOO_LARGE) } else { Ok(()) }
     }
 
     /// Returns whether a command's addresses select the current line, and updates its range.
     fn applies(&mut self, at: usize) -> Result<bool, &'static str> {
-        let (command, number) = (&self.commands[at], self.number);
-        let (Some(from), to) = (&command.from, &command.to) else { return Ok(true) };
-        let Some(to) = to else { return self.selects(from) };
-        // The last line of a range that started at `start`, if it is known.
-        let end = |start: usize| match to {
-            Address::Line(end) => Some(*end),
-            Address::After(count) => Some(start.saturating_add(*count)),
-            Address::Multiple(step) => Some(start.checked_next_multiple_of(*step).unwrap_or(start)),
-            _ => None,
-        };
+        let command = &self.commands[at];
+        let Some(from) = &command.from else { return Ok(true) };
+        let Some(to) = &command.to else { return self.selects(from) };
+
+        let number = self.number;
         let is_past_end = matches!(to, Address::Line(end) if number > *end);
         if let Range::Open(start) = self.ranges[at] {
-            if end(start).map_or_else(|| self.selects(to), |end| Ok(number >= end))? {
+            let ends = match last_line(start, to) {
+                Some(end) => number >= end,
+                None => self.selects(to)?,
+            };
+            if ends {
                 self.ranges[at] = Range::Closed;
             }
             return Ok(!is_past_end);
         }
+
         let starts = match from {
             // The first line may have been skipped, such as by `d` or `N`.
             Address::Line(first) => {
@@ -321,10 +376,10 @@ impl<'a> Editor<'a> {
             }
             _ => self.selects(from)?,
         };
-        let is_over = end(number).is_some_and(|end| end <= number)
-            || matches!(to, Address::Last) && number == self.lines.len();
         if starts {
-            self.ranges[at] = if is_over { Range::Closed } else { Range::Open(number) };
+            let is_one_line = last_line(number, to).is_some_and(|end| end <= number)
+                || matches!(to, Address::Last) && number == self.lines.len();
+            self.ranges[at] = if is_one_line { Range::Closed } else { Range::Open(number) };
         }
         Ok(starts)
     }
@@ -337,7 +392,7 @@ impl<'a> Editor<'a> {
             Address::Every(first, step) => {
                 number >= *first && (number - first).is_multiple_of(*step)
             }
-            Address::Pattern(regex) => self.regex(regex)?.is_match(&self.pattern),
+            Address::Pattern(regex) => self.regex(regex)?.is_match(&self.pattern.text),
             Address::After(_) | Address::Multiple(_) => false,
         })
     }
@@ -350,7 +405,7 @@ impl<'a> Editor<'a> {
     fn read(&mut self) -> Option<&'a str> {
         let line = self.lines.get(self.number)?;
         self.number += 1;
-        self.is_unterminated[0] = !line.ends_with(self.newline);
+        self.pattern.is_unterminated = !line.ends_with(self.newline);
         Some(line.strip_suffix(self.newline).unwrap_or(line))
     }
 
@@ -361,10 +416,10 @@ impl<'a> Editor<'a> {
     }
 
     fn print_pattern(&mut self) {
-        let pattern = std::mem::take(&mut self.pattern);
+        let pattern = std::mem::take(&mut self.pattern.text);
         self.print(&pattern);
-        self.pattern = pattern;
-        self.lacks_newline = self.is_unterminated[0];
+        self.pattern.text = pattern;
+        self.lacks_newline = self.pattern.is_unterminated;
         if self.lacks_newline {
             self.done.out.pop();
         }
@@ -386,15 +441,29 @@ impl<'a> Editor<'a> {
             None if file == "/dev/stderr" => &mut self.done.err,
             None => return,
         };
-        target.extend([&self.pattern, "\n"]);
+        target.extend([&self.pattern.text, "\n"]);
+    }
+}
+
+/// Returns the last line of a range that starts at line `start`, if that is known in advance.
+fn last_line(start: usize, end: &Address) -> Option<usize> {
+    match end {
+        Address::Line(end) => Some(*end),
+        Address::After(count) => Some(start.saturating_add(*count)),
+        Address::Multiple(step) => Some(start.checked_next_multiple_of(*step).unwrap_or(start)),
+        _ => None,
     }
 }
 
 /// Expands `&`, `\1` and the case conversions in the replacement of an `s` command.
 fn filled<'a>(replacement: &str, group: impl Fn(usize) -> &'a str) -> String {
-    let (mut out, mut chars) = (String::new(), replacement.chars());
+    let mut out = String::new();
+    let mut chars = replacement.chars();
+
     // The conversion of all following text, and of the next character.
-    let (mut case, mut next_case) = ('E', None);
+    let mut case = 'E';
+    let mut next_case = None;
+
     while let Some(c) = chars.next().filter(|_| out.len() <= OUTPUT_BYTES_MAX) {
         let mut buffer = [0; 4];
         let text = match (c, (c == '\\').then(|| chars.next()).flatten()) {
@@ -410,6 +479,7 @@ fn filled<'a>(replacement: &str, group: impl Fn(usize) -> &'a str) -> String {
             }
             (c, escaped) => escaped.unwrap_or(c).encode_utf8(&mut buffer),
         };
+
         for c in text.chars() {
             match next_case.take().unwrap_or(case) {
                 'U' => out.extend(c.to_uppercase()),

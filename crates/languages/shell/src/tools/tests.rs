@@ -138,6 +138,10 @@ fn awk_picks_fields_and_sums() {
     );
     check("awk -v n=2 'NR==n {print; exit}'", "a\nb\nc\n", "b\n");
     check("awk '{ if ($1 % 2) print \"odd\"; else print \"even\" }'", "1\n2\n", "odd\neven\n");
+}
+
+#[test]
+fn awk_reports_limits_and_errors() {
     check(
         "awk 'BEGIN { while (1) i++ }'",
         "",
@@ -178,6 +182,10 @@ fn jq_walks_documents() {
         r#"{"spec":{"a":[1,{}],"b":"<x>"}}"#,
         "{\n  \"a\": [\n    1,\n    {}\n  ],\n  \"b\": \"<x>\"\n}\n",
     );
+}
+
+#[test]
+fn jq_transforms_documents() {
     check(
         "jq -c '.spec.replicas = 3 | del(.status)'",
         r#"{"spec":{"replicas":1},"status":{}}"#,

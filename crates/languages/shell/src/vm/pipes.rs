@@ -6,7 +6,7 @@ impl Processes {
     pub(super) fn has_reader(&self, pipe: u32) -> bool {
         self.all().any(|process| {
             process.pipe == Some(pipe)
-                || matches!(process.wait, Wait::Child(_, Some((captured, _))) if captured == pipe)
+                || process.captures(pipe)
                 || process.handles().any(|handle| *handle == Handle::From(pipe))
         })
     }
@@ -15,11 +15,10 @@ impl Processes {
         self.all().any(|process| process.handles().any(|handle| *handle == Handle::Into(pipe)))
     }
 
-    pub(super) fn crowded(&self, pipe: u32) -> bool {
-        let captured =
-            |p: &Process| matches!(p.wait, Wait::Child(_, Some((captured, _))) if captured == pipe);
+    /// Returns whether a pipe's writers have to wait. A command substitution takes any amount.
+    pub(super) fn is_pipe_full(&self, pipe: u32) -> bool {
         self.pipes.get(&pipe).is_some_and(|text| text.len() > PIPE_MAX)
-            && !self.list.iter().any(captured)
+            && !self.list.iter().any(|process| process.captures(pipe))
     }
 
     /// Returns whether a line or EOF can be read from a file descriptor.
@@ -37,59 +36,44 @@ impl Processes {
         }
     }
 
-    /// Returns the number of unread bytes of a file descriptor, and whether no more can follow.
-    pub(crate) fn buffered(&self, at: usize, stream: u8) -> (usize, bool) {
+    /// Describes the unread input of a file descriptor.
+    pub(crate) fn buffered(&self, at: usize, stream: u8) -> Buffered {
         match self.list[at].stream(stream) {
             Handle::From(pipe) => {
-                (self.pipes.get(&pipe).map_or(0, String::len), !self.has_writer(pipe))
+                let bytes = self.pipes.get(&pipe).map_or(0, String::len);
+                Buffered { bytes, at_end: !self.has_writer(pipe) }
             }
             Handle::Terminal(id, _) if let Some(terminal) = self.terminals.get(&id) => {
-                (terminal.ready.len(), terminal.ended || !terminal.open)
+                Buffered { bytes: terminal.ready.len(), at_end: terminal.ended || !terminal.open }
             }
-            _ => (0, true),
+            _ => Buffered { bytes: 0, at_end: true },
         }
     }
 
-    /// Reads one record, or everything available. Also returns whether EOF was reached.
-    pub(crate) fn take(
-        &mut self,
-        at: usize,
-        stream: u8,
-        until: Option<Until>,
-    ) -> (ReadResult, bool) {
-        let end_in = |text: &str| until.map_or(Some(text.len()), |until| until.end_in(text));
-        // An incomplete record is only taken at the end of the input.
-        let cut = |text: &mut String, ends: bool| -> String {
-            let end = end_in(text).unwrap_or(if ends { text.len() } else { 0 });
-            text.drain(..end).collect()
-        };
-        let (text, ends) = match self.list[at].stream(stream) {
-            Handle::Text(text, from) => {
-                let rest = &text[from..];
-                let end = end_in(rest).unwrap_or(rest.len());
-                let taken = rest[..end].to_string();
-                self.list[at].redirect(stream, Handle::Text(text.clone(), from + end));
-                (taken, true)
+    /// Reads one record, or without `until` everything that is available.
+    pub(crate) fn read(&mut self, at: usize, stream: u8, until: Option<Until>) -> ReadResult {
+        match self.list[at].stream(stream) {
+            Handle::Text(text, offset) => {
+                let end = offset + readable_bytes(&text[offset..], until, true);
+                let record = text[offset..end].to_string();
+                self.list[at].redirect(stream, Handle::Text(text, end));
+                ReadResult::new(record, true)
             }
             Handle::From(pipe) => {
-                let ends = !self.has_writer(pipe);
-                (cut(self.pipes.entry(pipe).or_default(), ends), ends)
+                let at_end = !self.has_writer(pipe);
+                let buffer = self.pipes.entry(pipe).or_default();
+                let length = readable_bytes(buffer, until, at_end);
+                ReadResult::new(buffer.drain(..length).collect(), at_end)
             }
-            Handle::Terminal(id, _) => match self.terminals.get_mut(&id) {
-                Some(terminal) => {
-                    let ends = terminal.ended || !terminal.open;
-                    let text = cut(&mut terminal.ready, ends);
-                    terminal.ended &= !text.is_empty();
-                    (text, ends)
-                }
-                None => (String::new(), true),
-            },
-            _ => (String::new(), true),
-        };
-        match (text.is_empty(), ends) {
-            (false, _) => (ReadResult::Text(text), ends),
-            (true, true) => (ReadResult::End, true),
-            (true, false) => (ReadResult::Later, false),
+            Handle::Terminal(id, _) if let Some(terminal) = self.terminals.get_mut(&id) => {
+                let at_end = terminal.ended || !terminal.open;
+                let length = readable_bytes(&terminal.ready, until, at_end);
+
+                // Ctrl-D gives one EOF, after the input before it has been read.
+                terminal.ended &= length > 0;
+                ReadResult::new(terminal.ready.drain(..length).collect(), at_end)
+            }
+            _ => ReadResult::End,
         }
     }
 
@@ -98,4 +82,20 @@ impl Processes {
         self.pipes.insert(self.last, String::new());
         self.last
     }
+}
+
+impl ReadResult {
+    fn new(text: String, at_end: bool) -> ReadResult {
+        match (text.is_empty(), at_end) {
+            (false, _) => ReadResult::Text { text, at_end },
+            (true, true) => ReadResult::End,
+            (true, false) => ReadResult::Later,
+        }
+    }
+}
+
+/// Returns how much of a buffer a read takes. An incomplete record is only taken at the end of the input.
+fn readable_bytes(buffer: &str, until: Option<Until>, at_end: bool) -> usize {
+    let Some(until) = until else { return buffer.len() };
+    until.end_in(buffer).unwrap_or(if at_end { buffer.len() } else { 0 })
 }

@@ -30,23 +30,22 @@ pub struct ProgramInfo {
 impl Processes {
     /// Describes a spawned program, or returns `None` if it has ended.
     pub fn program(&self, id: u64) -> Option<ProgramInfo> {
-        let process = &self.list[self.position_of(id)?];
+        let at = self.position_of(id)?;
+        let process = &self.list[at];
         let (pid, parent) = match &process.running {
             Some(running) if !process.is_replaced() => (running.pid, process.pid),
             _ => (process.pid, process.parent),
         };
-        let is_tty = [0, 1, 2].map(|stream| {
-            matches!(process.stream(stream), Handle::Terminal(id, _)
-                if self.terminals.get(&id).is_some_and(|terminal| terminal.is_tty))
-        });
+
+        let is_tty = [0, 1, 2].map(|stream| self.stream_is_tty(at, stream));
         Some(ProgramInfo { pid, parent, is_tty })
     }
 
     /// Takes what has arrived on a spawned program's stdin. Also returns whether that was the end.
     pub fn read_input(&mut self, id: u64) -> (String, bool) {
-        match self.position_of(id).map(|at| self.take(at, 0, None)) {
-            Some((ReadResult::Text(text), has_ended)) => (text, has_ended),
-            Some((ReadResult::Later, _)) => (String::new(), false),
+        match self.position_of(id).map(|at| self.read(at, 0, None)) {
+            Some(ReadResult::Text { text, at_end }) => (text, at_end),
+            Some(ReadResult::Later) => (String::new(), false),
             _ => (String::new(), true),
         }
     }
@@ -66,10 +65,8 @@ impl Processes {
     /// Sends SIGINT to the program in a terminal's foreground. Returns `false` if there is none, or if
     /// it has had one already, so that a second Ctrl-C always ends the command.
     pub fn interrupt_program(&mut self, terminal: u32) -> bool {
-        let is_in_front = |process: &Process| {
-            process.program_id().is_some()
-                && matches!(process.stream(0), Handle::Terminal(id, _) if id == terminal)
-        };
+        let is_in_front =
+            |process: &Process| process.program_id().is_some() && process.reads_terminal(terminal);
         let Some(at) = self.list.iter().rposition(is_in_front) else { return false };
 
         let process = &mut self.list[at];
@@ -106,12 +103,14 @@ impl Processes {
             if let Some(id) = process.program_id() {
                 break id;
             }
-            let (Wait::Child(pid, None), Some(running)) = (&process.wait, &process.running) else {
+            let (Wait::Child { pid, capture: None }, Some(running)) =
+                (&process.wait, &process.running)
+            else {
                 return false;
             };
 
             // A parent such as npm stays in between, and forwards signals.
-            let name = running.words.first().and_then(|word| word.rsplit('/').next());
+            let name = running.words.first().map(|word| base::path::base_name(word));
             is_supervised |= !name.is_some_and(crate::commands::is_shell);
 
             match self.all().find(|child| child.pid == *pid) {
@@ -123,7 +122,8 @@ impl Processes {
         };
 
         // Like the kernel, keep one pending signal of each kind.
-        let is_pending = self.program_signals.iter().any(|it| it.id == id && it.name == signal);
+        let is_pending =
+            self.program_signals.iter().any(|pending| pending.id == id && pending.name == signal);
         if !is_pending {
             let is_init = is_init && !is_supervised;
             self.program_signals.push(ProgramSignal { id, name: signal.into(), is_init });

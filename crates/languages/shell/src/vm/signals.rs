@@ -2,6 +2,9 @@
 
 use super::*;
 
+/// The exit status of a command that SIGINT ended.
+const INTERRUPTED_STATUS: i32 = 130;
+
 impl Processes {
     /// Sends a signal and returns whether the process exists. PID 1 can only be killed from
     /// `outside` the container.
@@ -45,35 +48,44 @@ impl Processes {
             return;
         }
 
-        let reader = self.reader(id).map(|at| self.list[at].pid);
+        let shell_pid = self.reader(id).map(|at| self.list[at].pid);
         for at in (0..self.list.len()).rev() {
             let process = &self.list[at];
-            let here = matches!(process.stream(0), Handle::Terminal(terminal, _) if terminal == id);
+            let pid = process.pid;
+
             // The processes that started the shell are not in the foreground.
-            if !here || !process.lives() || Some(process.pid) < reader {
+            if !process.reads_terminal(id) || !process.lives() || Some(pid) < shell_pid {
                 continue;
             }
-            if Some(process.pid) != reader {
-                let pid = process.pid;
+
+            if Some(pid) == shell_pid {
+                self.abandon_command_line(at, world);
+            } else {
                 self.signal(pid, "INT", false, world);
-                continue;
             }
-            if let Wait::Host(command) = process.wait {
-                world.host.end(command);
-            }
-            let process = &mut self.list[at];
-            while process.leave() {}
-            process.loops.clear();
-            process.pc = process.script.code.len();
-            process.partial.clear();
-            process.prompted = false;
-            process.parts.clear();
-            if process.running.is_some() {
-                self.finish(at, 130);
-            }
-            let process = &mut self.list[at];
-            (process.wait, process.status) = (Wait::Ready, 130);
         }
+    }
+
+    /// Makes an interactive shell drop what it is running or reading.
+    fn abandon_command_line(&mut self, at: usize, world: &mut World<'_>) {
+        let process = &mut self.list[at];
+        if let Wait::Host(command) = process.wait {
+            world.host.end(command);
+        }
+
+        while process.leave() {}
+        process.loops.clear();
+        process.pc = process.script.code.len();
+        process.partial.clear();
+        process.prompted = false;
+        process.foreground.clear();
+        if process.running.is_some() {
+            self.finish(at, INTERRUPTED_STATUS);
+        }
+
+        let process = &mut self.list[at];
+        process.wait = Wait::Ready;
+        process.status = INTERRUPTED_STATUS;
     }
 }
 

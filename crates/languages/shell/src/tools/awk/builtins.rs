@@ -34,25 +34,23 @@ impl Awk<'_> {
 
     /// Calls a function that takes only values.
     fn apply(&mut self, name: &str, values: &[Value]) -> Value {
+        // Without arguments, a string function takes the record.
         let text = values.first().map_or_else(|| self.fields[0].clone(), Value::text);
-        let number = |at: usize| values.get(at).map_or(0.0, Value::number);
-        let now = self.invocation.context.now();
+        let number = |index: usize| values.get(index).map_or(0.0, Value::number);
+
         Value::Number(match name {
             "toupper" => return Value::Text(text.to_uppercase()),
             "tolower" => return Value::Text(text.to_lowercase()),
             "sprintf" => return self.sprintf(values),
             "substr" => {
-                let start = number(1).round().max(1.0) as usize;
-                let end =
-                    if values.len() > 2 { number(1).round() + number(2).round() } else { f64::MAX };
-                let count = (end.max(0.0) as usize).saturating_sub(start);
-                return Value::Text(text.chars().skip(start - 1).take(count).collect());
+                return Value::Text(substring(&text, number(1), values.get(2).map(Value::number)));
             }
             "length" => text.chars().count() as f64,
             "index" => {
-                let at = text.find(&values.get(1).map(Value::text).unwrap_or_default());
-                at.map_or(0.0, |at| text[..at].chars().count() as f64 + 1.0)
+                let offset = text.find(&values.get(1).map(Value::text).unwrap_or_default());
+                offset.map_or(0.0, |offset| text[..offset].chars().count() as f64 + 1.0)
             }
+
             "int" => number(0).trunc(),
             "sqrt" => number(0).sqrt(),
             "exp" => number(0).exp(),
@@ -60,15 +58,10 @@ impl Awk<'_> {
             "sin" => number(0).sin(),
             "cos" => number(0).cos(),
             "atan2" => number(0).atan2(number(1)),
-            "systime" => now.unix_seconds() as f64,
             "rand" => self.rng.below(1 << 30) as f64 / f64::from(1 << 30),
-            "srand" => {
-                let seed = values.first().map_or(now.unix_seconds(), |seed| seed.number() as i64);
-                self.rng = Rng::stream(seed as u64, "awk");
-                // The previous seed is kept under a name that programs can't use.
-                let previous = self.vars.insert(":seed".into(), Value::Number(seed as f64));
-                previous.map_or(0.0, |seed| seed.number())
-            }
+            "srand" => self.reseed(values.first()),
+
+            "systime" => self.invocation.context.now().unix_seconds() as f64,
             "close" => {
                 self.input.opened.remove(&text);
                 self.output.close(&text);
@@ -80,6 +73,17 @@ impl Awk<'_> {
                 0.0
             }
         })
+    }
+
+    /// Implements `srand`, and returns the previous seed. The default seed is the time.
+    fn reseed(&mut self, seed: Option<&Value>) -> f64 {
+        let now = self.invocation.context.now();
+        let seed = seed.map_or(now.unix_seconds(), |seed| seed.number() as i64);
+        self.rng = Rng::stream(seed as u64, "awk");
+
+        // The seed is kept under a name that programs can't use.
+        let previous = self.vars.insert(":seed".into(), Value::Number(seed as f64));
+        previous.map_or(0.0, |seed| seed.number())
     }
 
     /// Formats the other values with the first one.
@@ -111,6 +115,7 @@ impl Awk<'_> {
                 self.split(&text, &separator.text())
             }
         };
+
         let count = parts.len();
         self.steps += count;
         let items =
@@ -132,22 +137,35 @@ impl Awk<'_> {
     }
 
     /// Implements `sub` and `gsub`.
-    fn replace(&mut self, all: bool, pattern: &Expr, with: &Expr, target: &Expr) -> Value {
-        let (with, text) = (self.eval(with).text(), self.eval(target).text());
-        let (with, mut count, mut bytes) = (with.replace("\\&", "\u{1}"), 0, 0);
-        let new = self.regex(pattern).and_then(|regex| {
-            regex.replace(&text, 1, all, |found| {
-                let (start, end) = found[0].unwrap_or_default();
-                let with = if bytes > BYTES_MAX { "" } else { &with };
-                let new = with.replace('&', &text[start..end]).replace('\u{1}', "&");
-                (count, bytes) = (count + 1, bytes + new.len());
-                new
-            })
+    fn replace(&mut self, all: bool, pattern: &Expr, replacement: &Expr, target: &Expr) -> Value {
+        // An escaped `&` is hidden while the others are replaced.
+        let replacement = self.eval(replacement).text().replace("\\&", "\u{1}");
+        let text = self.eval(target).text();
+        let Some(regex) = self.regex(pattern) else { return Value::Number(0.0) };
+
+        let mut count = 0;
+        let mut bytes = 0;
+        let replaced = regex.replace(&text, 1, all, |found| {
+            let (start, end) = found[0].unwrap_or_default();
+            let replacement = if bytes > BYTES_MAX { "" } else { &replacement };
+            let filled = replacement.replace('&', &text[start..end]).replace('\u{1}', "&");
+            count += 1;
+            bytes += filled.len();
+            filled
         });
-        if let Some(new) = new {
-            let new = self.limited(new);
-            self.store(target, new);
+
+        if let Some(replaced) = replaced {
+            let value = self.limited(replaced);
+            self.store(target, value);
         }
         Value::Number(f64::from(count))
     }
+}
+
+/// Implements `substr`. Positions count from 1, and those before the start use up the length.
+fn substring(text: &str, position: f64, length: Option<f64>) -> String {
+    let start = position.round().max(1.0) as usize;
+    let end = length.map_or(f64::MAX, |length| position.round() + length.round());
+    let count = (end.max(0.0) as usize).saturating_sub(start);
+    text.chars().skip(start - 1).take(count).collect()
 }

@@ -4,7 +4,7 @@ use base::BTreeMap;
 use base::posix_regex::Regex;
 
 use super::input::FIELDS_MAX;
-use super::syntax::{Expr, Print, Stmt};
+use super::syntax::{Expr, Loop, Print, Stmt};
 use super::{Awk, BYTES_MAX, EXCEEDED, STEPS_MAX, Value};
 
 /// The maximum nesting of statements, expressions and calls, which bounds the stack.
@@ -25,6 +25,13 @@ impl Flow {
     pub fn exits(&self) -> bool {
         *self == Flow::Exit
     }
+}
+
+/// What a function's parameter is bound to.
+struct Argument {
+    value: Value,
+    /// The name of the array.
+    array: String,
 }
 
 impl Awk<'_> {
@@ -67,35 +74,19 @@ impl Awk<'_> {
                 let command = self.eval(command).text();
                 self.output.run(&command, "");
             }
-            Stmt::If(test, yes, no) => {
-                let body = if self.holds(test) { yes } else { no };
-                return self.list(body);
-            }
-            Stmt::Loop { first, test, next, body, tested } => {
-                first.iter().for_each(|first| drop(self.eval(first)));
-                let mut skip = !tested;
-                while std::mem::take(&mut skip) || self.holds(test) {
-                    if let Some(flow) = self.iteration(body) {
-                        return flow;
-                    }
-                    next.iter().for_each(|next| drop(self.eval(next)));
-                }
-            }
-            Stmt::Each(name, array, body) => {
-                let keys: Vec<String> = self.array(array).keys().cloned().collect();
-                self.steps += keys.len();
-                for key in keys {
-                    self.vars.insert(name.clone(), Value::Input(key));
-                    if let Some(flow) = self.iteration(body) {
-                        return flow;
-                    }
-                }
-            }
             Stmt::Delete(array, key) if key.is_empty() => self.array(array).clear(),
             Stmt::Delete(array, key) => {
                 let key = self.key(key);
                 self.array(array).remove(&key);
             }
+
+            Stmt::If(condition, then, otherwise) => {
+                let body = if self.holds(condition) { then } else { otherwise };
+                return self.list(body);
+            }
+            Stmt::Loop(statement) => return self.run_loop(statement),
+            Stmt::Each(name, array, body) => return self.for_each_key(name, array, body),
+
             Stmt::Next => return Flow::Next,
             Stmt::NextFile => {
                 self.input.skip_file();
@@ -103,16 +94,44 @@ impl Awk<'_> {
             }
             Stmt::Break => return Flow::Break,
             Stmt::Continue => return Flow::Continue,
-            Stmt::Return(value) => {
-                return Flow::Return(
-                    value.as_ref().map(|value| self.eval(value)).unwrap_or_default(),
-                );
-            }
+            Stmt::Return(None) => return Flow::Return(Value::Unset),
+            Stmt::Return(Some(value)) => return Flow::Return(self.eval(value)),
             Stmt::Exit(status) => {
                 if let Some(status) = status {
                     self.status = self.eval(status).number() as i32 & 255;
                 }
                 return Flow::Exit;
+            }
+        }
+        Flow::Normal
+    }
+
+    fn run_loop(&mut self, statement: &Loop) -> Flow {
+        if let Some(initializer) = &statement.initializer {
+            self.eval(initializer);
+        }
+
+        let mut skips_condition = statement.runs_first;
+        while std::mem::take(&mut skips_condition) || self.holds(&statement.condition) {
+            if let Some(flow) = self.iteration(&statement.body) {
+                return flow;
+            }
+            if let Some(step) = &statement.step {
+                self.eval(step);
+            }
+        }
+        Flow::Normal
+    }
+
+    /// Runs `for (name in array)`, over the keys that the array has at the start.
+    fn for_each_key(&mut self, name: &str, array: &str, body: &[Stmt]) -> Flow {
+        let keys: Vec<String> = self.array(array).keys().cloned().collect();
+        self.steps += keys.len();
+
+        for key in keys {
+            self.vars.insert(name.into(), Value::Input(key));
+            if let Some(flow) = self.iteration(body) {
+                return flow;
             }
         }
         Flow::Normal
@@ -138,10 +157,11 @@ impl Awk<'_> {
                 values.iter().map(|argument| self.converted(argument, "OFMT")).collect();
             texts.join(&self.variable("OFS").text()) + &self.variable("ORS").text()
         };
+
         let target = print.target.as_ref().map(|(kind, name)| (*kind, self.eval(name).text()));
         match target {
             _ if self.error.is_some() || self.unwinding.is_some() => {}
-            Some(target) => self.output.redirect(target, &text, self.invocation.read),
+            Some((kind, name)) => self.output.redirect(kind, name, &text, self.invocation.read),
             None => self.output.print(&text),
         }
     }
@@ -174,6 +194,7 @@ impl Awk<'_> {
             Expr::Number(number) => Value::Number(*number),
             Expr::Text(text) => Value::Text(text.clone()),
             Expr::Pattern(regex) => regex.is_match(&self.fields[0]).into(),
+
             Expr::Var(name) => self.variable(name),
             Expr::Field(number) => {
                 let at = self.eval(number).number() as usize;
@@ -187,6 +208,7 @@ impl Awk<'_> {
                 let key = self.key(key);
                 self.array(array).contains_key(&key).into()
             }
+
             Expr::Assign(target, '=', value) => {
                 let value = self.eval(value);
                 self.store(target, value.clone());
@@ -200,6 +222,7 @@ impl Awk<'_> {
                 let (old, new) = self.update(target, '+', *by);
                 Value::Number(if *is_prefix { new } else { old })
             }
+
             Expr::Not(value) => (!self.holds(value)).into(),
             Expr::If(test, yes, no) => {
                 let chosen = if self.holds(test) { yes } else { no };
@@ -207,19 +230,22 @@ impl Awk<'_> {
             }
             Expr::And(a, b) => (self.holds(a) && self.holds(b)).into(),
             Expr::Or(a, b) => (self.holds(a) || self.holds(b)).into(),
+
             Expr::Join(a, b) => {
-                let (a, b) = (self.eval(a), self.eval(b));
-                let text = self.converted(&a, "CONVFMT") + &self.converted(&b, "CONVFMT");
+                let left = self.eval(a);
+                let right = self.eval(b);
+                let text = self.converted(&left, "CONVFMT") + &self.converted(&right, "CONVFMT");
                 self.limited(text)
             }
             Expr::Sum(op, a, b) => {
                 Value::Number(arithmetic(*op, self.eval(a).number(), self.eval(b).number()))
             }
             Expr::Compare(op, a, b) => compare(op, &self.eval(a), &self.eval(b)).into(),
-            Expr::Matches(text, pattern, yes) => {
+            Expr::Matches(text, pattern, expected) => {
                 let text = self.eval(text).text();
-                (self.regex(pattern).is_some_and(|regex| regex.is_match(&text)) == *yes).into()
+                (self.regex(pattern).is_some_and(|regex| regex.is_match(&text)) == *expected).into()
             }
+
             Expr::Getline(target, file) => {
                 Value::Number(self.getline(target.as_deref(), file.as_deref()))
             }
@@ -240,7 +266,7 @@ impl Awk<'_> {
 
     /// Compiles a pattern at run time. An invalid one ends the program.
     pub(super) fn compile(&mut self, pattern: &str) -> Option<Regex> {
-        Regex::new(pattern, false).map_err(|why| self.fail(format!("bad regex: {why}"))).ok()
+        Regex::new(pattern, false).map_err(|error| self.fail(format!("bad regex: {error}"))).ok()
     }
 
     /// Applies an operator to a variable, field or element. Returns its old and new values.
@@ -253,6 +279,7 @@ impl Awk<'_> {
             _ => None,
         };
         let target = resolved.as_ref().unwrap_or(target);
+
         let old = self.eval(target).number();
         let new = arithmetic(op, old, operand);
         self.store(target, Value::Number(new));
@@ -284,21 +311,30 @@ impl Awk<'_> {
     /// Calls a user-defined function. Scalars are passed by value, and arrays by reference.
     fn call(&mut self, name: &str, args: &[Expr]) -> Value {
         let Some(function) = self.program.functions.get(name) else { return Value::Unset };
-        let (mut frame, mut locals) = (Vec::new(), Vec::new());
-        for (at, parameter) in function.parameters.iter().enumerate() {
-            let array = match args.get(at) {
+
+        // Whether a parameter is a scalar or an array shows only in its use, so each gets both.
+        let mut frame = Vec::new();
+        let mut local_arrays = Vec::new();
+        for (index, parameter) in function.parameters.iter().enumerate() {
+            let array = match args.get(index) {
                 Some(Expr::Var(array)) => self.array_name(array).to_string(),
                 _ => {
-                    locals.push(format!("{parameter}:{}", self.depth));
-                    locals[locals.len() - 1].clone()
+                    let local = format!("{parameter}:{}", self.depth);
+                    local_arrays.push(local.clone());
+                    local
                 }
             };
-            frame.push((args.get(at).map(|arg| self.eval(arg)).unwrap_or_default(), array));
+            let value = args.get(index).map(|arg| self.eval(arg)).unwrap_or_default();
+            frame.push(Argument { value, array });
         }
+
         self.swap_frame(&function.parameters, &mut frame);
         let flow = self.list(&function.body);
         self.swap_frame(&function.parameters, &mut frame);
-        locals.iter().for_each(|array| drop(self.arrays.remove(array)));
+        for array in &local_arrays {
+            self.arrays.remove(array);
+        }
+
         match flow {
             Flow::Return(value) => return value,
             Flow::Exit | Flow::Next => self.unwinding = Some(flow),
@@ -308,8 +344,8 @@ impl Awk<'_> {
     }
 
     /// Exchanges the values and arrays of a function's parameters with those in `frame`.
-    fn swap_frame(&mut self, parameters: &[String], frame: &mut [(Value, String)]) {
-        for (parameter, (value, array)) in parameters.iter().zip(frame) {
+    fn swap_frame(&mut self, parameters: &[String], frame: &mut [Argument]) {
+        for (parameter, Argument { value, array }) in parameters.iter().zip(frame) {
             std::mem::swap(self.vars.entry(parameter.clone()).or_default(), value);
             std::mem::swap(self.aliases.entry(parameter.clone()).or_default(), array);
         }

@@ -98,9 +98,10 @@ impl Awk<'_> {
     /// Sets `$0` and splits it into fields.
     pub(super) fn set_record(&mut self, record: &str) {
         let separator = self.variable("FS").text();
-        let fields = match self.variable("RS").text().is_empty() {
-            true => record.lines().flat_map(|line| self.split(line, &separator)).collect(),
-            false => self.split(record, &separator),
+        let fields = if self.variable("RS").text().is_empty() {
+            record.lines().flat_map(|line| self.split(line, &separator)).collect()
+        } else {
+            self.split(record, &separator)
         };
         self.set("NF", fields.len() as f64);
         self.fields = std::iter::once(record.to_string()).chain(fields).collect();
@@ -132,7 +133,8 @@ impl Awk<'_> {
 
 /// Splits text at the non-empty matches of a pattern.
 pub(super) fn split_at(text: &str, regex: &Regex) -> Vec<String> {
-    let (mut parts, mut done) = (Vec::new(), 0);
+    let mut parts = Vec::new();
+    let mut done = 0;
     let matches = regex.find_all(text).filter_map(|found| found[0]);
     for (start, end) in matches.filter(|(start, end)| start < end) {
         parts.push(text[std::mem::replace(&mut done, end)..start].to_string());

@@ -3,7 +3,7 @@
 use base::posix_regex::Regex;
 
 use super::builtins;
-use super::syntax::{Expr, Function, Print, Program, Redirection, Rule, Stmt, When};
+use super::syntax::{Expr, Function, Loop, Print, Program, Redirection, Rule, Stmt, When};
 use super::value::leading_number;
 use crate::tools::unescape;
 
@@ -14,37 +14,22 @@ const DEPTH_MAX: usize = 60;
 pub fn program(text: &str) -> Parsed<Program> {
     let mut parser = Parser { text, ..Parser::default() };
     let mut program = Program::default();
-    loop {
-        parser.lines();
-        if parser.rest().is_empty() {
-            return match parser.calls.iter().find(|name| !program.functions.contains_key(**name)) {
-                Some(name) => Err(format!("cmd. line:1: Call to undefined function '{name}'")),
-                None => Ok(program),
-            };
-        }
+
+    parser.lines();
+    while !parser.rest().is_empty() {
         if parser.word("function") {
             let name = parser.take_name()?;
             program.functions.insert(name.into(), parser.function(name)?.into());
-            continue;
-        }
-        let when = if parser.word("BEGIN") {
-            When::Begin
-        } else if parser.word("END") {
-            When::End
-        } else if parser.rest().starts_with('{') {
-            When::Always
         } else {
-            let first = parser.expr()?;
-            if parser.eat(",") { When::Range(first, parser.expr()?) } else { When::If(first) }
-        };
-        parser.space();
-        let body = match parser.rest().starts_with('{') {
-            true => parser.block()?,
-            false => {
-                vec![Stmt::Print(Print { is_formatted: false, values: Vec::new(), target: None })]
-            }
-        };
-        program.rules.push(Rule { when, body });
+            program.rules.push(parser.rule()?);
+        }
+        parser.lines();
+    }
+
+    // A function may be called before it is defined.
+    match parser.calls.iter().find(|name| !program.functions.contains_key(**name)) {
+        Some(name) => Err(format!("cmd. line:1: Call to undefined function '{name}'")),
+        None => Ok(program),
     }
 }
 
@@ -91,12 +76,12 @@ impl<'a> Parser<'a> {
 
     fn eat(&mut self, what: &str) -> bool {
         self.space();
-        let fits = self.rest().starts_with(what);
-        self.at += if fits { what.len() } else { 0 };
-        fits
+        let is_next = self.rest().starts_with(what);
+        self.at += if is_next { what.len() } else { 0 };
+        is_next
     }
 
-    fn need(&mut self, what: &str) -> Parsed<()> {
+    fn expect(&mut self, what: &str) -> Parsed<()> {
         if self.eat(what) {
             return Ok(());
         }
@@ -115,9 +100,9 @@ impl<'a> Parser<'a> {
     }
 
     fn word(&mut self, word: &str) -> bool {
-        let fits = self.name() == word;
-        self.at += if fits { word.len() } else { 0 };
-        fits
+        let is_next = self.name() == word;
+        self.at += if is_next { word.len() } else { 0 };
+        is_next
     }
 
     /// Skips the newlines that may follow `,`, `&&`, `||` or a condition.
@@ -127,11 +112,11 @@ impl<'a> Parser<'a> {
 
     /// Consumes an operator, and any newlines after it.
     fn continues(&mut self, op: &str) -> bool {
-        let fits = self.eat(op);
-        if fits {
+        let is_next = self.eat(op);
+        if is_next {
             self.newlines();
         }
-        fits
+        is_next
     }
 
     fn take_name(&mut self) -> Parsed<&'a str> {
@@ -163,12 +148,13 @@ impl<'a> Parser<'a> {
     }
 
     fn function(&mut self, name: &'a str) -> Parsed<Function> {
-        self.need("(")?;
+        self.expect("(")?;
         let mut names = Vec::new();
         while !self.eat(")") {
             names.push(self.take_name()?);
             self.continues(",");
         }
+
         let parameters = names.iter().map(|parameter| format!("{name}:{parameter}")).collect();
         self.scope = (name, names);
         self.newlines();
@@ -177,8 +163,27 @@ impl<'a> Parser<'a> {
         Ok(Function { parameters, body })
     }
 
+    /// Parses a pattern and its action, which by default prints the record.
+    fn rule(&mut self) -> Parsed<Rule> {
+        let when = if self.word("BEGIN") {
+            When::Begin
+        } else if self.word("END") {
+            When::End
+        } else if self.rest().starts_with('{') {
+            When::Always
+        } else {
+            let first = self.expr()?;
+            if self.eat(",") { When::Range(first, self.expr()?) } else { When::If(first) }
+        };
+
+        self.space();
+        let has_action = self.rest().starts_with('{');
+        let body = if has_action { self.block()? } else { vec![Stmt::Print(Print::default())] };
+        Ok(Rule { when, body })
+    }
+
     fn block(&mut self) -> Parsed<Vec<Stmt>> {
-        self.need("{")?;
+        self.expect("{")?;
         let mut body = Vec::new();
         loop {
             self.lines();
@@ -200,61 +205,74 @@ impl<'a> Parser<'a> {
     }
 
     fn parenthesized(&mut self) -> Parsed<Expr> {
-        self.need("(")?;
+        self.expect("(")?;
         let value = self.expr()?;
-        self.need(")")?;
+        self.expect(")")?;
         Ok(value)
     }
 
     fn stmt(&mut self) -> Parsed<Stmt> {
-        let name = self.name();
+        let keyword = self.name();
         let start = self.at;
-        self.at += name.len();
-        Ok(match name {
-            "print" | "printf" => Stmt::Print(self.print(name == "printf")?),
+        self.at += keyword.len();
+
+        Ok(match keyword {
+            "print" | "printf" => Stmt::Print(self.print(keyword == "printf")?),
             "system" => Stmt::System(self.parenthesized()?),
-            "if" => {
-                let (test, yes) = (self.parenthesized()?, self.body()?);
-                let here = self.at;
-                self.lines();
-                if self.word("else") {
-                    Stmt::If(test, yes, self.body()?)
-                } else {
-                    self.at = here;
-                    Stmt::If(test, yes, Vec::new())
-                }
-            }
-            "while" => {
-                let test = self.parenthesized()?;
-                Stmt::Loop { first: None, test, next: None, body: self.body()?, tested: true }
-            }
-            "do" => {
-                let body = self.body()?;
-                self.lines();
-                self.need("while")?;
-                let test = self.parenthesized()?;
-                Stmt::Loop { first: None, test, next: None, body, tested: false }
-            }
-            "for" => self.each()?,
             "delete" => {
                 let array = self.variable()?;
                 let key = if self.eat("[") { self.list("]")? } else { Vec::new() };
                 Stmt::Delete(array, key)
             }
+
+            "if" => self.if_statement()?,
+            "while" => self.while_loop()?,
+            "do" => self.do_loop()?,
+            "for" => self.for_loop()?,
+            "" if self.rest().starts_with('{') => {
+                Stmt::If(Expr::Number(1.0), self.block()?, Vec::new())
+            }
+
             "next" => Stmt::Next,
             "nextfile" => Stmt::NextFile,
             "break" => Stmt::Break,
             "continue" => Stmt::Continue,
             "exit" => Stmt::Exit(if self.ends() { None } else { Some(self.expr()?) }),
             "return" => Stmt::Return(if self.ends() { None } else { Some(self.expr()?) }),
-            "" if self.rest().starts_with('{') => {
-                Stmt::If(Expr::Number(1.0), self.block()?, Vec::new())
-            }
+
             _ => {
                 self.at = start;
                 Stmt::Eval(self.expr()?)
             }
         })
+    }
+
+    fn if_statement(&mut self) -> Parsed<Stmt> {
+        let condition = self.parenthesized()?;
+        let then = self.body()?;
+
+        // `else` may follow on a later line.
+        let end_of_then = self.at;
+        self.lines();
+        if self.word("else") {
+            return Ok(Stmt::If(condition, then, self.body()?));
+        }
+        self.at = end_of_then;
+        Ok(Stmt::If(condition, then, Vec::new()))
+    }
+
+    fn while_loop(&mut self) -> Parsed<Stmt> {
+        let condition = self.parenthesized()?;
+        let body = self.body()?;
+        Ok(Stmt::Loop(Loop { initializer: None, condition, step: None, body, runs_first: false }))
+    }
+
+    fn do_loop(&mut self) -> Parsed<Stmt> {
+        let body = self.body()?;
+        self.lines();
+        self.expect("while")?;
+        let condition = self.parenthesized()?;
+        Ok(Stmt::Loop(Loop { initializer: None, condition, step: None, body, runs_first: true }))
     }
 
     fn print(&mut self, is_formatted: bool) -> Parsed<Print> {
@@ -269,10 +287,11 @@ impl<'a> Parser<'a> {
                 values.push(self.expr()?);
             }
         }
+
         let operators =
             [(">>", Redirection::Append), (">", Redirection::Write), ("|", Redirection::Pipe)];
         let target = match operators.into_iter().find(|(op, _)| self.eat(op)) {
-            Some((_, kind)) => Some((kind, self.joined()?)),
+            Some((_, kind)) => Some((kind, self.concatenation()?)),
             None => None,
         };
         self.in_print = false;
@@ -282,7 +301,10 @@ impl<'a> Parser<'a> {
     /// Returns whether the parenthesis just opened closes at the end of the statement, as in
     /// `print("a", "b")`.
     fn closes_statement(&self) -> bool {
-        let (mut depth, mut quoted, mut before) = (1, false, ' ');
+        let mut depth = 1;
+        let mut quoted = false;
+        let mut before = ' ';
+
         for (at, c) in self.rest().char_indices() {
             match c {
                 '"' if before != '\\' => quoted = !quoted,
@@ -304,9 +326,9 @@ impl<'a> Parser<'a> {
         self.rest().is_empty() || self.rest().starts_with([';', '\n', '}', '>', '|'])
     }
 
-    fn each(&mut self) -> Parsed<Stmt> {
-        self.need("(")?;
-        let here = self.at;
+    fn for_loop(&mut self) -> Parsed<Stmt> {
+        self.expect("(")?;
+        let header_start = self.at;
         if let Ok(name) = self.variable()
             && self.word("in")
         {
@@ -315,18 +337,22 @@ impl<'a> Parser<'a> {
                 return Ok(Stmt::Each(name, array, self.body()?));
             }
         }
-        self.at = here;
-        let mut part = |end: &str| -> Parsed<Option<Expr>> {
-            if self.eat(end) {
-                return Ok(None);
-            }
-            let value = self.expr()?;
-            self.need(end)?;
-            Ok(Some(value))
-        };
-        let (first, test, next) = (part(";")?, part(";")?, part(")")?);
-        let test = test.unwrap_or(Expr::Number(1.0));
-        Ok(Stmt::Loop { first, test, next, body: self.body()?, tested: true })
+
+        self.at = header_start;
+        let initializer = self.optional_expr(";")?;
+        let condition = self.optional_expr(";")?.unwrap_or(Expr::Number(1.0));
+        let step = self.optional_expr(")")?;
+        Ok(Stmt::Loop(Loop { initializer, condition, step, body: self.body()?, runs_first: false }))
+    }
+
+    /// Parses an expression if there is one before `end`, and consumes `end`.
+    fn optional_expr(&mut self, end: &str) -> Parsed<Option<Expr>> {
+        if self.eat(end) {
+            return Ok(None);
+        }
+        let value = self.expr()?;
+        self.expect(end)?;
+        Ok(Some(value))
     }
 
     fn list(&mut self, end: &str) -> Parsed<Vec<Expr>> {
@@ -338,7 +364,7 @@ impl<'a> Parser<'a> {
         loop {
             values.push(self.expr()?);
             if !self.continues(",") {
-                self.need(end)?;
+                self.expect(end)?;
                 self.in_print = outer;
                 return Ok(values);
             }
@@ -346,20 +372,21 @@ impl<'a> Parser<'a> {
     }
 
     fn expr(&mut self) -> Parsed<Expr> {
-        let value = self.nested(Parser::choice)?;
+        let value = self.nested(Parser::assignment)?;
         if !self.in_print && self.eat("|") {
             return Err("reading from a command is not supported in the simulator".into());
         }
         Ok(value)
     }
 
-    fn choice(&mut self) -> Parsed<Expr> {
-        let first = self.either()?;
+    fn assignment(&mut self) -> Parsed<Expr> {
+        let first = self.disjunction()?;
         if self.eat("?") {
             let yes = self.expr()?;
-            self.need(":")?;
+            self.expect(":")?;
             return Ok(Expr::If(Box::new(first), Box::new(yes), Box::new(self.expr()?)));
         }
+
         if !matches!(first, Expr::Var(_) | Expr::Item(..) | Expr::Field(_)) {
             return Ok(first);
         }
@@ -374,34 +401,34 @@ impl<'a> Parser<'a> {
         Ok(first)
     }
 
-    fn either(&mut self) -> Parsed<Expr> {
-        let mut left = self.both()?;
+    fn disjunction(&mut self) -> Parsed<Expr> {
+        let mut left = self.conjunction()?;
         while self.continues("||") {
-            left = Expr::Or(Box::new(left), Box::new(self.both()?));
+            left = Expr::Or(Box::new(left), Box::new(self.conjunction()?));
         }
         Ok(left)
     }
 
-    fn both(&mut self) -> Parsed<Expr> {
-        let mut left = self.compared()?;
+    fn conjunction(&mut self) -> Parsed<Expr> {
+        let mut left = self.comparison()?;
         while self.continues("&&") {
-            left = Expr::And(Box::new(left), Box::new(self.compared()?));
+            left = Expr::And(Box::new(left), Box::new(self.comparison()?));
         }
         Ok(left)
     }
 
-    fn compared(&mut self) -> Parsed<Expr> {
-        let left = self.joined()?;
+    fn comparison(&mut self) -> Parsed<Expr> {
+        let left = self.concatenation()?;
         self.space();
         for op in ["==", "!=", "<=", ">=", "<", ">"] {
             if self.rest().starts_with(op) && !(self.in_print && op == ">") {
                 self.at += op.len();
-                return Ok(Expr::Compare(op, Box::new(left), Box::new(self.joined()?)));
+                return Ok(Expr::Compare(op, Box::new(left), Box::new(self.concatenation()?)));
             }
         }
         for (op, yes) in [("!~", false), ("~", true)] {
             if self.eat(op) {
-                return Ok(Expr::Matches(Box::new(left), Box::new(self.joined()?), yes));
+                return Ok(Expr::Matches(Box::new(left), Box::new(self.concatenation()?), yes));
             }
         }
         if self.word("in") {
@@ -410,7 +437,7 @@ impl<'a> Parser<'a> {
         Ok(left)
     }
 
-    fn joined(&mut self) -> Parsed<Expr> {
+    fn concatenation(&mut self) -> Parsed<Expr> {
         let mut left = self.sum()?;
         loop {
             self.space();
@@ -425,7 +452,7 @@ impl<'a> Parser<'a> {
     }
 
     fn sum(&mut self) -> Parsed<Expr> {
-        self.chain("+-", |parser| parser.chain("*/%", Parser::signed))
+        self.chain("+-", |parser| parser.chain("*/%", Parser::unary))
     }
 
     fn chain(&mut self, ops: &str, next: impl Fn(&mut Self) -> Parsed<Expr>) -> Parsed<Expr> {
@@ -443,22 +470,24 @@ impl<'a> Parser<'a> {
         }
     }
 
-    fn signed(&mut self) -> Parsed<Expr> {
+    fn unary(&mut self) -> Parsed<Expr> {
         self.space();
         for (op, by) in [("++", 1.0), ("--", -1.0)] {
             if self.eat(op) {
                 return Ok(Expr::Step(Box::new(self.atom()?), by, true));
             }
         }
+
         if self.eat("!") {
-            return Ok(Expr::Not(Box::new(self.nested(Parser::signed)?)));
+            return Ok(Expr::Not(Box::new(self.nested(Parser::unary)?)));
         }
         for (text, op) in [("-", '-'), ("+", '+')] {
             if self.eat(text) {
-                let operand = self.nested(Parser::signed)?;
+                let operand = self.nested(Parser::unary)?;
                 return Ok(Expr::Sum(op, Box::new(Expr::Number(0.0)), Box::new(operand)));
             }
         }
+
         let left = self.atom()?;
         for (op, by) in [("++", 1.0), ("--", -1.0)] {
             if self.eat(op) {
@@ -468,7 +497,7 @@ impl<'a> Parser<'a> {
         self.space();
         if self.rest().starts_with('^') && !self.rest().starts_with("^=") {
             self.at += 1;
-            return Ok(Expr::Sum('^', Box::new(left), Box::new(self.nested(Parser::signed)?)));
+            return Ok(Expr::Sum('^', Box::new(left), Box::new(self.nested(Parser::unary)?)));
         }
         Ok(left)
     }
@@ -476,34 +505,31 @@ impl<'a> Parser<'a> {
     fn atom(&mut self) -> Parsed<Expr> {
         self.space();
         let rest = self.rest();
-        let Some(first) = rest.chars().next() else {
-            return Err("unexpected end of program".into());
-        };
-        if first.is_ascii_digit() || first == '.' {
-            let (number, length) = leading_number(rest).ok_or("invalid number")?;
-            self.at += length;
-            return Ok(Expr::Number(number));
-        }
-        if first == '"' || first == '/' {
-            let text = self.until(first)?;
-            return match first {
-                '"' => Ok(Expr::Text(unescape(&text))),
-                _ => Ok(Expr::Pattern(Regex::new(&text, false)?)),
-            };
-        }
-        if self.eat("$") {
-            let is_unary = self.rest().starts_with(['+', '-']);
-            let number = self.nested(if is_unary { Parser::signed } else { Parser::atom })?;
-            return Ok(Expr::Field(Box::new(number)));
-        }
-        if self.eat("(") {
-            let mut values = self.list(")")?;
-            if values.len() > 1 && self.word("in") {
-                return Ok(Expr::In(values, self.variable()?));
+
+        match rest.chars().next().ok_or("unexpected end of program")? {
+            '0'..='9' | '.' => {
+                let (number, length) = leading_number(rest).ok_or("invalid number")?;
+                self.at += length;
+                Ok(Expr::Number(number))
             }
-            return values.pop().ok_or_else(|| "an empty bracket".into());
+            '"' => Ok(Expr::Text(unescape(&self.until('"')?))),
+            '/' => Ok(Expr::Pattern(Regex::new(&self.until('/')?, false)?)),
+            '$' => {
+                self.at += 1;
+                let is_signed = self.rest().starts_with(['+', '-']);
+                let number = self.nested(if is_signed { Parser::unary } else { Parser::atom })?;
+                Ok(Expr::Field(Box::new(number)))
+            }
+            '(' => {
+                self.at += 1;
+                let mut values = self.list(")")?;
+                if values.len() > 1 && self.word("in") {
+                    return Ok(Expr::In(values, self.variable()?));
+                }
+                values.pop().ok_or_else(|| "an empty bracket".into())
+            }
+            _ => self.named(),
         }
-        self.named()
     }
 
     /// Parses a call, `getline`, a variable or an array element.
@@ -513,12 +539,14 @@ impl<'a> Parser<'a> {
         if name == "system" {
             return Err("the status of system() is not available in the simulator".into());
         }
+
         if self.word("getline") {
             let has_target = !self.name().is_empty() || self.rest().starts_with('$');
             let target = has_target.then(|| self.nested(Parser::atom)).transpose()?;
             let file = self.eat("<").then(|| self.nested(Parser::atom)).transpose()?;
             return Ok(Expr::Getline(target.map(Box::new), file.map(Box::new)));
         }
+
         let is_builtin = builtins::NAMES.split(' ').any(|known| known == name);
         if is_builtin || is_call {
             self.at += name.len();
@@ -529,6 +557,7 @@ impl<'a> Parser<'a> {
             self.calls.push(name);
             return Ok(Expr::Call(name.into(), args));
         }
+
         let name = self.variable()?;
         if self.rest().starts_with('[') {
             self.at += 1;
@@ -539,8 +568,10 @@ impl<'a> Parser<'a> {
 
     /// Consumes a string or pattern that starts and ends with `end`.
     fn until(&mut self, end: char) -> Parsed<String> {
-        let (mut out, mut in_brackets) = (String::new(), false);
+        let mut out = String::new();
+        let mut in_brackets = false;
         let mut chars = self.rest().char_indices().skip(1);
+
         while let Some((at, c)) = chars.next() {
             match c {
                 c if c == end && !in_brackets => {

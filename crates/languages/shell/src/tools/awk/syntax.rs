@@ -35,14 +35,7 @@ pub enum Stmt {
     System(Expr),
     Eval(Expr),
     If(Expr, Vec<Stmt>, Vec<Stmt>),
-    /// A loop. `tested` is whether the condition is checked before the first iteration.
-    Loop {
-        first: Option<Expr>,
-        test: Expr,
-        next: Option<Expr>,
-        body: Vec<Stmt>,
-        tested: bool,
-    },
+    Loop(Loop),
     Each(String, String, Vec<Stmt>),
     Delete(String, Vec<Expr>),
     Next,
@@ -77,7 +70,18 @@ pub enum Expr {
     Call(String, Vec<Expr>),
 }
 
+/// A `while`, `do` or `for (;;)` loop.
+pub struct Loop {
+    pub initializer: Option<Expr>,
+    pub condition: Expr,
+    pub step: Option<Expr>,
+    pub body: Vec<Stmt>,
+    /// Whether the first iteration runs without checking the condition, as with `do`.
+    pub runs_first: bool,
+}
+
 /// A `print` or `printf` statement.
+#[derive(Default)]
 pub struct Print {
     pub is_formatted: bool,
     pub values: Vec<Expr>,

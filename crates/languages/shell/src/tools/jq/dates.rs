@@ -52,11 +52,14 @@ pub(super) fn gmtime(input: &Json) -> Result<Json, String> {
 
 /// Parses a time. The format can have `%Y`, `%m`, `%d`, `%H`, `%M`, `%S`, `%F`, `%T` and `%Z`.
 pub(super) fn strptime(input: &Json, format: &Json) -> Result<Json, String> {
-    let (text, format) = (raw(input), raw(format));
+    let text = raw(input);
+    let format = raw(format);
     let mismatch = || format!("date \"{text}\" does not match format \"{format}\"");
     let expanded = format.replace("%F", "%Y-%m-%d").replace("%T", "%H:%M:%S");
-    let (mut letters, mut rest, mut parts) =
-        (expanded.chars(), text.as_str(), [1900, 1, 1, 0, 0, 0]);
+
+    let mut letters = expanded.chars();
+    let mut rest = text.as_str();
+    let mut parts = [1900, 1, 1, 0, 0, 0];
     while let Some(letter) = letters.next() {
         if letter != '%' {
             rest = rest.strip_prefix(letter).ok_or_else(mismatch)?;
@@ -67,13 +70,16 @@ pub(super) fn strptime(input: &Json, format: &Json) -> Result<Json, String> {
             rest = rest.trim_start_matches(|c: char| c.is_ascii_uppercase());
             continue;
         }
+
         let Some(at) = "YmdHMS".find(letter) else {
             return Err(format!("strptime: %{letter} is not supported in the simulator"));
         };
         let length = rest.bytes().take(if at == 0 { 4 } else { 2 }).take_while(u8::is_ascii_digit);
         let (digits, after) = rest.split_at(length.count());
-        (parts[at], rest) = (digits.parse().map_err(|_| mismatch())?, after);
+        parts[at] = digits.parse().map_err(|_| mismatch())?;
+        rest = after;
     }
+
     let at = of_parts(parts).filter(|_| rest.is_empty()).ok_or_else(mismatch)?;
     gmtime(&Json::Int(at.unix_seconds()))
 }

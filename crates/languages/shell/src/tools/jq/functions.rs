@@ -40,66 +40,59 @@ fn parse_definitions() -> Vec<Def> {
 
 /// Returns the built-in functions that are written in Rust. The first one with a given name and arity wins.
 pub(super) fn natives() -> impl Iterator<Item = Fun<Data>> {
-    let functions: [(&str, usize, RunPtr<Data>); 27] = [
-        ("!step", 0, |cv| match limits::spend(limits::STEP_COST) {
-            true => box_once(Ok(cv.1)),
-            false => box_once(Err(Exn::halt(5))),
-        }),
-        ("type", 0, |cv| bome(Value::result(Ok(ops::type_name(&cv.1.json).into())))),
-        ("length", 0, |cv| bome(Value::result(length(&cv.1.json)))),
-        ("nan", 0, |cv| nullary(cv, |_| Ok(Json::Float(f64::NAN)))),
-        ("infinite", 0, |cv| nullary(cv, |_| Ok(Json::Float(f64::INFINITY)))),
-        ("isnan", 0, |cv| {
-            nullary(cv, |input| Ok(Json::Bool(input.as_f64().is_some_and(f64::is_nan))))
-        }),
-        ("sqrt", 0, |cv| {
-            nullary(cv, |input| {
-                let root = input.as_f64().map(|number| ops::number(number.sqrt()));
-                root.ok_or_else(|| ops::error(input, "number required"))
-            })
-        }),
-        ("gmtime", 0, |cv| nullary(cv, dates::gmtime)),
-        ("mktime", 0, |cv| nullary(cv, dates::mktime)),
-        ("strftime", 1, |cv| unary(cv, dates::strftime)),
-        ("strptime", 1, |cv| unary(cv, dates::strptime)),
-        ("tojson", 0, |cv| nullary(cv, |input| Ok(print::compact(input).into()))),
-        ("fromjson", 0, |cv| {
-            nullary(cv, |input| {
-                let parsed = Json::parse(print::raw(input).as_bytes());
-                parsed.map_err(|why| format!("{why} (while parsing '{}')", ops::abbreviate(input)))
-            })
-        }),
-        ("tonumber", 0, |cv| {
-            nullary(cv, |input| {
-                let parsed = print::raw(input).trim().parse().map(ops::number);
-                parsed.map_err(|_| ops::error(input, "cannot be parsed as a number"))
-            })
-        }),
-        ("has", 1, |cv| unary(cv, |input, key| Ok(Json::Bool(ops::keys(input).contains(key))))),
-        ("contains", 1, |cv| unary(cv, |input, part| Ok(Json::Bool(ops::contains(input, part))))),
-        ("indices", 1, |cv| unary(cv, |input, part| Ok(indices(input, part)))),
-        ("join", 1, |cv| unary(cv, join)),
-        ("delpaths", 1, |cv| unary(cv, ops::delete_paths)),
-        ("ltrimstr", 1, |cv| {
-            unary(cv, |input, fix| Ok(trim(input, fix, |a, b| a.strip_prefix(b))))
-        }),
-        ("rtrimstr", 1, |cv| {
-            unary(cv, |input, fix| Ok(trim(input, fix, |a, b| a.strip_suffix(b))))
-        }),
-        ("_format", 1, |cv| {
-            unary(cv, |input, name| print::format(&print::raw(name), input).map(Json::from))
-        }),
-        ("matches", 2, |cv| search(cv, |part| part.as_str().is_none())),
-        ("split_", 2, |cv| search(cv, |part| part.as_str().is_some())),
-        ("split_matches", 2, |cv| search(cv, |_| true)),
-        ("input", 0, |_| {
-            bome(Value::result(super::next_input().ok_or_else(|| "No more inputs".into())))
-        }),
-        ("inputs", 0, |_| {
-            Box::new(std::iter::from_fn(super::next_input).map(|json| Ok(Value::new(json))))
-        }),
-    ];
-    let nested = Native::<Data>::new(|mut cv| {
+    let ours = NATIVES.iter().map(|&(name, arity, run)| (name, v(arity), Native::<Data>::new(run)));
+    ours.chain([nested()]).chain(jaq_core::funs::<Data>()).chain(jaq_std::base_funs::<Data>())
+}
+
+/// The name, arity and implementation of each function that takes only values.
+const NATIVES: &[(&str, usize, RunPtr<Data>)] = &[
+    ("!step", 0, |cv| {
+        let may_continue = limits::spend(limits::STEP_COST);
+        box_once(if may_continue { Ok(cv.1) } else { Err(Exn::halt(super::ERROR_STATUS)) })
+    }),
+    ("type", 0, |cv| bome(Value::result(Ok(ops::type_name(&cv.1.json).into())))),
+    ("length", 0, |cv| bome(Value::result(length(&cv.1.json)))),
+    // Numbers
+    ("nan", 0, |cv| nullary(cv, |_| Ok(Json::Float(f64::NAN)))),
+    ("infinite", 0, |cv| nullary(cv, |_| Ok(Json::Float(f64::INFINITY)))),
+    ("isnan", 0, |cv| nullary(cv, |input| Ok(Json::Bool(input.as_f64().is_some_and(f64::is_nan))))),
+    ("sqrt", 0, |cv| nullary(cv, square_root)),
+    // Dates
+    ("gmtime", 0, |cv| nullary(cv, dates::gmtime)),
+    ("mktime", 0, |cv| nullary(cv, dates::mktime)),
+    ("strftime", 1, |cv| unary(cv, dates::strftime)),
+    ("strptime", 1, |cv| unary(cv, dates::strptime)),
+    // Conversions
+    ("tojson", 0, |cv| nullary(cv, |input| Ok(print::compact(input).into()))),
+    ("fromjson", 0, |cv| nullary(cv, from_json)),
+    ("tonumber", 0, |cv| nullary(cv, to_number)),
+    ("_format", 1, |cv| {
+        unary(cv, |input, name| print::format(&print::raw(name), input).map(Json::from))
+    }),
+    // Arrays and objects
+    ("has", 1, |cv| unary(cv, |input, key| Ok(Json::Bool(ops::keys(input).contains(key))))),
+    ("contains", 1, |cv| unary(cv, |input, part| Ok(Json::Bool(ops::contains(input, part))))),
+    ("indices", 1, |cv| unary(cv, |input, part| Ok(indices(input, part)))),
+    ("join", 1, |cv| unary(cv, join)),
+    ("delpaths", 1, |cv| unary(cv, ops::delete_paths)),
+    // Strings
+    ("ltrimstr", 1, |cv| unary(cv, |input, fix| Ok(trim(input, fix, |a, b| a.strip_prefix(b))))),
+    ("rtrimstr", 1, |cv| unary(cv, |input, fix| Ok(trim(input, fix, |a, b| a.strip_suffix(b))))),
+    ("matches", 2, |cv| search(cv, |part| part.as_str().is_none())),
+    ("split_", 2, |cv| search(cv, |part| part.as_str().is_some())),
+    ("split_matches", 2, |cv| search(cv, |_| true)),
+    // Input
+    ("input", 0, |_| {
+        bome(Value::result(super::next_input().ok_or_else(|| "No more inputs".into())))
+    }),
+    ("inputs", 0, |_| {
+        Box::new(std::iter::from_fn(super::next_input).map(|json| Ok(Value::new(json))))
+    }),
+];
+
+/// Returns `!nested(body)`, which runs its body one call level deeper in each of jaq's three modes.
+fn nested() -> Fun<Data> {
+    let native = Native::<Data>::new(|mut cv| {
         let (body, context) = cv.0.pop_fun();
         Box::new(limits::nested(move || body.run((context, cv.1))))
     })
@@ -111,10 +104,8 @@ pub(super) fn natives() -> impl Iterator<Item = Fun<Data>> {
         let (body, context) = cv.0.pop_fun();
         Box::new(limits::nested(move || body.update((context, cv.1), update)))
     });
-    let functions =
-        functions.into_iter().map(|(name, arity, run)| (name, v(arity), Native::<Data>::new(run)));
-    let nested: Fun<Data> = ("!nested", [Bind::Fun(())].into(), nested);
-    functions.chain([nested]).chain(jaq_core::funs::<Data>()).chain(jaq_std::base_funs::<Data>())
+
+    ("!nested", [Bind::Fun(())].into(), native)
 }
 
 type Output = Result<Json, String>;
@@ -140,6 +131,21 @@ fn length(input: &Json) -> Output {
         number => return Ok(ops::number(number.as_f64().unwrap_or(0.0).abs())),
     };
     Ok(Json::Int(count as i64))
+}
+
+fn square_root(input: &Json) -> Output {
+    let number = input.as_f64().ok_or_else(|| ops::error(input, "number required"))?;
+    Ok(ops::number(number.sqrt()))
+}
+
+fn from_json(input: &Json) -> Output {
+    let parsed = Json::parse(print::raw(input).as_bytes());
+    parsed.map_err(|error| format!("{error} (while parsing '{}')", ops::abbreviate(input)))
+}
+
+fn to_number(input: &Json) -> Output {
+    let parsed = print::raw(input).trim().parse().map(ops::number);
+    parsed.map_err(|_| ops::error(input, "cannot be parsed as a number"))
 }
 
 fn indices(input: &Json, part: &Json) -> Json {
@@ -177,7 +183,8 @@ fn trim(input: &Json, fix: &Json, strip: for<'a> fn(&'a str, &str) -> Option<&'a
 ///
 /// The parts alternate between unmatched strings and arrays of capture groups. `keep` selects the parts to return.
 fn search<'a>(mut cv: Cv<'a, Data>, keep: fn(&Json) -> bool) -> ValXs<'a, Value> {
-    let (flags, pattern) = (cv.0.pop_var(), cv.0.pop_var());
+    let flags = cv.0.pop_var();
+    let pattern = cv.0.pop_var();
     let parts =
         regex_parts(cv.1.read(), &print::raw(pattern.read()), flags.json.as_str().unwrap_or(""));
     bome(Value::result(parts.map(|parts| Json::Array(parts.into_iter().filter(keep).collect()))))
@@ -190,10 +197,14 @@ fn regex_parts(input: &Json, pattern: &str, flags: &str) -> Result<Vec<Json>, St
     if flags.contains(|flag| !"gin".contains(flag)) {
         return Err(format!("{flags} is not a valid modifier string"));
     }
+
     limits::spend(text.len().saturating_mul(pattern.len() / 16 + 1) + pattern.len() * 4);
     let regex = Regex::new(pattern, flags.contains('i'))?;
-    let (mut parts, mut done) = (Vec::new(), 0);
-    for found in regex.find_all(text).take(if flags.contains('g') { usize::MAX } else { 1 }) {
+    let count_max = if flags.contains('g') { usize::MAX } else { 1 };
+
+    let mut parts = Vec::new();
+    let mut previous_end = 0;
+    for found in regex.find_all(text).take(count_max) {
         let (start, end) = found[0].unwrap_or_default();
         if !limits::spend(found.len() * (16 + end / 32)) {
             break;
@@ -201,21 +212,31 @@ fn regex_parts(input: &Json, pattern: &str, flags: &str) -> Result<Vec<Json>, St
         if start == end && flags.contains('n') {
             continue;
         }
-        let group = |(span, name): (&Option<(usize, usize)>, Option<&str>)| {
-            let mut group = Json::object();
-            let count = |text: &str| Json::Int(text.chars().count() as i64);
-            group.set("offset", span.map_or(Json::Int(-1), |(from, _)| count(&text[..from])));
-            group.set("length", count(span.map_or("", |(from, to)| &text[from..to])));
-            group.set("string", span.map_or(Json::Null, |(from, to)| text[from..to].into()));
-            if let Some(name) = name {
-                group.set("name", Json::from(name));
-            }
-            group
-        };
-        parts.push(text[done..start].into());
-        parts.push(Json::Array(found.iter().zip(regex.group_names()).map(group).collect()));
-        done = end;
+
+        let groups = found
+            .iter()
+            .zip(regex.group_names())
+            .map(|(span, name)| capture_group(text, *span, name));
+        parts.push(text[previous_end..start].into());
+        parts.push(Json::Array(groups.collect()));
+        previous_end = end;
     }
-    parts.push(text[done..].into());
+
+    parts.push(text[previous_end..].into());
     Ok(parts)
+}
+
+/// Describes a group of a match as `match` does, in characters instead of bytes.
+fn capture_group(text: &str, span: Option<(usize, usize)>, name: Option<&str>) -> Json {
+    let count = |text: &str| Json::Int(text.chars().count() as i64);
+    let matched = span.map(|(from, to)| &text[from..to]);
+
+    let mut group = Json::object();
+    group.set("offset", span.map_or(Json::Int(-1), |(from, _)| count(&text[..from])));
+    group.set("length", count(matched.unwrap_or_default()));
+    group.set("string", matched.map_or(Json::Null, Json::from));
+    if let Some(name) = name {
+        group.set("name", Json::from(name));
+    }
+    group
 }

@@ -7,7 +7,7 @@
 use std::cell::Cell;
 
 use jaq_core::load::lex::{StrPart, Tok, Token};
-use jaq_core::load::parse::{BinaryOp, Pattern, Term};
+use jaq_core::load::parse::{BinaryOp, Def, Pattern, Term};
 use jaq_core::path::Part;
 
 /// The budget of one run. Copying one JSON node or 32 bytes of a string costs 1.
@@ -107,22 +107,8 @@ pub(super) fn parse_depth(tokens: &[Token<&str>]) -> usize {
 /// `until` go without it, so that they stay tail-recursive.
 pub(super) fn instrument(term: &mut Term<&str>, count_calls: bool) {
     let visit = |term: &mut Term<&str>| instrument(term, count_calls);
+
     match term {
-        Term::Id | Term::Recurse | Term::Num(_) | Term::Break(_) | Term::Var(_) => {}
-        Term::Str(_, parts) => parts.iter_mut().for_each(|part| {
-            if let StrPart::Term(term) = part {
-                visit(term);
-            }
-        }),
-        Term::Arr(items) => items.as_deref_mut().into_iter().for_each(visit),
-        Term::Obj(fields) => {
-            fields
-                .iter_mut()
-                .flat_map(|(key, value)| [Some(key), value.as_mut()])
-                .flatten()
-                .for_each(visit);
-        }
-        Term::Neg(inner) | Term::Label(_, inner) => visit(inner),
         Term::BinOp(left, op, right) => {
             visit(left);
             visit(right);
@@ -138,6 +124,27 @@ pub(super) fn instrument(term: &mut Term<&str>, count_calls: bool) {
             args.iter_mut().for_each(visit);
             args.iter_mut().for_each(add_step);
         }
+        Term::Def(defs, rest) => {
+            defs.iter_mut().for_each(|def| instrument_definition(def, count_calls));
+            visit(rest);
+        }
+
+        // The other terms only have to be searched.
+        Term::Id | Term::Recurse | Term::Num(_) | Term::Break(_) | Term::Var(_) => {}
+        Term::Str(_, parts) => parts.iter_mut().for_each(|part| {
+            if let StrPart::Term(term) = part {
+                visit(term);
+            }
+        }),
+        Term::Arr(items) => items.as_deref_mut().into_iter().for_each(visit),
+        Term::Obj(fields) => {
+            fields
+                .iter_mut()
+                .flat_map(|(key, value)| [Some(key), value.as_mut()])
+                .flatten()
+                .for_each(visit);
+        }
+        Term::Neg(inner) | Term::Label(_, inner) => visit(inner),
         Term::TryCatch(body, handler) => {
             visit(body);
             handler.as_deref_mut().into_iter().for_each(visit);
@@ -145,16 +152,6 @@ pub(super) fn instrument(term: &mut Term<&str>, count_calls: bool) {
         Term::IfThenElse(branches, otherwise) => {
             let branches = branches.iter_mut().flat_map(|(test, then)| [test, then]);
             branches.chain(otherwise.as_deref_mut()).for_each(visit);
-        }
-        Term::Def(defs, rest) => {
-            for def in defs {
-                visit(&mut def.body);
-                add_step(&mut def.body);
-                if count_calls {
-                    def.body = Term::Call("!nested", vec![std::mem::take(&mut def.body)]);
-                }
-            }
-            visit(rest);
         }
         Term::Call(_, args) => args.iter_mut().for_each(visit),
         Term::Path(base, path) => {
@@ -166,6 +163,14 @@ pub(super) fn instrument(term: &mut Term<&str>, count_calls: bool) {
                 }
             }
         }
+    }
+}
+
+fn instrument_definition(def: &mut Def<&str>, count_calls: bool) {
+    instrument(&mut def.body, count_calls);
+    add_step(&mut def.body);
+    if count_calls {
+        def.body = Term::Call("!nested", vec![std::mem::take(&mut def.body)]);
     }
 }
 

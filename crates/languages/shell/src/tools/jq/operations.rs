@@ -132,7 +132,8 @@ pub(super) fn set(value: &mut Json, key: &Json, new: Option<Json>) -> Result<(),
 
 /// Implements `delpaths`. Deletes in reverse order, so that the remaining array indices stay valid.
 pub(super) fn delete_paths(value: &Json, paths: &Json) -> Result<Json, String> {
-    let (mut value, mut paths) = (value.clone(), children(paths.clone())?);
+    let mut value = value.clone();
+    let mut paths = children(paths.clone())?;
     base::sort::by(&mut paths, compare);
     paths.dedup();
     for path in paths.iter().rev() {
@@ -166,35 +167,42 @@ pub(super) fn contains(value: &Json, other: &Json) -> bool {
 
 /// Compares values in jq's order: null, false, true, numbers, strings, arrays, objects.
 pub(super) fn compare(a: &Json, b: &Json) -> Ordering {
-    let rank = |value: &Json| match value {
-        Json::Null => 0,
-        Json::Bool(yes) => 1 + i32::from(*yes),
-        Json::Int(_) | Json::Float(_) => 3,
-        Json::Str(_) => 4,
-        Json::Array(_) => 5,
-        Json::Object(_) => 6,
-    };
     match (a, b) {
         (Json::Str(a), Json::Str(b)) => a.cmp(b),
-        (Json::Array(x), Json::Array(y)) => {
-            let orders = x.iter().zip(y).map(|(a, b)| compare(a, b));
-            orders.fold(Ordering::Equal, Ordering::then).then(x.len().cmp(&y.len()))
+        (Json::Array(a), Json::Array(b)) => {
+            let orders = a.iter().zip(b).map(|(a, b)| compare(a, b));
+            orders.fold(Ordering::Equal, Ordering::then).then(a.len().cmp(&b.len()))
         }
-        (Json::Object(_), Json::Object(_)) => {
-            let (x, y) = (sorted_fields(a), sorted_fields(b));
-            let values = || {
-                x.iter()
-                    .zip(&y)
-                    .map(|(a, b)| compare(&a.1, &b.1))
-                    .fold(Ordering::Equal, Ordering::then)
-            };
-            x.iter().map(|field| &field.0).cmp(y.iter().map(|field| &field.0)).then_with(values)
-        }
+        (Json::Object(_), Json::Object(_)) => compare_objects(a, b),
         _ => match a.as_f64().zip(b.as_f64()) {
             Some((a, b)) => a.total_cmp(&b),
             None => rank(a).cmp(&rank(b)),
         },
     }
+}
+
+fn rank(value: &Json) -> u8 {
+    match value {
+        Json::Null => 0,
+        Json::Bool(false) => 1,
+        Json::Bool(true) => 2,
+        Json::Int(_) | Json::Float(_) => 3,
+        Json::Str(_) => 4,
+        Json::Array(_) => 5,
+        Json::Object(_) => 6,
+    }
+}
+
+/// Compares objects by their sorted keys, and then by their values in that order.
+fn compare_objects(a: &Json, b: &Json) -> Ordering {
+    let a = sorted_fields(a);
+    let b = sorted_fields(b);
+
+    let by_keys = a.iter().map(|(key, _)| key).cmp(b.iter().map(|(key, _)| key));
+    by_keys.then_with(|| {
+        let orders = a.iter().zip(&b).map(|((_, a), (_, b))| compare(a, b));
+        orders.fold(Ordering::Equal, Ordering::then)
+    })
 }
 
 fn sorted_fields(object: &Json) -> Vec<&(base::Str, Json)> {
@@ -206,76 +214,85 @@ fn sorted_fields(object: &Json) -> Vec<&(base::Str, Json)> {
 
 /// Applies `+`, `-`, `*`, `/` or `%`.
 pub(super) fn arithmetic(op: &str, a: &Json, b: &Json) -> Result<Json, String> {
-    let numbers = a.as_f64().zip(b.as_f64());
     Ok(match (op, a, b) {
         ("+", Json::Null, other) | ("+", other, Json::Null) => other.clone(),
         ("+", Json::Str(a), Json::Str(b)) => format!("{a}{b}").into(),
         ("+", Json::Array(a), Json::Array(b)) => Json::Array([a.as_slice(), b].concat()),
-        ("-", Json::Array(a), Json::Array(b)) => Json::Array(
-            a.iter().filter(|item| limits::spend(b.len()) && !b.contains(item)).cloned().collect(),
-        ),
-        ("+" | "*", Json::Object(_), Json::Object(fields)) => {
-            let mut out = a.clone();
-            for (key, value) in fields.iter().take_while(|_| limits::spend(a.fields().len() / 8)) {
-                let old =
-                    out.get(key).filter(|old| op == "*" && old.is_object() && value.is_object());
-                let new = match old {
-                    Some(old) => arithmetic("*", old, value)?,
-                    None => value.clone(),
-                };
-                out.set(key.clone(), new);
-            }
-            out
+        ("-", Json::Array(a), Json::Array(b)) => {
+            let kept = a.iter().filter(|item| limits::spend(b.len()) && !b.contains(item));
+            Json::Array(kept.cloned().collect())
         }
-        ("*", Json::Str(text), Json::Int(count)) => match *count {
-            ..=0 => Json::Null,
-            count
-                if (text.len() as i64).saturating_mul(count) / 32
-                    > limits::VALUE_SIZE_MAX as i64 =>
-            {
-                limits::exceed(limits::TOO_LARGE);
-                Json::Null
-            }
-            count => text.repeat(count as usize).into(),
-        },
-        ("/", Json::Str(a), Json::Str(_)) if a.is_empty() => Json::Array(Vec::new()),
-        ("/", Json::Str(a), Json::Str(b)) => Json::Array(
-            a.split(b.as_str())
-                .filter(|part| !(b.is_empty() && part.is_empty()))
-                .take(limits::VALUE_SIZE_MAX)
-                .map(Json::from)
-                .collect(),
-        ),
-        ("/" | "%", ..) if numbers.is_some_and(|(_, b)| b == 0.0) => {
-            return Err(format!(
-                "{} ({a}) and {} ({b}) cannot be divided because the divisor is zero",
-                type_name(a),
-                type_name(b)
-            ));
-        }
-        _ => match numbers {
-            Some((a, b)) => number(match op {
-                "+" => a + b,
-                "-" => a - b,
-                "*" => a * b,
-                "/" => a / b,
-                _ => a.trunc() % b.trunc(),
-            }),
-            None => {
-                let verb = match op {
-                    "+" => "added",
-                    "-" => "subtracted",
-                    "*" => "multiplied",
-                    _ => "divided",
-                };
-                return Err(format!(
-                    "{} ({}) and {} ({}) cannot be {verb}",
-                    type_name(a),
-                    abbreviate(a),
-                    type_name(b),
-                    abbreviate(b)
-                ));
-            }
-        },
+        ("+" | "*", Json::Object(_), Json::Object(_)) => merge(a, b, op == "*"),
+        ("*", Json::Str(text), Json::Int(count)) => repeat(text, *count),
+        ("/", Json::Str(text), Json::Str(separator)) => split(text, separator),
+        _ => return numeric(op, a, b),
     })
+}
+
+/// Sets the fields of one object in another. With `is_recursive`, nested objects are merged too.
+fn merge(base: &Json, overrides: &Json, is_recursive: bool) -> Json {
+    let mut merged = base.clone();
+    for (key, value) in
+        overrides.fields().iter().take_while(|_| limits::spend(base.fields().len() / 8))
+    {
+        let new = match merged.get(key) {
+            Some(old) if is_recursive && old.is_object() && value.is_object() => {
+                merge(old, value, true)
+            }
+            _ => value.clone(),
+        };
+        merged.set(key.clone(), new);
+    }
+    merged
+}
+
+fn repeat(text: &str, count: i64) -> Json {
+    if count <= 0 {
+        return Json::Null;
+    }
+    if (text.len() as i64).saturating_mul(count) / 32 > limits::VALUE_SIZE_MAX as i64 {
+        limits::exceed(limits::TOO_LARGE);
+        return Json::Null;
+    }
+    text.repeat(count as usize).into()
+}
+
+/// Splits a string. An empty separator gives its characters.
+fn split(text: &str, separator: &str) -> Json {
+    if text.is_empty() {
+        return Json::Array(Vec::new());
+    }
+
+    let parts = text.split(separator).filter(|part| !(separator.is_empty() && part.is_empty()));
+    Json::Array(parts.take(limits::VALUE_SIZE_MAX).map(Json::from).collect())
+}
+
+/// Applies an operator to two numbers, and fails for any other operands.
+fn numeric(op: &str, a: &Json, b: &Json) -> Result<Json, String> {
+    let Some((left, right)) = a.as_f64().zip(b.as_f64()) else {
+        let verb = match op {
+            "+" => "added",
+            "-" => "subtracted",
+            "*" => "multiplied",
+            _ => "divided",
+        };
+        let describe = |value| format!("{} ({})", type_name(value), abbreviate(value));
+        return Err(format!("{} and {} cannot be {verb}", describe(a), describe(b)));
+    };
+
+    if matches!(op, "/" | "%") && right == 0.0 {
+        return Err(format!(
+            "{} ({a}) and {} ({b}) cannot be divided because the divisor is zero",
+            type_name(a),
+            type_name(b)
+        ));
+    }
+
+    Ok(number(match op {
+        "+" => left + right,
+        "-" => left - right,
+        "*" => left * right,
+        "/" => left / right,
+        _ => left.trunc() % right.trunc(),
+    }))
 }

@@ -74,8 +74,10 @@ impl Command {
 /// Parses a script. Errors use GNU sed's wording.
 pub(super) fn script(text: &str, extended: bool) -> Result<Vec<Command>, String> {
     let mut parser = Parser { text: text.chars().collect(), at: 0, extended };
-    let mut commands =
-        parser.commands().map_err(|why| format!("-e expression #1, char {}: {why}", parser.at))?;
+    let mut commands = parser
+        .commands()
+        .map_err(|error| format!("-e expression #1, char {}: {error}", parser.at))?;
+
     for at in 0..commands.len() {
         let Action::Branch(_, label, _) = &commands[at].action else { continue };
         let is_target =
@@ -93,6 +95,13 @@ pub(super) fn script(text: &str, extended: bool) -> Result<Vec<Command>, String>
     Ok(commands)
 }
 
+/// Returns the number of a group that a replacement uses, but that the pattern doesn't have.
+fn invalid_reference(replacement: &str, regex: &Regex) -> Option<usize> {
+    let without_escaped_backslashes = replacement.replace("\\\\", "");
+    (regex.group_names().count()..10)
+        .find(|group| without_escaped_backslashes.contains(&format!("\\{group}")))
+}
+
 struct Parser {
     text: Vec<char>,
     at: usize,
@@ -101,7 +110,9 @@ struct Parser {
 
 impl Parser {
     fn commands(&mut self) -> Result<Vec<Command>, String> {
-        let (mut commands, mut blocks) = (Vec::<Command>::new(), Vec::<usize>::new());
+        let mut commands: Vec<Command> = Vec::new();
+        let mut blocks: Vec<usize> = Vec::new();
+
         loop {
             self.take_while(|c| c.is_whitespace() || c == ';');
             if self.peek().is_none() {
@@ -116,12 +127,14 @@ impl Parser {
                 commands[start].action = Action::Block(commands.len());
                 continue;
             }
+
             let from = self.address()?;
             self.blanks();
             let to = if from.is_some() && self.take(',') { Some(self.range_end()?) } else { None };
             if matches!(from, Some(Address::Line(0))) && !matches!(to, Some(Address::Pattern(_))) {
                 return Err("invalid usage of line address 0".into());
             }
+
             self.blanks();
             let is_negated = self.take('!');
             self.blanks();
@@ -149,6 +162,7 @@ impl Parser {
             _ if "dDgGhHlnNpPxz=".contains(name) => Action::Simple(name),
             _ => return Err(format!("unknown command: `{name}'")),
         };
+
         self.blanks();
         match self.peek() {
             None | Some(';' | '\n' | '}' | '#') => Ok(action),
@@ -165,10 +179,12 @@ impl Parser {
 
     fn substitution(&mut self) -> Result<Substitution, String> {
         const UNTERMINATED: &str = "unterminated `s' command";
-        let mark = self.next().ok_or(UNTERMINATED)?;
-        let pattern = self.until(mark, true).ok_or(UNTERMINATED)?;
-        let replacement = self.until(mark, false).ok_or(UNTERMINATED)?;
-        let (mut flags, mut file) = (String::new(), None);
+        let delimiter = self.next().ok_or(UNTERMINATED)?;
+        let pattern = self.until(delimiter, true).ok_or(UNTERMINATED)?;
+        let replacement = self.until(delimiter, false).ok_or(UNTERMINATED)?;
+
+        let mut flags = String::new();
+        let mut file = None;
         while let Some(flag) = self.peek().filter(|c| !" ;\n}".contains(*c)) {
             self.at += 1;
             match flag {
@@ -179,18 +195,19 @@ impl Parser {
                 _ => return Err("unknown option to `s'".into()),
             }
         }
+
         let regex = self.regex(&pattern, &flags)?;
-        let groups = regex.as_ref().map_or(10, |regex| regex.group_names().count());
-        let is_used =
-            |group: &usize| replacement.replace("\\\\", "").contains(&format!("\\{group}"));
-        if let Some(group) = (groups..10).find(is_used) {
+        if let Some(group) = regex.as_ref().and_then(|regex| invalid_reference(&replacement, regex))
+        {
             return Err(format!("invalid reference \\{group} on `s' command's RHS"));
         }
-        let first =
-            crate::text::count(&flags.replace(|c: char| !c.is_ascii_digit(), "")).unwrap_or(1);
+
+        let digits: String = flags.chars().filter(char::is_ascii_digit).collect();
+        let first = crate::text::count(&digits).unwrap_or(1);
         if first == 0 {
             return Err("number option to `s' command may not be zero".into());
         }
+
         Ok(Substitution {
             regex,
             replacement,

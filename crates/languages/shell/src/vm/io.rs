@@ -1,0 +1,130 @@
+//! Input from terminals, and output to terminals, pipes and files.
+
+use super::*;
+
+/// The exit status of a process that SIGPIPE killed.
+const BROKEN_PIPE_STATUS: i32 = 141;
+
+impl Processes {
+    /// Delivers input to a terminal.
+    pub fn input(&mut self, id: u32, text: &str, world: &mut World<'_>) {
+        // A host command in the foreground gets everything but Ctrl-C, without line editing.
+        let foreground =
+            self.list.iter().rfind(|process| process.reads_terminal(id) && process.lives());
+        if let Some(process) = foreground
+            && let Wait::Host(command) = process.wait
+            && process.program_id().is_none()
+            && !text.contains('\x03')
+        {
+            return world.host.input(command, text);
+        }
+
+        let Some(terminal) = self.terminals.get_mut(&id) else { return };
+        let (echo, keys) = terminal.input(text);
+        if !echo.is_empty() {
+            world.host.print(id, 1, &echo);
+        }
+
+        for key in keys {
+            match key {
+                Key::Interrupt => self.interrupt(id, world),
+                Key::Clear => self.redraw_line(id, world),
+            }
+        }
+    }
+
+    /// Prints the prompt and the line being edited again, after the screen was cleared.
+    fn redraw_line(&mut self, id: u32, world: &mut World<'_>) {
+        let line = self.terminals.get(&id).map(|terminal| terminal.line().to_string());
+        if let Some(at) = self.reader(id) {
+            self.prompt(at, world);
+        }
+        world.host.print(id, 1, &line.unwrap_or_default());
+    }
+
+    /// Closes a terminal's input.
+    pub fn close_input(&mut self, id: u32) {
+        if let Some(terminal) = self.terminals.get_mut(&id) {
+            terminal.open = false;
+        }
+    }
+
+    /// Returns whether the shell that reads commands from a terminal is at its prompt, or `None` if
+    /// there is no such shell.
+    pub fn is_at_prompt(&self, id: u32) -> Option<bool> {
+        let shell = &self.list[self.reader(id)?];
+        Some(shell.wait == Wait::Input(0) && shell.running.is_none())
+    }
+
+    /// Returns the index of the innermost shell that reads commands from a terminal.
+    pub(super) fn reader(&self, id: u32) -> Option<usize> {
+        self.list
+            .iter()
+            .rposition(|process| process.reads && process.lives() && process.reads_terminal(id))
+    }
+
+    /// Returns whether a terminal is a TTY instead of a plain stream.
+    pub(super) fn is_tty(&self, id: u32) -> bool {
+        self.terminals.get(&id).is_some_and(|terminal| terminal.is_tty)
+    }
+
+    /// Returns whether a process's file descriptor is a TTY.
+    pub(crate) fn stream_is_tty(&self, at: usize, stream: u8) -> bool {
+        matches!(self.list[at].stream(stream), Handle::Terminal(id, _) if self.is_tty(id))
+    }
+
+    /// Writes to a process's file descriptor.
+    pub(crate) fn print(&mut self, at: usize, stream: u8, text: &str, world: &mut World<'_>) {
+        if text.is_empty() {
+            return;
+        }
+
+        self.work += text.len() / BYTES_PER_INSTRUCTION;
+        match self.list[at].stream(stream) {
+            Handle::Null | Handle::From(_) | Handle::Text(..) => {}
+            Handle::Terminal(id, stream) if self.is_tty(id) => {
+                world.host.print(id, stream, &text.replace('\n', "\r\n"));
+            }
+            Handle::Terminal(id, stream) => world.host.print(id, stream, text),
+            Handle::Into(pipe) if !self.has_reader(pipe) => self.end(at, BROKEN_PIPE_STATUS, world),
+            Handle::Into(pipe) => {
+                self.pipes.entry(pipe).or_default().push_str(text);
+                self.account_memory(text.len(), world);
+            }
+            Handle::File(path, root) => {
+                let own_root = std::mem::replace(&mut world.files.root, root);
+                self.append(at, stream, &path, text, world);
+                world.files.root = own_root;
+            }
+        }
+    }
+
+    /// Appends a process's output to a file. A failure makes the current command fail.
+    fn append(&mut self, at: usize, stream: u8, path: &str, text: &str, world: &mut World<'_>) {
+        // An append copies the file.
+        let old_bytes =
+            world.files.node(path).map_or(0, |node| node.text().map_or(0, |old| old.len()));
+        self.work += old_bytes / LARGE;
+
+        let overflows = old_bytes + text.len() > FILE_BYTES_MAX;
+        let message = match world.files.write(path, text, true) {
+            Err(error) => {
+                let process = &mut self.list[at];
+                process.write_failed |= stream != 2;
+                process.causes.note(world.files.take_failure());
+                process.guesses.note(Basis::Fact);
+                format!("sh: write error: {error}\n")
+            }
+            Ok(()) if overflows && !world.files.below.keeps_whole_files() => {
+                format!(
+                    "sh: {path}: dropped the oldest lines; the simulator stores 1 MiB of a file\n"
+                )
+            }
+            Ok(()) => return,
+        };
+
+        if stream != 2 {
+            self.print(at, 2, &message, world);
+        }
+    }
+}
