@@ -250,9 +250,9 @@ fn add_env_file(text: &str, env: &mut Env) {
 }
 
 pub fn prints(text: String) -> ProgramAction {
-    ProgramAction::Ends(Duration::millis(20), text, String::new(), 0)
+    ProgramAction::success(Duration::millis(20), text)
 }
 
 pub fn fails(message: String, code: i32) -> ProgramAction {
-    ProgramAction::Ends(Duration::millis(20), String::new(), message, code)
+    ProgramAction::failure(Duration::millis(20), message, code)
 }

@@ -203,15 +203,10 @@ impl ContainerHost<'_> {
         };
         if let Some((port, _)) = server.ports.iter().find(used) {
             self.basis = Some(Basis::Fact);
-            return ProgramAction::Ends(
-                Duration::ZERO,
-                String::new(),
-                server.cannot_bind(*port),
-                1,
-            );
+            return ProgramAction::failure(Duration::ZERO, server.cannot_bind(*port), 1);
         }
         if let Err(why) = server.open_files(files, &self.set.locked) {
-            return ProgramAction::Ends(Duration::millis(300), String::new(), why + "\n", 1);
+            return ProgramAction::failure(Duration::millis(300), why + "\n", 1);
         }
         server.throttle_startup(self.cpu_share);
         if let Some((requirement, ip)) = server.requires.first().zip(self.ip) {
@@ -243,7 +238,7 @@ impl ContainerHost<'_> {
              {pattern}. A probe on a port checks the program more closely."
         ));
         let pid = self.servers.first().map_or(1, |running| running.pid);
-        Some(ProgramAction::Ends(Duration::ZERO, format!("{pid}\n"), String::new(), 0))
+        Some(ProgramAction::success(Duration::ZERO, format!("{pid}\n")))
     }
 
     /// Records what was guessed about the program `name`.
@@ -370,7 +365,7 @@ impl shell::Host for ContainerHost<'_> {
             let ip = self.ip?;
             return Some(match net::begin(name, ask, ip, files) {
                 net::ToolStart::Said(out, err, status) => {
-                    ProgramAction::Ends(Duration::ZERO, out, err, status)
+                    ProgramAction::Ends { after: Duration::ZERO, out, err, status }
                 }
                 net::ToolStart::Calls(call, tool) => self.call(ask.id, *call, tool),
                 net::ToolStart::Listens(server) => self.serve(ask.process.pid, *server, files),
@@ -417,14 +412,19 @@ impl shell::Host for ContainerHost<'_> {
                 let note =
                     prints.split_inclusive('\n').next().filter(|line| line.starts_with("orrery: "));
                 let (note, output) = prints.split_at(note.map_or(0, str::len));
-                ProgramAction::Ends(takes, output.into(), note.into(), code)
+                ProgramAction::Ends {
+                    after: takes,
+                    out: output.into(),
+                    err: note.into(),
+                    status: code,
+                }
             }
             invocation::ProgramAction::Fails(why) => {
-                ProgramAction::Ends(Duration::millis(20), String::new(), why + "\n", 1)
+                ProgramAction::failure(Duration::millis(20), why + "\n", 1)
             }
             invocation::ProgramAction::Signals(signal) => {
                 self.signals.push((self.servers.first().map_or(1, |serving| serving.pid), signal));
-                ProgramAction::Ends(Duration::ZERO, String::new(), String::new(), 0)
+                ProgramAction::success(Duration::ZERO, String::new())
             }
             invocation::ProgramAction::Asks(question) => {
                 let ip = self.ip?;

@@ -30,7 +30,7 @@ impl Host for TestHost {
                 ProgramAction::Waits
             }
             "double" => match ask.stdin {
-                Some(text) => ProgramAction::Ends(Duration::ZERO, text.repeat(2), String::new(), 0),
+                Some(text) => ProgramAction::success(Duration::ZERO, text.repeat(2)),
                 None => ProgramAction::Reads,
             },
             _ => return None,

@@ -111,8 +111,15 @@ impl Engine {
         // Every command takes some time, so that a loop lets the clock advance.
         let duration = duration + Duration::millis(20);
         match result {
-            Ok(()) => action.unwrap_or(ProgramAction::Ends(duration, out, err, 0)),
-            Err(why) => ProgramAction::Ends(duration, out, format!("{err}{why}\n"), failure_code),
+            Ok(()) => {
+                action.unwrap_or(ProgramAction::Ends { after: duration, out, err, status: 0 })
+            }
+            Err(why) => ProgramAction::Ends {
+                after: duration,
+                out,
+                err: format!("{err}{why}\n"),
+                status: failure_code,
+            },
         }
     }
 }

@@ -323,5 +323,5 @@ fn choices(words: &[&str]) -> Option<Choices> {
 
 /// Ends a command at once with a message on stderr.
 fn failed(message: String, status: i32) -> ProgramAction {
-    ProgramAction::Ends(Duration::ZERO, String::new(), message, status)
+    ProgramAction::failure(Duration::ZERO, message, status)
 }

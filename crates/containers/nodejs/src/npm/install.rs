@@ -24,7 +24,12 @@ pub(super) fn run(
 ) -> Result<ProgramAction, ProgramAction> {
     if line.has(&["-g", "--global"]) {
         let note = "orrery: the simulator doesn't run the programs of global packages.\n";
-        return Ok(ProgramAction::Ends(INSTALL_TIME, String::new(), note.into(), 0));
+        return Ok(ProgramAction::Ends {
+            after: INSTALL_TIME,
+            out: String::new(),
+            err: note.into(),
+            status: 0,
+        });
     }
 
     let named: Vec<&str> =
@@ -68,7 +73,12 @@ pub(super) fn run(
     let hooks =
         ["preinstall", "install", "postinstall"].map(|name| project.hook(name, line)).concat();
     if hooks.is_empty() || !named.is_empty() {
-        return Ok(ProgramAction::Ends(INSTALL_TIME, summary, notes, 0));
+        return Ok(ProgramAction::Ends {
+            after: INSTALL_TIME,
+            out: summary,
+            err: notes,
+            status: 0,
+        });
     }
     project.launch(&format!(
         "{hooks}printf %s {}\nprintf %s {} >&2\n",

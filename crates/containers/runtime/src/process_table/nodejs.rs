@@ -44,12 +44,9 @@ impl ContainerHost<'_> {
         let is_watched = installation.is_exec || ask.open;
         match nodejs::begin(&Ask { words, ..*ask }, installation, files, self.launches) {
             Ok(action) => Some(action),
-            Err(feature) if is_watched => Some(ProgramAction::Ends(
-                Duration::ZERO,
-                String::new(),
-                nodejs::unsupported(&feature),
-                1,
-            )),
+            Err(feature) if is_watched => {
+                Some(ProgramAction::failure(Duration::ZERO, nodejs::unsupported(&feature), 1))
+            }
             Err(feature) => {
                 self.log.print(self.now, &nodejs::unsupported(&feature));
                 None

@@ -377,12 +377,12 @@ fn host(words: &[String], asked: &mut u64, open: bool, cx: &mut Cx<'_, '_>) -> O
     let action = cx.world.host.command(&ask, &mut cx.world.files)?;
 
     Some(match action {
-        ProgramAction::Ends(after, out, err, status) if after == Duration::ZERO => {
+        ProgramAction::Ends { after, out, err, status } if after == Duration::ZERO => {
             cx.out = out;
             cx.err = err;
             Step::Done(status)
         }
-        ProgramAction::Ends(after, out, err, status) => {
+        ProgramAction::Ends { after, out, err, status } => {
             cx.running.later = Some(Completion { out, err, status });
             Step::Again(after)
         }

@@ -103,8 +103,17 @@ pub struct Ask<'a> {
 /// How a host command proceeds.
 #[derive(Clone, Debug)]
 pub enum ProgramAction {
-    /// Finishes after a delay, with this stdout, stderr and exit status.
-    Ends(Duration, String, String, i32),
+    /// Finishes after a delay.
+    Ends {
+        /// How long the command runs.
+        after: Duration,
+        /// Standard output, which is printed at the end.
+        out: String,
+        /// Standard error, which is printed at the end.
+        err: String,
+        /// The exit status.
+        status: i32,
+    },
     /// Runs until the host reports its exit through [`Processes::answer`].
     Waits,
     /// Like [`ProgramAction::Waits`], for a program that reads stdin as it arrives and handles signals.
@@ -119,4 +128,16 @@ pub enum ProgramAction {
     Enters(Arc<Root>, Vec<String>),
     /// Runs until a signal ends it.
     RunsForever,
+}
+
+impl ProgramAction {
+    /// Finishes after a delay, with `out` on stdout and exit status 0.
+    pub fn success(after: Duration, out: String) -> ProgramAction {
+        ProgramAction::Ends { after, out, err: String::new(), status: 0 }
+    }
+
+    /// Finishes after a delay, with `err` on stderr and this exit status.
+    pub fn failure(after: Duration, err: String, status: i32) -> ProgramAction {
+        ProgramAction::Ends { after, out: String::new(), err, status }
+    }
 }

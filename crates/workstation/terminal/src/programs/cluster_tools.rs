@@ -181,7 +181,12 @@ impl Invocation<'_, '_> {
     }
 
     fn print_after(&mut self, delay: Duration, text: impl Into<String>) -> Result<ProgramAction> {
-        Ok(ProgramAction::Ends(delay, text.into(), std::mem::take(&mut self.notes), 0))
+        Ok(ProgramAction::Ends {
+            after: delay,
+            out: text.into(),
+            err: std::mem::take(&mut self.notes),
+            status: 0,
+        })
     }
 
     /// Prints rows of cells that are separated by tabs.

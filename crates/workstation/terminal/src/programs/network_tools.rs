@@ -15,7 +15,9 @@ pub(super) fn run(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
 
     let Launch { name, ask, files, cluster, .. } = launch;
     Some(match net::begin(name, ask, EXTERNAL_CLIENT_IP, files) {
-        ToolStart::Said(out, err, status) => ProgramAction::Ends(Duration::ZERO, out, err, status),
+        ToolStart::Said(out, err, status) => {
+            ProgramAction::Ends { after: Duration::ZERO, out, err, status }
+        }
         ToolStart::Reads => ProgramAction::Reads,
         ToolStart::Calls(call, tool) => {
             let call = cluster.address_shell_call(network::Call::clone(&call), files);
@@ -23,7 +25,7 @@ pub(super) fn run(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
             cluster.record_call(&call, &trace);
 
             let (out, err, status) = tool.finish(&trace, files);
-            ProgramAction::Ends(trace.latency, out, err, status)
+            ProgramAction::Ends { after: trace.latency, out, err, status }
         }
         ToolStart::Listens(_) | ToolStart::Runs(_) => {
             let reason = "the terminal cannot accept connections; run the listener in a Pod";

@@ -25,7 +25,7 @@ pub(super) fn run_in_shell(launch: &mut Launch<'_, '_>) -> ProgramAction {
     });
 
     let ToolOutput { out, err, status, takes, .. } = output.written(&call.cwd, launch.files);
-    ProgramAction::Ends(takes, out, err, status)
+    ProgramAction::Ends { after: takes, out, err, status }
 }
 
 /// Returns the node that a tool acts on. In the terminal, that is the control plane node.

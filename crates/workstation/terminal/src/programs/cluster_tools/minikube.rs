@@ -184,7 +184,7 @@ fn status(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
         text.push('\n');
     }
     let status = if is_healthy { 0 } else { 7 };
-    Ok(ProgramAction::Ends(base::Duration::ZERO, text, String::new(), status))
+    Ok(ProgramAction::Ends { after: base::Duration::ZERO, out: text, err: String::new(), status })
 }
 
 fn list_profiles(call: &mut Invocation<'_, '_>, _: &Args) -> Result<ProgramAction> {
