@@ -28,7 +28,6 @@ use std::fmt;
 
 use base::{BTreeMap, Str};
 
-pub use base::bytes;
 pub use capabilities::{Capabilities, HELM_VERSION};
 pub use chart::Chart;
 pub use ignore::Ignore;
@@ -37,7 +36,7 @@ pub use render::{Lookup, Options, Rendered, check_release_name, computed_values,
 pub use values::{SetKind, Values};
 
 /// File contents by relative path, such as `templates/service.yaml`. Binary contents are encoded
-/// with [`bytes::text`].
+/// with [`base::bytes::text`].
 pub type Files = BTreeMap<Str, Str>;
 
 /// Why a chart can't be loaded or rendered.

@@ -18,7 +18,6 @@ use api::evidence::{Detail, FileError};
 use base::{BTreeMap, Instant, Str};
 
 pub use base::inode::{Kind, Node, REMOTE, is_placeholder, placeholder};
-pub use base::path::base_name;
 pub use path::{clean, join};
 
 /// Nodes by path, without the leading slash. The root has the empty path.

@@ -21,7 +21,7 @@ pub mod parse;
 pub mod process;
 mod step;
 pub mod terminal;
-pub mod text;
+mod text;
 pub mod tools;
 pub mod urls;
 mod vm;
@@ -29,8 +29,6 @@ mod vm;
 #[cfg(test)]
 mod tests;
 
-pub use archives as archive;
-pub use base::{bytes, posix_regex as regex};
 pub use files::Files;
 pub use getopt::parse_options;
 pub use guess::Basis;

@@ -1,6 +1,5 @@
 //! The pattern operators of parameter expansion, and helpers for numbers and words.
 
-pub use base::glob::matches as fits;
 use base::glob::{Element, Wildcards};
 
 /// The maximum size of an expanded word or command line.
