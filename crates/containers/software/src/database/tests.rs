@@ -81,6 +81,22 @@ fn redis_reports_config_and_forwards_to_its_primary() {
 }
 
 #[test]
+fn an_aggregate_can_be_selected_with_a_constant_but_not_with_a_column() {
+    let select = |list: &str| {
+        let setup = "create table t (id int); insert into t values (7), (8)";
+        let text = format!("{setup}; select {list} from t");
+        let question = Question { bare: true, quiet: true, text, ..Question::default() };
+        ask(&mut Tree::new(), DbProtocol::Postgres, &[], &question)
+    };
+
+    assert_eq!(select("count(*), 5"), "2|5\n");
+    for list in ["count(*), id", "*, max(id)"] {
+        let output = select(list);
+        assert!(output.contains("column \"id\" must appear in the GROUP BY clause"), "{output}");
+    }
+}
+
+#[test]
 fn mysql_keeps_databases_and_tables() {
     let run = |lines: &[&str], want: &str| check(DbProtocol::Mysql, "", false, lines, want);
     let make = "create database test; create table test.m (id int auto_increment, text varchar(250), primary key (id));";

@@ -1,7 +1,7 @@
 //! Runs `SELECT` statements: filtering, projection and aggregates.
 
 use super::super::sql::{Cell, Reader, Token, order};
-use super::{Answer, Failure, Outcome, Session, Table, column, near};
+use super::{Answer, Failure, Outcome, Session, Table, column, failure, near};
 
 impl Session<'_, '_> {
     pub fn select(&mut self, r: &mut Reader<'_>) -> Answer {
@@ -43,29 +43,59 @@ impl Session<'_, '_> {
 
     /// Evaluates the select list for the matching rows.
     fn pick(&self, picks: &[&[Token]], table: &Table, rows: &[&Vec<Cell>]) -> Answer {
-        let (mut heads, mut out) = (Vec::new(), vec![Vec::new(); rows.len()]);
-        let mut single = None;
+        let mut totals = Vec::new();
         for tokens in picks {
-            if matches!(tokens, [Token::Word(star)] if star == "*") {
+            totals.push(self.total(self.head(tokens).0, table, rows)?);
+        }
+        if totals.iter().any(Option::is_some) {
+            return self.pick_totals(picks, totals, table);
+        }
+
+        let mut heads = Vec::new();
+        let mut out = vec![Vec::new(); rows.len()];
+        for tokens in picks {
+            if is_star(tokens) {
                 heads.extend(table.columns.iter().map(|(name, _)| name.clone()));
                 out.iter_mut().zip(rows).for_each(|(out, row)| out.extend(row.iter().cloned()));
                 continue;
             }
+
             let (tokens, head) = self.head(tokens);
             heads.push(head);
-            if let Some(cell) = self.total(tokens, table, rows)? {
-                single.get_or_insert_with(Vec::new).push(cell);
-                continue;
-            }
             for (out, row) in out.iter_mut().zip(rows) {
-                let mut r = Reader { tokens, at: 0 };
-                out.push(self.value(&mut r, Some((table, row)))?);
-                if !r.done() {
-                    return Err(near(tokens, r.at));
-                }
+                out.push(self.whole_value(tokens, Some((table, row)))?);
             }
         }
-        Ok(Outcome::Rows(heads, single.map_or(out, |row| vec![row])))
+        Ok(Outcome::Rows(heads, out))
+    }
+
+    /// Builds the one row of a query with aggregates. Its other items can't use a column.
+    fn pick_totals(&self, picks: &[&[Token]], totals: Vec<Option<Cell>>, table: &Table) -> Answer {
+        let mut heads = Vec::new();
+        let mut cells = Vec::new();
+
+        for (number, (tokens, total)) in (1..).zip(picks.iter().zip(totals)) {
+            let (tokens, head) = self.head(tokens);
+            heads.push(head);
+
+            cells.push(match (total, first_column(tokens, table)) {
+                (Some(cell), _) => cell,
+                (None, Some(name)) => return Err(not_aggregated(number, name)),
+                (None, None) => self.whole_value(tokens, None)?,
+            });
+        }
+        Ok(Outcome::Rows(heads, vec![cells]))
+    }
+
+    /// Evaluates an expression that must use all of `tokens`.
+    fn whole_value(
+        &self,
+        tokens: &[Token],
+        row: Option<(&Table, &[Cell])>,
+    ) -> Result<Cell, Failure> {
+        let mut reader = Reader { tokens, at: 0 };
+        let cell = self.value(&mut reader, row)?;
+        if reader.done() { Ok(cell) } else { Err(near(tokens, reader.at)) }
     }
 
     /// Splits a select item into its expression and its column header.
@@ -105,7 +135,7 @@ impl Session<'_, '_> {
         if open != "(" || !matches!(name.as_str(), "count" | "sum" | "avg" | "min" | "max") {
             return Ok(None);
         }
-        if matches!(inner, [Token::Word(star)] if star == "*") {
+        if is_star(inner) {
             return Ok(Some(Some(rows.len().to_string())));
         }
         let mut cells = Vec::new();
@@ -122,6 +152,32 @@ impl Session<'_, '_> {
             _ => cells.into_iter().max_by(|a, b| order(a, b)),
         }))
     }
+}
+
+fn is_star(tokens: &[Token]) -> bool {
+    matches!(tokens, [Token::Word(star)] if star == "*")
+}
+
+/// Returns the first column that a select item uses.
+fn first_column<'t>(tokens: &[Token], table: &'t Table) -> Option<&'t str> {
+    let position = |token: &Token| match token {
+        Token::Word(name) | Token::Name(name) => table.position(name),
+        Token::Number(_) | Token::Text(_) => None,
+    };
+
+    let position = if is_star(tokens) { 0 } else { tokens.iter().find_map(position)? };
+    table.columns.get(position).map(|(name, _)| name.as_str())
+}
+
+fn not_aggregated(item_number: usize, name: &str) -> Failure {
+    let mysql = format!(
+        "In aggregated query without GROUP BY, expression #{item_number} of SELECT list contains \
+         nonaggregated column '{name}'; this is incompatible with sql_mode=only_full_group_by"
+    );
+    let postgres = format!(
+        "column \"{name}\" must appear in the GROUP BY clause or be used in an aggregate function"
+    );
+    failure(1140, "42000", mysql, postgres)
 }
 
 /// Consumes the items between `SELECT` and `FROM`, and returns the tokens of each.
