@@ -57,6 +57,9 @@ use toolbar::Toolbar;
 pub use toolbar::chooser;
 use zoom::{Zoom, use_zoom};
 
+/// Selects the diagram, which has the focus whenever no control needs it.
+pub const DIAGRAM: &str = ".stage [role=application]";
+
 /// The size of a still image.
 const DESIGN_SIZE: (f64, f64) = (900.0, 480.0);
 /// The maximum automatic scale of the Application map.

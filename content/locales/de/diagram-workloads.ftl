@@ -75,6 +75,7 @@ daemonset-label-selector-mismatch = Labels passen nicht
 daemonset-label-affinity-mismatch = Affinity passt nicht
 daemonset-label-control-plane-taint = Control-Plane-Taint
 daemonset-label-not-tolerated = Taint nicht toleriert
+daemonset-label-taint = Taint
 daemonset-label-tainted = Taint
 daemonset-label-not-selected = Nicht gewählt
 daemonset-label-other-pods = { $count ->

@@ -75,6 +75,7 @@ daemonset-label-selector-mismatch = Labels don't match
 daemonset-label-affinity-mismatch = Affinity doesn't match
 daemonset-label-control-plane-taint = Control plane taint
 daemonset-label-not-tolerated = Taint not tolerated
+daemonset-label-taint = Taint
 daemonset-label-tainted = Tainted
 daemonset-label-not-selected = Not selected
 daemonset-label-other-pods = { $count ->

@@ -104,7 +104,7 @@ pub fn BottomPanel(props: &BottomPanelProps) -> Html {
         })
     };
     let deselect = bus.act.reform(|_: MouseEvent| {
-        focus(".stage [role=application]");
+        focus(crate::canvas::DIAGRAM);
         Action::Select(None)
     });
 

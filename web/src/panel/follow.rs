@@ -68,7 +68,7 @@ pub fn Caption(props: &CaptionProps) -> Html {
     // Focus the Next button when following starts, and the diagram when it ends.
     use_effect_with((), |()| {
         focus("#next-hop");
-        || focus(".stage [role=application]")
+        || focus(crate::canvas::DIAGRAM)
     });
 
     let go = |command: FollowCommand| bus.send.reform(move |_| Command::Follow(command));

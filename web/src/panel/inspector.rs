@@ -114,7 +114,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         }
     };
     let close = bus.act.reform(|_: MouseEvent| {
-        focus(".stage [role=application]");
+        focus(crate::canvas::DIAGRAM);
         Action::Side(SideAction::Close)
     });
 

@@ -18,6 +18,7 @@ use protocol::{Command, SCENE, SceneAddress};
 use yew::prelude::*;
 
 use crate::autosave;
+use crate::canvas::DIAGRAM;
 use crate::canvas::focus;
 use crate::page::{Action, Bus, Deck, Move, Overlay, Page, PresentAction, Screen};
 use crate::panel::bookmarks;
@@ -26,9 +27,6 @@ use crate::panel::visit::Guest;
 use command::CommandLine;
 pub use heading::{heading, sentence};
 pub use notes::text_slide;
-
-/// Selects the diagram, which has the focus whenever no control needs it.
-const DIAGRAM: &str = ".stage [role=application]";
 
 thread_local! {
     /// The step of the built-in lecture that this page showed last.
@@ -59,7 +57,7 @@ fn open_lecture(scene: usize) {
     autosave::go(&SceneAddress::start_of(scene).to_string());
 }
 
-/// Opens the built-in lecture where the user left it, which may have been one Escape too many.
+/// Opens the built-in lecture where the user left it, in case they closed it by accident.
 pub fn resume_lecture() {
     autosave::go(&LAST_STEP.get().to_string());
 }

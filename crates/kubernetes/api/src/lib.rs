@@ -1,4 +1,17 @@
 //! Every API kind as a compact Rust type, with quantities, selectors, schema tables and the JSON codec.
+//!
+//! `cargo xtask codegen` generates the types from the OpenAPI document. Components exchange them behind
+//! `Arc`, without serializing them, and they are designed to save memory:
+//!
+//! - `metadata`, `spec` and `status` are each behind an `Arc`, so a status update shares the spec.
+//! - A Pod's node name is stored next to its spec (`PlacedSpec`), so replicas share one `PodSpec`. For
+//!   the same reason, the suffix of the token volume's name is a hash of the spec instead of random.
+//! - Lists and maps are copy-on-write, so versions of an object, and replicas, share their labels and
+//!   owner references.
+//! - Rarely used fields share one pointer (`Rare`), and are reached through `Deref`.
+//! - Parsed strings are interned.
+//!
+//! The `selftest` crate checks the resulting size of a Pod on wasm32.
 
 pub mod classes;
 pub mod codec;

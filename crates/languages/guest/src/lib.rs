@@ -3,6 +3,7 @@
 //! A [`Process`] handles one event at a time, to completion, so its whole state is the guest's
 //! linear memory. Cloning it takes a snapshot. The limits on CPU, stack and memory are compiled
 //! into the guest (`web/nodejs/instrument.mjs`), so every [`Engine`] gives the same results.
+//! Updating the guest or a bundled package changes the use of fuel, and so the timing of old links.
 //!
 //! The guest reaches nothing but the [`System`] that its caller passes in. The Node.js API on top
 //! of that is JavaScript, in `web/nodejs/`.

@@ -2,6 +2,9 @@
 //!
 //! An early command would otherwise run in the past: before a lesson's Pods exist, or in the middle
 //! of a link's log.
+//!
+//! A run draws no diagrams while it opens, except that a large cluster shows its start-up. The event
+//! log, the view memory and the lesson stay current.
 
 use i18n::t;
 use protocol::{

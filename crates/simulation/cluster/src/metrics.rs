@@ -1,6 +1,9 @@
 //! Simulates metrics-server, which periodically scrapes all kubelets and feeds the metrics API. It
 //! runs while a Pod with its image has an IP address.
 //!
+//! `Kubelet::stats` is the only source of resource usage. The samples go to the API server and to the
+//! autoscalers.
+//!
 //! Known deviations:
 //! - The scrape interval is always 15 seconds. All reachable kubelets respond at the same instant.
 //! - A node's usage is the sum of its running containers plus a constant system overhead.

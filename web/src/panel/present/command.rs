@@ -104,7 +104,7 @@ fn last_lines(entry: &Entry) -> String {
     lines[lines.len().saturating_sub(LINES_MAX)..].join("\n")
 }
 
-/// Renders the wait that is being skipped, or the button that leads back from a detour. Escape presses
+/// Renders the wait that is being skipped, or the button that returns to the step. Escape presses
 /// such a button by its ID.
 pub fn status(page: &Page, bus: &Bus) -> Html {
     let button = |id: &'static str, label: &'static str, onclick| {

@@ -173,7 +173,11 @@ fn fault(name: &str, on: &str, for_tests: bool) -> Option<String> {
     }
     // The terminal's `etcdctl` is a client of etcd itself.
     let is_etcd_client = name == "terminal" && on == "etcd";
-    if layer == LAYER_OF_COMPONENTS && !for_tests && !is_etcd_client && HIDDEN_FROM_COMPONENTS.contains(&on) {
+    if layer == LAYER_OF_COMPONENTS
+        && !for_tests
+        && !is_etcd_client
+        && HIDDEN_FROM_COMPONENTS.contains(&on)
+    {
         return Some(format!("imports {on}; components must use the API through client"));
     }
     None

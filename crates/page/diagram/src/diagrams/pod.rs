@@ -280,7 +280,7 @@ fn draw_with_role(
     let gap = (area.h - 60.0).clamp(0.0, 8.0);
     let (caption, row) = area.centered(area.w, 62.0 + gap).padded(0.0, 2.0).split_top(16.0, gap);
 
-    // An init container runs only briefly, so that is worth saying.
+    // An init container runs only briefly, so show its status even while it runs.
     let status = match model!(container, ContainerLane).role {
         ContainerRole::Init => container.state.word.as_str(),
         _ => notable_status(container),

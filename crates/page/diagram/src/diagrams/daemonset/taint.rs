@@ -50,7 +50,12 @@ impl<'a> Sign<'a> {
         let (caption, text) = area.padded(PADDING, PADDING).split_top(self.caption_h(), 0.0);
         let x = area.center_x();
         if self.has_caption {
-            painter.label((x, caption.center_y()), caption.w, "Taint", "t14 b m text-warning");
+            painter.label(
+                (x, caption.center_y()),
+                caption.w,
+                i18n::t!("daemonset-label-taint"),
+                "t14 b m text-warning",
+            );
         }
         for (line, row) in self.lines.iter().zip(text.rows(&vec![1.0; self.lines.len()], 0.0)) {
             painter.name((x, row.center_y()), row.w, line, &format!("{} m", self.class));
