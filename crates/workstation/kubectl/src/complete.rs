@@ -37,7 +37,8 @@ enum Expects {
     Nothing,
 }
 
-const WANTS: &[(&str, Expects)] = &[
+/// What each group of commands expects.
+const EXPECTED_ARGUMENTS: &[(&str, Expects)] = &[
     (
         "get describe delete edit label annotate patch wait scale autoscale expose events",
         Expects::Objects,
@@ -94,6 +95,7 @@ pub fn complete(
     let (mut home, mut out) = (home.clone(), Out::default());
     let place = Scope { namespace: home.namespace(), ..Scope::default() };
     let mut cx = Cx::new(now, server, &mut out, &mut home, place);
+
     let start = command_start(line);
     let words: Vec<&str> = line[start..].split_whitespace().collect();
     let is_open = !line[start..].is_empty() && !line.ends_with(char::is_whitespace);
@@ -101,11 +103,13 @@ pub fn complete(
         Some((last, before)) if is_open => (*last, before),
         _ => ("", words.as_slice()),
     };
+
     let (skip, mut choices) = match other_programs(before) {
         _ if before.is_empty() && last.contains('/') => (0, files(&mut cx, last)),
         Some(choices) => (0, choices),
         None => choices(&mut cx, before, last),
     };
+
     let typed = &last[skip..];
     choices.retain(|(text, _)| text.starts_with(typed) && text != typed);
     base::sort::by(&mut choices, |a, b| a.0.cmp(&b.0));
@@ -137,74 +141,105 @@ fn plain(words: &str) -> Choices {
 
 /// Returns the length of the last word's prefix to keep, and the candidates for the rest.
 fn choices(cx: &mut Cx<'_>, before: &[&str], last: &str) -> (usize, Choices) {
-    let commands =
-        || COMMANDS.iter().map(|command| (command.name.to_string(), command.brief.to_string()));
-    let Some((program, mut words)) = before.split_first() else {
+    let Some((program, words)) = before.split_first() else {
         return (0, plain("kubectl"));
     };
-    if !matches!(*program, "kubectl" | "k") {
-        if !matches!(*program, "watch" | "xargs" | "sudo" | "time") {
-            return (0, files(cx, last));
-        }
-        return match words.iter().position(|word| matches!(*word, "kubectl" | "k")) {
-            Some(at) => choices(cx, &words[at..], last),
-            None => (0, plain("kubectl")),
-        };
-    }
-    // Flags may also come before the subcommand.
-    let mut plain_words = Vec::new();
-    let mut open: Option<&'static Flag> = None;
-    let mut command: Option<&'static Command> = None;
-    let mut flag_values: Vec<(&str, &str)> = Vec::new();
-    while let Some((word, rest)) = words.split_first() {
-        words = rest;
-        if let Some(flag) = open.take() {
-            flag_values.push((flag.long, word));
-            continue;
-        }
-        if *word == "--" {
-            return (0, Choices::new());
-        }
-        if word.starts_with('-') {
-            let (name, value) = word.split_once('=').unwrap_or((word, ""));
-            let flag = flag(command, name);
-            match flag {
-                Some(flag) if flag.takes == Takes::Text && value.is_empty() => open = Some(flag),
-                Some(flag) => flag_values.push((flag.long, value)),
-                None => {}
+    match *program {
+        "kubectl" | "k" => kubectl_choices(cx, words, last),
+        "watch" | "xargs" | "sudo" | "time" => {
+            match words.iter().position(|word| matches!(*word, "kubectl" | "k")) {
+                Some(at) => kubectl_choices(cx, &words[at + 1..], last),
+                None => (0, plain("kubectl")),
             }
-            continue;
         }
-        match command {
-            None => command = commands::find(word),
-            Some(_) => plain_words.push(*word),
-        }
+        _ => (0, files(cx, last)),
     }
-    if let Some((_, namespace)) = flag_values.iter().rev().find(|(flag, _)| *flag == "namespace") {
-        cx.place.namespace = (*namespace).into();
+}
+
+/// Like [`choices`], for the words that follow `kubectl`.
+fn kubectl_choices(cx: &mut Cx<'_>, words: &[&str], last: &str) -> (usize, Choices) {
+    let Some(line) = PartialLine::parse(words) else { return (0, Choices::new()) };
+    if let Some(namespace) = line.namespace {
+        cx.place.namespace = namespace.into();
     }
-    if let Some(flag) = open {
-        return (0, values(cx, flag.long, &plain_words, last));
+
+    if let Some(flag) = line.open_flag {
+        return (0, values(cx, flag.long, &line.arguments, last));
     }
     if let Some((name, typed)) = last.split_once('=').filter(|_| last.starts_with("--")) {
-        let values = flag(command, name).map(|flag| values(cx, flag.long, &plain_words, typed));
+        let flag = flag(line.command, name);
+        let values = flag.map(|flag| values(cx, flag.long, &line.arguments, typed));
         return (name.len() + 1, values.unwrap_or_default());
     }
     if last.starts_with('-') {
-        let command_flags = command.map_or(&[][..], |command| command.flags);
-        let flags = command_flags.iter().chain(GLOBAL).map(|flag| {
-            let equals = if flag.takes == Takes::Text { "=" } else { "" };
-            (
-                format!("--{}{equals}", flag.long),
-                flag.short.map_or(String::new(), |c| format!("-{c}")),
-            )
-        });
-        return (0, flags.collect());
+        return (0, flag_names(line.command));
     }
-    match command {
-        None => (0, commands().collect()),
-        Some(command) => named(cx, command, &plain_words, last),
+
+    match line.command {
+        Some(command) => named(cx, command, &line.arguments, last),
+        None => {
+            let choice = |command: &&Command| (command.name.to_string(), command.brief.to_string());
+            (0, COMMANDS.iter().map(choice).collect())
+        }
     }
+}
+
+/// The finished words of a kubectl command line.
+#[derive(Default)]
+struct PartialLine<'a> {
+    command: Option<&'static Command>,
+    /// The positional arguments after the subcommand.
+    arguments: Vec<&'a str>,
+    /// The last value of `--namespace`.
+    namespace: Option<&'a str>,
+    /// The flag at the end of the line, if its value comes next.
+    open_flag: Option<&'static Flag>,
+}
+
+impl<'a> PartialLine<'a> {
+    /// Returns `None` after `--`, where a container's command begins.
+    fn parse(words: &[&'a str]) -> Option<PartialLine<'a>> {
+        let mut line = PartialLine::default();
+        for &word in words {
+            if let Some(flag) = line.open_flag.take() {
+                line.set(flag, word);
+            } else if word == "--" {
+                return None;
+            } else if word.starts_with('-') {
+                // Flags may also come before the subcommand.
+                let (name, value) = word.split_once('=').unwrap_or((word, ""));
+                match flag(line.command, name) {
+                    Some(flag) if flag.takes == Takes::Text && value.is_empty() => {
+                        line.open_flag = Some(flag);
+                    }
+                    Some(flag) => line.set(flag, value),
+                    None => {}
+                }
+            } else if line.command.is_none() {
+                line.command = commands::find(word);
+            } else {
+                line.arguments.push(word);
+            }
+        }
+        Some(line)
+    }
+
+    fn set(&mut self, flag: &Flag, value: &'a str) {
+        if flag.long == "namespace" {
+            self.namespace = Some(value);
+        }
+    }
+}
+
+/// Returns the long flags of a command, each described by its one-letter form.
+fn flag_names(command: Option<&Command>) -> Choices {
+    let command_flags = command.map_or(&[][..], |command| command.flags);
+    let choices = command_flags.iter().chain(GLOBAL).map(|flag| {
+        let equals = if flag.takes == Takes::Text { "=" } else { "" };
+        let short = flag.short.map_or(String::new(), |letter| format!("-{letter}"));
+        (format!("--{}{equals}", flag.long), short)
+    });
+    choices.collect()
 }
 
 fn flag(command: Option<&'static Command>, word: &str) -> Option<&'static Flag> {
@@ -220,13 +255,16 @@ fn flag(command: Option<&'static Command>, word: &str) -> Option<&'static Flag> 
 /// Completes a command's next positional argument.
 fn named(cx: &mut Cx<'_>, command: &Command, words: &[&str], last: &str) -> (usize, Choices) {
     let so_far = [&[command.name], words].concat().join(" ");
-    if let Some((_, subs)) = SUBCOMMANDS.iter().find(|(name, _)| *name == so_far) {
-        return (0, plain(subs));
+    if let Some((_, subcommands)) = SUBCOMMANDS.iter().find(|(name, _)| *name == so_far) {
+        return (0, plain(subcommands));
     }
-    let wants = WANTS.iter().find(|(names, _)| names.split(' ').any(|name| name == command.name));
-    // Skip the subcommand, as in `rollout undo deployment/web` or `set image deployment/web`.
-    let (wants, words) = match (wants, words) {
-        (Some((_, wants)), words) => (*wants, words),
+
+    let expected = EXPECTED_ARGUMENTS
+        .iter()
+        .find(|(names, _)| names.split(' ').any(|name| name == command.name));
+    let (expected, words) = match (expected, words) {
+        (Some((_, expected)), words) => (*expected, words),
+        // Skip the subcommand, as in `rollout undo deployment/web` or `set image deployment/web`.
         (None, [_, rest @ ..]) if matches!(command.name, "rollout" | "set" | "taint" | "apply") => {
             (Expects::Objects, rest)
         }
@@ -237,23 +275,23 @@ fn named(cx: &mut Cx<'_>, command: &Command, words: &[&str], last: &str) -> (usi
         (None, ["pod"]) if command.name == "top" => (Expects::Pods, &[][..]),
         _ => (Expects::Nothing, words),
     };
-    if wants == Expects::Fields {
+
+    if expected == Expects::Fields {
         return fields(cx, last);
     }
-    if let Some((kind, _)) = last.split_once('/') {
-        let names =
-            resource::kind_of(cx, kind).map(|kind| names(cx, kind, &last[kind_len(last)..]));
+    if let Some((kind, name)) = last.split_once('/') {
+        let names = resource::kind_of(cx, kind).map(|kind| names(cx, kind, name));
         return (kind.len() + 1, names.unwrap_or_default());
     }
-    let known = |word: &str| resource::known(word);
-    let choices = match (wants, words.first()) {
+
+    let choices = match (expected, words.first()) {
         (Expects::Pods, None) => {
-            let mut all = names(cx, known("pods"), last);
-            all.extend(plain("deployment/ service/ statefulset/ daemonset/ job/"));
-            all
+            let mut choices = names(cx, resource::known("pods"), last);
+            choices.extend(plain("deployment/ service/ statefulset/ daemonset/ job/"));
+            choices
         }
         (Expects::Pods, Some(pod)) if command.name == "logs" => containers(cx, pod),
-        (Expects::Nodes, None) => names(cx, known("nodes"), last),
+        (Expects::Nodes, None) => names(cx, resource::known("nodes"), last),
         (Expects::Objects, None) => kinds(cx),
         (Expects::Objects, Some(kind)) if !kind.contains('/') => {
             let kind = kind.rsplit(',').next().unwrap_or(kind);
@@ -262,10 +300,6 @@ fn named(cx: &mut Cx<'_>, command: &Command, words: &[&str], last: &str) -> (usi
         _ => Choices::new(),
     };
     (0, choices)
-}
-
-fn kind_len(word: &str) -> usize {
-    word.find('/').map_or(0, |at| at + 1)
 }
 
 fn kinds(cx: &mut Cx<'_>) -> Choices {

@@ -1,7 +1,5 @@
 //! The context of a running command: the time, the API client and the output buffer.
 
-use std::fmt::Write as _;
-
 use api::{Json, KindInfo};
 use base::{Instant, Str};
 
@@ -9,8 +7,11 @@ use crate::custom;
 use crate::failure::{Failure, Result};
 use crate::home::Home;
 use crate::json_ext::JsonExt;
+use crate::load::DryRun;
+use crate::report::{Change, ErrorReport, ObjectReport, Report};
 use crate::resource::{self, Kind};
 use crate::server::{Response, Server};
+use crate::text::output::{self, Format};
 use crate::text::verbose;
 
 /// The page size for list requests.
@@ -43,6 +44,7 @@ pub(crate) struct Out {
     printed: Vec<(u8, String)>,
     total: usize,
     warned: Vec<String>,
+    pub reports: Vec<Report>,
     pub clear: bool,
     /// A shell command to run as a child process.
     pub spawn: Option<String>,
@@ -59,6 +61,7 @@ impl Out {
         if self.is_full() || text.is_empty() {
             return;
         }
+
         let room = OUTPUT_BYTES_MAX - self.total;
         self.total += text.len();
         let cut = (0..=room.min(text.len())).rev().find(|at| text.is_char_boundary(*at));
@@ -66,6 +69,7 @@ impl Out {
             Some((_, printed)) => printed.push_str(&text[..cut.unwrap_or(0)]),
             None => self.printed.push((stream, text[..cut.unwrap_or(0)].to_string())),
         }
+
         if text.len() > room {
             self.printed
                 .push((2, "\n… output truncated at the simulator's limit of 16 MiB\n".into()));
@@ -163,7 +167,49 @@ impl<'a> Cx<'a> {
     pub fn warn(&mut self, text: &str) {
         if !self.out.warned.iter().any(|seen| seen == text) {
             self.out.warned.push(text.to_string());
-            self.out.push(2, &format!("Warning: {text}\n"));
+
+            let warning = format!("Warning: {text}\n");
+            self.eprint(&warning);
+            self.report(Report::Warning(warning));
+        }
+    }
+
+    /// Prints and reports an error, unless it is only an exit code.
+    pub fn print_error(&mut self, failure: &Failure) {
+        let text = failure.text();
+        if !text.is_empty() {
+            self.eprint(&text);
+            self.report(Report::Error(ErrorReport { kind: failure.kind(), text }));
+        }
+    }
+
+    /// Prints and reports what happened to an object.
+    pub(crate) fn print_change(
+        &mut self,
+        format: &Format,
+        object: &Json,
+        change: Change,
+        dry_run: DryRun,
+    ) -> Result<()> {
+        let text = output::changed(format, object, &dry_run.note(change.word()))?;
+        self.print(&text);
+
+        self.report(Report::Object(ObjectReport {
+            api_version: object.text("apiVersion").into(),
+            kind: object.text("kind").into(),
+            namespace: object.text("metadata.namespace").into(),
+            name: object.text("metadata.name").into(),
+            change,
+            is_dry_run: dry_run != DryRun::No,
+            text,
+        }));
+        Ok(())
+    }
+
+    /// Records what the command did. Reports hold text too, so they end at the limit on output.
+    fn report(&mut self, report: Report) {
+        if !self.out.is_full() {
+            self.out.reports.push(report);
         }
     }
 
@@ -172,15 +218,18 @@ impl<'a> Cx<'a> {
         if let Some(error) = &self.place.connection_error {
             return Response { body: error.clone().into_bytes(), ..Response::default() };
         }
+
         let mut headers = headers(accept, &self.place.who);
         if !body.0.is_empty() {
             headers.push(("content-type", body.0));
         }
+
         let response = self.server.http(method, path, &headers, body.1);
         if self.place.level >= verbose::FROM {
             let asked = verbose::LoggedRequest { method, path, headers: &headers, body: body.1 };
             self.out.push(2, &verbose::log_lines(self.place.level, self.now, &asked, &response));
         }
+
         for (name, value) in &response.headers {
             if name.eq_ignore_ascii_case("warning") {
                 self.warn(&warning_text(value));
@@ -219,9 +268,14 @@ impl<'a> Cx<'a> {
         let body = body.map(|(kind, json)| (kind, self.recorded(path, json).to_string()));
         let body = body.as_ref().map_or(("", &[][..]), |(kind, text)| (*kind, text.as_bytes()));
         let response = self.ask(method, path, body, accept);
-        of_response(&response).map_err(|failure| match failure.message().ends_with(TIMED_OUT) {
-            true => failure.about(&resource::asked(method, path)),
-            false => failure,
+
+        // Only the timeout that client-go words itself names the request.
+        of_response(&response).map_err(|failure| {
+            if response.code == GATEWAY_TIMEOUT && status_of(&response).is_none() {
+                failure.about(&resource::asked(method, path))
+            } else {
+                failure
+            }
         })
     }
 
@@ -406,49 +460,52 @@ fn warning_text(header: &str) -> String {
     text
 }
 
-/// The end of the message for a server timeout.
-const TIMED_OUT: &str = "in the time allotted, but may still be processing requests";
+/// The status code of a request that timed out on the server.
+const GATEWAY_TIMEOUT: u16 = 504;
 
 /// Parses a response as JSON, or converts it to an error.
 pub(crate) fn of_response(response: &Response) -> Result<Json> {
-    if response.code == 0 && !response.body.is_empty() {
-        return Err(Failure::Raw(String::from_utf8_lossy(&response.body).into()));
-    }
-    if response.code == 0 {
-        return Err(Failure::Raw(format!(
+    match response.code {
+        0 if response.body.is_empty() => Err(Failure::Raw(format!(
             "The connection to the server {SERVER} was refused - did you specify the right host or port?\n"
-        )));
+        ))),
+        0 => Err(Failure::Raw(String::from_utf8_lossy(&response.body).into())),
+        1..400 => Json::parse(&response.body)
+            .map_err(|_| Failure::Plain("the server's answer is not JSON".into())),
+        _ => Err(match status_of(response) {
+            Some(status) => Failure::Status(Box::new(status)),
+            None => of_plain_error(response),
+        }),
     }
-    let json = Json::parse(&response.body).ok();
-    if response.code < 400 {
-        return match json {
-            Some(json) => Ok(json),
-            None => Err(Failure::Plain("the server's answer is not JSON".into())),
-        };
-    }
-    match json {
-        Some(json) if json.text("kind") == "Status" => Err(Failure::Status(Box::new(json))),
-        _ => {
-            let (reason, mut text) = match response.code {
-                // The kubelet's errors are plain text, not a `Status`.
-                400 => ("BadRequest", String::from_utf8_lossy(&response.body).trim().to_string()),
-                404 => {
-                    ("NotFound", String::from("the server could not find the requested resource"))
-                }
-                503 => (
-                    "ServiceUnavailable",
-                    String::from("the server is currently unable to handle the request"),
-                ),
-                504 => {
-                    ("Timeout", format!("the server was unable to return a response {TIMED_OUT}"))
-                }
-                _ => ("InternalError", String::from("an error on the server")),
-            };
-            if !matches!(response.code, 400 | 404 | 503 | 504) {
-                let _ = write!(text, " ({:?})", String::from_utf8_lossy(&response.body).trim());
-                text.push_str(" has prevented the request from succeeding");
-            }
-            Err(Failure::status(response.code.into(), reason, &text))
+}
+
+/// Returns the body of a response if it is a `Status`.
+fn status_of(response: &Response) -> Option<Json> {
+    Json::parse(&response.body).ok().filter(|json| json.text("kind") == "Status")
+}
+
+/// Words an error response that has no `Status`, as client-go does.
+fn of_plain_error(response: &Response) -> Failure {
+    let body = String::from_utf8_lossy(&response.body);
+    let body = body.trim();
+
+    let (reason, message) = match response.code {
+        // The kubelet's errors are plain text.
+        400 => ("BadRequest", body.to_owned()),
+        404 => ("NotFound", "the server could not find the requested resource".into()),
+        503 => {
+            ("ServiceUnavailable", "the server is currently unable to handle the request".into())
         }
-    }
+        GATEWAY_TIMEOUT => (
+            "Timeout",
+            "the server was unable to return a response in the time allotted, but may still be \
+             processing requests"
+                .into(),
+        ),
+        _ => (
+            "InternalError",
+            format!("an error on the server ({body:?}) has prevented the request from succeeding"),
+        ),
+    };
+    Failure::status(response.code.into(), reason, &message)
 }

@@ -72,6 +72,7 @@ pub(crate) fn of(cx: &mut Cx<'_>, kind: Kind, object: &Json, events: bool) -> Re
         ("", "Node") => node::describe(cx, object, &mut sheet)?,
         _ => generic::describe(object, &mut sheet),
     }
+
     let has_events = !matches!(
         kind.kind,
         "Secret"

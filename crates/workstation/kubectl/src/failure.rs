@@ -3,6 +3,7 @@
 use api::Json;
 
 use crate::json_ext::JsonExt;
+use crate::report::{ErrorKind, Rejection};
 
 /// The error that ends a command.
 #[derive(Clone, Debug)]
@@ -15,6 +16,8 @@ pub enum Failure {
     Raw(String),
     /// Only an exit code. The message has already been printed.
     Code(i32),
+    /// A message with a cause that callers tell apart. It is printed like the inner error.
+    Known(Box<ErrorKind>, Box<Failure>),
 }
 
 /// The result type of commands.
@@ -23,6 +26,17 @@ pub type Result<T> = std::result::Result<T, Failure>;
 /// Returns a [`Failure::Plain`] error.
 pub fn fail<T>(text: impl Into<String>) -> Result<T> {
     Err(Failure::Plain(text.into()))
+}
+
+/// Like [`fail`], for an error with a cause that callers tell apart.
+pub fn fail_with<T>(kind: ErrorKind, text: impl Into<String>) -> Result<T> {
+    Err(Failure::Plain(text.into()).with_kind(kind))
+}
+
+/// Returns the error for a subcommand that kubectl doesn't have.
+pub(crate) fn unknown_command<T>(name: &str) -> Result<T> {
+    let message = format!("unknown command \"{name}\" for \"kubectl\"");
+    fail_with(ErrorKind::UnknownCommand(name.into()), message)
 }
 
 /// Returns a usage error that points to the command's help.
@@ -38,6 +52,20 @@ impl Failure {
         status.set("message", message);
         status.set("code", code);
         Failure::Status(Box::new(status))
+    }
+
+    /// Sets the cause of the error.
+    pub fn with_kind(self, kind: ErrorKind) -> Failure {
+        Failure::Known(Box::new(kind), Box::new(self))
+    }
+
+    /// Returns the cause of the error.
+    pub fn kind(&self) -> ErrorKind {
+        match self {
+            Failure::Status(status) => ErrorKind::Rejected(Rejection::of(status)),
+            Failure::Known(kind, _) => (**kind).clone(),
+            Failure::Plain(_) | Failure::Raw(_) | Failure::Code(_) => ErrorKind::Other,
+        }
     }
 
     /// Returns whether this is a `NotFound` error.
@@ -56,6 +84,7 @@ impl Failure {
             Failure::Status(status) => status.text("message").to_string(),
             Failure::Plain(text) | Failure::Raw(text) => text.clone(),
             Failure::Code(_) => String::new(),
+            Failure::Known(_, failure) => failure.message(),
         }
     }
 
@@ -81,18 +110,25 @@ impl Failure {
     pub fn with_prefix(self, what: &str) -> Failure {
         match self {
             Failure::Code(_) => self,
-            _ => Failure::Plain(format!("{what}: {}", self.message())),
+            _ => Failure::Plain(format!("{what}: {}", self.message())).with_kind(self.kind()),
         }
+    }
+
+    /// Replaces the message with one that is printed verbatim, and keeps the cause.
+    pub fn reworded(&self, text: String) -> Failure {
+        Failure::Raw(text).with_kind(self.kind())
     }
 
     /// Returns the text to print. It ends with a newline unless it is empty.
     pub fn text(&self) -> String {
         let mut text = match self {
             Failure::Status(status) => of_status(status),
+            // Like the real kubectl, don't repeat a prefix that a message already has.
             Failure::Plain(text) if text.starts_with("error: ") => text.clone(),
             Failure::Plain(text) => format!("error: {text}"),
             Failure::Raw(text) => text.clone(),
             Failure::Code(_) => return String::new(),
+            Failure::Known(_, failure) => failure.text(),
         };
         if !text.ends_with('\n') {
             text.push('\n');
@@ -104,38 +140,40 @@ impl Failure {
     pub fn code(&self) -> i32 {
         match self {
             Failure::Code(code) => *code,
+            Failure::Known(_, failure) => failure.code(),
             _ => 1,
         }
     }
 }
 
 fn of_status(status: &Json) -> String {
-    let reason = status.text("reason");
-    if reason == "Invalid" {
-        if let Some(details) = status.get("details").filter(|d| !d.text("kind").is_empty()) {
-            let head =
-                format!("The {} \"{}\" is invalid", details.text("kind"), details.text("name"));
-            let causes: Vec<String> = details
-                .list("causes")
-                .iter()
-                .map(|cause| format!("{}: {}", cause.text("field"), cause.text("message")))
-                .collect();
-            return match causes.as_slice() {
-                [] => head,
-                [only_cause] => format!("{head}: {only_cause}"),
-                many => {
-                    let lines: Vec<String> = many.iter().map(|c| format!("* {c}\n")).collect();
-                    format!("{head}: \n{}", lines.concat())
-                }
-            };
-        }
-        return format!("The request is invalid: {}", status.text("message"));
+    let message = status.text("message");
+    match status.text("reason") {
+        "Invalid" => match status.get("details") {
+            Some(details) if !details.text("kind").is_empty() => of_invalid_object(details),
+            _ => format!("The request is invalid: {message}"),
+        },
+        "" => format!("Error from server: {message}"),
+        "Unauthorized" => format!("error: You must be logged in to the server ({message})"),
+        reason => format!("Error from server ({reason}): {message}"),
     }
-    match reason {
-        "" => format!("Error from server: {}", status.text("message")),
-        "Unauthorized" => {
-            format!("error: You must be logged in to the server ({})", status.text("message"))
+}
+
+/// Lists the invalid fields in the `details` of a `Status`.
+fn of_invalid_object(details: &Json) -> String {
+    let head = format!("The {} \"{}\" is invalid", details.text("kind"), details.text("name"));
+    let causes: Vec<String> = details
+        .list("causes")
+        .iter()
+        .map(|cause| format!("{}: {}", cause.text("field"), cause.text("message")))
+        .collect();
+
+    match causes.as_slice() {
+        [] => head,
+        [only_cause] => format!("{head}: {only_cause}"),
+        causes => {
+            let lines: Vec<String> = causes.iter().map(|cause| format!("* {cause}\n")).collect();
+            format!("{head}: \n{}", lines.concat())
         }
-        _ => format!("Error from server ({reason}): {}", status.text("message")),
     }
 }

@@ -2,7 +2,8 @@
 
 mod gaps;
 
-use crate::failure::{Result, fail};
+use crate::failure::{Failure, Result, fail};
+use crate::report::ErrorKind;
 pub use gaps::Gaps;
 
 /// The definition of a flag.
@@ -112,61 +113,35 @@ impl Args {
         let mut args = Args { command: command.into(), ..Args::default() };
         let cut = words.iter().position(|word| word == "--").unwrap_or(words.len());
         args.after_dashes = words.get(cut + 1..).map(<[String]>::to_vec);
-        let find = |name: lexopt::Arg<'_>| {
-            let is_named = |flag: &&Flag| match name {
-                lexopt::Arg::Long(long) => flag.long == long,
-                lexopt::Arg::Short(short) => flag.short == Some(short),
-                lexopt::Arg::Value(_) => false,
-            };
-            let implemented = specific(flags).chain(GLOBAL).find(is_named);
-            implemented.or_else(|| more.iter().find(is_named))
+
+        let find = |is_named: &dyn Fn(&Flag) -> bool| {
+            let implemented = specific(flags).chain(GLOBAL).find(|flag| is_named(flag));
+            implemented.or_else(|| more.iter().find(|flag| is_named(flag)))
         };
-        let see = |text: String| format!("{text}\nSee 'kubectl {command} --help' for usage.");
+        let usage_error = |text: String| {
+            Failure::Plain(format!("{text}\nSee 'kubectl {command} --help' for usage."))
+        };
+
         let mut parser = lexopt::Parser::from_args(&words[..cut]);
-        loop {
-            let (flag, is_long) = match parser.next() {
-                Ok(None) => break,
-                Ok(Some(lexopt::Arg::Value(word))) => {
+        while let Some(argument) = parser.next().map_err(|error| usage_error(error.to_string()))? {
+            let is_long = matches!(argument, lexopt::Arg::Long(_));
+            let flag = match argument {
+                lexopt::Arg::Value(word) => {
                     args.words.push(word.to_string_lossy().into_owned());
                     continue;
                 }
-                Ok(Some(lexopt::Arg::Long(long))) => match find(lexopt::Arg::Long(long)) {
-                    Some(flag) => (flag, true),
-                    None => return fail(see(format!("unknown flag: --{long}"))),
-                },
-                Ok(Some(lexopt::Arg::Short(short))) => match find(lexopt::Arg::Short(short)) {
-                    Some(flag) => (flag, false),
-                    None => {
-                        return fail(see(format!("unknown shorthand flag: '{short}' in -{short}")));
-                    }
-                },
-                Err(error) => return fail(see(error.to_string())),
-            };
-            let value = match flag.takes {
-                Takes::Text => match parser.value() {
-                    Ok(value) => value.to_string_lossy().into_owned(),
-                    Err(_) => return fail(see(needs_argument(flag, is_long))),
-                },
-                Takes::Switch if is_long || has_inline_value(&parser) => {
-                    let inline_value =
-                        parser.optional_value().map(|v| v.to_string_lossy().into_owned());
-                    match inline_value.as_deref() {
-                        None | Some("true" | "1" | "t" | "T" | "TRUE" | "True") => "true".into(),
-                        Some("false" | "0" | "f" | "F" | "FALSE" | "False") => "false".into(),
-                        Some(other) => {
-                            return fail(see(format!(
-                                "invalid argument \"{other}\" for \"--{}\" flag: \
-                                 strconv.ParseBool: parsing \"{other}\": invalid syntax",
-                                flag.long
-                            )));
-                        }
-                    }
+                lexopt::Arg::Long(long) => find(&|flag| flag.long == long).ok_or_else(|| {
+                    let kind = ErrorKind::UnknownFlag(format!("--{long}").into());
+                    usage_error(format!("unknown flag: --{long}")).with_kind(kind)
+                })?,
+                lexopt::Arg::Short(short) => {
+                    find(&|flag| flag.short == Some(short)).ok_or_else(|| {
+                        usage_error(format!("unknown shorthand flag: '{short}' in -{short}"))
+                    })?
                 }
-                Takes::Switch => "true".into(),
-                Takes::Optional(default) => parser
-                    .optional_value()
-                    .map_or_else(|| default.to_string(), |v| v.to_string_lossy().into_owned()),
             };
+
+            let value = parse_value(&mut parser, flag, is_long).map_err(usage_error)?;
             args.flags.push((flag.long, value));
         }
         Ok(args)
@@ -248,6 +223,38 @@ impl Args {
             )),
         }
     }
+}
+
+/// Reads the value of the flag that was just parsed. The error is a message for the user.
+fn parse_value(
+    parser: &mut lexopt::Parser,
+    flag: &Flag,
+    is_long: bool,
+) -> std::result::Result<String, String> {
+    match flag.takes {
+        Takes::Text => match parser.value() {
+            Ok(value) => Ok(value.to_string_lossy().into_owned()),
+            Err(_) => Err(needs_argument(flag, is_long)),
+        },
+        Takes::Switch if is_long || has_inline_value(parser) => {
+            match inline_value(parser).as_deref() {
+                None | Some("true" | "1" | "t" | "T" | "TRUE" | "True") => Ok("true".into()),
+                Some("false" | "0" | "f" | "F" | "FALSE" | "False") => Ok("false".into()),
+                Some(other) => Err(format!(
+                    "invalid argument \"{other}\" for \"--{}\" flag: strconv.ParseBool: parsing \
+                     \"{other}\": invalid syntax",
+                    flag.long
+                )),
+            }
+        }
+        Takes::Switch => Ok("true".into()),
+        Takes::Optional(default) => Ok(inline_value(parser).unwrap_or_else(|| default.into())),
+    }
+}
+
+/// Reads the value that is in the same word as its flag, as in `--wait=false`.
+fn inline_value(parser: &mut lexopt::Parser) -> Option<String> {
+    parser.optional_value().map(|value| value.to_string_lossy().into_owned())
 }
 
 /// Returns whether `=` follows the short flag that was just parsed, as in `-w=false`.

@@ -4,7 +4,7 @@ use api::Json;
 use base::{Str, lit};
 use pki::Certificate;
 
-use crate::failure::{Failure, Result, fail};
+use crate::failure::{Result, fail};
 use crate::json_ext::{JsonExt, object, put};
 
 /// A terminal's persistent state. Clones are independent.
@@ -164,44 +164,26 @@ impl Home {
         user: &str,
         mut read: impl FnMut(&str) -> Option<String>,
     ) -> Result<Vec<(Str, Str)>> {
-        // Only the default user is the administrator. Any other user without credentials is anonymous.
-        let without_credentials = match user {
-            "" | USER => Vec::new(),
-            _ => vec![
-                (lit!("X-Remote-User"), lit!("system:anonymous")),
-                (lit!("X-Remote-Group"), lit!("system:unauthenticated")),
-            ],
-        };
-        let Some(user) = self.named("users", user) else { return Ok(without_credentials) };
-        let file = user.text("user.client-certificate");
-        let data = user.text("user.client-certificate-data");
-        if !file.is_empty() || !data.is_empty() {
-            let text = match data {
-                "" => read(file).ok_or_else(|| {
-                    let why =
-                        format!("unable to read client-cert {file}: no such file or directory");
-                    Failure::Plain(why)
-                })?,
-                data => decoded(data),
-            };
-            let Some(certificate) = Certificate::of_pem(text.as_bytes()) else {
-                return fail("tls: failed to find any PEM data in certificate input");
-            };
-            if !certificate.is_cluster_signed {
-                return fail("You must be logged in to the server (Unauthorized)");
-            }
-            let subject = &certificate.subject;
-            let name = (lit!("X-Remote-User"), subject.common_name().into());
-            let groups =
-                subject.organizations().map(|group| (lit!("X-Remote-Group"), group.into()));
-            let known = (lit!("X-Remote-Group"), lit!("system:authenticated"));
-            return Ok([name].into_iter().chain(groups).chain([known]).collect());
+        let Some(entry) = self.named("users", user) else { return Ok(default_headers(user)) };
+
+        let file = entry.text("user.client-certificate");
+        let data = entry.text("user.client-certificate-data");
+        if !data.is_empty() {
+            return certificate_headers(&decoded(data));
         }
-        let token = user.text("user.token");
-        if !token.is_empty() {
-            return Ok(vec![("Authorization".into(), format!("Bearer {token}").into())]);
+        if !file.is_empty() {
+            let Some(pem) = read(file) else {
+                return fail(format!(
+                    "unable to read client-cert {file}: no such file or directory"
+                ));
+            };
+            return certificate_headers(&pem);
         }
-        Ok(without_credentials)
+
+        Ok(match entry.text("user.token") {
+            "" => default_headers(user),
+            token => vec![("Authorization".into(), format!("Bearer {token}").into())],
+        })
     }
 
     /// Returns the kubeconfig as `config view` shows it, with secrets redacted unless `raw` is set.
@@ -229,4 +211,31 @@ impl Home {
         }
         config
     }
+}
+
+/// Returns the headers of a user without credentials, who is anonymous unless it's the administrator.
+fn default_headers(user: &str) -> Vec<(Str, Str)> {
+    match user {
+        "" | USER => Vec::new(),
+        _ => vec![
+            (lit!("X-Remote-User"), lit!("system:anonymous")),
+            (lit!("X-Remote-Group"), lit!("system:unauthenticated")),
+        ],
+    }
+}
+
+/// Returns the headers that name the subject of a client certificate.
+fn certificate_headers(pem: &str) -> Result<Vec<(Str, Str)>> {
+    let Some(certificate) = Certificate::of_pem(pem.as_bytes()) else {
+        return fail("tls: failed to find any PEM data in certificate input");
+    };
+    if !certificate.is_cluster_signed {
+        return fail("You must be logged in to the server (Unauthorized)");
+    }
+
+    let subject = &certificate.subject;
+    let mut headers = vec![(lit!("X-Remote-User"), subject.common_name().into())];
+    headers.extend(subject.organizations().map(|group| (lit!("X-Remote-Group"), group.into())));
+    headers.push((lit!("X-Remote-Group"), lit!("system:authenticated")));
+    Ok(headers)
 }

@@ -3,7 +3,7 @@
 //!
 //! A [`Session`] is one command: the host calls [`Session::advance`] until it is done, and serves
 //! its requests through [`Server`]. The crate does no I/O: each call passes in the time, and files
-//! come from [`Server::file`].
+//! come from [`Server::file`]. Next to its text, a command returns [`report`]s of what it did.
 //!
 //! The public modules are what the `terminal` crate builds its other programs on, as the real Helm
 //! builds on kubectl's libraries.
@@ -26,6 +26,7 @@ pub mod json_ext;
 pub mod kubeconfig;
 mod kustomize;
 pub mod load;
+pub mod report;
 pub mod resource;
 mod server;
 mod session;

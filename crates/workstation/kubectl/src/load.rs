@@ -12,10 +12,11 @@ use api::selector::Selector;
 
 use crate::custom;
 use crate::cx::Cx;
-use crate::failure::{Failure, Result, fail};
+use crate::failure::{Failure, Result, fail, fail_with};
 use crate::flags::Args;
 use crate::json_ext::{JsonExt, put};
 use crate::kustomize;
+use crate::report::ErrorKind;
 use crate::resource::{self, Kind};
 
 /// An object loaded from a manifest.
@@ -48,7 +49,9 @@ impl Loaded {
 /// Loads all objects that `-f` refers to. Also returns the errors for those that couldn't be read.
 pub(crate) fn load(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<Loaded>, Vec<Failure>)> {
     let files: Vec<&str> = args.all("filename").iter().flat_map(|list| list.split(',')).collect();
-    let (mut objects, mut failures) = (Vec::new(), Vec::new());
+    let mut objects = Vec::new();
+    let mut failures = Vec::new();
+
     match (args.text("kustomize"), files.is_empty()) {
         (None, true) => return fail("must specify one of -f and -k"),
         (Some(_), false) => return fail("only one of -f or -k can be specified"),
@@ -59,44 +62,59 @@ pub(crate) fn load(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<Loaded>, Vec<Fai
         }
         (None, false) => {}
     }
-    let mut texts = Vec::new();
-    for file in files {
-        match file {
-            "-" => match &args.stdin {
-                Some(text) => texts.push((text.clone(), "STDIN".to_string())),
-                None => return fail(format!("no objects passed to {}", args.command)),
-            },
-            url if url.starts_with("http://") || url.starts_with("https://") => {
-                texts.push((read_url(cx, url)?, url.into()));
-            }
-            path => match cx.server.file(path) {
-                Some(text) => texts.push((text, path.into())),
-                None => texts.extend(folder(cx, path, args.is("recursive"))?),
-            },
-        }
-    }
-    for (text, source) in &texts {
+
+    for SourceFile { name, text } in &read_files(cx, args, &files)? {
         for document in manifest::documents(text) {
             match document {
-                Ok(document) => read(cx, args, document.value, source, &mut objects, &mut failures),
+                Ok(document) => read(cx, args, document.value, name, &mut objects, &mut failures),
                 Err(error) => {
-                    failures.push(Failure::Plain(error.in_file(source)));
+                    failures.push(Failure::Plain(error.in_file(name)));
                     break;
                 }
             }
         }
     }
+
     // For `expose`, the selector is that of the new Service.
     if let Some(text) = args.text("selector").filter(|_| args.command != "expose") {
-        let selector = Selector::parse(text).or_else(|why| fail(why.to_string()))?;
+        let selector = Selector::parse(text).or_else(|error| fail(error.to_string()))?;
         objects.retain(|manifest| {
             selector.matches(|key| manifest.object.look("metadata.labels").get(key)?.as_str())
         });
     }
+
     if objects.is_empty() && failures.is_empty() {
         return fail(format!("no objects passed to {}", args.command));
     }
     Ok((objects, failures))
+}
+
+/// The contents of a file, a URL or stdin.
+struct SourceFile {
+    /// The name for messages.
+    name: String,
+    text: String,
+}
+
+/// Reads the arguments of `-f`.
+fn read_files(cx: &mut Cx<'_>, args: &Args, paths: &[&str]) -> Result<Vec<SourceFile>> {
+    let mut files = Vec::new();
+    for path in paths {
+        match *path {
+            "-" => match &args.stdin {
+                Some(text) => files.push(SourceFile { name: "STDIN".into(), text: text.clone() }),
+                None => return fail(format!("no objects passed to {}", args.command)),
+            },
+            url if url.starts_with("http://") || url.starts_with("https://") => {
+                files.push(SourceFile { name: url.into(), text: read_url(cx, url)? });
+            }
+            path => match cx.server.file(path) {
+                Some(text) => files.push(SourceFile { name: path.into(), text }),
+                None => files.extend(read_directory(cx, path, args.is("recursive"))?),
+            },
+        }
+    }
+    Ok(files)
 }
 
 /// Returns the manifests at a URL. A bundled one comes first, so that it works offline.
@@ -112,21 +130,24 @@ pub(crate) fn read_url(cx: &mut Cx<'_>, url: &str) -> Result<String> {
 }
 
 /// Reads the manifests in a directory, sorted by file name, and optionally those in its subdirectories.
-fn folder(cx: &mut Cx<'_>, path: &str, recursive: bool) -> Result<Vec<(String, String)>> {
+fn read_directory(cx: &mut Cx<'_>, path: &str, recursive: bool) -> Result<Vec<SourceFile>> {
     if cx.server.folder(path).is_empty() {
-        return fail(format!("the path \"{path}\" does not exist"));
+        let message = format!("the path \"{path}\" does not exist");
+        return fail_with(ErrorKind::MissingFile(path.into()), message);
     }
-    let (mut texts, mut pending) = (Vec::new(), vec![path.to_string()]);
+
+    let mut files = Vec::new();
+    let mut pending = vec![path.to_string()];
     while let Some(entry) = pending.pop() {
         if recursive || entry == path {
             let names = cx.server.folder(&entry).into_iter().rev();
             pending.extend(names.map(|name| format!("{}/{name}", entry.trim_end_matches('/'))));
         }
         if [".yaml", ".yml", ".json"].iter().any(|end| entry.ends_with(end)) {
-            texts.extend(cx.server.file(&entry).map(|text| (text, entry)));
+            files.extend(cx.server.file(&entry).map(|text| SourceFile { name: entry, text }));
         }
     }
-    Ok(texts)
+    Ok(files)
 }
 
 /// Fills in the ingress controller's manifest, which is published once for each kind of cluster.
@@ -140,6 +161,7 @@ fn for_provider(manifest: &str, url: &str) -> String {
         .replace("- PUBLISH", &format!("- {publish}"))
 }
 
+/// Adds a document's object, or those in its `items`, to `objects`.
 fn read(
     cx: &mut Cx<'_>,
     args: &Args,
@@ -161,46 +183,38 @@ fn read(
         }
         return;
     }
-    match one(cx, args, value, source) {
+
+    match resolve(cx, args, value, source) {
         Ok(loaded) => objects.push(loaded),
         Err(failure) => failures.push(failure),
     }
 }
 
-fn one(cx: &mut Cx<'_>, args: &Args, mut value: Json, source: &str) -> Result<Loaded> {
-    let missing: Vec<&str> =
-        ["apiVersion", "kind"].into_iter().filter(|key| value.text(key).is_empty()).collect();
-    if !missing.is_empty() {
-        let words: Vec<String> = missing.iter().map(|key| format!("{key} not set")).collect();
-        let words = match words.as_slice() {
-            [problem] => problem.clone(),
-            many => format!("[{}]", many.join(", ")),
-        };
-        return fail(format!(
-            "error validating \"{source}\": error validating data: {words}; if you choose to \
-             ignore these errors, turn validation off with --validate=false"
-        ));
-    }
-    let (version, kind) = (value.text("apiVersion").to_string(), value.text("kind").to_string());
+/// Finds an object's kind and namespace.
+fn resolve(cx: &mut Cx<'_>, args: &Args, mut value: Json, source: &str) -> Result<Loaded> {
+    check_type_fields(&value, source)?;
+
     let name = value.text("metadata.name").to_string();
     let declared = value.text("metadata.namespace").to_string();
-    let Some(kind) = custom::of_object(cx, &version, &kind) else {
-        return fail(format!(
-            "resource mapping not found for name: \"{name}\" namespace: \"{declared}\" from \
-             \"{source}\": no matches for kind \"{kind}\" in version \"{version}\"\nensure CRDs \
-             are installed first"
-        ));
+    let version = value.text("apiVersion");
+    let kind = value.text("kind");
+    let Some(kind) = custom::of_object(cx, version, kind) else {
+        return fail_with(
+            ErrorKind::UnknownKind { api_version: version.into(), kind: kind.into() },
+            format!(
+                "resource mapping not found for name: \"{name}\" namespace: \"{declared}\" from \
+                 \"{source}\": no matches for kind \"{kind}\" in version \"{version}\"\nensure \
+                 CRDs are installed first"
+            ),
+        );
     };
+
     if !kind.namespaced {
         value.entry("metadata").remove("namespace");
-        return Ok(Loaded {
-            kind,
-            namespace: String::new(),
-            name,
-            object: value,
-            source: source.into(),
-        });
+        let namespace = String::new();
+        return Ok(Loaded { kind, namespace, name, object: value, source: source.into() });
     }
+
     if !declared.is_empty() && args.has("namespace") && declared != *cx.place.namespace {
         return fail(format!(
             "the namespace from the provided object \"{declared}\" does not match the namespace \
@@ -208,11 +222,26 @@ fn one(cx: &mut Cx<'_>, args: &Args, mut value: Json, source: &str) -> Result<Lo
             cx.place.namespace
         ));
     }
+
     let namespace = if declared.is_empty() { cx.place.namespace.to_string() } else { declared };
     if !args.is("local") {
         put(&mut value, "metadata.namespace", namespace.as_str());
     }
     Ok(Loaded { kind, namespace, name, object: value, source: source.into() })
+}
+
+/// Fails if an object lacks `apiVersion` or `kind`.
+fn check_type_fields(object: &Json, source: &str) -> Result<()> {
+    let problem = match (object.text("apiVersion"), object.text("kind")) {
+        ("", "") => "[apiVersion not set, kind not set]",
+        ("", _) => "apiVersion not set",
+        (_, "") => "kind not set",
+        _ => return Ok(()),
+    };
+    fail(format!(
+        "error validating \"{source}\": error validating data: {problem}; if you choose to ignore \
+         these errors, turn validation off with --validate=false"
+    ))
 }
 
 /// The `--dry-run` mode: none, client or server.

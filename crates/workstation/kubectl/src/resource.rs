@@ -11,7 +11,8 @@ use api::{KINDS, KindInfo};
 use base::Str;
 
 use crate::cx::Cx;
-use crate::failure::{Failure, Result, fail};
+use crate::failure::{Result, fail, fail_with};
+use crate::report::ErrorKind;
 
 /// A command's target: one object, or all objects of a kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -136,9 +137,13 @@ pub fn known(word: &str) -> Kind {
 
 /// Resolves a built-in or custom resource name, or fails with kubectl's error.
 pub(crate) fn kind_of(cx: &mut Cx<'_>, word: &str) -> Result<Kind> {
-    find(word).or_else(|| find_in(cx.customs(), word)).ok_or_else(|| {
-        Failure::Plain(format!("the server doesn't have a resource type \"{word}\""))
-    })
+    match find(word).or_else(|| find_in(cx.customs(), word)) {
+        Some(kind) => Ok(kind),
+        None => fail_with(
+            ErrorKind::UnknownResourceType(word.into()),
+            format!("the server doesn't have a resource type \"{word}\""),
+        ),
+    }
 }
 
 /// Parses resource arguments: `TYPE[,TYPE] [NAME…]` or `TYPE/NAME …`.
@@ -154,31 +159,37 @@ pub(crate) fn targets(cx: &mut Cx<'_>, args: &[String]) -> Result<Vec<Target>> {
         }
         return args.iter().map(|arg| slashed(cx, arg)).collect();
     }
+
     let Some((types, names)) = args.split_first() else { return Ok(Vec::new()) };
-    let mut kinds = Vec::new();
-    for word in types.split(',').filter(|word| !word.is_empty()) {
-        let mut category: Vec<Kind> =
-            self::kinds().filter(|kind| kind.categories.contains(&word)).collect();
-        if !category.is_empty() {
-            let custom_kinds = cx.customs().iter().filter(|kind| kind.categories.contains(&word));
-            category.extend(custom_kinds);
-        }
-        let found = if category.is_empty() { vec![kind_of(cx, word)?] } else { category };
-        for kind in found {
-            if !kinds.contains(&kind) {
-                kinds.push(kind);
-            }
-        }
-    }
     let mut targets = Vec::new();
-    for kind in kinds {
+    for kind in kinds_of_list(cx, types)? {
         if names.is_empty() {
             targets.push(Target { kind, name: None });
         }
-        let names = names.iter().map(|name| Some(Str::from(name.as_str())));
-        targets.extend(names.map(|name| Target { kind, name }));
+        targets.extend(names.iter().map(|name| Target { kind, name: Some(name.as_str().into()) }));
     }
     Ok(targets)
+}
+
+/// Resolves comma-separated resource names and categories, such as `all,ingress`, without repeats.
+fn kinds_of_list(cx: &mut Cx<'_>, list: &str) -> Result<Vec<Kind>> {
+    let mut resolved = Vec::new();
+    for word in list.split(',').filter(|word| !word.is_empty()) {
+        let is_in_category = |kind: &Kind| kind.categories.contains(&word);
+        let mut matches: Vec<Kind> = kinds().filter(is_in_category).collect();
+        if matches.is_empty() {
+            matches.push(kind_of(cx, word)?);
+        } else {
+            matches.extend(cx.customs().iter().copied().filter(is_in_category));
+        }
+
+        for kind in matches {
+            if !resolved.contains(&kind) {
+                resolved.push(kind);
+            }
+        }
+    }
+    Ok(resolved)
 }
 
 fn slashed(cx: &mut Cx<'_>, arg: &str) -> Result<Target> {
@@ -197,7 +208,7 @@ fn slashed(cx: &mut Cx<'_>, arg: &str) -> Result<Target> {
 /// Like client-go, fails for a name that would address the whole collection instead.
 pub fn path(kind: &KindInfo, namespace: &str, name: &str) -> Result<String> {
     match name {
-        "" => fail("resource name may not be empty"),
+        "" => fail_with(ErrorKind::MissingName, "resource name may not be empty"),
         "." | ".." => fail(format!("invalid resource name \"{name}\": [may not be '{name}']")),
         _ => Ok(format!("{}/{}", collection(kind, namespace), encode(name))),
     }

@@ -6,6 +6,7 @@ use crate::commands::{self, Follow, Outcome, Pause};
 use crate::cx::{Cx, Out, Scope};
 use crate::failure::Failure;
 use crate::home::Home;
+use crate::report::Report;
 use crate::server::Server;
 
 /// The arguments, input and environment of a command.
@@ -44,6 +45,8 @@ enum State {
 pub struct Progress {
     /// Output chunks, each with its stream: 1 is stdout, 2 is stderr.
     pub printed: Vec<(u8, String)>,
+    /// What the command did since the last call.
+    pub reports: Vec<Report>,
     /// The exit code once the command has ended.
     pub done: Option<i32>,
     /// The latest time for the next call. Calling earlier is harmless.
@@ -82,12 +85,14 @@ impl Session {
         {
             home.load(crate::kubeconfig::Source::of(call), |path| server.file(path));
         }
+
         let place = match &state {
             State::Fresh(..) => Scope { namespace: home.namespace(), ..Scope::default() },
             _ => std::mem::take(&mut self.place),
         };
         self.out.reads = false;
         let mut cx = Cx::new(now, server, &mut self.out, home, place);
+
         let (state, next) = match state {
             State::Fresh(program, call) => match program(&mut cx, &call) {
                 Ok(Outcome::Done) => (State::Done(0), None),
@@ -97,6 +102,7 @@ impl Session {
             State::Following(follow) => step(&mut cx, follow),
             State::Done(code) => (State::Done(code), None),
         };
+
         self.place = cx.place;
         self.state = state;
         self.progress(next)
@@ -152,6 +158,7 @@ impl Session {
         };
         Progress {
             printed: self.out.take(),
+            reports: std::mem::take(&mut self.out.reports),
             done,
             next: if done.is_some() { None } else { next },
             clear: std::mem::take(&mut self.out.clear),
@@ -186,8 +193,7 @@ fn step(cx: &mut Cx<'_>, mut follow: Box<dyn Follow>) -> (State, Option<Instant>
 }
 
 fn fail(cx: &mut Cx<'_>, failure: &Failure) -> i32 {
-    let text = failure.text();
-    cx.eprint(&text);
+    cx.print_error(failure);
     failure.code()
 }
 

@@ -11,10 +11,11 @@ use super::recreate::Recreation;
 use super::{Command, Outcome, get, prune};
 use crate::custom;
 use crate::cx::{APPLY, Cx, JSON, MERGE, STRATEGIC};
-use crate::failure::{Failure, Result, fail};
+use crate::failure::{Failure, Result, fail, fail_with};
 use crate::flags::{Args, Flag, optional, switch, text};
 use crate::json_ext::JsonExt;
 use crate::load::{self, DryRun, Loaded};
+use crate::report::{Change, ErrorKind};
 use crate::resource;
 use crate::text::output::{self, Format};
 
@@ -57,12 +58,27 @@ const FLAGS: &[Flag] = &[
 /// The annotation in which client-side apply stores the applied manifest.
 pub(crate) const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
+/// What kubectl prints after the conflicts of a server-side apply.
+const CONFLICT_ADVICE: &str = "\
+Please review the fields above--they currently have other managers. Here
+are the ways you can resolve this warning:
+* If you intend to manage all of these fields, please re-run the apply
+  command with the `--force-conflicts` flag.
+* If you do not intend to manage all of the fields, please edit your
+  manifest to remove references to the fields that should keep their
+  current managers.
+* You may co-own fields by updating your manifest to match the existing
+  value; in this case, you'll become the manager if the other manager(s)
+  stop managing the field (remove it from their configuration).
+See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts";
+
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     match args.words.split_first() {
         Some((sub, names)) if sub == "view-last-applied" => return view(cx, args, names),
         Some((sub, _)) if sub == "set-last-applied" => return set_last_applied(cx, args),
         _ => {}
     }
+
     if let Some(word) = args.words.first() {
         return fail(format!(
             "Unexpected args: [{}]\nSee 'kubectl apply -h' for help and examples",
@@ -72,6 +88,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if args.is("prune") {
         prune::check(args)?;
     }
+
     let format = Format::of(args)?;
     let dry_run = DryRun::of(args)?;
     if args.is("server-side") && dry_run == DryRun::Client {
@@ -98,7 +115,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 
         // Only a patch can be forced, so the object must exist.
         let is_rejected =
-            outcome.as_ref().is_err_and(|why| why.is("Invalid") || why.is("Conflict"));
+            outcome.as_ref().is_err_and(|failure| failure.is("Invalid") || failure.is("Conflict"));
         if is_rejected
             && args.is("force")
             && dry_run == DryRun::No
@@ -109,16 +126,15 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             continue;
         }
 
-        let text = outcome.and_then(|(object, what)| {
-            let text = output::changed(&format, &object, &what);
-            applied.push(object);
-            text
-        });
-        match text {
-            Ok(text) => cx.print(&text),
+        match outcome {
+            Ok((object, change)) => {
+                failures.extend(cx.print_change(&format, &object, change, dry_run).err());
+                applied.push(object);
+            }
             Err(failure) => failures.push(failure),
         }
     }
+
     if args.is("prune") && failures.is_empty() {
         prune::prune(cx, args, &applied, dry_run)?;
     }
@@ -133,13 +149,9 @@ fn view(cx: &mut Cx<'_>, args: &Args, names: &[String]) -> Result<Outcome> {
         let name = target.name.clone().unwrap_or_default();
         let namespace = cx.place.namespace.clone();
         let object = cx.object(&target.kind, &namespace, &name)?;
-        let last_applied =
-            object.look("metadata.annotations").get(LAST_APPLIED).and_then(Json::as_str);
+
         // Upstream intends to report a missing annotation, but prints nothing.
-        let Some(last_applied) = last_applied.and_then(|text| Json::parse(text.as_bytes()).ok())
-        else {
-            continue;
-        };
+        let Some(last_applied) = last_applied(&object) else { continue };
         cx.print(&output::document(&last_applied, args.text("output") != Some("json")));
     }
     Ok(Outcome::Done)
@@ -147,12 +159,15 @@ fn view(cx: &mut Cx<'_>, args: &Args, names: &[String]) -> Result<Outcome> {
 
 /// Implements `apply set-last-applied`, which updates the annotation without applying the manifest.
 fn set_last_applied(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
-    let (format, dry_run) = (Format::of(args)?, DryRun::of(args)?);
+    let format = Format::of(args)?;
+    let dry_run = DryRun::of(args)?;
     let (objects, mut failures) = load::load(cx, args)?;
+
     for loaded in &objects {
         let (bare, _) = remembered(&loaded.object);
         let mut patch = Json::object();
         patch.entry("metadata").entry("annotations").set(LAST_APPLIED, format!("{bare}\n"));
+
         let path = resource::with_query(&loaded.path()?, &[("dryRun", dry_run.query())]);
         let changed = cx.get(&loaded.path()?).and_then(|current| {
             let is_new = current.look("metadata.annotations").get(LAST_APPLIED).is_none();
@@ -165,23 +180,22 @@ fn set_last_applied(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             }
             if dry_run == DryRun::Client { Ok(current) } else { cx.patch(&path, MERGE, &patch) }
         });
-        match changed
-            .and_then(|object| output::changed(&format, &object, &dry_run.note("configured")))
-        {
-            Ok(text) => cx.print(&text),
-            Err(failure) => failures.push(failure),
-        }
+
+        let result = changed
+            .and_then(|object| cx.print_change(&format, &object, Change::Configured, dry_run));
+        failures.extend(result.err());
     }
     get::end(cx, failures)
 }
 
+/// Applies one object on the server, and returns the result.
 fn server_side(
     cx: &mut Cx<'_>,
     args: &Args,
     loaded: &Loaded,
     dry_run: DryRun,
     validation: &str,
-) -> Result<(Json, String)> {
+) -> Result<(Json, Change)> {
     let path = resource::with_query(
         &loaded.path()?,
         &[
@@ -191,63 +205,41 @@ fn server_side(
             ("dryRun", dry_run.query()),
         ],
     );
-    let object = cx.patch(&path, APPLY, &loaded.object).map_err(|failure| {
-        if !failure.is("Conflict") {
-            return failure;
+
+    match cx.patch(&path, APPLY, &loaded.object) {
+        Ok(object) => Ok((object, Change::ServerSideApplied)),
+        Err(failure) if failure.is("Conflict") => {
+            fail_with(failure.kind(), format!("{}\n{CONFLICT_ADVICE}", failure.message()))
         }
-        Failure::Plain(format!(
-            "{}\nPlease review the fields above--they currently have other managers. Here\nare the \
-             ways you can resolve this warning:\n* If you intend to manage all of these fields, \
-             please re-run the apply\n  command with the `--force-conflicts` flag.\n* If you do not \
-             intend to manage all of the fields, please edit your\n  manifest to remove references \
-             to the fields that should keep their\n  current managers.\n* You may co-own fields by \
-             updating your manifest to match the existing\n  value; in this case, you'll become the \
-             manager if the other manager(s)\n  stop managing the field (remove it from their \
-             configuration).\nSee https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts",
-            failure.message()
-        ))
-    })?;
-    Ok((object, dry_run.note("serverside-applied")))
+        Err(failure) => Err(failure),
+    }
 }
 
+/// Creates or patches one object, and returns the result.
 fn client_side(
     cx: &mut Cx<'_>,
     args: &Args,
     loaded: &Loaded,
     dry_run: DryRun,
     validation: &str,
-) -> Result<(Json, String)> {
-    let source = &loaded.source;
-    let (_, applied) = remembered(&loaded.object);
+) -> Result<(Json, Change)> {
     if loaded.name.is_empty() {
-        return fail(format!(
-            "error when retrieving current configuration of:\nResource: \"{}, Resource={}\", \
-             GroupVersionKind: \"{}, Kind={}\"\nName: \"\", Namespace: \"{}\"\nfrom \
-             for: \"{source}\": resource name may not be empty",
-            loaded.kind.api_version(),
-            loaded.kind.plural,
-            loaded.kind.api_version(),
-            loaded.kind.kind,
-            loaded.namespace
-        ));
+        return fail_with(ErrorKind::MissingName, missing_name_message(loaded));
     }
+
+    let (_, applied) = remembered(&loaded.object);
     let manager = args.text("field-manager").unwrap_or("kubectl-client-side-apply");
-    let query =
-        [("fieldManager", manager), ("fieldValidation", validation), ("dryRun", dry_run.query())];
     let current = match cx.get(&loaded.path()?) {
         Ok(current) => current,
         Err(failure) if failure.is_not_found() => {
-            if dry_run == DryRun::Client {
-                return Ok((applied, dry_run.note("created")));
-            }
-            let created = create(cx, &loaded.collection(), &applied, manager, dry_run, validation);
-            let created = created.map_err(|f| f.when("creating", source))?;
-            return Ok((created, dry_run.note("created")));
+            let created = create(cx, &loaded.collection(), &applied, manager, dry_run, validation)
+                .map_err(|failure| failure.when("creating", &loaded.source))?;
+            return Ok((created, Change::Created));
         }
         Err(failure) => return Err(failure),
     };
-    let original = current.look("metadata.annotations").get(LAST_APPLIED).and_then(Json::as_str);
-    if original.is_none() && dry_run != DryRun::Client {
+
+    if last_applied_text(&current).is_none() && dry_run != DryRun::Client {
         cx.warn(&format!(
             "resource {} is missing the {LAST_APPLIED} annotation which is required by kubectl \
              apply. kubectl apply should only be used on resources created declaratively by either \
@@ -256,47 +248,64 @@ fn client_side(
             slashed(loaded)
         ));
     }
-    let original = original.and_then(|text| Json::parse(text.as_bytes()).ok());
-    let patch = three_way(loaded, original.unwrap_or_else(Json::object), &applied, &current)?;
+
+    let original = last_applied(&current).unwrap_or_else(Json::object);
+    let patch = three_way(loaded, original, &applied, &current)?;
     if patch.fields().is_empty() {
-        return Ok((current, dry_run.note("unchanged")));
+        return Ok((current, Change::Unchanged));
     }
     if dry_run == DryRun::Client {
-        return Ok((current, dry_run.note("configured")));
+        return Ok((current, Change::Configured));
     }
+
+    let query =
+        [("fieldManager", manager), ("fieldValidation", validation), ("dryRun", dry_run.query())];
     let path = resource::with_query(&loaded.path()?, &query);
-    let patched = cx.patch(&path, patch_type(loaded), &patch).map_err(|f| {
-        let text = format!(
-            "error when applying patch:\n{patch}\nto:\nResource: \"{}\", GroupVersionKind: \
-             \"{}\"\nName: \"{}\", Namespace: \"{}\"\nfor: \"{source}\": ",
-            resource_words(loaded),
-            kind_words(loaded),
-            loaded.name,
-            loaded.namespace
+    let patched = cx
+        .patch(&path, patch_type(loaded), &patch)
+        .map_err(|failure| with_patch(failure, loaded, &patch))?;
+    Ok((patched, Change::Configured))
+}
+
+fn missing_name_message(loaded: &Loaded) -> String {
+    let Loaded { kind, namespace, source, .. } = loaded;
+    let version = kind.api_version();
+    format!(
+        "error when retrieving current configuration of:\nResource: \"{version}, Resource={}\", \
+         GroupVersionKind: \"{version}, Kind={}\"\nName: \"\", Namespace: \"{namespace}\"\nfrom \
+         for: \"{source}\": resource name may not be empty",
+        kind.plural, kind.kind
+    )
+}
+
+/// Adds the patch and its target to the API server's error.
+fn with_patch(failure: Failure, loaded: &Loaded, patch: &Json) -> Failure {
+    let mut failure = failure.when("patching", &loaded.source);
+    if let Failure::Status(status) = &mut failure {
+        let Loaded { kind, namespace, name, source, .. } = loaded;
+
+        // The core group is empty here: `/v1`.
+        let version = format!("{}/{}", kind.group, kind.version);
+        let message = format!(
+            "error when applying patch:\n{patch}\nto:\nResource: \"{version}, Resource={}\", \
+             GroupVersionKind: \"{version}, Kind={}\"\nName: \"{name}\", Namespace: \
+             \"{namespace}\"\nfor: \"{source}\": {}",
+            kind.plural,
+            kind.kind,
+            status.text("message")
         );
-        let when = f.clone().when("patching", source);
-        match f {
-            Failure::Status(mut status) => {
-                status.set("message", text + &when.message());
-                Failure::Status(status)
-            }
-            other => other,
-        }
-    })?;
-    Ok((patched, dry_run.note("configured")))
+        status.set("message", message);
+    }
+    failure
 }
 
-fn resource_words(loaded: &Loaded) -> String {
-    format!("{}, Resource={}", group_version(loaded), loaded.kind.plural)
+fn last_applied_text(object: &Json) -> Option<&str> {
+    object.look("metadata.annotations").get(LAST_APPLIED)?.as_str()
 }
 
-fn kind_words(loaded: &Loaded) -> String {
-    format!("{}, Kind={}", group_version(loaded), loaded.kind.kind)
-}
-
-/// Returns the group and version, such as `apps/v1`, or `/v1` for the core group.
-fn group_version(loaded: &Loaded) -> String {
-    format!("{}/{}", loaded.kind.group, loaded.kind.version)
+/// Returns the manifest that was last applied to a live object.
+pub(super) fn last_applied(object: &Json) -> Option<Json> {
+    Json::parse(last_applied_text(object)?.as_bytes()).ok()
 }
 
 /// Returns the resource and name, such as `deployments/web`.
@@ -313,6 +322,7 @@ pub(crate) fn remembered(object: &Json) -> (Json, Json) {
     }
     annotations.remove(LAST_APPLIED);
     let bare = bare.sorted();
+
     let mut full = bare.clone();
     let last_applied = format!("{bare}\n");
     full.entry("metadata").entry("annotations").set(LAST_APPLIED, last_applied);
@@ -356,10 +366,12 @@ pub(crate) fn create(
     if dry_run == DryRun::Client {
         return Ok(object.clone());
     }
+
     let path = resource::with_query(
         collection,
         &[("fieldManager", manager), ("fieldValidation", validation), ("dryRun", dry_run.query())],
     );
+
     // Allow re-creating an object that was saved with `get -o yaml`.
     let mut object = object.clone();
     if let Some(metadata) = object.get_mut("metadata") {

@@ -19,6 +19,7 @@ use crate::failure::{Failure, Result, fail};
 use crate::flags::{Args, Flag, optional, switch, text};
 use crate::json_ext::{JsonExt, object, put};
 use crate::load::{self, DryRun};
+use crate::report::Change;
 use crate::resource;
 use crate::text::output::{self, Format};
 
@@ -117,10 +118,11 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let created = submit(cx, args, manifest, dry_run, "kubectl-create");
     let created = created.map_err(|failure| match error_prefix {
         "" => failure,
-        prefix => Failure::Plain(format!("{prefix} {}", failure.message())),
+        prefix => {
+            Failure::Plain(format!("{prefix} {}", failure.message())).with_kind(failure.kind())
+        }
     })?;
-    let text = output::changed(&format, &created, &dry_run.note("created"))?;
-    cx.print(&text);
+    cx.print_change(&format, &created, Change::Created, dry_run)?;
     Ok(Outcome::Done)
 }
 
@@ -246,10 +248,9 @@ fn from_files(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         let result =
             apply::create(cx, &loaded.collection(), &manifest, manager, dry_run, validation);
         let result =
-            result.and_then(|created| output::changed(&format, &created, &dry_run.note("created")));
-        match result {
-            Ok(text) => cx.print(&text),
-            Err(failure) => failures.push(failure.when("creating", &loaded.source)),
+            result.and_then(|created| cx.print_change(&format, &created, Change::Created, dry_run));
+        if let Err(failure) = result {
+            failures.push(failure.when("creating", &loaded.source));
         }
     }
     get::end(cx, failures)

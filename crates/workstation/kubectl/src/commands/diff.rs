@@ -8,10 +8,10 @@ use shell::tools::unified;
 
 use super::{Command, Outcome, apply};
 use crate::cx::{APPLY, Cx};
-use crate::failure::{Failure, Result, fail};
+use crate::failure::{Failure, Result, fail_with};
 use crate::flags::{Args, Flag, switch, text};
-use crate::json_ext::JsonExt;
 use crate::load::{self, Loaded};
+use crate::report::ErrorKind;
 use crate::resource;
 use crate::text::output;
 
@@ -38,42 +38,50 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if !failures.is_empty() {
         return Err(failures.remove(0));
     }
+
     let mut differs = false;
     for loaded in &objects {
-        let live = match cx.get(&loaded.path()?) {
-            Ok(live) => Some(live),
-            Err(failure) if failure.is_not_found() => None,
-            Err(failure) => return Err(failure),
-        };
-        let merged = merged(cx, args, loaded, live.as_ref())?;
-        let name = format!(
-            "{}.{}.{}.{}",
-            loaded.kind.api_version().replace('/', "."),
-            loaded.kind.kind,
-            loaded.namespace,
-            loaded.name
-        );
-        let yaml = |object: Option<&Json>| {
-            object.map_or(String::new(), |object| {
-                let mut object = object.clone();
-                if !args.is("show-managed-fields") {
-                    output::without_managed_fields(&mut object);
-                }
-                output::document(&object, true)
-            })
-        };
-        let Some(text) = unified(&yaml(live.as_ref()), &yaml(Some(&merged))) else {
-            return fail("the objects are too large to compare in the simulator");
-        };
-        if text.is_empty() {
+        let hunks = compare(cx, args, loaded)?;
+        if hunks.is_empty() {
             continue;
         }
-        differs = true;
+
+        let Loaded { kind, namespace, name, .. } = loaded;
+        let version = kind.api_version().replace('/', ".");
+        let file = format!("{version}.{}.{namespace}.{name}", kind.kind);
         cx.print(&format!(
-            "diff -u -N LIVE/{name} MERGED/{name}\n--- LIVE/{name}\n+++ MERGED/{name}\n{text}"
+            "diff -u -N LIVE/{file} MERGED/{file}\n--- LIVE/{file}\n+++ MERGED/{file}\n{hunks}"
         ));
+        differs = true;
     }
+
     if differs { Err(Failure::Code(1)) } else { Ok(Outcome::Done) }
+}
+
+/// Returns the unified diff from the live object to the result of applying its manifest.
+fn compare(cx: &mut Cx<'_>, args: &Args, loaded: &Loaded) -> Result<String> {
+    let live = match cx.get(&loaded.path()?) {
+        Ok(live) => Some(live),
+        Err(failure) if failure.is_not_found() => None,
+        Err(failure) => return Err(failure),
+    };
+    let merged = merged(cx, args, loaded, live.as_ref())?;
+
+    let before = live.map(|live| to_yaml(args, live)).unwrap_or_default();
+    match unified(&before, &to_yaml(args, merged)) {
+        Some(hunks) => Ok(hunks),
+        None => fail_with(
+            ErrorKind::NotSimulated,
+            "the objects are too large to compare in the simulator",
+        ),
+    }
+}
+
+fn to_yaml(args: &Args, mut object: Json) -> String {
+    if !args.is("show-managed-fields") {
+        output::without_managed_fields(&mut object);
+    }
+    output::document(&object, true)
 }
 
 /// Returns the object that would result from applying the manifest.
@@ -85,20 +93,20 @@ fn merged(cx: &mut Cx<'_>, args: &Args, loaded: &Loaded, live: Option<&Json>) ->
             [("dryRun", "All"), ("fieldManager", manager.unwrap_or("kubectl")), ("force", force)];
         return cx.patch(&resource::with_query(&loaded.path()?, &query), APPLY, &loaded.object);
     }
+
     let query =
         [("dryRun", "All"), ("fieldManager", manager.unwrap_or("kubectl-client-side-apply"))];
     let (_, applied) = apply::remembered(&loaded.object);
     let Some(live) = live else {
         return cx.post(&resource::with_query(&loaded.collection(), &query), &applied);
     };
-    let annotations = live.look("metadata.annotations");
-    let original = annotations.get(apply::LAST_APPLIED).and_then(Json::as_str);
-    let original = original.and_then(|text| Json::parse(text.as_bytes()).ok());
-    let original = original.unwrap_or_else(Json::object);
+
+    let original = apply::last_applied(live).unwrap_or_else(Json::object);
     let patch = apply::three_way(loaded, original, &applied, live)?;
     if patch.fields().is_empty() {
         return Ok(live.clone());
     }
+
     let path = resource::with_query(&loaded.path()?, &query);
     cx.patch(&path, apply::patch_type(loaded), &patch)
 }

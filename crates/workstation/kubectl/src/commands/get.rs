@@ -92,8 +92,7 @@ fn of_files(cx: &mut Cx<'_>, args: &Args, format: &Format) -> Result<Outcome> {
         .map(|manifest| Target { kind: manifest.kind, name: Some(manifest.name.into()) })
         .collect::<Vec<_>>();
     for failure in &failures {
-        let text = failure.text();
-        cx.eprint(&text);
+        cx.print_error(failure);
     }
     match format {
         Format::Table { wide } => tables(cx, args, &targets, *wide),
@@ -297,8 +296,7 @@ pub(crate) fn end(cx: &mut Cx<'_>, failures: Vec<Failure>) -> Result<Outcome> {
         return Ok(Outcome::Done);
     }
     for failure in &failures {
-        let text = failure.text();
-        cx.eprint(&text);
+        cx.print_error(failure);
     }
     Err(Failure::Code(1))
 }

@@ -8,7 +8,7 @@ use std::fmt::Write as _;
 
 use super::{COMMANDS, Command, Outcome};
 use crate::cx::Cx;
-use crate::failure::{Result, fail};
+use crate::failure::{Result, fail, unknown_command};
 use crate::flags::{Args, switch, text};
 use crate::json_ext::JsonExt;
 use crate::text::output::document;
@@ -46,7 +46,7 @@ fn help(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         None => overview(cx),
         Some(name) => match super::find(name) {
             Some(command) => of(cx, command, &args.words[1..]),
-            None => fail(format!("unknown command \"{name}\" for \"kubectl\"")),
+            None => unknown_command(name),
         },
     }
 }

@@ -77,7 +77,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         let path = stream.path(&options, &options.since_time, options.timestamps, tail)?;
         let text = match cx.raw(&path) {
             Err(failure) if args.is("ignore-errors") => {
-                cx.eprint(&failure.text());
+                cx.print_error(&failure);
                 continue;
             }
             text => text?,

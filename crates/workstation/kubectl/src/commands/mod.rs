@@ -49,7 +49,7 @@ use std::fmt::Debug;
 use base::{Instant, Str};
 
 use crate::cx::{Cx, Scope};
-use crate::failure::{Result, fail};
+use crate::failure::{Result, fail, unknown_command};
 use crate::flags::{Args, Flag, GLOBAL, Takes};
 use crate::json_ext::JsonExt;
 use crate::session::Call;
@@ -232,7 +232,7 @@ fn parse(name: &str, words: &[String]) -> Result<(&'static Command, Args)> {
     let subcommand = command_at(words).map_or("", |at| &words[at]);
     unsupported::GAPS.check_command("kubectl", name, subcommand)?;
     let Some(command) = find(name) else {
-        return fail(format!("unknown command \"{name}\" for \"kubectl\""));
+        return unknown_command(name);
     };
 
     let mut args = unsupported::GAPS.parse(command.name, command.flags, words)?;

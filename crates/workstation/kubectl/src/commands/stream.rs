@@ -410,7 +410,7 @@ impl Follow for Attached {
             && matches!(self.state, State::Open(_))
             && let Err(failure) = self.pod(cx).and_then(|pod| self.remove(cx, &pod))
         {
-            cx.eprint(&failure.text());
+            cx.print_error(&failure);
         }
     }
 

@@ -4,8 +4,9 @@
 #[cfg(test)]
 mod coverage_tests;
 
-use crate::failure::{Result, fail};
+use crate::failure::{Result, fail_with};
 use crate::flags::{Args, Gaps};
+use crate::report::ErrorKind;
 
 /// The commands and flags that aren't implemented.
 pub(super) const GAPS: Gaps = Gaps(include_str!("unsupported/gaps.txt"));
@@ -14,10 +15,14 @@ pub(super) const GAPS: Gaps = Gaps(include_str!("unsupported/gaps.txt"));
 pub(super) fn check(args: &Args) -> Result<()> {
     GAPS.check_flags(args, super::find(&args.command).map_or(&[], |command| command.flags))?;
     if args.is("prune") && args.is("wait") {
-        return fail("--wait is not supported with --prune in the simulator");
+        return fail_with(
+            ErrorKind::NotSimulated,
+            "--wait is not supported with --prune in the simulator",
+        );
     }
     if args.command != "config" && (args.has("client-certificate") || args.has("client-key")) {
-        return fail(
+        return fail_with(
+            ErrorKind::NotSimulated,
             "the simulator takes client certificates only from the kubeconfig; \
              use `kubectl config set-credentials`, then --user",
         );

@@ -1,7 +1,8 @@
 //! The commands and flags that a real program has and its simulation doesn't implement.
 
 use super::{Args, Flag, Takes};
-use crate::failure::{Result, fail};
+use crate::failure::{Result, fail_with};
+use crate::report::ErrorKind;
 
 /// A table of gaps, with one rule per line:
 ///
@@ -49,11 +50,14 @@ impl Gaps {
             |rule: &Rule| rule.action == "missing" && [command, &path].contains(&rule.commands);
 
         match self.rules().find(is_meant) {
-            Some(rule) => fail(format!(
-                "{program} {} is not supported in the simulator; {}",
-                rule.commands.replace('/', " "),
-                rule.rest
-            )),
+            Some(rule) => fail_with(
+                ErrorKind::NotSimulated,
+                format!(
+                    "{program} {} is not supported in the simulator; {}",
+                    rule.commands.replace('/', " "),
+                    rule.rest
+                ),
+            ),
             None => Ok(()),
         }
     }
@@ -68,10 +72,11 @@ impl Gaps {
                 continue;
             }
 
-            return fail(match gap.defaults {
+            let message = match gap.defaults {
                 "" | "false" => format!("--{name} is not supported in the simulator"),
                 _ => format!("--{name}={value} is not supported in the simulator"),
-            });
+            };
+            return fail_with(ErrorKind::NotSimulated, message);
         }
         Ok(())
     }

@@ -6,7 +6,7 @@ use api::Json;
 use super::super::auth::VERBS;
 use super::{Outcome, pair, plain};
 use crate::cx::Cx;
-use crate::failure::{Failure, Result, fail};
+use crate::failure::{Result, fail};
 use crate::flags::Args;
 use crate::json_ext::{JsonExt, object, put, texts};
 use crate::resource;
@@ -152,7 +152,7 @@ fn by_group(cx: &mut Cx<'_>, words: &[&str]) -> Result<Vec<GroupResources>> {
 
         // Upstream prints this without the `error:` prefix.
         let kind =
-            resource::kind_of(cx, word).map_err(|failure| Failure::Raw(failure.message()))?;
+            resource::kind_of(cx, word).map_err(|failure| failure.reworded(failure.message()))?;
         let resource = match subresource {
             "" => kind.plural.to_string(),
             subresource => format!("{}/{subresource}", kind.plural),
