@@ -268,7 +268,8 @@ fn CommandOutput(props: &CommandOutputProps) -> Html {
         let more = more.clone();
         Callback::from(move |_: MouseEvent| more.set(*more + SHOWN))
     };
-    // `kubectl diff` exits with 1 when it finds differences.
+    // `kubectl diff` exits with 1 when it finds differences. Output that is restored after a reload
+    // has no reports, so only the text can tell.
     let first_text = entry.blocks.first().and_then(|block| block.pieces.first()).map(Piece::text);
     let is_diff = entry.code == Some(1) && first_text.is_some_and(|text| text.starts_with("diff "));
     let has_failed = entry.code.is_some_and(|code| code != 0) && !is_diff;

@@ -23,6 +23,9 @@ pub enum PatchError {
     /// 422: the patch does not apply to this object.
     #[error("{0}")]
     Unprocessable(String),
+    /// 422: the value at this path isn't the one that a `test` operation expects.
+    #[error("testing value {0} failed: test failed")]
+    TestFailed(String),
     /// 500, with upstream's unwrapped error message.
     #[error("{0}")]
     Other(String),

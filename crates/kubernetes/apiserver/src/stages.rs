@@ -98,6 +98,8 @@ pub struct RequestReport {
     pub groups: List<Str>,
     /// The authenticated user, if it impersonates another.
     pub impersonator: Option<Str>,
+    /// Whether authorization denied the `impersonate` verb.
+    pub is_impersonation_denied: bool,
     /// What authorized the request.
     pub grant: Option<Grant>,
     /// The object before and after mutating admission. Noted only while reporting is on.

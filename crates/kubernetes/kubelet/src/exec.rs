@@ -40,16 +40,19 @@ impl Kubelet {
     ) -> Option<String> {
         let settings = self.machine.container(uid, index)?.set.clone();
         let now = self.now;
-        let why = self
+        let error = self
             .machine
             .with_files(uid, &settings, now, |files| missing(executable, &settings, files))??;
 
-        let stat =
-            if why.starts_with("no such") { format!("stat {executable}: ") } else { String::new() };
+        let reason = match error {
+            LookupError::NotExecutable => "permission denied".to_owned(),
+            LookupError::NoSuchFile => format!("stat {executable}: no such file or directory"),
+            LookupError::NotInPath => "executable file not found in $PATH".to_owned(),
+        };
         let id = runtime::registry::hex(&format!("{uid}/{index}/{}", now.0));
         Some(format!(
             "failed to exec in container: failed to start exec \"{id}\": OCI runtime exec failed: exec failed: \
-             unable to start container process: exec: \"{executable}\": {stat}{why}: unknown"
+             unable to start container process: exec: \"{executable}\": {reason}: unknown"
         ))
     }
 
@@ -125,17 +128,20 @@ impl Kubelet {
     }
 }
 
+/// Why the runtime can't start an executable.
+enum LookupError {
+    NotExecutable,
+    NoSuchFile,
+    NotInPath,
+}
+
 /// Returns the error if an executable is missing or lacks execute permission.
-pub(crate) fn missing(
-    executable: &str,
-    settings: &Settings,
-    files: &Files<'_>,
-) -> Option<&'static str> {
+fn missing(executable: &str, settings: &Settings, files: &Files<'_>) -> Option<LookupError> {
     let name = executable.rsplit('/').next().unwrap_or_default();
     if executable.contains('/')
         && let Some(node) = files.node(&shell::files::join(&settings.folder, executable))
     {
-        return (node.is_dir() || !files.user.may(&node, 1)).then_some("permission denied");
+        return (node.is_dir() || !files.user.may(&node, 1)).then_some(LookupError::NotExecutable);
     }
 
     let image_context = &settings.image_context;
@@ -157,9 +163,5 @@ pub(crate) fn missing(
         return None;
     }
 
-    Some(if executable.contains('/') {
-        "no such file or directory"
-    } else {
-        "executable file not found in $PATH"
-    })
+    Some(if executable.contains('/') { LookupError::NoSuchFile } else { LookupError::NotInPath })
 }

@@ -22,6 +22,7 @@ mod infra;
 mod inspect;
 mod item;
 mod memory;
+mod messages;
 mod order;
 mod pod_lifecycles;
 mod probes;

@@ -11,6 +11,7 @@ use api::{Object, time::Time};
 use base::{BTreeMap, Duration, Instant, Str};
 use i18n::t;
 
+use crate::messages;
 use crate::probes::{Answers, Probe, Probed};
 use crate::words::replicas;
 
@@ -242,7 +243,7 @@ impl Memory {
                 }
             }
             if let (Some(last), Some(waits)) = (runs.back_mut(), &status.state.waiting) {
-                last.back_off = last.back_off.or_else(|| back_off(&waits.message));
+                last.back_off = last.back_off.or_else(|| messages::back_off(&waits.message));
             }
             let excess = runs.len().saturating_sub(RUNS_MAX);
             runs.drain(..excess);
@@ -366,37 +367,4 @@ fn ended(status: &ContainerStatus) -> impl Iterator<Item = Run> {
             back_off: None,
         })
     })
-}
-
-/// Parses the restart back-off from a kubelet message such as `back-off 1m20s restarting …`.
-pub fn back_off(message: &str) -> Option<Duration> {
-    let text = message.split_once("back-off ")?.1.split(' ').next()?;
-    let (mut seconds, mut number) = (0, String::new());
-    for c in text.chars() {
-        match c {
-            '0'..='9' => number.push(c),
-            'm' => seconds += 60 * std::mem::take(&mut number).parse::<i64>().ok()?,
-            's' => seconds += std::mem::take(&mut number).parse::<i64>().ok()?,
-            _ => return None,
-        }
-    }
-    Some(Duration::secs(seconds))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn check(message: &str, want: Option<i64>) {
-        assert_eq!(back_off(message).map(|time| time.0 / 1_000_000), want);
-    }
-
-    #[test]
-    fn parses_the_back_off_from_the_kubelet_message() {
-        check("back-off 10s restarting failed container=a pod=b", Some(10));
-        check("back-off 1m20s restarting failed container=a pod=b", Some(80));
-        check("back-off 5m0s restarting failed container=a", Some(300));
-        check("containers with incomplete status: [a]", None);
-        check("back-off soon", None);
-    }
 }

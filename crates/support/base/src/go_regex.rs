@@ -16,7 +16,7 @@ pub fn matches(pattern: &str, text: &str) -> Result<bool, String> {
 pub fn check(pattern: &str) -> Result<(), String> {
     // A class that only the simulator lacks is no reason to reject a CRD or a policy.
     match translate(pattern, "") {
-        Err(why) if why.starts_with(UNSUPPORTED) => Ok(()),
+        Err(TranslateError::UnsupportedClass(_)) => Ok(()),
         _ => compile(pattern, "").map(drop),
     }
 }
@@ -24,7 +24,23 @@ pub fn check(pattern: &str) -> Result<(), String> {
 /// The maximum size of a compiled pattern with up to 16 groups.
 const COMPILED_BYTES_MAX: usize = 4 << 20;
 
-const UNSUPPORTED: &str = "the simulator doesn't support";
+/// Why a pattern can't be translated for `regex-lite`.
+enum TranslateError {
+    UnclosedClassName,
+    /// Go has this Unicode class, but the simulator doesn't.
+    UnsupportedClass(String),
+}
+
+impl From<TranslateError> for String {
+    fn from(error: TranslateError) -> String {
+        match error {
+            TranslateError::UnclosedClassName => "missing closing }".into(),
+            TranslateError::UnsupportedClass(name) => {
+                format!("the simulator doesn't support the Unicode class \\p{{{name}}}")
+            }
+        }
+    }
+}
 
 /// Compiles a pattern for matching `text`. Common errors have Go's wording.
 pub fn compile(pattern: &str, text: &str) -> Result<Regex, String> {
@@ -36,6 +52,7 @@ pub fn compile_within(pattern: &str, text: &str, bytes_max: usize) -> Result<Reg
     // Matching needs memory for every group in every state, so more groups leave room for fewer states.
     let limit = bytes_max * 16 / pattern.matches('(').count().max(16);
     RegexBuilder::new(&translate(pattern, text)?).size_limit(limit).build().map_err(|error| {
+        // The errors of `regex-lite` have nothing but a message.
         let error = error.to_string();
         let from = |start: &str, len: usize| {
             pattern[pattern.find(start).unwrap_or(0)..].chars().take(len).collect()
@@ -60,7 +77,7 @@ pub fn compile_within(pattern: &str, text: &str, bytes_max: usize) -> Result<Reg
 }
 
 /// Escapes what is literal in Go but special in Rust, and expands Unicode classes for `subject`.
-fn translate(pattern: &str, subject: &str) -> Result<String, String> {
+fn translate(pattern: &str, subject: &str) -> Result<String, TranslateError> {
     let mut out = String::new();
     let mut rest = pattern;
     let mut in_class = false;
@@ -111,7 +128,7 @@ fn escape<'a>(
     in_class: bool,
     subject: &str,
     out: &mut String,
-) -> Result<&'a str, String> {
+) -> Result<&'a str, TranslateError> {
     let Some(c) = text.chars().next() else {
         out.push('\\');
         return Ok(text);
@@ -126,7 +143,7 @@ fn escape<'a>(
         'p' => {
             let braced = rest.strip_prefix('{').and_then(|rest| rest.split_once('}'));
             let letter = rest.split_at_checked(1).filter(|(name, _)| *name != "{");
-            let (name, rest) = braced.or(letter).ok_or("missing closing }")?;
+            let (name, rest) = braced.or(letter).ok_or(TranslateError::UnclosedClassName)?;
             let class = unicode_class(name, subject)?;
             out.push_str(&if in_class { class } else { format!("[{class}]") });
             return Ok(rest);
@@ -138,7 +155,7 @@ fn escape<'a>(
 }
 
 /// Lists the members of a Unicode class that occur in `text`, because `regex-lite` has no Unicode tables.
-fn unicode_class(name: &str, text: &str) -> Result<String, String> {
+fn unicode_class(name: &str, text: &str) -> Result<String, TranslateError> {
     let (ascii, contains): (&str, fn(char) -> bool) = match name {
         "L" => ("a-zA-Z", char::is_alphabetic),
         "Ll" => ("a-z", char::is_lowercase),
@@ -149,7 +166,7 @@ fn unicode_class(name: &str, text: &str) -> Result<String, String> {
         "S" if text.is_ascii() => (r"$+<->\^`|\~", |_| false),
         "M" | "Mn" if text.is_ascii() => (r"\x{300}-\x{36f}", |_| false),
         "Latin" if text.is_ascii() => ("a-zA-Z", |_| false),
-        _ => return Err(format!("{UNSUPPORTED} the Unicode class \\p{{{name}}}")),
+        _ => return Err(TranslateError::UnsupportedClass(name.into())),
     };
     Ok(text.chars().filter(|c| !c.is_ascii() && contains(*c)).chain(ascii.chars()).collect())
 }

@@ -35,7 +35,7 @@ pub fn apply(document: &Json, patch: &Json) -> Result<Json, PatchError> {
     }
     let mut run = Run { document: document.clone(), copied: 0 };
     for operation in operations {
-        run.step(operation).map_err(PatchError::Unprocessable)?;
+        run.step(operation)?;
     }
     Ok(run.document)
 }
@@ -46,16 +46,17 @@ struct Run {
 }
 
 impl Run {
-    fn step(&mut self, operation: &Json) -> Result<(), String> {
-        match operation.get("op").and_then(Json::as_str).unwrap_or("unknown") {
+    fn step(&mut self, operation: &Json) -> Result<(), PatchError> {
+        let result = match operation.get("op").and_then(Json::as_str).unwrap_or("unknown") {
             "add" => self.add(operation),
             "remove" => self.remove(operation),
             "replace" => self.replace(operation),
             "move" => self.relocate(operation),
             "copy" => self.copy(operation),
-            "test" => self.test(operation),
+            "test" => return self.test(operation),
             other => Err(format!("Unexpected kind: {other}")),
-        }
+        };
+        result.map_err(PatchError::Unprocessable)
     }
 
     fn add(&mut self, operation: &Json) -> Result<(), String> {
@@ -149,23 +150,31 @@ impl Run {
         Ok(())
     }
 
-    fn test(&mut self, operation: &Json) -> Result<(), String> {
-        let path = text(operation, "path")
-            .map_err(|e| format!("test operation failed to decode path: {e}"))?;
-        let expected = value(operation);
-        let failed = || format!("testing value {path} failed: test failed");
+    fn test(&mut self, operation: &Json) -> Result<(), PatchError> {
+        let path = text(operation, "path").map_err(|error| {
+            PatchError::Unprocessable(format!("test operation failed to decode path: {error}"))
+        })?;
+
+        let is_equal =
+            self.has_value(path, &value(operation)).map_err(PatchError::Unprocessable)?;
+        if is_equal { Ok(()) } else { Err(PatchError::TestFailed(path.into())) }
+    }
+
+    /// Returns whether the value at `path` is `expected`. A missing key counts as `null`.
+    fn has_value(&mut self, path: &str, expected: &Json) -> Result<bool, String> {
         if path.is_empty() {
-            return if self.document == expected { Ok(()) } else { Err(failed()) };
+            return Ok(self.document == *expected);
         }
+
         let (parent, key) = self.parent(path).ok_or_else(|| {
             format!("test operation does not apply: is missing path: {path}: {MISSING}")
         })?;
-        let found = match child(parent, &key) {
-            Ok(found) => found,
-            Err(e) if e.ends_with(MISSING) => &mut Json::Null,
-            Err(e) => return Err(format!("error in test for path: '{path}': {e}")),
-        };
-        if *found == expected { Ok(()) } else { Err(failed()) }
+        let is_object = parent.is_object();
+        match child(parent, &key) {
+            Ok(found) => Ok(found == expected),
+            Err(_) if is_object => Ok(expected.is_null()),
+            Err(error) => Err(format!("error in test for path: '{path}': {error}")),
+        }
     }
 
     /// The list or object that a path points into, and the last part of the path.

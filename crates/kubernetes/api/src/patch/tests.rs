@@ -17,6 +17,7 @@ fn shown(result: Result<Json, PatchError>) -> String {
         Err(PatchError::BadRequest(text)) => format!("400 {text}"),
         Err(PatchError::TooLarge(text)) => format!("413 {text}"),
         Err(PatchError::Unprocessable(text)) => format!("422 {text}"),
+        Err(error @ PatchError::TestFailed(_)) => format!("422 {error}"),
         Err(PatchError::Other(text)) => format!("500 {text}"),
     }
 }

@@ -100,6 +100,7 @@ impl ApiServer {
             self.report(|report| {
                 report.note(Stage::Authorization, &result);
                 report.grant = decision.grant;
+                report.is_impersonation_denied |= action.verb == "impersonate";
             });
         }
         result

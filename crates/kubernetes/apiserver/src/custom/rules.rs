@@ -223,6 +223,8 @@ impl Run<'_> {
     fn evaluation_error(&mut self, place: &Place<'_>, rule: Schema<'_>, why: &str) {
         let name =
             rule.text(if rule.text("message").is_empty() { "rule" } else { "message" }).trim();
+
+        // CEL errors are values that have only a message. Upstream tells these two apart by it too.
         let message = if why == COST_LIMIT_EXCEEDED {
             self.budget = None;
             format!(

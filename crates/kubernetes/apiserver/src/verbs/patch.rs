@@ -112,7 +112,7 @@ pub(crate) fn patched(info: &KindInfo, document: &Json, patch: Patch) -> Result<
     result.map_err(|error| match error {
         PatchError::BadRequest(text) => errors::bad_request(text),
         PatchError::TooLarge(text) => failure(413, "RequestEntityTooLarge", text),
-        PatchError::Unprocessable(_) => errors::unprocessable(),
+        PatchError::Unprocessable(_) | PatchError::TestFailed(_) => errors::unprocessable(),
         PatchError::Other(text) => failure(500, "", text),
     })
 }

@@ -246,6 +246,8 @@ fn is_unschedulable(pod: &Pod) -> bool {
 }
 
 /// Returns the scheduler's volume-related failure reason, if a new node would fail in the same way.
+///
+/// Components share only API objects, and the condition has the reason only in its message.
 fn lacks_volume(pod: &Pod) -> Option<&str> {
     let scheduled =
         pod.status.conditions.iter().find(|condition| condition.type_ == "PodScheduled")?;

@@ -73,6 +73,20 @@ pub struct CalculatorInput {
     pub startup: StartupPeriods,
 }
 
+/// Why a resource metric can't be computed.
+#[derive(Debug)]
+pub struct ResourceError {
+    pub message: String,
+    /// Whether a container has no request for the resource.
+    pub is_missing_request: bool,
+}
+
+impl From<String> for ResourceError {
+    fn from(message: String) -> ResourceError {
+        ResourceError { message, is_missing_request: false }
+    }
+}
+
 /// Returns the replica count for a utilization target, the current utilization in percent, and the
 /// average value.
 pub fn utilization(
@@ -82,9 +96,10 @@ pub fn utilization(
     pods: &[&Pod],
     resource: &str,
     container: Option<&str>,
-) -> Result<(i32, i32, i64), String> {
+) -> Result<(i32, i32, i64), ResourceError> {
     let mut groups = Groups::new(input, pods, samples, resource)?;
-    let requests = requests(pods, resource, container)?;
+    let requests = requests(pods, resource, container)
+        .map_err(|message| ResourceError { message, is_missing_request: true })?;
     let (ratio, percent, average) = ratio_to_requests(&groups.samples, &requests, target)?;
     let with_usage = |replicas| Ok((replicas, percent, average));
     if groups.are_complete(ratio) {

@@ -5,6 +5,7 @@ use api::core::v1::{Container, Pod};
 use api::evidence::{Detail, Input};
 use base::Str;
 
+use super::proposal::MetricError;
 use super::{HpaSync, Metric, Target, metrics};
 
 /// A Resource or ContainerResource metric whose target is a percentage of the requests.
@@ -21,16 +22,15 @@ impl HpaSync<'_> {
         &mut self,
         target: &Target<'_>,
         spec: &MetricSpec,
-        reason: &str,
-        message: &str,
+        error: &MetricError,
     ) {
-        let utilization = Utilization::of(spec).filter(|_| message.contains("missing request"));
+        let utilization = Utilization::of(spec).filter(|_| error.is_missing_request);
         let missing = utilization.and_then(|utilization| {
             let request = utilization.missing_request(&target.pods)?;
             Some((utilization.resource.clone(), request))
         });
 
-        let evidence = self.decided(reason, message);
+        let evidence = self.decided(error.reason, &error.message);
         match missing {
             Some((resource, request)) => {
                 evidence.input(request).with_detail(Detail::MissingRequest(resource))

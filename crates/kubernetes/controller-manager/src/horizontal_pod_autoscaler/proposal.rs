@@ -10,14 +10,16 @@ use api::autoscaling::v2::{
 use api::object::Key;
 use api::quantity::Quantity;
 
-use super::calculator::{self, CalculatorInput, StartupPeriods, Tolerance};
+use super::calculator::{self, CalculatorInput, ResourceError, StartupPeriods, Tolerance};
 use super::{HpaSync, Metric, Proposal, Target, metrics};
 
 /// A metric failure: the condition reason, the message and the metric's name.
-struct MetricError {
-    reason: &'static str,
-    message: String,
+pub(super) struct MetricError {
+    pub reason: &'static str,
+    pub message: String,
     metric_name: String,
+    /// Whether a container has no request for the metric's resource.
+    pub is_missing_request: bool,
 }
 
 impl<'a> HpaSync<'a> {
@@ -49,7 +51,7 @@ impl<'a> HpaSync<'a> {
         // scale-up.
         let shrinks = best.as_ref().is_none_or(|(count, _)| *count < target.wanted);
         if let Some((spec, first_error)) = first_error.filter(|_| shrinks) {
-            self.record_invalid_metric(target, spec, first_error.reason, &first_error.message);
+            self.record_invalid_metric(target, spec, &first_error);
 
             let message =
                 format!("the HPA was unable to compute the replica count: {}", first_error.message);
@@ -80,8 +82,8 @@ impl<'a> HpaSync<'a> {
             let reason = "FailedGetResourceMetric";
             let metric_name = "resource metric value";
             let (count, name, current) =
-                self.resource(target, &source.name, None, &source.target).map_err(|message| {
-                    metric_error(reason, format!("{} {metric_name}", source.name), message)
+                self.resource(target, &source.name, None, &source.target).map_err(|error| {
+                    resource_error(reason, format!("{} {metric_name}", source.name), error)
                 })?;
             let name = format!("{} resource {name}", source.name);
             let name = name.trim_end().to_owned();
@@ -95,8 +97,8 @@ impl<'a> HpaSync<'a> {
             let metric_name = "container metric value";
             let (count, name, current) = self
                 .resource(target, &source.name, Some(&source.container), &source.target)
-                .map_err(|message| {
-                    metric_error(reason, format!("{} {metric_name}", source.name), message)
+                .map_err(|error| {
+                    resource_error(reason, format!("{} {metric_name}", source.name), error)
                 })?;
             let name = format!("{} container resource {name}", source.name);
             let name = name.trim_end().to_owned();
@@ -220,7 +222,7 @@ impl<'a> HpaSync<'a> {
         resource: &str,
         container: Option<&str>,
         wanted: &MetricTarget,
-    ) -> Result<(i32, &'static str, MetricValueStatus), String> {
+    ) -> Result<(i32, &'static str, MetricValueStatus), ResourceError> {
         let meta = target.object.meta();
         let samples = metrics::of_resource(&self.cx, meta, &target.pods, resource, container);
         let input = self.calculator_input(target.wanted);
@@ -239,6 +241,7 @@ impl<'a> HpaSync<'a> {
         let Some(percent) = wanted.average_utilization else {
             return Err("invalid resource metric source: neither an average utilization target \
                         nor an average value (usage) target was set"
+                .to_owned()
                 .into());
         };
         let failed = |error| format!("failed to get {resource} utilization: {error}");
@@ -250,7 +253,7 @@ impl<'a> HpaSync<'a> {
             resource,
             container,
         )
-        .map_err(failed)?;
+        .map_err(|error| ResourceError { message: failed(error.message), ..error })?;
 
         let current = MetricValueStatus {
             average_utilization: Some(utilization),
@@ -329,7 +332,12 @@ impl<'a> HpaSync<'a> {
 }
 
 fn metric_error(reason: &'static str, metric_name: String, message: String) -> MetricError {
-    MetricError { reason, message, metric_name }
+    MetricError { reason, message, metric_name, is_missing_request: false }
+}
+
+fn resource_error(reason: &'static str, metric_name: String, error: ResourceError) -> MetricError {
+    let ResourceError { message, is_missing_request } = error;
+    MetricError { reason, message, metric_name, is_missing_request }
 }
 
 /// Converts milli-units to a quantity.

@@ -20,6 +20,7 @@ use super::cluster::is_control_plane_node;
 use super::service_health;
 use super::{DiagramContent, DiagramContext, amount, help, marked};
 use crate::item::{fact, of_object, state};
+use crate::messages;
 use crate::status::{is_failing, pod_problem};
 use crate::world::World;
 use workloads::{Workload, is_rejected};
@@ -263,7 +264,9 @@ fn answer(
 
         // The condition stays until the ReplicaSet's next attempt, also if the quota has grown.
         let mut conditions = deployment.status.conditions.iter();
-        if full.is_none() && conditions.any(|it| it.message.contains("requested: pods=1, used")) {
+        if full.is_none()
+            && conditions.any(|condition| messages::exceeds_pod_quota(&condition.message))
+        {
             return marked(StatusIcon::Pending, t!("namespace-view-retrying", workload));
         }
 

@@ -12,6 +12,7 @@ use super::seen;
 use super::{Source, Write};
 use crate::changes::micros;
 use crate::item::{key_of, title};
+use crate::messages;
 
 /// The maximum number of causes listed.
 const CAUSES_MAX: usize = 5;
@@ -82,8 +83,7 @@ fn ended(pod: &Pod, key: &ObjectKey, source: &dyn Source) -> Vec<Cause> {
         let at = ended.finished_at.map_or(Instant::START, |time| time.instant());
         let waits =
             status.state.waiting.as_deref().filter(|waiting| waiting.reason == "CrashLoopBackOff");
-        let span =
-            waits.and_then(|waiting| waiting.message.strip_prefix("back-off ")?.split(' ').next());
+        let span = waits.and_then(|waiting| messages::back_off_text(&waiting.message));
         if let Some(span) = span {
             let text = t!("history-back-off", span, container = status.name);
             out.push(cause(at + Duration::millis(1), text, None));
@@ -111,7 +111,7 @@ fn last_message(log: &str) -> &str {
 /// as redundant.
 fn warnings(mut events: Vec<Event>, ended: bool) -> Vec<Cause> {
     events.retain(|event| event.type_ == "Warning" && !(ended && event.reason == "BackOff"));
-    events.retain(|event| !event.message.starts_with("Error: "));
+    events.retain(|event| !messages::repeats_waiting_state(&event.message));
     base::sort::by(&mut events, |a, b| seen(b).cmp(&seen(a)));
     let mut reasons: Vec<base::Str> = Vec::new();
     events.retain(|event| {

@@ -13,6 +13,8 @@ use api::core::v1::{ContainerStatus, Event, PersistentVolumeClaim, Pod};
 use api::discovery::v1::EndpointSlice;
 use base::{BTreeMap, Duration, Instant, Str};
 
+use crate::messages;
+
 /// The maximum number of recorded startups. Beyond it, the newest quarter and the slowest quarter
 /// are kept.
 const STARTS_MAX: usize = 256;
@@ -251,7 +253,7 @@ fn waits_for(pod: &Pod) -> Option<Step> {
     if spec.node_name.is_empty() {
         return plain(match status.conditions.iter().find(|c| c.reason == "Unschedulable") {
             _ if !spec.scheduling_gates.is_empty() => Wait::Gate,
-            Some(c) if c.message.to_lowercase().contains("persistentvolumeclaim") => Wait::Disk,
+            Some(c) if messages::waits_for_claim(&c.message) => Wait::Disk,
             Some(_) => Wait::Room,
             None => Wait::Scheduler,
         });

@@ -188,8 +188,8 @@ impl Scope<'_> {
 
 /// Applies a JSON patch. A failed `test` operation leaves the document as it is.
 fn json_patch(document: &Json, patch: &Json) -> Result<Json, String> {
-    match api::patch::json_patch::apply(document, patch).map_err(|why| why.to_string()) {
-        Err(why) if why.ends_with("test failed") => Ok(document.clone()),
+    match api::patch::json_patch::apply(document, patch) {
+        Err(api::patch::PatchError::TestFailed(_)) => Ok(document.clone()),
         result => result.map_err(|why| format!("JSON Patch: {why}")),
     }
 }

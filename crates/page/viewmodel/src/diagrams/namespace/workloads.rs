@@ -14,6 +14,7 @@ use crate::diagrams::bounded::{keep_pods, none_of};
 use crate::diagrams::{DiagramContext, Subject};
 use crate::item::{fact, of_deleted_pod, of_object, of_pod, pairs, plain, state, workload_name};
 use crate::memory::DELETED_POD_SHOWN;
+use crate::messages;
 use crate::status::{is_failing, pod_problem};
 use crate::world::World;
 
@@ -156,7 +157,7 @@ fn without_pods<'a>(world: &'a World, name: &Str) -> Vec<Workload<'a>> {
             let mut conditions = deployment.status.conditions.iter();
             workload.card.rejected = count as u32;
             workload.card.exceeds_quota = conditions.any(|condition| {
-                condition.type_ == "ReplicaFailure" && condition.message.contains("exceeded quota")
+                condition.type_ == "ReplicaFailure" && messages::exceeds_quota(&condition.message)
             });
         }
         all.push(workload);

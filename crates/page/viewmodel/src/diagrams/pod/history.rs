@@ -11,7 +11,7 @@ use crate::changes::micros;
 use crate::diagrams::DiagramContext;
 use crate::diagrams::config::spoken;
 use crate::diagrams::containers::{is_unready, role_of, status_of};
-use crate::memory::back_off;
+use crate::messages::back_off;
 use crate::probes::Probe;
 
 const SECOND: Micros = 1_000_000;

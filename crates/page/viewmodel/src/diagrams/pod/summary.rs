@@ -7,7 +7,7 @@ use protocol::{Answer, StatusIcon};
 
 use crate::diagrams::config::spoken;
 use crate::diagrams::{DiagramContext, help, in_namespace, marked, says};
-use crate::memory::back_off;
+use crate::messages::back_off;
 use crate::status::pod_state;
 
 /// Returns the summary: the Pod's most serious problem, or else its status.

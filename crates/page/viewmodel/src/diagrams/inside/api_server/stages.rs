@@ -103,7 +103,7 @@ pub fn reason(report: &RequestReport) -> String {
     let user = short_user(report);
     match (stage, report.plugin, invalid_field(report)) {
         (Stage::Authentication, ..) => t!("apiserver-reason-credential").into(),
-        (Stage::Authorization, ..) if refusal.message.contains("cannot impersonate") => {
+        (Stage::Authorization, ..) if report.is_impersonation_denied => {
             t!("apiserver-reason-impersonation", user)
         }
         (Stage::Authorization, ..) => t!("apiserver-reason-no-role", user, action = action(report)),

@@ -11,6 +11,7 @@ use super::steps::{FIRST_CONTAINER, Status, Step};
 use super::{LocalPod, Node};
 use crate::diagrams::{marked, says};
 use crate::item::short_name;
+use crate::messages;
 
 const VOLUMES: usize = 0;
 const SANDBOX: usize = 1;
@@ -157,28 +158,30 @@ fn position_of(news: &PodStep, steps: &[Step]) -> Option<usize> {
 fn of_news(news: &PodStep) -> Answer {
     let pod = short_name(&news.pod);
     let container = &news.container;
-    let mentions = |words: &str| news.message.contains(words);
-    let probe = ["Readiness", "Liveness", "Startup"].into_iter().map(str::to_lowercase);
-    let probe = probe.into_iter().find(|it| news.message.to_lowercase().contains(it));
+    let message = &news.message;
 
-    let text = match (news.reason, probe) {
+    let text = match (news.reason, messages::probe_kind(message)) {
         (PodStep::MOUNTED, _) => t!("kubelet-view-mounted", pod),
         (PodStep::SANDBOX_READY, _) => t!("kubelet-view-sandbox-ready", pod),
         ("FailedMount", _) => t!("kubelet-view-mount-failed", pod),
         ("FailedCreatePodSandBox" | "NetworkNotReady", _) => t!("kubelet-view-sandbox-failed", pod),
         ("Pulling", _) => t!("kubelet-view-pulling", container),
-        ("Pulled", _) if mentions("already present") => t!("kubelet-view-present", container),
+        ("Pulled", _) if messages::is_image_present(message) => {
+            t!("kubelet-view-present", container)
+        }
         ("Pulled", _) => t!("kubelet-view-pulled", container),
         ("Created", _) => t!("kubelet-view-created", container),
         ("Started", _) => t!("kubelet-view-started", container),
         ("Unhealthy", Some(probe)) => t!("kubelet-view-unhealthy", container, probe),
-        ("Killing", Some(probe)) if mentions(" probe") => {
+        ("Killing", Some(probe)) if messages::blames_probe(message) => {
             t!("kubelet-view-killing-unhealthy", container, probe)
         }
         ("Killing", _) => t!("kubelet-view-killing", container),
-        ("BackOff", _) if mentions("pulling image") => t!("kubelet-view-pull-back-off", container),
+        ("BackOff", _) if messages::is_pull_back_off(message) => {
+            t!("kubelet-view-pull-back-off", container)
+        }
         ("BackOff", _) => t!("kubelet-view-back-off", container),
-        ("Failed", _) if mentions("Image") || mentions("pull image") => {
+        ("Failed", _) if messages::is_pull_failure(message) => {
             t!("kubelet-view-pull-failed", container)
         }
         ("Failed", _) => t!("kubelet-view-start-failed", container),

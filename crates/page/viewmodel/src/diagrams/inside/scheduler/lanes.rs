@@ -10,6 +10,7 @@ use protocol::{Item, Kind, Model, State, StatusIcon};
 
 use crate::diagrams::node_resources::{gib_of, short_cores};
 use crate::item::{fact, plain, state};
+use crate::messages;
 
 /// The number of lanes that fit in the smallest pane.
 const LANES_MAX: usize = 6;
@@ -367,7 +368,7 @@ fn counted_item(name: &str, count: usize) -> Item {
 }
 
 fn lacking_resource(reason: &Str) -> Option<&str> {
-    reason.strip_prefix("Insufficient ")
+    messages::insufficient_resource(reason)
 }
 
 /// Shortens the scheduler's reasons, which stay in its own words: `Untolerated taint`.
