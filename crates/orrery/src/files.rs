@@ -4,6 +4,8 @@ use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, anyhow, bail};
+use cluster::ApplyError;
+use cluster::report::{ErrorKind, Report};
 use scenario::{InputKind, Origin, Scenario, advice, classify};
 
 /// The most that is read from standard input, which may never end.
@@ -56,43 +58,44 @@ impl StartFile {
         Ok(StartFile { scenario, path: path.to_owned(), origin })
     }
 
-    /// Converts what `kubectl apply` printed into an error that names the file and says how to fix it.
-    pub fn rejection(&self, printed: &str) -> anyhow::Error {
+    /// Converts the errors of `kubectl apply` into one that names the file and says how to fix it.
+    pub fn rejection(&self, rejection: &ApplyError) -> anyhow::Error {
         let name = self.path.display().to_string();
 
         // A scenario file embeds its manifests, so their line numbers aren't those of the file.
-        let (mut problems, line_prefix) = match &self.origin {
-            Origin::Bare { manifests, .. } => (advice::problems(manifests), format!("{name}:")),
+        let (mut findings, line_prefix) = match &self.origin {
+            Origin::Bare { manifests, .. } => (advice::findings(manifests), format!("{name}:")),
             _ => (
-                advice::problems(&self.scenario.manifests),
+                advice::findings(&self.scenario.manifests),
                 format!("{name}: \"manifests\", line "),
             ),
         };
-        problems.retain(|problem| advice::explains(problem, printed));
-        let is_kind_explained =
-            problems.iter().any(|problem| problem.message.starts_with("no matches for kind"));
+        findings.retain(|finding| rejection.errors().any(|error| finding.explains(error)));
+        let is_kind_explained = findings.iter().any(advice::Finding::is_unknown_kind);
 
         let mut lines = Vec::new();
-        for line in printed.lines() {
-            let is_misleading = is_kind_explained && line == "ensure CRDs are installed first";
-            if !line.is_empty() && !is_success(line) && !is_misleading {
-                lines.push(
-                    line.trim_start_matches("error: ").replace("\"STDIN\"", &format!("\"{name}\"")),
-                );
-            }
+        for report in &rejection.reports {
+            let text = match report {
+                Report::Object(_) => continue,
+                Report::Warning(text) => text,
+                Report::Error(error) => match error.kind {
+                    // The second line is a hint about CRDs, which misleads about a misspelled kind.
+                    ErrorKind::UnknownKind { .. } if is_kind_explained => {
+                        error.text.lines().next().unwrap_or_default()
+                    }
+                    _ => &error.text,
+                },
+            };
+            lines.extend(text.lines().filter(|line| !line.is_empty()).map(|line| {
+                line.trim_start_matches("error: ").replace("\"STDIN\"", &format!("\"{name}\""))
+            }));
         }
-        for problem in &problems {
+
+        for advice::Finding { problem, .. } in &findings {
             lines.push(format!("{line_prefix}{}: {}", problem.line, problem.advice));
         }
         anyhow!("{name}: {}", lines.join("\n"))
     }
-}
-
-/// Returns whether a line of `kubectl apply` is a result such as `service/web created`.
-fn is_success(line: &str) -> bool {
-    line.split_once(' ').is_some_and(|(object, verb)| {
-        object.contains('/') && ["created", "configured", "unchanged"].contains(&verb)
-    })
 }
 
 fn parse_start(text: String) -> Result<(Scenario, Origin)> {

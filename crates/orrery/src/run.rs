@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use anyhow::{Context as _, Result, anyhow, bail};
 use api::Json;
 use base::{Duration, Instant};
-use cluster::Entry;
+use cluster::{ApplyError, Entry};
 use scenario::{Fragment, InputKind, Replayer, Report, Scenario, Script, Seen, Verification};
 
 use crate::download::Downloader;
@@ -61,9 +61,9 @@ pub fn main(args: Args) -> Result<ExitCode> {
 
     let report = args.replay.as_deref().map(read_report).transpose()?.unwrap_or_default();
     let file = args.file.as_deref().map(StartFile::read).transpose()?;
-    let explain = |printed: String| match &file {
-        Some(start) => start.rejection(&printed),
-        None => anyhow!(printed),
+    let explain = |error: ApplyError| match &file {
+        Some(start) => start.rejection(&error),
+        None => anyhow!(error),
     };
     let scenario = match &file {
         Some(start) => start.scenario.clone(),
@@ -83,8 +83,7 @@ pub fn main(args: Args) -> Result<ExitCode> {
     let seen = report.seen;
     let replayer = seen.map(|_| Replayer::new(&report.to_share())).unwrap_or_default();
     if let Some(seen) = seen {
-        compare(&scenario, &log, replayer.clone(), seen, &report.build)
-            .map_err(|error| explain(error.to_string()))?;
+        compare(&scenario, &log, replayer.clone(), seen, &report.build).map_err(explain)?;
     }
 
     let until = args.until.unwrap_or_else(|| {
@@ -135,10 +134,9 @@ fn compare(
     replayer: Replayer,
     seen: Seen,
     build: &str,
-) -> Result<()> {
+) -> Result<(), ApplyError> {
     let done = &log[..seen.done.min(log.len())];
-    let outcome =
-        scenario::replay(scenario, done, replayer, seen.at).map_err(|e| anyhow!("{e}"))?;
+    let outcome = scenario::replay(scenario, done, replayer, seen.at)?;
     let Verification { same_trace, has_outcomes, differences } = outcome.verification;
 
     let verdict = match same_trace {

@@ -31,7 +31,7 @@ pub struct Args {
 pub fn main(args: &Args) -> Result<ExitCode> {
     let file = crate::files::StartFile::read(&args.file)?;
     let mut cluster = Cluster::new(file.scenario.config());
-    cluster.apply_start(&file.scenario.manifests).map_err(|printed| file.rejection(&printed))?;
+    cluster.apply_start(&file.scenario.manifests).map_err(|error| file.rejection(&error))?;
     cluster.run_for(args.after);
     let mut question = Json::object();
     question.set("to", args.to.as_str());

@@ -34,7 +34,7 @@ const VALUE_MAX: usize = 81;
 pub fn main(args: &Args) -> Result<ExitCode> {
     let file = crate::files::StartFile::read(&args.file)?;
     let mut cluster = Cluster::new(file.scenario.config());
-    cluster.apply_start(&file.scenario.manifests).map_err(|printed| file.rejection(&printed))?;
+    cluster.apply_start(&file.scenario.manifests).map_err(|error| file.rejection(&error))?;
     let mut past = RunHistory::new(&cluster, "main");
     let end = cluster.now() + args.after;
     while cluster.step_before(end) {

@@ -7,6 +7,7 @@ use api::codec::Map;
 use api::core::v1::{Node, Pod};
 use api::selector::Selector;
 use base::Str;
+use cluster::ApplyError;
 use i18n::t;
 use manifest::Document;
 use runtime::resolve::description::ANNOTATION;
@@ -267,28 +268,24 @@ impl Application {
         Some(claim.map_or("", |(_, claim)| claim.text("spec.accessModes[0]")))
     }
 
-    /// Adds the line to fix and a plain sentence to kubectl's `error` about an object, if the mistake is a common one.
-    pub fn explain_rejection(&self, index: usize, error: &str) -> String {
+    /// Words kubectl's rejection of an object, with the line to fix and a plain sentence if the mistake is a common one.
+    pub fn explain_rejection(&self, index: usize, rejection: &ApplyError) -> String {
         let object = &self.objects[index];
         let document = &self.documents[object.source][object.document];
-        let problems = scenario::advice::object_problems(
-            document,
-            object.prefix.trim_end_matches('.'),
-            &object.json,
-        );
-        let Some(problem) =
-            problems.iter().find(|problem| scenario::advice::explains(problem, error))
+        let path = object.prefix.trim_end_matches('.');
+        let findings = scenario::advice::object_findings(document, path, &object.json);
+
+        let output = rejection.output.trim().replace('\n', " ");
+        let Some(finding) =
+            findings.iter().find(|finding| rejection.errors().any(|error| finding.explains(error)))
         else {
-            return error.to_owned();
+            return output;
         };
 
         // kubectl's hint about CRDs is misleading for a misspelled kind.
-        let reason = if problem.message.starts_with("no matches for kind") {
-            problem.message.as_str()
-        } else {
-            error
-        };
-        t!("drill-error-advice", error = reason, line = problem.line, advice = problem.advice)
+        let problem = &finding.problem;
+        let error = if finding.is_unknown_kind() { &problem.message } else { &output };
+        t!("drill-error-advice", error, line = problem.line, advice = problem.advice)
     }
 
     /// Returns the file and line of a field, or of its nearest ancestor if it isn't set.

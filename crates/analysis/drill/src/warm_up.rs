@@ -6,7 +6,8 @@ use api::core::v1::Node;
 use api::wire::WatchSpec;
 use api::{Json, Kind as _, Object};
 use base::{BTreeSet, Duration};
-use cluster::Cluster;
+use cluster::report::ErrorKind;
+use cluster::{ApplyError, Cluster};
 use i18n::t;
 use scenario::{Origin, Scenario};
 
@@ -95,6 +96,10 @@ fn apply_order(app: &Application) -> Vec<usize> {
     order
 }
 
+fn has_unknown_kind(rejection: &ApplyError) -> bool {
+    rejection.errors().any(|error| matches!(error.kind, ErrorKind::UnknownKind { .. }))
+}
+
 /// Applies each object to a scratch cluster, and leaves out those that it rejects.
 pub(crate) async fn preflight(mut app: Application, environment: Json) -> Result<Accepted, String> {
     let scenario = Scenario::parse(&manifest::to_yaml(&environment)).map_err(|e| e.to_string())?;
@@ -114,25 +119,34 @@ pub(crate) async fn preflight(mut app: Application, environment: Json) -> Result
         let object = &app.objects[index];
         let replicas = ["spec.replicas", "spec.minReplicas", "spec.parallelism"];
         let replicas = replicas.iter().filter_map(|field| number_at(&object.json, field)).max();
-        let result = match replicas.filter(|count| *count > REPLICAS_MAX) {
-            Some(_) => Err(t!("drill-error-replicas", max = REPLICAS_MAX)),
-            None => cluster.apply_start(&manifest::to_yaml(&object.json)),
-        };
-        let Err(error) = result else { continue };
-        let (place, title) = (app.locate(index, ""), object.title());
-        if error.contains("no matches for kind") && object.is_custom_resource() {
-            notes.push(t!("drill-note-no-crd", object = title, kind = object.kind));
+        let error = if replicas.is_some_and(|count| count > REPLICAS_MAX) {
+            t!("drill-error-replicas", max = REPLICAS_MAX)
         } else {
-            let error = app.explain_rejection(index, &error.trim().replace('\n', " "));
-            errors.push(t!(
-                "drill-error-rejected",
-                file = place.file,
-                line = place.line,
-                object = title,
-                error
-            ));
-            invalid.push(title);
-        }
+            match cluster.apply_start(&manifest::to_yaml(&object.json)) {
+                Ok(()) => continue,
+                Err(rejection) if has_unknown_kind(&rejection) && object.is_custom_resource() => {
+                    notes.push(t!(
+                        "drill-note-no-crd",
+                        object = object.title(),
+                        kind = object.kind
+                    ));
+                    rejected.push(object.clone());
+                    continue;
+                }
+                Err(rejection) => app.explain_rejection(index, &rejection),
+            }
+        };
+
+        let place = app.locate(index, "");
+        let title = object.title();
+        errors.push(t!(
+            "drill-error-rejected",
+            file = place.file,
+            line = place.line,
+            object = title,
+            error
+        ));
+        invalid.push(title);
         rejected.push(object.clone());
     }
     app.objects.retain(|object| rejected.iter().all(|other| other.id() != object.id()));

@@ -247,7 +247,7 @@ impl Project {
             );
         }
 
-        let script = shell::compile(&(code + steps)).map_err(|why| error(&why, 1))?;
+        let script = shell::compile(&(code + steps)).map_err(|why| error(&why.to_string(), 1))?;
         Ok(ProgramAction::Runs(script, Vec::new()))
     }
 }

@@ -2,7 +2,7 @@
 
 mod expansion;
 
-use crate::parse::{NESTING_MAX, TOO_DEEP};
+use crate::parse::{NESTING_MAX, SyntaxError, TOO_DEEP, ended};
 use crate::tools::{Escapes, expand_escapes};
 
 /// A token of a script.
@@ -120,25 +120,25 @@ impl Lexer {
     }
 
     /// Tokenizes the whole script.
-    pub fn all(mut self) -> Result<Vec<Token>, String> {
+    pub fn all(mut self) -> Result<Vec<Token>, SyntaxError> {
         self.tokens(false)
     }
 
     /// Reads the commands of `$( … )`, and returns their text.
-    fn substitution(&mut self) -> Result<String, String> {
+    fn substitution(&mut self) -> Result<String, SyntaxError> {
         let start = self.at;
         let outer_documents = std::mem::take(&mut self.here);
         self.tokens(true)?;
         self.here = outer_documents;
 
         if !self.eat(")") {
-            return Err("sh: syntax error: unexpected end of file (expecting \")\")".into());
+            return Err(ended(")"));
         }
         Ok(self.text[start..self.at - 1].iter().collect())
     }
 
     /// Reads tokens up to the end, or with `is_nested` up to an unmatched closing parenthesis.
-    fn tokens(&mut self, is_nested: bool) -> Result<Vec<Token>, String> {
+    fn tokens(&mut self, is_nested: bool) -> Result<Vec<Token>, SyntaxError> {
         let mut out = Vec::new();
         let mut enclosures = Vec::new();
 
@@ -166,7 +166,7 @@ impl Lexer {
         &mut self,
         out: &mut Vec<Token>,
         enclosures: &mut Vec<Enclosure>,
-    ) -> Result<(), String> {
+    ) -> Result<(), SyntaxError> {
         if let Some((stream, op)) = self.redirect() {
             out.push(Token::Redirect(stream, op));
             if op == "<<" {
@@ -226,13 +226,13 @@ impl Lexer {
     }
 
     /// Reads the words of `[[ … ]]`, where shell operators have different meanings.
-    fn test(&mut self, out: &mut Vec<Token>) -> Result<(), String> {
+    fn test(&mut self, out: &mut Vec<Token>) -> Result<(), SyntaxError> {
         loop {
             while self.peek().is_some_and(char::is_whitespace) {
                 self.at += 1;
             }
             if self.peek().is_none() {
-                return Err("sh: syntax error: unexpected end of file (expecting \"]]\")".into());
+                return Err(ended("]]"));
             }
 
             let after = self.text.get(self.at + 2).copied();
@@ -255,19 +255,21 @@ impl Lexer {
         }
     }
 
-    fn list(&mut self) -> Result<Vec<Vec<Raw>>, String> {
+    fn list(&mut self) -> Result<Vec<Vec<Raw>>, SyntaxError> {
         let mut words = Vec::new();
         loop {
             self.space();
             match self.peek() {
-                None => return Err("sh: syntax error: unexpected end of file".into()),
+                None => return Err(ended("")),
                 Some('\n') => self.at += 1,
                 Some(')') => {
                     self.at += 1;
                     return Ok(words);
                 }
                 Some(c) if BREAKS.contains(c) => {
-                    return Err(format!("sh: syntax error: unexpected \"{c}\""));
+                    return Err(SyntaxError::Invalid(format!(
+                        "sh: syntax error: unexpected \"{c}\""
+                    )));
                 }
                 Some(_) => words.push(self.word(&|c| BREAKS.contains(c))?),
             }
@@ -320,7 +322,7 @@ impl Lexer {
     }
 
     /// Reads the bodies of the pending here-documents into their tokens.
-    fn read_here(&mut self, out: &mut [Token]) -> Result<(), String> {
+    fn read_here(&mut self, out: &mut [Token]) -> Result<(), SyntaxError> {
         for document in std::mem::take(&mut self.here) {
             let body = self.here_body(&document)?;
             let word = if document.expands { quoted(&body)? } else { vec![Raw::Text(body, true)] };
@@ -329,7 +331,7 @@ impl Lexer {
         Ok(())
     }
 
-    fn here_body(&mut self, document: &HereDocument) -> Result<String, String> {
+    fn here_body(&mut self, document: &HereDocument) -> Result<String, SyntaxError> {
         let mut body = String::new();
         while self.at < self.text.len() {
             let mut line = String::new();
@@ -344,11 +346,12 @@ impl Lexer {
             body.push_str(line);
             body.push('\n');
         }
-        Err("sh: syntax error: unexpected end of file (here-document)".into())
+        let message = "sh: syntax error: unexpected end of file (here-document)";
+        Err(SyntaxError::UnexpectedEnd(message.into()))
     }
 
     /// Reads a word, up to an unquoted character for which `ends` is true.
-    fn word(&mut self, ends: &dyn Fn(char) -> bool) -> Result<Vec<Raw>, String> {
+    fn word(&mut self, ends: &dyn Fn(char) -> bool) -> Result<Vec<Raw>, SyntaxError> {
         let mut out = Vec::new();
         let mut text = String::new();
 
@@ -377,7 +380,7 @@ impl Lexer {
     }
 
     /// Reads the rest of an escape, a quoted string or an expansion that starts with `first`.
-    fn quote_or_expansion(&mut self, first: char, out: &mut Vec<Raw>) -> Result<(), String> {
+    fn quote_or_expansion(&mut self, first: char, out: &mut Vec<Raw>) -> Result<(), SyntaxError> {
         match first {
             '\\' => match self.next() {
                 Some('\n') | None => {}
@@ -400,12 +403,16 @@ impl Lexer {
         Ok(())
     }
 
-    fn quoted(&mut self, out: &mut Vec<Raw>, end: Option<char>) -> Result<(), String> {
+    fn quoted(&mut self, out: &mut Vec<Raw>, end: Option<char>) -> Result<(), SyntaxError> {
         let mut text = String::new();
         loop {
             let c = match self.next() {
                 None if end.is_none() => break,
-                None => return Err("sh: syntax error: unterminated quoted string".into()),
+                None => {
+                    return Err(SyntaxError::Unterminated(
+                        "sh: syntax error: unterminated quoted string".into(),
+                    ));
+                }
                 Some(c) => c,
             };
             match c {
@@ -429,8 +436,8 @@ impl Lexer {
 
     fn nested<T>(
         &mut self,
-        read: impl FnOnce(&mut Lexer) -> Result<T, String>,
-    ) -> Result<T, String> {
+        read: impl FnOnce(&mut Lexer) -> Result<T, SyntaxError>,
+    ) -> Result<T, SyntaxError> {
         if self.depth >= NESTING_MAX {
             return Err(TOO_DEEP.into());
         }
@@ -441,11 +448,15 @@ impl Lexer {
     }
 
     /// Reads up to the closing quote `end`. With `escapes`, a backslash escapes the quote.
-    fn until(&mut self, end: char, escapes: bool) -> Result<String, String> {
+    fn until(&mut self, end: char, escapes: bool) -> Result<String, SyntaxError> {
         let mut text = String::new();
         loop {
             match self.next() {
-                None => return Err("sh: syntax error: unterminated quoted string".into()),
+                None => {
+                    return Err(SyntaxError::Unterminated(
+                        "sh: syntax error: unterminated quoted string".into(),
+                    ));
+                }
                 Some(c) if c == end => return Ok(text),
                 Some('\\') if escapes => {
                     text.push('\\');
@@ -457,7 +468,7 @@ impl Lexer {
     }
 
     /// Reads up to the matching closing parenthesis.
-    fn balanced(&mut self) -> Result<String, String> {
+    fn balanced(&mut self) -> Result<String, SyntaxError> {
         let mut depth = 1;
         let mut quote = None;
         let mut text = String::new();
@@ -482,12 +493,12 @@ impl Lexer {
             }
             text.push(c);
         }
-        Err("sh: syntax error: unexpected end of file (expecting \")\")".into())
+        Err(ended(")"))
     }
 }
 
 /// Tokenizes text by the rules of double quotes and here-documents.
-pub(crate) fn quoted(text: &str) -> Result<Vec<Raw>, String> {
+pub(crate) fn quoted(text: &str) -> Result<Vec<Raw>, SyntaxError> {
     let mut out = Vec::new();
     Lexer::new(text).quoted(&mut out, None)?;
     Ok(out)

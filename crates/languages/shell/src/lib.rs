@@ -32,7 +32,7 @@ mod tests;
 pub use files::Files;
 pub use getopt::parse_options;
 pub use guess::Basis;
-pub use parse::{Script, command, compile};
+pub use parse::{Script, SyntaxError, command, compile};
 pub use process::{Env, Handle, Process};
 pub use terminal::Terminal;
 pub use vm::{

@@ -2,6 +2,7 @@
 
 mod code;
 mod compound;
+mod error;
 mod socket;
 mod words;
 
@@ -12,6 +13,7 @@ use crate::lex::{BOTH, Lexer, Raw, Token, is_name, quoted};
 pub use code::{
     Assign, Code, Fork, Part, Piece, Redirect, Script, Simple, Startup, Target, Var, Word,
 };
+pub use error::SyntaxError;
 pub use socket::CONNECT;
 use words::assignment;
 
@@ -19,8 +21,8 @@ use words::assignment;
 pub(crate) const NESTING_MAX: usize = 40;
 pub(crate) const TOO_DEEP: &str = "sh: commands are nested too deeply";
 
-/// Compiles a script. The error is a syntax error as a shell would print it.
-pub fn compile(text: &str) -> Result<Arc<Script>, String> {
+/// Compiles a script.
+pub fn compile(text: &str) -> Result<Arc<Script>, SyntaxError> {
     let mut out = Script::default();
     compile_into(without_byte_order_mark(text), &mut out, 0)?;
     Ok(Arc::new(out))
@@ -39,7 +41,7 @@ pub fn command<S: AsRef<str>>(words: &[S]) -> Arc<Script> {
     Arc::new(Script { code: vec![Code::Run(Arc::new(simple))], ..Script::default() })
 }
 
-fn compile_into(text: &str, out: &mut Script, depth: usize) -> Result<(), String> {
+fn compile_into(text: &str, out: &mut Script, depth: usize) -> Result<(), SyntaxError> {
     if depth > 8 {
         return Err(TOO_DEEP.into());
     }
@@ -52,7 +54,7 @@ fn compile_into(text: &str, out: &mut Script, depth: usize) -> Result<(), String
     }
 }
 
-fn unexpected(token: &Token) -> String {
+fn unexpected(token: &Token) -> SyntaxError {
     let what = match token {
         Token::Op("\n") => "newline".to_string(),
         Token::Op(op) | Token::Redirect(_, op) => format!("\"{op}\""),
@@ -62,13 +64,14 @@ fn unexpected(token: &Token) -> String {
             _ => "word".to_string(),
         },
     };
-    format!("sh: syntax error: unexpected {what}")
+    SyntaxError::Invalid(format!("sh: syntax error: unexpected {what}"))
 }
 
-fn ended(expecting: &str) -> String {
+/// Returns the error for text that ends too early. `expecting` is the missing word, or empty.
+pub(crate) fn ended(expecting: &str) -> SyntaxError {
     let more =
         if expecting.is_empty() { String::new() } else { format!(" (expecting \"{expecting}\")") };
-    format!("sh: syntax error: unexpected end of file{more}")
+    SyntaxError::UnexpectedEnd(format!("sh: syntax error: unexpected end of file{more}"))
 }
 
 struct Parser<'a> {
@@ -136,12 +139,14 @@ impl Parser<'_> {
         Some(expression.clone())
     }
 
-    fn expect(&mut self, word: &str) -> Result<(), String> {
+    fn expect(&mut self, word: &str) -> Result<(), SyntaxError> {
         if self.eat_word(word) {
             return Ok(());
         }
         match self.peek() {
-            Some(token) => Err(format!("{} (expecting \"{word}\")", unexpected(token))),
+            Some(token) => {
+                Err(SyntaxError::Invalid(format!("{} (expecting \"{word}\")", unexpected(token))))
+            }
             None => Err(ended(word)),
         }
     }
@@ -190,15 +195,15 @@ impl Parser<'_> {
     }
 
     /// Compiles a command list that must not be empty.
-    fn required_list(&mut self, ends: &[&str]) -> Result<(), String> {
+    fn required_list(&mut self, ends: &[&str]) -> Result<(), SyntaxError> {
         self.skip_separators();
         if self.plain().is_some_and(|word| ends.contains(&word)) {
-            return Err(self.peek().map(unexpected).unwrap_or_default());
+            return Err(self.peek().map_or_else(|| "".into(), unexpected));
         }
         self.list(ends)
     }
 
-    fn list(&mut self, ends: &[&str]) -> Result<(), String> {
+    fn list(&mut self, ends: &[&str]) -> Result<(), SyntaxError> {
         loop {
             self.skip_separators();
             let Some(token) = self.peek() else { return Ok(()) };
@@ -231,7 +236,7 @@ impl Parser<'_> {
         self.patch_jump(start);
     }
 
-    fn and_or(&mut self) -> Result<(), String> {
+    fn and_or(&mut self) -> Result<(), SyntaxError> {
         let mut start = self.here();
         self.pipeline()?;
         loop {
@@ -252,7 +257,7 @@ impl Parser<'_> {
         }
     }
 
-    fn pipeline(&mut self) -> Result<(), String> {
+    fn pipeline(&mut self) -> Result<(), SyntaxError> {
         let mut is_negated = false;
         while self.eat_word("!") {
             is_negated = !is_negated;
@@ -294,7 +299,7 @@ impl Parser<'_> {
         Ok(())
     }
 
-    fn command(&mut self) -> Result<(), String> {
+    fn command(&mut self) -> Result<(), SyntaxError> {
         if self.nesting >= NESTING_MAX {
             return Err(TOO_DEEP.into());
         }
@@ -304,7 +309,7 @@ impl Parser<'_> {
         result
     }
 
-    fn nested_command(&mut self) -> Result<(), String> {
+    fn nested_command(&mut self) -> Result<(), SyntaxError> {
         let start = self.emit(Code::Nop);
         let word = self.plain().map(str::to_string);
 
@@ -326,7 +331,9 @@ impl Parser<'_> {
             None if self.eat_op("(") => self.subshell()?,
             None if let Some(expression) = self.eat_arithmetic() => self.sum(&expression)?,
             Some(word) if RESERVED.contains(&word) => {
-                return Err(format!("sh: syntax error: unexpected \"{word}\""));
+                return Err(SyntaxError::Invalid(format!(
+                    "sh: syntax error: unexpected \"{word}\""
+                )));
             }
             _ => return self.simple(),
         }
@@ -338,7 +345,7 @@ impl Parser<'_> {
     }
 
     /// Compiles `( … )`, from after its opening parenthesis.
-    fn subshell(&mut self) -> Result<(), String> {
+    fn subshell(&mut self) -> Result<(), SyntaxError> {
         let start = self.emit(Code::Nop);
         self.list(&[])?;
         if !self.eat_op(")") {
@@ -352,7 +359,7 @@ impl Parser<'_> {
     /// Compiles the redirections of the compound command that follows the placeholder at `start`.
     ///
     /// They are compiled after the command but run before it, so the placeholder becomes a jump to them.
-    fn redirect_compound(&mut self, start: usize) -> Result<(), String> {
+    fn redirect_compound(&mut self, start: usize) -> Result<(), SyntaxError> {
         self.emit(Code::Restore);
         let jump_to_end = self.emit(Code::Jump(0));
 
@@ -366,14 +373,14 @@ impl Parser<'_> {
         Ok(())
     }
 
-    fn sum(&mut self, text: &str) -> Result<(), String> {
+    fn sum(&mut self, text: &str) -> Result<(), SyntaxError> {
         let word = self.compile_word(quoted(text)?)?;
         self.emit(Code::Sum(word));
         Ok(())
     }
 
     /// Compiles a simple command, or a function definition such as `name() …`.
-    fn simple(&mut self) -> Result<(), String> {
+    fn simple(&mut self) -> Result<(), SyntaxError> {
         if let Some([Token::Word(_), Token::Op("("), Token::Op(")"), ..]) =
             self.tokens.get(self.at..)
         {
@@ -405,7 +412,7 @@ impl Parser<'_> {
 
     /// Reads a command's assignments, words and redirections. Returns its name, which is empty
     /// unless it is plain text.
-    fn simple_parts(&mut self, command: &mut Simple) -> Result<Option<String>, String> {
+    fn simple_parts(&mut self, command: &mut Simple) -> Result<Option<String>, SyntaxError> {
         let mut name: Option<String> = None;
         loop {
             if matches!(self.peek(), Some(Token::Redirect(..))) {
@@ -444,7 +451,7 @@ impl Parser<'_> {
         if is_break { target.breaks.push(jump) } else { target.continues.push(jump) }
     }
 
-    fn function(&mut self) -> Result<(), String> {
+    fn function(&mut self) -> Result<(), SyntaxError> {
         let name = self.plain().unwrap_or_default().to_string();
         self.at += 1;
         if self.eat_op("(") {
@@ -461,7 +468,7 @@ impl Parser<'_> {
         Ok(())
     }
 
-    fn redirects(&mut self) -> Result<Vec<Redirect>, String> {
+    fn redirects(&mut self) -> Result<Vec<Redirect>, SyntaxError> {
         let mut out = Vec::new();
         while let Some(Token::Redirect(stream, op)) = self.peek().cloned() {
             self.at += 1;

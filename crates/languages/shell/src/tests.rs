@@ -359,7 +359,16 @@ fn resource_use_is_bounded() {
     assert!(grows("tail /dev/zero"));
     assert!(!grows("f() { f | f & }; f; sleep 5; echo alive"));
     assert!(!grows("yes > /dev/null"));
-    let _: Option<Str> = compile("true").err().map(Str::from);
+    let _: Option<Str> = compile("true").err().map(|error| error.to_string().into());
+}
+
+#[test]
+fn syntax_errors_say_whether_more_lines_can_help() {
+    let error = |text| compile(text).unwrap_err();
+    assert!(matches!(error("if true; then"), crate::SyntaxError::UnexpectedEnd(_)));
+    assert!(matches!(error("echo $(date"), crate::SyntaxError::UnexpectedEnd(_)));
+    assert!(matches!(error("echo 'a"), crate::SyntaxError::Unterminated(_)));
+    assert!(!error("echo a; fi").is_incomplete());
 }
 
 #[test]

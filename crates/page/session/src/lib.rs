@@ -5,6 +5,7 @@
 
 mod actions;
 mod apply;
+mod apply_messages;
 mod branch;
 mod browser;
 mod classroom;

@@ -102,8 +102,8 @@ pub struct Run {
 pub enum OutputTarget {
     /// The terminal command with this ID.
     Line(u32),
-    /// An apply from the editor: the manifest, and the output so far.
-    Editor(Str, String),
+    /// An apply from the editor: the manifest, and kubectl's reports so far.
+    Editor(Str, Vec<cluster::report::Report>),
 }
 
 /// Converts a scenario's initial view to a subscription. Fails with a notice if the diagram doesn't

@@ -8,9 +8,12 @@ use runtime::LogOptions;
 use terminal::workstation;
 
 use crate::parked::{ApiRequest, ParkedId, Recipient};
+use crate::streams::SEND_FAILED;
 use crate::traffic::Client;
 use crate::webhooks::Admission;
-use crate::{Body, Cluster, Command, ComponentKind, Entry, Fault, Pid, RequestId, proxy};
+use crate::{
+    ApplyError, Body, Cluster, Command, ComponentKind, Entry, Fault, Pid, RequestId, proxy,
+};
 
 /// The result of an HTTP request to the API server.
 #[derive(Debug)]
@@ -194,8 +197,8 @@ impl Cluster {
             let container = container.map(|(_, name)| format!("/{name}")).unwrap_or_default();
 
             let (operation, endpoint) = match forward.what.as_str() {
-                "log" => ("Get", "containerLogs"),
-                endpoint => ("error sending request: Post", endpoint),
+                "log" => ("Get".to_owned(), "containerLogs"),
+                endpoint => (format!("{SEND_FAILED}: Post"), endpoint),
             };
             let address = format!("{host}:10250/{endpoint}/{}{container}", forward.pod);
             let reason = format!("dial tcp {host}:10250: connect: connection refused");
@@ -204,11 +207,11 @@ impl Cluster {
         Ok(pid)
     }
 
-    /// Applies a scenario's initial manifests without logging them. The error is kubectl's output.
+    /// Applies a scenario's initial manifests without logging them.
     ///
     /// Waits for the nodes to become Ready first. Otherwise, all Pods would be scheduled onto the
     /// first Ready node.
-    pub fn apply_start(&mut self, yaml: &str) -> Result<(), String> {
+    pub fn apply_start(&mut self, yaml: &str) -> Result<(), ApplyError> {
         if yaml.trim().is_empty() {
             return Ok(());
         }
@@ -221,18 +224,20 @@ impl Cluster {
         let session = self.sessions();
         self.run(&Command::Apply(yaml.into()));
 
-        let mut text = String::new();
+        let mut error = ApplyError::default();
         loop {
             let mut code = None;
-            for output in self.take_printed().iter().filter(|output| output.session == session) {
-                text.push_str(&output.text);
+            for output in self.take_printed().into_iter().filter(|output| output.session == session)
+            {
+                error.output.push_str(&output.text);
+                error.reports.extend(output.reports);
                 code = code.or(output.done);
             }
             // With several etcd members, writes take time.
             match code {
                 None if self.quorum.is_some() && self.step_before(Instant(i64::MAX)) => {}
                 None | Some(0) => return Ok(()),
-                Some(_) => return Err(text),
+                Some(_) => return Err(error),
             }
         }
     }
@@ -345,9 +350,7 @@ impl Cluster {
         }
 
         match command {
-            Command::Apply(yaml) => {
-                workstation::open_session(self, &format!("kubectl apply -f -\n{yaml}"))
-            }
+            Command::Apply(yaml) => workstation::apply(self, yaml),
             Command::Terminal(line) => workstation::open_session(self, line),
             Command::File { name, text } => workstation::put_file(self, name, text),
             Command::Download { resource, result } => {

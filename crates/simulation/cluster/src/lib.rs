@@ -4,6 +4,7 @@
 //! [`Cluster`] owns every component. Its state is a pure function of its [`Config`] and its log of
 //! [`Entry`] values, so two runs give the same [`Cluster::trace_hash`].
 
+mod apply_error;
 mod boot;
 mod cloud;
 pub mod command;
@@ -46,6 +47,7 @@ use kubelet::LogOptions;
 use network::Fabric;
 use sim::Queue;
 
+pub use apply_error::ApplyError;
 pub use cloud_controller_manager::Cloud;
 pub use command::{Command, Entry, LogError, read_log, write_log};
 pub use compat::Compat;
@@ -54,6 +56,7 @@ pub use edge::{HttpAnswer, HttpWatch};
 pub use etcd::members::{MEMBERS_MAX, MemberState};
 pub use evidence::EvidenceRecord;
 pub use faults::{ComponentKind, Fault};
+pub use kubectl::report;
 pub use outcomes::CommandOutcome;
 pub use platform::{Platform, Preset};
 pub use process::{Body, Pid, Process};

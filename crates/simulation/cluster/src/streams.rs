@@ -88,6 +88,10 @@ impl Streams {
     }
 }
 
+/// How the response to a stream request starts if the kubelet is unreachable. The response is plain
+/// text, so nothing else tells it from the kubelet's own rejection.
+pub(crate) const SEND_FAILED: &str = "error sending request";
+
 /// Returns the `Status` that a WebSocket client receives when the kubelet rejects a stream. By
 /// then, the API server has already accepted the upgrade and uses SPDY to reach the kubelet.
 ///
@@ -96,7 +100,7 @@ pub fn refused_late(refusal: &Response) -> Option<Vec<u8>> {
     let is_text = |(name, value): &(Str, Str)| name == "content-type" && value == "text/plain";
     refusal.headers.iter().find(|header| is_text(header))?;
     let text = String::from_utf8_lossy(&refusal.body);
-    let prefix = match text.starts_with("error sending request") {
+    let prefix = match text.starts_with(SEND_FAILED) {
         true => "Internal error occurred: ",
         false => "Internal error occurred: unable to upgrade connection: ",
     };

@@ -15,8 +15,9 @@ use apiserver::{defaults, registry, validation};
 use base::Instant;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use cluster::report::{ErrorKind, ErrorReport};
 use i18n::t;
-use manifest::{Document, MistakeKind};
+use manifest::{Document, Located, MistakeKind, Position};
 use protocol::Problem;
 
 use crate::explain_mistake;
@@ -26,54 +27,89 @@ const PROBLEMS_MAX: usize = 100;
 /// Maximum edit distance for a suggestion.
 const NEAR: usize = 2;
 
+/// An error in a manifest.
+#[derive(Clone, Debug)]
+pub struct Finding {
+    /// The position, the message and the advice.
+    pub problem: Problem,
+    cause: Cause,
+}
+
+/// The causes that matter for matching a [`Finding`] with an error of kubectl.
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Cause {
+    /// The document is indented with spaces that YAML doesn't recognize.
+    Indentation,
+    /// The name is missing, invalid or outside `metadata`.
+    Name,
+    /// The API version doesn't serve the kind.
+    UnknownKind(ErrorKind),
+    Other,
+}
+
+impl Finding {
+    /// Returns whether the finding has advice for an error that kubectl reported.
+    pub fn explains(&self, error: &ErrorReport) -> bool {
+        match &self.cause {
+            // After bad indentation, kubectl may stop at another error than the first one found here.
+            Cause::Indentation => true,
+            _ if self.problem.advice.is_empty() => false,
+            // kubectl rejects an object without a name itself, before the API server can see the cause.
+            Cause::Name if error.kind == ErrorKind::MissingName => true,
+            Cause::UnknownKind(kind) => error.kind == *kind,
+            // A `Status` identifies a decoding or validation error only by its message, which comes
+            // from the same code as this one.
+            Cause::Name | Cause::Other => error.text.contains(&self.problem.message),
+        }
+    }
+
+    /// Returns whether the object's kind is misspelled, or in the wrong API version.
+    pub fn is_unknown_kind(&self) -> bool {
+        matches!(self.cause, Cause::UnknownKind(_))
+    }
+}
+
 /// Returns the errors that the API server would report for the objects in `text`, with their positions.
 ///
 /// Syntax errors aren't included, and custom resources aren't validated.
 pub fn problems(text: &str) -> Vec<Problem> {
-    let mut problems = Vec::new();
+    findings(text).into_iter().map(|finding| finding.problem).collect()
+}
+
+/// Like [`problems`], for matching the errors with those that kubectl reports.
+pub fn findings(text: &str) -> Vec<Finding> {
+    let mut findings = Vec::new();
     for document in manifest::parse(text).unwrap_or_default() {
         let items = document.value.get("items").filter(|_| is_list(&document.value));
         let objects = items.map_or(std::slice::from_ref(&document.value), Json::items);
+
         for (index, object) in objects.iter().enumerate() {
             let path = if items.is_some() { format!("items[{index}]") } else { String::new() };
-            problems.extend(object_problems(&document, &path, object));
-            if problems.len() >= PROBLEMS_MAX {
-                return problems;
+            findings.extend(object_findings(&document, &path, object));
+            if findings.len() >= PROBLEMS_MAX {
+                return findings;
             }
         }
     }
-    problems
+    findings
 }
 
 /// Returns the errors of one object. `path` is its place in `document`: empty, or `items[2]` in a `List`.
-pub fn object_problems(document: &Document, path: &str, object: &Json) -> Vec<Problem> {
-    let mut problems = Vec::new();
-    Reader { document, above: path }.object(object, &mut problems);
+pub fn object_findings(document: &Document, path: &str, object: &Json) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    Reader { document, above: path }.object(object, &mut findings);
 
     // Indentation that YAML doesn't recognize causes all the other errors.
-    if let Some(first) = problems.first_mut()
+    if let Some(first) = findings.first_mut()
         && let Some(mistake) = document.unicode_indentation()
     {
-        first.line = mistake.line as u32;
-        first.column = 1;
-        first.advice = explain_mistake(mistake.kind);
-        problems.truncate(1);
+        first.cause = Cause::Indentation;
+        first.problem.line = mistake.line as u32;
+        first.problem.column = 1;
+        first.problem.advice = explain_mistake(mistake.kind);
+        findings.truncate(1);
     }
-    problems
-}
-
-/// Returns whether `problem` has advice for an error that kubectl `printed`.
-pub fn explains(problem: &Problem, printed: &str) -> bool {
-    // After bad indentation, kubectl may stop at another error than the first one found here.
-    let is_indentation = problem.advice == explain_mistake(MistakeKind::UnicodeSpace);
-
-    // kubectl rejects an object without a name itself, before the API server can see the cause.
-    let is_about_name = problem.message == "unknown field \"name\""
-        || problem.message.starts_with("metadata.name:");
-    let lacks_name = is_about_name && printed.contains("resource name may not be empty");
-
-    is_indentation
-        || (!problem.advice.is_empty() && (lacks_name || printed.contains(&problem.message)))
+    findings
 }
 
 /// Returns whether `value` is a list of objects, as `kubectl get -o yaml` prints.
@@ -92,62 +128,82 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
-    fn diagnostic(&self, path: &str, message: String, advice: String) -> Problem {
-        let dot = if self.above.is_empty() || path.is_empty() { "" } else { "." };
-        let located = self.document.locate(&format!("{}{dot}{path}", self.above));
+    /// Creates the finding for the field at `path`.
+    fn finding(&self, path: &str, message: String, advice: String) -> Finding {
+        let position = self.locate(path).map(|found| found.mark());
+        let cause =
+            if matches!(path, "name" | "metadata.name") { Cause::Name } else { Cause::Other };
+        Finding { problem: self.problem(position, message, advice), cause }
+    }
 
-        // A value such as `app:web` on a line of its own is a mistyped entry, so that line is the one to fix.
-        let is_text = message.contains("cannot unmarshal string");
-        let position = located.map(|found| if is_text { found.value } else { found.mark() });
+    fn locate(&self, path: &str) -> Option<Located> {
+        let dot = if self.above.is_empty() || path.is_empty() { "" } else { "." };
+        self.document.locate(&format!("{}{dot}{path}", self.above))
+    }
+
+    fn problem(&self, position: Option<Position>, message: String, advice: String) -> Problem {
         let (line, column) = position.map_or((self.document.line(), 1), |at| (at.line, at.column));
         Problem { line: line as u32, column: column as u32, message, advice }
     }
 
-    fn object(&self, value: &Json, problems: &mut Vec<Problem>) {
-        let (version, kind) = (text(value, "apiVersion"), text(value, "kind"));
-        for (key, value) in [("apiVersion", version), ("kind", kind)] {
-            if value.is_empty() {
-                problems.push(self.diagnostic(
-                    "",
-                    format!("{key} not set"),
-                    t!("advice-required", name = key),
-                ));
-            }
-        }
-        if version.is_empty() || kind.is_empty() {
-            return;
-        }
-        let Some(info) = KindInfo::find(version, kind) else {
-            // Custom resources are validated on apply, against their CRD.
-            let is_custom = version
-                .split('/')
-                .next()
-                .is_some_and(|g| g.contains('.') && !g.ends_with(".k8s.io"));
-            if !is_custom {
-                let (field, advice) = unknown_kind(kind);
-                let message = format!("no matches for kind \"{kind}\" in version \"{version}\"");
-                problems.push(self.diagnostic(field, message, advice));
-            }
-            return;
-        };
+    fn object(&self, value: &Json, findings: &mut Vec<Finding>) {
+        let Some(info) = self.kind(value, findings) else { return };
+
         let mut cx = Decode::new();
         let object = Object::decode(info, value.clone(), &mut cx);
         for path in &cx.unknown {
             let advice = unknown_field(info, value, path);
-            problems.push(self.diagnostic(path, format!("unknown field \"{path}\""), advice));
+            findings.push(self.finding(path, format!("unknown field \"{path}\""), advice));
         }
+
         match cx.error {
-            Some(error) => {
-                let (path, advice) =
-                    wrong_type(Ty::Struct(info.schema), value, "").unwrap_or_default();
-                problems.push(self.diagnostic(&path, error, advice));
-            }
-            None => self.rules(object, problems),
+            Some(error) => findings.push(self.type_error(info, value, error)),
+            None => self.rules(object, findings),
         }
     }
 
+    /// Looks up an object's built-in kind, and adds the errors in its `apiVersion` and `kind`.
+    fn kind(&self, value: &Json, findings: &mut Vec<Finding>) -> Option<&'static KindInfo> {
+        let version = text(value, "apiVersion");
+        let kind = text(value, "kind");
+        for (key, value) in [("apiVersion", version), ("kind", kind)] {
+            if value.is_empty() {
+                let advice = t!("advice-required", name = key);
+                findings.push(self.finding("", format!("{key} not set"), advice));
+            }
+        }
+        if version.is_empty() || kind.is_empty() {
+            return None;
+        }
+
+        // Custom resources are validated on apply, against their CRD.
+        let group = version.split('/').next().unwrap_or_default();
+        let is_custom = group.contains('.') && !group.ends_with(".k8s.io");
+
+        let info = KindInfo::find(version, kind);
+        if info.is_none() && !is_custom {
+            let (field, advice) = unknown_kind(kind);
+            let message = format!("no matches for kind \"{kind}\" in version \"{version}\"");
+            let error = ErrorKind::UnknownKind { api_version: version.into(), kind: kind.into() };
+            let cause = Cause::UnknownKind(error);
+            findings.push(Finding { cause, ..self.finding(field, message, advice) });
+        }
+        info
+    }
+
+    /// Explains the decoder's error `message`.
+    fn type_error(&self, info: &KindInfo, value: &Json, message: String) -> Finding {
+        let mismatch = wrong_type(Ty::Struct(info.schema), value, "").unwrap_or_default();
+
+        // A value such as `app:web` on a line of its own is a mistyped entry, so that line is the one to fix.
+        let located = self.locate(&mismatch.path);
+        let position =
+            located.map(|found| if mismatch.is_stray_text { found.value } else { found.mark() });
+        Finding { problem: self.problem(position, message, mismatch.advice), cause: Cause::Other }
+    }
+
     /// Runs the kind's defaulting and validation, as for a create request.
-    fn rules(&self, mut object: Object, problems: &mut Vec<Problem>) {
+    fn rules(&self, mut object: Object, findings: &mut Vec<Finding>) {
         let Some(row) = registry::of(object.info()) else { return };
         defaults::apply(&mut object);
         (row.settle)(&mut object);
@@ -158,16 +214,18 @@ impl Reader<'_> {
         if row.info.namespaced && object.namespace().is_empty() {
             object.edit().meta_mut().namespace = "default".into();
         }
+
         let (now, subresource) = (Instant::START, Subresource::None);
         (row.prepare_create)(
             &mut object,
             &registry::Cx { now, user: &UserInfo::default(), subresource, labels_defaulted: false },
         );
+
         let cx = validation::Ctx { now, subresource, new_events: false };
         for error in validation::create(&object, &cx).into_iter().take(PROBLEMS_MAX) {
             let message = format!("{}: {}", error.field, error.message);
             let advice = invalid_value(&error.field, &error.message);
-            problems.push(self.diagnostic(&error.field, message, advice));
+            findings.push(self.finding(&error.field, message, advice));
         }
     }
 }
@@ -224,8 +282,17 @@ fn unknown_field(info: &KindInfo, object: &Json, path: &str) -> String {
     }
 }
 
-/// Finds the first value below `path` that doesn't have the type `ty`. Returns its path and the sentence.
-fn wrong_type(ty: Ty, value: &Json, path: &str) -> Option<(String, String)> {
+/// A value that doesn't have its field's type.
+#[derive(Default)]
+struct TypeMismatch {
+    path: String,
+    advice: String,
+    /// Whether the value is a string, and the field takes none.
+    is_stray_text: bool,
+}
+
+/// Finds the first value below `path` that doesn't have the type `ty`.
+fn wrong_type(ty: Ty, value: &Json, path: &str) -> Option<TypeMismatch> {
     let dotted_key = path.strip_suffix(']').and_then(|path| path.rsplit_once('['));
     let dotted_key = dotted_key.map(|(_, key)| key).filter(|key| key.contains('.'));
     let name = dotted_key.or(field_names(path).last()).unwrap_or_default();
@@ -235,7 +302,7 @@ fn wrong_type(ty: Ty, value: &Json, path: &str) -> Option<(String, String)> {
         _ => format!("{path}.{key}"),
     };
 
-    let sentence = match (ty, value) {
+    let advice = match (ty, value) {
         (_, Json::Null) => return None,
         (Ty::Struct(schema), Json::Object(entries)) => {
             let mut entries = entries.iter();
@@ -279,10 +346,14 @@ fn wrong_type(ty: Ty, value: &Json, path: &str) -> Option<(String, String)> {
         (Ty::Bool, _) => t!("advice-boolean", name),
         _ => return None,
     };
-    Some((path.to_owned(), sentence))
+
+    let is_stray_text = matches!(value, Json::Str(_)) && !matches!(ty, Ty::Quantity | Ty::Bytes);
+    Some(TypeMismatch { path: path.to_owned(), advice, is_stray_text })
 }
 
 /// Explains a validation error. Returns an empty string if its own message is plain enough.
+///
+/// As in Kubernetes, only the message says which rule a value breaks.
 fn invalid_value(path: &str, message: &str) -> String {
     let name = field_names(path).last().unwrap_or_default();
     if message == "Required value" {

@@ -374,7 +374,7 @@ fn rejected_objects(file: &str, objects: &[Json]) -> Result<BTreeSet<String>, St
     };
     let refused: BTreeSet<String> =
         objects.iter().filter(|object| !is_there(object)).map(name_of).collect();
-    if refused.is_empty() { Err(apply_error) } else { Ok(refused) }
+    if refused.is_empty() { Err(apply_error.into()) } else { Ok(refused) }
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use api::json::Json;
 use api::wire::WatchSpec;
 use base::{Duration, Instant};
-use cluster::{Cluster, Entry};
+use cluster::{ApplyError, Cluster, Entry};
 
 use crate::check::Progress;
 use crate::{CheckContext, History, Replayer, Scenario, Verification, format_span};
@@ -41,7 +41,7 @@ pub fn is_high_churn(kind: &str) -> bool {
 /// Runs a scenario for `until` of virtual time, replaying the commands in `log`.
 ///
 /// Fails if the manifests are rejected.
-pub fn run(scenario: &Scenario, log: &[Entry], until: Duration) -> Result<Outcome, String> {
+pub fn run(scenario: &Scenario, log: &[Entry], until: Duration) -> Result<Outcome, ApplyError> {
     replay(scenario, log, Replayer::default(), until)
 }
 
@@ -51,7 +51,7 @@ pub fn replay(
     log: &[Entry],
     mut replayer: Replayer,
     until: Duration,
-) -> Result<Outcome, String> {
+) -> Result<Outcome, ApplyError> {
     let (mut cluster, mut recorder) = HistoryRecorder::start(scenario)?;
     let end = Instant::START + until;
     let mut progress = vec![Progress::default(); scenario.checks.len()];
@@ -101,7 +101,7 @@ pub struct HistoryRecorder {
 
 impl HistoryRecorder {
     /// Starts a scenario's cluster and begins watching it. Fails if the manifests are rejected.
-    pub fn start(scenario: &Scenario) -> Result<(Cluster, HistoryRecorder), String> {
+    pub fn start(scenario: &Scenario) -> Result<(Cluster, HistoryRecorder), ApplyError> {
         let mut cluster = Cluster::new(scenario.config());
         cluster.apply_start(&scenario.manifests)?;
         let recorder = HistoryRecorder::new(&mut cluster);

@@ -5,6 +5,7 @@
 
 mod actions;
 mod missing_file;
+mod output;
 mod player;
 mod starter;
 mod typo;
@@ -242,9 +243,10 @@ impl Check {
 
         let outcome = self.player.run(&command, interaction);
         let (mut result, mut detail) = verdict::judge(&command, &outcome);
+        let kind = verdict::error_kind(&detail, &outcome);
         if result == CommandResult::Failed
             && !self.player.is_in_shell()
-            && let Some(name) = missing_file::find(&command, &detail, self.files.paths())
+            && let Some(name) = missing_file::find(&command, &detail, &kind, self.files.paths())
         {
             result = CommandResult::NotRun;
             detail = t!("course-check-missing-file", name);
@@ -261,15 +263,8 @@ impl Check {
 
     /// Returns whether an error of Docker follows from an earlier command that the check couldn't run.
     fn lacks_image_or_container(&self, error: &str) -> bool {
-        let signs = [
-            "No such image",
-            "No such container",
-            "No such object",
-            "does not exist locally",
-            "pull access denied for",
-        ];
         let mut earlier = self.reports.iter().flat_map(|report| &report.commands);
-        signs.iter().any(|sign| error.contains(sign))
+        output::lacks_docker_object(error)
             && earlier.any(|report| {
                 matches!(report.result, CommandResult::NotRun | CommandResult::NeedsRealCluster)
                     && matches!(

@@ -68,7 +68,7 @@ impl PendingCommand {
         self.compilations += 1;
         let is_unfinished = self.compilations < COMPOUND_LINES_MAX
             && !line.trim_end().ends_with('>')
-            && shell::compile(&self.text).is_err_and(|error| error.contains("end of file"));
+            && matches!(shell::compile(&self.text), Err(shell::SyntaxError::UnexpectedEnd(_)));
         (!is_unfinished).then(|| std::mem::take(self).text.trim_end().to_owned())
     }
 }

@@ -25,7 +25,7 @@ pub use kubeconfig::{note_stopped_clusters, prompt_home, provide_authority, prov
 pub use local_programs::{LocalPrograms, deliver_to_programs};
 pub use output::{Asked, TerminalOutput};
 pub use sessions::{
-    advance_sessions, complete, interrupt, open_session, resume_command, resume_sessions,
+    advance_sessions, apply, complete, interrupt, open_session, resume_command, resume_sessions,
     resume_waiting_commands, type_into,
 };
 pub use trial::{DownloadTrial, FileTrial, FileUse, FileWatch, PrivateFileTrial, TrialScope};

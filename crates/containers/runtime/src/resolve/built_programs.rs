@@ -60,7 +60,8 @@ impl ImageContext {
                 words.iter().map(|word| base::words::shell_quote(word)).collect();
             return Some(
                 shell::compile(&format!("{}\nexit", words.join(" ")))
-                    .map(|script| Program::Script(script, Vec::new())),
+                    .map(|script| Program::Script(script, Vec::new()))
+                    .map_err(String::from),
             );
         }
 

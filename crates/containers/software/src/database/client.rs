@@ -149,7 +149,7 @@ impl Client {
                         Ok(script) => ProgramAction::Runs(script, args),
                         Err(why) => ProgramAction::Ends {
                             takes: Duration::ZERO,
-                            prints: why.into(),
+                            prints: why.to_string().into(),
                             code: 2,
                         },
                     };

@@ -249,13 +249,13 @@ fn include(cx: &mut Cx<'_, '_>) -> Step {
 
 fn included_script(cx: &Cx<'_, '_>) -> Result<Arc<Script>, String> {
     if cx.name == "eval" {
-        return compile(&cx.args.join(" "));
+        return Ok(compile(&cx.args.join(" "))?);
     }
 
     let path = cx.args.first().copied().unwrap_or_default();
     let text =
         cx.load(path).map_err(|error| format!("sh: {}: can't open '{path}': {error}", cx.name))?;
-    compile(&text)
+    Ok(compile(&text)?)
 }
 
 /// Implements `declare` and its relatives for the operands that the parser didn't see as assignments.

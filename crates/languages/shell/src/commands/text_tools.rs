@@ -86,7 +86,7 @@ fn finish(cx: &mut Cx<'_, '_>, mut done: Done) -> Step {
     if !done.script.is_empty() {
         match crate::compile(&format!("{}exit {}", done.script, done.status)) {
             Ok(script) => return Step::Child(script, Vec::new(), None),
-            Err(error) => cx.fail("can't run its commands", &error),
+            Err(error) => cx.fail("can't run its commands", &error.to_string()),
         }
         done.status = 2;
     }

@@ -1,14 +1,15 @@
 //! Reads the expansions that start with `$` or a backquote.
 
 use super::{Lexer, Raw, RawVar};
+use crate::parse::SyntaxError;
 
 impl Lexer {
     /// Reads the rest of an expansion that starts with `first`.
-    pub(super) fn dollar(&mut self, first: char, is_quoted: bool) -> Result<Raw, String> {
+    pub(super) fn dollar(&mut self, first: char, is_quoted: bool) -> Result<Raw, SyntaxError> {
         self.nested(|lexer| lexer.expansion(first, is_quoted))
     }
 
-    fn expansion(&mut self, first: char, is_quoted: bool) -> Result<Raw, String> {
+    fn expansion(&mut self, first: char, is_quoted: bool) -> Result<Raw, SyntaxError> {
         if first == '`' {
             return Ok(Raw::Command(self.backquoted()?, is_quoted));
         }
@@ -30,7 +31,7 @@ impl Lexer {
     }
 
     /// Reads the `(( … ))` after a `$`. Reads nothing if it is a substitution that starts with a subshell.
-    fn arithmetic(&mut self) -> Result<Option<Vec<Raw>>, String> {
+    fn arithmetic(&mut self) -> Result<Option<Vec<Raw>>, SyntaxError> {
         let start = self.at;
         if !self.eat("((") {
             return Ok(None);
@@ -47,7 +48,7 @@ impl Lexer {
         Ok(Some(pieces))
     }
 
-    fn command_substitution(&mut self) -> Result<String, String> {
+    fn command_substitution(&mut self) -> Result<String, SyntaxError> {
         let mut commands = self.substitution()?;
 
         // `$(<file)` expands to the file's contents.
@@ -77,7 +78,7 @@ impl Lexer {
     }
 
     /// Reads `${…}`, from after its opening brace.
-    fn braced(&mut self, quoted: bool) -> Result<Raw, String> {
+    fn braced(&mut self, quoted: bool) -> Result<Raw, SyntaxError> {
         // In `${#}` or `${!:-x}`, the sign is a parameter's name instead of a prefix.
         let second = self.text.get(self.at + 1).copied();
         let may_have_prefix =
@@ -108,14 +109,16 @@ impl Lexer {
         if !self.eat("}") {
             self.operation(&mut var)?;
             if !self.eat("}") {
-                return Err("sh: syntax error: unterminated \"${\"".into());
+                return Err(SyntaxError::Unterminated(
+                    "sh: syntax error: unterminated \"${\"".into(),
+                ));
             }
         }
         Ok(Raw::Var(Box::new(var)))
     }
 
     /// Reads the operator and arguments of `${name…}`.
-    fn operation(&mut self, var: &mut RawVar) -> Result<(), String> {
+    fn operation(&mut self, var: &mut RawVar) -> Result<(), SyntaxError> {
         var.colon = self.eat(":");
         let Some(sign) = self.peek() else { return Ok(()) };
 
@@ -157,11 +160,15 @@ impl Lexer {
         }
     }
 
-    fn backquoted(&mut self) -> Result<String, String> {
+    fn backquoted(&mut self) -> Result<String, SyntaxError> {
         let mut text = String::new();
         loop {
             match self.next() {
-                None => return Err("sh: syntax error: unterminated quoted string".into()),
+                None => {
+                    return Err(SyntaxError::Unterminated(
+                        "sh: syntax error: unterminated quoted string".into(),
+                    ));
+                }
                 Some('`') => return Ok(text),
                 Some('\\') => match self.next() {
                     Some(c @ ('`' | '\\' | '$')) => text.push(c),

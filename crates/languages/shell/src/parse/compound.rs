@@ -3,7 +3,7 @@
 use super::*;
 
 impl Parser<'_> {
-    pub(super) fn test(&mut self) -> Result<(), String> {
+    pub(super) fn test(&mut self) -> Result<(), SyntaxError> {
         self.at += 1;
         let mut parts = Vec::new();
         while !self.eat_word("]]") {
@@ -19,7 +19,7 @@ impl Parser<'_> {
         Ok(())
     }
 
-    pub(super) fn if_command(&mut self) -> Result<(), String> {
+    pub(super) fn if_command(&mut self) -> Result<(), SyntaxError> {
         self.at += 1;
         let mut jumps_to_end = Vec::new();
         loop {
@@ -51,7 +51,12 @@ impl Parser<'_> {
 
     /// Compiles the body of the loop that begins at `start`, and ends through the jump at `exit`.
     /// `step` is the arithmetic expression that runs after each iteration.
-    fn loop_body(&mut self, start: usize, exit: Option<usize>, step: &str) -> Result<(), String> {
+    fn loop_body(
+        &mut self,
+        start: usize,
+        exit: Option<usize>,
+        step: &str,
+    ) -> Result<(), SyntaxError> {
         self.skip_separators();
         let has_braces = self.eat_word("{");
         if !has_braces {
@@ -84,7 +89,7 @@ impl Parser<'_> {
     }
 
     /// Compiles a loop whose keyword is `while` or `until`.
-    pub(super) fn while_loop(&mut self, keyword: &str) -> Result<(), String> {
+    pub(super) fn while_loop(&mut self, keyword: &str) -> Result<(), SyntaxError> {
         self.at += 1;
         let start = self.here();
         self.required_list(&["do"])?;
@@ -94,7 +99,7 @@ impl Parser<'_> {
         self.loop_body(start, Some(exit), "")
     }
 
-    pub(super) fn for_loop(&mut self) -> Result<(), String> {
+    pub(super) fn for_loop(&mut self) -> Result<(), SyntaxError> {
         self.at += 1;
         if let Some(header) = self.eat_arithmetic() {
             return self.arithmetic_loop(&header);
@@ -120,7 +125,7 @@ impl Parser<'_> {
     }
 
     /// Compiles `for (( initializer; condition; step ))`.
-    fn arithmetic_loop(&mut self, header: &str) -> Result<(), String> {
+    fn arithmetic_loop(&mut self, header: &str) -> Result<(), SyntaxError> {
         let mut expressions = header.splitn(3, ';').map(str::trim);
         let initializer = expressions.next().unwrap_or_default();
         let condition = expressions.next().unwrap_or_default();
@@ -136,7 +141,7 @@ impl Parser<'_> {
         self.loop_body(start, exit, step)
     }
 
-    pub(super) fn case(&mut self) -> Result<(), String> {
+    pub(super) fn case(&mut self) -> Result<(), SyntaxError> {
         self.at += 1;
         let Some(raw) = self.next_word() else { return Err(ended("")) };
         let subject = self.compile_word(raw)?;
@@ -172,7 +177,7 @@ impl Parser<'_> {
     }
 
     /// Compiles the patterns of a `case` item, such as `a | b)`.
-    fn case_patterns(&mut self) -> Result<Vec<Word>, String> {
+    fn case_patterns(&mut self) -> Result<Vec<Word>, SyntaxError> {
         self.eat_op("(");
         let mut patterns = Vec::new();
         while let Some(raw) = self.next_word() {

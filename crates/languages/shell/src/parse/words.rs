@@ -5,7 +5,7 @@ use crate::lex::RawVar;
 
 impl Parser<'_> {
     /// Compiles a word, emitting its command substitutions before the command that uses it.
-    pub(super) fn compile_word(&mut self, raw: Vec<Raw>) -> Result<Word, String> {
+    pub(super) fn compile_word(&mut self, raw: Vec<Raw>) -> Result<Word, SyntaxError> {
         let mut out = Word::new();
         for piece in raw {
             out.push(match piece {
@@ -20,7 +20,7 @@ impl Parser<'_> {
         Ok(out)
     }
 
-    fn compile_var(&mut self, var: RawVar) -> Result<Var, String> {
+    fn compile_var(&mut self, var: RawVar) -> Result<Var, SyntaxError> {
         let index = var.index.map(|raw| self.compile_word(raw)).transpose()?;
         let mut args = Vec::new();
         for arg in var.args {
@@ -30,7 +30,7 @@ impl Parser<'_> {
     }
 
     /// Compiles a command substitution, and returns the slot for its output.
-    pub(super) fn capture(&mut self, text: &str) -> Result<usize, String> {
+    pub(super) fn capture(&mut self, text: &str) -> Result<usize, SyntaxError> {
         let slot = self.out.slots;
         self.out.slots += 1;
         let start = self.emit(Code::Nop);
@@ -39,7 +39,7 @@ impl Parser<'_> {
         Ok(slot)
     }
 
-    pub(super) fn assign(&mut self, written: RawAssignment) -> Result<Assign, String> {
+    pub(super) fn assign(&mut self, written: RawAssignment) -> Result<Assign, SyntaxError> {
         let RawAssignment { name, index, add, mut value } = written;
         let index = index.map(|raw| self.compile_word(raw)).transpose()?;
         let value = match value.pop() {
@@ -59,7 +59,10 @@ impl Parser<'_> {
     }
 
     /// Compiles `value` or `[key]=value` in an array literal.
-    pub(super) fn array_element(&mut self, word: Vec<Raw>) -> Result<(Option<Word>, Word), String> {
+    pub(super) fn array_element(
+        &mut self,
+        word: Vec<Raw>,
+    ) -> Result<(Option<Word>, Word), SyntaxError> {
         let mut named = word.clone();
         if let Some(Raw::Text(text, false)) = named.first_mut()
             && text.starts_with('[')

@@ -37,8 +37,7 @@ impl Processes {
                 process.partial.clear();
                 process.load_script(script);
             }
-            Err(error)
-                if error.contains("unexpected end of file") || error.contains("unterminated") => {}
+            Err(error) if error.is_incomplete() => {}
             Err(error) => {
                 process.partial.clear();
                 process.status = 2;

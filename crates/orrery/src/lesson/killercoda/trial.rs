@@ -1,7 +1,8 @@
 //! Runs an imported lesson's scripts once, to find out how long its setup takes and what the terminal
 //! can't run.
 
-use base::{Duration, Instant};
+use base::{BTreeSet, Duration, Instant};
+use cluster::report::{ErrorKind, Report};
 use cluster::{Cluster, Command};
 use scenario::{Goal, HistoryRecorder, RunningCommand, Scenario};
 
@@ -11,8 +12,8 @@ const SETUP_MAX: Duration = Duration::secs(600);
 const VERIFY_MAX: Duration = Duration::secs(60);
 /// The time for the Pods that the setup created to start.
 const SETTLE: Duration = Duration::secs(20);
-/// The terminal's error messages for an unsupported command.
-const UNSUPPORTED: [&str; 2] = [": command not found", " is not available in this terminal"];
+/// The shell's error about a command that it doesn't know, for which it has no report.
+const NOT_FOUND: &str = ": command not found";
 
 /// The result of a trial run.
 pub struct Trial {
@@ -26,10 +27,12 @@ pub struct Trial {
 pub fn run(lesson: &Scenario, setup: Option<&str>) -> Result<Trial, String> {
     let (mut cluster, _) = HistoryRecorder::start(lesson)?;
     cluster.run_until(Instant::START + SETUP_AT);
-    let (mut problems, mut printed) = (Vec::new(), String::new());
+
+    let mut problems = Vec::new();
+    let mut unsupported = BTreeSet::new();
     if let Some(setup) = setup {
-        let (code, output) = execute(&mut cluster, setup, SETUP_MAX);
-        let last = output.lines().rfind(|line| !line.trim().is_empty()).unwrap_or_default();
+        let (code, command) = execute(&mut cluster, setup, SETUP_MAX);
+        let last = command.text.lines().rfind(|line| !line.trim().is_empty()).unwrap_or_default();
         match code {
             Some(0) => {}
             Some(code) => {
@@ -37,28 +40,44 @@ pub fn run(lesson: &Scenario, setup: Option<&str>) -> Result<Trial, String> {
             }
             None => problems.push(format!("the rest of the setup, which doesn't finish: {last}")),
         }
-        printed = output;
+        unsupported.extend(missing_programs(&command));
     }
+
     let opens_secs = (cluster.now() + SETTLE).since(Instant::START).as_secs();
     for check in lesson.steps.iter().flat_map(|step| &step.checks) {
         if let Goal::Script { text, .. } = &check.goal {
-            printed += &execute(&mut cluster.clone(), text, VERIFY_MAX).1;
+            let (_, command) = execute(&mut cluster.clone(), text, VERIFY_MAX);
+            unsupported.extend(missing_programs(&command));
         }
     }
-    let is_unsupported = |line: &&str| UNSUPPORTED.iter().any(|words| line.contains(words));
-    let unsupported: base::BTreeSet<&str> = printed.lines().filter(is_unsupported).collect();
-    problems.extend(unsupported.into_iter().map(str::to_owned));
+
+    problems.extend(unsupported);
     Ok(Trial { opens_secs, problems })
 }
 
+/// Returns the errors that a script printed about programs that the terminal lacks.
+fn missing_programs(command: &RunningCommand) -> Vec<String> {
+    let errors = command.reports.iter().filter_map(Report::error);
+    let unavailable: Vec<&str> = errors
+        .filter(|error| error.kind == ErrorKind::UnavailableProgram)
+        .map(|error| error.text.trim_end())
+        .collect();
+
+    // A script that discards the error has planned for it.
+    let is_missing_program = |line: &&str| {
+        line.contains(NOT_FOUND) || unavailable.iter().any(|error| line.contains(error))
+    };
+    command.text.lines().filter(is_missing_program).map(str::to_owned).collect()
+}
+
 /// Returns a script's exit code, or `None` after `limit`, and its output.
-fn execute(cluster: &mut Cluster, script: &str, limit: Duration) -> (Option<i32>, String) {
+fn execute(cluster: &mut Cluster, script: &str, limit: Duration) -> (Option<i32>, RunningCommand) {
     let end = cluster.now() + limit;
     let mut running = RunningCommand::start(cluster, Command::Terminal(script.into()));
     loop {
         let code = running.poll(cluster);
         if code.is_some() || !cluster.step_before(end) {
-            return (code, running.text);
+            return (code, running);
         }
     }
 }

@@ -1,5 +1,6 @@
 //! Executes the page's commands against a cluster, and routes their output.
 
+use cluster::report::Report;
 use cluster::{Command as Input, Fault};
 use i18n::t;
 use protocol::{Command, DecisionId, FROM, LessonCommand, LogLine, Message};
@@ -54,7 +55,7 @@ impl CommandContext<'_> {
             return;
         }
         let session = self.run.cluster.sessions();
-        self.run.running_commands.insert(session, OutputTarget::Editor(yaml.into(), String::new()));
+        self.run.running_commands.insert(session, OutputTarget::Editor(yaml.into(), Vec::new()));
         self.change(input, None);
         self.printed();
     }
@@ -77,7 +78,7 @@ impl CommandContext<'_> {
     pub(crate) fn printed(&mut self) {
         self.send_edits();
         for output in self.run.cluster.take_printed() {
-            self.count_workloads(output.session, &output.text, output.done.is_some());
+            self.count_workloads(output.session, &output.reports, output.done.is_some());
             match self.run.running_commands.get_mut(&output.session) {
                 Some(OutputTarget::Line(id)) => {
                     let id = *id;
@@ -86,10 +87,10 @@ impl CommandContext<'_> {
                     output.asked.into_iter().for_each(|asked| self.asked(id, *asked));
                     self.link_decisions(id);
                 }
-                Some(OutputTarget::Editor(yaml, text)) => {
-                    text.push_str(&output.text);
+                Some(OutputTarget::Editor(yaml, reports)) => {
+                    reports.extend(output.reports);
                     if output.done.is_some() {
-                        let (lines, problems) = apply::outcome(yaml, text, &self.run.cluster);
+                        let (lines, problems) = apply::outcome(yaml, reports, &self.run.cluster);
                         self.out.push(Message::Applied { lines, problems });
                     }
                 }
@@ -120,9 +121,9 @@ impl CommandContext<'_> {
     }
 
     /// Tells the page when one of its commands ends after creating several workloads.
-    fn count_workloads(&mut self, session: usize, printed: &str, is_done: bool) {
+    fn count_workloads(&mut self, session: usize, reports: &[Report], is_done: bool) {
         let before = self.run.created_workloads.remove(&session).unwrap_or(0);
-        let created = before + apply::created_workloads(printed);
+        let created = before + apply::created_workloads(reports);
         if created == 0 || !self.run.running_commands.contains_key(&session) {
             return;
         }

@@ -15,6 +15,7 @@ mod kubectl_errors;
 mod limits;
 mod node_programs;
 mod platforms;
+mod reports;
 mod runs;
 mod scripted_tools;
 mod skipping;

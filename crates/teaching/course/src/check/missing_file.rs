@@ -3,13 +3,20 @@
 //! Such a command is an illustration, or follows a step that the check can't do.
 
 use base::path::base_name;
+use cluster::report::ErrorKind;
 
+use super::output;
 use crate::commands;
 use crate::files::{is_among, is_yaml, stem};
 
 /// Returns the missing file. If the course has it in another folder, the command is a real mistake.
-pub(super) fn find<'a>(command: &'a str, error: &'a str, paths: &[String]) -> Option<&'a str> {
-    if let Some(name) = of_build(error) {
+pub(super) fn find<'a>(
+    command: &'a str,
+    error: &'a str,
+    kind: &ErrorKind,
+    paths: &[String],
+) -> Option<&'a str> {
+    if let Some(name) = output::missing_build_input(error) {
         let is_provided =
             paths.iter().flat_map(|path| path.split('/')).any(|part| part == base_name(name));
         return (!is_provided).then_some(name);
@@ -21,18 +28,18 @@ pub(super) fn find<'a>(command: &'a str, error: &'a str, paths: &[String]) -> Op
         return None;
     }
 
-    let lowercase = error.to_lowercase();
-    let is_manifest = lowercase.contains("the path \"") && lowercase.ends_with("does not exist");
-    if !is_manifest && !lowercase.contains("no such file") {
-        return None;
-    }
+    // The path itself, or else the message that has it somewhere.
+    let subject = match kind {
+        ErrorKind::MissingFile(path) => path.as_str(),
+        _ if output::lacks_file(error) => error,
+        _ => return None,
+    };
 
     // An absolute path is usually a file of the platform, which Orrery should have.
     let is_missing = |operand: &&str| {
-        let is_path =
-            operand.contains(['.', '/']) || error.contains(&format!("reading {operand}:"));
+        let is_path = operand.contains(['.', '/']) || output::names_as_file(error, operand);
         let is_relative = !operand.starts_with(['/', '~', '$', '-']);
-        is_path && is_relative && error.contains(operand.trim_start_matches("./"))
+        is_path && is_relative && subject.contains(operand.trim_start_matches("./"))
     };
     let operands = words.into_iter().skip(1).filter_map(|word| word.rsplit('=').next());
     let name = operands.map(|word| word.trim_matches(['"', '\''])).find(is_missing)?;
@@ -43,13 +50,4 @@ pub(super) fn find<'a>(command: &'a str, error: &'a str, paths: &[String]) -> Op
             || is_yaml(path) && is_yaml(wanted) && stem(path) == stem(wanted)
     };
     (!paths.iter().any(is_meant)).then_some(name)
-}
-
-/// Returns the Dockerfile, the context or the source that an image build lacks.
-fn of_build(error: &str) -> Option<&str> {
-    let reason = error.strip_prefix("ERROR: failed to build: ")?;
-    match reason.strip_prefix("failed to read dockerfile: open ") {
-        Some(rest) => rest.split(':').next(),
-        None => Some(reason.strip_suffix(" not found")?.split('"').nth(1)?.trim_matches('/')),
-    }
 }

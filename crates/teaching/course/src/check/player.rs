@@ -5,6 +5,7 @@ use api::core::v1::Pod;
 use api::wire::WatchSpec;
 use base::words::shell_quote;
 use base::{BTreeMap, BTreeSet, Duration, Instant, Str};
+use cluster::report::{ErrorReport, Report};
 use cluster::{Cluster, Command, FileUse};
 use i18n::t;
 use scenario::Scenario;
@@ -33,6 +34,14 @@ const STATUS_MARKER: &str = "orrery-status=";
 pub(super) struct Outcome {
     pub end: End,
     pub output: String,
+    /// The errors that the terminal's programs reported, including those that the command discards.
+    pub errors: Vec<ErrorReport>,
+}
+
+impl Outcome {
+    fn silent(end: End) -> Outcome {
+        Outcome { end, output: String::new(), errors: Vec::new() }
+    }
 }
 
 /// How a command ended.
@@ -230,15 +239,15 @@ impl Player {
 
         let mut outcome = match self.place {
             Place::Terminal => self.run_in_terminal(command, interaction, limit),
-            Place::Shell(_) if is_exit => Outcome { end: End::Exited(0), output: String::new() },
+            Place::Shell(_) if is_exit => Outcome::silent(End::Exited(0)),
             Place::Shell(_) if commands::opens_client(command) => {
                 // The next commands are statements for the client.
                 self.leave_shell();
                 self.place = Place::MissingShell;
-                Outcome { end: End::WaitedForInput, output: String::new() }
+                Outcome::silent(End::WaitedForInput)
             }
             Place::Shell(session) => self.run_in_shell(session, command, limit),
-            Place::MissingShell => Outcome { end: End::HadNoShell, output: String::new() },
+            Place::MissingShell => Outcome::silent(End::HadNoShell),
         };
         if is_exit {
             self.leave_shell();
@@ -275,7 +284,9 @@ impl Player {
         let (session, mut outcome) = self.execute(command, limit);
         if command.ends_with('&') {
             // The shell reports success at once, so only later output shows a failure.
-            outcome.output += &self.follow(session, READING_TIME).output;
+            let later = self.follow(session, READING_TIME);
+            outcome.output += &later.output;
+            outcome.errors.extend(later.errors);
         }
 
         match outcome.end {
@@ -304,7 +315,7 @@ impl Player {
     fn run_in_shell(&mut self, session: usize, command: &str, limit: Duration) -> Outcome {
         // In one line, so that a program that reads its input can't take the second command for it.
         self.send(session, &format!("eval {}; {STATUS_COMMAND}\n", shell_quote(command)));
-        let Outcome { end, output } = self.follow(session, limit);
+        let Outcome { end, output, errors } = self.follow(session, limit);
 
         // The shell echoes its input.
         let echo_end = output.rfind(STATUS_COMMAND).map_or(0, |start| start + STATUS_COMMAND.len());
@@ -312,7 +323,8 @@ impl Player {
 
         if let Some((printed, status)) = output.split_once(STATUS_MARKER) {
             let code = status.split_whitespace().next().and_then(|code| code.parse().ok());
-            return Outcome { end: End::Exited(code.unwrap_or(1)), output: printed.to_owned() };
+            let end = End::Exited(code.unwrap_or(1));
+            return Outcome { end, output: printed.to_owned(), errors };
         }
 
         self.send(session, "\x03");
@@ -320,7 +332,7 @@ impl Player {
             self.stop(session);
             self.place = Place::MissingShell;
         }
-        Outcome { end: if end == End::Exited(0) { End::HadNoShell } else { end }, output }
+        Outcome { end: if end == End::Exited(0) { End::HadNoShell } else { end }, output, errors }
     }
 
     fn leave_shell(&mut self) {
@@ -361,12 +373,15 @@ impl Player {
         let deadline = self.cluster.now() + limit;
         let mut prompt_deadline = None;
         let mut output = String::new();
+        let mut errors = Vec::new();
         let mut is_cut = false;
 
         let end = loop {
             let mut end = None;
             let printed = self.cluster.take_printed();
             for printed in printed.iter().filter(|printed| printed.session == session) {
+                errors.extend(printed.reports.iter().filter_map(Report::error).cloned());
+
                 let has_status = printed.text.contains(STATUS_MARKER);
                 if output.len() < OUTPUT_BYTES_MAX || has_status {
                     output.push_str(&printed.text);
@@ -393,7 +408,7 @@ impl Player {
                 break if prompt_deadline.is_some() { End::WaitedForInput } else { End::TimedOut };
             }
         };
-        Outcome { end, output }
+        Outcome { end, output, errors }
     }
 
     /// Runs the cluster until every Pod is ready, has finished or has had its time.

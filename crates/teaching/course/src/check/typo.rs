@@ -1,6 +1,7 @@
 //! Tells a misspelled name from that of a program, plugin or custom resource that Orrery lacks.
 
 use base::words::edit_distance;
+use cluster::report::ErrorKind;
 
 const PROGRAMS: &str = "kubectl kubeadm minikube docker helm";
 /// `kubectl` is here because authors repeat it by mistake.
@@ -8,23 +9,20 @@ const KUBECTL_COMMANDS: &str = "kubectl get describe create apply delete edit ex
     logs exec label annotate config explain patch replace port-forward cluster-info version";
 
 /// Returns whether an error is about a name that a real cluster would reject too.
-pub(super) fn is_typo(error: &str) -> bool {
-    let quoted_after = |prefix: &str| error.split_once(prefix)?.1.split('"').next();
+pub(super) fn is_typo(error: &ErrorKind) -> bool {
     let is_in = |name: &str, list: &str| list.split(' ').any(|known| is_similar(name, known));
 
-    if let Some((start, _)) = error.split_once(": command not found") {
-        is_in(start.rsplit(' ').next().unwrap_or_default(), PROGRAMS)
-    } else if let Some(name) = quoted_after("unknown command \"") {
-        is_in(name, KUBECTL_COMMANDS)
-    } else if let Some(name) = quoted_after("resource type \"") {
-        api::KINDS
+    match error {
+        ErrorKind::UnknownProgram(name) => is_in(name, PROGRAMS),
+        ErrorKind::UnknownCommand(name) => is_in(name, KUBECTL_COMMANDS),
+        ErrorKind::UnknownResourceType(name) => api::KINDS
             .iter()
-            .any(|info| is_similar(name, info.plural) || is_similar(name, info.singular))
-    } else if let Some(name) = quoted_after("no matches for kind \"") {
+            .any(|info| is_similar(name, info.plural) || is_similar(name, info.singular)),
         // This includes a removed version of a built-in kind.
-        api::KINDS.iter().any(|info| is_similar(name, info.kind))
-    } else {
-        false
+        ErrorKind::UnknownKind { kind, .. } => {
+            api::KINDS.iter().any(|info| is_similar(kind, info.kind))
+        }
+        _ => false,
     }
 }
 

@@ -1,29 +1,16 @@
 //! Decides from a command's outcome whether it ran, failed or needs a real cluster.
 
 use base::Url;
+use cluster::report::{ErrorKind, Rejection};
 use i18n::t;
 use protocol::CommandResult;
 
+use super::output;
 use super::player::{COMMAND_MAX, End, Outcome};
 use super::typo::is_typo;
 use crate::commands;
 use crate::markdown::is_local_host;
 
-/// What the terminal prints about a program that it lacks. A pipeline can succeed in spite of it.
-const MISSING_PROGRAM: [&str; 2] = [" is not available in this terminal", ": command not found"];
-/// Parts of the errors about an add-on or a feature that Orrery lacks.
-const MISSING_FEATURE: [&str; 6] = [
-    "no matches for kind",
-    "doesn't have a resource type",
-    "the simulator",
-    "not simulated",
-    "isn't simulated",
-    "for \"kubectl\"",
-];
-/// Helm's errors after a `helm repo add` that needed the internet.
-const MISSING_REPOSITORY: [&str; 2] = [": repo ", "no repositories"];
-/// How the errors of kubectl, Helm and curl start.
-const ERROR_PREFIXES: [&str; 4] = ["error: ", "Error from server", "Error: ", "curl: ("];
 const DETAIL_CHARS_MAX: usize = 300;
 
 /// Returns the result of a command, and the error or reason.
@@ -35,22 +22,26 @@ pub(super) fn judge(command: &str, outcome: &Outcome) -> (CommandResult, String)
     let mut first_stage = words.iter().take_while(|word| **word != "|");
     let prints_logs = first_stage.any(|word| matches!(*word, "logs" | "describe" | "cat"));
     let is_relevant = |line: &&str| {
-        let is_hidden_by_pipe = words.contains(&"|") && line.starts_with("Error from server");
+        let is_hidden_by_pipe = words.contains(&"|") && output::starts_server_error(line);
         !line.is_empty() && (!has_succeeded || !prints_logs || is_hidden_by_pipe)
     };
     let lines: Vec<&str> = outcome.output.lines().map(str::trim).filter(is_relevant).collect();
-    let find =
-        |parts: &[&str]| lines.iter().find(|line| parts.iter().any(|part| line.contains(part)));
-    if let Some(line) = find(&MISSING_PROGRAM) {
-        let result =
-            if is_typo(line) { CommandResult::Failed } else { CommandResult::NeedsRealCluster };
-        return (result, shorten(line));
+    let kinds: Vec<ErrorKind> = lines.iter().map(|line| error_kind(line, outcome)).collect();
+
+    // A pipeline can succeed in spite of a missing program.
+    if let Some(index) = kinds.iter().position(lacks_program) {
+        let result = if is_typo(&kinds[index]) {
+            CommandResult::Failed
+        } else {
+            CommandResult::NeedsRealCluster
+        };
+        return (result, shorten(lines[index]));
     }
 
     // `kubectl auth can-i` and `diff` answer a question with their exit code.
     let is_answer = outcome.end == End::Exited(1)
         && words.iter().any(|word| matches!(*word, "can-i" | "diff"))
-        && !lines.iter().any(|line| line.starts_with("diff: "));
+        && !lines.iter().any(|line| output::is_diff_error(line));
     let detail = match (outcome.end, first_error(&lines)) {
         (End::WaitedForInput, _) => {
             return (CommandResult::NotRun, t!("course-check-input").into());
@@ -59,13 +50,13 @@ pub(super) fn judge(command: &str, outcome: &Outcome) -> (CommandResult, String)
         (_, Some(error)) => error,
         _ if has_succeeded || is_answer => return (CommandResult::Ran, String::new()),
         (End::Exited(code), None) => {
-            let last_line = lines.iter().rfind(|line| !line.starts_with("command terminated"));
+            let last_line = lines.iter().rfind(|line| !output::repeats_exit_code(line));
             last_line.map_or_else(|| t!("course-check-exit-code", code), |line| shorten(line))
         }
         (_, None) => t!("course-check-timeout", seconds = COMMAND_MAX.as_secs()),
     };
 
-    if names_authors_pod(&detail, &words) {
+    if names_authors_pod(&error_kind(&detail, outcome), &words) {
         return (CommandResult::NotRun, t!("course-check-placeholder").into());
     }
 
@@ -77,30 +68,64 @@ pub(super) fn judge(command: &str, outcome: &Outcome) -> (CommandResult, String)
         return (CommandResult::Ran, String::new());
     }
 
-    match find(&MISSING_FEATURE).filter(|line| !is_typo(line)) {
-        Some(line) => (CommandResult::NeedsRealCluster, shorten(line)),
-        None if downloads(&words) || find(&MISSING_REPOSITORY).is_some() => {
+    match kinds.iter().position(lacks_feature).filter(|index| !is_typo(&kinds[*index])) {
+        Some(index) => (CommandResult::NeedsRealCluster, shorten(lines[index])),
+        // Adding a Helm repository needs the internet.
+        None if downloads(&words) || kinds.contains(&ErrorKind::MissingRepository) => {
             (CommandResult::NeedsRealCluster, detail)
         }
         None => (CommandResult::Failed, detail),
     }
 }
 
+/// Returns the cause of the error that a line of a command's output shows.
+///
+/// An error that the command discards, as with `2>/dev/null`, is in no line and so doesn't count.
+pub(super) fn error_kind(line: &str, outcome: &Outcome) -> ErrorKind {
+    let reported = outcome.errors.iter().find(|error| {
+        let first_line = error.text.lines().next().unwrap_or_default().trim();
+        !first_line.is_empty() && line.contains(truncated(first_line))
+    });
+
+    match reported.map(|error| &error.kind) {
+        None | Some(ErrorKind::Other) => output::error_kind(line),
+        // Only the message tells the simulator's limits from the API server's other rejections.
+        Some(ErrorKind::Rejected(rejection)) if rejection.reason != "NotFound" => {
+            output::error_kind(line)
+        }
+        Some(kind) => kind.clone(),
+    }
+}
+
+fn lacks_program(error: &ErrorKind) -> bool {
+    matches!(error, ErrorKind::UnknownProgram(_) | ErrorKind::UnavailableProgram)
+}
+
+/// Returns whether an error may be about a plugin, an add-on or a feature that Orrery lacks.
+fn lacks_feature(error: &ErrorKind) -> bool {
+    matches!(
+        error,
+        ErrorKind::UnknownCommand(_)
+            | ErrorKind::UnknownResourceType(_)
+            | ErrorKind::UnknownKind { .. }
+            | ErrorKind::NotSimulated
+    )
+}
+
 /// Returns the first error, with its next line if it ends with a colon.
 fn first_error(lines: &[&str]) -> Option<String> {
-    let is_error = |line: &&str| ERROR_PREFIXES.iter().any(|prefix| line.starts_with(prefix));
-    let error = &lines[lines.iter().position(is_error)?..];
+    let error = &lines[lines.iter().position(|line| output::starts_error(line))?..];
     let length = if error[0].ends_with(':') { error.len().min(2) } else { 1 };
     Some(shorten(&error[..length].join(" ")))
 }
 
 /// Returns whether an error is about a Pod with a generated name that the command spells out.
-fn names_authors_pod(error: &str, words: &[&str]) -> bool {
-    let name = error.split_once("pods \"").and_then(|(_, rest)| rest.split_once("\" not found"));
-    name.is_some_and(|(name, _)| {
-        words.iter().any(|word| word.contains(name))
-            && name.rsplit_once('-').is_some_and(|(_, suffix)| commands::is_random_suffix(suffix))
-    })
+fn names_authors_pod(error: &ErrorKind, words: &[&str]) -> bool {
+    let ErrorKind::Rejected(Rejection { reason, kind, name }) = error else { return false };
+    reason == "NotFound"
+        && kind == "pods"
+        && words.iter().any(|word| word.contains(name.as_str()))
+        && name.rsplit_once('-').is_some_and(|(_, suffix)| commands::is_random_suffix(suffix))
 }
 
 /// Returns whether a command needs the internet.
@@ -113,5 +138,9 @@ fn downloads(words: &[&str]) -> bool {
 }
 
 fn shorten(line: &str) -> String {
-    line.chars().take(DETAIL_CHARS_MAX).collect()
+    truncated(line).to_owned()
+}
+
+fn truncated(line: &str) -> &str {
+    line.char_indices().nth(DETAIL_CHARS_MAX).map_or(line, |(end, _)| &line[..end])
 }

@@ -128,6 +128,16 @@ fn typos_fail_on_any_cluster() {
 }
 
 #[test]
+fn only_errors_that_reach_the_screen_count() {
+    check(&[
+        ("terraform plan 2> /dev/null || true", Ran),
+        ("kubectl get certificates 2> /dev/null", Failed),
+        ("terraform plan 2>&1 | sed 's/^/- /'", NeedsRealCluster),
+        ("helm install web bitnami/nginx", NeedsRealCluster),
+    ]);
+}
+
+#[test]
 fn examples_of_files_and_pods_are_not_failures() {
     check(&[
         ("kubectl create -f whatever.yaml", NotRun),

@@ -18,6 +18,7 @@ pub(super) mod minikube;
 use base::{Duration, Str};
 use kubectl::failure::{Result, fail};
 use kubectl::flags::{Args, Flag, GLOBAL};
+use kubectl::report::ErrorKind;
 use kubectl::text::tab::Tabs;
 use shell::{Ask, Files, ProgramAction};
 
@@ -101,14 +102,12 @@ fn dispatch(tool: &Tool, call: &mut Invocation<'_, '_>) -> Result<ProgramAction>
     }
 
     let not_simulated = |flag: &str| format!("{flag} is unknown or not simulated; see --help");
-    let mut args =
-        Args::parse(tool.name, subcommand.flags, &words[length..]).or_else(|failure| {
-            let message = failure.message();
-            match message.lines().next().and_then(|line| line.strip_prefix("unknown flag: ")) {
-                Some(flag) => fail(not_simulated(flag)),
-                None => Err(failure),
-            }
-        })?;
+    let mut args = Args::parse(tool.name, subcommand.flags, &words[length..]).or_else(
+        |failure| match failure.kind() {
+            ErrorKind::UnknownFlag(flag) => fail(not_simulated(&flag)),
+            _ => Err(failure),
+        },
+    )?;
 
     // The parser also accepts kubectl's global flags.
     let is_own = |name: &str| subcommand.flags.iter().any(|flag| flag.long == name);

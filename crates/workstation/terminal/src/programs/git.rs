@@ -11,6 +11,7 @@ use kubectl::Call;
 use kubectl::commands::Outcome;
 use kubectl::cx::Cx;
 use kubectl::failure::{Failure, Result};
+use kubectl::report::ErrorKind;
 
 use crate::download::{Listing, Resource};
 
@@ -28,11 +29,12 @@ pub(super) fn run(cx: &mut Cx<'_>, call: &Call) -> Result<Outcome> {
         ["clone", ref arguments @ ..] => clone(cx, arguments)?,
         ["version" | "--version"] => cx.print("git version 2.47.3\n"),
         _ => {
-            cx.eprint(&format!(
+            let text = format!(
                 "git {} is not available in this terminal: only `git clone URL [DIRECTORY]` is, \
                  and it keeps no history\n",
                 words.first().unwrap_or(&"help")
-            ));
+            );
+            cx.print_error(&Failure::Raw(text).with_kind(ErrorKind::UnavailableProgram));
             return Err(Failure::Code(127));
         }
     }

@@ -172,7 +172,7 @@ fn repo(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 fn as_helm_error(failure: Failure) -> Failure {
     match failure {
         Failure::Code(_) => failure,
-        _ => Failure::Raw(format!(
+        _ => failure.reworded(format!(
             "Error: {}",
             failure.message().replace("See 'kubectl ", "See 'helm ")
         )),

@@ -3,6 +3,7 @@
 use kubectl::commands::Outcome;
 use kubectl::cx::Cx;
 use kubectl::failure::{Failure, Result};
+use kubectl::report::ErrorKind;
 
 /// Returns whether a program has a hint.
 pub(super) fn knows(name: &str) -> bool {
@@ -15,10 +16,16 @@ fn advice(name: &str) -> Option<&'static str> {
 }
 
 pub(super) fn run(cx: &mut Cx<'_>, name: &str) -> Result<Outcome> {
-    let text = match advice(name) {
-        Some(advice) => format!("{name} is not available in this terminal: {advice}\n"),
-        None => format!("sh: {name}: command not found; try `help`\n"),
+    let (kind, text) = match advice(name) {
+        Some(advice) => (
+            ErrorKind::UnavailableProgram,
+            format!("{name} is not available in this terminal: {advice}\n"),
+        ),
+        None => (
+            ErrorKind::UnknownProgram(name.into()),
+            format!("sh: {name}: command not found; try `help`\n"),
+        ),
     };
-    cx.eprint(&text);
+    cx.print_error(&Failure::Raw(text).with_kind(kind));
     Err(Failure::Code(127))
 }

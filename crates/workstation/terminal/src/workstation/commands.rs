@@ -164,6 +164,7 @@ impl Sessions {
         if progress.clear {
             cluster.workstation_mut().clear_screen(running.line);
         }
+        cluster.workstation_mut().note_reports(running.line, &progress.reports);
 
         if let Some(asked) = running.asked {
             self.with_shells(cluster, &mut |processes, world| {

@@ -1,6 +1,7 @@
 //! What the terminal's sessions print.
 
 use base::{Instant, Str};
+use kubectl::report::Report;
 
 use crate::{ClusterAccess, Workstation};
 
@@ -11,6 +12,8 @@ pub struct TerminalOutput {
     pub session: usize,
     /// The printed text.
     pub text: String,
+    /// What the session's commands reported, whether or not their text was redirected.
+    pub reports: Vec<Report>,
     /// Whether to clear the session's earlier output.
     pub fresh: bool,
     /// The number of the pager that shows the text, if any. Pagers are numbered from 1.
@@ -81,6 +84,13 @@ impl Workstation {
     /// Clears a session's earlier output.
     pub(super) fn clear_screen(&mut self, session: usize) {
         self.printed.push(TerminalOutput { session, fresh: true, ..TerminalOutput::default() });
+    }
+
+    /// Attaches a command's reports to a session's output.
+    pub(super) fn note_reports(&mut self, session: usize, reports: &[Report]) {
+        if !reports.is_empty() {
+            self.print_paged(session, "", None).reports.extend_from_slice(reports);
+        }
     }
 
     /// Attaches a network request to a session's output.

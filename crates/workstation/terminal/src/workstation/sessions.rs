@@ -23,8 +23,8 @@ use super::{FileWatch, kubeconfig, local_programs};
 use crate::access::Timer;
 use crate::{ClusterAccess, Workstation, paste, programs};
 
-/// A command with this prefix applies the manifest that follows, using kubectl's default settings.
-/// The editor and scenarios use it.
+/// A command line with this prefix is an [`apply`] of the rest. Logs and links contain such lines, so
+/// they must keep running without a shell and without the kubeconfig.
 const APPLY: &str = "kubectl apply -f -\n";
 /// The maximum number of commands started at one instant. Further ones are delayed, so that a busy
 /// loop lets virtual time advance.
@@ -92,26 +92,36 @@ impl Directory {
 
 /// Runs a command line or a multi-line script in a new session.
 pub fn open_session(cluster: &mut dyn ClusterAccess, text: &str) {
+    if let Some(manifests) = text.strip_prefix(APPLY) {
+        return apply(cluster, manifests);
+    }
+
     let now = cluster.now();
     let command = cluster.command_number();
     let sessions = &mut cluster.workstation_mut().sessions;
     let number = sessions.add_line(command);
 
-    if let Some(yaml) = text.strip_prefix(APPLY) {
-        let words = APPLY.split_whitespace().map(String::from).collect();
-        let call = Call { words, stdin: Some(yaml.into()), ..Call::default() };
-        let directory = Directory::local(HOME);
-        sessions.begin(StartRequest { line: number, asked: None, call, directory }, now);
-        return advance_sessions(cluster);
-    }
-
-    match paste::script(text).and_then(|script| compile(&script)) {
+    match paste::script(text).and_then(|script| Ok(compile(&script)?)) {
         Ok(script) => {
             sessions.start_shell(number, script, now);
             advance_sessions(cluster);
         }
         Err(error) => end_session(cluster, number, &format!("{error}\n"), SYNTAX_ERROR),
     }
+}
+
+/// Applies manifests in a new session, with kubectl's default settings. The editor and scenarios use it.
+pub fn apply(cluster: &mut dyn ClusterAccess, manifests: &str) {
+    let now = cluster.now();
+    let command = cluster.command_number();
+    let sessions = &mut cluster.workstation_mut().sessions;
+    let line = sessions.add_line(command);
+
+    let words = ["kubectl", "apply", "-f", "-"].map(String::from).into();
+    let call = Call { words, stdin: Some(manifests.into()), ..Call::default() };
+    let directory = Directory::local(HOME);
+    sessions.begin(StartRequest { line, asked: None, call, directory }, now);
+    advance_sessions(cluster);
 }
 
 /// Sends input to a session's running program.

@@ -255,8 +255,9 @@ impl Follow for Operation {
                 Ok(Some(waiting)) => plain(format!("{waiting}\ncontext deadline exceeded")),
                 Err(failure) => failure,
             };
-            self.failed(cx, &step, failure)
-                .map_err(|why| as_helm_error(plain(format!("{}{}", self.prefix, why.message()))))?;
+            self.failed(cx, &step, failure).map_err(|why| {
+                as_helm_error(why.reworded(format!("{}{}", self.prefix, why.message())))
+            })?;
         }
         Ok(Pause::Over)
     }

@@ -11,9 +11,10 @@ use helm::semver::Version;
 use helm::{Chart, Files, archive};
 use kubectl::ChartRepository;
 use kubectl::cx::Cx;
-use kubectl::failure::{Result, fail};
+use kubectl::failure::{Result, fail, fail_with};
 use kubectl::flags::Args;
 use kubectl::json_ext::{JsonExt, scalar};
+use kubectl::report::ErrorKind;
 
 use super::{Outcome, plain, print, print_table, unknown_choice, word};
 
@@ -53,9 +54,10 @@ pub fn repo(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             cx.home.repositories.retain(|known| known.name != name);
             print(cx, &format!("{name:?} has been removed from your repositories\n"))
         }
-        "update" | "up" if added.is_empty() => {
-            fail("no repositories found. You must add one before updating")
-        }
+        "update" | "up" if added.is_empty() => fail_with(
+            ErrorKind::MissingRepository,
+            "no repositories found. You must add one before updating",
+        ),
         "update" | "up" => {
             cx.print("Hang tight while we grab the latest from your chart repositories...\n");
             for (index, ChartRepository { name, url, .. }) in added.iter().enumerate() {
@@ -174,7 +176,9 @@ fn is_in_range(entry: &IndexEntry, range: Option<&str>) -> bool {
 /// chart's dependencies, `@NAME` and `alias:NAME` stand for an added repository.
 pub fn find(cx: &mut Cx<'_>, url: &str, name: &str, range: Option<&str>) -> Result<Files> {
     let repository = match url.strip_prefix('@').or(url.strip_prefix("alias:")) {
-        Some(alias) => named(cx, alias).ok_or_else(|| plain(format!("repo {alias} not found")))?,
+        Some(alias) => named(cx, alias).ok_or_else(|| {
+            plain(format!("repo {alias} not found")).with_kind(ErrorKind::MissingRepository)
+        })?,
         None => load(cx, "", url)?,
     };
 
@@ -208,9 +212,12 @@ pub fn search(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             );
         }
         "repo" if cx.home.repositories.is_empty() => {
-            return fail(format!(
-                "no repositories configured. Add the built-in one with `helm repo add orrery {URL}`"
-            ));
+            return fail_with(
+                ErrorKind::MissingRepository,
+                format!(
+                    "no repositories configured. Add the built-in one with `helm repo add orrery {URL}`"
+                ),
+            );
         }
         "repo" => {}
         _ => return unknown_choice(args),
