@@ -76,6 +76,7 @@ pub struct CalculatorInput {
 /// Why a resource metric can't be computed.
 #[derive(Debug)]
 pub struct ResourceError {
+    /// The reason, in the words of the HPA's condition.
     pub message: String,
     /// Whether a container has no request for the resource.
     pub is_missing_request: bool,
