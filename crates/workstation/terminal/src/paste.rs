@@ -9,23 +9,22 @@ pub fn script(text: &str) -> Result<String, String> {
     if first.starts_with("apiVersion:") || first.starts_with("kind:") {
         return Err("sh: this is a manifest, not a command; paste it below `kubectl apply -f -` or into the editor".into());
     }
-    let is_command = |line: &str| is_known(line.split_whitespace().next().unwrap_or(""));
+
     let prompted = text.lines().any(|line| without_prompt(line).is_some());
     // `# kubectl …` is a comment, unless the text has no other command. Then `#` is a root prompt.
     let by_root = !prompted && !text.lines().any(is_command);
+
     let mut script = String::new();
     let mut open = Open::default();
     let mut lines = text.lines().peekable();
     while let Some(line) = lines.next() {
         if open.is_any() {
-            let inner = line.strip_prefix("> ").filter(|_| prompted).unwrap_or(line);
-            let inner = if inner == ">" && prompted { "" } else { inner };
-            let inner =
-                if open.document.is_some() { inner.to_string() } else { ascii_punctuation(inner) };
+            let inner = continued_line(line, prompted, &open);
             open.take(&inner);
             push(&mut script, &inner);
             continue;
         }
+
         let command = match without_prompt(line) {
             Some(command) => command,
             None if by_root && line.starts_with('#') && is_command(&line[1..]) => {
@@ -38,20 +37,33 @@ pub fn script(text: &str) -> Result<String, String> {
         if command.contains("<(kubectl completion") {
             continue;
         }
+
         let command = ascii_punctuation(command);
-        let below =
+        let has_text_below =
             lines.peek().is_some_and(|next| !is_command(next) && without_prompt(next).is_none());
         let is_piped = script.trim_end().ends_with('|');
-        if below && !is_piped && reads_input(&command) {
+        if has_text_below && !is_piped && reads_input(&command) {
             push(&mut script, &format!("{command} <<'{END}'"));
             lines.by_ref().for_each(|line| push(&mut script, line));
             push(&mut script, END);
             break;
         }
+
         open.take(&command);
         push(&mut script, &command);
     }
     Ok(script)
+}
+
+/// Returns a line that continues an open command, without the secondary prompt.
+fn continued_line(line: &str, is_prompted: bool, open: &Open) -> String {
+    let line = line.strip_prefix("> ").filter(|_| is_prompted).unwrap_or(line);
+    let line = if line == ">" && is_prompted { "" } else { line };
+    if open.document.is_some() { line.to_string() } else { ascii_punctuation(line) }
+}
+
+fn is_command(line: &str) -> bool {
+    is_known(line.split_whitespace().next().unwrap_or(""))
 }
 
 /// The here-document delimiter for a manifest pasted below its command.
@@ -191,6 +203,7 @@ impl Open {
             }
             return;
         }
+
         self.joined = false;
         let mut document = None;
         for (at, c) in line.char_indices() {
@@ -203,14 +216,8 @@ impl Open {
                 (Some(open), c) if c == open => self.quote = None,
                 (None, '\'' | '"') => self.quote = Some(c),
                 (None, '#') if at == 0 || line[..at].ends_with(' ') => break,
-                (None, '<')
-                    if line[at..].starts_with("<<")
-                        && !line[at..].starts_with("<<<")
-                        && !line[..at].ends_with('<') =>
-                {
-                    let word = line[at + 2..].trim_start_matches(['-', ' ']);
-                    let word = word.split([' ', '|', ';', '>', ')']).next().unwrap_or("");
-                    document = Some(word.replace(['\'', '"'], ""));
+                (None, '<') if let Some(word) = document_delimiter(line, at) => {
+                    document = Some(word)
                 }
                 _ => {}
             }
@@ -219,38 +226,50 @@ impl Open {
     }
 }
 
+/// Returns the delimiter of the here-document whose `<<` is at this position.
+fn document_delimiter(line: &str, at: usize) -> Option<String> {
+    let rest = line[at..].strip_prefix("<<")?;
+    if rest.starts_with('<') || line[..at].ends_with('<') {
+        return None;
+    }
+
+    let word = rest.trim_start_matches(['-', ' ']).split([' ', '|', ';', '>', ')']).next()?;
+    Some(word.replace(['\'', '"'], ""))
+}
+
 /// Replaces typographic quotes and dashes with ASCII ones, except inside ASCII quotes.
 fn ascii_punctuation(line: &str) -> String {
     if line.is_ascii() {
         return line.into();
     }
+
     let chars: Vec<char> = line.chars().collect();
     let mut out = String::new();
     let mut quote = None;
     for (at, &c) in chars.iter().enumerate() {
-        let starts = at == 0 || " =(,:".contains(chars[at - 1]);
-        let ends = chars.get(at + 1).is_none_or(|next| " ),:;|".contains(*next));
+        let starts_word = at == 0 || " =(,:".contains(chars[at - 1]);
+        let ends_word = chars.get(at + 1).is_none_or(|next| " ),:;|".contains(*next));
         let plain = match (quote, c) {
             (Some('"' | '\''), _) => c,
             (_, '“' | '”' | '„' | '«' | '»') => '"',
             // An apostrophe inside a word doesn't open a quote.
-            (None, '‘' | '‚' | '’') if starts && chars[at + 1..].contains(&'’') => '\'',
-            (Some('‘'), '’') if ends => '\'',
+            (None, '‘' | '‚' | '’') if starts_word && chars[at + 1..].contains(&'’') => {
+                '\''
+            }
+            (Some('‘'), '’') if ends_word => '\'',
             _ => c,
         };
+
         let next = chars.get(at + 1).copied().unwrap_or(' ');
-        let is_flag = starts && quote.is_none() && next.is_ascii_alphabetic();
+        let is_flag = starts_word && quote.is_none() && next.is_ascii_alphabetic();
+        let is_long = chars.get(at + 2).is_some_and(char::is_ascii_alphabetic);
         match c {
             '—' if is_flag => out.push_str("--"),
-            '–' if is_flag => {
-                out.push_str(if chars.get(at + 2).is_some_and(char::is_ascii_alphabetic) {
-                    "--"
-                } else {
-                    "-"
-                })
-            }
+            '–' if is_flag && is_long => out.push_str("--"),
+            '–' if is_flag => out.push('-'),
             _ => out.push(plain),
         }
+
         quote = match (quote, c, plain) {
             (None, '"' | '\'', _) => Some(c),
             (None, _, '"') => Some('“'),

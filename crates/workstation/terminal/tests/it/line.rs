@@ -18,6 +18,7 @@ pub fn parse(text: &str) -> Result<Line, String> {
     let mut heredoc: Option<String> = None;
     let mut rest = text.char_indices().peekable();
     let mut body_at = text.len();
+
     while let Some((at, c)) = rest.next() {
         match c {
             '\n' => {
@@ -25,16 +26,7 @@ pub fn parse(text: &str) -> Result<Line, String> {
                 break;
             }
             ' ' | '\t' | '\r' => words.extend(word.take()),
-            '\'' => {
-                let word = word.get_or_insert_default();
-                loop {
-                    match rest.next() {
-                        Some((_, '\'')) => break,
-                        Some((_, c)) => word.push(c),
-                        None => return Err("sh: a single quote is not closed".into()),
-                    }
-                }
-            }
+            '\'' => single_quoted(&mut rest, word.get_or_insert_default())?,
             '"' => double_quoted(&mut rest, word.get_or_insert_default())?,
             '\\' => match rest.next() {
                 Some((_, '\n')) | None => {}
@@ -57,6 +49,7 @@ pub fn parse(text: &str) -> Result<Line, String> {
         }
     }
     words.extend(word);
+
     let body = &text[body_at.min(text.len())..];
     let stdin = match heredoc {
         Some(end) => Some(until(body, &end)),
@@ -66,6 +59,16 @@ pub fn parse(text: &str) -> Result<Line, String> {
 }
 
 type Chars<'a> = std::iter::Peekable<std::str::CharIndices<'a>>;
+
+fn single_quoted(rest: &mut Chars<'_>, word: &mut String) -> Result<(), String> {
+    loop {
+        match rest.next() {
+            Some((_, '\'')) => return Ok(()),
+            Some((_, c)) => word.push(c),
+            None => return Err("sh: a single quote is not closed".into()),
+        }
+    }
+}
 
 fn double_quoted(rest: &mut Chars<'_>, word: &mut String) -> Result<(), String> {
     loop {

@@ -33,6 +33,7 @@ pub fn check(script: &str) {
     let mut background: Option<Session> = None;
     let mut transcript = String::new();
     let mut lines = script.trim_start_matches('\n').lines().peekable();
+
     while let Some(line) = lines.next() {
         let is_quiet = line.starts_with('#') || line.trim().is_empty();
         if !(is_quiet
@@ -44,6 +45,7 @@ pub fn check(script: &str) {
         }
         transcript.push_str(line);
         transcript.push('\n');
+
         if let Some(seconds) = line.strip_prefix("@ ") {
             world.now += Duration::secs(seconds.parse().expect("seconds"));
         } else if let Some(command) = line.strip_prefix("$& ") {
@@ -69,6 +71,7 @@ pub fn check(script: &str) {
                 transcript.push('\n');
             }
         }
+
         if let Some(session) = &mut background {
             let progress = world.advance(session);
             for line in progress.text().lines() {
@@ -79,6 +82,7 @@ pub fn check(script: &str) {
             }
         }
     }
+
     let squeeze = |text: &str| {
         text.trim_start_matches('\n').lines().map(str::trim_end).collect::<Vec<_>>().join("\n")
     };

@@ -149,41 +149,44 @@ pub fn show(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 pub fn dependency(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let folder = args.words.get(1).map_or(".", String::as_str);
     let chart = load(cx, args, folder)?;
+
     match word(args, 0) {
-        "list" | "ls" => {
-            let row = |dependency: &Json| {
-                let is_missing = chart.missing_dependencies().contains(&dependency.text("name"));
-                let cells = ["name", "version", "repository"].map(|key| dependency.text(key));
-                cells
-                    .into_iter()
-                    .chain([if is_missing { "missing" } else { "ok" }])
-                    .map(Json::from)
-                    .collect()
-            };
-            let rows: Vec<_> = chart.dependencies().iter().map(row).collect();
-            print_table(cx, args, &["NAME", "VERSION", "REPOSITORY", "STATUS"], &rows)
-        }
-        "build" | "update" | "up" => {
-            for dependency in chart
-                .dependencies()
-                .iter()
-                .filter(|subchart| !subchart.text("repository").is_empty())
-            {
-                let (name, url) = (dependency.text("name"), dependency.text("repository"));
-                let files = match url.strip_prefix("file://") {
-                    Some(path) => read_folder(cx, &format!("{folder}/{path}"))?,
-                    None => repositories::find(cx, url, name, Some(dependency.text("version")))
-                        .map_err(|failure| {
-                            failure.with_prefix(&format!("could not download {name}"))
-                        })?,
-                };
-                let path = write_archive(cx, &format!("{folder}/charts"), &files)?;
-                cx.print(&format!("Saving {path}\n"));
-            }
-            Ok(Outcome::Done)
-        }
+        "list" | "ls" => list_dependencies(cx, args, &chart),
+        "build" | "update" | "up" => download_dependencies(cx, &chart, folder),
         _ => unknown_choice(args),
     }
+}
+
+fn list_dependencies(cx: &mut Cx<'_>, args: &Args, chart: &Chart) -> Result<Outcome> {
+    let missing = chart.missing_dependencies();
+    let mut rows = Vec::new();
+    for dependency in chart.dependencies() {
+        let name = dependency.text("name");
+        let status = if missing.contains(&name) { "missing" } else { "ok" };
+        let cells = [name, dependency.text("version"), dependency.text("repository"), status];
+        rows.push(cells.map(Json::from).to_vec());
+    }
+    print_table(cx, args, &["NAME", "VERSION", "REPOSITORY", "STATUS"], &rows)
+}
+
+/// Saves each dependency that has a repository as an archive in the chart's `charts` directory.
+fn download_dependencies(cx: &mut Cx<'_>, chart: &Chart, folder: &str) -> Result<Outcome> {
+    for dependency in chart.dependencies() {
+        let name = dependency.text("name");
+        let url = dependency.text("repository");
+        if url.is_empty() {
+            continue;
+        }
+
+        let files = match url.strip_prefix("file://") {
+            Some(path) => read_folder(cx, &format!("{folder}/{path}"))?,
+            None => repositories::find(cx, url, name, Some(dependency.text("version")))
+                .map_err(|failure| failure.with_prefix(&format!("could not download {name}")))?,
+        };
+        let path = write_archive(cx, &format!("{folder}/charts"), &files)?;
+        cx.print(&format!("Saving {path}\n"));
+    }
+    Ok(Outcome::Done)
 }
 
 /// Implements `--dependency-update`. Packaging always updates, and the others only if a dependency
@@ -223,11 +226,11 @@ pub fn lint(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 }
 
 fn lint_notes(cx: &mut Cx<'_>, args: &Args, path: &str) -> Result<Vec<String>> {
-    let error = |error: helm::Error| format!("[ERROR] {}: {error}", error.file);
     let mut chart = match Chart::load(&locate(cx, args, path)?) {
         Ok(chart) => chart,
-        Err(why) => return Ok(vec![error(why)]),
+        Err(error) => return Ok(vec![error_note(&error)]),
     };
+
     let mut notes = Vec::new();
     if chart.field("icon").is_empty() {
         notes.push("[INFO] Chart.yaml: icon is recommended".into());
@@ -242,23 +245,36 @@ fn lint_notes(cx: &mut Cx<'_>, args: &Args, path: &str) -> Result<Vec<String>> {
     if chart.field("type") == "library" {
         return Ok(notes);
     }
+
     let namespace = cx.place.namespace.clone();
     let options =
         Options { is_lint: true, ..prepare::options(cx, args, "test-release", &namespace)? };
     match helm::render(&chart, &prepare::values(cx, args)?, &options) {
-        Err(why) => notes.push(error(why)),
+        Err(error) => notes.push(error_note(&error)),
         Ok(rendered) => {
-            for manifest in rendered.manifests.iter().chain(&rendered.hooks) {
-                let name = manifest.object.text("metadata.name");
-                let is_allowed = |c: char| matches!(c, 'a'..='z' | '0'..='9' | '-' | '.' | ':');
-                if manifest.object.has("metadata")
-                    && (name.is_empty() || !name.chars().all(is_allowed))
-                {
-                    let file = manifest.source.split_once('/').unwrap_or_default().1;
-                    notes.push(format!("[WARNING] {file}: object name does not conform to Kubernetes naming requirements: {name:?}"));
-                }
-            }
+            let manifests = rendered.manifests.iter().chain(&rendered.hooks);
+            notes.extend(
+                manifests.filter_map(|manifest| name_warning(&manifest.object, &manifest.source)),
+            );
         }
     }
     Ok(notes)
+}
+
+fn error_note(error: &helm::Error) -> String {
+    format!("[ERROR] {}: {error}", error.file)
+}
+
+/// Returns a warning if an object from the template `source` has an invalid name.
+fn name_warning(object: &Json, source: &str) -> Option<String> {
+    let name = object.text("metadata.name");
+    let is_allowed = |c: char| matches!(c, 'a'..='z' | '0'..='9' | '-' | '.' | ':');
+    if !object.has("metadata") || !name.is_empty() && name.chars().all(is_allowed) {
+        return None;
+    }
+
+    let (_, file) = source.split_once('/').unwrap_or_default();
+    Some(format!(
+        "[WARNING] {file}: object name does not conform to Kubernetes naming requirements: {name:?}"
+    ))
 }

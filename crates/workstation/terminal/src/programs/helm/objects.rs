@@ -170,12 +170,16 @@ fn progress(
     goal: Goal,
 ) -> std::result::Result<Option<String>, &'static str> {
     let condition = |name: &str| {
-        let mut all = live.list("status.conditions").iter();
-        all.find(|entry| entry.text("type") == name).map(|entry| entry.text("status") == "True")
+        let mut conditions = live.list("status.conditions").iter();
+        conditions
+            .find(|entry| entry.text("type") == name)
+            .map(|entry| entry.text("status") == "True")
     };
     let unless = |is_done: bool, message: &str| Ok((!is_done).then(|| message.into()));
     let phase = live.text("status.phase");
-    let (wanted, counts): (_, &[_]) = match kind {
+
+    // A workload is ready when each of these status fields equals its desired count.
+    let (desired_field, counts): (_, &[_]) = match kind {
         "Job" if goal == Goal::Ready => return Ok(None),
         "Job" if condition("Failed") == Some(true) => return Err("Job Failed"),
         "Job" => return unless(condition("Complete") == Some(true), "Job in progress"),
@@ -212,14 +216,16 @@ fn progress(
         ),
         _ => return unless(condition("Ready") != Some(false), "Ready: False"),
     };
+
     if !is_observed(live) {
         return unless(false, "The latest generation hasn't been observed");
     }
-    let short = |(label, field): &(&str, &str)| {
-        let (actual, wanted) = (live.look("status").int(field), live.int(wanted));
-        (actual != wanted).then(|| format!("{label}: {actual}/{wanted}"))
-    };
-    Ok(counts.iter().find_map(short))
+
+    let desired = live.int(desired_field);
+    Ok(counts.iter().find_map(|(label, field)| {
+        let actual = live.look("status").int(field);
+        (actual != desired).then(|| format!("{label}: {actual}/{desired}"))
+    }))
 }
 
 fn is_observed(live: &Json) -> bool {

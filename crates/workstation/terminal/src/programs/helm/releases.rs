@@ -44,6 +44,33 @@ fn app_version(release: &Release) -> Json {
 }
 
 pub fn list(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
+    let mut releases = matching_releases(cx, args)?;
+    if args.is("date") {
+        base::sort::by_key(&mut releases, last_deployed);
+    }
+    if args.is("reverse") {
+        releases.reverse();
+    }
+
+    let offset = usize::try_from(args.int("offset")?.unwrap_or(0)).unwrap_or(0);
+    releases.drain(..offset.min(releases.len()));
+    if let Some(max) = args.int("max")?.filter(|max| *max > 0) {
+        releases.truncate(max as usize);
+    }
+
+    if args.is("short") {
+        let names =
+            structured(args, &releases.iter().map(|listed| Json::from(listed.name())).collect())?;
+        let lines = || releases.iter().map(|listed| format!("{}\n", listed.name())).collect();
+        return print(cx, &names.unwrap_or_else(lines));
+    }
+
+    let headings = ["NAME", "NAMESPACE", "REVISION", "UPDATED", "STATUS", "CHART", "APP VERSION"];
+    print_table(cx, args, &headings, &releases.iter().map(list_row).collect::<Vec<_>>())
+}
+
+/// Returns the releases that the flags of `helm list` select, by name.
+fn matching_releases(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<Release>> {
     let namespace = if args.is("all-namespaces") { "".into() } else { cx.place.namespace.clone() };
     let mut releases = storage::query(cx, &namespace, args.text("selector").unwrap_or_default())?;
     releases.reverse();
@@ -51,6 +78,7 @@ pub fn list(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if !args.is("superseded") {
         releases.dedup_by(|a, b| (a.name(), a.namespace()) == (b.name(), b.namespace()));
     }
+
     let statuses: Vec<&str> = STATUS_FLAGS.into_iter().filter(|flag| args.is(flag)).collect();
     let filter =
         base::posix_regex::Regex::new(args.text("filter").unwrap_or("."), false).map_err(plain)?;
@@ -58,41 +86,24 @@ pub fn list(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         let has_status = statuses.iter().any(|status| release.status().starts_with(status));
         (statuses.is_empty() || has_status) && filter.find(release.name()).is_some()
     });
-    let updated = |release: &Release| time(release.0.look("info.last_deployed")).map(Time::instant);
-    if args.is("date") {
-        base::sort::by_key(&mut releases, updated);
-    }
-    if args.is("reverse") {
-        releases.reverse();
-    }
-    let offset = usize::try_from(args.int("offset")?.unwrap_or(0)).unwrap_or(0);
-    releases.drain(..offset.min(releases.len()));
-    releases
-        .truncate(args.int("max")?.filter(|max| *max > 0).map_or(usize::MAX, |max| max as usize));
-    if args.is("short") {
-        let names =
-            structured(args, &releases.iter().map(|listed| Json::from(listed.name())).collect())?;
-        let lines = || releases.iter().map(|listed| format!("{}\n", listed.name())).collect();
-        return print(cx, &names.unwrap_or_else(lines));
-    }
-    let row = |release: &Release| {
-        let time =
-            updated(release).map(|at| Civil::from(at).to_string().replace('T', " ") + " +0000 UTC");
-        let cells = [
-            release.name(),
-            release.namespace(),
-            &release.revision().to_string(),
-            &time.unwrap_or_default(),
-            release.status(),
-        ];
-        cells
-            .into_iter()
-            .map(Json::from)
-            .chain([chart_name(release), app_version(release)])
-            .collect()
-    };
-    let headings = ["NAME", "NAMESPACE", "REVISION", "UPDATED", "STATUS", "CHART", "APP VERSION"];
-    print_table(cx, args, &headings, &releases.iter().map(row).collect::<Vec<_>>())
+    Ok(releases)
+}
+
+fn last_deployed(release: &Release) -> Option<base::Instant> {
+    time(release.0.look("info.last_deployed")).map(Time::instant)
+}
+
+fn list_row(release: &Release) -> Vec<Json> {
+    let updated = last_deployed(release)
+        .map(|at| Civil::from(at).to_string().replace('T', " ") + " +0000 UTC");
+    let cells = [
+        release.name(),
+        release.namespace(),
+        &release.revision().to_string(),
+        &updated.unwrap_or_default(),
+        release.status(),
+    ];
+    cells.into_iter().map(Json::from).chain([chart_name(release), app_version(release)]).collect()
 }
 
 pub fn history(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {

@@ -35,6 +35,7 @@ enum ChartSource {
 pub fn repo(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let name = word(args, 1);
     let added = cx.home.repositories.clone();
+
     match word(args, 0) {
         "add" if args.words.len() < 3 => fail("\"helm repo add\" requires 2 arguments"),
         "add" => add(cx, name, word(args, 2), args.is("force-update")),
@@ -58,18 +59,19 @@ pub fn repo(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             ErrorKind::MissingRepository,
             "no repositories found. You must add one before updating",
         ),
-        "update" | "up" => {
-            cx.print("Hang tight while we grab the latest from your chart repositories...\n");
-            for (index, ChartRepository { name, url, .. }) in added.iter().enumerate() {
-                cx.home.repositories[index] = load(cx, name, url)?;
-                cx.print(&format!(
-                    "...Successfully got an update from the {name:?} chart repository\n"
-                ));
-            }
-            print(cx, "Update Complete. ⎈Happy Helming!⎈\n")
-        }
+        "update" | "up" => update(cx, &added),
         _ => unknown_choice(args),
     }
+}
+
+/// Downloads the index of each added repository again.
+fn update(cx: &mut Cx<'_>, added: &[ChartRepository]) -> Result<Outcome> {
+    cx.print("Hang tight while we grab the latest from your chart repositories...\n");
+    for (index, ChartRepository { name, url, .. }) in added.iter().enumerate() {
+        cx.home.repositories[index] = load(cx, name, url)?;
+        cx.print(&format!("...Successfully got an update from the {name:?} chart repository\n"));
+    }
+    print(cx, "Update Complete. ⎈Happy Helming!⎈\n")
 }
 
 fn add(cx: &mut Cx<'_>, name: &str, url: &str, is_forced: bool) -> Result<Outcome> {

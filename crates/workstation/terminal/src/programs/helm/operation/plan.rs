@@ -34,17 +34,21 @@ impl Operation {
         if self.action == Action::Install {
             self.choose_name(cx)?;
         }
+
         let name = word(&self.args, 0).to_string();
         self.history = storage::history(cx, &name)?;
         let last = self.history.last().cloned();
         let status = last.as_ref().map_or("", Release::status);
         let is_absent = matches!(status, "" | "uninstalled");
+
         if self.action == Action::Upgrade && is_absent && self.args.is("install") {
             if !self.args.has("output") {
                 cx.print(&format!("Release {name:?} does not exist. Installing it now.\n"));
             }
-            (self.action, self.prefix) = (Action::Install, "");
+            self.action = Action::Install;
+            self.prefix = "";
         }
+
         let replaces = self.args.is("replace") || self.args.is("install");
         match (self.action, status) {
             (Action::Install, "") => {}
@@ -71,6 +75,7 @@ impl Operation {
             (Action::Rollback, _) => self.roll_back(cx)?,
             (Action::Uninstall | Action::Test, _) => self.release = last.clone(),
         }
+
         self.queue_steps(is_absent);
         Ok(())
     }
