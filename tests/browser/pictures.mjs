@@ -4,6 +4,7 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { recordScene } from "./animation.mjs";
+import { GUIDE_PICTURES } from "./guide-pictures.mjs";
 import { diagram, elapse, more, select } from "./hands.mjs";
 import { baseUrl, close, play, type, web } from "./harness.mjs";
 
@@ -57,6 +58,7 @@ const PICTURES = {
     },
   },
   lesson: { query: "#lesson/self-heal" },
+  ...GUIDE_PICTURES,
 };
 
 const isWanted = (name) => names.length === 0 || names.includes(name);
