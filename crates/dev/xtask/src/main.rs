@@ -151,6 +151,7 @@ const COMMANDS: &[Command] = &[
         name: "archive",
         options: "[COMMIT]",
         about: "archive the edition in COMMIT (default: HEAD) of every lesson that you have changed",
+        details: &[("COMMIT", "the commit with the published lessons (default: HEAD)")],
         run: archive::run,
     },
     Command {
