@@ -40,6 +40,10 @@ test("a finding has a fix that opens in the editor, and a link that replays it",
   await page.getByText("Verified by re-running").waitFor();
   assert.deepEqual(await violations(page), []);
 
+  const results = await page.locator(".resilience .results").boundingBox();
+  const fixButton = await page.getByRole("button", { name: "Open fix in editor" }).boundingBox();
+  assert.ok(results.x + results.width <= fixButton.x, "the results end before the finding starts");
+
   await press(page, "Open fix in editor");
   await page.waitForFunction(() => /^# Keep this comment[^]*preStop/.test(globalThis.document.querySelector(".editor .rich").value));
 

@@ -157,7 +157,7 @@ drill-fix-claim-and-hostname = { drill-fix-claim } Setze einen festen Hostnamen,
 drill-fix-liveness = Lass die Liveness-Probe nur prüfen, ob der Prozess Verbindungen annimmt.
 drill-fix-no-liveness = Entferne die Liveness-Probe. Das Kubelet startet den Container weiterhin neu, wenn er sich beendet, aber nicht mehr, wenn er hängt.
 drill-fix-immutable = Mache die ConfigMap immutable und nimm eine Version in ihren Namen auf. Jede Änderung braucht dann einen neuen Namen, der einen Rollout auslöst.
-drill-fix-rendered = { $text } Der Patch bezieht sich auf die gerenderten Manifeste. Nimm die Änderung im Chart oder in der Kustomization vor.
+drill-fix-rendered = { $text } Der Patch bezieht sich auf die gerenderten Manifeste. Nimm die Änderung in ihrer Quelle vor, etwa im Chart.
 drill-fix-values = { $text } Mit diesen Chart-Werten besteht der Drill.
 
 ## Assumptions

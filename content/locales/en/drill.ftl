@@ -157,7 +157,7 @@ drill-fix-claim-and-hostname = { drill-fix-claim } Set a fixed hostname, because
 drill-fix-liveness = Make the liveness probe check only that the process accepts connections.
 drill-fix-no-liveness = Remove the liveness probe. The kubelet still restarts the container if it exits, but no longer if it hangs.
 drill-fix-immutable = Make the ConfigMap immutable and put a version in its name. Each change then needs a new name, which rolls the Pods.
-drill-fix-rendered = { $text } The patch is against the rendered manifests, so make the change in the chart or kustomization.
+drill-fix-rendered = { $text } The patch is against the rendered manifests, so make the change in their source, such as a chart.
 drill-fix-values = { $text } The drill passes with these chart values.
 
 ## Assumptions

@@ -93,7 +93,7 @@ fn Overview(props: &OverviewProps) -> Html {
     let current_step = current.filter(|it| it.slide == *previewed).map(|it| it.step);
 
     html! {
-        <dialog class="overview" ref={dialog} aria-label={t!("present-overview")} oncancel={close.reform(|_| ())} {onkeydown}>
+        <dialog class="lecture-overview" ref={dialog} aria-label={t!("present-overview")} oncancel={close.reform(|_| ())} {onkeydown}>
             <header>
                 <h2>{ &lecture.deck.title }</h2>
                 <p>{ length(lecture) }</p>
@@ -152,5 +152,5 @@ fn on_key(event: &KeyboardEvent, close: &Callback<()>) {
 /// Focuses the card in a list item, if there is one.
 fn focus_card(item: &str) {
     // A visible button always takes the focus.
-    let _ = found(&format!(".overview {item} > .slide-card")).map(|card| card.focus());
+    let _ = found(&format!(".lecture-overview {item} > .slide-card")).map(|card| card.focus());
 }
