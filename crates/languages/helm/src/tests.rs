@@ -1,5 +1,7 @@
 //! Tests of rendering. The expected output was confirmed with Helm 4.2.
 
+use base::bytes;
+
 use super::*;
 
 const CHART: &str = "apiVersion: v2\nname: demo\nversion: 1.0.0\n";

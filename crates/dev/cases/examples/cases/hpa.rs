@@ -123,7 +123,8 @@ fn by_resource(case: &Json, resource: &Json, setting: &CalculatorInput, pods: &[
     let samples = samples(setting.now, &words(resource, "podNames"), levels.iter().map(usage));
     let target = number(resource, "targetUtilization") as i32;
     let (replicas, percent, value) =
-        utilization(setting, target, samples, pods, text(resource, "name"), container)?;
+        utilization(setting, target, samples, pods, text(resource, "name"), container)
+            .map_err(|error| error.message)?;
     let expected = (number(resource, "expectedUtilization"), number(resource, "expectedValue"));
     Ok((replicas, format!("{percent}% {value}"), format!("{}% {}", expected.0, expected.1)))
 }

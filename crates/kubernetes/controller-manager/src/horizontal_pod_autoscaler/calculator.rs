@@ -74,7 +74,7 @@ pub struct CalculatorInput {
 }
 
 /// Why a resource metric can't be computed.
-#[derive(Debug)]
+#[derive(Debug, PartialEq)]
 pub struct ResourceError {
     /// The reason, in the words of the HPA's condition.
     pub message: String,

@@ -123,7 +123,8 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 /// Resolves a resource name, in the version of `--api-version` if that is set.
 fn kind_of(cx: &mut Cx<'_>, args: &Args, word: &str) -> Result<resource::Kind> {
     // Unlike other commands, `explain` prints this error without a prefix.
-    let kind = resource::kind_of(cx, word).map_err(|failure| failure.reworded(failure.message()))?;
+    let kind =
+        resource::kind_of(cx, word).map_err(|failure| failure.reworded(failure.message()))?;
     let Some(version) = args.text("api-version") else { return Ok(kind) };
 
     match custom::of_object(cx, version, kind.kind) {
