@@ -438,7 +438,7 @@ pub fn infra(cluster: &Cluster) -> Infra {
             powered: cluster.has_power(&process.node),
             joined: !process.link.is_partitioned(),
             kubelet: process.running,
-            kube_proxy: proxies.map(|process| process.running && !is_stopped(&process.node)),
+            kube_proxy: proxies.map(|proxy| proxy.running && !is_stopped(&process.node)),
         };
         if machine != Machine::default() {
             machines.insert(process.node.clone(), machine);
