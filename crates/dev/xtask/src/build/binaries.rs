@@ -37,7 +37,12 @@ pub fn build(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     let tool = compile(mode, names)?;
 
     println!("[2/3] Preparing the modules for the browser");
-    let mut files = bind(mode, names, &tool)?;
+    // Generating the bindings uses only one core, so the next step's packages install meanwhile.
+    let mut files = std::thread::scope(|scope| {
+        let packages = scope.spawn(super::nodejs::install_packages);
+        let files = bind(mode, names, &tool);
+        packages.join().expect("installing npm packages panicked").and(files)
+    })?;
     if let Some(dir) = prebuilt {
         files.extend(read_bindings(dir, "web")?);
     }
