@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { autosaved, breakIt, diagram, keys, more, select } from "./hands.mjs";
+import { autosaved, breakIt, diagram, keys, more, select, transitionsEnded } from "./hands.mjs";
 import { assertQuiet, close, nodesOf, openTab, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
@@ -79,6 +79,8 @@ test("a pod of a crowd is read and picked by pointer, and the gap beside it is i
   await chips.click({ position: { x: 10, y: 6 } });
   const heading = page.locator(".inspector").getByRole("heading", { name: /…\w{5}$/ });
   assert.ok(read.includes((await heading.textContent()).slice(-5)), read);
+  // The inspector has narrowed the diagram, and a forced click doesn't wait for the new layout.
+  await transitionsEnded(page);
   await chips.click({ position: { x: 23, y: 15.5 }, force: true });
   await page.locator(".inspector").getByRole("heading", { name: /^node-\d+$/ }).waitFor();
   assertQuiet(opened);
