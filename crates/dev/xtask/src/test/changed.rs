@@ -53,7 +53,7 @@ impl Scope {
     pub fn since(commit: Option<String>) -> Result<Scope> {
         let commit = commit.or_else(last_pushed_commit).unwrap_or_else(|| "HEAD".to_owned());
         let paths = changed_paths(&commit)?;
-        println!("{} files changed since {commit}", paths.len());
+        println!("changed files since {commit}: {}", paths.len());
 
         let mut sources = Vec::new();
         for path in tidy::tracked_files()?.into_iter().filter(|path| path.ends_with(".rs")) {
