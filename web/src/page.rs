@@ -139,7 +139,7 @@ pub enum Action {
     Screen(Screen),
     /// Selects an object, or clears the selection.
     Select(Option<Key>),
-    /// Changes what the stage shows.
+    /// Changes the view in the diagram area.
     Stage(StageAction),
     /// Changes the right panel.
     Side(SideAction),

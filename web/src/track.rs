@@ -198,7 +198,7 @@ impl Scale {
     }
 
     /// Returns the width that each milestone's label may take, as a share of the scale, or `None` if
-    /// it has no room. Among close milestones, the latest wins.
+    /// the label doesn't fit. Among close milestones, the latest wins.
     pub fn label_widths(self, milestones: &[Milestone]) -> Vec<Option<f64>> {
         let mut next = f64::INFINITY;
         let mut out = Vec::with_capacity(milestones.len());

@@ -7,7 +7,7 @@ use crate::storage;
 const PANES_WIDTH_MIN: f64 = 768.0;
 const PANES_HEIGHT_MIN: f64 = 500.0;
 
-/// The narrowest window that has room for a lesson, the editor and the diagram side by side.
+/// The minimum window width for showing a lesson, the editor and the diagram side by side.
 const COLUMNS_WIDTH_MIN: f64 = 1_120.0;
 
 /// The panels, tabs and panes that are on screen.

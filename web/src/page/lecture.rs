@@ -27,7 +27,7 @@ pub struct Slide {
     pub group: String,
     /// The title.
     pub title: String,
-    /// The index of its scene. Without one, the stage shows `text`.
+    /// The index of its scene. A slide without one shows `text` instead of a diagram.
     pub scene: Option<usize>,
     /// The speaker notes: paragraphs, with code in backticks.
     pub notes: String,
@@ -182,7 +182,7 @@ impl Page {
         self.run.scene.map(|_| &self.present.lecture)
     }
 
-    /// Returns the current step's sentence, unless the stage shows a state that it doesn't describe.
+    /// Returns the current step's sentence, unless it no longer describes the displayed cluster.
     pub fn scene_sentence(&self) -> Option<&str> {
         let is_changed = self.run.scene?.status.is_improvised || self.run.time.look.is_some();
         let lecture = self.lecture().filter(|lecture| !is_changed || lecture.request.is_some())?;

@@ -1,4 +1,4 @@
-//! The state of Present mode: the lecture, bookmarks, and what is open beside the stage.
+//! The state of Present mode: the lecture, bookmarks, and the panels open beside the diagram.
 
 use std::rc::Rc;
 
@@ -24,16 +24,16 @@ pub struct PresentState {
     pub spotlight: bool,
     /// The slides and the position in them.
     pub lecture: LectureState,
-    /// What fills the screen in place of the stage.
+    /// The full-screen overlay that hides the diagram, if any.
     pub overlay: Option<Overlay>,
-    /// Whether a command has opened the editor beside the stage.
+    /// Whether a command has opened the editor beside the diagram.
     pub shows_editor: bool,
-    /// Whether the lesson's text is beside the stage.
+    /// Whether the lesson's text is shown beside the diagram.
     pub shows_lesson_text: bool,
 }
 
 impl PresentState {
-    /// Closes what belongs to one state of the stage.
+    /// Turns off the spotlight and closes the editor when the scene or the screen changes.
     pub(super) fn close_panels(&mut self) {
         self.spotlight = false;
         self.shows_editor = false;

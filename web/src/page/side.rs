@@ -250,7 +250,7 @@ impl Page {
         SideState { tab, ..self.run.side.clone() }
     }
 
-    /// Returns whether the right panel has a reason to take space from the stage in Play mode.
+    /// Returns whether the right panel has content that justifies opening it in Play mode.
     pub fn needs_side_panel(&self) -> bool {
         let side = &self.run.side;
         side.selected.is_some()

@@ -1,4 +1,4 @@
-//! What the stage shows: a diagram and its object, the Resources view or the Resilience test.
+//! The diagram area's view: a diagram and its object, the Resources view or the Resilience test.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -12,7 +12,7 @@ use protocol::{
 use super::{BottomTab, Page, Pane, Screen};
 use crate::board::Board;
 
-/// The content of the stage in one run.
+/// The state of the diagram area for one run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StageState {
     /// The items of each view that the worker has sent.
@@ -35,7 +35,7 @@ pub struct StageState {
     carried: BTreeSet<View>,
 }
 
-/// An action that changes what the stage shows.
+/// An action that changes the view in the diagram area.
 #[derive(Clone, Debug)]
 pub enum StageAction {
     /// Switches to a diagram.
@@ -68,7 +68,7 @@ pub enum StageAction {
 }
 
 impl StageState {
-    /// Returns whether the stage shows a diagram, and not one of the views that replace it.
+    /// Returns whether a diagram is visible, rather than the Resources view or the Resilience test.
     pub fn shows_diagram(&self) -> bool {
         self.resources.is_none() && !self.shows_resilience
     }
@@ -112,7 +112,7 @@ impl Page {
         self.run.stage.boards.get(&view).cloned().unwrap_or_default()
     }
 
-    /// Returns what the stage says until the current diagram's items arrive. Without it, a cluster
+    /// Returns the placeholder text until the current diagram's items arrive. Without it, a cluster
     /// that is still opening would look empty.
     pub fn waiting_text(&self) -> Option<&'static str> {
         let boards = &self.run.stage.boards;

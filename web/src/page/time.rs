@@ -32,7 +32,7 @@ pub struct TimeState {
     pub look: Option<Look>,
     /// The differences from the compared branch.
     pub compared: Option<Rc<Compared>>,
-    /// The two futures that the stage shows.
+    /// The two futures that are displayed for comparison.
     pub futures: Option<Rc<Futures>>,
 }
 

@@ -1,4 +1,4 @@
-//! The bar below the stage, which stands in for the closed terminal: the last command, its output on
+//! The bar below the diagram while the terminal is closed. It shows the last command, its output on
 //! one line, and the button that opens the bottom panel.
 
 use std::rc::Rc;

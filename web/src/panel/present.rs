@@ -1,5 +1,5 @@
-//! Present mode, for the lecture and for any cluster. The title is above the stage and the command
-//! and controls are below it, so that nothing covers the diagram.
+//! Present mode, for the lecture and for any cluster. The title is at the top and the command
+//! and controls are at the bottom, so that nothing covers the diagram.
 
 pub mod command;
 mod controls;
@@ -33,7 +33,7 @@ thread_local! {
     static LAST_STEP: Cell<SceneAddress> = Cell::default();
 }
 
-/// Renders everything below the stage, and the overlays.
+/// Renders everything below the diagram, and the overlays.
 pub fn footer(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
     html! {
         <>

@@ -1,5 +1,5 @@
-//! Navigation between the diagrams: the sidebar's rows, the open row's tabs above the stage, and the
-//! menu that replaces both in the workbench.
+//! Navigation between the diagrams: the sidebar's rows, the open row's tabs above the diagram, and
+//! the menu that replaces both in the workbench.
 
 mod groups;
 
@@ -16,10 +16,10 @@ use crate::status_icon::Symbol;
 pub use groups::{Destination, diagram_for_digit, groups};
 use groups::{Group, SECTIONS, Tab};
 
-/// What the stage shows, and where the problems are.
+/// The current view, and which diagrams have problems.
 #[derive(Clone, PartialEq, Properties)]
 pub struct Navigation {
-    /// What the stage shows.
+    /// The current view.
     pub current: Destination,
     /// The diagrams that get a problem badge.
     pub failing: Vec<View>,
@@ -40,7 +40,7 @@ impl Navigation {
 /// Properties of [`Sidebar`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct SidebarProps {
-    /// What the stage shows, and where the problems are.
+    /// The current view, and which diagrams have problems.
     pub navigation: Navigation,
     /// Whether to invite the user to the tour.
     pub offers_tour: bool,
@@ -117,7 +117,7 @@ pub fn ViewTabs(navigation: &Navigation) -> Html {
 /// Properties of [`DiagramMenu`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct DiagramMenuProps {
-    /// What the stage shows, and where the problems are.
+    /// The current view, and which diagrams have problems.
     pub navigation: Navigation,
     /// The object that the diagram is about.
     pub subject: Option<Key>,

@@ -45,7 +45,7 @@ pub struct SliderProps {
     pub selected: Option<Key>,
     /// Whether the clock is running.
     pub playing: bool,
-    /// Whether it spans only a scene, and has no room to select a range.
+    /// Whether the slider spans only a scene, which disables range selection.
     #[prop_or_default]
     pub is_scene: bool,
 }

@@ -2,7 +2,7 @@
 //!
 //! Known deviations:
 //! - Every HTTP request opens a new connection.
-//! - Every message to a described server is routed anew, and a broken connection shows only on the next write.
+//! - Each message to a described server is routed again. Only a write detects a broken connection.
 
 use api::json::Json;
 use base::{Duration, Str};

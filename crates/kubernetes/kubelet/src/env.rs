@@ -358,7 +358,7 @@ pub(crate) fn service_variables(source: &Source<'_>, by: Option<Instant>) -> Env
     env
 }
 
-/// Adds the variables of one Service.
+/// Adds a Service's environment variables, such as `WEB_SERVICE_HOST`.
 pub(crate) fn add_service_variables(service: &Service, out: &mut Env) {
     let ip = &service.spec.cluster_ip;
     if ip.is_empty() || ip == "None" {

@@ -345,7 +345,7 @@ impl Launch<'_> {
     }
 }
 
-/// Returns a container's `command`, with its variables expanded.
+/// Returns a container's `command`, with `$(NAME)` references expanded.
 pub(crate) fn command_of(
     pod: &Pod,
     spec: &Container,

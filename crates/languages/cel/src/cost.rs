@@ -20,7 +20,7 @@ struct Estimate {
     size: Option<u64>,
     /// The greatest length of the value's items.
     item_size: Option<u64>,
-    /// The variable and the steps that lead to the value.
+    /// The value's path: a variable name, followed by field names and steps such as `@items`.
     path: Vec<Str>,
 }
 

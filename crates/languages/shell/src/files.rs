@@ -93,7 +93,7 @@ pub trait Below {
     fn keeps_whole_files(&self) -> bool {
         false
     }
-    /// Returns whether reading a [`REMOTE`] file succeeds, so that a trial run goes on to the next one.
+    /// Returns whether reading a [`REMOTE`] file succeeds, so that a trial run can find the others.
     fn ignores_missing_downloads(&self) -> bool {
         false
     }

@@ -411,7 +411,7 @@ impl Processes {
         process.causes.end_command(name, process.status);
         process.guesses.end_command(name, process.status);
 
-        // A write never blocks, so the writer waits for room before its next command.
+        // Writes never block, so the next command waits instead while the pipe is full.
         process.wait = Wait::Ready;
         let full_pipe = self.list[at].streams.iter().find_map(|(_, handle)| match handle {
             Handle::Into(pipe) if self.is_pipe_full(*pipe) => Some(*pipe),

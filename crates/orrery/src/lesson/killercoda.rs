@@ -242,7 +242,7 @@ impl Importer<'_> {
     }
 
     /// Stores the setup scripts of the intro or a step, and returns the commands that run them. A
-    /// foreground script runs in the learner's shell, so its variables and directory stay.
+    /// foreground script runs in the learner's shell, so shell variables and `cd` persist.
     fn setup(&mut self, owner: &str, page: &Json) -> Vec<String> {
         let scripts = [("bash", BACKGROUND), ("source", FOREGROUND)];
         let fields =

@@ -24,7 +24,7 @@ pub struct Board {
     pub aims: Rc<Vec<GoalMarker>>,
     /// The objects that differ from the compared branch.
     pub differences: Rc<Vec<(Key, protocol::Difference)>>,
-    /// Whether the diagram is one of two futures, and has half of the stage.
+    /// Whether the diagram is one of two compared futures, and gets half of the diagram area.
     pub is_half: bool,
     /// Whether a layout may leave out details, and their handles, so that the rest is larger.
     pub is_brief: bool,

@@ -130,7 +130,7 @@ pub struct SceneOutline {
     pub minutes: u32,
     /// The speaker notes: paragraphs, with code in backticks.
     pub notes: String,
-    /// A question for the room.
+    /// A question to ask the audience.
     pub question: String,
     /// The answer to that question.
     pub answer: String,
@@ -145,7 +145,7 @@ pub struct SceneOutline {
 pub struct StepOutline {
     /// A label of one or two words.
     pub name: String,
-    /// The sentence above the stage.
+    /// The sentence shown above the diagram.
     pub text: String,
     /// Whether it shows the scene's failure.
     pub is_failure: bool,

@@ -122,7 +122,7 @@ pub trait Facts {
         None
     }
 
-    /// Returns a running container, for a look at its variables, files and main process.
+    /// Returns a running container, for inspecting its environment, files and main process.
     fn container(&self, _pod: &Pod, _name: &str) -> Option<RunningContainer<'_>> {
         None
     }

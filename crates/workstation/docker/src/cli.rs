@@ -96,8 +96,8 @@ pub struct Command<'a, 'f> {
 }
 
 impl Engine {
-    /// Runs a command, and returns how it goes on and its errors. If it waits,
-    /// [`Containers::take_output`] has the rest.
+    /// Runs a command, and returns the resulting action and any errors. If the command keeps
+    /// running, [`Containers::take_output`] returns its remaining output.
     pub fn run<'a>(&'a mut self, call: Invocation<'a, '_>) -> (ProgramAction, Vec<ErrorReport>) {
         self.containers.advance(call.now);
         let mut command = Command {

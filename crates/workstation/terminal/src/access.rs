@@ -1,6 +1,6 @@
 //! How the user's machine reaches the cluster.
 //!
-//! [`ClusterAccess`] has the clock and the state of the run. Each of its supertraits is one way in:
+//! [`ClusterAccess`] has the clock and the state of the run. Its supertraits give access to
 //! the API server, the network, the nodes, their systemd, etcd, and the platform that runs them.
 
 mod api_server;

@@ -17,7 +17,7 @@ const PER_KIND_MAX: usize = 3;
 /// What Find searches besides the objects.
 #[derive(Clone, Default, PartialEq)]
 pub struct Scope {
-    /// The diagram on the stage.
+    /// The current diagram.
     view: Option<View>,
     /// The objects that it can be about.
     choices: Vec<Choice>,

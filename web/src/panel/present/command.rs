@@ -29,7 +29,7 @@ const LINE_CHARS_MAX: usize = 104;
 pub struct CommandLineProps {
     /// The terminal, whose open tab runs the commands.
     pub terminal: Rc<Screen>,
-    /// Whether the stage shows a scene.
+    /// Whether a lecture scene is open.
     pub is_lecture: bool,
     /// What follows the command. See [`status`].
     pub children: Html,

@@ -1,4 +1,4 @@
-//! The area above the stage: the title, one sentence and the audience's QR code.
+//! The header of Present mode: the title, one sentence and the audience's QR code.
 
 use i18n::t;
 use yew::prelude::*;
@@ -31,7 +31,7 @@ pub(super) fn title(page: &Page) -> String {
     lesson.unwrap_or_else(|| page.view.row().title.text().into())
 }
 
-/// Returns what the stage shows: a hop of Follow, a step of a scene, or else the diagram's summary.
+/// Returns the caption: it describes a Follow hop, a scene's step, or else the whole diagram.
 pub fn sentence(page: &Page) -> String {
     if page.lecture().and_then(|lecture| lecture.slide()).is_some_and(|it| it.scene.is_none()) {
         return String::new();

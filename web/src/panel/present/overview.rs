@@ -23,7 +23,7 @@ pub fn overview(page: &Page) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 struct OverviewProps {
     lecture: LectureState,
-    /// Whether the lecture is being given. Otherwise the stage shows the user's own cluster.
+    /// Whether the lecture is being given. Otherwise the user's own cluster is displayed.
     is_open: bool,
 }
 

@@ -1,4 +1,4 @@
-//! The audience's QR codes. Each appears only at a size that a room can scan.
+//! The audience's QR codes. Each appears only if it's large enough to scan from a distance.
 
 use i18n::t;
 use protocol::{Command, SceneAddress};

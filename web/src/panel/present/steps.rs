@@ -36,7 +36,7 @@ pub fn steps(page: &Page, bus: &Bus) -> Html {
     render(&current(page, bus))
 }
 
-/// Returns the steps that the stage is going through.
+/// Returns the steps being presented: Follow's hops, a scene's steps, or else the bookmarks.
 pub fn current(page: &Page, bus: &Bus) -> Steps {
     match (&page.run.story, page.lecture()) {
         (Some(story), lecture) => hops(story, lecture, bus),

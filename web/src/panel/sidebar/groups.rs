@@ -7,7 +7,7 @@ use crate::icon;
 use crate::page::{Action, Page, StageAction};
 use crate::panel::resources;
 
-/// What the stage can show.
+/// A view that the user can open in the diagram area.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Destination {
     /// A diagram.
@@ -28,7 +28,7 @@ pub struct Group {
     pub tabs: &'static [Tab],
 }
 
-/// A tab above the stage.
+/// A tab above the diagram area.
 pub struct Tab {
     /// What it opens.
     pub destination: Destination,
@@ -170,7 +170,7 @@ impl Tab {
 }
 
 impl Destination {
-    /// Returns what the stage shows now.
+    /// Returns the view that is currently open.
     pub fn of(page: &Page) -> Destination {
         if page.run.stage.resources.is_some() {
             Destination::Resources

@@ -67,9 +67,9 @@ fn current_slide(state: &TutorialState) -> usize {
     slides.position(|section| state.section() == Some(section)).unwrap_or_default()
 }
 
-/// Renders a section's text without the reader's buttons, for the stage or the speaker notes.
+/// Renders a section's text without the reader's buttons, for a slide or the speaker notes.
 pub fn slide_text(slide: &Slide, deck: &Deck) -> Html {
-    /// The most text that fits on the stage in its full size.
+    /// The longest text that fits on a slide at the full font size.
     const BYTES_MAX: usize = 500;
 
     let is_long = TextNode::plain_text(&slide.text).len() > BYTES_MAX;

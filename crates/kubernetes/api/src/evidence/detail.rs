@@ -54,7 +54,7 @@ pub enum Detail {
     /// A rollout keeps Pods that occupy what their replacements ask for. Holds the name of each such
     /// field, and the path of the workload's setting that would free it.
     Occupied(Vec<(&'static str, &'static str)>),
-    /// A ResourceQuota has no room for the object. Holds what it needs of each exceeded resource.
+    /// The object would exceed a ResourceQuota. Holds what it needs of each exceeded resource.
     QuotaExceeded(Vec<(Str, Quantity)>),
     /// A ResourceQuota requires these requests or limits, such as `limits.cpu`, of every container.
     QuotaRequires(Vec<Str>),

@@ -1,7 +1,7 @@
 //! Origins: where a value comes from that a component derives, or why the component left it out.
 //!
 //! The write ledger traces API fields to their writes. An origin continues that trace for values
-//! that are built from those fields, such as a variable, a mounted file, a label or an endpoint.
+//! derived from them, such as an environment variable, a mounted file, a label or an endpoint.
 
 use base::Str;
 
@@ -16,7 +16,7 @@ pub struct Origin {
     pub inputs: Vec<Input>,
 }
 
-/// A variable or a file that a container got, or would have got.
+/// An environment variable or a file that a container received, or would have received.
 #[derive(Clone, Debug)]
 pub struct DerivedValue {
     /// The variable's name or the file's path.

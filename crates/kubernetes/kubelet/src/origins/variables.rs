@@ -234,7 +234,7 @@ impl Inspection<'_> {
     }
 }
 
-/// Marks the value that stands in the place of a variable which a program requires.
+/// Marks the closest match for a required environment variable as the cause of the failure.
 fn mark_missing(values: &mut [DerivedValue], missing: &str) {
     let canonical = |name: &str| name.to_uppercase().replace(['-', '.'], "_");
     let closeness = |value: &DerivedValue| match canonical(&value.name) {

@@ -129,7 +129,7 @@ fn draw(board: &Board, size: Size, options: MapOptions<'_>, memory: &mut MapMemo
     let room = Size { w: size.w - 2.0 * MARGIN_X, h: size.h - TOP - 2.0 * MARGIN_Y };
     let mut scene = Scene::default();
     if needs_tiles(workloads, cards.len()) || options.level == Some(Level::Tiles) {
-        // Tiles need no memory, but the view should start anew only when they replace cards.
+        // Tiles keep no layout state. Count a new layout only at first or when they replace cards.
         memory.layouts += u32::from(memory.room.is_some() || memory.layouts == 0);
         memory.clear();
         tiles::draw(&mut scene, board, &cards, room);

@@ -8,7 +8,7 @@ use scenario::Scene;
 use super::scenes;
 use crate::tests::page::Page;
 
-/// The longest sentence that fits on one line above the stage, in characters.
+/// The longest sentence that fits on one line above the diagram, in characters.
 const SENTENCE_CHARS_MAX: usize = 88;
 /// The longest that a step may take in real time, not counting Follow.
 const STEP_MS_MAX: u32 = 30_000;

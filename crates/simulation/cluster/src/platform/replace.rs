@@ -1,7 +1,7 @@
 //! Replaces the running cluster with another, for `kind create cluster` and the like.
 //!
-//! The run goes on: the clock, the input log, the terminal and the API server's revisions and
-//! watches stay. All objects, nodes and components are new.
+//! The simulation keeps its clock, its input log, the terminal, and the API server's revisions and
+//! watches. All objects, nodes and components are new.
 
 use base::Instant;
 use sim::Queue;

@@ -13,7 +13,7 @@ use crate::shapes::Look;
 use crate::text::width_of;
 
 const LABEL: &str = "t14 b m";
-/// The distance of the rail from the panel's edge on the side of the regions.
+/// The distance from the axis line to the panel edge that faces the regions.
 const RAIL_INSET: f64 = 11.0;
 const END_INSET: f64 = 14.0;
 /// The size of the button that counts older Jobs.
@@ -83,7 +83,7 @@ impl Timeline {
         }
     }
 
-    /// Returns the position of a run's tick along the axis, whose rail begins at `start`.
+    /// Returns the position of a run's tick along the axis, whose line begins at `start`.
     fn tick(&self, run: Run<'_>, area: Area, start: f64) -> f64 {
         let center = if self.is_vertical { area.center_y() } else { area.center_x() };
         center.max(start + self.half_length(&self.label(run)))

@@ -11,9 +11,9 @@ use crate::text::width_of;
 const CLASS: &str = "t12";
 const OPEN_CLASS: &str = "t12 b";
 const GAP: f64 = 4.0;
-/// The space between a tray's edge and its contents.
+/// The padding inside the box of a node or the control plane.
 const TRAY_PADDING: f64 = 3.0;
-/// The most that a node's name widens its tray.
+/// The maximum width that a node's name can add to its box.
 const NODE_NAME_W_MAX: f64 = 90.0;
 
 /// How much the strip says. Each level leaves out something of the one before.
@@ -23,7 +23,7 @@ enum Detail {
     Full,
     /// The other nodes are only counted.
     CountedNodes,
-    /// The trays have no titles.
+    /// The boxes have no titles.
     NoTitles,
     /// The components have short names.
     ShortNames,
@@ -46,7 +46,7 @@ const DETAILS: [Detail; 6] = [
 struct Tray {
     title: String,
     chips: Vec<Chip>,
-    /// Where the whole tray leads, if it has no chips.
+    /// The link for the whole box, if it has no chips.
     link: Option<(String, LinkTarget)>,
 }
 
@@ -64,7 +64,7 @@ pub fn draw(scene: &mut Scene, row: Area, open: View, frame: &Frame) -> Option<A
     let fitting = choices.find(|trays| width(trays) <= row.w);
     let trays = fitting.unwrap_or_else(|| trays(open, frame, Detail::Neighbors));
 
-    // Each chip and each tray without chips takes the same share of the spare width.
+    // Share the spare width equally among the chips. An empty box counts as one chip.
     let stretchy: usize = trays.iter().map(|tray| tray.chips.len().max(1)).sum();
     let extra = ((row.w - width(&trays)) / stretchy as f64).clamp(0.0, 40.0);
 
@@ -182,7 +182,7 @@ impl Tray {
         TRAY_PADDING + self.title_width() + chips
     }
 
-    /// Draws the tray with each chip `extra` wider. Returns the area of the open component, if it's here.
+    /// Draws the box with each chip `extra` wider. Returns the open component's area, if it's here.
     fn draw(&self, scene: &mut Scene, area: Area, extra: f64, node: &str) -> Option<Area> {
         scene.painter().rounded(area, 8.0, "fill-tray");
         if let Some((label, target)) = &self.link {

@@ -85,7 +85,7 @@ pub(super) fn stability_errors(view: View, board: &Board) -> Vec<String> {
     // For each kind in each parent, add a copy of the last object.
     let objects = board.items().filter(|item| viewmodel::subject_of(&item.key).is_some());
     let last: BTreeMap<_, _> = objects.map(|item| ((&item.parent, item.kind), item)).collect();
-    // A component's diagram is drawn anew for each decision.
+    // A component's diagram is laid out from scratch for each decision.
     let stays = |item: &&Rc<Item>| !view.is_inside() && !MOVES.contains(&(view, item.kind));
     for like in last.into_values().filter(stays) {
         let new = Item { key: format!("{}z", like.key), ..(**like).clone() };

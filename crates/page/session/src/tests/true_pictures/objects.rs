@@ -79,7 +79,7 @@ fn check_name(picture: &mut Picture<'_>, item: &Item, object: &ApiObject, texts:
     picture.expect(is_true, || format!("{key} has the text {texts:?}"));
 }
 
-/// Returns whether `short` is `name`, or `name` with ellipses for some of its parts.
+/// Returns whether `short` is `name`, possibly with substrings replaced by ellipses.
 fn abbreviates(short: &str, name: &str) -> bool {
     let Some((start, rest)) = short.split_once('…') else { return short == name };
     let Some(name) = name.strip_prefix(start) else { return false };

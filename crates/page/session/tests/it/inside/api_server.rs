@@ -49,7 +49,7 @@ fn send(page: &mut Page, command: &str) -> (String, Board) {
     (output, page.boards[&VIEW].clone())
 }
 
-/// Returns the stage that an error of kubectl points to.
+/// Infers from kubectl's error message which API server stage rejected the request.
 fn stage_of(output: &str) -> Option<usize> {
     let signs = [
         ("Unauthorized", 0),

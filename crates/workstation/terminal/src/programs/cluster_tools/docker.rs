@@ -14,9 +14,9 @@ use super::{Invocation, invoke};
 use crate::programs::Launch;
 use crate::workstation::containers::{take_engine, wake_containers};
 
-/// The variable by which `minikube docker-env` marks a shell.
+/// The environment variable that `minikube docker-env` sets in a shell.
 pub(super) const ACTIVE_DAEMON: &str = "MINIKUBE_ACTIVE_DOCKERD";
-/// How long the engine takes to respond to a command that waits. A loop of them must let time pass.
+/// The engine's response time for a blocking command. Nonzero, so that a loop advances the clock.
 const LATENCY: Duration = Duration::millis(20);
 
 /// Runs `docker` or `podman`.

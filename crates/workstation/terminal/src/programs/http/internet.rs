@@ -36,7 +36,7 @@ pub(super) fn request(cx: &mut Cx<'_>, client: &HttpClient, call: &Call) -> Resu
         }
     };
 
-    // Even a silent client says this, because a real one would have succeeded.
+    // Print this even with `curl -s` or `wget -q`, because a real download would have succeeded.
     let (program, status) = match client {
         HttpClient::Curl(_) => (format!("curl: ({CURL_CANNOT_CONNECT})"), CURL_CANNOT_CONNECT),
         HttpClient::Wget(_) => ("wget:".into(), 1),

@@ -37,7 +37,7 @@ pub struct Course {
     is_vertical: bool,
 }
 
-/// Where one stage is.
+/// The layout of a request-handling stage.
 struct Place {
     whole: Area,
     title: Area,

@@ -1,4 +1,4 @@
-//! The column of Pods in the kube-proxy diagram, each in the tray of its node.
+//! The column of Pods in the kube-proxy diagram, grouped into one box per node.
 
 use i18n::t;
 use protocol::model::inside::kube_proxy::{Action, Backend, Kernel};
@@ -27,7 +27,7 @@ pub struct Slot<'a> {
     pub pill: Area,
 }
 
-/// Draws the trays, and returns the places of the rules' Pods followed by those without a rule.
+/// Draws the node boxes. Returns the places of the rules' Pods, then of those without a rule.
 pub fn draw_trays<'a>(
     scene: &mut Scene,
     board: &Board,
@@ -54,7 +54,7 @@ pub fn draw_trays<'a>(
         let tray = group[0].1.union(group[group.len() - 1].1);
 
         if *node == kernel.node {
-            // The node's own tray reaches out to its Pods.
+            // Extend the box of kube-proxy's own node to enclose its Pods.
             let x = plan.kernel.right() - 2.0 * REGION_RADIUS;
             scene.painter().rounded(
                 Area { x, w: tray.right() - x, ..tray },

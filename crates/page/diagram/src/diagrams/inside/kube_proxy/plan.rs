@@ -11,7 +11,7 @@ const ROOMY_FROM: f64 = 890.0;
 const HEIGHT_MAX: f64 = 420.0;
 /// The margins of the frame, on both sides together.
 const MARGINS: f64 = 24.0;
-/// The space between a tray's edge and its contents.
+/// The padding inside a node box.
 const PADDING: f64 = 6.0;
 /// The height of the row for the node's name.
 const NAME_H: f64 = 20.0;
@@ -28,7 +28,7 @@ pub struct Plan {
     pub slice: Area,
     /// The kube-proxy process.
     pub proxy: Area,
-    /// The rectangles that together are the node's tray.
+    /// The rectangles that make up the node's background box.
     pub trays: Vec<Area>,
     /// The node's name.
     pub node_name: Area,

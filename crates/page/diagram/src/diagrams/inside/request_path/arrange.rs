@@ -6,7 +6,7 @@ use super::{Request, client, lookups, stops};
 use crate::area::Area;
 use crate::scene::Size;
 
-/// The space between a tray's edge and its stops.
+/// The padding between a node box and the stops inside it.
 pub const TRAY_PADDING: f64 = 5.0;
 /// The height of the row for a node's name.
 pub const TRAY_NAME_H: f64 = 18.0;

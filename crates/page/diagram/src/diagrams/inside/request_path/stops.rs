@@ -1,4 +1,4 @@
-//! The stops of a path, the trays of their nodes, and the request's arrows between them.
+//! The stops of a path, the node boxes behind them, and the request's arrows between them.
 
 use i18n::t;
 use protocol::StatusIcon;
@@ -42,7 +42,7 @@ fn label<'a>(request: Request<'a>, stop: &'a Stop, density: Density) -> &'a str 
     }
 }
 
-/// Draws a tray behind each run of stops on one node.
+/// Draws one node box behind consecutive stops that are on the same node.
 pub fn draw_trays(scene: &mut Scene, request: Request<'_>, plan: &Plan) {
     let stops = request.path.stops.iter().zip(&plan.stops);
     let placed: Vec<(&Stop, Area)> =
@@ -69,7 +69,7 @@ pub fn draw_trays(scene: &mut Scene, request: Request<'_>, plan: &Plan) {
     }
 }
 
-/// Draws the stops, and the arrows that lead to them.
+/// Draws the stops and their incoming arrows.
 pub fn draw(scene: &mut Scene, request: Request<'_>, plan: &Plan) {
     let path = request.path;
     let mut previous = plan.client;
@@ -208,7 +208,7 @@ fn draw_arrow(painter: &mut Painter, request: Request<'_>, index: usize, wire: &
     let look = traveled(request);
     painter.request_arrow(wire, look);
 
-    // In a column the mark is beside the arrow's start, above the next tray.
+    // In a vertical layout, the mark is beside the arrow's start, above the next node box.
     let (x, y) = if is_vertical {
         (start.0 + 17.0, start.1 + 11.0)
     } else {

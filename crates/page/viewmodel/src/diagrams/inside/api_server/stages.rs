@@ -17,7 +17,7 @@ const ORDER: [Stage; 6] = [
     Stage::ValidatingAdmission,
     Stage::Storage,
 ];
-/// The most facts of one stage.
+/// The maximum number of facts per stage.
 const FACTS_MAX: usize = 14;
 
 /// Returns the stages' items for a request.

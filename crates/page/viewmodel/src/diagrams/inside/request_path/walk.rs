@@ -421,7 +421,7 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Adds items that aren't drawn, so that Follow finds the call that stands in for them.
+    /// Adds undrawn items for nested calls, so that Follow can map each to a visible ancestor.
     fn add_nested_calls(&mut self, trace: &Trace, parent: &str) {
         for call in dependencies(trace).take(CALLS_MAX) {
             if self.items.0.len() < 4 * CALLS_MAX {
