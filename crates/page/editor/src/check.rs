@@ -6,6 +6,9 @@ use scenario::{Scenario, advice};
 
 use crate::{DIAGNOSTICS_MAX, syntax_problems};
 
+/// The top-level fields of a course's `orrery.yaml`, all of which are optional.
+const COURSE_SETTINGS_FIELDS: [&str; 5] = ["cluster", "course", "images", "manifests", "outside"];
+
 /// Returns the errors in a manifest, scenario or lesson file.
 pub fn problems(text: &str) -> Vec<Problem> {
     if let Some(problems) = scenario_problems(text) {
@@ -21,10 +24,11 @@ pub fn problems(text: &str) -> Vec<Problem> {
 
 /// Returns whether a text is a course's `orrery.yaml`, which needs no `apiVersion` or `kind`.
 fn is_course_settings(text: &str) -> bool {
-    text.contains("course:")
-        && manifest::parse(text).unwrap_or_default().iter().any(|document| {
-            document.value.get("course").is_some() && document.value.get("kind").is_none()
-        })
+    let documents = manifest::parse(text).unwrap_or_default();
+    let [document] = &documents[..] else { return false };
+    let has_field = |name: &str| document.value.get(name).is_some();
+
+    !has_field("kind") && COURSE_SETTINGS_FIELDS.into_iter().any(has_field)
 }
 
 /// Validates a scenario or lesson file, which the editor opens instead of applying. Returns `None`
@@ -135,6 +139,7 @@ mod tests {
     #[test]
     fn course_settings_are_not_a_manifest() {
         check("cluster:\n  nodes: 1\ncourse:\n  title: Shop\n", &[]);
+        check("cluster:\n  platform: kind\n", &[]);
     }
     #[test]
     fn api_version_and_kind_are_required() {

@@ -82,6 +82,19 @@ fn a_dropped_course_opens_at_its_first_chapter_without_an_editor() {
 }
 
 #[test]
+fn a_course_that_is_dropped_during_a_lesson_says_how_to_read_it() {
+    let mut page = Page::with_files(Start::Lesson("labels".into()), StoredFiles::default());
+    page.drop_folder(&COURSE);
+    page.pass(300.0);
+
+    assert_eq!(page.contents(), None);
+    assert!(page.notice.contains("Read as a tutorial"), "{}", page.notice);
+
+    page.read(TutorialCommand::Open("app/README.md".into()));
+    assert_eq!(page.contents().unwrap().title, "Bookshop");
+}
+
+#[test]
 fn an_application_with_a_readme_opens_as_a_tutorial_only_on_request() {
     let mut page = open(&[COURSE[0], ("map.yaml", CONFIG_MAP)]);
     assert_eq!(page.contents(), None);

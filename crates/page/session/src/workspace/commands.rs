@@ -13,6 +13,7 @@ use crate::Host;
 use crate::course_files::CourseFiles;
 use crate::folder::Folder;
 use crate::run::Run;
+use crate::tutorial::is_course;
 
 impl Host {
     /// Handles a command from the editor.
@@ -135,8 +136,16 @@ impl Host {
 
         self.boot_for_folder(&folder, wall);
         let Some(run) = &self.run else { return };
+
+        // A course doesn't replace the lesson, so the user has to be told how to read it.
+        let is_course_during_lesson = run.branch_state.session.is_some()
+            && is_course(&CourseFiles::of_map(&folder.files), false);
+
         self.state.workspace.add_folder(folder, &first, run);
         self.out.push(self.state.workspace.store_folders());
+        if is_course_during_lesson {
+            self.notice(t!("tutorial-during-lesson"));
+        }
     }
 }
 
