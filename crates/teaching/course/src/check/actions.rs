@@ -2,7 +2,7 @@
 
 use protocol::{CommandBlock, LinkTarget, TextElement, TextNode, YamlToken};
 
-use super::{finding, output, wording};
+use super::{command_kind, output, wording};
 use crate::commands;
 use crate::files::Files;
 use crate::markdown::only_exercises;
@@ -157,7 +157,8 @@ impl Reader {
                 }
                 TextNode::Code(code) => {
                     let lead = self.plan.prose.rsplit('\n').next().unwrap_or_default();
-                    let is_cloud_step = finding::needs_cloud(code) && wording::asks_to_run(lead);
+                    let is_cloud_step =
+                        command_kind::needs_cloud(code) && wording::asks_to_run(lead);
                     self.plan.prose += code;
                     if is_cloud_step {
                         self.push(Action::Run(code.clone()));

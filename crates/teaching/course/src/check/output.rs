@@ -80,6 +80,8 @@ pub(super) fn shows_stand_in(output: &str) -> bool {
 }
 
 /// Returns whether an assumption is that of a container whose program isn't run.
+///
+/// An assumption reaches the API server as an Event's message, so only its wording tells its kind.
 pub(super) fn assumes_stand_in(assumption: &str) -> bool {
     assumption.contains("The simulator doesn't run ")
 }

@@ -2,7 +2,7 @@
 
 use protocol::{ChapterReport, ChapterVerdict, CommandReport, CommandResult, Finding};
 
-use super::finding::changes_state;
+use super::command_kind::changes_state;
 use super::wording::has_name;
 use crate::commands;
 use crate::files::{Files, is_among, is_index, is_markdown, parent};

@@ -4,7 +4,7 @@ use i18n::t;
 use protocol::{ChapterReport, ChapterVerdict, CommandReport, CommandResult, Finding};
 
 use super::actions::{Action, Plan};
-use super::finding::{changes_state, is_reading, views_application};
+use super::command_kind::{changes_state, is_reading, views_application};
 use crate::commands;
 
 /// A failed look at the cluster is a slip if there are this many working commands for each one.

@@ -354,6 +354,31 @@ fn a_stand_in_counts_if_the_text_has_the_student_look_at_it() {
     check(&format!("{shown}Port-forward to it and curl it."), WorksWithStandIn);
 }
 
+/// The check knows a stand-in by the wording of its assumption. Each case has one such assumption, so
+/// rewording it fails this test.
+#[test]
+fn assumptions_about_programs_that_are_not_run_mark_a_stand_in() {
+    let run = |arguments: &str, expected| {
+        check(&format!("$ kubectl run shop {arguments}\nThen visit the shop's page."), expected);
+    };
+    run("--image=nginx", Works);
+
+    run("--image=example.com/shop:1 --port=80", WorksWithStandIn);
+    run(
+        "--image=example.com/shop:1 --command -- sh -c 'shopctl migrate; sleep 3600'",
+        WorksWithStandIn,
+    );
+    run("--image=python:3.12 --restart=Never -- python -c 'print(1)'", WorksWithStandIn);
+    run("--image=traefik:v3.1 -- --providers.kubernetesingress", WorksWithStandIn);
+    run("--image=bitnami/tomcat", WorksWithStandIn);
+
+    let image = "bitnami/elasticsearch";
+    let limits = r#""resources":{"limits":{"memory":"256Mi"}}"#;
+    let pod =
+        format!(r#"{{"spec":{{"containers":[{{"name":"shop","image":"{image}",{limits}}}]}}}}"#);
+    run(&format!("--image={image} --overrides='{pod}'"), WorksWithStandIn);
+}
+
 #[test]
 fn examples_and_placeholders_are_not_taken_literally() {
     check(

@@ -1,0 +1,154 @@
+//! Walks through a chapter's steps, and records each command and its assumptions in the report.
+
+use base::Str;
+use base::path::base_name;
+use i18n::t;
+use protocol::{CommandReport, Finding};
+
+use super::actions::{Action, Role, Step};
+use super::attempt::Attempt;
+use super::command_kind::{changes_state, views_application};
+use super::result::Judgment;
+use super::stand_in::names_stand_in;
+use super::{Check, MEDIA_EXTENSIONS, add_new, output, starter, typo, wording};
+use crate::commands;
+use crate::files::{Files, has_extension};
+
+impl Check {
+    /// Takes the chapter's steps up to its next command. Returns false if there is none.
+    pub(super) fn advance(&mut self, attempt: &mut Attempt) -> bool {
+        while let Some(step) = attempt.plan.steps.get(attempt.position).cloned() {
+            attempt.position += 1;
+            match &step.action {
+                Action::BeginSection => self.player.begin_section(),
+                Action::Edit => attempt.has_open_task |= !step.is_optional(),
+                Action::Save { name, text } => self.save(name, text),
+                Action::Mention(command) if !self.can_apply(command) => {
+                    self.student.enter_folder(command, &self.files, &mut self.player);
+                    self.student.unused.push(step.action.clone());
+                }
+                Action::Show(_) => self.student.unused.push(step.action.clone()),
+                Action::Run(command) | Action::Mention(command) => {
+                    self.record(command, &step, attempt);
+                    return true;
+                }
+            }
+        }
+        false
+    }
+
+    /// Plays a command, and adds it to the chapter's report.
+    fn record(&mut self, command: &str, step: &Step, attempt: &mut Attempt) {
+        if step.role != Role::Cleanup {
+            attempt.uncleaned = None;
+        } else if attempt.uncleaned.is_none() {
+            attempt.uncleaned = Some(Box::new(self.player.clone()));
+        }
+
+        let unread_inputs = self.player.unread_inputs(command);
+        let (judgment, mut finding) = self.play(command, step, unread_inputs.first(), attempt);
+        attempt.has_open_task |=
+            finding == Finding::Student && !step.is_optional() && changes_state(command);
+        self.observe_stand_ins(command, finding, attempt);
+
+        let mut assumptions = self.media_assumptions(command);
+        assumptions.append(&mut self.student.notes);
+        assumptions.extend(self.player.take_assumptions());
+        if finding == Finding::None
+            && assumptions.iter().any(|it| output::assumes_idle_operator(it))
+        {
+            finding = Finding::RealCluster;
+        }
+
+        let Some(report) = self.reports.last_mut() else { return };
+        for pod in &self.player.stuck_pods {
+            if attempt.stuck_pods.iter().all(|(name, _)| *name != pod.name) {
+                attempt.stuck_pods.push((pod.name.clone(), report.commands.len()));
+            }
+        }
+
+        if step.role == Role::Verification {
+            attempt.observations.verifications.push(report.commands.len());
+        }
+        if typo::is_usage_error(&judgment.kind) {
+            attempt.observations.usage_errors.push(report.commands.len());
+        }
+
+        let Judgment { result, detail, .. } = judgment;
+        let is_optional = step.is_optional();
+        report.commands.push(CommandReport {
+            command: command.into(),
+            result,
+            detail,
+            finding,
+            is_optional,
+        });
+        add_new(&mut report.assumptions, assumptions);
+        add_new(&mut report.omissions, unread_inputs);
+    }
+
+    /// Notes whether a command gives the chapter a stand-in, and whether the student would see it.
+    fn observe_stand_ins(&self, command: &str, finding: Finding, attempt: &mut Attempt) {
+        let words = commands::words(command);
+        let is_new = |name: &Str| !attempt.earlier_stand_ins.contains(name);
+        let is_exposed = words.contains(&"expose") || views_application(&words);
+
+        // The workload of a broken manifest starts only once the student has repaired it.
+        let manifest = commands::applied_file(command).and_then(|it| self.player.read_file(&it));
+        let starts_later = manifest.is_some_and(|manifest| {
+            wording::asks_for_repair(&attempt.plan.prose)
+                && starter::has_unknown_image(self, &manifest)
+        });
+
+        attempt.observations.has_stand_in |= starts_later
+            || self.player.stand_ins().iter().any(is_new)
+            || is_exposed && names_stand_in(&words, &self.player);
+        attempt.plan.opens_browser |= finding == Finding::Student && views_application(&words)
+            || matches!(words[..], ["minikube", "service", ..]);
+    }
+
+    /// Returns a note for each image or other media file that a command names.
+    fn media_assumptions(&self, command: &str) -> Vec<String> {
+        let words = command.split(|c: char| c.is_whitespace() || "='\"<@".contains(c));
+        let mut names: Vec<&str> = words.map(base_name).collect();
+        names.retain(|name| {
+            has_extension(name, &MEDIA_EXTENSIONS)
+                && self.files.paths().iter().any(|path| base_name(path) == *name)
+        });
+        names.into_iter().map(|name| t!("course-check-empty-media", name)).collect()
+    }
+
+    fn can_apply(&self, command: &str) -> bool {
+        command.starts_with("kubectl apply ")
+            && commands::applied_path(command).is_some_and(|path| self.player.has_path(path))
+    }
+
+    /// Saves a file that the text shows, unless the student would have to complete it.
+    fn save(&mut self, name: &str, text: &str) {
+        self.count_placeholders(text);
+        let text = self.student.fill_in_namespace(text, &mut self.player);
+        if !commands::named_placeholders(&text).is_empty() {
+            self.student_files.insert(base_name(name).to_owned());
+            return;
+        }
+
+        self.student_files.remove(base_name(name));
+        if !self.player.has_file(name)
+            && let Some(report) = self.reports.last_mut()
+        {
+            add_new(&mut report.assumptions, vec![t!("course-check-saved-file", name)]);
+        }
+        self.player.save(name, &text);
+    }
+
+    pub(super) fn count_placeholders(&mut self, text: &str) {
+        // The chapter's first try has counted them.
+        if self.retry.is_some() {
+            return;
+        }
+
+        for name in commands::named_placeholders(text) {
+            *self.placeholders.entry(name.to_string()).or_default() += 1;
+        }
+    }
+}
