@@ -333,7 +333,7 @@ fn address(pod: &Pod, family: Family) -> Option<&Str> {
 
 fn ports(service: &Service, pod: &Pod) -> Ports {
     let resolve = |port: &api::core::v1::ServicePort| {
-        let number = services::target_port(pod, port)?;
+        let number = services::target_port(&pod.spec, port)?;
         let protocol = base::intern(services::protocol(&port.protocol));
         Some((port.name.clone(), protocol, Some(number), port.app_protocol.clone()))
     };

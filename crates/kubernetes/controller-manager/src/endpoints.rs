@@ -172,7 +172,7 @@ fn take_sorted(addresses: &mut Vec<(bool, EndpointAddress)>, ready: bool) -> Lis
 /// Returns the ports in the Service's order, which Endpoints preserve.
 fn ports(service: &Service, pod: &Pod) -> Ports {
     let resolve = |port: &api::core::v1::ServicePort| {
-        let number = services::target_port(pod, port)?;
+        let number = services::target_port(&pod.spec, port)?;
         let protocol = base::intern(services::protocol(&port.protocol));
         Some((port.name.clone(), number, protocol, port.app_protocol.clone()))
     };

@@ -3,7 +3,7 @@
 //!
 //! Upstream: `staging/src/k8s.io/endpointslice/util/controller_utils.go`.
 
-use api::core::v1::{Pod, Service, ServicePort};
+use api::core::v1::{Pod, PodSpec, Service, ServicePort};
 use api::evidence::{Input, Origin, Topic};
 use api::int_or_string::IntOrString;
 use api::object::Key;
@@ -61,20 +61,20 @@ pub fn is_headless(service: &Service) -> bool {
     matches!(&*service.spec.cluster_ip, "None" | "")
 }
 
-/// Resolves the Service's `targetPort` to a port number on the Pod.
-pub fn target_port(pod: &Pod, port: &ServicePort) -> Option<i32> {
+/// Resolves the Service's `targetPort` to a port number on a Pod. Returns `None` if none of its
+/// containers and sidecars has a port of that name and protocol.
+pub fn target_port(spec: &PodSpec, port: &ServicePort) -> Option<i32> {
     let name = match &port.target_port {
         None | Some(IntOrString::Int(0)) => return Some(port.port),
         Some(IntOrString::Int(number)) => return Some(*number),
         Some(IntOrString::Str(name)) => name,
     };
 
-    let sidecars = pod
-        .spec
+    let sidecars = spec
         .init_containers
         .iter()
         .filter(|container| container.restart_policy.as_deref() == Some("Always"));
-    let ports = pod.spec.containers.iter().chain(sidecars).flat_map(|container| &container.ports);
+    let ports = spec.containers.iter().chain(sidecars).flat_map(|container| &container.ports);
     let is_match = |candidate: &&api::core::v1::ContainerPort| {
         candidate.name == *name && protocol(&candidate.protocol) == protocol(&port.protocol)
     };
@@ -86,7 +86,7 @@ pub fn record_unresolved_port(service: &Service, pods: &[&Pod], plan: &mut Plan)
     let Some(&pod) = pods.first() else { return };
     let mut ports = service.spec.ports.iter().enumerate();
     let unresolved =
-        ports.find(|(_, port)| pods.iter().all(|pod| target_port(pod, port).is_none()));
+        ports.find(|(_, port)| pods.iter().all(|pod| target_port(&pod.spec, port).is_none()));
     let Some((index, port)) = unresolved else { return };
     let name = port.target_port.as_ref().and_then(IntOrString::as_str).unwrap_or_default();
 

@@ -93,6 +93,17 @@ fn a_broken_call_names_its_cause() {
 }
 
 #[test]
+fn a_closed_target_port_is_wrong_and_an_undefined_one_leaves_no_endpoints() {
+    let mut page = library();
+    let target = |port: &str| {
+        let patch = format!(r#"{{"spec":{{"ports":[{{"port":80,"targetPort":{port}}}]}}}}"#);
+        format!("kubectl patch service loans -p '{patch}'")
+    };
+    check(&mut page, &target("5005"), "portal>loans=WrongTargetPort");
+    check(&mut page, &target(r#""missing""#), "portal>loans=NoEndpoints");
+}
+
+#[test]
 fn a_deleted_service_without_known_callers_marks_its_workload() {
     let mut page = library();
     let create =

@@ -7,6 +7,7 @@ use api::core::v1::{Pod, ServicePort};
 use api::networking::v1::NetworkPolicy;
 use api::object::Key;
 use base::{Duration, Instant, Str};
+use controller_manager::services::target_port;
 use diagnosis::addresses::{self, Address, Evidence};
 use i18n::t;
 use network::IpAddr;
@@ -17,7 +18,7 @@ use super::graph::{Graph, Node};
 use super::observed::Observation;
 use super::policies::{PolicyProbes, Probe};
 use super::references::References;
-use super::services::{Backend, target_port};
+use super::services::Backend;
 use crate::diagrams::{ADDON, Subject};
 use crate::item::{fact, state};
 
@@ -246,7 +247,9 @@ impl Graph<'_> {
         port: &ServicePort,
     ) -> Option<Probe> {
         let to = *backend.workloads.iter().find(|at| self.workloads[**at].ready_pod.is_some())?;
-        let probe = self.probe(from, to, target_port(port, self.workloads[to].spec)?)?;
+        let target = u16::try_from(target_port(self.workloads[to].spec, port)?).ok()?;
+        let probe = self.probe(from, to, target)?;
+
         let meta = &backend.service.metadata;
         let name = format!("{}.{}.svc.cluster.local", meta.name, meta.namespace);
         let name = self.nodes[from].workload.map(|_| name.into());

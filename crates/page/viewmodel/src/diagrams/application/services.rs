@@ -1,10 +1,10 @@
 //! Adds Services to the graph. A Service that selects exactly one workload becomes part of that
 //! workload's card, and any other gets a card of its own.
 
-use api::core::v1::{PodSpec, Service, ServicePort};
-use api::int_or_string::IntOrString;
+use api::core::v1::Service;
 use api::object::Key;
 use base::{HashMap, Str};
+use controller_manager::services::target_port;
 use diagnosis::problems::Unexposed;
 use diagnosis::{ServiceFault, ServiceHealth};
 use i18n::t;
@@ -107,7 +107,7 @@ impl<'a> Graph<'a> {
     ) -> (CallStatus, State) {
         let workloads = || selected.iter().map(|index| &self.workloads[*index]);
         let is_undefined =
-            |port| workloads().all(|workload| target_port(port, workload.spec).is_none());
+            |port| workloads().all(|workload| target_port(workload.spec, port).is_none());
         let has_undefined_port = !selected.is_empty()
             && !service.spec.ports.is_empty()
             && service.spec.ports.iter().all(is_undefined);
@@ -116,12 +116,15 @@ impl<'a> Graph<'a> {
                 || self.workloads[*index].census.of(Rank::Ready) > 0
         });
 
-        let wrong_port = || {
-            (CallStatus::WrongTargetPort, state(StatusIcon::Failed, t!("map-wrong-target-port")))
-        };
         match health.fault() {
-            _ if has_undefined_port => wrong_port(),
-            Some(ServiceFault::ClosedPort(_)) => wrong_port(),
+            Some(ServiceFault::ClosedPort(_)) => (
+                CallStatus::WrongTargetPort,
+                state(StatusIcon::Failed, t!("map-wrong-target-port")),
+            ),
+            // Waiting for the Pods won't help if they lack the named port.
+            Some(ServiceFault::NoEndpoints) if has_undefined_port => {
+                (CallStatus::NoEndpoints, state(StatusIcon::Failed, t!("map-no-endpoints")))
+            }
             Some(ServiceFault::NoEndpoints) if selected.is_empty() => {
                 (CallStatus::NoEndpoints, state(StatusIcon::Failed, t!("map-selects-nothing")))
             }
@@ -165,26 +168,4 @@ impl<'a> Graph<'a> {
         self.edges.extend(selected.iter().map(|to| Edge::structural(from, *to)));
         from
     }
-}
-
-/// Returns the Pod port that a Service port routes to, or `None` if the Pod has no port of that
-/// name and protocol.
-pub fn target_port(port: &ServicePort, pod: &PodSpec) -> Option<u16> {
-    let number = match &port.target_port {
-        Some(IntOrString::Int(number)) => *number,
-        Some(IntOrString::Str(name)) => {
-            let containers = pod.containers.iter().chain(&pod.init_containers);
-            let mut ports = containers.flat_map(|it| &it.ports);
-            let wanted = protocol_or_tcp(&port.protocol);
-            let found =
-                ports.find(|it| it.name == *name && protocol_or_tcp(&it.protocol) == wanted);
-            found?.container_port
-        }
-        None => port.port,
-    };
-    u16::try_from(number).ok()
-}
-
-fn protocol_or_tcp(name: &str) -> &str {
-    if name.is_empty() { "TCP" } else { name }
 }
