@@ -146,6 +146,11 @@ impl ApiServer {
         }
     }
 
+    /// Records an assumption that the API server's host makes about an object.
+    pub fn assume_for_host(&mut self, now: base::Instant, object: &Object, message: Str) {
+        self.assume(&Write::internal(now, "create", lit!("orrery")), object, message);
+    }
+
     /// Records the assumption that a component's Event reports, unless its object is gone.
     pub(crate) fn assume_reported(&mut self, write: &Write, event: &Event) {
         let about = &event.involved_object;

@@ -23,6 +23,8 @@ use store::{Index, Store};
 pub struct Caches {
     /// The latest data from the metrics API, if the cluster has one.
     pub measured: Option<Arc<api::usage::Measurements>>,
+    /// The endpoints of APIServices that NetworkPolicies keep the API server from reaching.
+    pub denied_backends: Vec<core::net::SocketAddr>,
     store_indexes: HashMap<&'static KindInfo, usize>,
     stores: Vec<Store>,
     is_pod_index_off: bool,

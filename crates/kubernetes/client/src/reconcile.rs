@@ -42,6 +42,9 @@ pub trait Reconcile: CloneReconcile {
     /// The cached Lease keeps its earlier `renewTime`.
     fn on_heartbeat(&mut self, _now: Instant, _node: &str, _renewed: Instant) {}
 
+    /// Enqueues the keys that a change of [`Caches::denied_backends`] affects.
+    fn on_denied_backends(&mut self, _cx: &Cx<'_>, _queue: &mut Enqueue) {}
+
     /// Decides what to write for a key.
     fn reconcile(&mut self, cx: &Cx<'_>, key: &Key) -> Plan;
 

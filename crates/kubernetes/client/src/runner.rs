@@ -203,6 +203,25 @@ impl Runner {
         self.caches.measured = measured;
     }
 
+    /// Replaces [`Caches::denied_backends`]. Returns whether they changed, so that the process must wake.
+    pub fn set_denied_backends(&mut self, now: Instant, denied: &[core::net::SocketAddr]) -> bool {
+        if self.caches.denied_backends == denied {
+            return false;
+        }
+        self.caches.denied_backends = denied.to_vec();
+
+        let cx = Cx { now, caches: &self.caches, trigger: Trigger::Timer };
+        let mut queue = Enqueue::default();
+        for (due, slot) in self.due.iter_mut().zip(&mut self.slots) {
+            slot.logic.on_denied_backends(&cx, &mut queue);
+            if !queue.now.is_empty() {
+                slot.enqueue(now, &mut queue, Trigger::Timer);
+                *due = Due::Now;
+            }
+        }
+        true
+    }
+
     /// Tells the controllers that read a watch about a skipped renewal of a node's Lease.
     pub fn note_heartbeat(&mut self, now: Instant, watch: usize, node: &str, renewed: Instant) {
         for &slot_index in &self.readers[watch] {
@@ -235,7 +254,10 @@ impl Runner {
         self.kinds.truncate(self.declared_watches);
         self.readers.truncate(self.declared_watches);
         self.listed = vec![false; self.declared_watches];
+        // These describe the network, which a restart doesn't change.
+        let denied_backends = std::mem::take(&mut self.caches.denied_backends);
         self.caches = Caches::new();
+        self.caches.denied_backends = denied_backends;
         self.flights.clear();
         self.due.fill(Due::Now);
         self.expectations = Expectations::default();

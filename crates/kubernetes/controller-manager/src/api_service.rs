@@ -6,9 +6,10 @@
 //! Upstream: `staging/src/k8s.io/kube-aggregator/pkg/controllers/status/remote/`.
 //!
 //! Known deviations:
-//! - Backends aren't probed. The metrics server is assumed to respond, and all others are assumed
-//!   not to.
+//! - Backends aren't probed. The metrics server responds unless NetworkPolicies deny all of its
+//!   endpoints, and all others are assumed not to.
 
+use core::net::SocketAddr;
 use std::sync::Arc;
 
 use api::apiregistration::v1::{
@@ -26,8 +27,10 @@ pub struct ApiServices;
 
 /// The only aggregated API group that is simulated.
 const METRICS: &str = "metrics.k8s.io";
-/// The reason of an APIService that is unavailable only because the simulator doesn't run its backend.
-pub(crate) const NOT_SIMULATED: &str = "FailedDiscoveryCheck";
+/// The reason of an APIService whose backend doesn't respond.
+const NO_RESPONSE: &str = "FailedDiscoveryCheck";
+/// Ends the message of an APIService that is unavailable only because the simulator doesn't run its backend.
+pub(crate) const NOT_SIMULATED: &str = "the simulator does not run it";
 
 impl Reconcile for ApiServices {
     fn name(&self) -> &'static str {
@@ -51,6 +54,12 @@ impl Reconcile for ApiServices {
             }) {
                 queue.of(&api_service.metadata);
             }
+        }
+    }
+
+    fn on_denied_backends(&mut self, cx: &Cx<'_>, queue: &mut Enqueue) {
+        for api_service in cx.all::<APIService>().all() {
+            queue.of(&api_service.metadata);
         }
     }
 
@@ -113,11 +122,14 @@ fn unavailable_reason(
         let text = format!("cannot find endpointslices for service/{name} in {namespace:?}");
         return Some(("EndpointsNotFound", text));
     };
-    let has_address = endpoints.subsets.iter().any(|subset| {
-        !subset.addresses.is_empty()
-            && subset.ports.iter().any(|port| port.name == service_port.name)
-    });
-    if !has_address {
+    let mut backends = Vec::new();
+    for subset in endpoints.subsets.iter() {
+        if let Some(port) = subset.ports.iter().find(|port| port.name == service_port.name) {
+            let ips = subset.addresses.iter().filter_map(|address| address.ip.parse().ok());
+            backends.extend(ips.map(|ip| SocketAddr::new(ip, port.port as u16)));
+        }
+    }
+    if backends.is_empty() {
         let port = &service_port.name;
         let text = format!(
             "endpoints for service/{name} in {namespace:?} have no addresses with port name {port:?}"
@@ -125,16 +137,28 @@ fn unavailable_reason(
         return Some(("MissingEndpoints", text));
     }
 
-    (api_service.spec.group != METRICS).then(|| discovery_failure(api_service))
+    if api_service.spec.group != METRICS {
+        return Some(discovery_failure(api_service));
+    }
+
+    backends.iter().all(|backend| cx.caches.denied_backends.contains(backend)).then(|| {
+        let cluster_ip = &service.spec.cluster_ip;
+        let url = format!("https://{cluster_ip}:{port}/apis/{METRICS}/{}", api_service.spec.version);
+        let text = format!(
+            "failing or missing response from {url}: Get \"{url}\": net/http: request canceled while \
+             waiting for connection (Client.Timeout exceeded while awaiting headers)"
+        );
+        (NO_RESPONSE, text)
+    })
 }
 
 fn discovery_failure(api_service: &APIService) -> (&'static str, String) {
     let group = &api_service.spec.group;
     let version = &api_service.spec.version;
     let text = format!(
-        "failing or missing response from the server of /apis/{group}/{version}: the simulator does not run it"
+        "failing or missing response from the server of /apis/{group}/{version}: {NOT_SIMULATED}"
     );
-    (NOT_SIMULATED, text)
+    (NO_RESPONSE, text)
 }
 
 #[cfg(test)]

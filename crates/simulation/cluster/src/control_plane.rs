@@ -5,10 +5,13 @@
 //! Known deviations:
 //! - The components run from the start. Their Pods appear once the node is up.
 //! - The API server and etcd stop together when either Pod terminates.
+//! - The components keep running while a fault powers off their node, which is recorded as an assumption.
 //! - A node has iptables rules before its first kube-proxy Pod runs, even if it never gets one.
 
 use std::sync::OnceLock;
 
+use api::Kind as _;
+use api::core::v1::Service;
 use base::{BTreeMap, BTreeSet, Instant, Str, lit};
 use client::Input;
 
@@ -94,6 +97,19 @@ impl Cluster {
         }
         self.create_etcd_directory(pid);
         self.run(&crate::Command::Apply(assets::text("kube-proxy.yaml").into()));
+    }
+
+    /// Records that the components keep running although their node has lost power.
+    pub(crate) fn assume_control_plane_survives(&mut self) {
+        // This Service stands for the API server. The Node would lose the assumption when it's tainted.
+        let Some(service) = self.server.get(Service::INFO, "default", "kubernetes") else { return };
+        let message = format!(
+            "The simulator assumes that the API server, etcd, the controller manager and the scheduler \
+             keep running while node {} is powered off. In a real cluster they stop, and kubectl can't \
+             connect. To see that, stop kube-apiserver too.",
+            self.control_plane()
+        );
+        self.assume(&service, &message);
     }
 
     /// Stops and starts components when their static Pods stop and start.

@@ -145,7 +145,7 @@ impl Cluster {
         request: &HttpRequest,
         forward: &Forward,
     ) -> Option<Response> {
-        let call = match proxy::call_to_target(request, forward) {
+        let mut call = match proxy::call_to_target(request, forward) {
             Ok(call) => call,
             Err(response) => return Some(response),
         };
@@ -154,6 +154,13 @@ impl Cluster {
             && let Some(response) = proxy::kubelet_response(self.now, &self.processes[pid], &call)
         {
             return Some(response);
+        }
+
+        // The target's own node is exempt from NetworkPolicies, but the API server may not be.
+        if let network::To::Ip(ip) = call.to
+            && let Some(host) = self.api_server_denied((ip, call.port).into())
+        {
+            call.from = host;
         }
         let trace = self.send_request(Client::Proxy(id), &call)?;
         Some(proxy::response_of(request, &trace))
@@ -496,6 +503,20 @@ impl Cluster {
         self.processes.with_kubelet(pid, |kubelet| kubelet.power_off());
         self.sync_disks(pid);
         self.network_changed(pid);
+
+        if node == self.control_plane() {
+            self.assume_control_plane_survives();
+        }
+    }
+
+    /// Records an assumption about an object, unless the API server can't store its Event.
+    pub(crate) fn assume(&mut self, object: &api::Object, message: &str) {
+        let is_known = self.server.assumptions_of(object).iter().any(|it| it.message == message);
+        if self.server_running && self.store_answers() && !is_known {
+            self.pause_skipping();
+            self.server.assume_for_host(self.now, object, message.into());
+            self.pump();
+        }
     }
 
     /// Powers on a node.

@@ -287,8 +287,20 @@ impl Cluster {
             self.metrics_server.stop();
         }
 
+        let denials = self.check_metrics_connections();
         let Cluster { now, nodes, processes, server, queue, .. } = self;
-        self.metrics_server.tick(*now, nodes, processes, server, queue);
+        self.metrics_server.tick(*now, nodes, &denials.nodes, processes, server, queue);
+
+        for pid in 0..self.processes.first_kubelet() {
+            let process = &mut self.processes[pid];
+            if let Body::ControllerManager(runner) = &mut process.body
+                && runner.set_denied_backends(self.now, &denials.backends)
+                && process.running
+            {
+                let epoch = process.epoch;
+                self.input(pid, epoch, Input::Wake);
+            }
+        }
     }
 
     pub(crate) fn reply(&mut self, to: Pid, epoch: u32, id: u64, reply: Reply) {

@@ -6,6 +6,8 @@
 //!
 //! Known deviations:
 //! - The scrape interval is always 15 seconds. All reachable kubelets respond at the same instant.
+//! - NetworkPolicies are evaluated at each scrape, even for connections that would still be open.
+//! - metrics-server works without egress to the API server, which is recorded as an assumption.
 //! - A node's usage is the sum of its running containers plus a constant system overhead.
 
 use std::sync::Arc;
@@ -48,11 +50,13 @@ impl MetricsServer {
         self.scraper = None;
     }
 
-    /// Scrapes all kubelets and schedules the next scrape. If stopped, clears the metrics API instead.
+    /// Scrapes all kubelets but those of `denied_nodes`, which is sorted, and schedules the next scrape.
+    /// If stopped, clears the metrics API instead.
     pub fn tick(
         &mut self,
         now: Instant,
         nodes: &Nodes,
+        denied_nodes: &[Str],
         processes: &mut Processes,
         server: &mut ApiServer,
         queue: &mut Queue<Event>,
@@ -60,7 +64,7 @@ impl MetricsServer {
         match &mut self.scraper {
             Some(scraper) => {
                 let is_first = scraper.points.is_empty();
-                let measurements = scraper.scrape(now, nodes, processes);
+                let measurements = scraper.scrape(now, nodes, denied_nodes, processes);
                 if !is_first {
                     server.set_measured(Some(Arc::new(measurements)));
                 }
@@ -94,7 +98,13 @@ struct Point {
 
 impl Scraper {
     /// Measures all reachable nodes and their Pods.
-    fn scrape(&mut self, now: Instant, nodes: &Nodes, processes: &Processes) -> Measurements {
+    fn scrape(
+        &mut self,
+        now: Instant,
+        nodes: &Nodes,
+        denied_nodes: &[Str],
+        processes: &Processes,
+    ) -> Measurements {
         let mut measurements = Measurements::default();
         let mut seen = Scraper::default();
 
@@ -102,6 +112,7 @@ impl Scraper {
             let process = &processes[pid];
             if let Body::Kubelet(kubelet) = &process.body
                 && process.is_reachable()
+                && denied_nodes.binary_search(node).is_err()
             {
                 let total = self.scrape_node(now, kubelet, &mut measurements, &mut seen);
                 let parts = vec![(lit!(""), total)];

@@ -3,7 +3,8 @@
 //! Upstream: `pkg/registry/core/pod/rest/subresources.go`.
 //!
 //! Known deviations:
-//! - The API server has no host of its own, so its requests originate on the target's node.
+//! - The API server has no host of its own, so its requests originate on the target's node, unless a
+//!   NetworkPolicy denies the API server's address.
 //! - Connections are not upgraded.
 
 mod links;
@@ -17,7 +18,7 @@ use crate::{Body, Process};
 use links::Links;
 
 /// The kubelet's HTTPS port.
-const KUBELET_PORT: u16 = 10_250;
+pub(crate) const KUBELET_PORT: u16 = 10_250;
 
 /// Headers that are not forwarded: hop-by-hop headers and those meant for the API server.
 const UNFORWARDED_HEADERS: [&str; 8] = [

@@ -10,6 +10,7 @@ mod hosts;
 mod ingress_hosts;
 mod ingress_pods;
 mod pod_api;
+mod policy_checks;
 mod records;
 mod resolver;
 mod system_pods;

@@ -2,7 +2,8 @@
 //!
 //! Known deviations:
 //! - There are no views, triggers, procedures, common table expressions or window functions.
-//! - Foreign keys, `CHECK` constraints and privileges are not enforced. The log names the first two.
+//! - Foreign keys, `CHECK` constraints, PostgreSQL's enums and privileges are not enforced. The log names
+//!   the first three.
 //! - A transaction of `psql` or `mysql` ends with the text that they send at once.
 //! - SQL that doesn't parse may be valid, so it's reported as a limit of the simulator.
 
@@ -39,6 +40,8 @@ const IGNORED: &str = "analyze comment flush grant lock reset revoke set unlock 
 const UNSUPPORTED_STATEMENTS: &str = "( call check checkpoint close cluster copy deallocate declare \
     delimiter discard do execute explain fetch kill listen load merge notify optimize prepare \
     refresh reindex release rename savepoint table unlisten values with";
+
+const UNENFORCED_ENUM: &str = "orrery: the simulated database doesn't enforce the values of enum types, and sorts them as text.";
 
 /// The databases of a new MySQL server.
 const MYSQL_DATABASES: [&str; 4] = ["information_schema", "mysql", "performance_schema", "sys"];
@@ -279,6 +282,10 @@ impl<'a, 'b> Session<'a, 'b> {
             "create" if r.take("unique index") => self.create_unique_index(r),
             "create" if r.take("index") => Ok(Outcome::Done("CREATE INDEX", 0)),
             "create" if r.take("user") || r.take("role") => self.set_password(r, "CREATE ROLE"),
+            "create" if r.is_at("type") && r.tokens.iter().any(|token| token.is("enum")) => {
+                self.note_gap(UNENFORCED_ENUM);
+                Ok(Outcome::Done("CREATE TYPE", 0))
+            }
             "create" if ["extension", "schema", "type"].iter().any(|word| r.take(word)) => {
                 Ok(Outcome::Done("CREATE", 0))
             }

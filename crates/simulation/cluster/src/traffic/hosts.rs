@@ -32,7 +32,7 @@ const INGRESS_REQUEST_COST: Duration = Duration::micros(200);
 
 const DNS_PORT: u16 = 53;
 /// The API server's port on the control plane host.
-const API_PORT: u16 = 6443;
+pub(super) const API_PORT: u16 = 6443;
 /// The validity period of the certificates issued by the cluster CA at startup.
 const CERTIFICATE_VALIDITY: Duration = Duration::secs(365 * 24 * 3600);
 

@@ -70,7 +70,11 @@ fn measured(cx: &mut Cx<'_>, args: &Args, collection: &str) -> Result<Vec<Json>>
         return fail("Metrics API not available");
     }
 
-    let answer = cx.get(&resource::with_query(&format!("{collection}{name}"), &query))?;
+    // The real kubectl doesn't find an unavailable API in discovery.
+    let answer = match cx.get(&resource::with_query(&format!("{collection}{name}"), &query)) {
+        Err(error) if error.is("ServiceUnavailable") => return fail("Metrics API not available"),
+        answer => answer?,
+    };
     let mut items = match answer.look("items").as_array() {
         Some(items) => items.to_vec(),
         None => vec![answer],

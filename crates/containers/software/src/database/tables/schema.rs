@@ -36,6 +36,8 @@ pub struct Column {
     /// The type as it was declared, such as `varchar(20)`.
     pub type_name: String,
     pub kind: Kind,
+    /// The values of a MySQL `ENUM`.
+    pub members: Vec<String>,
     /// Starts with the expression for the default value, if there is one.
     pub default: Vec<Token>,
     pub is_required: bool,
@@ -108,7 +110,14 @@ impl Table {
                 postgres,
             ));
         }
+
+        let type_start = r.at;
         column.type_name = type_name(r, mysql)?;
+        if mysql && column.type_name.starts_with("enum(") {
+            let tokens = r.tokens[type_start..r.at].iter();
+            let members = tokens.filter(|token| !matches!(token, Token::Word(_)));
+            column.members = members.map(|member| member.text().into()).collect();
+        }
         column.kind = Kind::of(&column.type_name, mysql);
         column.is_counter = column.type_name.contains("serial");
 

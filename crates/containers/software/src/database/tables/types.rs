@@ -4,6 +4,7 @@
 //! - Arithmetic has the precision of a 64-bit float. The time zone is UTC.
 
 use std::cmp::Ordering;
+use std::ops::RangeInclusive;
 
 use api::json::Json;
 use api::time::Civil;
@@ -84,6 +85,21 @@ impl Kind {
     pub fn is_time(self) -> bool {
         matches!(self, Kind::Date | Kind::Timestamp | Kind::TimestampTz)
     }
+}
+
+/// Returns the values that an integer type such as `smallint unsigned` can hold.
+pub fn integer_range(name: &str, mysql: bool) -> RangeInclusive<f64> {
+    let bits = match name.split([' ', '(']).next().unwrap_or_default() {
+        "tinyint" | "bool" | "boolean" => 8,
+        "smallint" | "int2" | "smallserial" => 16,
+        "mediumint" => 24,
+        "bigint" | "int8" | "bigserial" => 64,
+        "serial" if mysql => 64,
+        _ => 32,
+    };
+
+    let count = 2_f64.powi(bits);
+    if name.contains("unsigned") { 0.0..=count - 1.0 } else { -count / 2.0..=count / 2.0 - 1.0 }
 }
 
 /// A value in the text form that the database prints, with its type.

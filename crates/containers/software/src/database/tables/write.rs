@@ -4,7 +4,7 @@ use super::super::sql::{Cell, Reader, Token};
 use super::expression::{Scope, enclosed};
 use super::schema::{Column, Key, Table};
 use super::select::take_alias;
-use super::types::{Kind, Value};
+use super::types::{Kind, Value, integer_range};
 use super::{Answer, Failure, Outcome, Place, Session, expect, failure, name, near};
 
 /// The words that end the values of an `INSERT`.
@@ -189,7 +189,7 @@ impl Session<'_, '_> {
         let size =
             type_name.rsplit(|c: char| !c.is_ascii_digit()).find_map(|it| it.parse::<usize>().ok());
         let length = value.cell.as_ref().map_or(0, |text| text.chars().count());
-        let integer_max = if type_name.contains("unsigned") { u32::MAX } else { u32::MAX / 2 };
+        let is_in_range = |number: f64| integer_range(type_name, self.mysql).contains(&number);
 
         match (column.kind, size) {
             _ if value.cell.is_none() && column.is_required => {
@@ -204,14 +204,19 @@ impl Session<'_, '_> {
                 };
                 Err(failure(number, state, mysql, postgres))
             }
+            _ if !column.members.is_empty() => {
+                value.cell.map(|text| enum_member(column, &text)).transpose()
+            }
             (Kind::Text, Some(size)) if length > size && type_name.contains("char") => {
                 let mysql = format!("Data too long for column '{name}' at row 1");
                 let postgres = format!("value too long for type character varying({size})");
                 Err(failure(1406, "22001", mysql, postgres))
             }
-            (Kind::Integer, _) if value.number().unwrap_or(0.0).abs() > f64::from(integer_max) => {
+            (Kind::Integer | Kind::BigInt, _) if !value.number().is_none_or(is_in_range) => {
+                let is_small = type_name.starts_with("small") || type_name == "int2";
+                let postgres_type = if is_small { "smallint" } else { column.kind.name() };
                 let mysql = format!("Out of range value for column '{name}' at row 1");
-                Err(failure(1264, "22003", mysql, "integer out of range".into()))
+                Err(failure(1264, "22003", mysql, format!("{postgres_type} out of range")))
             }
             (Kind::Timestamp, Some(0)) => {
                 Ok(value.cell.map(|time| time.chars().take(19).collect()))
@@ -370,4 +375,16 @@ fn count_mismatch(row: usize, values: usize, targets: usize) -> Failure {
         "target columns than expressions"
     };
     failure(1136, "21S01", mysql, format!("INSERT has more {excess}"))
+}
+
+/// Returns the value of a MySQL `ENUM` column that a text names, by its name or its position from 1.
+fn enum_member(column: &Column, text: &str) -> Result<String, Failure> {
+    let wanted = text.trim_end().to_lowercase();
+    let by_name = column.members.iter().find(|member| member.to_lowercase() == wanted);
+    let by_position = || column.members.get(text.parse::<usize>().ok()?.checked_sub(1)?);
+
+    by_name.or_else(by_position).cloned().ok_or_else(|| {
+        let message = format!("Data truncated for column '{}' at row 1", column.name);
+        failure(1265, "01000", message, String::new())
+    })
 }
