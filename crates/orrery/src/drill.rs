@@ -103,8 +103,8 @@ fn test(args: &Args) -> Result<Report> {
     }
 
     let values = args.values.read()?;
-    let sources = input::read(&args.paths, &values)?;
-    options.rolled_by_upgrades = input::rolled_by_upgrades(&args.paths, &values)?;
+    let input::Input { sources, upgrades } = input::read(&args.paths, &values)?;
+    options.upgrades = upgrades;
 
     let test = Test::new(sources, options.clone()).map_err(|error| anyhow!(error))?;
     let mut report = run(test, &show_progress).report().map_err(|error| anyhow!(error))?;

@@ -44,5 +44,5 @@ pub use report::{Cell, CellState, FieldChange, Finding, Fix, Location, Report, R
 pub use severity::Severity;
 pub use test::Test;
 pub use traffic::{PodSpan, Timeline};
-pub use upgrade::rolled_by_upgrades;
+pub use upgrade::Upgrades;
 pub use verdict::{Check, Verdict};

@@ -5,7 +5,7 @@ use base::Duration;
 use i18n::t;
 use scenario::Scenario;
 
-use crate::Class;
+use crate::{Class, Upgrades};
 
 /// The name of the scenario in replay links.
 pub const SCENARIO_NAME: &str = "resilience-test";
@@ -29,8 +29,8 @@ pub struct Options {
     pub clients: u32,
     /// What to assume about containers, in addition to their `orrery.dev/images` annotations.
     pub images: Vec<ImageSetting>,
-    /// The workloads that get new Pods with every upgrade, such as `Deployment/default/web`.
-    pub rolled_by_upgrades: Vec<String>,
+    /// What `helm upgrade` does to the workloads that come from charts.
+    pub upgrades: Upgrades,
 }
 
 /// One field of a container's image description.
@@ -56,7 +56,7 @@ impl Default for Options {
             proxy_delay: Duration::secs(2),
             clients: 16,
             images: Vec::new(),
-            rolled_by_upgrades: Vec::new(),
+            upgrades: Upgrades::default(),
         }
     }
 }

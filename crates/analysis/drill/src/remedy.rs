@@ -531,36 +531,33 @@ impl Fixer<'_> {
     /// Makes each change of the workload's ConfigMaps start a rollout.
     fn config_rollout(&self) -> (Message, Vec<Edit>) {
         let app = &self.fork.app;
-        let config_maps: Vec<&Manifest> = app
+        let config_maps: Vec<(usize, &Manifest)> = app
             .siblings(self.workload, "ConfigMap")
-            .map(|(_, config_map)| config_map)
-            .filter(|config_map| !references(self.manifest, &config_map.name).is_empty())
+            .filter(|(_, config_map)| !references(self.manifest, &config_map.name).is_empty())
             .collect();
 
         // Values change a generated ConfigMap under the same name, which an immutable one refuses.
-        let is_generated = |config_map: &&Manifest| {
+        let is_generated = |(_, config_map): &(usize, &Manifest)| {
             app.sources[config_map.source].rendered
                 || config_map.text("metadata.labels[app.kubernetes.io/managed-by]") == "Helm"
         };
         if !config_maps.iter().any(is_generated) {
-            return (msg!("drill-fix-immutable"), self.versioned_config());
+            return (msg!("drill-fix-immutable"), self.versioned_config(&config_maps));
         }
 
-        let checksum = config_maps.iter().fold(base::fnv::OFFSET_64, |hash, config_map| {
+        let checksum = config_maps.iter().fold(base::fnv::OFFSET_64, |hash, (_, config_map)| {
             base::fnv::extend(hash, config_map.json.to_string().as_bytes())
         });
         let path = self.manifest.pod_path("metadata.annotations[checksum/config]");
         (msg!("drill-fix-checksum"), vec![self.set(path, format!("{checksum:016x}"))])
     }
 
-    /// Makes the workload's ConfigMaps immutable, and adds a version to their names everywhere.
-    fn versioned_config(&self) -> Vec<Edit> {
+    /// Makes ConfigMaps immutable, and adds a version to their names everywhere.
+    fn versioned_config(&self, config_maps: &[(usize, &Manifest)]) -> Vec<Edit> {
         let app = &self.fork.app;
         let mut edits = Vec::new();
-        for (index, config_map) in app.siblings(self.workload, "ConfigMap") {
-            if references(self.manifest, &config_map.name).is_empty()
-                || config_map.json.get("immutable") == Some(&Json::Bool(true))
-            {
+        for &(index, config_map) in config_maps {
+            if config_map.json.get("immutable") == Some(&Json::Bool(true)) {
                 continue;
             }
             if app.objects.iter().any(|object| reads_through_api(object, &config_map.name)) {

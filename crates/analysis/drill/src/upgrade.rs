@@ -2,18 +2,42 @@
 
 use crate::application::{Application, Manifest, Source};
 
-/// Returns the workloads whose Pod template differs between two revisions of a chart with the same
-/// values, for [`Options::rolled_by_upgrades`](crate::Options::rolled_by_upgrades).
-///
-/// Such a template has the time, the revision or a random string in it.
-pub fn rolled_by_upgrades(first: Vec<Source>, second: Vec<Source>) -> Vec<String> {
-    let (Ok(first), Ok(second)) = (Application::parse(first, &[]), Application::parse(second, &[]))
-    else {
-        return Vec::new();
-    };
+/// What an upgrade with unchanged values does to the workloads of charts.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Upgrades {
+    /// The paths of the workloads whose Pod template has the time, the revision or a random string.
+    rolled: Vec<String>,
+    /// The paths of the workloads whose chart has no next revision to compare.
+    unknown: Vec<String>,
+}
 
-    let is_changed = |old: &&Manifest| {
-        second.objects.iter().any(|new| new.id() == old.id() && new.pod() != old.pod())
-    };
-    first.workloads().map(|(_, workload)| workload).filter(is_changed).map(Manifest::path).collect()
+impl Upgrades {
+    /// Compares two revisions of a chart with the same values. `next` is `None` if it didn't render.
+    ///
+    /// That is no reason to end the test, which installs only the first revision.
+    pub fn add_chart(&mut self, first: &[Source], next: Option<Vec<Source>>) {
+        // `Test::new` reports what is wrong with the first revision.
+        let Ok(first) = Application::parse(first.to_vec(), &[]) else { return };
+        let workloads = first.workloads().map(|(_, workload)| workload);
+
+        let Some(next) = next.and_then(|sources| Application::parse(sources, &[]).ok()) else {
+            self.unknown.extend(workloads.map(Manifest::path));
+            return;
+        };
+
+        let is_changed = |old: &&Manifest| {
+            next.objects.iter().any(|new| new.id() == old.id() && new.pod() != old.pod())
+        };
+        self.rolled.extend(workloads.filter(is_changed).map(Manifest::path));
+    }
+
+    /// Returns whether every upgrade is known to give a workload new Pods.
+    pub(crate) fn always_roll(&self, workload: &Manifest) -> bool {
+        self.rolled.contains(&workload.path())
+    }
+
+    /// Returns whether the test can't tell what an upgrade does to a workload.
+    pub(crate) fn are_unknown_for(&self, workload: &Manifest) -> bool {
+        self.unknown.contains(&workload.path())
+    }
 }

@@ -60,6 +60,8 @@ pub(crate) enum Gap {
     AssumedLiveness,
     /// The files of its ConfigMap are updated, but its program may not read them again.
     AssumedReload,
+    /// Its Pods keep old configuration, but an upgrade of its chart may replace them.
+    UnknownUpgrade,
     /// Its rollout loses no request, but only if its unknown program listens as soon as it starts.
     AssumedStartTime,
     /// Its autoscaler can't scale it. Holds the reason.
@@ -83,7 +85,7 @@ impl Gap {
                 class == Class::DataLoss
             }
             Gap::AssumedLiveness => class == Class::RestartCascade,
-            Gap::AssumedReload => class == Class::StaleConfig,
+            Gap::AssumedReload | Gap::UnknownUpgrade => class == Class::StaleConfig,
             Gap::AssumedStartTime => {
                 matches!(class, Class::RolloutDropsRequests | Class::RolloutDowntime)
             }
@@ -111,6 +113,7 @@ impl Gap {
             Gap::DataByHostname => t!("drill-note-data-by-hostname", object),
             Gap::AssumedLiveness => t!("drill-note-assumed-liveness", object),
             Gap::AssumedReload => t!("drill-note-assumed-reload", object),
+            Gap::UnknownUpgrade => t!("drill-note-unknown-upgrade", object),
             Gap::AssumedStartTime => t!("drill-note-assumed-start-time", object),
             Gap::IdleAutoscaler(detail) => t!("drill-note-idle-autoscaler", object, detail),
             Gap::Blocked(_) => t!("drill-note-blocked", object),

@@ -83,6 +83,8 @@ pub struct Server {
     pub store: Option<Arc<Store>>,
     /// The delay between starting and listening.
     pub starts_in: Duration,
+    /// Whether that delay is a default for an unknown program. Only the resilience test reads it.
+    pub is_start_time_guessed: bool,
     /// The CPU time that starting takes. A low CPU limit stretches the delay.
     pub startup_cpu: Duration,
     /// The data directory, if the server has one.
@@ -228,6 +230,7 @@ impl Server {
             processes: None,
             store: None,
             starts_in: Duration::millis(50),
+            is_start_time_guessed: false,
             greeting: Vec::new(),
             term: Term::Ends(0, Duration::millis(60)),
             ends: None,

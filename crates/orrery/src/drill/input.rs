@@ -4,7 +4,7 @@ use std::path::{Component, Path, PathBuf};
 
 use anyhow::{Context as _, Result, bail};
 use cluster::{Cluster, Command, Components, Config};
-use drill::Source;
+use drill::{Source, Upgrades};
 use helm::{Chart, Values};
 use scenario::{InputKind, RunningCommand, classify};
 
@@ -16,39 +16,46 @@ const FILES_MAX: usize = 2_000;
 /// The name of a chart's release, as in `helm template`.
 const RELEASE: &str = "release-name";
 
-pub fn read(paths: &[PathBuf], values: &Values) -> Result<Vec<Source>> {
-    let mut sources = Vec::new();
+/// The manifests to test, and what upgrades do to those that come from charts.
+#[derive(Default)]
+pub struct Input {
+    pub sources: Vec<Source>,
+    pub upgrades: Upgrades,
+}
+
+pub fn read(paths: &[PathBuf], values: &Values) -> Result<Input> {
+    let mut input = Input::default();
     for path in paths {
-        add(path, values, &mut sources)?;
+        add(path, values, &mut input)?;
     }
 
-    if let [Source { name, text, rendered: false }] = &sources[..]
+    if let [Source { name, text, rendered: false }] = &input.sources[..]
         && text.trim().is_empty()
     {
         bail!("{name}: the file is empty");
     }
-    if let [Source { name, text, .. }] = &sources[..]
+    if let [Source { name, text, .. }] = &input.sources[..]
         && !matches!(classify(text), InputKind::Manifests | InputKind::Export | InputKind::Unknown)
     {
         bail!("{name} is one of Orrery's own files; name Kubernetes manifests or a chart");
     }
-    Ok(sources)
+    Ok(input)
 }
 
-fn add(path: &Path, values: &Values, sources: &mut Vec<Source>) -> Result<()> {
+fn add(path: &Path, values: &Values, input: &mut Input) -> Result<()> {
     // A patch applies only with relative names.
     let relative = std::env::current_dir().ok().and_then(|folder| path.strip_prefix(folder).ok());
     let name = relative.filter(|it| *it != Path::new("")).unwrap_or(path).display().to_string();
     let is_kustomization = KUSTOMIZATIONS.iter().any(|file| path.ends_with(file));
     if name == "-" {
-        sources.push(Source { name: "stdin".into(), text: files::read(path)?, rendered: false });
+        let text = files::read(path)?;
+        input.sources.push(Source { name: "stdin".into(), text, rendered: false });
     } else if is_chart(path) {
-        let rendered = crate::chart::load(path).and_then(|chart| render(&chart, values));
-        sources.extend(rendered.with_context(|| format!("rendering {name}"))?);
+        add_chart(path, values, input).with_context(|| format!("rendering {name}"))?;
     } else if is_kustomization || kustomization_in(path).is_some() {
         let folder = if is_kustomization { path.with_file_name(".") } else { path.into() };
         let text = kustomize(&folder).with_context(|| format!("building {name}"))?;
-        sources.push(Source { name: format!("{name} (rendered)"), text, rendered: true });
+        input.sources.push(Source { name: format!("{name} (rendered)"), text, rendered: true });
     } else if path.is_dir() {
         let entries = std::fs::read_dir(path).with_context(|| format!("reading {name}"))?;
         let paths: std::io::Result<Vec<PathBuf>> = entries.map(|entry| Ok(entry?.path())).collect();
@@ -59,15 +66,25 @@ fn add(path: &Path, values: &Values, sources: &mut Vec<Source>) -> Result<()> {
                 entry.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"."));
             let is_folder = entry.is_dir() && !entry.is_symlink();
             if !is_hidden && (is_folder || files::has_extension(&entry, &["yaml", "yml", "json"])) {
-                add(&entry, values, sources)?;
+                add(&entry, values, input)?;
             }
         }
     } else {
-        sources.push(Source { name, text: read_with_line_endings(path)?, rendered: false });
+        input.sources.push(Source { name, text: read_with_line_endings(path)?, rendered: false });
     }
-    if sources.len() > FILES_MAX {
+    if input.sources.len() > FILES_MAX {
         bail!("the input has more than {FILES_MAX} files; name the folder of one application");
     }
+    Ok(())
+}
+
+fn add_chart(path: &Path, values: &Values, input: &mut Input) -> Result<()> {
+    let chart = crate::chart::load(path)?;
+    let first = render(&chart, values)?;
+    let next = render_with(&chart, values, &helm::Options::new(RELEASE).next_revision());
+
+    input.upgrades.add_chart(&first, next.ok());
+    input.sources.extend(first);
     Ok(())
 }
 
@@ -87,17 +104,6 @@ pub fn is_chart(path: &Path) -> bool {
 /// Renders a chart into one source per template.
 pub fn render(chart: &Chart, values: &Values) -> Result<Vec<Source>> {
     render_with(chart, values, &helm::Options::new(RELEASE))
-}
-
-/// Returns the workloads of the charts among `paths` that every upgrade rolls.
-pub fn rolled_by_upgrades(paths: &[PathBuf], values: &Values) -> Result<Vec<String>> {
-    let mut workloads = Vec::new();
-    for path in paths.iter().filter(|path| is_chart(path)) {
-        let chart = crate::chart::load(path)?;
-        let next = render_with(&chart, values, &helm::Options::new(RELEASE).next_revision())?;
-        workloads.extend(drill::rolled_by_upgrades(render(&chart, values)?, next));
-    }
-    Ok(workloads)
 }
 
 fn render_with(chart: &Chart, values: &Values, options: &helm::Options<'_>) -> Result<Vec<Source>> {

@@ -1,6 +1,6 @@
 //! Tests the inputs, reports and exit codes of `orrery drill`.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// A Pod whose image doesn't exist, unless it is replaced.
@@ -105,8 +105,8 @@ fn reads_every_kind_of_input_and_reports_through_the_exit_code() {
     assert_eq!(xml.root_element().attribute("failures"), Some("1"));
 }
 
-/// Returns the JSON report for a chart whose Deployment reads a ConfigMap, and has these annotations.
-fn stale_config_report(name: &str, annotations: &str) -> serde_json::Value {
+/// Writes a chart whose Deployment reads a ConfigMap and has these annotations. Returns its folder.
+fn config_chart(name: &str, annotations: &str) -> PathBuf {
     let template = format!(
         "apiVersion: v1
 kind: ConfigMap
@@ -132,7 +132,10 @@ spec:
     std::fs::write(dir.join("Chart.yaml"), "apiVersion: v2\nname: shop\nversion: 1.0.0\n").unwrap();
     std::fs::write(dir.join("values.yaml"), "mode: fast\npodAnnotations: {}\n").unwrap();
     std::fs::write(dir.join("templates/shop.yaml"), template).unwrap();
+    dir
+}
 
+fn stale_config_report(dir: &Path) -> serde_json::Value {
     let mut command = Command::new(env!("CARGO_BIN_EXE_orrery"));
     command.args(["drill", "--seeds=1", "--only=stale-config", "--json"]).arg(dir);
     serde_json::from_slice(&command.output().unwrap().stdout).unwrap()
@@ -143,18 +146,47 @@ fn a_chart_that_rolls_its_pods_with_every_upgrade_has_no_stale_config() {
     for (name, value) in
         [("time", "now"), ("random", "randAlphaNum 5"), ("revision", ".Release.Revision")]
     {
-        let report = stale_config_report(name, &format!("roll: {{{{ {value} | quote }}}}"));
+        let chart = config_chart(name, &format!("roll: {{{{ {value} | quote }}}}"));
+        let report = stale_config_report(&chart);
         assert_eq!(report["results"][0]["status"], "passed", "{name}: {report}");
     }
 }
 
 #[test]
 fn the_fix_for_a_charts_stale_config_is_a_computed_checksum() {
-    let report =
-        stale_config_report("fixed", "{{ with .Values.podAnnotations }}{{ toYaml . }}{{ end }}");
+    let chart = config_chart("fixed", "{{ with .Values.podAnnotations }}{{ toYaml . }}{{ end }}");
+    let report = stale_config_report(&chart);
     let fix = &report["findings"][0]["fix"];
 
     let patch = fix["patch"].as_str().unwrap();
     assert!(patch.contains("checksum/config") && !patch.contains("immutable"), "{patch}");
     assert!(!fix["values"].to_string().contains("--set"), "{fix}");
+}
+
+#[test]
+fn the_upgrades_of_a_chart_inside_a_folder_count_too() {
+    let chart = config_chart("outer/inner", "roll: {{ now | quote }}");
+    let report = stale_config_report(chart.parent().unwrap());
+    assert_eq!(report["results"][0]["status"], "passed", "{report}");
+}
+
+#[test]
+fn a_chart_that_fails_at_its_next_revision_is_tested_as_far_as_possible() {
+    let result = |name: &str, annotation: &str, later: &str| {
+        let text = format!("{annotation}{{{{ if gt .Release.Revision 1 }}}}{later}{{{{ end }}}}");
+        let report = stale_config_report(&config_chart(name, &text));
+
+        assert_eq!(report["errors"], serde_json::json!([]), "{name}");
+        assert_eq!(report["findings"], serde_json::json!([]), "{name}");
+        report["results"][0].clone()
+    };
+    let failure = r#"{{ fail "install only" }}"#;
+
+    for (name, later) in [("fails", failure), ("invalid", "a: [")] {
+        let untested = result(name, "", later);
+        assert_eq!(untested["status"], "not-tested", "{name}");
+        assert!(untested["reason"].as_str().unwrap().contains("revision 2"), "{untested}");
+    }
+
+    assert_eq!(result("checksum", "checksum/config: abc", failure)["status"], "passed");
 }

@@ -6,7 +6,7 @@ mod tests;
 mod view;
 
 use base::Duration;
-use drill::{ImageSetting, Options, Report, Runner, Source, Test, formats};
+use drill::{ImageSetting, Options, Report, Runner, Source, Test, Upgrades, formats};
 use i18n::t;
 use protocol::{EditorReply, Message, ResilienceCommand, ResilienceMessage};
 
@@ -62,7 +62,7 @@ impl Resilience {
             }
             ("test-file" | "again", _) => {
                 self.tests_cluster = false;
-                self.options.rolled_by_upgrades.clear();
+                self.options.upgrades = Upgrades::default();
                 match front.folder {
                     Some(folder) => {
                         let render = |revision| workspace.render_folder(&file.name, revision, run);
@@ -118,7 +118,7 @@ impl Resilience {
 
     fn test_cluster(&mut self, run: Option<&Run>) {
         self.tests_cluster = true;
-        self.options.rolled_by_upgrades.clear();
+        self.options.upgrades = Upgrades::default();
         self.start(run.map(|run| export::source(&run.cluster)));
     }
 
@@ -134,9 +134,8 @@ impl Resilience {
 
         match source_of(first) {
             Ok(source) => {
-                let next = Vec::from_iter(source_of(next));
-                self.options.rolled_by_upgrades =
-                    drill::rolled_by_upgrades(vec![source.clone()], next);
+                let next = source_of(next).ok().map(|next| vec![next]);
+                self.options.upgrades.add_chart(std::slice::from_ref(&source), next);
                 self.start(Some(source));
             }
             Err(status) => (self.running, self.report) = (None, Some(Err(status))),

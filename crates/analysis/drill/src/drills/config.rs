@@ -80,7 +80,7 @@ fn is_restarted_by_tools(workload: &Manifest, config_map: &Manifest, options: &O
     let is_generated = suffix.len() == 10 && suffix.chars().all(|c| "2456789bcdfghkmt".contains(c));
 
     is_generated
-        || options.rolled_by_upgrades.contains(&workload.path())
+        || options.upgrades.always_roll(workload)
         || has(workload.pod(), &["checksum", "hash", "sha256"])
         || has(&workload.json, &["reloader"])
 }
@@ -110,6 +110,13 @@ pub(super) async fn run(fork: &mut Fork, object: usize, options: &Options) -> Ou
                 })
             })
             .collect();
+
+        // Old values are a problem only if the upgrade that brings new ones keeps the Pods.
+        if !stale.is_empty() && options.upgrades.are_unknown_for(fork.manifest(workload)) {
+            outcome.gaps.push((workload, Gap::UnknownUpgrade));
+            continue;
+        }
+
         let found = stale.first().map(|cause| {
             let (count, total, name) =
                 (stale.len(), fork.pods_of(workload).count(), &config_map.name);

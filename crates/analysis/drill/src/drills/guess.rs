@@ -1,7 +1,6 @@
 //! Decides whether a workload starts, or fails to, because of something that the simulator guessed.
 
 use api::{Json, Object};
-use runtime::resolve::description::ANNOTATION;
 
 use crate::application::{list_at, number_at, text_at};
 use crate::cause::{Cause, CauseKind};
@@ -32,11 +31,6 @@ pub(super) fn is_assumed_to_work(fork: &Fork, workload: usize) -> bool {
 /// to start at once: no probe holds traffic back, and its description has no start time.
 pub(crate) fn is_start_time_guessed(fork: &Fork, workload: usize) -> bool {
     let manifest = fork.manifest(workload);
-    let description = manifest.pod().at(&["metadata", "annotations", ANNOTATION]);
-    if description.and_then(Json::as_str).is_some_and(|text| text.contains("startsIn")) {
-        return false;
-    }
-
     let targets = fork.targets.iter().filter(|target| target.workload == workload);
     let ports: Vec<i64> = targets.map(|target| i64::from(target.pod_port)).collect();
     let is_alone = manifest.lasting_containers().count() == 1;
@@ -48,7 +42,11 @@ pub(crate) fn is_start_time_guessed(fork: &Fork, workload: usize) -> bool {
         let has_probe =
             ["readinessProbe", "startupProbe"].iter().any(|it| lookup(container, it).is_some());
 
-        !ports.is_empty() && gets_requests && !has_probe && fork.is_stand_in(workload, index)
+        let instances = fork.pods_of(workload).filter_map(|pod| fork.container(pod, index));
+        let mut servers = instances.filter_map(|(_, instance)| instance.any_server());
+        let is_guessed = servers.any(|server| server.is_start_time_guessed);
+
+        !ports.is_empty() && gets_requests && !has_probe && is_guessed
     })
 }
 

@@ -486,3 +486,76 @@ fn a_rollout_that_passes_on_an_assumed_start_time_is_not_tested() {
     let fix = test(&(deployment(server, "") + SERVICE), class).findings.remove(0).fix.unwrap();
     assert_eq!(test(&fix.sources[0].text, class).checks[0].verdict, Verdict::Passed);
 }
+
+/// Returns the verdict on dropped requests for an unknown server that has a preStop hook, no probe
+/// and a sidecar, given its annotation and the scenario's image descriptions.
+fn rollout_verdict(annotation: &str, images: &str) -> Verdict {
+    let containers = "image: example.com/shop:1, ports: [{containerPort: 80}], \
+        lifecycle: {preStop: {sleep: {seconds: 5}}}}, {name: agent, image: example.com/agent:1";
+    let metadata =
+        format!("metadata: {{annotations: {{orrery.dev/images: '{annotation}'}}, labels");
+    let text = deployment(containers, "").replace("metadata: {labels", &metadata) + SERVICE;
+
+    let cluster = format!("{{kind: Scenario, images: [{images}]}}");
+    let options = Options { seeds: 1, cluster, ..only(Class::RolloutDropsRequests) };
+    run(vec![source(&text)], options).unwrap().checks.remove(0).verdict
+}
+
+#[test]
+fn a_start_time_counts_only_for_the_container_that_it_describes() {
+    assert_eq!(rollout_verdict("app: {startsIn: 0s}", ""), Verdict::Passed);
+
+    for annotation in ["agent: {startsIn: 0s}", "app: {logs: [startsIn]}"] {
+        let verdict = rollout_verdict(annotation, "");
+        assert!(is_untested(&verdict, "no readiness probe"), "{annotation}: {verdict:?}");
+    }
+}
+
+#[test]
+fn a_scenario_can_state_a_start_time() {
+    for fields in ["listens: [80]", "listens: [80], onSigterm: exit"] {
+        let verdict = |start: &str| {
+            let image = format!("{{name: 'example.com/shop:1', {fields}{start}}}");
+            rollout_verdict("agent: {listens: []}", &image)
+        };
+
+        assert_eq!(verdict(", startsIn: 0s"), Verdict::Passed, "{fields}");
+        assert!(is_untested(&verdict(""), "no readiness probe"), "{fields}");
+    }
+}
+
+fn is_untested(verdict: &Verdict, reason: &str) -> bool {
+    matches!(verdict, Verdict::NotTested(text) if text.contains(reason))
+}
+
+#[test]
+fn the_fix_for_stale_config_depends_only_on_the_workloads_config_maps() {
+    let patch = |read: &str| {
+        let container = format!(
+            "image: nginx, envFrom: [{{configMapRef: {{name: tuning}}}}, {{configMapRef: {{name: {read}}}}}]"
+        );
+        let config_maps = [
+            "tuning",
+            "limits",
+            "spare",
+            "charted, labels: {app.kubernetes.io/managed-by: Helm}",
+        ]
+        .map(|name| {
+            format!(
+                "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {name}}}\ndata: {{a: b}}\n"
+            )
+        });
+        let text = deployment(&container, "") + &config_maps.concat();
+        test(&text, Class::StaleConfig).findings.remove(0).fix.unwrap().patch
+    };
+
+    let versioned = patch("limits");
+    assert!(versioned.contains("tuning-v1") && versioned.contains("limits-v1"), "{versioned}");
+    assert!(!versioned.contains("spare-v1") && !versioned.contains("charted-v1"), "{versioned}");
+
+    let checksummed = patch("charted");
+    assert!(
+        checksummed.contains("checksum/config") && !checksummed.contains("-v1"),
+        "{checksummed}"
+    );
+}

@@ -46,6 +46,7 @@ impl Image {
             ports: listeners().map(|listener| (listener.number, listener.protocol)).collect(),
             loopback: local.map(|listener| listener.number).collect(),
             starts_in: main.starts_in.unwrap_or(Duration::millis(500)),
+            is_start_time_guessed: main.starts_in.is_none(),
             errors_per_mille: main.errors_per_mille.unwrap_or(0),
             ..Server::new(&[], DefaultResponse::Text(format!("{name}\n").into()))
         };

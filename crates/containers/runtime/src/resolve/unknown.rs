@@ -173,6 +173,7 @@ pub fn server(
     loopback::apply(&mut server, words, process_env.env, source.as_deref());
 
     server.starts_in = Duration::millis(200);
+    server.is_start_time_guessed = true;
     server.startup_cpu = image_context.image.startup_cpu;
     server.is_stand_in = true;
     server.each = software::stand_in::ACCESS_LOG.into();

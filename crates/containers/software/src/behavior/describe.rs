@@ -134,6 +134,7 @@ fn describe_responses(server: &mut Server, program: &Program) {
 
 fn describe_lifecycle(server: &mut Server, program: &Program) {
     replace(&mut server.starts_in, &program.starts_in);
+    server.is_start_time_guessed &= program.starts_in.is_none();
     replace(&mut server.startup_cpu, &program.startup_cpu);
     replace(&mut server.load, &program.cpu);
     replace(&mut server.bind_error, &program.port_in_use);

@@ -65,14 +65,12 @@ fn invalid_yaml_gets_a_message() {
     assert!(view.contains("manifests.yaml:") && !view.contains("<b>"), "{view}");
 }
 
-#[test]
-fn an_open_chart_is_rendered_and_tested() {
-    let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: shop}\n\
-        spec: {containers: [{name: app, image: {{ .Values.image }} }]}\n";
+/// Opens a chart with these values and one template, tests it, and returns the view.
+fn test_chart(values: &str, template: &str) -> String {
     let files = [
         ("Chart.yaml", "apiVersion: v2\nname: shop\nversion: 1.0.0\n"),
-        ("values.yaml", "image: ngnix\n"),
-        ("templates/pod.yaml", pod),
+        ("values.yaml", values),
+        ("templates/pod.yaml", template),
     ];
     let files = files.iter().map(|(path, text)| (path.to_string(), text.to_string())).collect();
     let mut page = running();
@@ -80,7 +78,32 @@ fn an_open_chart_is_rendered_and_tested() {
 
     press(&mut page.host, "test-file");
     finish(&mut page.host);
+    html(&page.host.take())
+}
 
-    let view = html(&page.host.take());
+#[test]
+fn an_open_chart_is_rendered_and_tested() {
+    let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: shop}\n\
+        spec: {containers: [{name: app, image: {{ .Values.image }} }]}\n";
+
+    let view = test_chart("image: ngnix\n", pod);
     assert!(view.contains("Pod/shop") && view.contains("1 finding"), "{view}");
+}
+
+#[test]
+fn stale_config_is_not_tested_if_the_next_revision_fails() {
+    let template = r#"{{ if gt .Release.Revision 1 }}{{ fail "install only" }}{{ end }}
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: options}
+data: {MODE: {{ .Values.mode }} }
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: shop}
+spec: {containers: [{name: app, image: nginx, envFrom: [{configMapRef: {name: options}}]}]}
+"#;
+
+    let view = test_chart("mode: fast\n", template);
+    assert!(view.contains("at revision 2") && !view.contains("1 finding"), "{view}");
 }
