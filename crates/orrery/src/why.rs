@@ -43,7 +43,7 @@ pub fn main(args: &Args) -> Result<ExitCode> {
         return Ok(ExitCode::SUCCESS);
     }
 
-    links.iter().for_each(|link| println!("{}", line(link)));
+    history::shown_links(&links).iter().for_each(|link| println!("{}", line(link)));
 
     let unchecked = links.last().filter(|link| link.evidence.is_none());
     if let Some(link) = unchecked.filter(|link| !link.explanation.is_empty()) {

@@ -87,6 +87,8 @@ fn detail(cluster: &Cluster, finding: &Finding) -> Option<String> {
         Cause::Denied { flaw, .. } => flaw.as_ref().map(policy_flaw),
         Cause::Reported(_) if finding.place.kind.kind == "ServiceAccount" => permission(finding),
         Cause::Probe { failure, open_port, .. } => match (failure, open_port) {
+            // The port has opened since the probe ran.
+            (ProbeFailure::Refused(port), Some(actual)) if port == actual => None,
             (ProbeFailure::Refused(port), Some(actual)) => {
                 Some(t!("why-probe-other-port", port, name = finding.container, actual))
             }

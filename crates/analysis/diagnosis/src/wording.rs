@@ -56,11 +56,12 @@ pub fn explain(cluster: &Cluster, chain: &[Finding]) -> Option<Explanation> {
         sentences.push(t!("why-assumed").into());
     }
 
+    let text = headline(&first.cause, &first.place, &first.container);
     Some(Explanation {
         subject: first.place.clone(),
         severity: first.severity(),
-        text: headline(&first.cause, &first.place, &first.container),
-        why: sentences.join(" "),
+        text: cluster.hide_secrets(&text, &first.place.key),
+        why: cluster.hide_secrets(&sentences.join(" "), &root.place.key),
     })
 }
 
@@ -75,7 +76,7 @@ pub fn elaborate(cluster: &Cluster, finding: &Finding) -> String {
     let is_new =
         |text: &String| !message.contains(text.to_lowercase().trim_end_matches(['.', '…']));
     let sentences = text.into_iter().chain(hint(cluster, finding)).filter(is_new);
-    sentences.collect::<Vec<_>>().join(" ")
+    cluster.hide_secrets(&sentences.collect::<Vec<_>>().join(" "), &finding.place.key)
 }
 
 /// Says in one sentence what is wrong with `place`, or with its container `name`.

@@ -25,7 +25,7 @@ use network::corefile::Corefile;
 use network::dns::{Answer, Code, Record, Type};
 use network::{DnsReply, IpAddr, Outside};
 
-pub use origin::pod_without_record;
+pub use origin::{pod_without_record, subdomain_without_service};
 use plugins::Chain;
 use replicas::Replicas;
 pub use zone::Zone;

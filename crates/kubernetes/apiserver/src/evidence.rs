@@ -5,17 +5,21 @@ use std::sync::Arc;
 
 use api::authentication::v1::UserInfo;
 use api::core::v1::ServiceAccount;
-use api::evidence::{Detail, Evidence, Input, Topic};
+use api::evidence::{Detail, Evidence, Input, Origin, Topic};
 use api::meta::v1::ObjectMeta;
 use api::rbac::v1::{ClusterRole, ClusterRoleBinding, Role, RoleBinding, RoleRef, Subject};
 use api::wire::{Reply, Request, Subresource, Verb};
 use api::{Kind, Resource};
 use base::{Str, lit};
 
+use crate::access::Action;
+use crate::stages::Grant;
 use crate::{ApiServer, Write, registry};
 
 /// The maximum number of records that wait for [`ApiServer::take_evidence`].
 const PENDING_MAX: usize = 64;
+/// The maximum number of ServiceAccounts that are checked for a permission which another one lacks.
+const NEIGHBORS_MAX: usize = 8;
 
 /// The evidence that is being collected. Plugins add to it through a shared reference.
 #[derive(Clone, Debug, Default)]
@@ -90,9 +94,10 @@ impl ApiServer {
         reply
     }
 
-    /// Records that RBAC denied a ServiceAccount's request in `namespace`, with the bindings that
-    /// name an account like it.
-    pub(crate) fn record_forbidden(&self, user: &UserInfo, namespace: &str, message: &str) {
+    /// Records that RBAC denied a ServiceAccount's request, with the bindings that name an account
+    /// like it.
+    pub(crate) fn record_forbidden(&self, user: &UserInfo, action: &Action<'_>, message: &str) {
+        let namespace = action.namespace;
         let account = user.username.strip_prefix("system:serviceaccount:");
         let Some((home, name)) = account.and_then(|account| account.split_once(':')) else {
             return;
@@ -142,6 +147,9 @@ impl ApiServer {
                 }
             }
         }
+        if evidence.inputs.is_empty() {
+            evidence.origin = self.grant_to_neighbor(home, action).map(Box::new);
+        }
         evidence
             .suspect(Input::any::<RoleBinding>(namespace))
             .suspect(Input::any::<Role>(namespace));
@@ -149,6 +157,24 @@ impl ApiServer {
             .suspect(Input::any::<ClusterRoleBinding>(""))
             .suspect(Input::any::<ClusterRole>(""));
         self.keep_refusal(evidence);
+    }
+
+    /// Names a binding that allows an action to another ServiceAccount of the namespace `home`. Either
+    /// the binding or the Pod may name the wrong account, so the origin has no input.
+    fn grant_to_neighbor(&self, home: &str, action: &Action<'_>) -> Option<Origin> {
+        let accounts = self.objects(registry::of(ServiceAccount::INFO).expect("registered"), home);
+        accounts.take(NEIGHBORS_MAX).find_map(|account| {
+            let account = account.name();
+            let username = format!("system:serviceaccount:{home}:{account}").into();
+            let user = UserInfo { username, ..UserInfo::default() };
+            let Grant::Binding { kind, name, .. } = self.decide(&user, action).grant? else {
+                return None;
+            };
+
+            let message =
+                format!("{kind} {name} grants this permission to ServiceAccount {account}.");
+            (!name.starts_with("system:")).then(|| Origin::new(message, Vec::new()))
+        })
     }
 
     fn keep_refusal(&self, evidence: Evidence) {

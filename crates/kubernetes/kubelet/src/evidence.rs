@@ -8,6 +8,7 @@ use runtime::probe::Kind;
 
 use crate::kubelet::Kubelet;
 use crate::launch::StartError;
+use crate::origins::has_word;
 use crate::probes::ProbeError;
 use crate::probes::requests::undefined_port;
 use crate::refs::{Known, Name};
@@ -18,6 +19,8 @@ use crate::{LogOptions, env, pull, volumes};
 
 /// The maximum number of characters kept of a container's last log line.
 const LINE_MAX: usize = 200;
+/// A shorter argument appears in a log line by coincidence.
+const ARGUMENT_MIN: usize = 3;
 
 /// Why a server doesn't listen yet.
 struct SlowStart {
@@ -33,6 +36,23 @@ pub(crate) fn probe_kind(probe: Kind) -> ProbeKind {
         Kind::Liveness => ProbeKind::Liveness,
         Kind::Readiness => ProbeKind::Readiness,
     }
+}
+
+/// Returns whether a container's command line is known to decide its failure: it holds the script
+/// that failed or always fails, or the last log line quotes one of its arguments.
+fn decides_exit(spec: &Container, last_line: &str) -> bool {
+    let words: Vec<&str> = spec.command.iter().chain(&spec.args).map(Str::as_str).collect();
+    let has_script = words.iter().any(|word| word.ends_with("sh"))
+        && words.iter().any(|word| word.starts_with('-') && word.ends_with('c'));
+    let is_false = words.first().is_some_and(|word| base::path::base_name(word) == "false");
+
+    // A program puts its own name before any error, and may print a flag without its value.
+    let arguments = words.iter().skip(usize::from(!spec.command.is_empty()));
+    let is_quoted = arguments.flat_map(|word| word.split('=')).any(|word| {
+        let word = word.trim_start_matches('-');
+        word.len() >= ARGUMENT_MIN && has_word(last_line, word)
+    });
+    has_script || is_false || is_quoted
 }
 
 impl Kubelet {
@@ -394,6 +414,11 @@ impl Kubelet {
                 // The command line has started the program, so it isn't what is wrong.
                 Detail::Exit(_)
                     if exit.error.as_ref().is_some_and(|error| error.location.is_some()) =>
+                {
+                    None
+                }
+                Detail::Exit(code)
+                    if code != 0 && exit.error.is_none() && !decides_exit(spec, &line) =>
                 {
                     None
                 }

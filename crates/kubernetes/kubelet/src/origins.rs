@@ -198,7 +198,7 @@ fn joined(words: &[Str]) -> String {
 }
 
 /// Returns whether a text has a name that isn't part of a longer one.
-fn has_word(text: &str, name: &str) -> bool {
+pub(crate) fn has_word(text: &str, name: &str) -> bool {
     let is_part = |c: char| c.is_ascii_alphanumeric() || c == '_';
     !name.is_empty()
         && text.match_indices(name).any(|(at, _)| {

@@ -40,13 +40,8 @@ impl Run {
         let links = self.past.why(&self.cluster, branch, &place);
         let first = links.first().ok_or(t!("provenance-unknown"))?;
 
-        // The last write to an object as a whole says nothing about a decision further on.
-        let is_idle = field.is_empty()
-            && first.evidence.is_none()
-            && links.iter().any(|link| link.evidence.is_some());
-        let mut causes: Vec<Cause> = links
+        let mut causes: Vec<Cause> = history::shown_links(&links)
             .iter()
-            .skip(usize::from(is_idle))
             .flat_map(|link| {
                 let mut rows = lines(&self.cluster, link);
                 if let Some(row) = rows.iter_mut().find(|row| !row.said.is_empty()) {

@@ -22,6 +22,8 @@ const FAILURES_MAX: usize = 64;
 const OUTPUTS_MAX: usize = 32;
 /// The number of a failed command's lines that are kept.
 const LINES_MAX: usize = 20;
+/// The number of those lines, from the end, that are searched for the error.
+const ERROR_LINES: usize = 4;
 /// The exit code after Ctrl-C, which is how a watch ends.
 const INTERRUPTED: i32 = 130;
 
@@ -175,9 +177,14 @@ impl Cluster {
 
         let lines = outputs.flat_map(|output| output.text.lines().rev());
         let lines: Vec<&str> = lines.take(LINES_MAX).collect();
-        let last_line = lines.iter().copied().find(|line| {
+        let mut printed = lines.iter().copied().filter(|line| {
             !line.trim().is_empty() && !line.starts_with("command terminated with exit code")
         });
+
+        // A program may follow its error with the position or a hint.
+        let is_error = |line: &&str| line.to_ascii_lowercase().contains("error:");
+        let error_line = printed.clone().take(ERROR_LINES).find(is_error);
+        let last_line = error_line.or_else(|| printed.next());
         let reported = report.filter(|it| it.kind != ErrorKind::RemoteExit).map(|it| &*it.text);
         let lacks_access = report.is_some_and(|report| match &report.kind {
             ErrorKind::Rejected(it) => !matches!(&*it.reason, "NotFound" | "AlreadyExists"),

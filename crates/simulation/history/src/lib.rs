@@ -25,7 +25,7 @@ pub use decisions::coming_decision;
 pub use diagnosis::{FieldRef, FieldRefError, Observation, Path, PathError, Step};
 pub use retention::Limits;
 pub use seek::{Seek, progress, skip, step};
-pub use why::{CauseKind, Link, Replay, RootCause};
+pub use why::{CauseKind, Link, Replay, RootCause, shown_links};
 
 use base::{BTreeMap, Instant, Str};
 use cluster::{Cluster, Entry};

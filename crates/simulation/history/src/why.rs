@@ -10,8 +10,8 @@ mod replay;
 mod sources;
 mod writes;
 
-use api::Json;
 use api::time::MicroTime;
+use api::{Json, Key};
 use base::{Instant, Str};
 use cluster::{Cluster, Command};
 
@@ -120,6 +120,28 @@ impl Link {
         }
     }
 
+    /// Hides a Secret's fields, and the values of Secrets in what the link quotes. `pod` is the Pod
+    /// that the chain passes through, which may still have older values.
+    fn hide_secrets(&mut self, cluster: &Cluster, pod: &Key) {
+        let FieldRef { kind, key, path } = &self.place;
+        let key = if kind.kind == "Pod" { key } else { pod };
+
+        for value in [&mut self.before, &mut self.after].into_iter().flatten() {
+            if kind.kind == "Secret" && !path.is_empty() {
+                *value = Json::str("<redacted>");
+            } else if let Some(text) = value.as_str().filter(|_| path.is_status()) {
+                *value = Json::str(cluster.hide_secrets(text, key));
+            }
+        }
+
+        if let Some(evidence) = &mut self.evidence {
+            evidence.message = cluster.hide_secrets(&evidence.message, key).into();
+        }
+        if let Some(end) = &mut self.end {
+            end.said = cluster.hide_secrets(&end.said, key);
+        }
+    }
+
     fn with_replay(mut self, replay: Replay) -> Link {
         self.end.iter_mut().for_each(|end| end.replay = replay);
         self
@@ -201,13 +223,11 @@ pub(crate) fn why(records: &mut Records<'_>, place: &FieldRef) -> Vec<Link> {
     }
 
     // Only a question about a Secret itself shows what it holds.
-    let is_other_secret =
-        |it: &FieldRef| it.kind.kind == "Secret" && !it.is_of(place.kind, &place.key);
-    for link in links.iter_mut().filter(|link| is_other_secret(&link.place)) {
-        if !link.place.path.is_empty() {
-            let values = [&mut link.before, &mut link.after].into_iter().flatten();
-            values.for_each(|value| *value = Json::str("<redacted>"));
-        }
+    let is_asked_secret =
+        |it: &FieldRef| it.kind.kind == "Secret" && it.is_of(place.kind, &place.key);
+    let pod = found.iter().map(|it| &it.place).rfind(|it| it.kind.kind == "Pod").unwrap_or(place);
+    for link in links.iter_mut().filter(|link| !is_asked_secret(&link.place)) {
+        link.hide_secrets(then, &pod.key);
     }
 
     note_leftover(records, &found, &mut links);
@@ -221,6 +241,21 @@ pub(crate) fn why(records: &mut Records<'_>, place: &FieldRef) -> Vec<Link> {
     }
     links.iter_mut().rev().skip(1).for_each(|link| link.end = None);
     links
+}
+
+/// Returns the links to show. The last write to an object as a whole says nothing about a decision
+/// further on, and its time would be out of order.
+pub fn shown_links(links: &[Link]) -> &[Link] {
+    match links {
+        [first, rest @ ..]
+            if first.place.path.is_empty()
+                && first.evidence.is_none()
+                && rest.iter().any(|link| link.evidence.is_some()) =>
+        {
+            rest
+        }
+        _ => links,
+    }
 }
 
 /// Names what still depends on something that a command has removed, which may have been deliberate.
@@ -315,6 +350,14 @@ fn from_evidence(
                     && first.place.is_of(finding.place.kind, &finding.place.key) =>
             {
                 first.evidence = Some(finding.observation.clone());
+
+                // The last write to an object as a whole may be much older than the finding.
+                if first.place.path.is_empty() && first.verb != "delete" {
+                    first.at = finding.at;
+                    first.revision = finding.revision;
+                    first.who = finding.observation.by.clone();
+                    first.verb = "decide";
+                }
             }
             _ => links.push(decision_link(records.then(), finding)),
         }

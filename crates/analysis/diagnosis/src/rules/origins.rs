@@ -2,12 +2,11 @@
 //!
 //! The kubelet states each origin, so nothing here knows a particular mistake.
 
+use api::Object;
 use api::evidence::{DerivedValue, Detail, Origin, Suspicion};
-use api::{Key, KindInfo, Object};
 use cluster::Cluster;
 
 use super::containers::ContainerRef;
-use crate::lookup::list;
 use crate::{Cause, Finding};
 
 /// The maximum number of ordinary values that are named for an unexplained exit.
@@ -19,14 +18,7 @@ pub fn values(
     container: &ContainerRef<'_>,
     failure: &Detail,
 ) -> Vec<DerivedValue> {
-    let ContainerRef { pod, spec, .. } = container;
-    let Some(kubelet) = cluster.kubelet(&pod.spec.node_name) else { return Vec::new() };
-
-    let objects = |kind: &'static KindInfo, key: &Key| match key.name.is_empty() {
-        true => list(cluster, kind, &key.namespace),
-        false => Vec::from_iter(cluster.server().get(kind, &key.namespace, &key.name)),
-    };
-    kubelet.derived_values(&pod.metadata.uid, &spec.name, failure, &objects).unwrap_or_default()
+    cluster.derived_values(container.pod, &container.spec.name, failure)
 }
 
 /// Returns the most suspicious of the values that a failure has read.

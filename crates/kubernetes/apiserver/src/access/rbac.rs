@@ -139,7 +139,7 @@ impl ApiServer {
             crate::go_quoted(action.group)
         );
 
-        self.record_forbidden(user, action.namespace, &text);
+        self.record_forbidden(user, action, &text);
         let mut status = failure(403, "Forbidden", text);
         status.details = Some(Box::new(StatusDetails {
             name: action.name.into(),

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use api::batch::v1::Job;
 use api::core::v1::{Container, EnvVar, EnvVarSource, ObjectFieldSelector, Pod, PodTemplateSpec};
+use api::evidence::Topic;
 use base::{BTreeMap, BTreeSet, Duration, Str, lit};
 use client::{Counted, EventSpec, Write};
 
@@ -155,6 +156,13 @@ impl Sync<'_> {
         let job = self.job;
         let per_index = job.spec.backoff_limit_per_index.is_some();
         if !per_index && self.wait > Duration::ZERO {
+            let message = format!(
+                "The controller replaces a failed Pod after a backoff, until more than {} have \
+                 failed (backoffLimit). Failed so far: {}",
+                job.spec.backoff_limit.unwrap_or(6),
+                self.failed
+            );
+            self.plan.decided(job, Topic::Wait, "Waiting", &message).field("spec.backoffLimit");
             self.plan.again(self.wait.max(BATCH));
             self.active_count = 0;
             return;

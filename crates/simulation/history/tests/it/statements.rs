@@ -224,3 +224,101 @@ fn an_error_in_a_quiet_log_expires() {
     let lines = [[run].as_slice(), &[WAIT; 10]].concat();
     assert_eq!(after(&lines).end("pod/app").0, CauseKind::Healthy);
 }
+
+/// Checks what Why? and Problems say about a container that has `value` in the variable `KEY`.
+#[track_caller]
+fn check_quote(value: &str, command: &str, then: &str, quote: &str) {
+    let secret = format!("kubectl create secret generic key --from-literal=KEY={value}");
+    let container =
+        format!("image: busybox, command: {command}, envFrom: [{{secretRef: {{name: key}}}}]");
+    let case = after(&[&secret, &app(&container, "", ""), then]);
+
+    let place = FieldRef::read(&case.cluster, "deploy/app", "").expect("a valid reference");
+    let summary = diagnosis::explain(&case.cluster, &diagnosis::diagnose(&case.cluster, &place));
+    let links = case.ask("deploy/app");
+    let texts = links.iter().map(|link| link.to_json().to_string());
+    let answer: String = texts.chain(summary.map(|it| it.sentences())).collect();
+
+    assert!(answer.replace("\\u003c", "<").replace("\\u003e", ">").contains(quote), "{answer}");
+    assert!(quote.contains(value) || !answer.contains(&value[..value.len().min(20)]), "{answer}");
+}
+
+#[test]
+fn the_value_of_a_secret_is_hidden() {
+    let quote = "open '<redacted>'";
+    check_quote("swordfish", "[sh, -c, 'cat $KEY']", WAIT, quote);
+    check_quote("swordfish", "[sh, -c, 'cat $KEY; sleep 1h']", WAIT, quote);
+    check_quote("hunter2", "['$(KEY)']", WAIT, "executable <redacted>");
+    check_quote("hunter2", "[wget, '$(KEY)']", WAIT, "no address for <redacted>");
+}
+
+#[test]
+fn a_value_is_hidden_if_it_is_cut_off_or_outdated() {
+    let script = "[sh, -c, 'echo error: $KEY; exit 1']";
+    check_quote(&"k3y".repeat(90), script, WAIT, "error: <redacted>");
+
+    let rotate = r#"kubectl patch secret key -p '{"stringData":{"KEY":"other"}}'"#;
+    check_quote("swordfish", "[sh, -c, 'cat $KEY; sleep 1h']", rotate, "open '<redacted>'");
+}
+
+#[test]
+fn ordinary_words_and_public_names_are_not_hidden() {
+    let script = "[sh, -c, 'echo main has no password for the reporter; exit 1']";
+    for value in ["password", "main", "report", "no"] {
+        check_quote(value, script, WAIT, "logging: main has no password for the reporter");
+    }
+}
+
+#[test]
+fn a_command_line_is_blamed_only_with_evidence() {
+    let silent = after(&[&app("image: busybox, command: [grep, -q, absent, /etc/hosts]", "", "")]);
+    assert_eq!(silent.end("deploy/app").0, CauseKind::Unknown);
+
+    let quoted = after(&[&app("image: busybox, command: [sleep], args: [soon]", "", "")]);
+    quoted.check("deploy/app", "soon", "args");
+}
+
+#[test]
+fn a_chain_goes_back_in_time() {
+    let manifest = app("image: busybox, command: [sh, -c, 'exit 1']", "", "");
+    for replicas in [1, 2] {
+        let set = manifest
+            .replace("Deployment", "StatefulSet")
+            .replace("spec: {selector", &format!("spec: {{replicas: {replicas}, selector"));
+        let links = after(&[&set, WAIT]).ask("statefulset/app");
+        let shown = history::shown_links(&links);
+        assert!(shown.len() > 1 && shown.is_sorted_by(|a, b| a.at >= b.at), "{replicas} replicas");
+    }
+}
+
+#[test]
+fn a_failed_command_is_quoted_by_its_error() {
+    let exec = "kubectl exec deploy/web -- sh -c 'echo ERROR: no table; echo LINE 1; exit 1'";
+    after(&[WEB, exec]).check("deploy/web", "failed. ERROR: no table", "");
+}
+
+#[test]
+fn a_subdomain_needs_a_service() {
+    let server = app("image: nginx", "hostname: one, subdomain: peers", "");
+    let client = "kubectl run client --image=busybox:1.36 -- sleep 1h";
+    let case = after(&[&server, client, "kubectl exec client -- wget -qO- one.peers"]);
+    case.check("pod/client", "headless Service named peers", "subdomain");
+}
+
+#[test]
+fn a_binding_names_another_account() {
+    let container = "image: bitnami/kubectl, command: [sh, -c, 'while true; do kubectl get pods; sleep 5; done']";
+    let case = after(&[
+        "kubectl create serviceaccount bot",
+        "kubectl create rolebinding reader --clusterrole=view --serviceaccount=default:default",
+        &app(container, "serviceAccountName: bot", ""),
+    ]);
+    let text = "RoleBinding reader grants this permission to ServiceAccount default.";
+    case.check("deploy/app", text, "serviceAccountName");
+}
+
+#[test]
+fn a_job_replaces_its_failed_pods() {
+    let case = after(&["kubectl create job once --image=busybox -- false", WAIT]);
+    case.check("job/once", "until more than 6 have failed", "command");
+}
