@@ -27,6 +27,7 @@ health-no-proxy = Auf { $node } läuft kube-proxy nicht, daher können die iptab
 health-no-quorum = Die etcd-Mitglieder haben kein Quorum. Der API-Server kann daher keine Objekte lesen oder speichern, und jeder Status kann veraltet sein.
 health-not-observed = Kein Controller hat einen Status zur aktuellen Spec von { $object } gemeldet.
 health-request = Eine Anfrage an { $target } ist fehlgeschlagen: { $outcome }
+health-request-api-server = Eine Anfrage vom API-Server an { $target } ist fehlgeschlagen: { $outcome }
 health-request-from = Eine Anfrage von Pod { $pod } an { $target } ist fehlgeschlagen: { $outcome }
 health-restarted = Container { $name } von Pod { $pod } wurde neu gestartet.
 health-unsettled = { $object } hat den gewünschten Zustand nicht erreicht.

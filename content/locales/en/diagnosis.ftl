@@ -27,6 +27,7 @@ health-no-proxy = On { $node }, kube-proxy isn't running, so the iptables rules 
 health-no-quorum = The etcd members have no quorum, so the API server can't read or store objects, and any status may be out of date.
 health-not-observed = No controller has reported a status for the current spec of { $object }.
 health-request = A request to { $target } failed: { $outcome }
+health-request-api-server = A request from the API server to { $target } failed: { $outcome }
 health-request-from = A request from Pod { $pod } to { $target } failed: { $outcome }
 health-restarted = Container { $name } of Pod { $pod } has restarted.
 health-unsettled = { $object } hasn't reached its desired state.

@@ -106,6 +106,7 @@ fn symptom(cluster: &Cluster, object: &Object) -> Option<Finding> {
         .or_else(|| of_requests(cluster, object, &scope))
         .or_else(|| scope.pods.iter().find_map(|pod| of_restarts(cluster, pod)))
         .or_else(|| recorded(&|it| cluster.lost_pods(it)))
+        .or_else(|| Some(Finding::recorded(cluster.rejected_pod(object)?, "")))
         .or_else(|| of_commands(cluster, object, &scope))
         .or_else(|| of_events(cluster, object, &scope))
         .or_else(|| scope.pods.iter().take(LOGS_MAX).find_map(|pod| of_logs(cluster, pod)))
@@ -196,9 +197,10 @@ pub(crate) fn of_request(cluster: &Cluster, object: &Object, failure: &FailedReq
         Some(address) => address.to_string(),
         None => host.to_string(),
     };
-    let sentence = match from {
-        Some(pod) => t!("health-request-from", pod = pod.name, target, outcome = trace.outcome),
-        None => t!("health-request", target, outcome = trace.outcome),
+    let sentence = match (from, &failure.api_server_error) {
+        (Some(it), _) => t!("health-request-from", pod = it.name, target, outcome = trace.outcome),
+        (None, Some(outcome)) => t!("health-request-api-server", target, outcome),
+        (None, None) => t!("health-request", target, outcome = trace.outcome),
     };
 
     let finding = Finding { at: failure.at, ..state(cluster, object, "RequestFailed", sentence) };

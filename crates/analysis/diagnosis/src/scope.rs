@@ -42,7 +42,7 @@ impl Scope {
                 .iter()
                 .filter_map(|backend| get::<Service>(cluster, &backend.service))
                 .collect(),
-            _ => Vec::new(),
+            _ => cluster.called_services(object),
         };
 
         let mut pods = match kind {
@@ -61,7 +61,7 @@ impl Scope {
             match kind {
                 "Pod" => true,
                 _ if is_past => false,
-                "Service" | "Ingress" | "HTTPRoute" => {
+                "Service" | "Ingress" | "HTTPRoute" | "APIService" => {
                     services.iter().any(|it| selects(it, member))
                 }
                 "Node" => pod.spec.node_name == *object.name(),
@@ -85,7 +85,7 @@ impl Scope {
         entries.extend(services.iter().cloned());
         let members = [object].into_iter().chain(&pods).chain(&entries);
         let names = members.map(|member| member.name().clone()).collect();
-        let is_open = services.is_empty()
+        let is_open = (services.is_empty() || !object.info().namespaced)
             && !workloads::KINDS.contains(&kind)
             && !matches!(kind, "Pod" | "Node" | "ConfigMap" | "Secret");
         Scope { pods, services, is_open, entries, names }
@@ -104,7 +104,7 @@ impl Scope {
         // A request that ends at a node or an ingress controller doesn't show what it was meant for.
         let is_lost = match &failure.trace.place {
             Some(place) if place.pod.is_some() => cluster.is_ingress_controller(place.at.ip()),
-            _ => failure.from.is_none(),
+            _ => failure.from.is_none() && failure.api_server_error.is_none(),
         };
         self.pods.iter().any(|pod| failure.involves_pod(&Key::of(pod.meta())))
             || self.is_named_in(&failure.host)

@@ -163,6 +163,7 @@ impl Cluster {
             call.from = host;
         }
         let trace = self.send_request(Client::Proxy(id), &call)?;
+        self.failures.note_api_server_request(self.now, &trace);
         Some(proxy::response_of(request, &trace))
     }
 

@@ -2,6 +2,7 @@
 //! since. Nothing in the simulation reads this.
 
 mod churn;
+mod control_plane;
 mod refusals;
 
 use std::sync::Arc;
@@ -44,9 +45,29 @@ pub struct FailedRequest {
     pub trace: Arc<Trace>,
     /// Whether a later request succeeded.
     pub is_over: bool,
+    /// The error that the API server reports, if that was the client.
+    pub api_server_error: Option<Str>,
+    /// Whether this comes from the check of NetworkPolicies at a scrape, which the next one replaces.
+    is_from_scrape: bool,
 }
 
 impl FailedRequest {
+    /// Creates the first failure of a client that isn't a Pod.
+    fn new(now: Instant, trace: &Trace) -> FailedRequest {
+        let (host, address) = destination(trace);
+        FailedRequest {
+            from: None,
+            host,
+            address,
+            since: now,
+            at: now,
+            trace: Arc::new(trace.clone()),
+            is_over: false,
+            api_server_error: None,
+            is_from_scrape: false,
+        }
+    }
+
     /// Returns whether a Pod sent the request, or was one of the servers on its path.
     pub fn involves_pod(&self, pod: &api::Key) -> bool {
         let is_at_pod = |hop: &HopKind| match hop {
@@ -105,6 +126,7 @@ impl Failures {
         let (host, address) = destination(trace);
         let is_same = |failure: &FailedRequest| {
             failure.from.as_ref().map(|pod| (&pod.namespace, &pod.name)) == from
+                && failure.api_server_error.is_none()
                 && failure.host == host
                 && (failure.address == address || is_unresolved(&failure.trace))
         };
@@ -113,19 +135,20 @@ impl Failures {
             return earlier.for_each(|failure| failure.is_over = true);
         }
 
-        let previous = self.requests.iter().position(is_same).map(|at| self.requests.remove(at));
+        let previous = self.requests.iter().position(is_same);
+        let from = from.map(|(namespace, name)| api::Key::new(namespace.clone(), name.clone()));
+        self.replace(previous, FailedRequest { from, ..FailedRequest::new(now, trace) });
+    }
+
+    /// Adds a failure, in place of the one at the index `previous`.
+    fn replace(&mut self, previous: Option<usize>, mut failure: FailedRequest) {
+        let previous = previous.map(|at| self.requests.remove(at));
+        failure.since = previous.filter(|it| !it.is_over).map_or(failure.at, |it| it.since);
+
         if self.requests.len() == FAILURES_MAX {
             self.requests.remove(0);
         }
-        self.requests.push(FailedRequest {
-            from: from.map(|(namespace, name)| api::Key::new(namespace.clone(), name.clone())),
-            host,
-            address,
-            since: previous.filter(|it| !it.is_over).map_or(now, |it| it.since),
-            at: now,
-            trace: Arc::new(trace.clone()),
-            is_over: false,
-        });
+        self.requests.push(failure);
     }
 
     /// Notes the command that opens a terminal session.

@@ -130,7 +130,7 @@ impl Cluster {
     /// Records a webhook's response, and submits its request again if that was the last one missing.
     pub(crate) fn webhook_responded(&mut self, id: ParkedId, number: usize, trace: &Trace) {
         let Some(mut parked) = self.parked.waiting.remove(&id) else { return };
-        parked.admission.finish_call(number, trace);
+        self.finish_webhook_call(&mut parked.admission, number, trace);
 
         if !self.server_running {
             let status = failure(503, "ServiceUnavailable", "connect: connection refused");
@@ -146,6 +146,7 @@ impl Cluster {
 
     /// Ends a `proxy` request with the reply of its target.
     pub(crate) fn proxy_target_responded(&mut self, id: ParkedId, trace: &Trace) {
+        self.failures.note_api_server_request(self.now, trace);
         if let Some(parked) = self.parked.waiting.remove(&id)
             && let ApiRequest::Http(request) = &parked.request
         {

@@ -42,14 +42,6 @@ impl Admission {
         Admission { id, calls, waiting: BTreeMap::new(), latency: Duration::ZERO }
     }
 
-    /// Records the result of a call that waited.
-    pub fn finish_call(&mut self, number: usize, trace: &Trace) {
-        if let Some(call) = self.waiting.remove(&number) {
-            let result = result_of(&call, trace);
-            self.calls.finished.push((call, result));
-        }
-    }
-
     pub fn is_waiting(&self) -> bool {
         !self.waiting.is_empty()
     }
@@ -131,10 +123,28 @@ impl Cluster {
             admission.waiting.insert(number, webhook);
             if let Some(trace) = self.send_request(client, &call) {
                 slowest = slowest.max(trace.latency);
-                admission.finish_call(number, &trace);
+                self.finish_webhook_call(admission, number, &trace);
             }
         }
         admission.latency = admission.latency + slowest;
+    }
+
+    /// Records the result of one of a request's calls.
+    pub(crate) fn finish_webhook_call(
+        &mut self,
+        admission: &mut Admission,
+        number: usize,
+        trace: &Trace,
+    ) {
+        let Some(call) = admission.waiting.remove(&number) else { return };
+        let result = result_of(&call, trace);
+
+        // The status code means nothing if the webhook's program doesn't run.
+        match result {
+            WebhookResult::Reachable => self.failures.note_api_server_success(trace),
+            _ => self.failures.note_api_server_request(self.now, trace),
+        }
+        admission.calls.finished.push((call, result));
     }
 
     /// Builds the network call to a webhook. The error is that of Go's HTTP client.

@@ -10,6 +10,7 @@ use cluster::{Cluster, EvidenceRecord};
 use i18n::t;
 
 use super::{pods, storage};
+use crate::health::of_request;
 use crate::lookup::{latest, list, select, text};
 use crate::{Cause, FieldRef, Finding, Path};
 
@@ -26,7 +27,7 @@ pub fn of(cluster: &Cluster, object: &Object) -> Vec<Finding> {
             });
             Vec::from_iter(refusal.map(|record| Finding::recorded(record, "")))
         }
-        _ => Vec::new(),
+        _ => Vec::from_iter(cluster.failed_call(object).map(|it| of_request(cluster, object, it))),
     }
 }
 

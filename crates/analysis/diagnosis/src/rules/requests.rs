@@ -7,7 +7,7 @@ use base::{Duration, Instant, Str};
 use cluster::{Cluster, ComponentKind};
 use i18n::t;
 use network::trace::NoAddress;
-use network::{HopKind, Outcome, Place, SocketAddr, Trace, Verdict};
+use network::{HopKind, Outcome, Place, SocketAddr, Trace, Transfer, Verdict};
 
 use super::containers::{ContainerRef, IMAGES};
 use super::pods::READY;
@@ -271,7 +271,8 @@ fn at_server(
                 finding.cause = Cause::Described(t!("why-request-not-listening", name, port))
             }
             Outcome::Reset(_) | Outcome::AnswerTimeout(_)
-                if trace.certificate().is_none_or(|(_, error)| error.is_none()) =>
+                if trace.transfer != Transfer::NotTls
+                    && trace.certificate().is_none_or(|(_, error)| error.is_none()) =>
             {
                 finding.cause = Cause::Described(t!("why-request-no-response", name, port));
             }

@@ -12,7 +12,7 @@ use crate::fork::{Fork, TrackedPod};
 pub(super) fn creation_error(fork: &Fork, workload: usize) -> Option<String> {
     let chain = findings(fork, workload);
     let refusal = chain.iter().find(|finding| finding.stage == Some(Stage::Admission))?;
-    Some(refusal.observation.message.to_string())
+    Some(message_of(fork, refusal))
 }
 
 /// Explains why a workload isn't ready.
@@ -29,7 +29,7 @@ pub(super) fn diagnose(fork: &Fork, workload: usize) -> Cause {
         return Cause::new(CauseKind::NotRunning, workload, field(fork, workload, &chain))
             .with(sentences);
     };
-    let message = first.observation.message.as_str();
+    let message = message_of(fork, first);
     let cause = |kind| Cause::new(kind, workload, field(fork, workload, &chain));
 
     match (&first.cause, first.stage) {
@@ -74,6 +74,11 @@ pub(super) fn failed_filters(fork: &Fork, pod: &TrackedPod) -> Vec<Filter> {
         _ => Vec::new(),
     });
     rejections.map(|rejection| rejection.filter).collect()
+}
+
+/// Returns a finding's message without the values of Secrets, because reports end up in CI logs.
+fn message_of(fork: &Fork, finding: &Finding) -> String {
+    fork.cluster.hide_secrets(&finding.observation.message, &finding.place.key)
 }
 
 fn is_about_claim(finding: &Finding) -> bool {

@@ -559,3 +559,15 @@ fn the_fix_for_stale_config_depends_only_on_the_workloads_config_maps() {
         "{checksummed}"
     );
 }
+
+#[test]
+fn a_report_hides_the_secret_that_a_probe_prints() {
+    let container = "image: nginx, envFrom: [{secretRef: {name: login}}], \
+        readinessProbe: {exec: {command: [sh, -c, 'echo rejected $PASSWORD; exit 1']}}";
+    let secret = "---\napiVersion: v1\nkind: Secret\nmetadata: {name: login}\n\
+        stringData: {PASSWORD: plum-42-orchard}\n";
+    let report = test(&(deployment(container, "") + secret), Class::NeverReady);
+
+    let text = formats::text(&report, None);
+    assert!(text.contains("<redacted>") && !text.contains("plum-42"), "{text}");
+}

@@ -1,13 +1,14 @@
 //! Asks the component that refused a request for the inputs behind that decision.
 
-use api::core::v1::{Pod, Service};
-use api::evidence::{Input, Origin};
+use api::apps::v1::{ReplicaSet, StatefulSet};
+use api::core::v1::{Namespace, Pod, Service};
+use api::evidence::{Input, Origin, Topic};
 use api::networking::v1::{Ingress, NetworkPolicy};
-use api::{Kind as _, Object};
+use api::{Key, Kind as _, Object};
 use network::trace::NoAddress;
 use network::{HopKind, Outcome, Trace};
 
-use crate::Cluster;
+use crate::{Cluster, EvidenceRecord};
 
 impl Cluster {
     /// Returns why DNS, a kubelet, a policy or the ingress controller refused a request, if it says.
@@ -23,6 +24,32 @@ impl Cluster {
             }
             _ => trace.hops.iter().find_map(|hop| self.refusal_at(&hop.what)),
         }
+    }
+
+    /// Returns the rejection of a Pod that its controller still lacks, if `object` decided that, as a
+    /// ResourceQuota can, or is the Pod's Namespace.
+    pub fn rejected_pod(&self, object: &Object) -> Option<&EvidenceRecord> {
+        let key = Key::of(object.meta());
+        let is_object = |input: &Input| input.kind == object.info() && input.key == key;
+
+        let mut rejections = self.evidence().filter(|it| it.evidence.topic == Topic::Admission);
+        rejections.find(|record| {
+            let pod = &record.evidence.subject;
+            let is_inside = object.info() == Namespace::INFO && pod.namespace == key.name;
+            let mut owners = pod.owner_references.iter();
+            (is_inside || record.evidence.inputs.iter().any(is_object))
+                && owners.any(|owner| self.lacks_pods(&owner.kind, &pod.namespace, &owner.name))
+        })
+    }
+
+    /// Returns whether a ReplicaSet or a StatefulSet has fewer Pods than its spec asks for.
+    fn lacks_pods(&self, kind: &str, namespace: &str, name: &str) -> bool {
+        let kind = [ReplicaSet::INFO, StatefulSet::INFO].into_iter().find(|it| it.kind == kind);
+        kind.and_then(|kind| self.server.get(kind, namespace, name)).is_some_and(|controller| {
+            let document = controller.to_json();
+            let replicas = |part| document.at(&[part, "replicas"]).and_then(api::Json::as_i64);
+            replicas("status").unwrap_or(0) < replicas("spec").unwrap_or(0)
+        })
     }
 
     /// Explains `POD[.NAMESPACE]`, for a client in the namespace `home`.

@@ -4,10 +4,12 @@
 use addons::Addon;
 use api::Kind as _;
 use api::apiregistration::v1::APIService;
-use api::core::v1::{Endpoints, Pod};
+use api::core::v1::{Endpoints, Pod, Service};
 use apiserver::bootstrap::ADDRESS;
-use base::Str;
-use network::{Environment as _, IpAddr, Origin, Place, Protocol, SocketAddr};
+use base::{Duration, Str};
+use network::{
+    Environment as _, Hop, HopKind, IpAddr, Origin, Outcome, Place, Protocol, SocketAddr, Trace,
+};
 
 use super::SystemPod;
 use super::hosts::API_PORT;
@@ -33,36 +35,49 @@ pub(crate) struct MetricsDenials {
 impl Cluster {
     /// Returns the API server's host, if NetworkPolicies deny its connections to an address.
     pub(crate) fn api_server_denied(&mut self, to: SocketAddr) -> Option<Origin> {
-        let address = api_server_ip();
-        let from = match self.nodes.contains(self.control_plane()) {
-            true => Origin::Node(self.control_plane().clone()),
-            false => Origin::Outside(address),
-        };
-        (self.has_policies() && self.is_denied(&from, address, to)).then_some(from)
+        let from = self.api_server_host();
+        (self.has_policies() && self.denial(&from, api_server_ip(), to).is_some()).then_some(from)
     }
 
-    /// Evaluates the connections of metrics-server. Records an assumption if it can't connect to the
-    /// API server, which has no effect here.
+    fn api_server_host(&self) -> Origin {
+        match self.nodes.contains(self.control_plane()) {
+            true => Origin::Node(self.control_plane().clone()),
+            false => Origin::Outside(api_server_ip()),
+        }
+    }
+
+    /// Evaluates the connections of metrics-server, and notes the denied ones as failed requests.
+    /// Records an assumption if it can't connect to the API server, which has no effect here.
     pub(crate) fn check_metrics_connections(&mut self) -> MetricsDenials {
+        self.failures.begin_scrape();
         if !self.has_policies() {
             return MetricsDenials::default();
         }
 
-        let mut backends = self.metrics_backends();
-        backends.retain(|backend| self.api_server_denied(*backend).is_some());
+        let backends = self.check_metrics_backends();
 
         let pod_ips: Vec<IpAddr> = self.traffic.system_pods.ips(SystemPod::Metrics).collect();
         let mut nodes: Vec<Str> = self.nodes.iter().map(|(node, _)| node.clone()).collect();
         nodes.retain(|node| {
-            let node_ip = self.fabric.node(node).and_then(|location| location.ips.first().copied());
-            node_ip.is_some_and(|node_ip| {
-                let kubelet = SocketAddr::new(node_ip, KUBELET_PORT);
-                pod_ips.iter().all(|ip| self.is_denied(&Origin::Pod(*ip), *ip, kubelet))
+            self.kubelet_address(node).is_some_and(|kubelet| {
+                pod_ips.iter().all(|ip| self.denial(&Origin::Pod(*ip), *ip, kubelet).is_some())
             })
         });
 
+        // One node stands for all, which would push out the other failed requests.
+        let denied_kubelet = nodes.first().and_then(|node| self.kubelet_address(node));
         for ip in pod_ips {
-            if self.is_denied(&Origin::Pod(ip), ip, SocketAddr::new(api_server_ip(), API_PORT))
+            if let Some(kubelet) = denied_kubelet
+                && let Some(trace) = self.denial(&Origin::Pod(ip), ip, kubelet)
+                && let Some(location) = self.fabric.pod_at(ip)
+            {
+                let pod = api::Key::new(location.namespace.clone(), location.name.clone());
+                self.failures.note_denial(self.now, Some(pod), kubelet, &trace);
+            }
+
+            if self
+                .denial(&Origin::Pod(ip), ip, SocketAddr::new(api_server_ip(), API_PORT))
+                .is_some()
                 && let Some(location) = self.fabric.pod_at(ip)
                 && let Some(pod) = self.server.get(Pod::INFO, &location.namespace, &location.name)
             {
@@ -72,13 +87,35 @@ impl Cluster {
         MetricsDenials { backends, nodes }
     }
 
-    /// Returns the ready endpoints of the metrics API's Service.
-    fn metrics_backends(&self) -> Vec<SocketAddr> {
+    fn kubelet_address(&self, node: &str) -> Option<SocketAddr> {
+        Some(SocketAddr::new(*self.fabric.node(node)?.ips.first()?, KUBELET_PORT))
+    }
+
+    /// Returns the endpoints of the metrics API that the API server can't connect to, and notes each as
+    /// a failed request to their Service.
+    fn check_metrics_backends(&mut self) -> Vec<SocketAddr> {
         let api_service = self.server.get(APIService::INFO, "", METRICS_API);
-        let object = api_service.and_then(|object| {
-            let service = object.get::<APIService>()?.spec.service.as_deref()?;
-            self.server.get(Endpoints::INFO, &service.namespace, &service.name)
+        let object = api_service.and_then(|object| self.called_services(&object).pop());
+        let Some(service) = object.as_ref().and_then(|object| object.get::<Service>()) else {
+            return Vec::new();
+        };
+        let cluster_ip: Option<IpAddr> = service.spec.cluster_ip.parse().ok();
+        let service_port = service.spec.ports.first().map(|port| port.port as u16);
+
+        let from = self.api_server_host();
+        let mut backends = self.ready_endpoints(service);
+        backends.retain(|backend| {
+            let Some(trace) = self.denial(&from, api_server_ip(), *backend) else { return false };
+            let to = cluster_ip.zip(service_port).map_or(*backend, SocketAddr::from);
+            self.failures.note_denial(self.now, None, to, &trace);
+            true
         });
+        backends
+    }
+
+    fn ready_endpoints(&self, service: &Service) -> Vec<SocketAddr> {
+        let object =
+            self.server.get(Endpoints::INFO, &service.metadata.namespace, &service.metadata.name);
         let Some(endpoints) = object.as_ref().and_then(|object| object.get::<Endpoints>()) else {
             return Vec::new();
         };
@@ -100,8 +137,8 @@ impl Cluster {
         })
     }
 
-    /// Returns whether NetworkPolicies deny a TCP connection that has the source address `client`.
-    fn is_denied(&mut self, from: &Origin, client: IpAddr, to: SocketAddr) -> bool {
+    /// Returns the trace of a TCP connection with the source address `client`, if NetworkPolicies deny it.
+    fn denial(&mut self, from: &Origin, client: IpAddr, to: SocketAddr) -> Option<Trace> {
         let pod = self.fabric.pod_at(to.ip());
         let node = pod.map(|pod| &pod.node).or_else(|| self.fabric.node_at(to.ip()));
         let place = Place {
@@ -110,7 +147,10 @@ impl Cluster {
             at: to,
             protocol: Protocol::Tcp,
         };
-        self.with_hosts(|hosts, _, _| hosts.admits(from, client, &place).is_err())
+
+        let by = self.with_hosts(|hosts, _, _| hosts.admits(from, client, &place).err())?;
+        let hops = vec![Hop { took: Duration::ZERO, what: HopKind::Denied { place, by } }];
+        Some(Trace { hops, ..Trace::local(Outcome::ConnectTimeout(to)) })
     }
 }
 

@@ -9,7 +9,9 @@ const WEB: &str = "kubectl create deployment web --image=nginx:1.27 --replicas=2
 
 /// Runs `web`, and then the lines 20 seconds apart. Returns the answer about an object.
 fn ask(lines: &[&str], object: &str) -> (Vec<Link>, Cluster) {
-    let mut cluster = Cluster::new(Config { control_plane_node: true, ..Config::default() });
+    let mut config = Config { control_plane_node: true, ..Config::default() };
+    config.parts.metrics = object.contains("metrics");
+    let mut cluster = Cluster::new(config);
     let mut past = RunHistory::new(&cluster, "main");
     for line in ["true", WEB].iter().chain(lines).chain(&["true", "true"]) {
         cluster.command(Command::Terminal((*line).into()));
@@ -225,4 +227,80 @@ fn a_removal_names_what_still_depends_on_it() {
 
     let names_it = |link: &Link| link.explanation.contains("validatingwebhookconfiguration/gate");
     assert!(links.iter().any(names_it), "{}", describe(&links));
+}
+
+const METRICS_SERVER: &str = "deployment/kube-system/metrics-server";
+
+fn metrics_policy(spec: &str) -> String {
+    apply(&format!(
+        "{{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {{name: metrics, namespace: kube-system}}, \
+         spec: {{podSelector: {{matchLabels: {{k8s-app: metrics-server}}}}, {spec}}}}}"
+    ))
+}
+
+#[test]
+fn a_policy_that_blocks_the_api_server_counts_for_all_that_is_involved() {
+    let policy = metrics_policy("ingress: [{from: [{namespaceSelector: {}}]}]");
+    for object in [
+        METRICS_SERVER,
+        "service/kube-system/metrics-server",
+        "networkpolicy/kube-system/metrics",
+        "apiservice/v1beta1.metrics.k8s.io",
+    ] {
+        check(&[&policy], object, "no rule in ingress policy kube-system/metrics");
+    }
+}
+
+#[test]
+fn a_denial_ends_with_its_policy() {
+    check(&["true"], "apiservice/v1beta1.metrics.k8s.io", "");
+
+    let policy = metrics_policy("policyTypes: [Ingress]");
+    let mut lines = vec![policy.as_str(), "kubectl delete networkpolicy -n kube-system metrics"];
+    lines.extend(["true"; 8]);
+    check(&lines, METRICS_SERVER, "");
+}
+
+#[test]
+fn a_denied_scrape_counts_for_metrics_server() {
+    let policy =
+        metrics_policy("egress: [{ports: [{port: 53, protocol: UDP}, {port: 53}, {port: 6443}]}]");
+    check(&[&policy], METRICS_SERVER, ":10250");
+}
+
+/// Registers a webhook for ConfigMaps whose failures the API server ignores.
+fn ignored_webhook(service: &str) -> String {
+    apply(&format!(
+        "{{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {{name: hook}}, \
+         webhooks: [{{name: hook.example.com, failurePolicy: Ignore, sideEffects: None, admissionReviewVersions: [v1], \
+         clientConfig: {{service: {{name: {service}, namespace: default, port: 80}}}}, \
+         rules: [{{apiGroups: [\"\"], apiVersions: [v1], operations: [CREATE], resources: [configmaps]}}]}}]}}"
+    ))
+}
+
+#[test]
+fn an_ignored_webhook_failure_counts_only_for_its_backend() {
+    let create = "kubectl create configmap settings";
+    for object in ["deployment/web", "service/web", "validatingwebhookconfiguration/hook"] {
+        check(&[&ignored_webhook("web"), create], object, "HTTP response to HTTPS client");
+    }
+
+    let empty = "kubectl create service clusterip empty --tcp=80";
+    check(&[empty, &ignored_webhook("empty"), create], "deployment/web", "");
+}
+
+#[test]
+fn a_failed_proxy_request_counts_for_its_target() {
+    let get = "kubectl get --raw /api/v1/namespaces/default/services/web:80/proxy/missing";
+    check(&[get], "deployment/web", "A request from the API server");
+}
+
+#[test]
+fn a_rejected_pod_counts_for_its_quota_and_its_namespace_while_it_is_missing() {
+    let quota = "kubectl create quota small --hard=pods=2";
+    let up = "kubectl scale deployment web --replicas=3";
+    for object in ["resourcequota/small", "namespace/default"] {
+        check(&[quota, up], object, "exceeded quota");
+        check(&[quota, up, "kubectl scale deployment web --replicas=2"], object, "");
+    }
 }

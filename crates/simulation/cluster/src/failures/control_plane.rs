@@ -1,0 +1,102 @@
+//! Records the failed connections of the API server and metrics-server as failed requests.
+
+use api::core::v1::Service;
+use api::{Json, Kind as _, Object};
+use base::{Instant, Str};
+use network::{SocketAddr, Trace};
+
+use super::{FailedRequest, Failures, destination, has_failed};
+use crate::Cluster;
+use crate::webhooks::client_error;
+
+impl Failures {
+    /// Notes the result of a request that the API server sent to a webhook or a `proxy` target.
+    pub fn note_api_server_request(&mut self, now: Instant, trace: &Trace) {
+        if !has_failed(trace) {
+            return self.note_api_server_success(trace);
+        }
+
+        let api_server_error = Some(api_server_error(trace));
+        self.keep(FailedRequest { api_server_error, ..FailedRequest::new(now, trace) });
+    }
+
+    /// Ends the API server's earlier failures at the destination of a request.
+    pub fn note_api_server_success(&mut self, trace: &Trace) {
+        let (host, address) = destination(trace);
+        for failure in self.requests.iter_mut().filter(|it| it.api_server_error.is_some()) {
+            failure.is_over |= failure.host == host && failure.address == address;
+        }
+    }
+
+    /// Ends the denials of the previous scrape. Those that still hold must be noted again.
+    pub fn begin_scrape(&mut self) {
+        for failure in &mut self.requests {
+            failure.is_over |= failure.is_from_scrape;
+        }
+    }
+
+    /// Notes a connection to `to` that is denied at a scrape. The client is a Pod, or else the API server.
+    pub fn note_denial(
+        &mut self,
+        now: Instant,
+        from: Option<api::Key>,
+        to: SocketAddr,
+        trace: &Trace,
+    ) {
+        self.keep(FailedRequest {
+            api_server_error: from.is_none().then(|| api_server_error(trace)),
+            from,
+            address: Some(to),
+            is_from_scrape: true,
+            ..FailedRequest::new(now, trace)
+        });
+    }
+
+    fn keep(&mut self, failure: FailedRequest) {
+        let previous = self.requests.iter().position(|earlier| {
+            earlier.from == failure.from
+                && earlier.api_server_error.is_some() == failure.api_server_error.is_some()
+                && earlier.host == failure.host
+                && earlier.address == failure.address
+        });
+        self.replace(previous, failure);
+    }
+}
+
+impl Cluster {
+    /// Lists the Services that the API server calls for an APIService or a webhook configuration.
+    pub fn called_services(&self, object: &Object) -> Vec<Object> {
+        let kind = object.info().kind;
+        if kind != "APIService" && !kind.ends_with("WebhookConfiguration") {
+            return Vec::new();
+        }
+
+        let document = object.to_json();
+        let webhooks = document.get("webhooks").map(Json::items).unwrap_or_default();
+        let references = webhooks.iter().filter_map(|it| it.at(&["clientConfig", "service"]));
+        let services =
+            references.chain(document.at(&["spec", "service"])).filter_map(|reference| {
+                let namespace = reference.get("namespace")?.as_str()?;
+                self.server.get(Service::INFO, namespace, reference.get("name")?.as_str()?)
+            });
+        services.collect()
+    }
+
+    /// Returns the API server's latest call to one of those Services that failed and hasn't worked since.
+    pub fn failed_call(&self, object: &Object) -> Option<&FailedRequest> {
+        let services = self.called_services(object);
+        let is_called = |address: SocketAddr| {
+            let mut services = services.iter().filter_map(Object::get::<Service>);
+            services.any(|service| service.spec.cluster_ip.parse() == Ok(address.ip()))
+        };
+        self.failed_requests().find(|failure| {
+            failure.api_server_error.is_some()
+                && !failure.is_over
+                && failure.address.is_some_and(is_called)
+        })
+    }
+}
+
+fn api_server_error(trace: &Trace) -> Str {
+    client_error(trace).unwrap_or_else(|| trace.outcome.to_string()).into()
+}
