@@ -247,6 +247,7 @@ why-rbac-other-scope = { $object } gilt nur im eigenen Namespace. Andere Namespa
 why-rbac-other-subject = { $object } nennt einen ServiceAccount { $account } in einem anderen Namespace.
 why-rbac-unbound = Der Pod läuft als ServiceAccount { $account }, den kein RoleBinding oder ClusterRoleBinding nennt.
 
+why-request-alias = Service { $name } ist ein DNS-Alias für { $target }, und dieser Name lässt sich nicht auflösen. externalName muss ein vollständiger DNS-Name sein.
 why-request-cluster-ip = Eine Cluster-IP ist nur aus dem Cluster erreichbar. Wähle einen Pod als Client.
 why-request-denied = Keine Regel in NetworkPolicy { $policies } erlaubt diese Verbindung.
 why-request-dns-down = Die DNS-Abfrage für { $name } blieb ohne Antwort. Prüfe die CoreDNS-Pods und ob eine NetworkPolicy Port 53 blockiert.

@@ -247,6 +247,7 @@ why-rbac-other-scope = { $object } applies only in its own namespace. Other name
 why-rbac-other-subject = { $object } names a ServiceAccount { $account } in another namespace.
 why-rbac-unbound = The Pod runs as ServiceAccount { $account }, which no RoleBinding or ClusterRoleBinding names.
 
+why-request-alias = Service { $name } is a DNS alias for { $target }, which doesn't resolve. Check its externalName, which must be a fully qualified name.
 why-request-cluster-ip = A cluster IP is reachable only from inside the cluster. Choose a Pod as the client.
 why-request-denied = No rule in NetworkPolicy { $policies } allows this connection.
 why-request-dns-down = The lookup of { $name } got no answer. Check the CoreDNS Pods, and that no NetworkPolicy blocks port 53.

@@ -104,9 +104,13 @@ fn symptom(cluster: &Cluster, object: &Object) -> Option<Finding> {
         .or_else(|| recorded(&|it| cluster.contested_field(it)))
         .or_else(|| scope.members(object).find_map(|member| of_status(cluster, member)))
         .or_else(|| of_requests(cluster, object, &scope))
+        .or_else(|| {
+            let mut needed = scope.entries.iter().filter(|it| cluster.needs_service(it));
+            scope.pods.is_empty().then(|| needed.find_map(|it| of_status(cluster, it)))?
+        })
         .or_else(|| scope.pods.iter().find_map(|pod| of_restarts(cluster, pod)))
         .or_else(|| recorded(&|it| cluster.lost_pods(it)))
-        .or_else(|| Some(Finding::recorded(cluster.rejected_pod(object)?, "")))
+        .or_else(|| Some(Finding::recorded(&cluster.failure_involving(object)?, "")))
         .or_else(|| of_commands(cluster, object, &scope))
         .or_else(|| of_events(cluster, object, &scope))
         .or_else(|| scope.pods.iter().take(LOGS_MAX).find_map(|pod| of_logs(cluster, pod)))
@@ -116,7 +120,7 @@ fn symptom(cluster: &Cluster, object: &Object) -> Option<Finding> {
             chain::findings(cluster, &host).into_iter().next()
         })
         .or_else(|| {
-            let nodes = scope.has_services().then(|| list(cluster, Node::INFO, ""))?;
+            let nodes = (!scope.entries.is_empty()).then(|| list(cluster, Node::INFO, ""))?;
             let node = nodes.iter().map(Object::name).find(|node| cluster.lacks_proxy(node))?;
             Some(state(cluster, object, "NotRunning", t!("health-no-proxy", node)))
         })

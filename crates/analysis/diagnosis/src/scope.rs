@@ -28,7 +28,7 @@ pub(crate) struct Scope {
     /// Whether the object can affect any request to the API server, as a Role or a quota can.
     pub is_open: bool,
     /// Those Services, and the ones that select the Pods.
-    entries: Vec<Object>,
+    pub entries: Vec<Object>,
     /// The names by which a command or a request can refer to any of these.
     names: BTreeSet<Str>,
 }
@@ -119,11 +119,6 @@ impl Scope {
         let mut seen = BTreeSet::new();
         let all = [object.clone()].into_iter().chain(self.services.clone()).chain(workloads);
         all.filter(|it| seen.insert(it.meta().uid.clone())).take(OWNERS_MAX).collect()
-    }
-
-    /// Returns whether a Service leads to a member, which then depends on kube-proxy.
-    pub fn has_services(&self) -> bool {
-        !self.entries.is_empty()
     }
 
     /// Iterates over the object that the scope belongs to, its Services and its Pods.

@@ -4,6 +4,7 @@
 mod churn;
 mod control_plane;
 mod refusals;
+mod storage;
 
 use std::sync::Arc;
 

@@ -7,7 +7,7 @@ use base::{Duration, Instant, Str};
 use cluster::{Cluster, ComponentKind};
 use i18n::t;
 use network::trace::NoAddress;
-use network::{HopKind, Outcome, Place, SocketAddr, Trace, Transfer, Verdict};
+use network::{HopKind, Outcome, Place, Trace, Transfer, Verdict};
 
 use super::containers::{ContainerRef, IMAGES};
 use super::pods::READY;
@@ -205,9 +205,9 @@ fn read_hops(
         }
     }
 
-    let service = destination.and_then(|to| service_at(cluster, &to));
+    let service = destination.and_then(|to| cluster.service_with_ip(to.ip()));
     if let Outcome::Unresolved { name, why, server } = &trace.outcome {
-        let resolver = service.or_else(|| service_at(cluster, server.as_ref()?));
+        let resolver = service.or_else(|| cluster.service_with_ip(server.as_ref()?.ip()));
         return unresolved(cluster, name, *why, client, resolver, finding);
     }
     match (service, destination) {
@@ -384,6 +384,13 @@ impl<'a> ServiceName<'a> {
         let service = self.service.get::<Service>()?;
         let mut finding = symptom.clone().caused_by(Cause::UnpublishedName(name.clone()));
 
+        if let Some(target) = Cluster::alias_target(service, name) {
+            finding.inputs.push(FieldRef::of(&self.service, "spec.externalName"));
+            finding.suspects.push(FieldRef::named(Service::INFO, "", "", ""));
+            let sentence = t!("why-request-alias", name = self.service.name(), target);
+            return Some(finding.caused_by(Cause::Described(sentence)));
+        }
+
         let namespace = self.service.namespace();
         let pods = list(cluster, Pod::INFO, namespace);
         let member = pods.iter().filter_map(|it| Some((it, it.get::<Pod>()?))).find(|(_, pod)| {
@@ -435,13 +442,6 @@ fn withheld(
             false => finding.following(place),
         })
     })
-}
-
-/// Returns the Service with this cluster IP.
-fn service_at(cluster: &Cluster, to: &SocketAddr) -> Option<Object> {
-    let ip = to.ip().to_string();
-    let mut services = list(cluster, Service::INFO, "").into_iter();
-    services.find(|object| object.get::<Service>().is_some_and(|it| it.spec.cluster_ip == ip))
 }
 
 /// Returns the setting of a client that contains an address: the origin of a variable or a mounted

@@ -6,7 +6,7 @@ use api::evidence::{Input, Origin, Topic};
 use api::networking::v1::{Ingress, NetworkPolicy};
 use api::{Key, Kind as _, Object};
 use network::trace::NoAddress;
-use network::{HopKind, Outcome, Trace};
+use network::{HopKind, IpAddr, Outcome, Trace};
 
 use crate::{Cluster, EvidenceRecord};
 
@@ -26,9 +26,31 @@ impl Cluster {
         }
     }
 
+    /// Returns the Service with this cluster IP.
+    pub fn service_with_ip(&self, ip: IpAddr) -> Option<Object> {
+        let ip = ip.to_string();
+        let mut services = self.objects_in(Service::INFO, "").into_iter();
+        services.find(|object| object.get::<Service>().is_some_and(|it| it.spec.cluster_ip == ip))
+    }
+
+    /// Returns the target of an ExternalName Service, if `name` is a short or the full name of it.
+    pub fn alias_target<'a>(service: &'a Service, name: &str) -> Option<&'a str> {
+        let Service { metadata, spec, .. } = service;
+        let full = format!("{}.{}.svc.cluster.local.", metadata.name, metadata.namespace);
+        let is_named = full == name || full.starts_with(&format!("{name}."));
+        (spec.type_ == "ExternalName" && is_named).then_some(spec.external_name.as_str())
+    }
+
+    /// Returns a failure that still holds, and that `object` has a part in although its own status
+    /// doesn't show it.
+    pub fn failure_involving(&self, object: &Object) -> Option<EvidenceRecord> {
+        let recorded = self.rejected_pod(object).or_else(|| self.unbound_claim(object));
+        recorded.cloned().or_else(|| self.unroutable_webhook(object))
+    }
+
     /// Returns the rejection of a Pod that its controller still lacks, if `object` decided that, as a
     /// ResourceQuota can, or is the Pod's Namespace.
-    pub fn rejected_pod(&self, object: &Object) -> Option<&EvidenceRecord> {
+    fn rejected_pod(&self, object: &Object) -> Option<&EvidenceRecord> {
         let key = Key::of(object.meta());
         let is_object = |input: &Input| input.kind == object.info() && input.key == key;
 

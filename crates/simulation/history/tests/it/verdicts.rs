@@ -304,3 +304,52 @@ fn a_rejected_pod_counts_for_its_quota_and_its_namespace_while_it_is_missing() {
         check(&[quota, up, "kubectl scale deployment web --replicas=2"], object, "");
     }
 }
+
+/// Checks that the answer about an object ends at a field.
+#[track_caller]
+fn check_last_field(lines: &[&str], object: &str, field: &str) {
+    let (links, _) = ask(lines, object);
+    let last = links.last().expect("a chain has a link");
+    assert!(last.place.to_string().contains(field), "{}", describe(&links));
+}
+
+#[test]
+fn a_workload_without_replicas_is_a_problem_only_if_it_is_needed() {
+    let dns = "kubectl scale deployment coredns -n kube-system --replicas=0";
+    check_last_field(&[dns], "deployment/kube-system/coredns", "spec.replicas");
+    check(&["true"], "deployment/kube-system/coredns", "");
+
+    let web = "kubectl scale deployment web --replicas=0";
+    check_last_field(&[web, &poll("web")], "deployment/web", "spec.replicas");
+    check_last_field(&[web, &ignored_webhook("web")], "deployment/web", "spec.replicas");
+    check(&[web], "deployment/web", "");
+}
+
+#[test]
+fn a_pending_claim_counts_for_the_volume_that_does_not_fit() {
+    let volume = apply(
+        "{apiVersion: v1, kind: PersistentVolume, metadata: {name: small}, spec: {storageClassName: manual, \
+         capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /data}}}",
+    );
+    let claim = apply(
+        "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {storageClassName: manual, \
+         resources: {requests: {storage: 5Gi}}, accessModes: [ReadWriteOnce]}}",
+    );
+    check(&[&volume, &claim], "persistentvolume/small", "Cannot bind to volume small");
+    check(&[&volume, &claim, "kubectl delete pvc data"], "persistentvolume/small", "");
+}
+
+#[test]
+fn an_alias_that_does_not_resolve_leads_to_its_external_name() {
+    let alias = "kubectl create service externalname db --external-name=db.nowhere.invalid";
+    for object in ["pod/poll", "service/db"] {
+        check_last_field(&[alias, &poll("db")], object, "spec.externalName");
+    }
+}
+
+#[test]
+fn an_ignored_webhook_needs_its_service() {
+    let object = "validatingwebhookconfiguration/hook";
+    check(&[&ignored_webhook("absent")], object, "service \"absent\" not found");
+    check_last_field(&[&ignored_webhook("absent")], object, "clientConfig");
+}

@@ -177,7 +177,8 @@ impl ApiServer {
         Err(error)
     }
 
-    fn resolve_service(&self, reference: &Json, port: i64) -> Result<Object, String> {
+    /// Returns the Service that a `clientConfig` refers to, or why it can't be called on this port.
+    pub fn resolve_service(&self, reference: &Json, port: i64) -> Result<Object, String> {
         let name = text(reference, "name");
         let object = self.get(Service::INFO, text(reference, "namespace"), name);
         let spec = &object
