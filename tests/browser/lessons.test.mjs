@@ -158,7 +158,7 @@ test("a cluster that Reset step has to rebuild stays saved", async () => {
   await click(page, "Reset step");
   await page.getByText("the cluster was rebuilt").waitFor();
   await advanceUntil(page, page.locator('.stage [data-key^="pod/default/web"]').first());
-  await press(page, "Go back to it");
+  await press(page, "Previous cluster");
   await advanceUntil(page, absent);
 });
 
@@ -272,7 +272,7 @@ test("no lesson is lost for another one, and the Back button leads through all o
   await press(page, "Learn");
   await click(page, job.title);
   await heading(job.steps[0].heading);
-  await press(page, "Go back to it");
+  await press(page, "Previous cluster");
   await heading(second.heading);
 
   // What is opened in the place of a lesson leaves its address to it.
@@ -284,7 +284,7 @@ test("no lesson is lost for another one, and the Back button leads through all o
   await page.locator(".step-menu summary").click();
   await click(page, "Restart");
   await heading(first.heading);
-  await press(page, "Go back to it");
+  await press(page, "Previous cluster");
   await heading(second.heading);
 
   while (new URL(page.url()).hash) await page.goBack();

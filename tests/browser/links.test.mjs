@@ -136,7 +136,7 @@ test("a link, a damaged one and a lesson leave the way back to what was done", a
   await waitForOutline(page, "the own pod is still there", own);
   await go("#lesson/labels");
   await page.locator(".lesson .prose").waitFor();
-  await press(page, "Go back to it");
+  await press(page, "Previous cluster");
   await waitForOutline(page, "the own pod again", own);
 });
 

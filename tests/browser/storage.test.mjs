@@ -195,7 +195,7 @@ test("a lesson that can't be downloaded is reported, and opens on the next click
   await context.unrouteAll();
   await lesson.click();
   await page.getByRole("heading", { name: title }).waitFor();
-  await press(page, "Go back to it");
+  await press(page, "Previous cluster");
   await page.getByText(RESUMED).waitFor();
   await press(page, "Play");
 

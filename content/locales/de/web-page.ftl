@@ -6,7 +6,7 @@ web-terminal = Terminal
 web-diagrams = Diagramme
 web-app-tab-lessons = Lektionen
 
-web-notice-back = Dorthin zurück
+web-notice-back = Vorheriger Cluster
 web-notice-reset = Neu beginnen
 web-notice-report = Bericht anzeigen
 web-notice-view = Ansehen

@@ -6,7 +6,7 @@ web-terminal = Terminal
 web-diagrams = Diagrams
 web-app-tab-lessons = Lessons
 
-web-notice-back = Go back to it
+web-notice-back = Previous cluster
 web-notice-reset = Start fresh
 web-notice-report = Show report
 web-notice-view = View it
