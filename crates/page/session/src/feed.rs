@@ -2,7 +2,8 @@
 
 use std::ops::Range;
 
-use api::core::v1::{Event, PersistentVolume, Pod};
+use api::core::v1::{Event, PersistentVolume, PersistentVolumeClaim, Pod};
+use api::evidence::Topic;
 use api::object::Key;
 use api::wire::{Change as WatchChange, Trigger, WatchEvent, WatchSpec};
 use api::{Kind as _, KindInfo};
@@ -238,6 +239,12 @@ impl Facts for ClusterFacts<'_> {
         let source = ClusterSource(self.1);
         let object = source.object(kind, key)?;
         Some(viewmodel::explain(&source, &object))
+    }
+
+    fn unbound_reason(&self, claim: &Key) -> Option<String> {
+        let claim = ClusterSource(self.1).object(PersistentVolumeClaim::INFO, claim)?;
+        let record = diagnosis::lookup::latest(self.1, &claim, Topic::Status, "")?;
+        Some(record.evidence.message.to_string())
     }
 
     fn fixes(&self, kind: &'static KindInfo, key: &Key) -> Vec<protocol::Help> {

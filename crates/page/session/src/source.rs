@@ -73,6 +73,10 @@ impl Source for ClusterSource<'_> {
         infra(self.0)
     }
 
+    fn hide_secrets(&self, text: &str, about: &Key) -> String {
+        self.0.hide_secrets(text, about)
+    }
+
     fn diagnose(&self, object: &Object) -> Option<diagnosis::Explanation> {
         diagnosis::explain(self.0, &diagnosis::findings_of(self.0, object))
     }

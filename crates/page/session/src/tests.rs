@@ -20,3 +20,4 @@ mod saving;
 mod time_travel;
 mod true_pictures;
 mod values;
+mod why_tab;

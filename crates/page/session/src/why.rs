@@ -65,7 +65,12 @@ impl Run {
             Some(Replay::Confirmed) => t!("provenance-confirmed"),
             _ => "",
         };
-        Ok(Written { key, value: title(first, &field), causes, replay: replay.into() })
+        Ok(Written {
+            key,
+            value: title(&self.cluster, &place, first),
+            causes,
+            replay: replay.into(),
+        })
     }
 }
 
@@ -89,11 +94,19 @@ fn locate(cluster: &Cluster, key: &str, value: &Value, yaml: &str) -> Option<(St
     })
 }
 
-/// Names the value that a causal chain starts from. An empty `field` stands for the whole object.
-fn title(first: &Link, field: &str) -> String {
+/// Names the field or object that was asked about. `first` is the start of its causal chain.
+fn title(cluster: &Cluster, asked: &FieldRef, first: &Link) -> String {
+    let name = &asked.key.name;
+    let is_written = first.verb != "decide" && first.place.is_of(asked.kind, &asked.key);
+
+    // A link without a value doesn't mean a deletion: the creation of a healthy object has none,
+    // and neither has a decision about a whole object.
     match &first.after {
-        None if field.is_empty() => t!("provenance-title-deleted", name = first.place.key.name),
-        Some(_) if field.is_empty() => t!("provenance-title-object", name = first.place.key.name),
+        _ if asked.path.is_empty() && is_written && asked.get(cluster).is_none() => {
+            t!("provenance-title-deleted", name)
+        }
+        _ if asked.path.is_empty() => t!("provenance-title-object", name),
+        None if !is_written => t!("provenance-title-object", name),
         Some(after) if is_whole(after) => t!("provenance-title-whole", field = field_of(first)),
         after => {
             t!("provenance-title-value", field = field_of(first), value = shown(after.as_ref()))

@@ -45,6 +45,11 @@ pub trait Facts {
         None
     }
 
+    /// Returns the reason that the volume binder recorded for leaving a PVC unbound.
+    fn unbound_reason(&self, _claim: &Key) -> Option<String> {
+        None
+    }
+
     /// Returns the commands that repaired an object on a fork.
     fn fixes(&self, _kind: &'static KindInfo, _key: &Key) -> Vec<Help> {
         Vec::new()

@@ -67,6 +67,9 @@ pub trait Source {
     /// Returns the state of nodes and components.
     fn infra(&self) -> Infra;
 
+    /// Hides the values of Secrets in a text that quotes a program of the object `about`.
+    fn hide_secrets(&self, text: &str, about: &ObjectKey) -> String;
+
     /// Returns what `diagnosis` finds about an object.
     fn diagnose(&self, object: &Object) -> Option<diagnosis::Explanation>;
     /// Like [`Source::diagnose`], but also makes dry runs, which cost too much for diagrams.

@@ -209,7 +209,7 @@ impl Replica<'_> {
         items.extend(self.deleted_pod.map(|pod| child(of_deleted_pod(cx.world, pod))));
 
         for (key, claim) in &self.claims {
-            let item = child(claim_item(cx.world, key, claim, usize::from(self.pod.is_some())));
+            let item = child(claim_item(cx, key, claim, usize::from(self.pod.is_some())));
             let parent = Some(item.key.clone());
             let volume = bound_volume(cx.world, claim).map(|volume| volume_item(cx, volume));
             items.push(item);

@@ -92,7 +92,7 @@ fn add_others(cx: &DiagramContext<'_>, users: &Users<'_>, items: &mut Vec<Item>)
     let unsent_classes = truncate(&mut classes, CLASSES_MAX, |(_, class)| is_default(class));
 
     for (key, claim) in claims {
-        items.push(claim_item(world, key, claim, users.get(key).map_or(0, Vec::len)));
+        items.push(claim_item(cx, key, claim, users.get(key).map_or(0, Vec::len)));
     }
     items.extend(volumes.into_iter().map(|(_, volume)| volume_item(cx, volume)));
     items.extend(classes.into_iter().map(|(key, class)| class_item(key, class)));
@@ -144,12 +144,22 @@ pub fn bound_volume<'a>(
 }
 
 /// Returns the item for a PVC that `users` Pods mount.
-pub fn claim_item(world: &World, key: &Key, claim: &PersistentVolumeClaim, users: usize) -> Item {
+pub fn claim_item(
+    cx: &DiagramContext<'_>,
+    key: &Key,
+    claim: &PersistentVolumeClaim,
+    users: usize,
+) -> Item {
     let mut item = of_object(claim, key);
     item.facts.push(fact("request", requested_size(claim)));
     item.tags = claim.spec.access_modes.iter().map(mode_tag).collect();
-    let (status, note) = status(world, claim, users > 0);
-    item.state = protocol::State { note, ..status };
+
+    // Only the binder knows why none of the available volumes will do.
+    let (status, note) = status(cx.world, claim, users > 0);
+    let is_mismatched = status.mark == StatusIcon::Failed && has_candidates(cx.world, claim);
+    let reason = is_mismatched.then(|| cx.facts.unbound_reason(key)).flatten();
+    item.state = protocol::State { note: reason.unwrap_or(note), ..status };
+
     let modes: Vec<&str> = item.tags.iter().map(|tag| tag.value.as_str()).collect();
     let (request, modes) = (requested_size(claim), modes.join(", "));
     item.model = Model::Claim(Box::new(model::Claim { request, modes, users: users as u32 }));
@@ -182,11 +192,21 @@ fn mode_tag(mode: &Str) -> Tag {
     Tag { key: mode.to_string(), value: words.into(), fit: Fit::Plain }
 }
 
-/// Returns whether an unbound PVC names a StorageClass that doesn't exist.
+/// Returns whether a PVC is still to be bound, and PVs of its class are available.
+fn has_candidates(world: &World, claim: &PersistentVolumeClaim) -> bool {
+    let is_candidate = |volume: &PersistentVolume| {
+        volume.status.phase == "Available" && volume.class_name() == claim.class_name()
+    };
+    claim.status.phase != "Lost"
+        && world.all::<PersistentVolume>().any(|(_, volume)| is_candidate(volume))
+}
+
+/// Returns whether an unbound PVC needs a StorageClass that doesn't exist. Binding to an existing PV
+/// takes only the class's name.
 fn is_class_missing(world: &World, claim: &PersistentVolumeClaim) -> bool {
     let name = claim.class_name();
     let exists = world.get::<StorageClass>(&Key::new("", name)).is_some();
-    claim.status.phase != "Lost" && !name.is_empty() && !exists
+    claim.status.phase != "Lost" && !name.is_empty() && !exists && !has_candidates(world, claim)
 }
 
 /// Returns a PVC's status, and a note that explains why it isn't bound.
@@ -215,10 +235,11 @@ fn status(world: &World, claim: &PersistentVolumeClaim, used: bool) -> (protocol
             state(StatusIcon::Failed, t!("storage-view-no-volume")),
             t!("storage-view-no-volume-why").into(),
         ),
-        (None, _) => (
+        (None, _) if is_class_missing(world, claim) => (
             state(StatusIcon::Failed, t!("storage-view-no-class")),
             t!("storage-view-no-class-why", name),
         ),
+        (None, _) => (state(StatusIcon::Failed, t!("storage-view-no-volume")), String::new()),
         (Some(class), _) if class.external_provisioner().is_none() => (
             state(StatusIcon::Failed, t!("storage-view-no-volume")),
             t!("storage-view-no-provisioner", name),

@@ -26,7 +26,7 @@ pub fn of(object: &Object, source: &dyn Source) -> Vec<Cause> {
     if let Some(pod) = object.get::<Pod>() {
         late.extend(ended(pod, &key, source));
     }
-    late.extend(warnings(source.events(object), !late.is_empty()));
+    late.extend(warnings(object, source, !late.is_empty()));
     let writes = source.writes_to(object.info(), &key);
     late.extend(by_hand(&writes, source));
     if let Some(bound) = writes.iter().find(|write| write.verb.starts_with("bind")) {
@@ -88,8 +88,8 @@ fn ended(pod: &Pod, key: &ObjectKey, source: &dyn Source) -> Vec<Cause> {
             let text = t!("history-back-off", span, container = status.name);
             out.push(cause(at + Duration::millis(1), text, None));
         }
-        let last_line = source.log_tail(key, &status.name).unwrap_or_default();
-        let last_line = last_message(&last_line).to_owned();
+        let log = source.log_tail(key, &status.name).unwrap_or_default();
+        let last_line = last_message(&source.hide_secrets(&log, key)).to_owned();
         let (container, code) = (&status.name, ended.exit_code);
         let text = if last_line.is_empty() {
             t!("history-exited", container, code)
@@ -109,7 +109,8 @@ fn last_message(log: &str) -> &str {
 
 /// Returns the newest Warning for up to two reasons. If `ended` is set, BackOff events are skipped
 /// as redundant.
-fn warnings(mut events: Vec<Event>, ended: bool) -> Vec<Cause> {
+fn warnings(object: &Object, source: &dyn Source, ended: bool) -> Vec<Cause> {
+    let mut events = source.events(object);
     events.retain(|event| event.type_ == "Warning" && !(ended && event.reason == "BackOff"));
     events.retain(|event| !messages::repeats_waiting_state(&event.message));
     base::sort::by(&mut events, |a, b| seen(b).cmp(&seen(a)));
@@ -127,7 +128,10 @@ fn warnings(mut events: Vec<Event>, ended: bool) -> Vec<Cause> {
             &event.source.component
         };
         let text = t!("history-warning", actor = who(from));
-        Cause { said: event.message.to_string(), ..cause(seen(event), text, None) }
+
+        // The Event of a failed probe or hook quotes its output.
+        let said = source.hide_secrets(&event.message, &ObjectKey::of(object.meta()));
+        Cause { said, ..cause(seen(event), text, None) }
     };
     events.iter().take(2).map(event_cause).collect()
 }

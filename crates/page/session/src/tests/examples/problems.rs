@@ -528,3 +528,39 @@ fn a_closed_port_is_a_problem_only_once_a_workload_calls_it() {
         "Wrong targetPort | Service api | …targetPort is 9113… | front can't call api",
     );
 }
+
+#[test]
+fn the_storage_diagram_gives_the_binders_reason_if_volumes_are_available() {
+    let volume = "{apiVersion: v1, kind: PersistentVolume, metadata: {name: small}, spec: {storageClassName: manual, \
+        capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /mnt/data}}}";
+    let class = "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: manual}, \
+        provisioner: kubernetes.io/no-provisioner}";
+    let mut page = open(
+        "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {storageClassName: manual, \
+         accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}}",
+    );
+    page.view = View::Storage;
+    page.send(Command::Subscribe(vec![protocol::Subscription::new(View::Storage, None)]));
+
+    let shown = |page: &mut Page| {
+        page.until(page.at + Duration::secs(20));
+        let claim = page.board.items().find(|item| item.kind == protocol::Kind::Claim).unwrap();
+        format!("{} | {} | {}", page.answer().text, claim.state.word, claim.state.note)
+    };
+    assert_eq!(
+        shown(&mut page),
+        "0 of 1 PVCs are Bound: data needs its StorageClass. | class not found | \
+         StorageClass manual doesn't exist"
+    );
+
+    // The reason is the same with and without a StorageClass object.
+    for manifest in [volume, class] {
+        page.run(&apply(manifest)).unwrap();
+        assert_eq!(
+            shown(&mut page),
+            "0 of 1 PVCs are Bound: data needs a matching PV. | no matching PV | \
+             Cannot bind to volume small: requested PV is too small"
+        );
+        assert_eq!(page.answer().help[0].line, "kubectl describe pvc data");
+    }
+}

@@ -155,7 +155,7 @@ fn claim(
     chain.size = requested.map(ToString::to_string).unwrap_or_default();
     chain.class = claim.class_name().into();
 
-    let mut item = claim_item(cx.world, key, claim, users);
+    let mut item = claim_item(cx, key, claim, users);
     item.handles.extend(handles::size(cx.world, key, claim));
     item
 }

@@ -1,0 +1,64 @@
+//! Checks the headings of the inspector's Why? tab, and what it quotes from programs.
+
+use protocol::{Command, TimeCommand, Value};
+
+use crate::tests::page::{Page, running};
+
+const PASSWORD: &str = "hunter2Secret9";
+
+/// Returns the heading that Find root cause shows.
+fn heading(page: &mut Page, key: &str) -> String {
+    page.send(Command::Time(TimeCommand::Who {
+        key: key.into(),
+        value: Value::Field(String::new()),
+    }));
+    page.written.take().unwrap_or_else(|| panic!("{key}: {}", page.notice)).value
+}
+
+/// Runs a Pod whose container has the password, and checks that only its log shows that.
+fn check_hidden(container: &str, quote: &str) {
+    let mut page = running();
+    page.finish(&format!("kubectl create secret generic db --from-literal=PW={PASSWORD}"));
+    page.finish(&format!(
+        "echo '{{apiVersion: v1, kind: Pod, metadata: {{name: leak}}, spec: {{containers: [{{name: app, \
+         image: busybox, envFrom: [{{secretRef: {{name: db}}}}], {container}}}]}}}}' | kubectl apply -f -"
+    ));
+    page.pass(30_000.0);
+    page.send(Command::Inspect(Some("pod/default/leak".into())));
+    page.pass(300.0);
+
+    let inspection = page.inspection.clone().expect("the Pod exists");
+    let shown = format!("{:?} {:?} {:?}", inspection.answer, inspection.causes, page.problems);
+    assert!(inspection.causes.iter().any(|cause| cause.said.contains(quote)), "{shown}");
+    assert!(!shown.contains(PASSWORD), "{shown}");
+    assert!(inspection.logs[0].text.contains(PASSWORD));
+}
+
+#[test]
+fn hides_a_secret_in_the_last_log_line() {
+    check_hidden(r#"command: [sh, -c, "echo cannot use $PW; exit 1"]"#, "cannot use <redacted>");
+}
+
+#[test]
+fn hides_a_secret_in_the_output_of_a_probe() {
+    check_hidden(
+        r#"command: [sh, -c, "echo $PW; sleep 3600"], readinessProbe: {exec: {command: [sh, -c, "echo cannot use $PW; exit 1"]}}"#,
+        "cannot use <redacted>",
+    );
+}
+
+#[test]
+fn only_a_deleted_object_is_called_deleted() {
+    let mut page = running();
+    page.finish("kubectl create service externalname ext --external-name db.example");
+    page.finish("kubectl create configmap settings");
+    page.pass(2_000.0);
+    assert_eq!(heading(&mut page, "service/default/ext"), "What led to the state of ext");
+    assert_eq!(
+        heading(&mut page, "configmap/default/settings"),
+        "What led to the state of settings"
+    );
+
+    page.finish("kubectl delete service ext");
+    assert_eq!(heading(&mut page, "service/default/ext"), "ext was deleted");
+}
