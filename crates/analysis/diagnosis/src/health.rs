@@ -155,6 +155,10 @@ fn of_status(cluster: &Cluster, member: &Object) -> Option<Finding> {
         return (!is_settled(member) || !is_reported)
             .then(|| says("NotReady", t!("health-unsettled", object)).following(place));
     }
+    if let Some(target) = cluster.unresolved_alias(member) {
+        let sentence = t!("why-request-alias", name = member.name(), target);
+        return Some(says("NoSuchHost", sentence).because("spec.externalName"));
+    }
     if let Some(service) = member.get::<Service>().filter(|it| it.spec.type_ != "ExternalName") {
         let slices = services::slices(cluster, service);
         let mut ports = service.spec.ports.iter();

@@ -49,7 +49,9 @@ impl Scope {
             "Pod" => vec![object.clone()],
             _ if workloads::KINDS.contains(&kind) => workloads::pods_of(cluster, object),
             "Namespace" => list(cluster, Pod::INFO, object.name()),
-            _ => list(cluster, Pod::INFO, object.namespace()),
+            "ConfigMap" | "Secret" => list(cluster, Pod::INFO, object.namespace()),
+            _ if !services.is_empty() => list(cluster, Pod::INFO, object.namespace()),
+            _ => cluster.dependent_pods(object),
         };
         let is_namesake = |pod: &Object| pod.name().starts_with(object.name().as_str());
         pods.retain(|member| {
@@ -61,18 +63,14 @@ impl Scope {
             match kind {
                 "Pod" => true,
                 _ if is_past => false,
-                "Service" | "Ingress" | "HTTPRoute" | "APIService" => {
-                    services.iter().any(|it| selects(it, member))
-                }
-                "Node" => pod.spec.node_name == *object.name(),
-                "ServiceAccount" => pod.spec.service_account_name == *object.name(),
+                _ if !services.is_empty() => services.iter().any(|it| selects(it, member)),
+                "Namespace" => !is_addon(object.name()),
                 // An add-on reads the ConfigMap of its own name, even without mounting it.
                 "ConfigMap" if is_addon(object.namespace()) && is_namesake(member) => true,
                 "ConfigMap" | "Secret" => {
                     references(&pod.spec).iter().any(|it| it.name == object.name())
                 }
-                // Any other object may apply to all Pods of its namespace, or of all applications.
-                _ => object.info().namespaced || !is_addon(member.namespace()),
+                _ => true,
             }
         });
 

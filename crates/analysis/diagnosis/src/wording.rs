@@ -38,16 +38,15 @@ pub fn explain(cluster: &Cluster, chain: &[Finding]) -> Option<Explanation> {
     let first = relevant.next()?;
     let deepest = relevant.next_back();
 
+    // A failed request is what connects a symptom to a cause on another object.
+    let request = relevant.find(|it| it.observation.reason == "RequestFailed");
     let mut sentences = Vec::new();
-    if let Some(deepest) = deepest {
-        let text = headline(&deepest.cause, &deepest.place, &deepest.container);
-        let is_elsewhere = !deepest.place.is_of(first.place.kind, &first.place.key);
-        let is_named = deepest.place.kind.kind != "Service" && !deepest.place.key.name.is_empty();
-        sentences.push(if is_elsewhere && is_named {
-            format!("{}: {text}", label(&deepest.place))
-        } else {
-            text
-        });
+    let mut subject = &first.place;
+    for Finding { cause, place, container, .. } in request.into_iter().chain(deepest) {
+        let text = headline(cause, place, container);
+        let is_known = place.is_of(subject.kind, &subject.key) || place.key.name.is_empty();
+        sentences.push(if is_known { text } else { format!("{}: {text}", label(place)) });
+        subject = place;
     }
 
     let root = deepest.unwrap_or(first);

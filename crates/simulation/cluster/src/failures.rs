@@ -1,8 +1,10 @@
 //! Remembers the requests and terminal commands that failed recently, and whether they have worked
 //! since. Nothing in the simulation reads this.
 
+mod aliases;
 mod churn;
 mod control_plane;
+mod dependents;
 mod refusals;
 mod storage;
 

@@ -5,7 +5,7 @@ use api::evidence::Topic;
 use api::networking::v1::NetworkPolicy;
 use api::policy::v1::PodDisruptionBudget;
 use api::selector::Selector;
-use api::{Kind as _, Object};
+use api::{Key, Kind as _, Object};
 use cluster::{Cluster, EvidenceRecord};
 use i18n::t;
 
@@ -19,12 +19,9 @@ pub fn of(cluster: &Cluster, object: &Object) -> Vec<Finding> {
     match object.info().kind {
         "PodDisruptionBudget" => of_budget(cluster, object).unwrap_or_default(),
         "ServiceAccount" => {
-            let refusal = cluster.evidence().find(|record| {
-                let subject = &record.evidence.subject;
-                record.evidence.topic == Topic::Authorization
-                    && (&subject.namespace, &subject.name) == (object.namespace(), object.name())
-                    && cluster.now() - record.at < pods::RECENT
-            });
+            let mut denials = cluster.denials(pods::RECENT);
+            let refusal =
+                denials.find(|it| Key::of(&it.evidence.subject) == Key::of(object.meta()));
             Vec::from_iter(refusal.map(|record| Finding::recorded(record, "")))
         }
         _ => Vec::from_iter(cluster.failed_call(object).map(|it| of_request(cluster, object, it))),

@@ -164,3 +164,16 @@ fn a_policy_that_denies_the_clients_of_a_healthy_service() {
     after(&lines[..3]).check("service/web", "", "", "");
     after(&lines).check("service/web", "NetworkPolicy default/lock", "spec.policyTypes", "");
 }
+
+#[test]
+fn a_cause_on_another_object_names_it_and_the_request_that_failed() {
+    let case = after(&[
+        "kubectl scale deployment coredns -n kube-system --replicas=0",
+        "kubectl run look --image=busybox -- nslookup web",
+    ]);
+
+    let place = diagnosis::FieldRef::read(&case.0, "pod/look", "").unwrap();
+    let why = diagnosis::explain(&case.0, &diagnosis::findings(&case.0, &place)).unwrap().why;
+    assert!(why.starts_with("DNS lookups fail"), "{why}");
+    assert!(why.contains("Service kube-system/kube-dns: The selector matches"), "{why}");
+}

@@ -161,7 +161,8 @@ fn sync_prebound(cx: &Cx<'_>, claim: &PersistentVolumeClaim, name: &str, plan: &
             Ok(()) => bind(cx.now, volume, claim, plan),
             Err(reason) => {
                 let message = format!("Cannot bind to requested volume {name:?}: {reason}");
-                plan.decided(claim, Topic::Status, "VolumeMismatch", &message)
+                let detailed = matching::with_sizes(message.clone(), claim, volume);
+                plan.decided(claim, Topic::Status, "VolumeMismatch", &detailed)
                     .field("spec.volumeName");
                 plan.event(claim, "Warning", "VolumeMismatch", message);
                 set_phase(claim, "Pending", plan);

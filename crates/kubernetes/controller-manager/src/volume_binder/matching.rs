@@ -77,7 +77,22 @@ pub(super) fn nearest(cx: &Cx<'_>, claim: &PersistentVolumeClaim) -> Option<(Str
             Input::of(volume, "spec.nodeAffinity"),
         ),
     };
-    Some((format!("Cannot bind to volume {}: {reason}", volume.metadata.name), input))
+    let message = format!("Cannot bind to volume {}: {reason}", volume.metadata.name);
+    Some((with_sizes(message, claim, volume), input))
+}
+
+/// Adds both sizes to a message that ends by calling a PV too small.
+pub(super) fn with_sizes(
+    message: String,
+    claim: &PersistentVolumeClaim,
+    volume: &PersistentVolume,
+) -> String {
+    match claim.spec.resources.requests.get("storage") {
+        Some(requested) if message.ends_with(TOO_SMALL) => {
+            format!("{message}. It has {}, and the PVC requests {requested}", capacity(volume))
+        }
+        _ => message,
+    }
 }
 
 /// Names a PV that would satisfy a PVC if another claim didn't have it.

@@ -6,6 +6,7 @@ use diagnosis::problems::{self, Watchlist};
 use history::{CauseKind, FieldRef, Link, Replay, RunHistory};
 
 const WEB: &str = "kubectl create deployment web --image=nginx:1.27 --replicas=2 && kubectl expose deployment web --port=80";
+const CRASH: &str = "kubectl run app --image=busybox:1.36 -- false";
 
 /// Runs `web`, and then the lines 20 seconds apart. Returns the answer about an object.
 fn ask(lines: &[&str], object: &str) -> (Vec<Link>, Cluster) {
@@ -337,6 +338,11 @@ fn a_pending_claim_counts_for_the_volume_that_does_not_fit() {
     );
     check(&[&volume, &claim], "persistentvolume/small", "Cannot bind to volume small");
     check(&[&volume, &claim, "kubectl delete pvc data"], "persistentvolume/small", "");
+
+    let sizes = "It has 1Gi, and the PVC requests 5Gi";
+    check(&[&volume, &claim, CRASH], "persistentvolume/small", sizes);
+    check(&[&volume, &claim], "pvc/data", sizes);
+    check(&[&volume, &claim.replace("spec: {", "spec: {volumeName: small, ")], "pvc/data", sizes);
 }
 
 #[test]
@@ -352,4 +358,44 @@ fn an_ignored_webhook_needs_its_service() {
     let object = "validatingwebhookconfiguration/hook";
     check(&[&ignored_webhook("absent")], object, "service \"absent\" not found");
     check_last_field(&[&ignored_webhook("absent")], object, "clientConfig");
+}
+
+#[test]
+fn an_alias_is_checked_without_a_client() {
+    let alias = |target| format!("kubectl create service externalname db --external-name={target}");
+    for target in ["db.prod.svc.cluster.local", "db.nowhere.invalid"] {
+        check(&[&alias(target)], "service/db", "doesn't resolve");
+    }
+    for target in ["web.default.svc.cluster.local", "example.com"] {
+        check(&[&alias(target)], "service/db", "");
+    }
+}
+
+#[test]
+fn a_failing_pod_counts_only_for_the_objects_that_it_depends_on() {
+    let storage = [
+        "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: manual}, provisioner: kubernetes.io/no-provisioner}",
+        "{apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}, spec: {storageClassName: manual, \
+         capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /data}}}",
+        "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {storageClassName: manual, \
+         resources: {requests: {storage: 1Gi}}, accessModes: [ReadWriteOnce]}}",
+    ];
+    let storage = storage.map(apply).join("; ");
+    let user = run_pod(
+        "busybox:1.36",
+        r#""volumes":[{"name":"a","persistentVolumeClaim":{"claimName":"data"}}]"#,
+    );
+    for object in ["storageclass/manual", "pv/disk", "pvc/data"] {
+        check(&[&storage, CRASH], object, "");
+        check(&[&storage, &user], object, "Pod app");
+    }
+
+    let others = "kubectl create role reader --verb=get --resource=pods; kubectl create quota all --hard=pods=9; \
+        kubectl create pdb web --selector=app=web --min-available=1";
+    for object in ["role/reader", "resourcequota/all", "pdb/web", "serviceaccount/default"] {
+        check(&[others, CRASH], object, "");
+    }
+
+    let denied = "kubectl run app --image=bitnami/kubectl --command -- kubectl get pods";
+    check(&[others, denied], "role/reader", "Pod app");
 }
