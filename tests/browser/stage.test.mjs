@@ -82,7 +82,8 @@ test("a pod of a crowd is read and picked by pointer, and the gap beside it is i
   // The inspector narrows the diagram, which resizes the Pods, so move across the first one to find the gap.
   const node = page.locator(".inspector").getByRole("heading", { name: /^node-\d+$/ });
   for (let x = 11; x < 60 && !(await node.isVisible()); x += 1) {
-    await chips.click({ position: { x, y: 6 }, force: true });
+    const box = await chips.boundingBox();
+    if (box) await page.mouse.click(box.x + x, box.y + 6);
     await transitionsEnded(page);
   }
   await node.waitFor();
