@@ -239,16 +239,10 @@ export async function openTab(page, name) {
   if (name !== "Terminal") await press(page, name);
 }
 
-const SECOND_CLICK_MS = 10_000;
-
 /** Runs a line in the page's terminal. */
 export async function type(page, line) {
-  const field = page.locator("#command");
   await openTab(page, "Terminal");
-
-  // A click can be lost while the layout changes, as when the button moves between the press and the release.
-  await field.waitFor({ timeout: SECOND_CLICK_MS }).catch(() => openTab(page, "Terminal"));
-  await field.fill(line);
+  await page.locator("#command").fill(line);
   await page.keyboard.press("Enter");
 }
 
