@@ -6,14 +6,20 @@
 
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
-import { existsSync } from "node:fs";
-import { delimiter, join } from "node:path";
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { createInterface } from "node:readline";
-import { chromium } from "playwright-core";
+import { ENGINE_FLAGS, findChromium } from "./chromium.mjs";
 import { WAIT_MS_MAX, advanceUntil, installClock } from "./clock.mjs";
 import { SharedTab } from "./shared-tab.mjs";
 
+// `import` would first scan Playwright's whole bundle for its exports, once for each test file.
+const require = createRequire(import.meta.url);
+/** @type {typeof import("playwright-core")} */
+const { chromium } = require("playwright-core");
+
 const FLAGS = [
+  ...ENGINE_FLAGS,
   "--headless",
   "--no-sandbox",
   "--disable-gpu",
@@ -22,6 +28,8 @@ const FLAGS = [
   "--disable-background-networking",
   "--disable-component-update",
   "--disable-sync",
+  // The headless shell defaults to full hinting, which gives text other widths than in the full browser.
+  "--font-render-hinting=slight",
   // Chromium renders its address bar's pop-ups for every context, which takes a quarter of a short test's CPU time.
   // This option replaces Playwright's, so the list also has the features that Playwright turns off.
   `--disable-features=${[
@@ -55,8 +63,8 @@ if (process.env.NODE_TEST_CONTEXT) {
 }
 
 /** The browser, started once for each test file. */
-export async function launch() {
-  browser ??= await chromium.launch({ executablePath: findChromium(), args: FLAGS });
+export async function launch(executablePath = findChromium()) {
+  browser ??= await chromium.launch({ executablePath, args: FLAGS });
   return browser;
 }
 
@@ -66,17 +74,6 @@ export async function close() {
   browser = undefined;
   for (const child of owned.splice(0)) child.kill();
   address = undefined;
-}
-
-function findChromium() {
-  if (process.env.CHROME) return process.env.CHROME;
-  const names = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
-  const dirs = (process.env.PATH ?? "").split(delimiter);
-  const paths = names.flatMap((name) => dirs.map((dir) => join(dir, name)));
-  paths.push("/Applications/Google Chrome.app/Contents/MacOS/Google Chrome");
-  const found = paths.find((path) => existsSync(path));
-  if (!found) throw new Error("no Chromium or Chrome on PATH: install `chromium`, or set CHROME to a browser");
-  return found;
 }
 
 /** Where the page is, with a slash at the end. */
@@ -261,8 +258,7 @@ export async function apply(page, yaml) {
 
 /** The violations that axe finds, with all its rules or only `rules`. Evaluated through the debugger, which no policy binds. */
 export async function violations(page, rules) {
-  const { default: axe } = await import("axe-core");
-  if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(axe.source);
+  if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(readFileSync(require.resolve("axe-core/axe.min.js"), "utf8"));
 
   // Describing and transferring the elements that pass would take longer than checking them.
   const options = { resultTypes: ["violations"], selectors: false, ...(rules && { runOnly: rules }) };

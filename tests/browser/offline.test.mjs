@@ -9,9 +9,10 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
+import { findFullChromium } from "./chromium.mjs";
 import { advanceUntil } from "./clock.mjs";
 import { autosaved, more } from "./hands.mjs";
-import { alive, baseUrl, close, newProfile, open, play, type, waitForOutline, web } from "./harness.mjs";
+import { alive, baseUrl, close, launch, newProfile, open, play, type, waitForOutline, web } from "./harness.mjs";
 import { lessonFile } from "./lesson-files.mjs";
 
 after(close);
@@ -92,12 +93,19 @@ test("with the network cut after the first visit a lesson and a scene open, and 
   await context.close();
 });
 
-test("a browser can install the page", async () => {
+test("a browser can install the page", async (t) => {
+  // The headless shell reports no installability errors, even for a page without a manifest.
+  const fullChromium = findFullChromium();
+  await close();
+  await launch(fullChromium);
+  t.after(close);
+
   const { page, context } = await open("", { fullLoad: true });
   const session = await context.newCDPSession(page);
   const { errors, manifest } = await session.send("Page.getAppManifest");
   assert.deepEqual(errors, []);
   assert.equal(manifest.name, "Orrery: a Kubernetes simulator");
+  if (!fullChromium) return t.skip("the headless shell can't check this: install `chromium`");
   const { installabilityErrors } = await session.send("Page.getInstallabilityErrors");
   // What a test opens is a private window.
   assert.deepEqual(installabilityErrors.filter(({ errorId }) => errorId !== "in-incognito"), []);
