@@ -18,7 +18,10 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 300
+    env:
+      # The runner's `chromium` is a development snapshot, and has no AppArmor profile for its sandbox.
+      CHROME: /usr/bin/google-chrome
     steps:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/setup
@@ -27,8 +30,8 @@ jobs:
           curl --fail --silent --show-error --location --create-dirs \
             --output target/tools/bin/kubectl https://dl.k8s.io/release/v1.36.0/bin/linux/amd64/kubectl
           chmod +x target/tools/bin/kubectl
-      - name: Install WebKit
-        run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb
+      - name: Install WebKit, and the fonts that the layout tests expect
+        run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb fonts-dejavu-core fonts-liberation
       - run: cargo xtask test --full
       - if: github.ref == 'refs/heads/main'
         uses: actions/upload-pages-artifact@v5

@@ -44,13 +44,13 @@ const GLIBC_LICENSE_PATHS: [&str; 3] = [
 
 /// Something that is shipped to users.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Artifact {
+pub enum Artifact<'a> {
     /// `dist/` and the single HTML file.
     Page,
     /// The npm package, which has the page and the simulator for Node.js.
     NpmPackage,
-    /// A release's `orrery` binary for this platform.
-    Binary,
+    /// A release's `orrery` binary, for `target` or else for the host.
+    Binary { target: Option<&'a str> },
 }
 
 /// A library or other work, with its license texts.
@@ -64,18 +64,20 @@ struct Component {
 }
 
 /// Returns the notices for an artifact that has been built. Fails if a component has no license text.
-pub fn notices(artifact: Artifact, nodejs_files: &[(String, String)]) -> Result<String> {
+pub fn notices(artifact: Artifact<'_>, nodejs_files: &[(String, String)]) -> Result<String> {
     let toolchain = Toolchain::find()?;
     let (packages, target): (&[&str], &str) = match artifact {
         Artifact::Page => (&["web", "worker"], tools::WASM_TARGET),
         Artifact::NpmPackage => (&["web", "worker", "headless"], tools::WASM_TARGET),
-        Artifact::Binary => (&["orrery"], &toolchain.host),
+        Artifact::Binary { target } => (&["orrery"], target.unwrap_or(&toolchain.host)),
     };
 
     let mut components = crates::linked(packages, target, &toolchain)?;
     components.extend(toolchain.standard_library(target)?);
-    if artifact != Artifact::Binary {
+    if target == tools::WASM_TARGET {
         components.extend(editor_and_font()?);
+    } else if target.ends_with("-linux-musl") {
+        components.extend(musl_runtime(&toolchain)?);
     } else if target.ends_with("-linux-gnu") {
         components.push(glibc()?);
     }
@@ -169,7 +171,25 @@ fn nodejs_packages(
     Ok(components)
 }
 
-/// Returns the C library that a release links statically on Linux.
+/// Returns the C libraries that come with Rust's musl targets, and are linked statically.
+fn musl_runtime(toolchain: &Toolchain) -> Result<[Component; 2]> {
+    let musl = Component {
+        name: "musl, https://musl.libc.org/".into(),
+        license: "MIT".into(),
+        texts: vec![toolchain.license_text("MIT", "Rich Felker, et al.")?],
+    };
+    let llvm = Component {
+        name: "LLVM's libunwind and compiler-rt".into(),
+        license: "Apache-2.0 WITH LLVM-exception".into(),
+        texts: vec![
+            toolchain.license_text("Apache-2.0", "")?,
+            toolchain.license_text("LLVM-exception", "")?,
+        ],
+    };
+    Ok([musl, llvm])
+}
+
+/// Returns the C library that a Linux binary links statically without `--musl`.
 fn glibc() -> Result<Component> {
     let text = GLIBC_LICENSE_PATHS.iter().find_map(|path| std::fs::read_to_string(path).ok());
     let text =
@@ -240,10 +260,16 @@ mod tests {
     }
 
     #[test]
+    fn the_toolchain_has_the_texts_for_a_musl_binary() {
+        let text = render(&musl_runtime(&Toolchain::find().unwrap()).unwrap()).unwrap();
+        assert!(text.contains("Copyright (c) Rich Felker") && text.contains("LLVM Exceptions"));
+    }
+
+    #[test]
     fn the_binary_has_the_notices_of_what_it_links() {
         let packages = format!("express 5 (MIT)\n\nBy TJ\n\n{}\n\nbare 1 (MIT)\n", "-".repeat(80));
         let nodejs_files = [("nodejs.licenses.txt".to_owned(), packages)];
-        let text = notices(Artifact::Binary, &nodejs_files).unwrap();
+        let text = notices(Artifact::Binary { target: None }, &nodejs_files).unwrap();
 
         for part in [
             "\ntokio 1.",

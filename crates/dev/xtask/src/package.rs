@@ -3,7 +3,7 @@
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use lexopt::prelude::*;
 
 use crate::build::{self, Mode};
@@ -65,39 +65,49 @@ fn repository_url() -> Option<String> {
     Some(format!("git+{server}/{repository}.git"))
 }
 
-/// Runs `cargo xtask release DIR [--web]`: writes this platform's binary to `DIR`, or with `--web`
-/// the single HTML file and the npm package.
+/// Runs `cargo xtask release DIR [--web | --musl]`: writes this platform's binary to `DIR`, or with
+/// `--web` the single HTML file and the npm package.
 pub fn release(mut args: lexopt::Parser) -> Result<()> {
-    let (mut dir, mut is_web) = (None, false);
+    let mut dir = None;
+    let mut is_web = false;
+    let mut is_musl = false;
     while let Some(arg) = args.next()? {
         match arg {
             Long("web") => is_web = true,
+            Long("musl") => is_musl = true,
             Value(path) if dir.is_none() => dir = Some(PathBuf::from(path)),
             other => return Err(other.unexpected().into()),
         }
     }
     let dir = dir.context("missing DIR, the directory for the release's files")?;
+    ensure!(!is_musl || (OS == "linux" && !is_web), "--musl applies only to the Linux binary");
+
     std::fs::create_dir_all(&dir)?;
     if is_web {
         let tarball = npm(Mode::Release)?;
         std::fs::copy(&tarball, dir.join(tarball.file_name().unwrap_or_default()))?;
         return build::single_file::pack(&process::root().join("dist"), &dir.join("orrery.html"));
     }
-    release_binary(&dir)
+
+    let target = is_musl.then(|| format!("{ARCH}-unknown-linux-musl"));
+    release_binary(&dir, target.as_deref())
 }
 
 /// Writes the binary to `dir`, and also an archive of it, because a bare download isn't executable.
-fn release_binary(dir: &Path) -> Result<()> {
+/// `target` is the host by default.
+fn release_binary(dir: &Path, target: Option<&str>) -> Result<()> {
     let mut cargo =
         process::cargo(["rustc", "--locked", "--release", "--package=orrery", "--bin=orrery"]);
+    cargo.args(target.map(|target| format!("--target={target}")));
     if OS == "linux" {
-        // A dynamically linked binary would need a glibc as new as this machine's.
+        // A dynamically linked binary would need a C library as new as this machine's.
         cargo.args(["--", "-Ctarget-feature=+crt-static"]);
     }
     process::run(&mut cargo)?;
 
-    let notices = licenses::notices(Artifact::Binary, &build::nodejs::files()?)?;
-    write_assets(&process::target_dir().join("release"), &notices, dir)
+    let notices = licenses::notices(Artifact::Binary { target }, &build::nodejs::files()?)?;
+    let built = process::target_dir().join(target.unwrap_or_default()).join("release");
+    write_assets(&built, &notices, dir)
 }
 
 /// Writes the binary in `built` and its license notices to `dir`, both bare and in an archive.
