@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 use serde_json::json;
 
 use super::{Files, Mode, replace_once};
-use crate::{native, process};
+use crate::process;
 
 /// Returns the iframe's script with its styles inlined.
 pub fn frame() -> Result<Vec<u8>> {
@@ -15,14 +15,12 @@ pub fn frame() -> Result<Vec<u8>> {
     Ok(replace_once(&read("embed/frame.js")?, "\"STYLE\"", &style)?.into_bytes())
 }
 
-/// Returns the files of `embed/`. Rendering still images needs a native build, so a quick build
-/// reuses the previous ones.
+/// Returns the files of `embed/`. Only a release renders the still images, and other builds reuse
+/// the previous ones.
 pub fn for_articles(mode: Mode) -> Result<Files> {
     let stills = process::target_dir().join("stills");
     if mode == Mode::Release {
-        println!("rendering the still images for embedded figures");
-        native::build(&["--example=stills"])?;
-        process::run(process::command(&native::binary("examples/stills")).arg(&stills))?;
+        render_stills(&stills)?;
     }
     let mut files = Files::new();
     let list = std::fs::read_to_string(stills.join("list.txt")).unwrap_or_default();
@@ -36,6 +34,19 @@ pub fn for_articles(mode: Mode) -> Result<Files> {
     files.insert("embed/orrery.js".into(), script.into_bytes());
     files.insert("embed/orrery.d.ts".into(), read("embed/orrery.d.ts")?.into_bytes());
     Ok(files)
+}
+
+/// Writes the still images and their list to `out`. The release's worker must have been built.
+fn render_stills(out: &Path) -> Result<()> {
+    println!("rendering the still images for embedded figures");
+    let mut files = super::for_node(Mode::Release, "stills")?;
+    files.insert("package.json".to_owned(), br#"{"type": "module"}"#.to_vec());
+    let renderer = process::target_dir().join("stills-renderer");
+    super::write_dir(&files, &renderer)?;
+
+    let bindings = process::target_dir().join("bound/page");
+    let mut node = process::command("node");
+    process::run(node.arg("web/tools/stills.js").arg(bindings).arg(renderer).arg(out))
 }
 
 /// Returns the custom element's script, with the page's colors and each still image's view and
