@@ -1,9 +1,9 @@
-// What earlier releases saved and only the page can read: browser storage, a progress code and a presentation link.
+// What earlier releases saved and only the page can read: browser storage, embed code, a progress code and a presentation link.
 
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
-import { assertQuiet, close, open, openTab, press, type } from "./harness.mjs";
+import { assertQuiet, baseUrl, close, newProfile, open, openTab, press, type } from "./harness.mjs";
 
 after(close);
 
@@ -81,6 +81,35 @@ test("a folder, a downloaded course and a lesson draft that f2b31c35 stored open
   await type(page, "echo $(cat glossary.txt; grep kind board.yaml)");
   await prints("A berth is where a ferry docks kind: Service");
   assertQuiet(opened);
+});
+
+test("notes and an edited lecture that f14bd5c7 stored keep their text and scenes", async () => {
+  const opened = await open("", { fresh: true, init: `(${restore})(${fixture("storage.json", "f14bd5c7")})` });
+  const { page } = opened;
+  const daemonSetScene = page.getByRole("region", { name: "Live scene" }).locator("#told", { hasText: "logs=on" });
+  await page.getByText("Every pier has a lighthouse.").waitFor();
+  await daemonSetScene.waitFor();
+
+  // The edit added a section to the lecture's 20.
+  await page.evaluate(() => void (location.hash = "#own/1"));
+  await advanceUntil(page, page.getByRole("heading", { name: "Lighthouses" }));
+  await press(page, "Present these notes");
+  await page.locator("#overview", { hasText: /1\D+21/ }).waitFor();
+  await page.locator("#told", { hasText: "logs=on" }).waitFor();
+  assertQuiet(opened);
+});
+
+test("the embed code that f14bd5c7 copied plays its scene", async () => {
+  const base = await baseUrl();
+  const body = fixture("scene-embed.html", "f14bd5c7").replace(/http:[^"]+\/sub\/path\//, base);
+  const page = await (await newProfile({ realTime: true, reducedMotion: "reduce" })).newPage();
+  await page.route(`${base}article.html`, (route) => route.fulfill({ contentType: "text/html", body }));
+  await page.goto(`${base}article.html`);
+  await page.locator("orrery-cluster:defined").click();
+
+  const frame = page.frameLocator("orrery-cluster iframe");
+  await press(frame, "Next");
+  await frame.locator(".present-last", { hasText: "pod/web-c unlabeled" }).waitFor();
 });
 
 test("a presentation link keeps its bookmark, and a progress code its incident", async () => {

@@ -1,6 +1,7 @@
 //! Integration tests of `orrery`, in one binary so that they link once.
 
 mod cli;
+mod compat;
 mod course;
 mod download;
 mod drill;

@@ -25,6 +25,10 @@ const OF_F2B31C35: Fixtures = Fixtures {
     lines: include_str!("../../../../tests/compat/f2b31c35/submissions.txt"),
     sample: &["containerize", "helm", "kustomize", "exam-helm-upgrade", "exam-multi-stage"],
 };
+const OF_F14BD5C7: Fixtures = Fixtures {
+    lines: include_str!("../../../../tests/compat/f14bd5c7/submissions.txt"),
+    sample: &["scheduler", "connection-refused", "exam-etcd-restore"],
+};
 
 fn grade(code: &str) -> Graded {
     let mut grader = Grader::new(code, VERSION);
@@ -99,6 +103,11 @@ fn submissions_of_6a373d20_keep_their_grade() {
 #[test]
 fn submissions_of_f2b31c35_keep_their_grade() {
     check_fixtures(OF_F2B31C35, str::to_owned);
+}
+
+#[test]
+fn submissions_of_f14bd5c7_keep_their_grade() {
+    check_fixtures(OF_F14BD5C7, str::to_owned);
 }
 
 #[test]

@@ -12,6 +12,7 @@ use scenario::{Rehearsal, Scenario, catalog};
 use super::*;
 use crate::Host;
 use crate::tests::classroom::open_step;
+use crate::tests::compat::f14bd5c7;
 use crate::tests::page::{Page, VERSION};
 
 /// SCORM 1.2 allows 4,096 characters, and the adapter uses 14 for the time of the save.
@@ -150,6 +151,19 @@ fn suspend_data_of_f2b31c35_resumes() {
     page.finish("kubectl get configmap timetable -o yaml");
     assert!(page.terminal.contains("Ferries leave hourly"), "{}", page.terminal);
     assert!(actions(&mut page).unwrap().len() < link.len());
+}
+
+#[test]
+fn actions_of_f14bd5c7_resume() {
+    let record = std::fs::read("../../../tests/compat/f14bd5c7/scorm-record.json").unwrap();
+    let record = api::Json::parse(&record).unwrap();
+    let data = record.get("cmi.suspend_data").and_then(api::Json::as_str).unwrap();
+    let (_, saved) = data.split_once(' ').unwrap();
+
+    let mut page = launch(&f14bd5c7::link("lesson"), Some(saved));
+    assert_eq!(step_number(&page), 2);
+    page.finish("kubectl get configmap fares -o yaml");
+    assert!(page.terminal.contains("Adults pay 3"), "{}", page.terminal);
 }
 
 /// Plays the solutions of a built-in lesson as if it were a teacher's file.

@@ -1,5 +1,6 @@
 //! Opens the links and files that release 6a373d20 saved. See `tests/compat/README.md`.
 
+pub(crate) mod f14bd5c7;
 pub(crate) mod f2b31c35;
 
 use api::Json;
@@ -13,7 +14,12 @@ const COURSE: &str = include_str!("../../../../../tests/compat/6a373d20/course.y
 const STORAGE: &[u8] = include_bytes!("../../../../../tests/compat/6a373d20/storage.json");
 
 fn link(name: &str) -> String {
-    let fragment = LINKS.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
+    find_link(LINKS, name)
+}
+
+/// Returns the link with this name in the text of a `links.txt`.
+fn find_link(links: &str, name: &str) -> String {
+    let fragment = links.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
     fragment.expect("the fixture has the link").to_owned()
 }
 
@@ -23,6 +29,13 @@ fn replay(start: Start) -> Page {
 
     page.until("the run has been replayed", |page| page.repeated.is_some());
     page.pass(500.0);
+    page
+}
+
+/// Replays a run, and checks that each command ends as it did in the release.
+fn whole(start: Start) -> Page {
+    let page = replay(start);
+    assert_eq!(page.differences, [""; 0]);
     page
 }
 

@@ -1,9 +1,10 @@
-//! Opens the links of release f2b31c35 that name a GitHub repository. See `tests/compat/README.md`.
+//! Opens the links of earlier releases that name a repository or a site. See `tests/compat/README.md`.
 
 use protocol::{Command, FROM, Start, StoredFiles, TextNode, TutorialCommand, TutorialMessage};
 
 use crate::downloads::mock::{Network, Student};
 use crate::tests::compat::f2b31c35::link;
+use crate::tests::compat::f14bd5c7;
 
 macro_rules! course_file {
     ($path:literal) => {
@@ -84,4 +85,48 @@ fn a_link_keeps_its_downloads_and_its_clone() {
     assert_eq!(student.run("cat fares.txt", network), "Adults pay 3\n");
     assert_eq!(student.run("kubectl exec tides -- printenv PORT_NAME", network), "Dover\n");
     assert_eq!(network.count("berths") + network.count("fares"), 0);
+}
+
+/// The chapters of f14bd5c7's course. Only their weights give this order.
+const CHAPTERS: [&str; 3] = ["content/welcome.md", "content/berths.md", "content/repairs.md"];
+
+fn file_of_f14bd5c7(path: &str) -> String {
+    std::fs::read_to_string(format!("../../../tests/compat/f14bd5c7/{path}")).expect(path)
+}
+
+/// Checks that f14bd5c7's course gets its order and platform without downloading later chapters.
+fn check_course_of_f14bd5c7(address: &str, network: &mut Network) {
+    let mut student = Student::open(address, network);
+    let chapters = &student.page.contents().expect("the course opens").chapters;
+    assert_eq!(chapters.iter().map(|chapter| &*chapter.path).collect::<Vec<_>>(), CHAPTERS);
+    assert_eq!(CHAPTERS.map(|path| network.count(path)), [1, 0, 0]);
+
+    let scenario = student.page.host.run().unwrap().scenario_text();
+    assert!(scenario.contains("platform: kind"), "{scenario}");
+    assert_eq!(student.run("cat ~/course/.config/.berths", network), "free=4\n");
+}
+
+#[test]
+fn a_class_link_of_f14bd5c7_keeps_its_chapter_order_and_platform() {
+    let paths = [".config/.berths", "hugo.toml"].into_iter().chain(CHAPTERS);
+    let texts: Vec<_> =
+        paths.map(|path| (path, file_of_f14bd5c7(&format!("course/{path}")))).collect();
+    let files: Vec<_> = texts.iter().map(|(path, text)| (*path, text.as_str())).collect();
+    let mut network = Network::default();
+    network.push('a', &files);
+
+    check_course_of_f14bd5c7(f14bd5c7::link("github-class").trim_start_matches(FROM), &mut network);
+}
+
+#[test]
+fn a_site_of_f14bd5c7_opens_on_a_host_that_drops_hidden_files() {
+    let site = "https://harbor.example/course";
+    let mut network = Network::default();
+    for path in
+        ["orrery-files.json", "dot-.config/dot-.berths", "hugo.toml"].into_iter().chain(CHAPTERS)
+    {
+        network.serve(&format!("{site}/{path}"), file_of_f14bd5c7(&format!("site/course/{path}")));
+    }
+
+    check_course_of_f14bd5c7(&format!("{site}/orrery-files.json"), &mut network);
 }

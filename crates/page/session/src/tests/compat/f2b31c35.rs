@@ -5,7 +5,7 @@
 use api::Json;
 use protocol::{ClassLink, DraftField, Start};
 
-use super::{check, replay};
+use super::{check, find_link, whole};
 use crate::tests::classroom::grade;
 use crate::tests::page::Page;
 
@@ -16,16 +16,7 @@ macro_rules! fixture {
 }
 
 pub(crate) fn link(name: &str) -> String {
-    let mut lines = fixture!("links.txt").lines();
-    let fragment = lines.find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
-    fragment.expect("the fixture has the link").to_owned()
-}
-
-/// Replays a run, and checks that each command ends as it did in the release.
-fn whole(start: Start) -> Page {
-    let page = replay(start);
-    assert_eq!(page.differences, [""; 0]);
-    page
+    find_link(fixture!("links.txt"), name)
 }
 
 /// Opens a link, and checks the output of each command.

@@ -1,0 +1,130 @@
+apiVersion: orrery.dev/v1
+kind: Scenario
+metadata: {name: deployment, title: Deployment, minutes: 4}
+cluster: {nodes: 2, provider: none, addons: [dns]}
+view: {diagram: deployment, focus: deployment/web}
+images:
+- name: web
+  tags: [v1, v2]
+  size: 5M
+  listens: [80]
+  routes: [{path: "*", body: "web {{tag}} on {{host}}"}]
+  perTag: [{tag: v2, startsIn: 10s}]
+timeline:
+# With this annotation, `kubectl rollout undo` prints a long warning.
+- {at: 8s, run: kubectl annotate deployment web kubectl.kubernetes.io/last-applied-configuration-}
+manifests: |
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: web}
+  spec:
+    replicas: 1
+    selector: {matchLabels: {app: web}}
+    template:
+      metadata: {labels: {app: web}}
+      spec:
+        containers:
+        - name: web
+          image: web:v1
+          ports: [{containerPort: 80}]
+          readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 1}
+          lifecycle: {preStop: {sleep: {seconds: 2}}}
+  ---
+  apiVersion: v1
+  kind: Service
+  metadata: {name: web}
+  spec:
+    selector: {app: web}
+    ports: [{port: 80}]
+  ---
+  apiVersion: v1
+  kind: Pod
+  metadata: {name: client, labels: {app: client}}
+  spec:
+    containers:
+    - name: client
+      image: busybox:1.36
+      command:
+      - sh
+      - -c
+      - |
+        until wget -q -T 1 -O /dev/null http://web/ 2>/dev/null; do sleep 1; done
+        while true; do wget -q -T 1 -O /dev/null http://web/ || echo failed; sleep 0.332; done
+scene:
+  group: Workloads
+  notes: |
+    A Deployment keeps a number of identical Pods running. It creates a ReplicaSet for each revision of
+    its Pod template. Scaling only changes the number of replicas, so it creates no revision.
+
+    Changing the template, such as its image, starts a rollout. By default, the Deployment gradually
+    scales the new ReplicaSet up and the old one down. With three replicas, the defaults allow one extra
+    Pod and no unavailable one. Old ReplicaSets are kept, ten by default, and `kubectl rollout undo`
+    scales the previous one up again under a new revision number.
+
+    Here, v2 needs 10 seconds before it listens, and the readiness probe makes the rollout wait. Without
+    the probe, a Pod is ready as soon as its containers run, so the old Pods are terminated too early.
+  question: v2 needs 10 seconds to start. If I roll it out without a readiness probe, what do clients see?
+  answer: Refused connections. Without a probe, a Pod is ready once its containers run, even if nothing listens yet.
+  docs: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
+  steps:
+  - name: Scale
+    text: Ask for three replicas, and the Deployment runs three identical Pods.
+    timeline:
+    - {at: 1s, run: kubectl scale deployment web --replicas=3}
+    duration: 5s
+    checks:
+    - expect: {kind: Deployment, metadata: {name: web}, spec: {replicas: 3}, status: {replicas: 3, updatedReplicas: 3, readyReplicas: 3}}
+  - name: Roll out
+    text: The Deployment moves from v1 to v2 in a new ReplicaSet, one Pod at a time.
+    timeline:
+    - {at: 1s, run: kubectl set image deployment/web web=web:v2}
+    skip: [{from: 3s, to: 11s}, {from: 15s, to: 33s}]
+    duration: 42s
+    checks:
+    - script: kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}'
+      output: web:v2 web:v2 web:v2
+    - expect: {kind: Deployment, metadata: {name: web}, status: {readyReplicas: 3}}
+    - script: kubectl get events | grep -o 'Scaled down.*' | grep -o 'from.*' | sort -r | xargs
+      output: from 3 to 2 from 2 to 1 from 1 to 0
+    - expect: {kind: ReplicaSet, metadata: {$original: false}, status: {readyReplicas: 3}}
+    - script: test -z "$(kubectl logs client)"
+  - name: Roll back
+    text: The old ReplicaSet is still there, so one command brings v1 back.
+    timeline:
+    - {at: 1s, run: kubectl rollout undo deployment/web}
+    duration: 12s
+    checks:
+    - script: kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}'
+      output: web:v1 web:v1 web:v1
+    - expect: {kind: Deployment, metadata: {name: web}, status: {readyReplicas: 3}}
+    - expect: {kind: ReplicaSet, metadata: {labels: {app: web}, $original: true}, status: {readyReplicas: 3}}
+  - name: No probe
+    failure: true
+    text: v2 needs 10 seconds to start. Both rollouts get the same 45 requests.
+    view: {diagram: service, focus: service/web}
+    timeline:
+    - at: 4500ms
+      run: >-
+        kubectl patch deployment web --type=json
+        -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/readinessProbe"}]'
+    - {at: 4500ms, run: kubectl set image deployment/web web=web:v2}
+    duration: 15s
+    pause: true
+    futures:
+      removes: true
+      requests: 45
+      changed:
+        title: Without a readiness probe
+        fails: true
+        checks:
+        - expect: {kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [{readinessProbe: null}]}}}}
+        - script: kubectl get pods -l app=web -o jsonpath='{.items[*].spec.containers[0].image}'
+          output: web:v2 web:v2 web:v2
+        - script: kubectl logs client | grep -q 'Connection refused'
+      unchanged:
+        title: With a readiness probe
+        checks:
+        - expect: {kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [{readinessProbe: {periodSeconds: 1}}]}}}}
+        - script: test -z "$(kubectl logs client)"
+    checks:
+    - expect: {kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [{image: "web:v2", lifecycle: {preStop: {sleep: {seconds: 2}}}}]}}}}
