@@ -15,7 +15,6 @@ web-notice-unknown-student = einer unbekannten Person
 web-notice-language-failed = Die Übersetzung konnte nicht geladen werden, deshalb ist die Seite auf Englisch. Prüfe deine Verbindung und versuche es erneut.
 web-notice-too-long-for-lms = Dein Arbeitsstand ist jetzt zu groß für die Lernplattform. Deine Punkte werden weiter gemeldet, alles Weitere wird aber nur in diesem Browser gespeichert.
 web-notice-bad-file = Der Browser konnte diese Datei nicht lesen. Prüfe, ob sie noch existiert und du sie lesen darfst.
-web-notice-build-mismatch = Seite und Simulator haben verschiedene Versionen. Lade die Seite neu.
 web-notice-previous-saved = Dein vorheriger Cluster wurde gespeichert.
 web-notice-restarted = Der Simulator ist abgestürzt und wurde neu gestartet.
 web-notice-bookmarked = Lesezeichen „{ $name }“ bei { $time } gesetzt. Unter „Vorführen“ gehst du deine Lesezeichen durch.

@@ -15,7 +15,6 @@ web-notice-unknown-student = an unknown student
 web-notice-language-failed = The translation couldn't be downloaded, so the page is in English. Check your connection and try again.
 web-notice-too-long-for-lms = Your work is now too large to save on the learning platform. Your score is still reported, but further work is saved only in this browser.
 web-notice-bad-file = The browser couldn't read this file. Check that it still exists and that you may read it.
-web-notice-build-mismatch = The page and the simulator have different versions. Reload the page.
 web-notice-previous-saved = Your previous cluster was saved.
 web-notice-restarted = The simulator crashed and was restarted.
 web-notice-bookmarked = Bookmarked { $time } as "{ $name }". Use Present to step through your bookmarks.

@@ -2,24 +2,31 @@
 
 mod sources;
 
+use std::io;
 use std::path::Path;
-use std::{env, io};
 
 fn main() -> io::Result<()> {
+    // Cargo runs a build script in its package's directory.
+    let root = Path::new("../../..");
+
     println!("cargo::rerun-if-env-changed=ORRERY_BUILD");
-    let version = match env::var("ORRERY_BUILD").unwrap_or_default().trim() {
-        "" => from_sources()?,
-        version => version.to_owned(),
-    };
-    println!("cargo::rustc-env=ORRERY_VERSION={version}");
+    for path in sources::shipped(root)? {
+        watch(&root.join(path))?;
+    }
+
+    println!("cargo::rustc-env=ORRERY_VERSION={}", sources::version(root)?);
     Ok(())
 }
 
-fn from_sources() -> io::Result<String> {
-    // Cargo runs a build script in its package's directory.
-    let root = Path::new("../../..");
-    for path in sources::shipped(root)? {
-        println!("cargo::rerun-if-changed={}", root.join(path).display());
+/// Reruns this script when `path` changes. Cargo scans a directory in full, so this leaves out the
+/// tens of thousands of files in `web/nodejs/node_modules`.
+fn watch(path: &Path) -> io::Result<()> {
+    if path.ends_with("web") || path.ends_with("web/nodejs") {
+        for name in sources::entries(path)? {
+            watch(&path.join(name))?;
+        }
+    } else {
+        println!("cargo::rerun-if-changed={}", path.display());
     }
-    Ok(format!("{}+{:012x}", env!("CARGO_PKG_VERSION"), sources::hash(root)? >> 16))
+    Ok(())
 }

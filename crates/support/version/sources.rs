@@ -3,13 +3,21 @@
 
 use std::hash::Hasher;
 use std::path::Path;
-use std::{fs, io};
+use std::{env, fs, io};
 
 /// Directories that tools create inside the source tree.
 const GENERATED: [&str; 3] = ["dist", "node_modules", "target"];
 
 /// Files of the built-in charts that count although their names start with a dot.
 const SHIPPED_DOTFILES: [&str; 2] = [".base", ".helmignore"];
+
+/// Returns the version of the checkout at `root`, unless `ORRERY_BUILD` sets another.
+pub fn version(root: &Path) -> io::Result<String> {
+    Ok(match env::var("ORRERY_BUILD").unwrap_or_default().trim() {
+        "" => format!("{}+{:012x}", env!("CARGO_PKG_VERSION"), hash(root)? >> 16),
+        version => version.to_owned(),
+    })
+}
 
 /// Returns the files and directories that determine the version, relative to the repository `root`.
 pub fn shipped(root: &Path) -> io::Result<Vec<String>> {
@@ -41,32 +49,47 @@ pub fn hash(root: &Path) -> io::Result<u64> {
     // Unlike `DefaultHasher`, this is a fixed algorithm (SipHash-2-4) in every Rust release.
     #[allow(deprecated)]
     let mut hasher = std::hash::SipHasher::new();
-    for path in shipped(root)? {
-        hash_tree(root, &path, &mut hasher)?;
+
+    for path in files(root)? {
+        let mut contents = fs::read(root.join(&path))?;
+        // This runs unoptimized after every edit, and searching is much faster than filtering.
+        if contents.contains(&b'\r') {
+            contents.retain(|byte| *byte != b'\r');
+        }
+
+        for bytes in [path.as_bytes(), &contents] {
+            hasher.write(&(bytes.len() as u64).to_le_bytes());
+            hasher.write(bytes);
+        }
     }
     Ok(hasher.finish())
 }
 
-fn hash_tree(root: &Path, path: &str, hasher: &mut impl Hasher) -> io::Result<()> {
-    let full_path = root.join(path);
-    if full_path.is_dir() {
-        for name in entries(&full_path)? {
-            hash_tree(root, &format!("{path}/{name}"), hasher)?;
-        }
+/// Returns the [`shipped`] paths, with each directory replaced by the files below it.
+pub fn files(root: &Path) -> io::Result<Vec<String>> {
+    let mut files = Vec::new();
+    for path in shipped(root)? {
+        add_files(root, path, &mut files)?;
+    }
+    Ok(files)
+}
+
+fn add_files(root: &Path, path: String, files: &mut Vec<String>) -> io::Result<()> {
+    let full_path = root.join(&path);
+    if !full_path.is_dir() {
+        files.push(path);
         return Ok(());
     }
-    let mut contents = fs::read(full_path)?;
-    contents.retain(|byte| *byte != b'\r');
-    for bytes in [path.as_bytes(), &contents] {
-        hasher.write(&(bytes.len() as u64).to_le_bytes());
-        hasher.write(bytes);
+
+    for name in entries(&full_path)? {
+        add_files(root, format!("{path}/{name}"), files)?;
     }
     Ok(())
 }
 
 /// Returns a directory's entries in sorted order, without hidden files, editor backups and generated
 /// directories.
-fn entries(directory: &Path) -> io::Result<Vec<String>> {
+pub fn entries(directory: &Path) -> io::Result<Vec<String>> {
     let mut names = Vec::new();
     for entry in fs::read_dir(directory)? {
         let name = entry?.file_name().to_string_lossy().into_owned();

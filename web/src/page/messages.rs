@@ -10,7 +10,7 @@ use crate::panel::crash::Report;
 impl Page {
     pub(super) fn receive(&mut self, message: Message) {
         match message {
-            Message::Loaded { build } => self.worker_loaded(&build),
+            Message::Loaded { .. } => self.worker_loaded(),
             Message::Ready { version, lessons, show, scene, .. } => {
                 self.simulator.version = version;
                 self.learn.lessons = Rc::new(lessons);

@@ -69,12 +69,9 @@ impl Page {
         }
     }
 
-    pub(super) fn worker_loaded(&mut self, build: &str) {
+    pub(super) fn worker_loaded(&mut self) {
         // A worker that replaces a crashed one sends the draft again, if it has one.
         self.learn.author = None;
-        if build != version::VERSION {
-            self.simulator.phase = Phase::Lost(t!("web-notice-build-mismatch").into());
-        }
     }
 
     /// Resets the state for a new worker, keeping the user's terminal, draft, layout and bookmarks.

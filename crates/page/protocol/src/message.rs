@@ -154,7 +154,7 @@ pub enum Download {
 pub enum Message {
     /// The worker has started. Sent before any command arrives.
     Loaded {
-        /// The worker's build version, which the page compares with its own.
+        /// The worker's build version.
         build: String,
     },
     /// The cluster is running.

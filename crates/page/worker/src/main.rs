@@ -9,14 +9,15 @@ use protocol::{Command, Message};
 use scenario::Report;
 use serde::{Deserialize, Serialize};
 use session::{CrashRecord, Host, Next};
-use version::VERSION;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::closure::Closure;
 use web_sys::{DedicatedWorkerGlobalScope, MessageChannel, MessageEvent, MessagePort};
 
 thread_local! {
-    static HOST: RefCell<Host> = RefCell::new(Host::new(VERSION).with_downloads());
+    /// The version comes with the data files, so that an edit elsewhere doesn't relink the worker.
+    static VERSION: Cell<&'static str> = const { Cell::new("") };
+    static HOST: RefCell<Host> = RefCell::new(Host::new(VERSION.get()).with_downloads());
     static RECORD: RefCell<CrashRecord> = RefCell::default();
     static SCHEDULER: RefCell<Option<Scheduler>> = const { RefCell::new(None) };
     static CRASHED: Cell<bool> = const { Cell::new(false) };
@@ -43,7 +44,7 @@ fn main() {
     let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
     std::panic::set_hook(Box::new(|info| report(&info.to_string())));
     if let Some(texts) = texts(&scope)
-        && let Err(error) = assets::provide(&texts)
+        && let Err(error) = provide(&texts)
     {
         return report(&error);
     }
@@ -68,7 +69,7 @@ fn main() {
     }));
     // Benchmarks read the memory's size from here. Setting a global property can't fail.
     let _ = js_sys::Reflect::set(&js_sys::global(), &"memory".into(), &wasm_bindgen::memory());
-    send(&Message::Loaded { build: VERSION.into() });
+    send(&Message::Loaded { build: VERSION.get().into() });
     // The loader script sets this on a first visit, unless the snapshot has the default cluster.
     let expects = js_sys::Reflect::get(&js_sys::global(), &"expects".into());
     if expects.is_ok_and(|expects| expects.is_truthy()) {
@@ -83,15 +84,22 @@ fn main() {
 #[wasm_bindgen::prelude::wasm_bindgen]
 pub fn prepare_snapshot(texts: String) {
     ALLOCATOR.clears_freed_blocks.set(true);
-    assets::provide(&texts).expect("the build passes its own bundle");
+    provide(&texts).expect("the build passes its own bundle");
     drop(texts);
 
     HOST.with_borrow_mut(Host::preload);
     ALLOCATOR.clears_freed_blocks.set(false);
 }
 
-/// Returns the data files for [`assets`] that the loader script downloaded, if they are neither
-/// compiled in nor part of the snapshot.
+/// Installs the bundle of data files, and takes the version from it.
+fn provide(texts: &str) -> Result<(), String> {
+    assets::provide(texts)?;
+    VERSION.set(assets::text(assets::VERSION));
+    Ok(())
+}
+
+/// Returns the data files for [`assets`] that the loader script downloaded, unless they are part of
+/// the snapshot.
 fn texts(scope: &DedicatedWorkerGlobalScope) -> Option<String> {
     js_sys::Reflect::get(scope, &"texts".into()).ok()?.as_string()
 }
@@ -181,7 +189,8 @@ fn report(message: &str) {
         return;
     }
     // The borrow fails only if the panic happened while updating the record.
-    let report = RECORD.with(|record| record.try_borrow().map(|r| r.report(VERSION, message)));
+    let report =
+        RECORD.with(|record| record.try_borrow().map(|r| r.report(VERSION.get(), message)));
     let report = report.unwrap_or_else(|_| Report { message: message.into(), ..Report::default() });
     let (seed, log) = (report.seed.clone(), report.write());
     send(&Message::Crashed { message: report.message, seed, log });

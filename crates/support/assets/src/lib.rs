@@ -1,13 +1,18 @@
 //! Data files that the simulator reads, from `content/data/`, and the folders of `content/` that the
 //! build packs into one data file each.
 //!
-//! Native builds embed them. The browser worker is built with the `external-assets` feature and
-//! gets them as one bundle instead: a release when the build takes its snapshot, and other builds as
-//! a download. The host passes the bundle to [`provide`] before the simulator
-//! starts, so runs are identical on every platform. Files that only some commands and the editor
-//! need ([`LATER`]) are not in the bundle and are fetched on first use.
+//! A native release embeds them, and a debug build reads them from the checkout (see
+//! `content_source.rs`). The browser worker is built with the `external-assets` feature and gets them
+//! as one bundle instead: a release when the build takes its snapshot, and other builds as a download.
+//! The host passes the bundle to [`provide`] before the simulator starts, so runs are identical on
+//! every platform. Files that only some commands and the editor need ([`LATER`]) are not in the
+//! bundle and are fetched on first use.
 
+#[cfg(content = "checkout")]
+mod checkout;
 pub mod pack;
+
+use std::sync::OnceLock;
 
 /// Returns the path and text of each file in a packed folder, such as `charts`, sorted by path.
 ///
@@ -34,39 +39,32 @@ pub const LATER: [&str; 12] = [
     "values.txt",
 ];
 
-#[cfg(not(all(target_family = "wasm", feature = "external-assets")))]
-mod here {
-    const TEXTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/texts.rs"));
+/// The name under which the page's build adds its version to the bundle.
+pub const VERSION: &str = "version.txt";
 
-    /// Returns the contents of a data file.
-    ///
-    /// # Panics
-    /// Panics if there is no such file.
-    pub fn text(name: &str) -> &'static str {
-        let found = TEXTS.iter().find(|(own, _)| *own == name);
-        found.unwrap_or_else(|| panic!("there is no text {name:?}")).1
-    }
-
-    /// Returns the bundle of files needed at startup, in the format that [`crate::provide`]
-    /// accepts.
-    pub fn bundle() -> String {
-        let mut out = String::new();
-        for (name, text) in TEXTS.iter().filter(|(name, _)| !crate::LATER.contains(name)) {
-            crate::pack::append(&mut out, name, text);
-        }
-        out
-    }
-
-    /// Returns the name and contents of each lazily loaded file.
-    pub fn later() -> impl Iterator<Item = (&'static str, &'static str)> {
-        crate::LATER.into_iter().map(|name| (name, text(name)))
-    }
+/// Returns the contents of a data file.
+///
+/// # Panics
+/// Panics if there is no such file, or the host has not provided it.
+pub fn text(name: &str) -> &'static str {
+    source::find(name).unwrap_or_else(|| panic!("there is no text {name:?}"))
 }
 
-#[cfg(not(all(target_family = "wasm", feature = "external-assets")))]
-pub use here::{bundle, later, text};
+/// Returns the bundle of files needed at startup, in the format that [`provide`] accepts.
+#[cfg(not(content = "host"))]
+pub fn bundle() -> String {
+    let mut bundle = String::new();
+    for name in source::names().filter(|name| !LATER.contains(name)) {
+        pack::append(&mut bundle, name, text(name));
+    }
+    bundle
+}
 
-use std::sync::OnceLock;
+/// Returns the name and contents of each lazily loaded file.
+#[cfg(not(content = "host"))]
+pub fn later() -> impl Iterator<Item = (&'static str, &'static str)> {
+    LATER.into_iter().map(|name| (name, text(name)))
+}
 
 static PROVIDED: OnceLock<Vec<(String, String)>> = OnceLock::new();
 
@@ -88,23 +86,54 @@ pub fn fetch_with(fetch: Fetch) {
     FETCH.get_or_init(|| fetch);
 }
 
-#[cfg(all(target_family = "wasm", feature = "external-assets"))]
-mod beside {
+#[cfg(content = "embedded")]
+mod source {
+    static TEXTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/texts.rs"));
+
+    pub fn names() -> impl Iterator<Item = &'static str> {
+        TEXTS.iter().map(|(name, _)| *name)
+    }
+
+    pub fn find(name: &str) -> Option<&'static str> {
+        TEXTS.iter().find(|(known, _)| *known == name).map(|(_, text)| *text)
+    }
+}
+
+#[cfg(content = "checkout")]
+mod source {
+    use std::sync::{LazyLock, OnceLock};
+
+    use crate::checkout;
+
+    const CONTENT: &str = env!("ORRERY_CONTENT");
+
+    /// Each file is read once, so an edit can't change it in the middle of a run.
+    static TEXTS: LazyLock<Vec<(String, OnceLock<String>)>> = LazyLock::new(|| {
+        checkout::names(CONTENT.as_ref()).into_iter().map(|name| (name, OnceLock::new())).collect()
+    });
+
+    pub fn names() -> impl Iterator<Item = &'static str> {
+        TEXTS.iter().map(|(name, _)| name.as_str())
+    }
+
+    pub fn find(name: &str) -> Option<&'static str> {
+        let (_, text) = TEXTS.iter().find(|(known, _)| known == name)?;
+        Some(text.get_or_init(|| checkout::read(CONTENT.as_ref(), name)))
+    }
+}
+
+#[cfg(content = "host")]
+mod source {
     use std::sync::Mutex;
 
-    /// Returns the contents of a data file. The host retries a failed download, so a file is never
-    /// silently empty.
-    ///
-    /// # Panics
-    /// Panics if the host has not provided the file.
-    pub fn text(name: &str) -> &'static str {
+    /// The host retries a failed download, so a file is never silently empty.
+    pub fn find(name: &str) -> Option<&'static str> {
         if crate::LATER.contains(&name) {
-            return fetched(name).unwrap_or_else(|| panic!("{name} could not be downloaded"));
+            return Some(fetched(name).unwrap_or_else(|| panic!("{name} could not be downloaded")));
         }
         let texts = super::PROVIDED.get();
         let texts = texts.expect("the host provides the texts before the model starts");
-        let found = texts.iter().find(|(own, _)| own == name);
-        &found.unwrap_or_else(|| panic!("there is no text {name:?}")).1
+        texts.iter().find(|(known, _)| known == name).map(|(_, text)| text.as_str())
     }
 
     fn fetched(name: &str) -> Option<&'static str> {
@@ -119,9 +148,6 @@ mod beside {
         Some(text)
     }
 }
-
-#[cfg(all(target_family = "wasm", feature = "external-assets"))]
-pub use beside::text;
 
 fn read(mut rest: &str) -> Option<Vec<(String, String)>> {
     let mut texts = Vec::new();

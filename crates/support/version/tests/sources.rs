@@ -51,8 +51,10 @@ fn location_line_endings_and_unshipped_files_do_not_change_the_hash() {
 
 #[test]
 fn the_version_is_the_override_or_names_these_sources() {
-    let hash = sources::hash(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..")).unwrap();
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
+    let hash = sources::hash(&root).unwrap();
     let computed = format!("{}+{:012x}", env!("CARGO_PKG_VERSION"), hash >> 16);
     let overridden = option_env!("ORRERY_BUILD").map(str::trim).filter(|name| !name.is_empty());
     assert_eq!(version::VERSION, overridden.unwrap_or(&computed));
+    assert_eq!(sources::version(&root).unwrap(), version::VERSION);
 }

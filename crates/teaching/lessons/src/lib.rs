@@ -2,13 +2,15 @@
 //! editions in `content/archive`. The exam tasks in `content/exam` and the scenes in `content/lecture`
 //! are served the same way.
 //!
-//! An archived edition is stored as a unified diff from the next edition, which the build script
-//! applies. `cargo xtask archive` writes these patches.
+//! An archived edition is stored as a unified diff from the next edition. `cargo xtask archive`
+//! writes these patches.
 //!
-//! Native builds embed them. The browser worker is built with the `external-assets` feature and
-//! fetches each lesson when it is opened. It gets the metadata for the lesson cards from the
-//! startup bundle of the `assets` crate.
+//! As in the `assets` crate, a native release embeds them, and a debug build reads them from the
+//! checkout. The browser worker is built with the `external-assets` feature and fetches each lesson
+//! when it is opened. It gets the metadata for the lesson cards from the startup bundle of `assets`.
 
+#[cfg(content = "checkout")]
+mod checkout;
 mod edition;
 mod parts;
 
@@ -24,8 +26,8 @@ pub const LECTURE: &str = "lecture";
 /// The prefix of a line in [`CARDS`] that names an archived edition.
 pub const EDITION: &str = "edition: ";
 
-#[cfg(not(all(target_family = "wasm", feature = "external-assets")))]
-mod here {
+#[cfg(content = "embedded")]
+mod source {
     const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
     /// Returns the metadata of every lesson, as YAML documents.
@@ -49,8 +51,41 @@ mod here {
     }
 }
 
-#[cfg(all(target_family = "wasm", feature = "external-assets"))]
-mod here {
+#[cfg(content = "checkout")]
+mod source {
+    use std::sync::LazyLock;
+
+    use crate::checkout::Checkout;
+
+    static CHECKOUT: LazyLock<Checkout> =
+        LazyLock::new(|| Checkout::read(env!("ORRERY_CONTENT").as_ref()));
+
+    /// Returns the metadata of every lesson, as YAML documents.
+    pub fn cards() -> &'static str {
+        static CARDS: LazyLock<String> = LazyLock::new(|| CHECKOUT.cards());
+        &CARDS
+    }
+
+    /// Returns the files of the lecture's scenes, in order.
+    pub fn lecture() -> Option<&'static str> {
+        static LECTURE: LazyLock<String> = LazyLock::new(|| CHECKOUT.lecture());
+        Some(&LECTURE)
+    }
+
+    /// Returns every lesson's name (its file name without the extension) and text.
+    pub fn all() -> &'static [(&'static str, &'static str)] {
+        static LESSONS: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| CHECKOUT.all());
+        &LESSONS
+    }
+
+    /// Returns a lesson's text by name. `self-heal.de` is the German translation of `self-heal`.
+    pub fn lesson(name: &str) -> Option<String> {
+        CHECKOUT.find(name).map(str::to_owned)
+    }
+}
+
+#[cfg(content = "host")]
+mod source {
     use std::sync::Mutex;
 
     /// Returns the metadata of every lesson, as YAML documents.
@@ -76,7 +111,7 @@ mod here {
     }
 }
 
-pub use here::*;
+pub use source::*;
 
 /// Returns `content/course.yaml` without its comments. It is the first document of [`cards`].
 pub fn course() -> &'static str {
