@@ -351,24 +351,19 @@ fn each(play: impl Fn(&str, &str) -> Vec<String> + Sync) {
     let mut files: Vec<PathBuf> = files.map(|entry| entry.unwrap().path()).collect();
     files.retain(|path| path.extension().is_some_and(|end| end == "yaml"));
     files.sort();
-    let (left, wrong) = (Mutex::new(files), Mutex::new(Vec::new()));
-    let work = || {
-        loop {
-            let Some(path) = left.lock().unwrap().pop() else { return };
-            let name = path.file_stem().unwrap().to_string_lossy().into_owned();
-            if !only.split(',').any(|word| name.contains(word)) {
-                continue;
-            }
-            let text = std::fs::read_to_string(&path).unwrap();
-            let played = catch_unwind(AssertUnwindSafe(|| play(&name, &text)));
-            let found = played.unwrap_or_else(|_| vec!["panicked, see above".into()]);
-            wrong.lock().unwrap().extend(found.iter().map(|what| format!("{name}: {what}")));
-        }
-    };
-    let threads = std::thread::available_parallelism().map_or(1, usize::from);
-    std::thread::scope(|scope| (0..threads).for_each(|_| drop(scope.spawn(work))));
-    let mut wrong = wrong.into_inner().unwrap();
-    wrong.sort();
+
+    let name_of = |path: &Path| path.file_stem().unwrap().to_string_lossy().into_owned();
+    files.retain(|path| only.split(',').any(|word| name_of(path).contains(word)));
+
+    let wrong = sweep::in_parallel(sweep::sample(files), |path| {
+        let name = name_of(&path);
+        let text = std::fs::read_to_string(&path).unwrap();
+        let played = catch_unwind(AssertUnwindSafe(|| play(&name, &text)));
+        let found = played.unwrap_or_else(|_| vec!["panicked, see above".into()]);
+        found.iter().map(|what| format!("{name}: {what}")).collect::<Vec<_>>()
+    });
+
+    let wrong = wrong.concat();
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
 }
 

@@ -51,7 +51,7 @@ mod tests {
     #[test]
     fn every_prediction_offers_its_answer_among_others() {
         guest_native::install();
-        for name in catalog::names() {
+        for name in sweep::sample(catalog::names()) {
             let lesson = Rc::new(catalog::lesson(name).unwrap());
             let Some(last) = lesson.steps.iter().rposition(|step| step.predict.is_some()) else {
                 continue;
@@ -87,7 +87,7 @@ mod tests {
     #[test]
     fn every_step_of_the_course_can_be_reached() {
         guest_native::install();
-        for name in catalog::lesson_names() {
+        for name in sweep::sample(catalog::lesson_names()) {
             let lesson = Rc::new(catalog::lesson(name).unwrap());
             let last = lesson.steps.len() - 1;
             assert!(last == 0 || way_to(&lesson, last).is_some(), "{name}");

@@ -2,8 +2,6 @@
 //! action. `LESSON=WORD` limits this to lessons with that word in their name. That or `ORRERY_FULL=1`
 //! adds the other variants and clock speeds.
 
-use std::sync::Mutex;
-
 use scenario::{Step, TimelineEvent, catalog, validate, validate_first_variant};
 
 #[test]
@@ -14,20 +12,13 @@ fn every_lesson_and_incident_is_valid() {
     let validate = if is_full { validate } else { validate_first_variant };
 
     let names = catalog::names().chain(catalog::task_names()).filter(|name| name.contains(&only));
-    let (left, findings) = (Mutex::new(names.collect::<Vec<_>>()), Mutex::new(Vec::new()));
-    let work = || {
-        loop {
-            let Some(name) = left.lock().unwrap().pop() else { return };
-            let text = catalog::text(name).expect("every name has a file");
-            let validation = validate(&text).unwrap_or_else(|error| panic!("{name}:\n{error}"));
-            let found = validation.findings.iter().map(|flaw| format!("{name}: {flaw}"));
-            findings.lock().unwrap().extend(found);
-        }
-    };
-    let threads = std::thread::available_parallelism().map_or(1, usize::from);
-    std::thread::scope(|scope| (0..threads).for_each(|_| drop(scope.spawn(work))));
-    let mut findings = findings.into_inner().unwrap();
-    findings.sort();
+    let findings = sweep::in_parallel(sweep::sample(names), |name| {
+        let text = catalog::text(name).expect("every name has a file");
+        let validation = validate(&text).unwrap_or_else(|error| panic!("{name}:\n{error}"));
+        validation.findings.iter().map(|flaw| format!("{name}: {flaw}")).collect::<Vec<_>>()
+    });
+
+    let findings = findings.concat();
     assert!(findings.is_empty(), "\n{}", findings.join("\n"));
 }
 

@@ -10,8 +10,6 @@
 mod compare;
 
 use std::path::{Path, PathBuf};
-use std::sync::Mutex;
-use std::sync::atomic::{AtomicUsize, Ordering};
 
 use compare::difference;
 use scenario::Script;
@@ -40,20 +38,7 @@ fn the_pages_of_the_documentation_run() {
     paths.retain(|path| path.to_string_lossy().contains(&wanted));
     assert!(!paths.is_empty(), "there are pages with {wanted:?} in their path");
 
-    let (next, outcomes) = (AtomicUsize::new(0), Mutex::new(Vec::new()));
-    let workers = std::thread::available_parallelism().map_or(1, |count| count.get());
-    std::thread::scope(|scope| {
-        for _ in 0..workers.min(paths.len()) {
-            scope.spawn(|| {
-                while let Some(path) = paths.get(next.fetch_add(1, Ordering::Relaxed)) {
-                    let outcome = play(&root, path);
-                    outcomes.lock().expect("no thread has panicked").push(outcome);
-                }
-            });
-        }
-    });
-    let mut outcomes = outcomes.into_inner().expect("no thread has panicked");
-    outcomes.sort_by(|a, b| a.name.cmp(&b.name));
+    let outcomes = sweep::in_parallel(&paths, |path| play(&root, path));
 
     let (mut whole, mut wrong) = (0, Vec::new());
     for Outcome { name, stops, wrong: why } in &outcomes {

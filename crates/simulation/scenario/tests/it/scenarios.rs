@@ -6,19 +6,22 @@ use crate::scripts;
 
 #[test]
 fn every_scenario_matches_its_recorded_output() {
-    let mut wrong = Vec::new();
-    for script in scripts::all() {
-        let played = script.script.play().unwrap_or_else(|why| panic!("{}: {why}", script.name));
-        if played.text == script.text {
-            continue;
-        }
-        if std::env::var_os("UPDATE_EXPECT").is_some() {
-            std::fs::write(&script.path, &played.text).expect("the scenario can be written");
-        } else {
-            wrong.push(format!("{}: {}", script.name, difference(&script.text, &played.text)));
-        }
-    }
+    let wrong: Vec<_> = sweep::in_parallel(scripts::all(), check).into_iter().flatten().collect();
     assert!(wrong.is_empty(), "{}\nUPDATE_EXPECT=1 rewrites them.", wrong.join("\n"));
+}
+
+/// Plays a script, and returns how its output differs from the recorded one.
+fn check(script: scripts::Written) -> Option<String> {
+    let played = script.script.play().unwrap_or_else(|why| panic!("{}: {why}", script.name));
+    if played.text == script.text {
+        return None;
+    }
+
+    if std::env::var_os("UPDATE_EXPECT").is_some() {
+        std::fs::write(&script.path, &played.text).expect("the scenario can be written");
+        return None;
+    }
+    Some(format!("{}: {}", script.name, difference(&script.text, &played.text)))
 }
 
 /// Formats the first lines that differ.

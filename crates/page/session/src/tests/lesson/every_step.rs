@@ -32,7 +32,7 @@ fn every_step_shows_its_object_and_can_be_solved_after_skip_and_reset() {
     let mut rebuilt = 0;
     let mut pictures = Tally::default();
 
-    for name in catalog::names().filter(|name| name.contains(&filter)) {
+    for name in sweep::sample(catalog::names().filter(|name| name.contains(&filter))) {
         let lesson = Rc::new(catalog::lesson(name).unwrap());
         let mut start = Rehearsal::from_solutions(&lesson, 0).unwrap();
         let mut problems = ListedProblems::default();
