@@ -1,9 +1,10 @@
 // @ts-check
 // The development and test server: serves a built page on loopback with sirv.
 //
-// node serve.js DIR [--port N] [--prefix /PATH] [--csp POLICY] [--compressed DIR]
+// node serve.js DIR [--port N] [--prefix /PATH] [--csp POLICY] [--compressed DIR] [--live-reload]
 //
 // Prints the page's URL, then runs until its standard input closes, so it never outlives its parent.
+// With `--live-reload`, any input reloads the open pages.
 // A request with the cookie `decompressed=1` gets the wasm modules decompressed, which spares each browser test that work.
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { createServer } from "node:http";
@@ -11,6 +12,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import sirv from "sirv";
 import { ModuleDecoder } from "../loader/module-decoder.js";
+import { LiveReload } from "./live-reload.js";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -19,6 +21,7 @@ const { values, positionals } = parseArgs({
     prefix: { type: "string", default: "" },
     csp: { type: "string" },
     compressed: { type: "string" },
+    "live-reload": { type: "boolean" },
   },
 });
 const { prefix = "", csp, compressed } = values;
@@ -41,6 +44,7 @@ function addHeaders(response, path) {
 const options = { dev: true, setHeaders: addHeaders };
 const plain = sirv(positionals[0], options);
 const precompressed = compressed && sirv(compressed, { ...options, brotli: true, gzip: true });
+const liveReload = values["live-reload"] ? new LiveReload(positionals[0]) : undefined;
 
 /**
  * The decompressed modules by path. A path has a content hash, so no entry gets stale.
@@ -72,7 +76,11 @@ const server = createServer((request, response) => {
   if (!path.startsWith(`${prefix}/`) || /\/(\.|%2e)/i.test(path)) return response.writeHead(404).end();
   request.url = url.slice(prefix.length);
   const wasm = request.headers.cookie?.includes("decompressed=1") && decompressedModule(request.url);
-  if (wasm) {
+  const liveFile = liveReload?.file(path.slice(prefix.length));
+  if (liveFile) {
+    addHeaders(response, request.url);
+    response.setHeader("Content-Type", liveFile.type).end(liveFile.text);
+  } else if (wasm) {
     addHeaders(response, request.url);
     response.end(wasm);
   } else if (precompressed) precompressed(request, response, () => plain(request, response));
@@ -87,4 +95,4 @@ server.listen(Number(values.port), "127.0.0.1", () => {
   const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
   console.log(`http://127.0.0.1:${port}${prefix}/`);
 });
-process.stdin.on("end", () => process.exit()).resume();
+process.stdin.on("end", () => process.exit()).on("data", () => liveReload?.reloadPages());

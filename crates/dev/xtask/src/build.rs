@@ -20,7 +20,7 @@ use anyhow::{Context, Result, bail};
 use lexopt::prelude::*;
 
 use crate::licenses::{self, Artifact};
-use crate::{process, tools};
+use crate::{process, sources, tools};
 
 pub use binaries::{for_node, has_compiled};
 
@@ -42,7 +42,7 @@ type Files = BTreeMap<String, Vec<u8>>;
 pub enum Mode {
     /// For trying and testing Orrery from a fresh clone: the shortest first build.
     Play,
-    /// For development: incremental, so that rebuilds are quick.
+    /// For development: the same build, but incremental from the start.
     Quick,
     /// For publishing.
     Release,
@@ -89,9 +89,11 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     tools::for_page()?;
     let root = process::root();
     let page = std::fs::read_to_string(root.join("index.html"))?;
+
+    println!("[1/2] Compiling to WebAssembly (the longest step)");
     let mut files = binaries::build(mode, prebuilt)?;
 
-    println!("[3/3] Bundling the editor, the lessons and the styles");
+    println!("[2/2] Bundling the editor, the lessons and the styles");
     for link in head::links(&page).iter().filter(|link| link.get("rel") != "rust") {
         let name = link.get("href");
         files.insert(name.to_owned(), std::fs::read(root.join(name))?);
@@ -109,7 +111,7 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     let nodejs_files = nodejs::files()?;
     let late = late_data(&nodejs_files);
     let pack: site::Pack = if mode == Mode::Release { editor::minify } else { |_, text| Ok(text) };
-    let build_id = site::finish(&mut files, page, &startup_data(), &late, pack)?;
+    let build_id = site::finish(&mut files, page, &startup_data()?, &late, pack)?;
     files.extend(figures::for_articles(mode)?);
     files.extend(read_dir(&root.join("web/site"))?);
     files.insert("inter-license.txt".to_owned(), font("LICENSE")?);
@@ -128,11 +130,12 @@ fn is_archived_lesson(name: &str) -> bool {
     name.contains('@')
 }
 
-/// Returns the data files and lesson metadata that the worker needs before it starts.
-fn startup_data() -> String {
+/// Returns the data files, lesson metadata and version that the worker needs before it starts.
+fn startup_data() -> Result<String> {
     let mut bundle = assets::bundle();
     assets::pack::append(&mut bundle, lessons::CARDS, lessons::cards());
-    bundle
+    assets::pack::append(&mut bundle, assets::VERSION, &sources::version(&process::root())?);
+    Ok(bundle)
 }
 
 /// Returns the name and text of each file that the worker loads on first use.
@@ -155,6 +158,11 @@ fn translations() -> Result<Files> {
         }
     }
     Ok(catalogs)
+}
+
+/// Waits for a thread, and continues its panic if it had one.
+fn join<T>(thread: std::thread::ScopedJoinHandle<'_, T>) -> T {
+    thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
 }
 
 fn replace_once(text: &str, from: &str, to: &str) -> Result<String> {

@@ -6,6 +6,7 @@ mod build;
 mod cases;
 mod charts;
 mod codegen;
+mod compiler;
 mod conformance;
 mod fuzz;
 mod golden;
@@ -15,6 +16,7 @@ mod native;
 mod package;
 mod pages;
 mod play;
+mod prerequisites;
 mod process;
 mod protobuf;
 mod recordings;
@@ -22,10 +24,13 @@ mod screens;
 mod serve_dist;
 mod server;
 mod size;
+#[path = "../../../support/version/sources.rs"]
+mod sources;
 mod test;
 mod tidy;
 mod tools;
 mod tour;
+mod watch;
 mod workspace;
 
 use std::process::ExitCode;
@@ -45,10 +50,11 @@ struct Command {
 const COMMANDS: &[Command] = &[
     Command {
         name: "play",
-        options: "[--port N] [--release] [--single-file FILE]",
+        options: "[--port N] [--watch] [--release] [--single-file FILE]",
         about: "build the page and serve it on 127.0.0.1:8080, or pack it into one HTML file",
         details: &[
             ("--port N", "serve on this port"),
+            ("--watch", "rebuild the page and reload it after each save"),
             ("--release", "serve the published build, which takes longer to compile"),
             ("--single-file FILE", "write the page to one HTML file instead of serving it"),
         ],
@@ -70,21 +76,25 @@ const COMMANDS: &[Command] = &[
     },
     Command {
         name: "release",
-        options: "DIR [--web]",
+        options: "DIR [--web | --musl]",
         about: "write this platform's binary to DIR",
-        details: &[("--web", "write the single HTML file and the npm package instead")],
+        details: &[
+            ("--web", "write the single HTML file and the npm package instead"),
+            ("--musl", "on Linux, link musl instead of glibc"),
+        ],
         run: package::release,
     },
     Command {
         name: "test",
-        options: "[--quick | --full] [--changed[=COMMIT]] [--only STEP,…] [--skip STEP,…] [--fail-fast] [--recordings DIR]",
-        about: "run the linters and the native and browser tests",
+        options: "[--quick | --rest | --full] [--changed[=COMMIT]] [--only STEP,…] [--skip STEP,…] [--fail-fast] [--recordings DIR]",
+        about: "run the native tests, and a browser test of each main use",
         details: &[
             ("--quick", "run only the linters and the native tests, compiled incrementally"),
-            ("--full", "also run the release checks and the long sweeps"),
+            ("--rest", "run the steps that the default run leaves to CI, such as the linters"),
+            ("--full", "run everything, with the release checks and the long sweeps"),
             (
                 "--changed[=COMMIT]",
-                "run only what the changes since COMMIT can affect (default: the last pushed commit)",
+                "lint and test what has changed since COMMIT (default: the last pushed commit)",
             ),
             ("--only STEP,…", "run only these steps; docs/development/contributing.md lists them"),
             ("--skip STEP,…", "leave out these steps"),
@@ -259,7 +269,7 @@ const COMMANDS: &[Command] = &[
 fn main() -> ExitCode {
     let args: Vec<_> = std::env::args_os().skip(1).collect();
     let result = match args.split_first() {
-        Some((first, rest)) if native::is_compiler(first) => native::wrap_compiler(first, rest),
+        Some((first, rest)) if compiler::is_compiler(first) => compiler::wrap(first, rest),
         _ => dispatch(lexopt::Parser::from_args(args)).map(|()| ExitCode::SUCCESS),
     };
 
@@ -346,6 +356,15 @@ mod tests {
         for command in COMMANDS {
             let args = [command.name, "--unknown", "--help"];
             assert!(dispatch(lexopt::Parser::from_args(args)).is_ok(), "{}", command.name);
+        }
+    }
+
+    #[test]
+    fn the_commands_of_earlier_releases_remain() {
+        let released = "play build package release test tidy size bench fuzz screens pictures archive \
+                        cases charts conformance golden pages tour serve-dist codegen protobuf";
+        for name in released.split(' ') {
+            assert!(COMMANDS.iter().any(|command| command.name == name), "{name}");
         }
     }
 

@@ -1,52 +1,27 @@
-//! Compiles the native tests and tools, so that the simulator is optimized only once.
+//! Selects the native targets for Cargo, so that all commands share one build of the libraries.
 //!
-//! Cargo compiles a crate once as a library and again for its unit tests, and a profile can't give
-//! the two different settings. Tests spend most of their time in the libraries, so xtask acts as
-//! Cargo's `RUSTC_WRAPPER` and turns optimization off for tests and examples.
+//! Cargo gives a dependency the features that the selected packages ask for. A plain `--package`
+//! would change those of `serde`, and so compile everything again.
 
-use std::ffi::{OsStr, OsString};
-use std::path::{Path, PathBuf};
-use std::process::{Command, ExitCode};
+use std::path::PathBuf;
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 
+use crate::compiler::{self, Incremental};
 use crate::process;
+use crate::workspace::{Package, Target, TargetKind};
 
-/// Selects the same packages for every command, which gives their dependencies the same features.
-/// The page's build compiles `wasm-split` alone, so its tests do too.
-pub const WORKSPACE: &[&str] = &["--workspace", "--exclude=wasm-split"];
+/// The page's build compiles this tool alone, so its tests do too.
+pub const WASM_SPLIT: &str = "wasm-split";
 
-/// The packages whose tests stay optimized. `cel` tests its stack use, and `raft` runs 10,000 seeds.
-const OPTIMIZED_TESTS: &[&str] = &["cel", "raft"];
-
-/// Creates a `cargo` command for a build from scratch. `CARGO_INCREMENTAL=1` makes it incremental.
-pub fn cargo<S: AsRef<OsStr>>(args: impl IntoIterator<Item = S>) -> Command {
-    let mut cargo = incremental_cargo(args);
-    if !std::env::var("CARGO_INCREMENTAL").is_ok_and(|value| value == "1") {
-        // Each codegen unit compiles its own copy of every inline function that it calls.
-        cargo.env("CARGO_INCREMENTAL", "0").env("CARGO_PROFILE_DEV_CODEGEN_UNITS", "1");
-    }
-    cargo
-}
-
-/// Like [`cargo`], with a slower first build and quicker builds after an edit.
-pub fn incremental_cargo<S: AsRef<OsStr>>(args: impl IntoIterator<Item = S>) -> Command {
-    let mut cargo = process::cargo(args);
-
-    // Leave the user's own wrapper, such as sccache, in place.
-    if std::env::var_os("RUSTC_WRAPPER").is_none()
-        && let Some(xtask) = std::env::current_exe().ok().filter(|path| path.is_file())
-    {
-        cargo.env("RUSTC_WRAPPER", xtask);
-    }
-    cargo
-}
+/// Selects all other packages.
+pub const WORKSPACE: &[&str] = &["--workspace", "--exclude", WASM_SPLIT];
 
 /// Builds targets such as `--bin=orrery` from the libraries that the tests use.
 pub fn build(targets: &[&str]) -> Result<()> {
     // Selecting an example turns on the dev-dependencies' features, as the tests do.
-    let mut cargo = cargo(["build", "--quiet", "--locked", "--example=cases"]);
-    process::run(cargo.args(WORKSPACE).args(targets))
+    let args = ["build", "--quiet", "--locked", "--example=cases"];
+    process::run(compiler::cargo(Incremental::OnRebuild, args).args(WORKSPACE).args(targets))
 }
 
 /// Returns the path of a binary that [`build`] built.
@@ -54,47 +29,87 @@ pub fn binary(name: &str) -> PathBuf {
     process::target_dir().join(format!("debug/{name}{}", std::env::consts::EXE_SUFFIX))
 }
 
-/// Returns whether `program`, xtask's first argument, shows that Cargo started it as a wrapper.
-pub fn is_compiler(program: &OsStr) -> bool {
-    Path::new(program).file_stem().is_some_and(|name| name == "rustc" || name == "clippy-driver")
-}
+/// Returns the arguments that select the wanted targets with the features of [`WORKSPACE`], or `None`
+/// if no target is wanted.
+///
+/// They also select every package without a library. Together, those ask for every feature. None of
+/// them is compiled, because `--lib` doesn't match them and their targets have unique names.
+pub fn select(
+    packages: &[Package],
+    is_wanted: impl Fn(&Package, &Target) -> bool,
+) -> Option<Vec<String>> {
+    let mut package_args = Vec::new();
+    let mut target_args = Vec::new();
 
-/// Runs the compiler for Cargo, and returns its exit code.
-pub fn wrap_compiler(compiler: &OsStr, args: &[OsString]) -> Result<ExitCode> {
-    let mut command = Command::new(compiler);
-    command.args(args);
-
-    let package = std::env::var("CARGO_PKG_NAME").unwrap_or_default();
-    if is_test_or_example(args) && !OPTIMIZED_TESTS.contains(&package.as_str()) {
-        // The last level on the command line applies.
-        command.arg("-Copt-level=0");
+    for package in packages.iter().filter(|package| package.name != WASM_SPLIT) {
+        let wanted: Vec<_> =
+            package.targets.iter().filter(|target| is_wanted(package, target)).collect();
+        if !wanted.is_empty() || !has_library(package) {
+            package_args.push(format!("--package={}", package.name));
+        }
+        target_args.extend(wanted.into_iter().map(target_arg));
     }
 
-    let status = command.status().with_context(|| format!("starting {}", compiler.display()))?;
-    let code = status.code().with_context(|| format!("the compiler ended with {status}"))?;
-    Ok(u8::try_from(code).map_or(ExitCode::FAILURE, ExitCode::from))
+    target_args.sort();
+    target_args.dedup();
+    (!target_args.is_empty()).then(|| [package_args, target_args].concat())
 }
 
-fn is_test_or_example(args: &[OsString]) -> bool {
-    let out_dir = args.iter().skip_while(|arg| *arg != "--out-dir").nth(1);
-    args.iter().any(|arg| arg == "--test")
-        || out_dir.is_some_and(|dir| Path::new(dir).ends_with("examples"))
+fn has_library(package: &Package) -> bool {
+    package.targets.iter().any(|target| target.kind == TargetKind::Library)
+}
+
+fn target_arg(Target { kind, name }: &Target) -> String {
+    match kind {
+        TargetKind::Library => "--lib".to_owned(),
+        TargetKind::Binary => format!("--bin={name}"),
+        TargetKind::Test => format!("--test={name}"),
+        TargetKind::Example => format!("--example={name}"),
+    }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use std::collections::BTreeSet;
 
-    fn check(line: &str, expected: bool) {
-        let args: Vec<OsString> = line.split(' ').map(OsString::from).collect();
-        assert_eq!(is_test_or_example(&args), expected, "{line}");
+    use super::*;
+    use crate::workspace;
+
+    /// Lists each crate that the selected packages use, with its features.
+    fn features(selection: &[&str]) -> BTreeSet<String> {
+        let mut cargo = process::cargo([
+            "tree",
+            "--locked",
+            "--color=never",
+            "--prefix=none",
+            "--format={p} {f}",
+        ]);
+        let tree = process::output(cargo.args(selection)).unwrap();
+        tree.lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
     }
 
     #[test]
-    fn only_tests_and_examples_lose_their_optimization() {
-        check("src/lib.rs --test --out-dir target/debug/deps", true);
-        check("examples/stills.rs --crate-type bin --out-dir target/debug/examples", true);
-        check("src/lib.rs --crate-type lib --out-dir examples/orrery/target/debug/deps", false);
-        check("-vV", false);
+    fn one_package_is_built_with_the_features_of_the_workspace() {
+        let packages = workspace::packages().unwrap();
+        let args = select(&packages, |package, _| package.name == "compat").unwrap();
+        let (package_args, target_args): (Vec<_>, Vec<_>) =
+            args.iter().map(String::as_str).partition(|arg| arg.starts_with("--package"));
+        assert_eq!(target_args, ["--lib"]);
+
+        let different = &features(&package_args) - &features(WORKSPACE);
+        assert!(different.is_empty(), "ask for the missing features in `cases`: {different:#?}");
+    }
+
+    #[test]
+    fn the_targets_of_packages_without_a_library_have_unique_names() {
+        let packages = workspace::packages().unwrap();
+        let all: Vec<_> =
+            packages.iter().flat_map(|package| &package.targets).map(target_arg).collect();
+
+        for package in packages.iter().filter(|package| !has_library(package)) {
+            for arg in package.targets.iter().map(target_arg) {
+                assert_eq!(all.iter().filter(|other| **other == arg).count(), 1, "{arg}");
+            }
+        }
     }
 }

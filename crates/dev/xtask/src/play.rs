@@ -5,41 +5,54 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, bail};
 use lexopt::prelude::*;
 
 use crate::build::Mode;
 use crate::server::{Server, Site};
-use crate::{build, process};
+use crate::{build, prerequisites, process, watch};
 
 const PORT: u16 = 8080;
 
 /// Builds the page and serves it until interrupted.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
-    let (mut port, mut mode, mut file) = (PORT, Mode::Play, None);
+    let mut port = PORT;
+    let mut mode = Mode::Play;
+    let mut file = None;
+    let mut watches = false;
     while let Some(arg) = args.next()? {
         match arg {
             Long("port") => port = args.value()?.parse()?,
             Long("release") => mode = Mode::Release,
             Long("single-file") => file = Some(PathBuf::from(args.value()?)),
+            Long("watch") => watches = true,
             other => return Err(other.unexpected().into()),
         }
     }
+    if watches && (mode == Mode::Release || file.is_some()) {
+        bail!("--watch serves a development build, so leave out --release and --single-file");
+    }
 
-    announce(mode);
+    prerequisites::check(prerequisites::PAGE)?;
     if let Some(file) = file {
+        announce(mode);
         return single_file(&file, mode);
     }
+
     // Report a busy port before the long build. The server can't start yet, because its npm
-    // packages are installed during the build.
+    // packages aren't installed.
     TcpListener::bind((Ipv4Addr::LOCALHOST, port))
         .with_context(|| format!("cannot listen on port {port}; choose another with `--port`"))?;
+    announce(mode);
+
+    let site = Site { dir: process::root().join("dist"), live_reload: watches, ..Site::default() };
+    if watches {
+        return watch::run(Server::start(&site, port)?);
+    }
 
     let start = Instant::now();
     build::page(mode)?;
-    let dir = process::root().join("dist");
-    let server =
-        Server::start(&Site { dir, prefix: String::new(), csp: false, compress: false }, port)?;
+    let server = Server::start(&site, port)?;
     let took = start.elapsed().as_secs();
     println!("\nBuilt in {took} s. Orrery is at {}  (press Ctrl-C to stop)", server.url);
     server.wait()
@@ -52,7 +65,7 @@ fn announce(mode: Mode) {
         return;
     }
 
-    let minutes = if mode == Mode::Release { "5 to 15" } else { "3 to 9" };
+    let minutes = if mode == Mode::Release { "5 to 15" } else { "3 to 7" };
     println!(
         "The first build takes about {minutes} minutes, depending on your machine. Later starts \
          compile only what has changed.\n"

@@ -36,6 +36,12 @@ pub fn command(program: &(impl AsRef<OsStr> + ?Sized)) -> Command {
 pub fn cargo<S: AsRef<OsStr>>(args: impl IntoIterator<Item = S>) -> Command {
     let mut command = command("cargo");
     command.args(args);
+
+    // Lets the compiler's allocator, jemalloc, use huge pages, which saves most of its page faults.
+    let has_huge_pages = Path::new("/sys/kernel/mm/transparent_hugepage").exists();
+    if has_huge_pages && std::env::var_os("MALLOC_CONF").is_none() {
+        command.env("MALLOC_CONF", "thp:always,metadata_thp:always");
+    }
     command
 }
 

@@ -8,7 +8,7 @@ use crate::server::{Server, Site};
 
 /// Prints the URL and serves until interrupted.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
-    let mut site = Site { dir: "dist".into(), prefix: String::new(), csp: false, compress: false };
+    let mut site = Site { dir: "dist".into(), ..Site::default() };
     let mut port = 0;
     while let Some(arg) = args.next()? {
         match arg {

@@ -1,6 +1,6 @@
 //! Starts the static file server, `web/tools/serve.js`, which listens on loopback only.
 
-use std::io::{BufRead, BufReader};
+use std::io::{BufRead, BufReader, Write};
 use std::path::PathBuf;
 use std::process::{Child, Stdio};
 
@@ -10,7 +10,7 @@ use crate::build::CONTENT_SECURITY_POLICY;
 use crate::{process, tools};
 
 /// What to serve, and how.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 pub struct Site {
     /// The directory to serve.
     pub dir: PathBuf,
@@ -20,6 +20,8 @@ pub struct Site {
     pub csp: bool,
     /// Whether to serve Brotli and gzip, as a production server would.
     pub compress: bool,
+    /// Whether to add the script that [`Server::reload_pages`] needs.
+    pub live_reload: bool,
 }
 
 /// A running server. Dropping it closes the server's standard input, which stops it.
@@ -38,6 +40,9 @@ impl Server {
         node.args(["--port", &port.to_string(), "--prefix", &site.prefix]);
         if site.csp {
             node.args(["--csp", CONTENT_SECURITY_POLICY]);
+        }
+        if site.live_reload {
+            node.arg("--live-reload");
         }
         if site.compress {
             let compressed = process::target_dir().join("compressed");
@@ -58,7 +63,14 @@ impl Server {
     /// Serves `dist/` as tests and benchmarks use it: under a subpath, with the policy header.
     pub fn for_tests(compress: bool) -> Result<Server> {
         let dir = process::root().join("dist");
-        Server::start(&Site { dir, prefix: "/sub/path".to_owned(), csp: true, compress }, 0)
+        let prefix = "/sub/path".to_owned();
+        Server::start(&Site { dir, prefix, csp: true, compress, live_reload: false }, 0)
+    }
+
+    /// Makes the open pages reload.
+    pub fn reload_pages(&mut self) -> Result<()> {
+        let stdin = self.child.stdin.as_mut().context("the server has no input")?;
+        writeln!(stdin).context("the server has stopped")
     }
 
     /// Blocks until the server is interrupted.

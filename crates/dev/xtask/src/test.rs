@@ -1,5 +1,6 @@
 //! `cargo xtask test`: runs named steps, and prints each one's result and time.
 
+mod browser;
 mod changed;
 mod lints;
 mod node;
@@ -9,9 +10,11 @@ mod trunk;
 
 use std::time::{Duration, Instant};
 
-use anyhow::{Result, bail};
+use anyhow::{Result, anyhow, bail};
 
-use crate::process;
+use crate::prerequisites::{self, Need};
+use crate::{process, tools};
+use browser::Coverage;
 use steps::{Options, Suite};
 
 /// The results that a test step adds to the summary.
@@ -47,6 +50,9 @@ struct Outcome {
 /// Runs the selected steps, continuing after a failure, and prints a summary.
 pub fn run(args: lexopt::Parser) -> Result<()> {
     let options = Options::parse(args)?;
+    prerequisites::check(&options.needs())?;
+    let browser_problem = find_browser(&options)?;
+
     let mut outcomes = Vec::new();
     let mut page_failed = false;
 
@@ -57,6 +63,11 @@ pub fn run(args: lexopt::Parser) -> Result<()> {
         let result = if page_failed {
             report.skipped.push("the page did not build".to_owned());
             Ok(())
+        } else if let Some(problem) = &browser_problem
+            && step.needs().contains(&Need::Browser)
+        {
+            report.skipped.push(format!("the `{}` step, because {problem}", step.name));
+            if requires_browser(&options, step.name) { Err(anyhow!("{problem}")) } else { Ok(()) }
         } else {
             (step.run)(&options, &mut report)
         };
@@ -74,10 +85,34 @@ pub fn run(args: lexopt::Parser) -> Result<()> {
         }
     }
 
-    summarize(&outcomes, &options.omitted())
+    summarize(&outcomes, &options)
 }
 
-fn summarize(outcomes: &[Outcome], omitted: &[&str]) -> Result<()> {
+/// Looks for a browser before the long steps, and returns why there is none, if the run needs one.
+fn find_browser(options: &Options) -> Result<Option<String>> {
+    if !options.needs().contains(&Need::Browser) {
+        return Ok(None);
+    }
+
+    match tools::chromium() {
+        Ok(_) => Ok(None),
+        // A typo must not turn tests off.
+        Err(error) if tools::chosen_chromium().is_some() => Err(error.context("CHROME is wrong")),
+        Err(error) => {
+            println!("warning: {error}.\nThe tests that need no browser still run.");
+            Ok(Some(error.to_string()))
+        }
+    }
+}
+
+/// Returns whether a step that has no browser fails, instead of being skipped.
+fn requires_browser(options: &Options, step: &str) -> bool {
+    let is_ci =
+        std::env::var("CI").is_ok_and(|value| !["", "0", "false"].contains(&value.as_str()));
+    is_ci || options.suite == Suite::Full || options.names(step)
+}
+
+fn summarize(outcomes: &[Outcome], options: &Options) -> Result<()> {
     println!("\n==> summary");
     for Outcome { step, elapsed, report, result } in outcomes {
         report.totals.iter().for_each(|line| println!("{line}"));
@@ -92,13 +127,36 @@ fn summarize(outcomes: &[Outcome], omitted: &[&str]) -> Result<()> {
 
     let total: Duration = outcomes.iter().map(|outcome| outcome.elapsed).sum();
     println!("{:<17} {:>7.1} s", "total", total.as_secs_f64());
-    if !omitted.is_empty() {
-        println!("not run: {} (`cargo xtask test --full` runs everything)", omitted.join(", "));
-    }
+    print_omitted(options);
 
     let failed: Vec<_> = outcomes.iter().filter(|o| o.result.is_err()).map(|o| o.step).collect();
     if !failed.is_empty() {
         bail!("failed: {}", failed.join(", "));
     }
     Ok(())
+}
+
+/// Names what this run left out, and the commands that run it.
+fn print_omitted(options: &Options) {
+    let mut left_to_ci = options.left_to_ci();
+    if !left_to_ci.contains(&"native") {
+        left_to_ci.extend(rust::left_to_ci(options));
+    }
+    if !left_to_ci.contains(&"browser") && options.browser_coverage() == Coverage::MainUses {
+        left_to_ci.push("the browser tests beyond the main uses");
+    }
+
+    println!();
+    if options.suite == Suite::Rest {
+        println!(
+            "`cargo xtask test` runs the native tests, and the browser tests of the main uses."
+        );
+    } else if !left_to_ci.is_empty() {
+        println!("Left to CI (`.ci/run`): {}.", left_to_ci.join(", "));
+    }
+
+    let left_to_full = options.left_to_full();
+    if !left_to_full.is_empty() {
+        println!("Left to `cargo xtask test --full`: {}.", left_to_full.join(", "));
+    }
 }

@@ -22,15 +22,16 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
     if let Some(arg) = args.next()? {
         return Err(arg.unexpected().into());
     }
-    check()
+    check(None)
 }
 
-/// Prints every violation, and fails if there are any.
-pub fn check() -> Result<()> {
+/// Prints every violation, and fails if there are any. `paths` limits the rules for single files to
+/// those files.
+pub fn check(paths: Option<Vec<String>>) -> Result<()> {
     let root = process::root();
     let mut problems = layers::check()?;
     let mut count = 0;
-    for path in files::tracked()? {
+    for path in paths.map_or_else(files::tracked, Ok)? {
         let Ok(content) = std::fs::read(root.join(&path)) else { continue }; // deleted, not yet committed
         count += 1;
         let Ok(text) = String::from_utf8(content) else { continue }; // an image

@@ -1,9 +1,9 @@
 //! Installs the pinned tools on a machine that has only rustup, a C compiler, git and Node.js.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Context, Result, ensure};
 
 use crate::process;
 
@@ -45,6 +45,9 @@ const TRUNK: Tool = Tool {
 
 /// The major and minor version that ESLint needs.
 const NODE_MIN: [u32; 2] = [20, 19];
+const NPM_LOCK: &str = "package-lock.json";
+/// A copy of the lock file that the installed packages came from.
+const INSTALLED_NPM_LOCK: &str = "node_modules/.installed-lock.json";
 /// The compilation target of the page and the worker.
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
@@ -119,16 +122,23 @@ fn version_of(command: &mut Command) -> Option<String> {
     Some(text.split_whitespace().nth(1)?.to_owned())
 }
 
-fn wasm_target() -> Result<()> {
-    let sysroot = process::output(process::command("rustc").args(["--print", "sysroot"]))?;
-    if PathBuf::from(sysroot.trim()).join("lib/rustlib").join(WASM_TARGET).is_dir() {
+/// Returns whether Rust's standard library for [`WASM_TARGET`] is installed.
+pub fn has_wasm_target() -> bool {
+    let sysroot = process::output(process::command("rustc").args(["--print", "sysroot"]));
+    sysroot.is_ok_and(|path| Path::new(path.trim()).join("lib/rustlib").join(WASM_TARGET).is_dir())
+}
+
+/// Installs that library if it's missing.
+pub fn wasm_target() -> Result<()> {
+    if has_wasm_target() {
         return Ok(());
     }
     process::run(process::command("rustup").args(["target", "add", WASM_TARGET]))
         .context("Rust's wasm target is missing; install it with rustup")
 }
 
-fn node() -> Result<()> {
+/// Checks that Node.js and npm are installed.
+pub fn node() -> Result<()> {
     ensure!(
         !cfg!(windows),
         "building and testing the page needs Linux or macOS; on Windows, use WSL: \
@@ -140,6 +150,9 @@ fn node() -> Result<()> {
     let version = process::output(process::command("node").arg("--version"));
     let version = version.with_context(|| advice.clone())?;
     ensure!(is_supported_node(&version), "{advice} (found {})", version.trim());
+
+    // Debian and Ubuntu package npm separately.
+    ensure!(process::find(&["npm"]).is_some(), "npm is needed; see https://nodejs.org");
     Ok(())
 }
 
@@ -151,10 +164,7 @@ fn is_supported_node(version: &str) -> bool {
 /// Installs the npm packages, unless `package-lock.json` is unchanged since the last install.
 pub fn node_packages() -> Result<()> {
     node()?;
-    let root = process::root();
-    let lock = std::fs::read(root.join("package-lock.json"))?;
-    let stamp = root.join("node_modules/.installed-lock.json");
-    if std::fs::read(&stamp).is_ok_and(|installed| installed == lock) {
+    if has_node_packages(".") {
         return Ok(());
     }
     process::run(process::command("npm").args([
@@ -163,26 +173,52 @@ pub fn node_packages() -> Result<()> {
         "--no-fund",
         "--loglevel=error",
     ]))?;
-    Ok(std::fs::write(stamp, lock)?)
+
+    let root = process::root();
+    std::fs::copy(root.join(NPM_LOCK), root.join(INSTALLED_NPM_LOCK))?;
+    Ok(())
+}
+
+/// Returns whether the npm packages of a folder in the repository match its lock file.
+pub fn has_node_packages(folder: &str) -> bool {
+    let read = |name| std::fs::read(process::root().join(folder).join(name)).ok();
+    read(INSTALLED_NPM_LOCK) == read(NPM_LOCK)
 }
 
 /// Returns the browser for the browser tests: `$CHROME`, or Chromium or Chrome on PATH. As a last
 /// resort, installs Chromium with apt when running as root.
 pub fn chromium() -> Result<PathBuf> {
-    if let Some(path) = std::env::var_os("CHROME").map(PathBuf::from) {
-        if !path.is_file() {
-            bail!("CHROME is set to {}, which is not a file", path.display());
+    let advice = "Install Chromium or Chrome (on Debian, `sudo apt-get install chromium-headless-shell`; \
+                  elsewhere, see https://www.google.com/chrome), or set CHROME to its executable";
+
+    if will_install_chromium() {
+        // Only Debian has a package of the headless shell. One test needs the full browser.
+        let packages =
+            ["chromium-headless-shell", "chromium", "fonts-dejavu-core", "fonts-liberation"];
+        if let Err(error) =
+            install_with_apt(&packages).or_else(|_| install_with_apt(&packages[1..]))
+        {
+            println!("{error:#}");
         }
-        return Ok(path);
     }
-    if let Some(path) = installed_chromium() {
-        return Ok(path);
-    }
-    let advice = "no Chromium or Chrome found: install `chromium` with the system's package manager, or set \
-                  CHROME to the path of a browser";
-    ensure!(can_use_apt(), advice);
-    install_with_apt(&["chromium", "fonts-dejavu-core", "fonts-liberation"])?;
-    installed_chromium().context(advice)
+
+    let path = chosen_chromium().or_else(installed_chromium);
+    let path = path.with_context(|| format!("no browser was found. {advice}"))?;
+
+    // Ubuntu's `chromium-browser` can be a script that only asks to install a snap.
+    let starts = version_of(process::command(&path).arg("--version")).is_some();
+    ensure!(starts, "the browser {} doesn't start. {advice}", path.display());
+    Ok(path)
+}
+
+/// Returns the browser that the user chose with `$CHROME`.
+pub fn chosen_chromium() -> Option<PathBuf> {
+    std::env::var_os("CHROME").filter(|path| !path.is_empty()).map(PathBuf::from)
+}
+
+/// Returns whether [`chromium`] has to install a browser, and may do so.
+pub fn will_install_chromium() -> bool {
+    chosen_chromium().is_none() && installed_chromium().is_none() && can_use_apt()
 }
 
 /// Tries to install each browser engine that is missing, with its WebDriver server.
@@ -221,7 +257,16 @@ fn install_with_apt(packages: &[&str]) -> Result<()> {
 }
 
 fn installed_chromium() -> Option<PathBuf> {
-    let names = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
+    // The headless shell has no browser interface to draw, so tests take much less CPU time in it.
+    let names = [
+        "chromium-headless-shell",
+        "chrome-headless-shell",
+        "chromium",
+        "chromium-browser",
+        "google-chrome",
+        "google-chrome-stable",
+        "chrome",
+    ];
     let mac = PathBuf::from("/Applications/Google Chrome.app/Contents/MacOS/Google Chrome");
     process::find(&names).or_else(|| Some(mac).filter(|path| path.is_file()))
 }

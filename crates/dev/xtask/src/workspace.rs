@@ -14,6 +14,23 @@ pub struct Package {
     pub folder: String,
     /// Its direct dependencies, including third-party crates.
     pub dependencies: Vec<Dependency>,
+    /// Its targets, except the build script.
+    pub targets: Vec<Target>,
+}
+
+/// A crate of a package.
+pub struct Target {
+    pub kind: TargetKind,
+    pub name: String,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub enum TargetKind {
+    Library,
+    Binary,
+    /// An integration test.
+    Test,
+    Example,
 }
 
 /// An entry in one of a manifest's dependency tables.
@@ -55,9 +72,21 @@ pub fn packages() -> Result<Vec<Package>> {
             name: text(package, "name").to_owned(),
             folder: manifest.parent().unwrap_or(manifest).to_string_lossy().into_owned(),
             dependencies: dependencies.collect(),
+            targets: items(package, "targets").filter_map(target).collect(),
         });
     }
     Ok(packages)
+}
+
+fn target(metadata: &Value) -> Option<Target> {
+    let kind = match metadata["kind"][0].as_str()? {
+        "lib" => TargetKind::Library,
+        "bin" => TargetKind::Binary,
+        "test" => TargetKind::Test,
+        "example" => TargetKind::Example,
+        _ => return None,
+    };
+    Some(Target { kind, name: text(metadata, "name").to_owned() })
 }
 
 /// Reads every Rust file of the repository.

@@ -34,7 +34,7 @@ impl Browser {
     /// Serves `dist` and starts the driver. Grading takes its submissions from `binary`.
     pub fn open(dist: PathBuf, binary: Option<PathBuf>) -> Result<Browser> {
         ensure!(dist.join("index.html").is_file(), "{} has no index.html", dist.display());
-        let site = Site { dir: dist, prefix: String::new(), csp: false, compress: false };
+        let site = Site { dir: dist, ..Site::default() };
         let server = Server::start(&site, 0)?;
         let mut node = script("bench-driver.mjs")?;
         node.arg(&server.url).args(binary).stdin(Stdio::piped()).stdout(Stdio::piped());

@@ -1,17 +1,16 @@
 //! Compiles the page and the worker to wasm, generates their JavaScript bindings, and optimizes them.
 
+use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Stdio};
+use std::sync::mpsc::{self, Receiver, Sender};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 
-use super::{Files, Mode, order, split};
-use crate::{native, process, tools};
-
-/// Compiler flags for quick builds, which use the `dev` profile to share macros and build scripts
-/// with native builds. Unoptimized wasm takes longer to bind and load than light optimization
-/// takes.
-const QUICK_RUSTFLAGS: &str = "-Copt-level=1 -Cdebug-assertions=off";
+use super::{Files, Mode, join, order, split};
+use crate::compiler::{self, Incremental};
+use crate::native::{self, WASM_SPLIT};
+use crate::{process, tools};
 
 /// `--low-memory-unused` is safe because the stack ends at address 0 and would trap first. Functions
 /// with one caller aren't inlined, because small functions compress and split better.
@@ -33,15 +32,11 @@ const WASM_OPT_FLAGS: &[&str] = &[
 /// has already put the files for `web`.
 pub fn build(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     let names: &[&str] = if prebuilt.is_some() { &["worker"] } else { &["web", "worker"] };
-    println!("[1/3] Compiling to WebAssembly and installing the npm packages (the longest step)");
-    let tool = compile(mode, names)?;
-
-    println!("[2/3] Preparing the modules for the browser");
-    // Generating the bindings uses only one core, so the next step's packages install meanwhile.
     let mut files = std::thread::scope(|scope| {
-        let packages = scope.spawn(super::nodejs::install_packages);
-        let files = bind(mode, names, &tool);
-        packages.join().expect("installing npm packages panicked").and(files)
+        // Both results are cached for the steps that follow.
+        let scripts = scope.spawn(|| tools::node_packages().and_then(|()| super::nodejs::files()));
+        let files = compile(mode, names);
+        join(scripts).and(files)
     })?;
     if let Some(dir) = prebuilt {
         files.extend(read_bindings(dir, "web")?);
@@ -49,7 +44,7 @@ pub fn build(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
 
     if mode == Mode::Release {
         let (compiled, _) = output_dirs(mode);
-        shrink(&mut files, &compiled, &split::Splitter::new(&tool))?;
+        shrink(&mut files, &compiled, &split::Splitter::new(&native::binary(WASM_SPLIT)))?;
     }
     Ok(files)
 }
@@ -64,45 +59,83 @@ pub fn has_compiled(mode: Mode) -> bool {
 /// It is linked from the same libraries as the worker.
 pub fn for_node(mode: Mode, name: &str) -> Result<Files> {
     tools::for_page()?;
-    let tool = compile(mode, &[name])?;
-    let mut files = bind(mode, &[name], &tool)?;
+    let mut files = compile(mode, &[name])?;
 
-    files.insert("data/startup.txt".to_owned(), super::startup_data().into_bytes());
+    files.insert("data/startup.txt".to_owned(), super::startup_data()?.into_bytes());
     for (name, text) in super::late_data(&super::nodejs::files()?) {
         files.insert(format!("data/{name}"), text.into());
     }
     Ok(files)
 }
 
-/// Generates the JavaScript bindings that are out of date, and returns those of all named binaries.
-fn bind(mode: Mode, names: &[&str], tool: &Path) -> Result<Files> {
-    let (compiled, bound) = output_dirs(mode);
-    let mut stale = Vec::new();
-    let mut stamps = Vec::new();
-    for name in names {
-        let wasm = compiled.join(format!("{name}.wasm"));
-        let stamp_file = bound.join(format!("{name}.stamp"));
+/// Compiles the named binaries, and returns them with their JavaScript bindings.
+fn compile(mode: Mode, names: &[&str]) -> Result<Files> {
+    let mut cargo = cargo_for_wasm(mode);
+    // The same packages are always selected, so that their dependencies get the same features each time.
+    cargo.args(["--package=web", "--package=worker", "--package=selftest", "--package=headless"]);
+    cargo.arg("--features=worker/external-assets");
+    cargo.args(names.iter().map(|name| format!("--bin={name}")));
 
-        // When the settings change back, Cargo restores an older binary, so "newer" isn't enough.
-        let stamp = format!("{:?}", wasm.metadata()?.modified()?);
-        if !std::fs::read_to_string(&stamp_file).is_ok_and(|stored| stored == stamp) {
-            stale.push(wasm);
-            stamps.push((stamp_file, stamp));
-        }
-    }
-
-    if !stale.is_empty() {
-        process::run(process::command(tool).arg("bindgen").arg(&bound).args(stale))?;
-    }
-    for (file, stamp) in stamps {
-        std::fs::write(file, stamp)?;
-    }
+    // The last crate leaves a core idle, so the binaries before it are bound in the meantime.
+    let (_, bound) = output_dirs(mode);
+    let (sender, receiver) = mpsc::channel();
+    std::thread::scope(|scope| {
+        let binding = scope.spawn(|| bind_each(receiver, &bound));
+        run_reporting_binaries(cargo, sender).and(join(binding))
+    })?;
 
     let mut files = Files::new();
     for name in names {
         files.extend(read_bindings(&bound, name)?);
     }
     Ok(files)
+}
+
+/// Runs `cargo build`, and sends the path of each binary as soon as it's up to date.
+fn run_reporting_binaries(mut cargo: Command, binaries: Sender<PathBuf>) -> Result<()> {
+    cargo.arg("--message-format=json-render-diagnostics").stdout(Stdio::piped());
+    let mut child = cargo.spawn().context("starting cargo")?;
+
+    for line in BufReader::new(child.stdout.take().context("cargo has no output")?).lines() {
+        let message: serde_json::Value = serde_json::from_str(&line?).unwrap_or_default();
+        if let Some(path) = message["executable"].as_str() {
+            // If the receiver has failed, it reports its own error.
+            let _ = binaries.send(path.into());
+        }
+    }
+
+    ensure!(child.wait()?.success(), "compiling to WebAssembly failed");
+    Ok(())
+}
+
+/// Builds `wasm-split`, and binds the binaries as they arrive. Cargo locks each profile separately, so
+/// this can run during the build for wasm.
+fn bind_each(binaries: Receiver<PathBuf>, bound: &Path) -> Result<()> {
+    let args = ["build", "--quiet", "--locked", "--package", WASM_SPLIT];
+    process::run(&mut compiler::cargo(Incremental::OnRebuild, args))?;
+
+    std::thread::scope(|scope| {
+        let threads: Vec<_> =
+            binaries.iter().map(|wasm| scope.spawn(move || bind(&wasm, bound))).collect();
+        threads.into_iter().try_for_each(join)
+    })
+}
+
+/// Writes a binary's JavaScript bindings to `bound`, unless they are up to date.
+fn bind(wasm: &Path, bound: &Path) -> Result<()> {
+    let stamp_file = bound.join(wasm.file_name().unwrap_or_default()).with_extension("stamp");
+
+    // When the settings change back, Cargo restores an older binary, so "newer" isn't enough.
+    let stamp = format!("{:?}", wasm.metadata()?.modified()?);
+    if std::fs::read_to_string(&stamp_file).is_ok_and(|stored| stored == stamp) {
+        return Ok(());
+    }
+
+    // Huge pages spare the tool most of its page faults. Only the GNU C Library reads this.
+    let mut tool = process::command(&native::binary(WASM_SPLIT));
+    tool.env("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1");
+    process::run(tool.arg("bindgen").arg(bound).arg(wasm))?;
+    Ok(std::fs::write(stamp_file, stamp)?)
 }
 
 fn read_bindings(dir: &Path, name: &str) -> Result<Files> {
@@ -115,47 +148,23 @@ fn read_bindings(dir: &Path, name: &str) -> Result<Files> {
 }
 
 fn cargo_for_wasm(mode: Mode) -> Command {
-    let mut cargo = process::cargo(["build", "--locked", "--target", tools::WASM_TARGET]);
-    match mode {
-        Mode::Quick => cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", QUICK_RUSTFLAGS),
-        Mode::Play => cargo.args(["--profile", "play"]),
-        Mode::Release => cargo.args(["--profile", "page"]),
+    let mut cargo = match mode {
+        Mode::Quick => compiler::cargo(Incremental::Always, ["build", "--profile=play"]),
+        Mode::Play => compiler::cargo(Incremental::OnRebuild, ["build", "--profile=play"]),
+        Mode::Release => process::cargo(["build", "--profile=page"]),
     };
+    cargo.args(["--locked", "--target", tools::WASM_TARGET]);
     cargo
 }
 
 /// Returns the directories of Cargo's binaries and of their bindings.
 fn output_dirs(mode: Mode) -> (PathBuf, PathBuf) {
     let profile_dir = match mode {
-        Mode::Play => "play",
-        Mode::Quick => "debug",
+        Mode::Play | Mode::Quick => "play",
         Mode::Release => "page",
     };
     let dir = |name| process::target_dir().join(name).join(profile_dir);
     (dir(tools::WASM_TARGET), dir("bound"))
-}
-
-/// Compiles the binaries while the tools for the later steps install. Returns `wasm-split`.
-fn compile(mode: Mode, names: &[&str]) -> Result<PathBuf> {
-    let mut cargo = cargo_for_wasm(mode);
-    // The same packages are always selected, so that their dependencies get the same features each time.
-    cargo.args(["--package=web", "--package=worker", "--package=selftest", "--package=headless"]);
-    cargo.arg("--features=worker/external-assets");
-    cargo.args(names.iter().map(|name| format!("--bin={name}")));
-    std::thread::scope(|scope| {
-        let tool = scope.spawn(wasm_split);
-        let packages = scope.spawn(tools::node_packages);
-        process::run(&mut cargo)?;
-        packages.join().expect("installing npm packages panicked")?;
-        tool.join().expect("building wasm-split panicked")
-    })
-}
-
-/// Builds `wasm-split` and returns its path. Cargo locks each profile separately, so this can run in
-/// parallel with a play or release build.
-fn wasm_split() -> Result<PathBuf> {
-    process::run(&mut native::cargo(["build", "--quiet", "--locked", "--package=wasm-split"]))?;
-    Ok(native::binary("wasm-split"))
 }
 
 /// Optimizes, splits and compresses both binaries. `linked` is the directory with the linker's output.
@@ -196,7 +205,7 @@ fn transform<const N: usize>(
                 cached(&format!("{stage}-{name}"), &[input, shared_input], || compute(name, input))
             })
         });
-        threads.map(|thread| thread.join().expect("processing a binary panicked"))
+        threads.map(join)
     });
     for (name, result) in names.into_iter().zip(results) {
         files.insert(name.to_owned(), result?);

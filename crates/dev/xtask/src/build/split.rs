@@ -49,7 +49,7 @@ impl<'a> Splitter<'a> {
     pub fn worker(&self, files: &Files, linked: &Path) -> Result<Vec<Vec<u8>>> {
         println!("profiling the worker's start-up");
         self.prepare(files, linked)?;
-        std::fs::write(self.dir.join("texts.txt"), super::startup_data())?;
+        std::fs::write(self.dir.join("texts.txt"), super::startup_data()?)?;
         std::fs::write(self.dir.join("package.json"), r#"{"type": "module"}"#)?;
         let late = super::late_data(&[]).into_iter();
         let late = late.map(|(name, text)| (name.to_owned(), text.into())).collect();

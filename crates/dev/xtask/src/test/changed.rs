@@ -1,7 +1,7 @@
-//! `cargo xtask test --changed`: finds the tests that the changed files can affect.
+//! `cargo xtask test --changed`: selects the tests for the changed files.
 //!
 //! A file that no rule knows affects everything. The browser tests only check the page's wiring,
-//! so a change to the simulator alone doesn't select them.
+//! so a change to the simulator or to a diagram's layout doesn't select them.
 
 use std::collections::BTreeSet;
 
@@ -10,8 +10,35 @@ use anyhow::{Context, Result};
 use crate::process;
 use crate::workspace::{self, Package, Source};
 
-/// The packages outside `crates/page/` whose changes only a build for wasm32 can test.
-const WASM_PACKAGES: &[&str] = &["web", "base", "i18n", "guest-web", "selftest", "wasm-split"];
+/// The packages whose changes only a build for wasm32 can test.
+const WASM_PACKAGES: &[&str] =
+    &["web", "worker", "protocol", "base", "i18n", "guest-web", "selftest", "wasm-split"];
+
+/// The packages whose tests check each part of `content/`. The first match applies.
+const CONTENT_READERS: &[(&[&str], &[&str])] = &[
+    (&["locales/"], &[]),
+    (
+        &["lessons/", "incidents/", "exam/", "archive/", "lecture/", "course.yaml", "exam.yaml"],
+        &["lessons", "scenario", "session"],
+    ),
+    (&["examples/", "diagram-examples/"], &["session"]),
+];
+
+/// Tests that check the edited code as part of a whole cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct SystemTests {
+    /// The package that has them among its integration tests.
+    pub package: &'static str,
+    /// A part of their names.
+    pub filter: &'static str,
+}
+
+/// The scripts in `tests/scenarios/`, for every package that they link.
+const SCENARIO_SCRIPTS: SystemTests = SystemTests { package: "scenario", filter: "scenarios::" };
+
+/// The layout of every diagram's example, for the [`DIAGRAM_PACKAGES`].
+const DIAGRAM_LAYOUTS: SystemTests = SystemTests { package: "session", filter: "layout::" };
+const DIAGRAM_PACKAGES: &[&str] = &["diagram", "viewmodel"];
 
 /// The files outside `web/` that only the page and its tests use.
 const PAGE_FILES: &[&str] = &[
@@ -33,11 +60,24 @@ const NATIVE_FIXTURES: &[&str] =
 
 const SCRIPT_SUFFIXES: &[&str] = &[".js", ".mjs", ".cjs", ".ts", ".json"];
 
+/// How far a change to a package is followed.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Reach {
+    /// The package's own tests, and its [`SystemTests`].
+    Edited,
+    /// The tests of every package that links it.
+    Dependents,
+}
+
 /// What a set of changed files can affect.
 #[derive(Debug, Default, PartialEq)]
 pub struct Scope {
+    /// The changed files.
+    pub paths: Vec<String>,
     /// The packages whose tests have to run.
     pub packages: BTreeSet<String>,
+    /// The tests of other packages that have to run.
+    pub system_tests: BTreeSet<SystemTests>,
     /// Whether JavaScript or its configuration changed.
     pub scripts: bool,
     /// Whether a GitHub workflow changed.
@@ -51,14 +91,15 @@ pub struct Scope {
 impl Scope {
     /// Finds the scope of the working tree's changes since `commit`. The default is the last commit
     /// that was pushed, or `HEAD` on a branch without an upstream.
-    pub fn since(commit: Option<String>) -> Result<Scope> {
+    pub fn since(commit: Option<String>, reach: Reach) -> Result<Scope> {
         let commit = commit.or_else(last_pushed_commit).unwrap_or_else(|| "HEAD".to_owned());
         let paths = changed_paths(&commit)?;
         println!("changed files since {commit}: {}", paths.len());
 
         let checkout =
-            Checkout { packages: workspace::packages()?, sources: workspace::sources()? };
-        Ok(checkout.scope_of(&paths))
+            Checkout { packages: workspace::packages()?, sources: workspace::sources()?, reach };
+        let scope = checkout.scope_of(&paths);
+        Ok(Scope { paths, ..scope })
     }
 }
 
@@ -85,6 +126,7 @@ fn changed_paths(commit: &str) -> Result<Vec<String>> {
 struct Checkout {
     packages: Vec<Package>,
     sources: Vec<Source>,
+    reach: Reach,
 }
 
 impl Checkout {
@@ -102,13 +144,21 @@ impl Checkout {
             scope.scripts |= SCRIPT_SUFFIXES.iter().any(|suffix| path.ends_with(suffix));
         }
 
+        scope.system_tests.retain(|tests| !scope.packages.contains(tests.package));
         scope.clients |= scope.packages.contains("orrery");
         scope
     }
 
     fn everything(&self) -> Scope {
         let packages = self.packages.iter().map(|package| package.name.clone()).collect();
-        Scope { packages, scripts: true, workflows: true, clients: true, page: true }
+        Scope {
+            packages,
+            scripts: true,
+            workflows: true,
+            clients: true,
+            page: true,
+            ..Scope::default()
+        }
     }
 
     /// Adds what `path` affects by its location. Returns `false` if no rule limits its effect.
@@ -124,7 +174,13 @@ impl Checkout {
             return self.add_package_file(path, scope);
         }
 
-        if is_in(&["web/"]) || is_in(PAGE_FILES) {
+        if let Some(path) = path.strip_prefix("content/")
+            && self.reach == Reach::Edited
+        {
+            scope.packages.extend(self.packages_that_check(path));
+        } else if is_in(&["tests/scenarios/"]) && self.reach == Reach::Edited {
+            scope.system_tests.insert(SCENARIO_SCRIPTS);
+        } else if is_in(&["web/"]) || is_in(PAGE_FILES) {
             scope.page = true;
             scope.clients = true;
         } else if is_in(CLIENT_FILES) {
@@ -139,6 +195,17 @@ impl Checkout {
         true
     }
 
+    /// Returns the packages whose tests check a file in `content/`. Any test can read the data files.
+    fn packages_that_check(&self, path: &str) -> BTreeSet<String> {
+        let mut rules = CONTENT_READERS.iter();
+        match rules.find(|(prefixes, _)| prefixes.iter().any(|prefix| path.starts_with(prefix))) {
+            Some((_, packages)) => {
+                packages.iter().chain(&["i18n"]).map(ToString::to_string).collect()
+            }
+            None => self.everything().packages,
+        }
+    }
+
     /// Adds what a file of a package affects. Returns `false` if it belongs to no package.
     fn add_package_file(&self, path: &str, scope: &mut Scope) -> bool {
         let Some(package) = self.packages.iter().find(|package| package.contains(path)) else {
@@ -149,10 +216,21 @@ impl Checkout {
         scope.packages.extend([package.name.clone(), "i18n".to_owned()]);
 
         let is_test = ["/tests/", "/tests.rs", "/examples/"].iter().any(|part| path.contains(part));
-        if !is_test {
-            scope.packages.extend(self.dependents_of(&package.name));
-            scope.page |= package.folder.starts_with("crates/page/")
-                || WASM_PACKAGES.contains(&package.name.as_str());
+        if is_test {
+            return true;
+        }
+
+        let name = package.name.as_str();
+        let dependents = self.dependents_of(name);
+        scope.page |= WASM_PACKAGES.contains(&name);
+
+        if self.reach == Reach::Dependents {
+            scope.packages.extend(dependents);
+            scope.page |= package.folder.starts_with("crates/page/");
+        } else if DIAGRAM_PACKAGES.contains(&name) {
+            scope.system_tests.insert(DIAGRAM_LAYOUTS);
+        } else if dependents.contains(SCENARIO_SCRIPTS.package) {
+            scope.system_tests.insert(SCENARIO_SCRIPTS);
         }
         true
     }
@@ -203,10 +281,11 @@ mod tests {
             name: folder.rsplit('/').next().unwrap().to_owned(),
             folder: folder.to_owned(),
             dependencies: dependencies.collect(),
+            targets: Vec::new(),
         }
     }
 
-    fn checkout() -> Checkout {
+    fn checkout(reach: Reach) -> Checkout {
         let packages = vec![
             package("crates/kubernetes/apiserver", ""),
             package("crates/kubernetes/scheduler", "apiserver?"),
@@ -226,14 +305,15 @@ mod tests {
             text: format!("include_str!({included:?})"),
         });
 
-        Checkout { packages, sources: sources.into() }
+        Checkout { packages, sources: sources.into(), reach }
     }
 
     /// Checks the affected packages, followed by the other affected areas with a `+`.
     #[track_caller]
-    fn check(paths: &str, expected: &str) {
+    fn check_with(checkout: &Checkout, paths: &str, expected: &str) {
         let paths: Vec<String> = paths.split_whitespace().map(str::to_owned).collect();
-        let Scope { packages, scripts, workflows, clients, page } = checkout().scope_of(&paths);
+        let Scope { packages, system_tests, scripts, workflows, clients, page, .. } =
+            checkout.scope_of(&paths);
 
         let areas = [
             (scripts, "+scripts"),
@@ -243,8 +323,48 @@ mod tests {
         ];
         let areas = areas.into_iter().filter(|(is_affected, _)| *is_affected).map(|(_, name)| name);
 
-        let words: Vec<&str> = packages.iter().map(String::as_str).chain(areas).collect();
+        let filters = system_tests.iter().map(|tests| tests.filter);
+        let words: Vec<&str> =
+            packages.iter().map(String::as_str).chain(filters).chain(areas).collect();
         assert_eq!(words.join(" "), expected);
+    }
+
+    #[track_caller]
+    fn check(paths: &str, expected: &str) {
+        check_with(&checkout(Reach::Dependents), paths, expected);
+    }
+
+    #[track_caller]
+    fn check_edited(paths: &str, expected: &str) {
+        let mut checkout = checkout(Reach::Edited);
+        checkout.packages.push(package("crates/simulation/scenario", "cluster"));
+        check_with(&checkout, paths, expected);
+    }
+
+    #[test]
+    fn an_edit_selects_its_package_and_its_system_tests() {
+        check_edited("crates/kubernetes/scheduler/src/queue.rs", "i18n scheduler scenarios::");
+        check_edited("crates/page/diagram/src/svg.rs", "diagram i18n layout::");
+        check_edited("tests/scenarios/pod.md", "scenarios::");
+        check_edited("web/src/panel.rs", "i18n web +page");
+    }
+
+    #[test]
+    fn system_tests_do_not_run_twice() {
+        check_edited(
+            "tests/scenarios/pod.md crates/simulation/scenario/src/lib.rs",
+            "i18n scenario",
+        );
+    }
+
+    #[test]
+    fn content_selects_the_packages_that_check_it() {
+        check_edited("content/locales/de/web.ftl", "i18n");
+        check_edited("content/lessons/job.yaml", "i18n lessons scenario session");
+        check_edited(
+            "content/data/zones.txt",
+            "apiserver cluster diagram orrery scenario scheduler web +clients",
+        );
     }
 
     #[test]

@@ -2,18 +2,54 @@
 
 use anyhow::Result;
 
-use super::{Report, Suite, rust};
+use super::{Options, Report};
+use crate::native::{self, WASM_SPLIT};
+use crate::workspace::{self, TargetKind};
 use crate::{process, tidy, tools};
 
-/// Checks the formatting of every crate.
-pub fn rustfmt() -> Result<()> {
-    process::run(&mut process::cargo(["fmt", "--all", "--check"]))
+/// Checks the formatting of the selected packages.
+pub fn rustfmt(options: &Options) -> Result<()> {
+    let mut cargo = process::cargo(["fmt", "--check"]);
+    match &options.scope {
+        Some(scope) => cargo.args(scope.packages.iter().map(|name| format!("--package={name}"))),
+        None => cargo.arg("--all"),
+    };
+    process::run(&mut cargo)
 }
 
-/// Runs Clippy on all code, including tests.
-pub fn clippy(suite: Suite) -> Result<()> {
-    let args = ["clippy", "--workspace", "--all-targets", "--keep-going", "--", "-D", "warnings"];
-    process::run(&mut rust::cargo(suite, &args))
+/// Checks the crate layers, and the conventions in the selected files.
+pub fn conventions(options: &Options) -> Result<()> {
+    // A change to xtask can change the rules for all files.
+    let scope = options.scope.as_ref().filter(|scope| !scope.packages.contains("xtask"));
+    tidy::check(scope.map(|scope| scope.paths.clone()))
+}
+
+/// Runs Clippy on the selected packages, including their tests.
+pub fn clippy(options: &Options) -> Result<()> {
+    let packages = workspace::packages()?;
+    let mut selections = Vec::new();
+
+    if packages.iter().all(|package| options.includes(&package.name)) {
+        let args = native::WORKSPACE.iter().chain(&["--all-targets"]);
+        selections.push(args.map(ToString::to_string).collect());
+    } else {
+        // Cargo resolves the tests' features only if a test is selected, and the `test` profile adds
+        // the unit tests. Every scope has `i18n` with its integration test.
+        selections.extend(native::select(&packages, |package, _| options.includes(&package.name)));
+        let tests = native::select(&packages, |package, target| {
+            options.includes(&package.name) && target.kind != TargetKind::Example
+        });
+        selections.extend(tests.map(|args| [args, vec!["--profile=test".to_owned()]].concat()));
+    }
+    if options.includes(WASM_SPLIT) {
+        selections.push(["--package", WASM_SPLIT, "--all-targets"].map(String::from).into());
+    }
+
+    for selection in selections {
+        let mut cargo = options.cargo(&["clippy", "--keep-going"]);
+        process::run(cargo.args(selection).args(["--", "-D", "warnings"]))?;
+    }
+    Ok(())
 }
 
 /// Lints the GitHub workflows.

@@ -13,9 +13,7 @@ use crate::{build, native, process, tools};
 /// Precedes `FILE:LINE:COLUMN` in the list of failures that Node prints.
 pub const FAILURE_PREFIX: &str = "test at ";
 /// The time limit of each test file.
-const FILE_TIMEOUT: Duration = Duration::from_secs(15 * 60);
-/// The most test files that run at once, each with its own Chromium.
-const BROWSERS_MAX: usize = 4;
+pub const FILE_TIMEOUT: Duration = Duration::from_secs(15 * 60);
 const TEST_SUFFIX: &str = ".test.mjs";
 
 /// Tests JavaScript clients against `orrery serve`, and the build's own Node scripts.
@@ -35,25 +33,6 @@ pub fn wasm(options: &Options, report: &mut Report) -> Result<()> {
     report.run(test_runner(&["tests/wasm"])?.env("ORRERY_SELFTEST", dir))
 }
 
-/// Tests the page in `dist/` in Chromium.
-pub fn browser(report: &mut Report) -> Result<()> {
-    native::build(&["--bin=orrery"])?;
-    let concurrency = std::thread::available_parallelism()?.get().min(BROWSERS_MAX);
-    let mut node = runner_for(test_files(&["tests/browser"])?, FILE_TIMEOUT, concurrency);
-    node.env("ORRERY", native::binary("orrery")).env("CHROME", tools::chromium()?);
-
-    if build::dist_is_release()? {
-        node.env("ORRERY_PAGE", "release");
-    } else {
-        node.env("ORRERY_PAGE", "play");
-        report
-            .skipped
-            .push("the browser tests that need the release build (use --full)".to_owned());
-    }
-
-    test_page(report, node)
-}
-
 /// Runs the smoke test in Chromium, Firefox and WebKit. The test skips those that aren't installed.
 pub fn engines(report: &mut Report) -> Result<()> {
     tools::web_drivers();
@@ -65,7 +44,7 @@ pub fn engines(report: &mut Report) -> Result<()> {
 }
 
 /// Serves `dist/` while a test runner runs.
-fn test_page(report: &mut Report, mut node: Command) -> Result<()> {
+pub fn test_page(report: &mut Report, mut node: Command) -> Result<()> {
     let server = Server::for_tests(false)?;
     report.run(node.env("ORRERY_URL", &server.url))
 }
@@ -84,12 +63,14 @@ fn test_runner(dirs: &[&str]) -> Result<Command> {
 
 /// Like [`test_runner`], with another time limit for each file.
 pub fn test_runner_with_timeout(dirs: &[&str], timeout: Duration) -> Result<Command> {
-    Ok(runner_for(test_files(dirs)?, timeout, 1))
+    let mut node = runner(timeout, 1);
+    node.args(test_files(dirs)?);
+    Ok(node)
 }
 
 /// Installs the tests' packages and lists the test files in `dirs`. Node 20 doesn't accept globs,
 /// and later versions don't accept directories.
-fn test_files(dirs: &[&str]) -> Result<Vec<PathBuf>> {
+pub fn test_files(dirs: &[&str]) -> Result<Vec<PathBuf>> {
     tools::node_packages()?;
     let mut files = Vec::new();
     for dir in dirs {
@@ -102,15 +83,11 @@ fn test_files(dirs: &[&str]) -> Result<Vec<PathBuf>> {
     Ok(files)
 }
 
-fn runner_for(
-    files: impl IntoIterator<Item = PathBuf>,
-    timeout: Duration,
-    concurrency: usize,
-) -> Command {
+/// Creates a `node --test` command without files.
+pub fn runner(timeout: Duration, concurrency: usize) -> Command {
     let mut node = process::command("node");
     node.args(["--test", "--test-reporter=spec"]).arg(format!("--test-concurrency={concurrency}"));
     // A failed test can leave a server open, and a page can wait forever. Neither may hang the run.
     node.arg("--test-force-exit").arg(format!("--test-timeout={}", timeout.as_millis()));
-    node.args(files);
     node
 }

@@ -1,12 +1,11 @@
 //! The test steps that run native Rust tests.
 
-use std::process::Command;
-
 use anyhow::Result;
 
 use super::{Options, Report, Suite};
-use crate::workspace::{self, Source};
-use crate::{cases, native, process, recordings};
+use crate::native::{self, WASM_SPLIT};
+use crate::workspace::{self, Source, TargetKind};
+use crate::{cases, process, recordings};
 
 /// Filters for the slow tests that `--quick` skips.
 const SLOW_TESTS: &[&str] = &["every_lesson_and_incident_is_valid", "real_kubectl::"];
@@ -14,53 +13,99 @@ const SLOW_TESTS: &[&str] = &["every_lesson_and_incident_is_valid", "real_kubect
 /// Filters for the sweeps that have no short form, and run only with `--full`.
 const LONG_SWEEPS: &[&str] = &["restarts::"];
 
-/// Runs the native tests of the whole workspace, with cargo-nextest if it is installed.
+/// Makes `sweep::sample` take every Nth input. `.ci/run` sets it to 1.
+const SAMPLE: &str = "ORRERY_SAMPLE";
+const SAMPLE_STEP: usize = 8;
+
+/// One run of the test runner.
+struct Run {
+    /// Cargo's arguments that select the packages and their targets.
+    targets: Vec<String>,
+    /// A part of the names of the tests to run.
+    filter: Option<&'static str>,
+}
+
+/// Runs the native tests of the selected packages, with cargo-nextest if it is installed.
 pub fn native(options: &Options, report: &mut Report) -> Result<()> {
-    let has_nextest = process::find(&["cargo-nextest"]).is_some();
-    let runner: &[&str] = if has_nextest {
+    let runner: &[&str] = if process::find(&["cargo-nextest"]).is_some() {
         &["nextest", "run", "--no-fail-fast"]
     } else {
-        &["test", "--tests", "--no-fail-fast"]
+        &["test", "--no-fail-fast"]
     };
+    let filters = filters(options, report);
 
-    let mut workspace = cargo(options.suite, runner);
-    workspace.args(native::WORKSPACE);
+    let mut results = Vec::new();
+    for Run { targets, filter } in runs(options)? {
+        let mut cargo = options.cargo(runner);
+        cargo.args(targets).arg("--").args(filter).args(&filters);
+        cargo.env(SAMPLE, sample_step(options).to_string());
 
-    // `--package` would change the dependencies' features, and so compile everything again.
-    match &options.scope {
-        Some(scope) if has_nextest => {
-            let packages = scope.packages.iter().map(|name| format!("package(={name})"));
-            workspace.arg("--filterset").arg(packages.collect::<Vec<_>>().join(" | "));
-            report.skipped.push("the packages that the change can't affect (--changed)".to_owned());
+        if let Some(folder) = &options.recordings {
+            cargo.env(recordings::VARIABLE, folder);
         }
-        Some(_) => println!("install cargo-nextest to test only the affected packages"),
-        None => {}
+        if options.suite == Suite::Full {
+            cargo.env("ORRERY_FULL", "1");
+        }
+        results.push(report.run(&mut cargo));
     }
 
-    workspace.arg("--").args(filters(options, report));
-    if let Some(folder) = &options.recordings {
-        workspace.env(recordings::VARIABLE, folder);
-    }
-    if options.suite == Suite::Full {
-        workspace.env("ORRERY_FULL", "1");
-    } else {
-        report.skipped.push("all but a sample of each sweep (use --full)".to_owned());
-    }
-
-    let results = [
-        report.run(&mut workspace),
-        report.run(native::cargo(runner).arg("--package=wasm-split")),
-        doctests(report),
-    ];
+    results.push(doctests(options, report));
     results.into_iter().collect()
 }
 
-/// Creates a `cargo` command. `--quick` is for use after each edit, so it compiles incrementally.
-pub fn cargo(suite: Suite, args: &[&str]) -> Command {
-    match suite {
-        Suite::Quick => native::incremental_cargo(args),
-        Suite::Default | Suite::Full => native::cargo(args),
+/// Describes the native tests that CI runs and this run doesn't.
+pub fn left_to_ci(options: &Options) -> Vec<&'static str> {
+    let mut left = Vec::new();
+    if options.scope.is_some() {
+        left.push("the lints and tests of the packages that --changed didn't select");
     }
+    if sample_step(options) > 1 {
+        left.push("the lessons and examples outside the sample");
+    }
+    left
+}
+
+/// Returns N if the sweeps check every Nth lesson and example.
+fn sample_step(options: &Options) -> usize {
+    // A sample would probably miss the edited lesson.
+    let mut changed_paths = options.scope.iter().flat_map(|scope| &scope.paths);
+    let has_new_content =
+        changed_paths.any(|path| path.starts_with("content/") && !path.ends_with(".ftl"));
+    if options.suite == Suite::Full || options.names("native") || has_new_content {
+        return 1;
+    }
+
+    std::env::var(SAMPLE).ok().and_then(|step| step.parse().ok()).unwrap_or(SAMPLE_STEP)
+}
+
+fn runs(options: &Options) -> Result<Vec<Run>> {
+    let all_tests_of = |packages: &[&str]| {
+        let targets = packages.iter().chain(&["--tests"]).map(ToString::to_string).collect();
+        Run { targets, filter: None }
+    };
+    let mut runs = Vec::new();
+
+    if let Some(scope) = &options.scope {
+        let packages = workspace::packages()?;
+        let targets = native::select(&packages, |package, target| {
+            options.includes(&package.name) && target.kind != TargetKind::Example
+        });
+        runs.extend(targets.map(|targets| Run { targets, filter: None }));
+
+        for tests in &scope.system_tests {
+            let targets = native::select(&packages, |package, target| {
+                package.name == tests.package && target.kind == TargetKind::Test
+            });
+            runs.extend(targets.map(|targets| Run { targets, filter: Some(tests.filter) }));
+        }
+    } else {
+        runs.push(all_tests_of(native::WORKSPACE));
+    }
+
+    if options.includes(WASM_SPLIT) {
+        runs.push(all_tests_of(&["--package", WASM_SPLIT]));
+    }
+    Ok(runs)
 }
 
 /// Returns the arguments that select tests, and reports the tests that they skip.
@@ -80,6 +125,7 @@ fn filters(options: &Options, report: &mut Report) -> Vec<&'static str> {
     }
     if options.suite != Suite::Full {
         skipped.extend(LONG_SWEEPS.iter().map(|filter| (*filter, "use --full")));
+        report.skipped.push("the further seeds and variants of each sweep (use --full)".to_owned());
     }
 
     let mut args = vec!["--include-ignored"];
@@ -91,20 +137,19 @@ fn filters(options: &Options, report: &mut Report) -> Vec<&'static str> {
 }
 
 /// Runs the doctests of the crates that have any. Starting rustdoc for every crate takes a minute.
-fn doctests(report: &mut Report) -> Result<()> {
-    let mut crates = Vec::new();
-    for Source { path, text } in workspace::sources()? {
-        if has_doctest(&text) {
-            let folder = path.split_once("/src/").map(|(folder, _)| folder);
-            crates.extend(folder.and_then(|folder| folder.rsplit('/').next()).map(str::to_owned));
-        }
-    }
-    crates.dedup();
-    if crates.is_empty() {
-        return Ok(());
-    }
-    let mut cargo = process::cargo(["test", "--doc", "--no-fail-fast"]);
-    report.run(cargo.args(crates.iter().map(|name| format!("--package={name}"))))
+fn doctests(options: &Options, report: &mut Report) -> Result<()> {
+    let sources = workspace::sources()?;
+    let args = native::select(&workspace::packages()?, |package, target| {
+        target.kind == TargetKind::Library
+            && options.includes(&package.name)
+            && sources
+                .iter()
+                .any(|Source { path, text }| package.contains(path) && has_doctest(text))
+    });
+    let Some(mut args) = args else { return Ok(()) };
+
+    args.retain(|arg| arg != "--lib");
+    report.run(options.cargo(&["test", "--doc", "--no-fail-fast"]).args(args))
 }
 
 fn has_doctest(source: &str) -> bool {

@@ -1,21 +1,32 @@
 //! The steps of `cargo xtask test`, and which of them the flags select.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::process::Command;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, ensure};
 use lexopt::prelude::*;
 
-use super::changed::Scope;
+use super::browser::{self, Coverage};
+use super::changed::{Reach, Scope};
 use super::{Report, lints, node, rust, trunk};
 use crate::build::{self, Mode};
-use crate::{lint, recordings, size, tidy};
+use crate::compiler::{self, Incremental};
+use crate::prerequisites::{self, Need};
+use crate::{lint, recordings, size};
 
-/// The three runs, from the shortest to the longest.
+/// A set of steps.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub enum Suite {
+    /// `--quick`: the linters and the native tests.
     Quick,
+    /// The README's command: the native tests, and a browser test of each main use.
     #[default]
-    Default,
+    Short,
+    /// `--rest`: what CI runs after the short suite.
+    Rest,
+    /// `--changed` alone: the steps of both, as far as the changed files select them.
+    Changed,
+    /// `--full`: everything, on the release build.
     Full,
 }
 
@@ -25,26 +36,29 @@ pub struct Step {
     pub run: fn(&Options, &mut Report) -> Result<()>,
 }
 
-const ALL: &[Suite] = &[Suite::Quick, Suite::Default, Suite::Full];
-const NOT_QUICK: &[Suite] = &[Suite::Default, Suite::Full];
+const LINTS: &[Suite] = &[Suite::Quick, Suite::Rest, Suite::Changed, Suite::Full];
+const NATIVE: &[Suite] = &[Suite::Quick, Suite::Short, Suite::Changed, Suite::Full];
+const PLAY: &[Suite] = &[Suite::Short, Suite::Rest, Suite::Changed];
+const BROWSER: &[Suite] = &[Suite::Short, Suite::Rest, Suite::Changed, Suite::Full];
+const REST: &[Suite] = &[Suite::Rest, Suite::Changed, Suite::Full];
 const FULL: &[Suite] = &[Suite::Full];
 
 /// Cheap checks come first. Every step after `play` and `build` needs the page to compile.
 const STEPS: &[Step] = &[
-    Step { name: "fmt", suites: ALL, run: |_, _| lints::rustfmt() },
-    Step { name: "tidy", suites: ALL, run: |_, _| tidy::check() },
-    Step { name: "lint", suites: ALL, run: |_, _| lint::check() },
-    Step { name: "workflows", suites: NOT_QUICK, run: |_, report| lints::workflows(report) },
+    Step { name: "fmt", suites: LINTS, run: |options, _| lints::rustfmt(options) },
+    Step { name: "tidy", suites: LINTS, run: |options, _| lints::conventions(options) },
+    Step { name: "lint", suites: LINTS, run: |_, _| lint::check() },
+    Step { name: "workflows", suites: REST, run: |_, report| lints::workflows(report) },
     Step { name: "deny", suites: FULL, run: |_, _| lints::deny() },
-    Step { name: "clippy", suites: ALL, run: |options, _| lints::clippy(options.suite) },
-    Step { name: "native", suites: ALL, run: rust::native },
-    Step { name: "cases", suites: NOT_QUICK, run: rust::recorded_cases },
-    Step { name: "clients", suites: NOT_QUICK, run: |_, report| node::clients(report) },
-    Step { name: "play", suites: &[Suite::Default], run: |_, _| build::page(Mode::Play) },
+    Step { name: "clippy", suites: LINTS, run: |options, _| lints::clippy(options) },
+    Step { name: "native", suites: NATIVE, run: rust::native },
+    Step { name: "cases", suites: REST, run: rust::recorded_cases },
+    Step { name: "clients", suites: REST, run: |_, report| node::clients(report) },
+    Step { name: "play", suites: PLAY, run: |_, _| build::page(Mode::Play) },
     Step { name: "build", suites: FULL, run: |_, _| build::page(Mode::Release) },
-    Step { name: "wasm", suites: NOT_QUICK, run: node::wasm },
+    Step { name: "wasm", suites: REST, run: node::wasm },
     Step { name: "size", suites: FULL, run: |_, _| size::check() },
-    Step { name: "browser", suites: NOT_QUICK, run: |_, report| node::browser(report) },
+    Step { name: "browser", suites: BROWSER, run: browser::check },
     Step { name: "engines", suites: FULL, run: |_, report| node::engines(report) },
     Step { name: "trunk", suites: FULL, run: |_, report| trunk::check(report) },
     Step { name: "package", suites: FULL, run: |_, report| node::package(report) },
@@ -66,25 +80,48 @@ pub struct Options {
 impl Options {
     pub fn parse(mut args: lexopt::Parser) -> Result<Options> {
         let mut options = Options::default();
+        let mut is_changed = false;
+        let mut commit = None;
         while let Some(arg) = args.next()? {
             match arg {
                 Long("only") => options.only.extend(step_names(&args.value()?.string()?)?),
                 Long("skip") => options.skip.extend(step_names(&args.value()?.string()?)?),
                 Long("recordings") => options.recordings = Some(args.value()?.into()),
                 Long("changed") => {
-                    let commit = args.optional_value().map(ValueExt::string).transpose()?;
-                    options.scope = Some(Scope::since(commit)?);
+                    is_changed = true;
+                    commit = args.optional_value().map(ValueExt::string).transpose()?;
                 }
                 Long("fail-fast") => options.fail_fast = true,
-                Long("quick") if options.suite != Suite::Full => options.suite = Suite::Quick,
-                Long("full") if options.suite != Suite::Quick => options.suite = Suite::Full,
-                Long("quick" | "full") => bail!("use either --quick or --full"),
+                Long("quick") => options.choose(Suite::Quick)?,
+                Long("rest") => options.choose(Suite::Rest)?,
+                Long("full") => options.choose(Suite::Full)?,
                 other => return Err(other.unexpected().into()),
             }
         }
 
+        if is_changed {
+            prerequisites::check(&[Need::Git])?;
+            if options.suite == Suite::Short {
+                options.suite = Suite::Changed;
+            }
+            let reach = match options.suite {
+                Suite::Rest | Suite::Full => Reach::Dependents,
+                _ => Reach::Edited,
+            };
+            options.scope = Some(Scope::since(commit, reach)?);
+        }
+
         options.recordings = recordings::find(options.recordings)?;
         Ok(options)
+    }
+
+    fn choose(&mut self, suite: Suite) -> Result<()> {
+        ensure!(
+            [Suite::Short, suite].contains(&self.suite),
+            "use only one of --quick, --rest and --full"
+        );
+        self.suite = suite;
+        Ok(())
     }
 
     /// Returns the steps to run, in order.
@@ -92,10 +129,58 @@ impl Options {
         STEPS.iter().filter(|step| self.selects(step))
     }
 
-    /// Returns the names of the steps that `--full` has and this run doesn't.
-    pub fn omitted(&self) -> Vec<&'static str> {
-        let full = STEPS.iter().filter(|step| step.suites.contains(&Suite::Full));
-        full.filter(|step| !self.selects(step)).map(|step| step.name).collect()
+    /// Returns everything that those steps need.
+    pub fn needs(&self) -> Vec<Need> {
+        let mut needs: Vec<_> = self.steps().flat_map(Step::needs).copied().collect();
+        needs.sort();
+        needs.dedup();
+        needs
+    }
+
+    /// Returns the names of the steps that CI runs and this run doesn't.
+    pub fn left_to_ci(&self) -> Vec<&'static str> {
+        let omitted = STEPS.iter().filter(|step| !self.selects(step) && !step.builds_page());
+        omitted.filter(|step| step.suites != FULL).map(|step| step.name).collect()
+    }
+
+    /// Returns the names of the steps that only `--full` has, unless this run has them.
+    pub fn left_to_full(&self) -> Vec<&'static str> {
+        let omitted = STEPS.iter().filter(|step| !self.selects(step));
+        omitted.filter(|step| step.suites == FULL).map(|step| step.name).collect()
+    }
+
+    /// Returns whether `--only` names a step. Such a step runs all the tests that CI runs in it.
+    pub fn names(&self, step: &str) -> bool {
+        self.only.contains(&step)
+    }
+
+    /// Returns which browser tests to run.
+    pub fn browser_coverage(&self) -> Coverage {
+        match self.suite {
+            Suite::Rest => Coverage::Others,
+            Suite::Full => Coverage::All,
+            _ if self.names("browser") => Coverage::All,
+            _ => Coverage::MainUses,
+        }
+    }
+
+    /// Returns whether a package is linted and tested.
+    pub fn includes(&self, package: &str) -> bool {
+        self.scope.as_ref().is_none_or(|scope| scope.packages.contains(package))
+    }
+
+    /// Returns whether `--changed` found a change to this file.
+    pub fn has_changed(&self, file: &Path) -> bool {
+        self.scope.iter().flat_map(|scope| &scope.paths).any(|path| file.ends_with(path))
+    }
+
+    /// Creates a `cargo` command. `--quick` and `--changed` are for use after each edit.
+    pub fn cargo(&self, args: &[&str]) -> Command {
+        let is_edit_loop = self.suite == Suite::Quick || self.scope.is_some();
+        compiler::cargo(
+            if is_edit_loop { Incremental::Always } else { Incremental::OnRebuild },
+            args,
+        )
     }
 
     /// Returns the one mode in which this run compiles for wasm.
@@ -128,13 +213,34 @@ impl Step {
         matches!(self.name, "play" | "build")
     }
 
+    pub fn needs(&self) -> &'static [Need] {
+        match self.name {
+            "fmt" => &[],
+            "tidy" | "workflows" => &[Need::Git],
+            "deny" => &[Need::Tool("cargo-deny")],
+            "lint" | "native" => &[Need::Git, Need::Node],
+            "play" | "build" | "wasm" => prerequisites::PAGE,
+            "browser" => &[Need::Node, Need::Browser],
+            "package" => &[Need::Node, Need::WasmTarget, Need::Browser],
+            "trunk" => &[
+                Need::Node,
+                Need::WasmTarget,
+                Need::Browser,
+                Need::Tool("trunk"),
+                Need::Tool("wasm-bindgen"),
+            ],
+            _ => &[Need::Node],
+        }
+    }
+
     /// Returns whether a change with this scope can alter the step's result.
     fn is_in(&self, scope: &Scope) -> bool {
         match self.name {
             "tidy" => true,
             "lint" => scope.scripts,
             "workflows" => scope.workflows,
-            "fmt" | "deny" | "clippy" | "native" => !scope.packages.is_empty(),
+            "fmt" | "deny" | "clippy" => !scope.packages.is_empty(),
+            "native" => !scope.packages.is_empty() || !scope.system_tests.is_empty(),
             "cases" => scope.packages.contains("cases"),
             "clients" => scope.clients,
             _ => scope.page,
@@ -170,11 +276,35 @@ mod tests {
 
     #[test]
     fn the_default_run_tests_the_play_build() {
-        let steps = "fmt tidy lint workflows clippy native cases clients play wasm browser";
-        check("", steps, Mode::Play);
+        check("", "native play browser", Mode::Play);
 
-        let omitted = parse("").unwrap().omitted();
-        assert_eq!(omitted, ["deny", "build", "size", "engines", "trunk", "package"]);
+        let options = parse("").unwrap();
+        assert_eq!(
+            options.left_to_ci().join(" "),
+            "fmt tidy lint workflows clippy cases clients wasm"
+        );
+        assert_eq!(options.left_to_full().join(" "), "deny build size engines trunk package");
+    }
+
+    #[test]
+    fn the_rest_has_what_the_default_run_leaves_to_ci() {
+        check(
+            "--rest",
+            "fmt tidy lint workflows clippy cases clients play wasm browser",
+            Mode::Play,
+        );
+
+        let coverage = |flags| parse(flags).unwrap().browser_coverage();
+        assert_eq!(["", "--rest"].map(coverage), [Coverage::MainUses, Coverage::Others]);
+        assert_eq!(["--full", "--only browser"].map(coverage), [Coverage::All; 2]);
+    }
+
+    #[test]
+    fn a_run_needs_only_what_its_steps_need() {
+        let needs = |flags| parse(flags).unwrap().needs();
+        assert_eq!(needs(""), [Need::Git, Need::Node, Need::WasmTarget, Need::Browser]);
+        assert_eq!(needs("--quick"), [Need::Git, Need::Node]);
+        assert_eq!(needs("--only fmt"), []);
     }
 
     #[test]
@@ -189,17 +319,14 @@ mod tests {
         check("--quick", "fmt tidy lint clippy native", Mode::Play);
         check("--only size,build --only wasm", "build wasm size", Mode::Release);
         check("--only trunk,package", "trunk package", Mode::Play);
-        check(
-            "--skip build,wasm,native,cases,clients",
-            "fmt tidy lint workflows clippy browser",
-            Mode::Play,
-        );
+        check("--skip build,wasm,native,cases,clients", "browser", Mode::Play);
     }
 
     #[test]
     fn a_scope_leaves_out_the_steps_that_it_cannot_affect() {
         let steps = |scope| {
-            let options = Options { scope: Some(scope), ..Options::default() };
+            let options =
+                Options { suite: Suite::Changed, scope: Some(scope), ..Options::default() };
             options.steps().map(|step| step.name).collect::<Vec<_>>().join(" ")
         };
         let packages = ["scheduler".to_owned()].into();
@@ -212,6 +339,7 @@ mod tests {
     #[test]
     fn rejects_unknown_steps_and_conflicting_flags() {
         assert!(parse("--only browsers").is_err());
+        assert!(parse("--rest --full").is_err());
         assert!(parse("--quick --full").is_err());
         assert!(parse("--full --quick").is_err());
     }

@@ -22,18 +22,21 @@ pub fn tracked() -> Result<Vec<String>> {
 
 /// Checks one file.
 pub fn check(path: &str, text: &str) -> Vec<Problem> {
+    // Searching the whole text first is much faster than searching each line.
+    let machine_paths = MACHINE_PATHS.iter().map(|(start, end)| format!("{start}{end}"));
+    let machine_paths: Vec<_> = machine_paths.filter(|word| text.contains(word)).collect();
+
     let mut problems = Vec::new();
     for (number, line) in (1..).zip(text.lines()) {
-        if let Some(message) = line_fault(path, line) {
+        if let Some(message) = line_fault(path, line, &machine_paths) {
             problems.push(Problem { place: format!("{path}:{number}"), message });
         }
     }
     problems
 }
 
-fn line_fault(path: &str, line: &str) -> Option<String> {
-    let machine = MACHINE_PATHS.iter().map(|(a, b)| format!("{a}{b}"));
-    if let Some(word) = machine.into_iter().find(|word| starts_path(line, word)) {
+fn line_fault(path: &str, line: &str, machine_paths: &[String]) -> Option<String> {
+    if let Some(word) = machine_paths.iter().find(|word| starts_path(line, word)) {
         return Some(format!("contains the machine-specific path `{word}`"));
     }
     let name = path.rsplit('/').next().unwrap_or(path);
@@ -58,10 +61,10 @@ fn starts_path(line: &str, word: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use super::CRATES_IO;
 
     fn check(path: &str, line: &str, tidy: bool) {
-        assert_eq!(line_fault(path, line).is_none(), tidy, "{path}: {line}");
+        assert_eq!(super::check(path, line).is_empty(), tidy, "{path}: {line}");
     }
 
     #[test]

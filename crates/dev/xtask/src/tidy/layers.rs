@@ -20,6 +20,7 @@ const LAYERS: &[(&str, u8)] = &[
     ("i18n", 0),
     ("version", 0),
     ("sim", 0),
+    ("sweep", 0),
     ("guest", 1),
     ("lessons", 1),
     ("api", 1),
@@ -86,10 +87,7 @@ const WITHIN_LAYER: &[(&str, &str)] = &[
 ];
 
 /// The crates that `web` may depend on. None contains Kubernetes logic.
-const SEEN_BY_WEB: &[&str] = &["base", "i18n", "protocol", "diagram", "version"];
-
-/// The only crates that may import `version`, which every source edit recompiles.
-const BINARIES: &[&str] = &["orrery", "web", "worker"];
+const SEEN_BY_WEB: &[&str] = &["base", "i18n", "protocol", "diagram"];
 
 /// Crates that components must not depend on. They send requests through `client` instead.
 const HIDDEN_FROM_COMPONENTS: &[&str] = &["apiserver", "etcd"];
@@ -165,7 +163,11 @@ fn fault(name: &str, on: &str, for_tests: bool) -> Option<String> {
     if name == "web" && !SEEN_BY_WEB.contains(&on) {
         return Some(format!("imports {on}; web may only import {}", SEEN_BY_WEB.join(", ")));
     }
-    if on == "version" && !BINARIES.contains(&name) {
+    if on == "sweep" && !for_tests {
+        return Some("imports sweep, which is only for tests".to_owned());
+    }
+    // Every edit recompiles `version`, and with it each crate that imports it.
+    if on == "version" && name != "orrery" {
         return Some("imports version; take the version as an argument instead".to_owned());
     }
     if !lower {
@@ -210,7 +212,9 @@ mod tests {
 
     #[test]
     fn only_binaries_import_the_version() {
-        check("web", "version", true);
+        check("orrery", "version", true);
+        check("web", "version", false);
+        check("worker", "version", false);
         check("session", "version", false);
     }
 

@@ -33,6 +33,14 @@ const HEAVY_NAMES: &[(&str, &str)] = &[
 ];
 const SORT: &str = "use base::sort, which generates less code";
 
+/// The modules in the simulator's layers that no release links, and so may access the host. Build
+/// scripts and debug builds read `content/` through the first two, and only tests use the third.
+const DEVELOPMENT_ONLY: &[&str] = &[
+    "crates/support/assets/src/checkout.rs",
+    "crates/teaching/lessons/src/checkout.rs",
+    "crates/dev/sweep/src/lib.rs",
+];
+
 const GENERATED: &str = "// @generated";
 
 /// Checks one source file. `path` is relative to the repository root.
@@ -52,7 +60,7 @@ pub fn check(path: &str, text: &str) -> Vec<Problem> {
     if path.contains("generated") && !marked {
         problems.push(problem(1, format!("is generated, so it must start with `{GENERATED}`")));
     }
-    if is_model(path) {
+    if is_model(path) && !DEVELOPMENT_ONLY.contains(&path) {
         let code = without_tests(&without_comments_and_strings(text));
         for (at, message) in host_uses(path, &code) {
             let line = 1 + code[..at].iter().filter(|c| **c == '\n').count();
@@ -85,7 +93,11 @@ fn host_uses(path: &str, code: &[char]) -> Vec<(usize, String)> {
         }
     }
     let in_base = path.starts_with("crates/support/base/");
-    for (name, instead) in HOST_NAMES.iter().chain(HEAVY_NAMES) {
+
+    // A string search rules out most names much faster than `positions` does.
+    let text: String = code.iter().collect();
+    let names = HOST_NAMES.iter().chain(HEAVY_NAMES).filter(|(name, _)| text.contains(name));
+    for (name, instead) in names {
         // `base` implements the replacement maps and sorts.
         if in_base && (name.starts_with("collections::") || *instead == SORT) {
             continue;

@@ -1,4 +1,6 @@
 //! Integration tests of `orrery`, in one binary so that they link once.
+//!
+//! It isn't named `it`, so that xtask can select other packages' `it` without compiling this one.
 
 mod cli;
 mod compat;
