@@ -1,7 +1,9 @@
-//! xtask as Cargo's `RUSTC_WRAPPER`, for two settings that a profile can't express.
+//! xtask as Cargo's `RUSTC_WRAPPER`, for settings that a profile can't express. Release builds don't use it.
 //!
 //! - Cargo compiles a crate once as a library and again for its unit tests. Tests spend most of their
 //!   time in the libraries, so the wrapper turns optimization off for tests and examples.
+//! - Where a development profile asks for level `z`, it wants the cheapest optimization that makes
+//!   the code fast enough. The wrapper runs only the [`ESSENTIAL_PASSES`] there.
 //! - Incremental compilation makes a crate's first build slower, and later ones about ten
 //!   times as fast. Turning it on in Cargo would compile the whole workspace again, so the wrapper
 //!   turns it on for single crates, and all commands share the compiled code.
@@ -17,6 +19,10 @@ use crate::process;
 
 /// The packages whose tests stay optimized. `cel` tests its stack use, and `raft` runs 10,000 seeds.
 const OPTIMIZED_TESTS: &[&str] = &["cel", "raft"];
+
+/// The LLVM passes that inline small functions and clean up after that. They compile a crate about a
+/// third faster than the whole pipeline.
+const ESSENTIAL_PASSES: &str = "cgscc(inline,function(sroa,early-cse,simplifycfg)),globaldce";
 
 /// Passes `1` to the wrapper to compile every workspace crate incrementally, and `0` for none.
 const INCREMENTAL: &str = "ORRERY_INCREMENTAL";
@@ -75,6 +81,8 @@ pub fn wrap(compiler: &OsStr, args: &[OsString]) -> Result<ExitCode> {
     let package = env::var("CARGO_PKG_NAME").unwrap_or_default();
     if is_test_or_example(args) && !OPTIMIZED_TESTS.contains(&package.as_str()) {
         command.arg("-Copt-level=0");
+    } else if args.iter().any(|arg| arg == "opt-level=z") {
+        command.arg("-Cno-prepopulate-passes").arg(format!("-Cpasses={ESSENTIAL_PASSES}"));
     }
     if let Some(dir) = incremental_dir(args, &env::var(INCREMENTAL).unwrap_or_default()) {
         let mut option = OsString::from("-Cincremental=");
