@@ -110,6 +110,9 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     files.extend(translations()?);
     let nodejs_files = nodejs::files()?;
     let late = late_data(&nodejs_files);
+    for (name, _) in lessons::all().iter().filter(|(_, text)| text.is_empty()) {
+        println!("warning: links to {name} don't open. Run `cargo xtask archive`.");
+    }
     let pack: site::Pack = if mode == Mode::Release { editor::minify } else { |_, text| Ok(text) };
     let build_id = site::finish(&mut files, page, &startup_data()?, &late, pack)?;
     files.extend(figures::for_articles(mode)?);

@@ -16,6 +16,8 @@ pub enum Need {
     Browser,
     /// A program that its step installs in `target/tools`.
     Tool(&'static str),
+    /// A program that its step tries to install, and otherwise reports as missing.
+    Optional(&'static str),
 }
 
 /// What building the page needs.
@@ -43,7 +45,7 @@ impl Need {
         match self {
             Need::Git => git(),
             Need::Node => tools::node(),
-            Need::WasmTarget | Need::Browser | Need::Tool(_) => Ok(()),
+            Need::WasmTarget | Need::Browser | Need::Tool(_) | Need::Optional(_) => Ok(()),
         }
     }
 
@@ -61,6 +63,9 @@ impl Need {
             }
             Need::Tool(name) if process::find(&[name]).is_none() => {
                 Some(format!("{name}, in target/tools/"))
+            }
+            Need::Optional(name) if process::find(&[name]).is_none() => {
+                Some(format!("{name}, if micromamba or apt-get can provide it"))
             }
             _ => None,
         }

@@ -216,7 +216,15 @@ impl Step {
     pub fn needs(&self) -> &'static [Need] {
         match self.name {
             "fmt" => &[],
-            "tidy" | "workflows" => &[Need::Git],
+            "tidy" => &[Need::Git],
+            "workflows" => &[Need::Git, Need::Optional("actionlint")],
+            "engines" => &[
+                Need::Node,
+                Need::Optional("chromedriver"),
+                Need::Optional("firefox"),
+                Need::Optional("geckodriver"),
+                Need::Optional("WebKitWebDriver"),
+            ],
             "deny" => &[Need::Tool("cargo-deny")],
             "lint" | "native" => &[Need::Git, Need::Node],
             "play" | "build" | "wasm" => prerequisites::PAGE,
