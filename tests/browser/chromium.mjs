@@ -36,3 +36,6 @@ const V8_FLAGS = "--liftoff-only --max-opt=1 --no-wasm-inlining --min-semi-space
 
 /** Benchmarks and the tests of a release get the engine that a visitor has. */
 export const ENGINE_FLAGS = process.env.NODE_TEST_CONTEXT && !isRelease ? [`--js-flags=${V8_FLAGS}`] : [];
+
+/** What the full browser allows without asking, and the headless shell denies. */
+export const PERMISSIONS = ["clipboard-write"];

@@ -9,7 +9,7 @@ import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { createInterface } from "node:readline";
-import { ENGINE_FLAGS, findChromium } from "./chromium.mjs";
+import { ENGINE_FLAGS, PERMISSIONS, findChromium } from "./chromium.mjs";
 import { WAIT_MS_MAX, advanceUntil, installClock } from "./clock.mjs";
 import { SharedTab } from "./shared-tab.mjs";
 
@@ -97,7 +97,7 @@ async function serveDist() {
  * unless they set `fullLoad`, which also implies `realTime`.
  */
 export async function newProfile({ fullLoad = false, realTime = fullLoad, ...options } = {}) {
-  const context = await (await launch()).newContext({ serviceWorkers: fullLoad ? "allow" : "block", ...options });
+  const context = await (await launch()).newContext({ serviceWorkers: fullLoad ? "allow" : "block", permissions: PERMISSIONS, ...options });
   context.setDefaultTimeout(WAIT_MS_MAX);
   if (!fullLoad) await context.addCookies([{ name: "decompressed", value: "1", domain: "127.0.0.1", path: "/" }]);
   if (!realTime) await installClock(context);

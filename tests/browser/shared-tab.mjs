@@ -3,6 +3,8 @@
 // Its renderer keeps the compiled wasm code, fonts and scripts, so the application starts much faster than in a new profile.
 // Each test still gets empty storage and a new document, because resending `Boot` would leave panels and settings behind.
 
+import { PERMISSIONS } from "./chromium.mjs";
+
 /** A small file on the page's origin. Going there stops the application, but keeps the process and access to storage. */
 const IDLE_FILE = "badge.svg";
 
@@ -97,6 +99,7 @@ export class SharedTab {
     const otherTabs = context.pages().filter((other) => other !== page && other !== opener);
     await Promise.all(otherTabs.map((other) => other.close()));
     await Promise.all([page.unrouteAll(), context.unrouteAll(), context.clearPermissions(), context.setOffline(false)]);
+    await context.grantPermissions(PERMISSIONS);
 
     // The application saves as it unloads, so leave it first.
     await page.goto(baseUrl + IDLE_FILE);

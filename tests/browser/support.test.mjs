@@ -64,3 +64,17 @@ test("a draft opens no permission prompt in Firefox", async () => {
   await storedRun(page, ({ editor }) => editor?.drafts.some(({ text }) => text === "first: draft"));
   assert.equal(await page.evaluate("storagePrompts"), 0);
 });
+
+test("a link is copied although the browser denies the Clipboard API", async () => {
+  const init = () => {
+    navigator.clipboard.writeText = () => Promise.reject(new DOMException("Write permission denied.", "NotAllowedError"));
+    addEventListener("copy", ({ target }) => Object.assign(globalThis, { copied: /** @type {HTMLTextAreaElement} */ (target).value }));
+  };
+  const { page, errors } = await play("", { init });
+  await press(page, "Share");
+  await page.getByRole("dialog").getByRole("button", { name: "Copy", exact: true }).click();
+
+  await page.waitForFunction(() => "copied" in globalThis);
+  assert.equal(await page.evaluate("copied"), await page.locator("#share-link").inputValue());
+  assert.deepEqual(errors, []);
+});

@@ -11,7 +11,15 @@ pub fn copy(text: &str) -> bool {
     if clipboard.is_undefined() {
         return copy_by_selection(&window, text).unwrap_or(false);
     }
-    let _ = clipboard.write_text(text);
+
+    // A frame without the `clipboard-write` permission can still copy its selection.
+    let written = clipboard.write_text(text);
+    let text = text.to_owned();
+    yew::platform::spawn_local(async move {
+        if written.await.is_err() {
+            let _ = copy_by_selection(&window, &text);
+        }
+    });
     true
 }
 
