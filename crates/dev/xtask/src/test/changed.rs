@@ -241,7 +241,9 @@ impl Checkout {
         let names: Vec<&str> = path.split('/').collect();
         let endings: Vec<String> = names.windows(2).map(|pair| pair.join("/") + "\"").collect();
 
-        self.sources.iter().filter(move |file| endings.iter().any(|end| file.text.contains(end)))
+        // This module's rules and tests name many paths without reading them.
+        let sources = self.sources.iter().filter(|file| file.path != file!());
+        sources.filter(move |file| endings.iter().any(|end| file.text.contains(end)))
     }
 
     /// Returns the packages that link `name`, directly or not, even if only in their tests.
