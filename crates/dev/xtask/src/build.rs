@@ -94,6 +94,8 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     let mut files = binaries::build(mode, prebuilt)?;
 
     println!("[2/2] Bundling the editor, the lessons and the styles");
+    process::run(process::command("node").args(["web/tools/check-yaml.js", "content"]))?;
+
     for link in head::links(&page).iter().filter(|link| link.get("rel") != "rust") {
         let name = link.get("href");
         files.insert(name.to_owned(), std::fs::read(root.join(name))?);
@@ -111,7 +113,10 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     let nodejs_files = nodejs::files()?;
     let late = late_data(&nodejs_files);
     for (name, _) in lessons::all().iter().filter(|(_, text)| text.is_empty()) {
-        println!("warning: links to {name} don't open. Run `cargo xtask archive`.");
+        println!(
+            "warning: a lesson has changed, so links to its earlier edition {name} don't open. \
+             Run `cargo xtask archive` before you commit."
+        );
     }
     let pack: site::Pack = if mode == Mode::Release { editor::minify } else { |_, text| Ok(text) };
     let build_id = site::finish(&mut files, page, &startup_data()?, &late, pack)?;

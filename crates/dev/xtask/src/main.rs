@@ -35,7 +35,7 @@ mod workspace;
 
 use std::process::ExitCode;
 
-use anyhow::{Result, bail};
+use anyhow::{Result, anyhow, bail};
 use lexopt::prelude::*;
 
 struct Command {
@@ -292,7 +292,7 @@ fn dispatch(mut args: lexopt::Parser) -> Result<()> {
         Long("help") | Short('h') => print!("{}", usage()),
         Value(name) => match COMMANDS.iter().find(|command| name == command.name) {
             Some(command) if asks_for_help(&mut args)? => print!("{}", command.help()),
-            Some(command) => (command.run)(args)?,
+            Some(command) => (command.run)(args).map_err(|error| command.explain(error))?,
             None => bail!("unknown command {}\n\n{}", name.display(), usage()),
         },
         other => return Err(other.unexpected().into()),
@@ -313,6 +313,14 @@ fn usage() -> String {
 }
 
 impl Command {
+    /// Adds the usage to an error in the arguments.
+    fn explain(&self, error: anyhow::Error) -> anyhow::Error {
+        if !error.is::<lexopt::Error>() {
+            return error;
+        }
+        anyhow!("{error}\nUsage: cargo xtask {} {}", self.name, self.options)
+    }
+
     fn help(&self) -> String {
         let Command { name, options, about, details, .. } = self;
         let usage = format!("Usage: cargo xtask {name} {options}");

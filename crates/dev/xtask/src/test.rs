@@ -66,8 +66,12 @@ pub fn run(args: lexopt::Parser) -> Result<()> {
         } else if let Some(problem) = &browser_problem
             && step.needs().contains(&Need::Browser)
         {
-            report.skipped.push(format!("the `{}` step, because {problem}", step.name));
-            if requires_browser(&options, step.name) { Err(anyhow!("{problem}")) } else { Ok(()) }
+            if requires_browser(&options, step.name) {
+                Err(anyhow!("{problem}"))
+            } else {
+                report.skipped.push(format!("the `{}` step, because {problem}", step.name));
+                Ok(())
+            }
         } else {
             (step.run)(&options, &mut report)
         };
@@ -99,7 +103,8 @@ fn find_browser(options: &Options) -> Result<Option<String>> {
         // A typo must not turn tests off.
         Err(error) if tools::chosen_chromium().is_some() => Err(error.context("CHROME is wrong")),
         Err(error) => {
-            println!("warning: {error}.\nThe tests that need no browser still run.");
+            let outcome = if requires_browser(options, "browser") { "fail" } else { "be skipped" };
+            println!("warning: {error}.\nThe browser tests will {outcome}. The others still run.");
             Ok(Some(error.to_string()))
         }
     }

@@ -1,0 +1,29 @@
+// @ts-check
+// node check-yaml.js CONTENT
+// Checks the syntax of the YAML files that the page loads from CONTENT. The simulator trusts them, so a mistake would only show as
+// a missing lesson or Pod. The native tests check their meaning.
+
+import { readFileSync, readdirSync } from "node:fs";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+
+const LOADED_FILE = /^((data|data\/images|exam|incidents|lecture|lessons)\/)?[^./][^/]*\.yaml$/;
+/** A line that the simulator replaces before it parses the file. */
+const PLACEHOLDER = /^ *[A-Z]+(_[A-Z]+)+$/gm;
+
+// Every build of the page installs this parser for Node.js programs.
+const { loadAll } = createRequire(new URL("../nodejs/", import.meta.url))("js-yaml");
+
+const [content] = process.argv.slice(2);
+const names = readdirSync(content, { recursive: true, encoding: "utf8" }).filter((name) => LOADED_FILE.test(name));
+
+for (const name of names.sort()) {
+  const path = join(content, name);
+  try {
+    const text = new TextDecoder("utf-8", { fatal: true }).decode(readFileSync(path));
+    loadAll(text.replaceAll(PLACEHOLDER, ""));
+  } catch (error) {
+    console.error(`${path}: ${/** @type {Error} */ (error).message}\n`);
+    process.exitCode = 1;
+  }
+}
