@@ -123,9 +123,10 @@ pub fn summary<'a>(items: impl Iterator<Item = &'a Rc<Item>>) -> String {
     let sentences = order.iter().map(|kind| {
         let statuses = &groups[kind];
         let all = statuses.values().sum::<usize>();
+        let named = statuses.iter().filter(|(word, _)| !word.is_empty());
         let words: Vec<String> = match statuses.len() {
-            1 => statuses.keys().filter(|word| !word.is_empty()).cloned().collect(),
-            _ => statuses.iter().map(|(word, n)| format!("{n} {word}")).collect(),
+            1 => named.map(|(word, _)| word.clone()).collect(),
+            _ => named.map(|(word, n)| format!("{n} {word}")).collect(),
         };
         if all == 1 && words.is_empty() {
             return String::new();
@@ -173,6 +174,15 @@ mod tests {
             "etcd: running. 2 nodes: Ready. 2 Pods: 1 Pending, 1 Running.",
         );
     }
+
+    #[test]
+    fn items_without_a_status_count_only_in_the_total() {
+        check(
+            &[("pod/a/p", Kind::Pod, ""), ("pod/a/q", Kind::Pod, "Pending")],
+            "2 Pods: 1 Pending.",
+        );
+    }
+
     #[test]
     fn empty_diagram_has_no_summary() {
         check(&[], "");
