@@ -65,7 +65,7 @@ fn announce(mode: Mode) {
         return;
     }
 
-    let minutes = if mode == Mode::Release { "5 to 15" } else { "3 to 7" };
+    let minutes = if mode == Mode::Release { "5 to 15" } else { "3 to 8" };
     println!(
         "The first build takes about {minutes} minutes, depending on your machine. Later starts \
          compile only what has changed.\n"
