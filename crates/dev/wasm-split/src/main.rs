@@ -1,7 +1,7 @@
 //! Post-processes wasm binaries for the browser.
 //!
-//! - `bindgen DIR FILE…` does what `wasm-bindgen --target web` does, without installing its CLI. It
-//!   writes `NAME.js` and `NAME_bg.wasm` for each file. The script has no default URL for its
+//! - `bindgen DIR FILE` does what `wasm-bindgen --target web` does, without installing its CLI. It
+//!   writes `NAME.js` and `NAME_bg.wasm` to `DIR`. The script has no default URL for its
 //!   binary, so the caller passes a compiled module.
 //! - `instrument FILE OUT` writes a binary that counts the calls of each function.
 //! - `lzma FILE OUT [DICTIONARY]` compresses a file for `web/loader/lzma.js`.
@@ -33,11 +33,7 @@ fn main() -> Result<()> {
     let command = args.next().unwrap_or_default();
     let files: Vec<PathBuf> = args.map(PathBuf::from).collect();
     match (command.to_str(), &files[..]) {
-        (Some("bindgen"), [dir, files @ ..]) => std::thread::scope(|scope| {
-            let threads: Vec<_> =
-                files.iter().map(|file| scope.spawn(|| bindgen(file, dir))).collect();
-            threads.into_iter().try_for_each(|thread| thread.join().expect("wasm-bindgen panicked"))
-        }),
+        (Some("bindgen"), [dir, file]) => bindgen(file, dir),
         (Some("instrument"), [file, out]) => write(out, &instrument::instrument(&read(file)?)?),
         (Some("lzma"), [file, out]) => write(out, &lzma(&read(file)?, None)?),
         (Some("lzma"), [file, out, dictionary]) => {
@@ -51,7 +47,7 @@ fn main() -> Result<()> {
             split_file(file, linked, dir, profiles)
         }
         _ => bail!(
-            "usage: wasm-split bindgen DIR FILE… | instrument FILE OUT | lzma FILE OUT [DICTIONARY] | snapshot FILE MEMORY OUT | strip FILE OUT | split FILE LINKED DIR PROFILE…"
+            "usage: wasm-split bindgen DIR FILE | instrument FILE OUT | lzma FILE OUT [DICTIONARY] | snapshot FILE MEMORY OUT | strip FILE OUT | split FILE LINKED DIR PROFILE…"
         ),
     }
 }
