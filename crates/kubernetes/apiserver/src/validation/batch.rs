@@ -11,7 +11,7 @@ use base::Str;
 use super::check::{Errors, json, json_map};
 use super::core::template::pod_template;
 use super::path::Path;
-use super::{cron, selector};
+use super::selector;
 
 const CRON_JOB_NAME_MAX: usize = 52;
 const INDEXED_MAX: i32 = 100_000;
@@ -274,8 +274,8 @@ fn cron_job(e: &mut Errors, spec: &CronJobSpec, at: &Path) {
 
 fn schedule(e: &mut Errors, spec: &CronJobSpec, at: &Path) {
     let at = at.child("schedule");
-    if let Err(problem) = cron::parse(&spec.schedule) {
-        e.invalid(&at, &spec.schedule, &problem);
+    if let Err(problem) = api::cron::Schedule::parse(&spec.schedule) {
+        e.invalid(&at, &spec.schedule, &problem.0);
     }
     if spec.schedule.contains("TZ") {
         if spec.time_zone.is_some() {

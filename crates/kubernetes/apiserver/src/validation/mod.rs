@@ -14,7 +14,6 @@ mod batch;
 mod certificates;
 mod check;
 mod core;
-mod cron;
 mod flowcontrol;
 mod immutable;
 mod ip;

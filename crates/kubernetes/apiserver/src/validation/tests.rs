@@ -235,6 +235,12 @@ fn a_schedule_has_five_fields_in_range() {
     };
     check(&cron("*/5 1-4 * jan mon,tue"), "");
     check(&cron("@daily"), "");
+    check(&cron("@every 1h30m"), "");
+    check(
+        &cron("@every 1d12h"),
+        "spec.schedule: Invalid value: \"@every 1d12h\": failed to parse duration @every 1d12h: \
+         time: invalid duration \"1d12h\"",
+    );
     check(
         &cron("x"),
         "spec.schedule: Invalid value: \"x\": expected exactly 5 fields, found 1: [x]",
