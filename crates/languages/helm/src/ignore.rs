@@ -46,13 +46,13 @@ impl Ignore {
         Ignore(lines.filter_map(Rule::parse).collect())
     }
 
-    /// Parses patterns in Git's syntax, where `**/` also matches no folder at all.
+    /// Parses patterns in Git's syntax.
     pub fn parse_git(text: &str) -> Ignore {
         let text = text.trim_start_matches('\u{feff}');
         let rules = text.lines().map(str::trim).filter_map(|line| {
             // A trailing slash limits the rule to folders, and isn't part of the glob.
             let (glob, slash) = line.split_at(line.trim_end_matches('/').len());
-            Rule::parse(&(glob.replace("**/", "{**/,}") + slash))
+            Rule::parse(&(from_git(glob) + slash))
         });
         Ignore(rules.collect())
     }
@@ -79,5 +79,58 @@ impl Ignore {
             !ignore.matches(path, false) && !folders.any(|folder| ignore.matches(folder, true))
         });
         kept
+    }
+}
+
+/// Translates one of Git's globs to Helm's syntax. In Git, braces are ordinary characters, `**` crosses
+/// slashes only as a whole segment, and `**/` also matches no folder at all.
+fn from_git(glob: &str) -> String {
+    let (negation, glob) = glob.split_at(usize::from(glob.starts_with('!')));
+    let mut translated = String::from(negation);
+
+    for segment in glob.split_inclusive('/') {
+        match segment {
+            "**/" => translated += "{**/,}",
+            "**" => translated += segment,
+            _ => push_segment(segment, &mut translated),
+        }
+    }
+    translated
+}
+
+fn push_segment(segment: &str, translated: &mut String) {
+    let mut characters = segment.chars().peekable();
+    while let Some(character) = characters.next() {
+        match character {
+            '\\' => translated.extend(std::iter::once(character).chain(characters.next())),
+            '{' | '}' => translated.extend(['\\', character]),
+            '*' if characters.peek() == Some(&'*') => {}
+            _ => translated.push(character),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[track_caller]
+    fn check(rules: &str, path: &str, is_ignored: bool) {
+        assert_eq!(Ignore::parse_git(rules).last_match(path, false) == Some(true), is_ignored);
+    }
+
+    #[test]
+    fn git_takes_braces_literally() {
+        check("*.pem\n!*.{pem,key}", "k.pem", true);
+        check("*.{pem,key}", "k.pem", false);
+        check("{{name}}.env", "{{name}}.env", true);
+        check(r"\{a", "{a", true);
+    }
+
+    #[test]
+    fn git_crosses_folders_only_with_a_whole_segment() {
+        check("*.pem\n!certs/**.pem", "certs/private/k.pem", true);
+        check("*.pem\n!**/public/**", "public/a/k.pem", false);
+        check("a/**/k.pem", "a/b/c/k.pem", true);
     }
 }
