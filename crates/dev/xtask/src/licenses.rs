@@ -35,6 +35,14 @@ const UNPACKAGED: [(&str, &str, &str); 6] = [
     ("cloudlibc, in wasi-libc", "BSD-2-Clause", "Nuxi (https://nuxi.nl/) and contributors"),
 ];
 
+/// The credit for `content/manifests`, which every artifact has. Its license accepts a link for its text.
+const EXAMPLES_CREDIT: &str = "Copyright (c) The Kubernetes Authors\n\n\
+    The manifests that Orrery provides for https://k8s.io/examples/ are adapted from the examples in\n\
+    the Kubernetes documentation, https://kubernetes.io/docs/. The objects follow those examples, and\n\
+    many have the same fields and values. Comments, scripts, messages and sample data were replaced.\n\n\
+    The examples are licensed under Creative Commons Attribution 4.0 International, without warranties:\n\
+    https://creativecommons.org/licenses/by/4.0/";
+
 /// Where Linux distributions keep the license of the GNU C Library.
 const GLIBC_LICENSE_PATHS: [&str; 3] = [
     "/usr/share/common-licenses/LGPL-2.1",
@@ -86,6 +94,11 @@ pub fn notices(artifact: Artifact<'_>, nodejs_files: &[(String, String)]) -> Res
         let texts = vec![toolchain.license_text(license, holders)?];
         components.push(Component { name: name.into(), license: license.into(), texts });
     }
+    components.push(Component {
+        name: "Example manifests, adapted from kubernetes.io".into(),
+        license: "CC-BY-4.0".into(),
+        texts: vec![EXAMPLES_CREDIT.into()],
+    });
     components.extend(nodejs_packages(nodejs_files, &toolchain)?);
     render(&components)
 }
@@ -280,6 +293,8 @@ mod tests {
             "the fiat-crypto authors",
             "Michael Färber",
             "Fabrice Bellard",
+            "adapted from kubernetes.io (CC-BY-4.0)",
+            "https://creativecommons.org/licenses/by/4.0/",
             "The Rust Project Developers",
             "\nexpress 5\n\nBy TJ\n",
             "\nbare 1\n\nCopyright (c) the authors of bare 1\n",
