@@ -85,6 +85,10 @@ test("a task keeps its cluster, which can be opened and retried without changing
 
   await press(page, "Open my cluster");
   await page.getByRole("region", { name: "Graded cluster" }).waitFor();
+  await page.goBack();
+  await page.getByText(score).waitFor();
+  await page.goForward();
+  await page.getByRole("region", { name: "Graded cluster" }).waitFor();
   await waitForOutline(page, "the graded Pod", hasPod);
   await press(page, "Back to results");
   await press(page, "Retry task");

@@ -279,6 +279,7 @@ test("no lesson is lost for another one, and the Back button leads through all o
   await more(page, "New cluster");
   await press(page, "Start empty");
   await page.waitForURL(/#own\/1$/);
+  await press(page, "Learn");
   await click(page, /^Self-healing/);
   await heading(second.heading);
   await page.locator(".step-menu summary").click();

@@ -9,8 +9,10 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use protocol::{AuthorCommand, Command, FROM, LessonCommand, Micros, SCENE, Start, TimeCommand};
-use wasm_bindgen::JsValue;
+use protocol::{
+    Address, AuthorCommand, Command, FROM, LessonCommand, Micros, Mode, SCENE, SceneAddress, Start,
+    TimeCommand,
+};
 use yew::Callback;
 
 use crate::connection::start_from_url;
@@ -18,11 +20,11 @@ use crate::page::{Action, Bus, DialogAction, SimulatorAction};
 use crate::panel::class;
 use crate::query::is_figure;
 use crate::saved_runs::{self, JsRecord, call};
-use crate::{lms, storage, student};
+use crate::{lms, navigation, storage, student};
 
 /// The longest delay between a user action and saving. Later actions don't extend it.
 const DELAY_MS: u32 = 400;
-/// Storage key of the terminal output that belongs to the most recent lesson or link.
+/// Where earlier releases stored the terminal output of the most recent lesson or link.
 pub const TERMINAL_OF_LINK: &str = "terminal-of-link";
 /// The URL fragment prefix of a lesson.
 pub const LESSON: &str = "#lesson/";
@@ -57,8 +59,10 @@ struct State {
     is_scheduled: bool,
     /// Whether saving is suspended because another user's cluster is being viewed.
     is_suspended: bool,
-    /// Whether the run is a step of the lecture, whose changes are meant to be discarded.
-    is_scene: bool,
+    /// The step of the lecture that the worker plays, whose changes are meant to be discarded.
+    scene: Option<SceneAddress>,
+    /// The same for the worker of a visit.
+    visited_scene: Option<SceneAddress>,
     has_crashed: bool,
     /// Whether the next save goes to the LMS too. Saves that only advance the clock don't.
     is_lms_due: bool,
@@ -75,6 +79,30 @@ struct NextRun {
     is_other: bool,
     /// Whether the user has already sent it a command.
     is_edited: bool,
+}
+
+impl NextRun {
+    /// Settles the key of a run that has opened. Unless the user has gone elsewhere since, which
+    /// `is_latest` tells, the browser goes to its address.
+    fn choose_address(&mut self, is_latest: bool) {
+        let is_taken =
+            [LESSON, FROM, DRAFT, SCENE].iter().any(|prefix| self.key.starts_with(prefix));
+        if self.is_other && is_taken {
+            self.key = unused_fragment();
+        }
+        let address = Address::of_run(fragment_of(&self.key));
+        if !is_latest || (address.run == hash() && !self.is_other) {
+            return;
+        }
+
+        if self.key.starts_with(FROM) {
+            navigation::replace(&address);
+            // The browser may have percent-encoded it.
+            self.key = hash();
+        } else if self.is_other || self.key.starts_with(DRAFT) {
+            navigation::push(&address);
+        }
+    }
 }
 
 impl Autosave {
@@ -133,6 +161,7 @@ impl Autosave {
             Command::Author(AuthorCommand::Open(_)) => {
                 Some(NextRun { key: new_draft_key(), is_edited: true, ..NextRun::default() })
             }
+            Command::Files(protocol::FileCommand::OpenFolder(_)) => return self.save_now(),
             Command::Author(AuthorCommand::Record | AuthorCommand::AddStep) => None,
             Command::Lesson(LessonCommand::Anew) => new_run(false),
             Command::Lesson(LessonCommand::Again | LessonCommand::Skip) => None,
@@ -161,7 +190,10 @@ impl Autosave {
             | Command::Fault(_)
             | Command::Request { .. }
             | Command::Browser(protocol::BrowserCommand::Open(_))
-            | Command::Time(TimeCommand::Futures(_))
+            | Command::Time(
+                TimeCommand::Futures(_) | TimeCommand::Annotate { is_edit: true, .. },
+            )
+            | Command::Time(TimeCommand::Rename { .. } | TimeCommand::Delete(_))
             | Command::Time(TimeCommand::Undo | TimeCommand::Redo | TimeCommand::Switch(_)) => {
                 self.changed()
             }
@@ -215,7 +247,7 @@ impl Autosave {
     /// Returns whether changes to the current run are stored.
     pub fn is_saving(&self) -> bool {
         let state = self.state.borrow();
-        state.is_edited && !state.is_suspended && !state.is_scene && !is_figure()
+        state.is_edited && !state.is_suspended && state.scene.is_none() && !is_figure()
     }
 
     fn save_now(&self) {
@@ -224,11 +256,27 @@ impl Autosave {
         }
     }
 
-    /// Notes whether the cluster that is starting is a step of the lecture.
-    pub fn set_is_scene(&self, is_scene: bool) {
+    /// Notes which step of the lecture the starting cluster plays, if any.
+    pub fn set_scene(&self, scene: Option<SceneAddress>) {
         let mut state = self.state.borrow_mut();
-        if !state.is_suspended {
-            state.is_scene = is_scene;
+        if state.is_suspended {
+            state.visited_scene = scene;
+        } else {
+            state.scene = scene;
+        }
+    }
+
+    /// Returns what a new worker opens after a crash. A step of the lecture starts again.
+    pub fn recovery(&self, report: String) -> Start {
+        let state = self.state.borrow();
+        match (state.is_suspended, state.visited_scene, state.scene) {
+            (true, Some(scene), _) => Start::Share(scene.to_string()),
+            (false, _, Some(_)) => saved_run().map_or_else(start_from_url, Start::Share),
+            _ => {
+                drop(state);
+                self.abandon_opening();
+                Start::Report(report)
+            }
         }
     }
 
@@ -242,19 +290,10 @@ impl Autosave {
         let had_run = std::mem::replace(&mut state.has_run, true);
         let mut next = state.booting.pop_front().or_else(|| state.expected.take())?;
         state.is_edited = false;
+        let is_latest = state.booting.is_empty();
         drop(state);
-        if next.is_other
-            && [LESSON, FROM, DRAFT, SCENE].iter().any(|prefix| next.key.starts_with(prefix))
-        {
-            next.key = unused_fragment();
-            set_url(&next.key, true);
-        } else if next.key.starts_with(DRAFT) {
-            set_url(&next.key, true);
-        } else if next.key.starts_with(FROM) {
-            set_url(&next.key, false);
-            // The browser may have percent-encoded it.
-            next.key = hash();
-        }
+
+        next.choose_address(is_latest);
         let previous = call("activate", &[next.key.as_str().into(), next.is_resumed.into()]);
         let previous = previous.filter(|_| had_run);
         let previous_key = previous.as_ref().map(|run| run.text("key"));
@@ -279,6 +318,22 @@ impl Autosave {
         }
     }
 
+    /// Gives the next cluster a new address, so that Back returns to the current one.
+    pub fn expect_new_activity(&self) {
+        if !self.is_suspended() {
+            self.state.borrow_mut().expected =
+                Some(NextRun { key: unused_fragment(), is_other: true, ..NextRun::default() });
+        }
+    }
+
+    /// Returns to the current run's address, if the worker crashed before it had opened another.
+    fn abandon_opening(&self) {
+        let is_opening = !self.is_suspended() && !self.state.borrow().booting.is_empty();
+        if is_opening && let Some(run) = saved_runs::current() {
+            navigation::replace(&Address::of_run(fragment_of(&run.text("key"))));
+        }
+    }
+
     /// Handles a cluster that has replaced a draft's. It must never be saved in the draft's place.
     pub fn draft_closed(&self) {
         if hash().starts_with(DRAFT) && self.state.borrow().booting.is_empty() {
@@ -294,6 +349,7 @@ impl Autosave {
         let mut state = self.state.borrow_mut();
         if !state.is_suspended {
             state.booting.pop_front();
+            state.expected = None;
             if !state.has_run {
                 state.booting.push_front(NextRun { key: format!("{OWN}0"), ..NextRun::default() });
             }
@@ -342,7 +398,7 @@ fn unused_fragment() -> String {
 /// Leaves the current run, even if it's still opening, for the default cluster. The run keeps its URL
 /// and its saved copy, so the browser's Back button opens it again.
 pub fn open_new_run(bus: &Bus) {
-    set_url(&unused_fragment(), true);
+    navigation::push(&Address::of_run(unused_fragment()));
     open_url(bus);
 }
 
@@ -354,15 +410,19 @@ fn next_run(start: &Start) -> NextRun {
 
 /// Returns the saved run for the current URL and student, from the LMS if its copy is newer.
 pub fn saved_run() -> Option<String> {
-    let local = find(&key());
+    let local = find_whole(&key());
     match class::link().and_then(|_| lms::saved_run()) {
         Some(saved) if saved.is_newer || local.is_none() => Some(saved.text),
         _ => local,
     }
 }
 
-/// Returns the run saved under a [`key`].
+/// Returns the current branch of the run saved under a [`key`], as a submission has it.
 pub fn find(key: &str) -> Option<String> {
+    find_whole(key).map(|text| protocol::current_branch(&text))
+}
+
+fn find_whole(key: &str) -> Option<String> {
     Some(call("find", &[key.into()])?.text("text"))
 }
 
@@ -374,7 +434,7 @@ pub fn is_open(key: &str) -> bool {
 /// Opens the current URL: its saved run, or else the cluster that it names.
 pub fn open_url(bus: &Bus) {
     let Some(saved) = saved_run() else { return open_url_anew(bus) };
-    bus.act.emit(Action::Simulator(SimulatorAction::Resumed(None)));
+    bus.act.emit(Action::Simulator(SimulatorAction::Resumed));
     bus.send.emit(Command::Boot { start: Start::Share(saved) });
 }
 
@@ -391,7 +451,7 @@ pub fn open_url_anew(bus: &Bus) {
 /// until the file has opened.
 pub fn take_address(instead: &str) -> Option<String> {
     let address = hash().strip_prefix(FROM).filter(|_| !is_figure())?.to_owned();
-    set_url(instead, false);
+    navigation::replace(&Address::of_run(instead));
     Some(address)
 }
 
@@ -400,33 +460,22 @@ pub fn reopen(bus: &Bus, id: &str) {
     let Some(run) = call("choose", &[id.into()]) else { return };
     // Saving is suspended while another user's cluster is viewed.
     bus.visit.emit(None);
-    set_url(fragment_of(&run.text("key")), true);
+    navigation::push(&Address::of_run(fragment_of(&run.text("key"))));
     open_url(bus);
 }
 
-/// Closes the lesson editor, and returns to the user's own cluster.
+/// Closes the lesson editor, and shows the lesson list.
 pub fn leave_draft(bus: &Bus) {
     // A draft from a run file or an earlier release has no URL of its own yet.
     if !hash().starts_with(DRAFT) {
         call("moveCurrent", &[new_draft_key().into()]);
     }
-    set_url("", true);
+    navigation::push(&Address::default().with_mode(Some(Mode::Lessons)));
     open_url(bus);
 }
 
 fn new_draft_key() -> String {
     format!("{DRAFT}{}", js_sys::Date::now() as u64)
-}
-
-/// Changes the URL fragment without a `hashchange` event, in a new history entry if `is_new`.
-pub fn set_url(fragment: &str, is_new: bool) {
-    let Some(window) = web_sys::window().filter(|_| hash() != fragment) else { return };
-    let url = if fragment.is_empty() { "#" } else { fragment };
-    // If the browser rejects it, the old URL stays.
-    let _ = window.history().map(|history| match is_new {
-        true => history.push_state_with_url(&JsValue::NULL, "", Some(url)),
-        false => history.replace_state_with_url(&JsValue::NULL, "", Some(url)),
-    });
 }
 
 /// Returns the key under which the current run is saved: the URL fragment, followed on a class link
@@ -498,24 +547,15 @@ pub fn forget_at(key: &str) {
     call("detach", &[key.into()]);
 }
 
-/// Navigates to a URL fragment, which restores the run saved there.
-pub fn go(hash: &str) {
-    let location = web_sys::window().map(|window| window.location());
-    // The `hashchange` handler opens the run. Setting the fragment can't fail.
-    let _ = location.map(|location| location.set_hash(hash));
-}
-
 /// Returns the value of a stored `key\nvalue` entry if its key is `hash` and the value isn't empty.
 pub fn of(hash: &str, kept: &str) -> Option<String> {
     let (of, fragment) = kept.split_once('\n')?;
     (of == hash && !fragment.is_empty()).then(|| fragment.to_owned())
 }
 
-/// Returns the URL fragment including `#`, or an empty string if there is none.
+/// Returns the URL fragment that names the run, including `#`. It's empty for the default cluster.
 pub fn hash() -> String {
-    let location = web_sys::window().map(|window| window.location());
-    let hash = location.and_then(|location| location.hash().ok()).unwrap_or_default();
-    if hash == "#" { String::new() } else { hash }
+    navigation::address().run
 }
 
 #[cfg(test)]

@@ -49,7 +49,6 @@ use highlight::HopHighlight;
 use map::use_map;
 use options::Options;
 use playback::use_playback;
-pub use scale::drawn;
 use scale::{LastScale, Scaled, is_projected};
 use spotlight::Spotlight;
 use table::{Table, summary};
@@ -82,7 +81,7 @@ pub struct CanvasProps {
     pub presenting: bool,
     /// Whether the spotlight is on.
     pub spotlight: bool,
-    /// Whether to hide the summary, because it would give away the answer to a lesson step.
+    /// Whether to say that the summary is hidden.
     #[prop_or_default]
     pub hide_diagnosis: bool,
     /// The number of problems to announce in the toolbar.
@@ -106,12 +105,6 @@ pub struct CanvasProps {
     /// The grouping and coloring of the grid view.
     #[prop_or_default]
     pub grid_options: GridOptions,
-    /// Whether the diagram has handles. An exam or a task that teaches a command has none.
-    #[prop_or(true)]
-    pub has_handles: bool,
-    /// Whether a diagram without the user's objects offers an example. A lesson has its own task.
-    #[prop_or(true)]
-    pub offers_example: bool,
     /// The terminal's default namespace, which the commands of handles needn't name.
     pub namespace: AttrValue,
 }
@@ -125,29 +118,16 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let size = use_size(frame.clone(), *as_table);
     let map = use_map(frame.clone());
     let is_map = props.view == View::Application;
-    // Selecting an object counts as looking for the cause.
-    let hides_causes = props.hide_diagnosis && props.selected.is_none();
-    let board = use_memo(
-        (
-            props.view,
-            props.board.clone(),
-            hides_causes,
-            props.has_handles,
-            props.half.map(|_| props.is_brief),
-        ),
-        |(view, board, hides_causes, has_handles, half)| {
+    let board =
+        use_memo((props.board.clone(), props.half.map(|_| props.is_brief)), |(board, half)| {
             let mut board = board.clone();
             if let Some(is_brief) = *half {
                 let board = Rc::make_mut(&mut board);
                 board.is_half = true;
                 board.is_brief = is_brief;
             }
-            if *hides_causes {
-                board = Rc::new(diagram::symptoms_only(*view, &board));
-            }
-            if *has_handles { board } else { Rc::new(board.without_handles()) }
-        },
-    );
+            board
+        });
     let last_scale = use_mut_ref(LastScale::default);
     let drawn = use_memo(
         (
@@ -212,11 +192,10 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     });
     let row = props.view.row();
     let title = row.title.text();
-    let diagnosis = if props.hide_diagnosis { "" } else { props.board.answer.text.as_str() };
+    let diagnosis = props.board.answer.text.as_str();
     let sentence = props.view.is_inside().then(|| AttrValue::from(diagnosis.to_owned()));
     let is_empty = props.board.is_empty() && props.board.grid.blocks.is_empty();
-    let offers_example = props.offers_example && props.waiting.is_none();
-    let example = props.board.answer.example.as_deref().filter(|_| offers_example);
+    let example = props.board.answer.example.as_deref().filter(|_| props.waiting.is_none());
     let (w, h) = (px(scene.w * zoom), px(high * zoom));
     let view_box = AttrValue::from(format!("0 {TOP} {} {high}", scene.w));
     // The second of two diagrams uses the symbols of the first.

@@ -10,23 +10,23 @@ use protocol::{
 use yew::prelude::*;
 
 use crate::autosave::{self, Autosave};
-use crate::canvas::save_text;
 use crate::display::moment;
 use crate::frame_pacing::FramePacer;
 use crate::language;
 use crate::notice_action::NoticeAction;
 use crate::page::{
-    Action, Bus, DialogAction, Notice, Page, Phase, PresentAction, SimulatorAction, ToastAction,
+    Action, Bus, DialogAction, Guest, Notice, Page, Phase, PresentAction, SimulatorAction,
+    ToastAction,
 };
-use crate::panel::learn::{exam, hints_disabled};
-use crate::panel::terminal::{self, TerminalAction};
-use crate::panel::visit::Guest;
+use crate::panel::gate;
+use crate::panel::learn::{self, exam};
+use crate::panel::terminal::TerminalAction;
 use crate::panel::{bookmarks, class, editor};
 use crate::presentation;
 use crate::query::{self, is_figure};
 use crate::window_events::use_window_event;
 use crate::worker_handle::WorkerHandle;
-use crate::{lms, saved_runs, stored_files};
+use crate::{lms, navigation, saved_runs, stored_files};
 
 type WorkerSlot = Rc<RefCell<Option<WorkerHandle>>>;
 
@@ -88,14 +88,15 @@ fn use_connection(page: &UseReducerHandle<Page>, secondary: Option<Start>) -> Bu
         let visit = {
             let (act, worker, pacer) = (act.clone(), worker.clone(), pacer.clone());
             let (autosave, suspended_worker) = (autosave.clone(), WorkerSlot::default());
-            Callback::from(move |to: Option<Guest>| match to {
-                Some(Guest { name, link }) => {
+            Callback::from(move |to: Option<(Guest, String)>| match to {
+                Some((guest, link)) => {
                     if !autosave.is_suspended() {
                         autosave.suspend();
                         *suspended_worker.borrow_mut() = worker.take();
                         suspended_worker.borrow().iter().for_each(WorkerHandle::leave);
                     }
-                    act.emit(Action::Guest(Some(name)));
+                    act.emit(Action::Guest(Some(guest.clone())));
+                    navigation::record_visit(&guest, &link);
                     start(&worker, &act, (&pacer, &autosave), Some(Start::Share(link)));
                 }
                 None if suspended_worker.borrow().is_none() => {}
@@ -121,9 +122,22 @@ fn use_connection(page: &UseReducerHandle<Page>, secondary: Option<Start>) -> Bu
                 }
                 worker.take();
                 act.emit(Action::Simulator(SimulatorAction::Restarted));
-                start(&worker, &act, (&pacer, &autosave), report.map(Start::Report));
+                start(
+                    &worker,
+                    &act,
+                    (&pacer, &autosave),
+                    report.map(|report| autosave.recovery(report)),
+                );
             })
         };
+        let end_visit = visit.clone();
+        let send = send.reform(move |command| {
+            // A visit saves nothing, so what is dropped on it goes to the user's own run.
+            if opens_file(&command) {
+                end_visit.emit(None);
+            }
+            command
+        });
         let set_language = language_switch(current_language.setter(), &worker, &act, &pacer);
         let language = AttrValue::default();
         (
@@ -181,6 +195,13 @@ fn language_switch(
     Callback::from(move |code| language::switch(code, done.clone()))
 }
 
+fn opens_file(command: &Command) -> bool {
+    match command {
+        Command::Import { name, .. } => !name.is_empty(),
+        _ => matches!(command, Command::Files(protocol::FileCommand::OpenFolder(_))),
+    }
+}
+
 fn send_to(worker: &WorkerSlot, command: Command) {
     if let Some(link) = &*worker.borrow() {
         link.send(command);
@@ -199,6 +220,7 @@ fn start(
         let (act, pacer, autosave) = (act.clone(), pacer.clone(), autosave.clone());
         let recovers =
             Cell::new(matches!(requested, Some(Start::Report(_))) && !autosave.is_suspended());
+        let has_lesson = Cell::new(false);
         let passed = Cell::new(false);
         let is_guest = autosave.is_suspended();
         let worker = worker.clone();
@@ -210,7 +232,8 @@ fn start(
             match &mut message {
                 Message::Ready { show, scene, .. } => {
                     apply_show_param(show);
-                    autosave.set_is_scene(scene.is_some());
+                    autosave.set_scene(*scene);
+                    has_lesson.set(false);
                     autosave
                         .ready()
                         .into_iter()
@@ -240,7 +263,7 @@ fn start(
                     return autosave.elapsed(*unsaved_until);
                 }
                 Message::Time(TimeMessage::TooLong) if is_figure() => return,
-                Message::OpenLink(fragment) => crate::import::open_link(fragment),
+                Message::OpenLink(fragment) => navigation::go(fragment),
                 Message::Course(_) => crate::panel::remote::keep_course(),
                 Message::Fetch(request) => {
                     let notify =
@@ -250,24 +273,23 @@ fn start(
                 Message::Files(message) => stored_files::handle(message, &autosave, &send_files),
                 Message::Refused { .. } => autosave.refused(),
                 Message::Author(protocol::AuthorMessage::Draft(None)) => autosave.draft_closed(),
+                Message::NewActivity => autosave.expect_new_activity(),
                 Message::Rebuilding => autosave.keep_current_run(),
                 Message::Saved { text } => {
-                    // The browser reports a blocked download itself.
-                    let _ = save_text("orrery-run.txt", "text/plain", text);
+                    let export = protocol::ExportKind::RunFile.of(text.as_str());
+                    gate::download(&reply, export, "orrery-run.txt".into(), "text/plain");
                 }
                 Message::Resilience(protocol::ResilienceMessage::Download(html)) => {
-                    let _ = save_text("resilience-report.html", "text/html", html);
+                    let export = protocol::ExportKind::Rendering.of(html.as_str());
+                    gate::download(&reply, export, "resilience-report.html".into(), "text/html");
                 }
                 Message::Crashed { .. } => autosave.crashed(),
                 Message::ExamDrawn(text) => exam::begin(text),
+                Message::Lesson(None) => has_lesson.set(false),
                 Message::Lesson(Some(lesson)) => {
-                    // A summary that reappears would reveal that an exam task is solved.
-                    if exam::task_index(&lesson.card.name).is_some() {
-                        lesson.steps.iter_mut().for_each(|step| step.hide_diagnosis = true);
-                    }
-                    // Disabling hints also hides the diagram's goal markers.
-                    if hints_disabled(&lesson.card.name) {
-                        lesson.aims.clear();
+                    // The rules stay until the lesson closes, although the address changes earlier.
+                    if !has_lesson.replace(true) && !is_guest {
+                        act.emit(Action::LessonRules(learn::rules(&lesson.card.name)));
                     }
                     // Checks can pass long after the last command, so save again when they do.
                     let mut checks = lesson.steps.last().into_iter().flat_map(|step| &step.checks);
@@ -298,7 +320,7 @@ fn start(
             }
             let left = autosave::saved_run().filter(|_| requested.is_none());
             if left.is_some() {
-                act.emit(Action::Simulator(SimulatorAction::Resumed(terminal::load_saved())));
+                act.emit(Action::Simulator(SimulatorAction::Resumed));
             } else if let Some(link) = autosave::unclaimed().filter(|_| requested.is_none()) {
                 let notice = Notice::of(t!("web-notice-unclaimed"));
                 act.emit(Action::Toast(ToastAction::Show(Notice {
@@ -342,7 +364,7 @@ pub fn start_from_url() -> Start {
     if let Some(link) = class::link() {
         return class::start(link);
     }
-    start_of(&location.search().unwrap_or_default(), &location.hash().unwrap_or_default())
+    start_of(&location.search().unwrap_or_default(), &autosave::hash())
 }
 
 fn start_of(search: &str, hash: &str) -> Start {

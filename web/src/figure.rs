@@ -57,7 +57,7 @@ fn Figure() -> Html {
     let fragment = autosave::hash();
     let content = match fragment.strip_prefix(SCENE) {
         Some(name) if SceneAddress::parse(&fragment).is_none() => unknown_scene(name),
-        _ if page.run.scene.is_some() => scene(&page, &bus),
+        _ if page.activity.scene().is_some() => scene(&page, &bus),
         _ => cluster(&page, &bus),
     };
 
@@ -73,7 +73,7 @@ fn Figure() -> Html {
 
 /// Renders a scene of the lecture, which has its own command line and clock.
 fn scene(page: &Page, bus: &Bus) -> Html {
-    let address = page.run.scene.map(|scene| scene.address).unwrap_or_default();
+    let address = page.activity.scene().map(|scene| scene.address).unwrap_or_default();
     let slide = page.lecture().and_then(|lecture| lecture.slide());
 
     html! {
@@ -154,10 +154,10 @@ fn terminal_panels(page: &Page) -> Html {
 fn timeline(page: &Page) -> Html {
     html! {
         <>
-            if let Some(look) = page.run.time.look.clone() {
+            if let Some(look) = page.run.time.look().cloned() {
                 <HistoryBanner {look} at={page.run.time.at} track={page.run.time.track.clone()} is_comparing=false />
             }
-            <Timeline at={page.run.time.at} clock={page.run.time.clock} look={page.run.time.look.clone()} track={page.run.time.track.clone()} filter={page.filter}
+            <Timeline at={page.run.time.at} clock={page.run.time.clock} look={page.run.time.look().cloned()} track={page.run.time.track.clone()} filter={page.filter}
                 selected={page.run.side.selected.clone()} enabled={page.simulator.phase == Phase::Running} story={None} />
         </>
     }

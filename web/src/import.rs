@@ -133,12 +133,6 @@ fn read_file(bus: &Bus, file: &File, onread: impl FnOnce(Option<Vec<u8>>) + 'sta
     let _ = reader.read_as_array_buffer(file);
 }
 
-/// Goes to a link that the worker has recognized. The `hashchange` handler opens it.
-pub fn open_link(fragment: &str) {
-    // Setting the fragment can't fail.
-    let _ = web_sys::window().map(|window| window.location().set_hash(fragment));
-}
-
 fn open_text(bus: &Bus, event: &Event, property: &str) {
     if let Some(text) = text_of(event, property) {
         bus.send.emit(Command::Import { name: String::new(), bytes: text.into_bytes() });

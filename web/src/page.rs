@@ -3,9 +3,11 @@
 //! Each panel has a module with its state, its actions and the function that applies them. What
 //! belongs to one run is in [`RunState`], which is replaced whole when another run opens.
 
+mod activity;
 mod author;
 mod bus;
 mod class;
+mod conceal;
 mod dialog;
 mod files;
 mod layout;
@@ -13,6 +15,7 @@ mod learn;
 mod lecture;
 mod messages;
 mod notice;
+mod place;
 mod present;
 mod run;
 mod side;
@@ -23,16 +26,17 @@ mod terminal;
 mod time;
 mod traffic;
 mod tutorial;
+mod visit;
 
 use std::rc::Rc;
 
 use protocol::{GridOptions, Key, Message, Question, View};
-use yew::{AttrValue, Reducible};
+use yew::Reducible;
 
 use crate::panel::inspector::GuideState;
 use crate::panel::terminal::{Screen as TerminalScreen, TerminalAction};
-use crate::panel::visit::{self, Visit};
 use crate::track::Filter;
+pub use activity::{Activity, Allowed, Diagnosis, LessonRules};
 pub use author::AuthorState;
 pub use bus::Bus;
 pub use class::ClassState;
@@ -45,12 +49,14 @@ pub use layout::{
 pub use learn::LearnState;
 pub use lecture::{Deck, LectureState, Move, Position, SceneRun, Slide};
 pub use notice::{Notice, ToastAction, ToastState};
+pub use place::{PlaceAction, PlaceState, Request, Screen};
 pub use present::{Overlay, PresentAction, PresentState};
 pub use run::{OpeningState, RunState};
-pub use side::{Diagnosis, Intent, SideAction, SideState, SideTab};
+pub use side::{Intent, SideAction, SideState, SideTab};
 pub use simulator::{Phase, SimulatorAction, SimulatorState};
 pub use stage::StageAction;
 pub use tutorial::{TutorialAction, TutorialState};
+pub use visit::{Guest, Visit};
 
 /// The state of the page.
 #[derive(Clone, Debug, PartialEq)]
@@ -61,8 +67,10 @@ pub struct Page {
     pub run: RunState,
     /// The run that is about to replace it.
     pub opening: OpeningState,
-    /// The current mode.
-    pub screen: Screen,
+    /// What the user is doing.
+    pub activity: Activity,
+    /// The address.
+    pub place: PlaceState,
     /// The current diagram.
     pub view: View,
     /// The grouping and coloring of the grid view.
@@ -87,8 +95,8 @@ pub struct Page {
     pub guide: GuideState,
     /// The question or answer from the opened link. It outlasts a restart of the link's lesson.
     pub question: Option<Rc<Question>>,
-    /// Set while viewing another user's cluster.
-    pub guest: Option<Visit>,
+    /// Set while another cluster covers the user's own.
+    pub visit: Option<Visit>,
 }
 
 impl Default for Page {
@@ -97,7 +105,8 @@ impl Default for Page {
             simulator: SimulatorState::default(),
             run: RunState::default(),
             opening: OpeningState::default(),
-            screen: Screen::Play,
+            activity: Activity::default(),
+            place: PlaceState::default(),
             view: View::Cluster,
             grid_options: GridOptions::default(),
             filter: Filter::default(),
@@ -110,20 +119,9 @@ impl Default for Page {
             present: PresentState::default(),
             guide: GuideState::default(),
             question: None,
-            guest: None,
+            visit: None,
         }
     }
-}
-
-/// The page's mode, chosen in the header.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Screen {
-    /// The cluster with all panels.
-    Play,
-    /// The lesson list or the current lesson, next to the cluster.
-    Learn,
-    /// Only the diagram, enlarged for a projector.
-    Present,
 }
 
 /// An action for the page's reducer.
@@ -133,9 +131,13 @@ pub enum Action {
     Worker(Box<Message>),
     /// The worker or its run is being replaced.
     Simulator(SimulatorAction),
-    /// Shows the named user's cluster, or the current user's if `None`.
-    Guest(Option<AttrValue>),
-    /// Switches modes.
+    /// Begins a visit, or ends it for `None`.
+    Guest(Option<Guest>),
+    /// Sets the conditions of the lesson that is about to open.
+    LessonRules(LessonRules),
+    /// Changes the address.
+    Place(PlaceAction),
+    /// Goes to a screen.
     Screen(Screen),
     /// Selects an object, or clears the selection.
     Select(Option<Key>),
@@ -168,10 +170,14 @@ impl Reducible for Page {
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
         let mut page = Rc::unwrap_or_clone(self);
+        let screen = page.screen();
+
         match action {
             Action::Worker(message) => page.receive(*message),
             Action::Simulator(action) => page.apply_simulator(action),
-            Action::Guest(name) => page = visit::turn(page, name),
+            Action::Guest(guest) => page.set_guest(guest),
+            Action::LessonRules(rules) => page.run.lesson_rules = rules,
+            Action::Place(action) => page.apply_place(action),
             Action::Screen(screen) => page.switch_screen(screen),
             Action::Select(key) => page.select(key),
             Action::Stage(action) => page.apply_stage(action),
@@ -186,17 +192,9 @@ impl Reducible for Page {
             Action::Filter(filter) => page.filter = filter,
             Action::DraftValidated(file, errors) => page.draft_validated(&file, errors),
         }
-        Rc::new(page)
-    }
-}
 
-impl Page {
-    fn switch_screen(&mut self, screen: Screen) {
-        self.screen = screen;
-        self.present.close_panels();
-        self.present.overlay = None;
-        if screen == Screen::Learn {
-            self.layout.sheet = MobilePanel::Lessons;
-        }
+        page.follow_screen(screen);
+        page.prepare_boards();
+        Rc::new(page)
     }
 }

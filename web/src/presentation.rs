@@ -9,7 +9,7 @@ use crate::storage;
 const BOOKMARKS_MAX: usize = 60;
 /// The maximum length of a bookmark's name, in characters.
 const NAME_MAX: usize = 80;
-/// Storage key of the bookmarks, saved together with the URL fragment that they belong to.
+/// Where earlier releases stored the bookmarks, with the URL fragment that they belong to.
 const STORAGE_KEY: &str = "tour";
 /// The URL fragment prefix of a presentation link.
 const MARK: &str = "#tour/";
@@ -97,15 +97,24 @@ impl Presentation {
         presentation
     }
 
-    /// Saves the bookmarks so that they survive a reload.
-    pub fn keep(&self, is_there: impl Fn(&Bookmark) -> bool) {
-        storage::set_for_tab(
-            STORAGE_KEY,
-            &format!("{}\n{}", autosave::hash(), self.write(is_there)),
-        );
+    /// Returns the bookmarks of all branches, as they are saved with the run.
+    pub fn save(&self) -> Vec<(u32, String)> {
+        let bookmarks = self.bookmarks.iter();
+        bookmarks.map(|bookmark| (bookmark.branch, self.write(|other| other == bookmark))).collect()
     }
 
-    /// Loads the bookmarks saved for the current URL, or else those encoded in it.
+    /// Reverses [`Presentation::save`].
+    pub fn restore(saved: &[(u32, String)]) -> Presentation {
+        let mut presentation = Presentation::default();
+        for (branch, text) in saved {
+            for bookmark in Presentation::read(text).bookmarks {
+                presentation.add(Bookmark { branch: *branch, ..bookmark });
+            }
+        }
+        presentation
+    }
+
+    /// Loads the bookmarks that an earlier release saved for the URL, or else those encoded in it.
     pub fn load() -> Presentation {
         let hash = autosave::hash();
         let left = storage::get(STORAGE_KEY).and_then(|kept| autosave::of(&hash, &kept));

@@ -111,6 +111,8 @@ web-exam-flag = Aufgabe markieren
 web-exam-end = Prüfung beenden
 web-exam-confirm = Prüfung beenden? Danach kannst du deine Antworten nicht mehr ändern.
 web-exam-left = noch { $time }
+web-exam-running = Prüfung läuft
+web-exam-return = Zur Prüfung
 web-exam-review = Lektion wiederholen
 web-exam-no-why = Während einer Prüfung sind Erklärungen ausgeschaltet.
 

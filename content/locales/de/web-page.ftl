@@ -169,3 +169,7 @@ web-cluster-largest = Größten Cluster starten
 web-cluster-largest-note = 5.000 Nodes und 150.000 Pods. Das dauert einige Minuten und braucht etwa 2 GiB Arbeitsspeicher.
 web-cluster-open-file = Oder öffne eine Datei: ein Szenario, eine Lektion, einen gespeicherten Lauf oder die Ausgabe von kubectl get -o yaml
 web-cluster-file-too-large = Diese Datei ist zu groß. Die Grenze liegt bei 256 MiB für einen gespeicherten Lauf und bei 3 MiB für YAML und JSON.
+
+web-title = Orrery: ein Kubernetes-Simulator
+web-title-exam = Prüfung: { $title }
+web-title-draft = Lektion schreiben: { $title }

@@ -108,6 +108,8 @@ web-exam-flag = Flag task
 web-exam-end = End exam
 web-exam-confirm = End the exam? You can't change your answers afterward.
 web-exam-left = { $time } left
+web-exam-running = Exam running
+web-exam-return = Back to the exam
 web-exam-review = Review the lesson
 web-exam-no-why = Explanations are off during an exam.
 

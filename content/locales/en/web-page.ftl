@@ -169,3 +169,7 @@ web-cluster-largest = Start the largest cluster
 web-cluster-largest-note = 5,000 nodes and 150,000 Pods. This takes a few minutes and about 2 GiB of memory.
 web-cluster-open-file = Or open a file: a scenario, a lesson, a saved run, or the output of kubectl get -o yaml
 web-cluster-file-too-large = This file is too large to open. The limit is 256 MiB for a saved run, and 3 MiB for YAML and JSON.
+
+web-title = Orrery: a Kubernetes simulator
+web-title-exam = Exam: { $title }
+web-title-draft = Writing a lesson: { $title }

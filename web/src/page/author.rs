@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use protocol::{AuthorMessage, DraftProblem, DraftView, Subscription, View};
 
-use super::{Page, Pane, Screen};
+use super::{Activity, Page, Screen};
 
 /// The open draft.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -30,22 +30,24 @@ impl AuthorState {
 impl Page {
     /// Returns the draft, if it's what the Learn panel shows.
     pub fn shown_author(&self) -> Option<&AuthorState> {
-        self.learn.author.as_ref().filter(|_| self.screen == Screen::Learn)
+        self.activity.author().filter(|_| self.screen() == Screen::Learn)
     }
 
     pub(super) fn author_changed(&mut self, message: AuthorMessage) {
         // The other messages come from the workers that the editor starts.
         let AuthorMessage::Draft(draft) = message else { return };
-        let previous = self.learn.author.take();
-        let Some(draft) = draft else { return };
+        let previous = self.activity.author().cloned();
+        let Some(draft) = draft.map(Rc::<DraftView>::from) else {
+            if previous.is_some() {
+                self.enter(Activity::Playground);
+            }
+            return;
+        };
 
-        if previous.is_none() {
-            self.screen = Screen::Learn;
-            self.view = View::Application;
-            self.layout.front = Pane::Text;
-            self.layout.panels.maximized = None;
-        }
         let previous = previous.unwrap_or_default();
+        let errors = previous.errors.filter(|_| previous.draft.yaml == draft.yaml);
+        self.enter(Activity::Authoring(AuthorState { draft: draft.clone(), errors }));
+
         // Recording can replace the cluster, which resets the diagram's focus.
         let has_begun_recording = draft.is_recording && !previous.draft.is_recording;
         if draft.show != previous.draft.show || has_begun_recording {
@@ -55,14 +57,12 @@ impl Page {
             self.run.stage.focus.remove(&view);
             self.run.stage.focus.extend(focus.map(|focus| (view, focus)));
         }
-
-        let errors = previous.errors.filter(|_| previous.draft.yaml == draft.yaml);
-        self.learn.author = Some(AuthorState { draft: draft.into(), errors });
     }
 
     /// Stores the result of validating `file`, unless the draft has changed since.
     pub(super) fn draft_validated(&mut self, file: &str, errors: Vec<DraftProblem>) {
-        if let Some(author) = self.learn.author.as_mut().filter(|author| author.draft.yaml == file)
+        if let Activity::Authoring(author) = &mut self.activity
+            && author.draft.yaml == file
         {
             author.errors = Some(errors.into());
         }

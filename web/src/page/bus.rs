@@ -3,8 +3,7 @@
 use protocol::{Key, TimeCommand, UserAction, Value};
 use yew::{AttrValue, Callback};
 
-use super::{Action, BottomTab, LayoutAction, Notice, PanelLayout, ToastAction};
-use crate::panel::visit::Guest;
+use super::{Action, BottomTab, Guest, LayoutAction, Notice, PanelLayout, ToastAction};
 
 /// The context through which components send worker commands and page actions.
 #[derive(Clone, PartialEq)]
@@ -17,8 +16,8 @@ pub struct Bus {
     pub run: Callback<String>,
     /// Starts a new worker. Given a crash log, it replays the run up to just before the crash.
     pub restart: Callback<Option<String>>,
-    /// Pauses the current user's cluster and shows another user's. `None` switches back.
-    pub visit: Callback<Option<Guest>>,
+    /// Pauses the user's cluster and shows the one with this link. `None` switches back.
+    pub visit: Callback<Option<(Guest, String)>>,
     /// The code of the interface language, empty for English. Components that use this context
     /// render again when it changes.
     pub language: AttrValue,

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use protocol::{AssignmentOutline, ClassMessage, ExamResults, LinkContents};
+use protocol::{AssignmentOutline, ClassMessage, ExamResults};
 
 use super::Page;
 
@@ -22,16 +22,14 @@ pub struct ClassState {
 pub struct LessonLink {
     /// The URL fragment that opens step 1.
     pub fragment: String,
-    /// The files and Secrets in the link.
-    pub contents: LinkContents,
 }
 
 impl Page {
     pub(super) fn class_changed(&mut self, message: ClassMessage) {
         self.learn.class.failure = None;
         match message {
-            ClassMessage::LessonLink(fragment, contents) => {
-                self.dialogs.share.lesson = Some(Rc::new(LessonLink { fragment, contents }));
+            ClassMessage::LessonLink(fragment) => {
+                self.dialogs.share.lesson = Some(Rc::new(LessonLink { fragment }));
             }
             ClassMessage::Outline(outline) => self.learn.class.outline = Some(Rc::new(outline)),
             ClassMessage::ExamResults(results) => {
@@ -45,9 +43,8 @@ impl Page {
 
     /// Opens the teacher's dialog with the link of the draft, which need not be running.
     pub(super) fn assign(&mut self, fragment: String) {
-        let contents = self.learn.author.as_ref().map(|author| author.draft.contents.clone());
         self.dialogs.share = Default::default();
-        self.class_changed(ClassMessage::LessonLink(fragment, contents.unwrap_or_default()));
+        self.class_changed(ClassMessage::LessonLink(fragment));
         self.dialogs.open = Some(super::Dialog::Teach);
     }
 }

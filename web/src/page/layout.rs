@@ -271,7 +271,7 @@ impl Page {
                 self.leave_scene_for(tab);
                 self.open_bottom_tab(tab);
             }
-            LayoutAction::MobilePanel(sheet) => self.layout.sheet = sheet,
+            LayoutAction::MobilePanel(sheet) => self.show_mobile_panel(sheet),
             LayoutAction::Panels(panels) => self.layout.panels = panels,
             LayoutAction::Resized(size) => self.layout.panels.window = size,
             LayoutAction::Pane(pane) => self.layout.front = pane,
@@ -283,27 +283,23 @@ impl Page {
     /// Returns whether the workbench can be shown. Comparing branches needs its space for a second
     /// diagram, and the lesson list covers the whole page.
     pub fn allows_workbench(&self) -> bool {
-        let fits = match self.screen {
+        let fits = match self.screen() {
             Screen::Play => self.layout.panels.window != WindowSize::Phone,
-            Screen::Learn => {
-                self.learn.lesson.is_some()
-                    || self.learn.author.is_some()
-                    || self.run.tutorial.is_some()
-            }
-            Screen::Present => false,
+            Screen::Learn => true,
+            Screen::Lessons | Screen::Present => false,
         };
-        fits && self.run.time.compared.is_none()
+        fits && self.run.time.compared().is_none()
     }
 
     /// Returns whether the page has the workbench's panes instead of a bottom and a right panel.
     pub fn is_workbench(&self) -> bool {
         self.allows_workbench()
-            && (self.screen == Screen::Learn || self.layout.panels.workbench_in_play)
+            && (self.screen() == Screen::Learn || self.layout.panels.workbench_in_play)
     }
 
     /// Returns whether the workbench has the Write layout, with an editor, and not the Watch layout.
     pub fn is_writing(&self) -> bool {
-        self.is_workbench() && (self.layout.has_editor || self.screen == Screen::Play)
+        self.is_workbench() && (self.layout.has_editor || self.screen() == Screen::Play)
     }
 
     /// Returns whether the workbench shows one pane at a time.
@@ -318,7 +314,7 @@ impl Page {
         }
 
         let is_tight =
-            self.screen == Screen::Learn && self.layout.panels.window == WindowSize::Medium;
+            self.screen() == Screen::Learn && self.layout.panels.window == WindowSize::Medium;
         let front = if self.layout.front == Pane::Editor { Pane::Editor } else { Pane::Diagram };
         (is_tight && self.is_writing()).then_some(front)
     }
@@ -463,8 +459,8 @@ mod tests {
 
     /// Opens tabs beside a lesson's text, and checks which are on screen afterward.
     fn check(window: WindowSize, opened: &[BottomTab], expected: &[BottomTab]) {
-        let mut page = Page { screen: Screen::Learn, ..Page::default() };
-        page.learn.author = Some(crate::page::AuthorState::default());
+        let mut page = Page::default();
+        page.enter(crate::page::Activity::Authoring(Default::default()));
         page.layout.panels.window = window;
         for tab in opened {
             page.open_bottom_tab(*tab);

@@ -1,26 +1,21 @@
-//! The state of Learn mode that outlasts a run. Reset step, for one, opens a new run in the same lesson.
+//! The content of the lesson list, which outlasts a run.
 
 use std::rc::Rc;
 
-use protocol::{Course, LessonCard, LessonState};
+use protocol::{Course, LessonCard};
 use yew::AttrValue;
 
-use super::{AuthorState, BottomTab, ClassState, Page, Screen};
-use crate::panel::learn::exam;
+use super::{Activity, BottomTab, ClassState, Page, Screen};
 
-/// The lessons, and the one that is open.
+/// The lessons that the user can open.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LearnState {
     /// The available lessons.
     pub lessons: Rc<Vec<LessonCard>>,
     /// The course of this site or tab, if there is one.
     pub course: Option<Rc<Course>>,
-    /// The current lesson.
-    pub lesson: Option<Rc<LessonState>>,
     /// The open assignment and the last exam.
     pub class: ClassState,
-    /// The lesson being written.
-    pub author: Option<AuthorState>,
 }
 
 impl Page {
@@ -30,13 +25,11 @@ impl Page {
         Some(file.path.clone().into())
     }
 
-    /// Returns whether the diagrams offer handles, which an exam or a lesson step can turn off.
-    pub fn has_handles(&self) -> bool {
-        self.learn.lesson.as_ref().is_none_or(|lesson| lesson.has_handles) && !exam::is_running()
-    }
-
     pub(super) fn open_course(&mut self, course: Course) {
         self.learn.course = Some(Rc::new(course));
-        self.switch_screen(Screen::Learn);
+        // A site's own course can arrive after the user has chosen a lesson.
+        if self.activity == Activity::Playground && !self.place.is_opening() {
+            self.switch_screen(Screen::Lessons);
+        }
     }
 }

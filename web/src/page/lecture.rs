@@ -6,7 +6,7 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::{SceneAddress, SceneCommand, SceneMessage, SceneOutline, SceneStatus, StepOutline};
 
-use super::{Page, Screen};
+use super::{Activity, Page};
 use crate::panel::terminal::TerminalAction;
 
 /// A sequence of slides: the built-in lecture, or one made from a tutorial's notes.
@@ -179,28 +179,21 @@ impl LectureState {
 impl Page {
     /// Returns the lecture, if the current run is one of its steps.
     pub fn lecture(&self) -> Option<&LectureState> {
-        self.run.scene.map(|_| &self.present.lecture)
+        self.activity.scene().map(|_| &self.present.lecture)
     }
 
     /// Returns the current step's sentence, unless it no longer describes the displayed cluster.
     pub fn scene_sentence(&self) -> Option<&str> {
-        let is_changed = self.run.scene?.status.is_improvised || self.run.time.look.is_some();
+        let is_changed =
+            self.activity.scene()?.status.is_improvised || self.run.time.look().is_some();
         let lecture = self.lecture().filter(|lecture| !is_changed || lecture.request.is_some())?;
         lecture.step().map(|step| step.text.as_str())
     }
 
-    /// Enters or leaves the lecture, for a run that has just replaced one that played `previous`.
-    pub(super) fn set_scene(&mut self, scene: Option<SceneAddress>, previous: Option<SceneRun>) {
-        self.run.scene = scene.map(|address| SceneRun { address, status: SceneStatus::default() });
-        self.present.close_panels();
-
-        if let Some(address) = scene {
-            self.present.lecture.opened(address);
-            self.screen = Screen::Present;
-        } else if previous.is_some() {
-            self.present.lecture.request = None;
-            self.screen = Screen::Play;
-        }
+    /// Enters the lecture, for a run that plays this step.
+    pub(super) fn open_scene(&mut self, address: SceneAddress) {
+        self.enter(Activity::Lecture(SceneRun { address, status: SceneStatus::default() }));
+        self.present.lecture.opened(address);
     }
 
     pub(super) fn scene_changed(&mut self, message: SceneMessage) {
@@ -211,7 +204,9 @@ impl Page {
                 Rc::make_mut(&mut self.terminal).act(TerminalAction::Run { id, line }, shown);
             }
             SceneMessage::Status(status) => {
-                self.run.scene.iter_mut().for_each(|scene| scene.status = status);
+                if let Activity::Lecture(scene) = &mut self.activity {
+                    scene.status = status;
+                }
             }
         }
     }

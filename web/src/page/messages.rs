@@ -10,7 +10,7 @@ use crate::panel::crash::Report;
 impl Page {
     pub(super) fn receive(&mut self, message: Message) {
         match message {
-            Message::Loaded { .. } => self.worker_loaded(),
+            Message::Loaded { .. } => {}
             Message::Ready { version, lessons, show, scene, .. } => {
                 self.simulator.version = version;
                 self.learn.lessons = Rc::new(lessons);
@@ -46,7 +46,7 @@ impl Page {
                 self.offer_follow(line, FollowCommand::Request(number));
             }
             // A component's inside explains faults, as Why? does.
-            Message::Decided { .. } if self.diagnosis().is_off() => {}
+            Message::Decided { .. } if self.allowed().diagnosis.is_off() => {}
             Message::Decided { line, decision } => {
                 self.offer_follow(line, FollowCommand::Decision(decision));
             }
@@ -58,12 +58,14 @@ impl Page {
             Message::Trace(trace) => self.run.traffic.add_trace(*trace),
 
             Message::Found(found) => self.dialogs.found = Some(Rc::new(found)),
-            Message::LinkContents(contents) => self.dialogs.share.contents = Rc::new(contents),
+            // The worker's handle gives this to the gate.
+            Message::Review(_) => {}
             Message::Share { fragment, moment } => self.set_share_link(fragment.into(), moment),
 
             Message::Lesson(lesson) => {
                 self.set_lesson(lesson.map(Rc::from));
                 self.mark_goals();
+                self.place.finish_opening();
             }
             Message::Scene(message) => self.scene_changed(message),
             Message::Course(course) => self.open_course(*course),
@@ -76,7 +78,7 @@ impl Page {
             // The connection's message handler downloads the file, follows the link or keeps the
             // replaced run.
             Message::Saved { .. } | Message::OpenLink(_) | Message::Fetch(_) => {}
-            Message::Rebuilding => {}
+            Message::Rebuilding | Message::NewActivity => {}
             // The editor script handles `Editor`. The Teach dialog gets `Graded` from its own
             // worker.
             Message::Editor(_) | Message::Graded { .. } => {}

@@ -86,18 +86,21 @@ impl Page {
         self.present.moved
             || self.view != named.view
             || self.run.side.selected.is_some()
-            || self.run.story.is_some()
+            || self.run.time.story().is_some()
     }
 
     pub(super) fn apply_present(&mut self, action: PresentAction) {
         match action {
-            PresentAction::Move(movement) if self.run.scene.is_some() => {
+            PresentAction::Move(movement)
+                if self.activity.scene().is_some() && !self.place.is_opening() =>
+            {
                 self.present.lecture.go(movement);
+                self.record_slide();
             }
             PresentAction::Move(_) => {}
             PresentAction::Deck(deck, slide) => {
                 self.present.lecture.use_notes(deck, slide);
-                self.screen = super::Screen::Present;
+                self.record_slide();
             }
             PresentAction::Overlay(overlay) => {
                 // The link of an earlier state must not stand in for the one that is being created.

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{FollowState, Milestone, Moment, SceneAddress, Subscription};
+use protocol::{Milestone, Moment, SceneAddress, Subscription};
 
 use super::stage::StageState;
 use super::time::TimeState;
 use super::traffic::TrafficState;
-use super::{Applied, Notice, Page, Phase, SceneRun, SideState, TutorialState};
+use super::{Activity, Applied, LessonRules, Notice, Page, Phase, SideState};
 use crate::display;
 use crate::notice_action::NoticeAction;
 
@@ -24,16 +24,12 @@ pub struct RunState {
     pub side: SideState,
     /// The Browser and Traffic tabs.
     pub traffic: TrafficState,
-    /// The change or request being followed while the clock is paused.
-    pub story: Option<Rc<FollowState>>,
     /// The result of the editor's last apply.
     pub applied: Option<Rc<Applied>>,
     /// The ID of the editor's last change, for its Follow button.
     pub edited: Option<u32>,
-    /// The step of the lecture that the run plays.
-    pub scene: Option<SceneRun>,
-    /// The open tutorial.
-    pub tutorial: Option<TutorialState>,
+    /// The conditions of the run's lesson.
+    pub lesson_rules: LessonRules,
     /// The submission code, once the worker has created it.
     pub submission: Option<Rc<str>>,
     /// The actions of the opened link's author.
@@ -52,6 +48,7 @@ pub struct OpeningState {
 impl Page {
     /// Replaces the current run, and shows the new one's initial diagram if it has one.
     pub(super) fn open_run(&mut self, show: Option<Subscription>, scene: Option<SceneAddress>) {
+        self.leave_place();
         if self.simulator.phase == Phase::Running {
             self.present.presentation = Rc::default();
             self.toasts.leave_run();
@@ -64,10 +61,19 @@ impl Page {
         }
 
         let previous = std::mem::take(&mut self.run);
-        if let (Some(old), Some(new)) = (previous.scene, scene) {
+        if let (Some(old), Some(new)) = (self.activity.scene(), scene) {
             self.run.stage.carry_over(previous.stage, old.address.scene == new.scene);
         }
-        self.set_scene(scene, previous.scene);
+        match (scene, &self.activity) {
+            (Some(address), _) => self.open_scene(address),
+            (None, Activity::Tutorial(_) | Activity::Lecture(_)) => {
+                self.enter(Activity::Playground)
+            }
+            // A lesson or a draft can go on in a new run, as after Reset step. The worker says so next.
+            (None, _) => {}
+        }
+
+        self.present.close_panels();
         self.guide.is_active = false;
         self.leave_step();
         self.layout.end_comparison();
@@ -84,6 +90,7 @@ impl Page {
         let back = button.filter(|button| *button == NoticeAction::Retry);
         self.toasts.show(Notice { back, ..Notice::bad(reason) });
         self.opening = OpeningState::default();
+        self.place.cancel_opening();
         self.present.lecture.request = None;
     }
 
@@ -96,7 +103,7 @@ impl Page {
 
     pub(super) fn set_link_steps(&mut self, steps: Vec<Milestone>) {
         // The steps of the user's own saved run, or of a lesson, aren't another author's.
-        if !self.opening.resumed && self.learn.lesson.is_none() {
+        if !self.opening.resumed && self.activity.lesson().is_none() {
             self.run.link_steps = Rc::new(steps);
         }
     }

@@ -4,9 +4,8 @@ use std::rc::Rc;
 
 use protocol::{Inspection, Key, ProblemList, View, Written};
 
-use super::{BottomTab, MobilePanel, Page};
+use super::{BottomTab, Diagnosis, MobilePanel, Page};
 use crate::panel::inspector::GuideState;
-use crate::panel::learn::exam;
 
 /// A tab of the right panel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,26 +29,6 @@ pub enum Intent {
     Events,
     /// Edit its YAML.
     Edit,
-}
-
-/// Whether the page may say what is wrong.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Diagnosis {
-    /// Problems, badges and explanations are shown.
-    Shown,
-    /// In an incident, they are shown only when the user opens them.
-    OnRequest,
-    /// The current lesson step hides them.
-    Hidden,
-    /// An exam is running.
-    Exam,
-}
-
-impl Diagnosis {
-    /// Returns whether the diagnosis is unavailable, even on request.
-    pub fn is_off(self) -> bool {
-        matches!(self, Diagnosis::Hidden | Diagnosis::Exam)
-    }
 }
 
 /// The state behind the right panel.
@@ -193,21 +172,10 @@ impl Page {
         self.run.side.written = is_selected.then(|| Rc::new(written));
     }
 
-    /// Returns whether the page may say what is wrong.
-    pub fn diagnosis(&self) -> Diagnosis {
-        let lesson = self.learn.lesson.as_deref();
-        let step = lesson.and_then(|lesson| lesson.steps.last());
-        match () {
-            () if exam::is_running() => Diagnosis::Exam,
-            () if step.is_some_and(|step| step.hide_diagnosis) => Diagnosis::Hidden,
-            () if lesson.is_some_and(|lesson| lesson.card.incident) => Diagnosis::OnRequest,
-            () => Diagnosis::Shown,
-        }
-    }
-
     /// Returns the problems for badges and counts. Empty while they would give away an answer.
     pub fn shown_problems(&self) -> Rc<ProblemList> {
-        let is_shown = self.run.side.problems.total > 0 && self.diagnosis() == Diagnosis::Shown;
+        let is_shown =
+            self.run.side.problems.total > 0 && self.allowed().diagnosis == Diagnosis::Shown;
         if is_shown { self.run.side.problems.clone() } else { Rc::default() }
     }
 

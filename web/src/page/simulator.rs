@@ -5,10 +5,9 @@ use std::rc::Rc;
 
 use i18n::t;
 
-use super::{EditorState, LayoutState, Notice, Page, PresentState};
+use super::{EditorState, LayoutState, LectureState, Notice, Page, PresentState};
 use crate::notice_action::NoticeAction;
 use crate::panel::crash::{REPORTS_MAX, Report};
-use crate::panel::terminal;
 
 /// What the page knows about its worker.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -46,8 +45,8 @@ pub enum SimulatorAction {
     Lost(String),
     /// A new worker is starting.
     Restarted,
-    /// A saved run is being restored, with its terminal output if there is any.
-    Resumed(Option<terminal::Screen>),
+    /// A saved run is being restored.
+    Resumed,
     /// The current run is being replaced. Holds its ID among the saved runs.
     Replaced(String),
 }
@@ -59,22 +58,12 @@ impl Page {
             SimulatorAction::Lost(_) if matches!(self.simulator.phase, Phase::Crashed(_)) => {}
             SimulatorAction::Lost(reason) => self.simulator.phase = Phase::Lost(reason),
             SimulatorAction::Restarted => self.restart(),
-            SimulatorAction::Resumed(output) => {
-                self.opening.resumed = true;
-                if let Some(output) = output {
-                    self.terminal = Rc::new(output);
-                }
-            }
+            SimulatorAction::Resumed => self.opening.resumed = true,
             SimulatorAction::Replaced(id) => self.opening.left = Some(id),
         }
     }
 
-    pub(super) fn worker_loaded(&mut self) {
-        // A worker that replaces a crashed one sends the draft again, if it has one.
-        self.learn.author = None;
-    }
-
-    /// Resets the state for a new worker, keeping the user's terminal, draft, layout and bookmarks.
+    /// Resets the state for a new worker, keeping the user's place, terminal, draft, layout and bookmarks.
     fn restart(&mut self) {
         let old = take(self);
         *self = Page {
@@ -83,9 +72,14 @@ impl Page {
             layout: LayoutState::new(old.layout.panels),
             terminal: old.terminal,
             editor: EditorState { draft: old.editor.draft, ..Default::default() },
-            present: PresentState { presentation: old.present.presentation, ..Default::default() },
+            present: PresentState {
+                presentation: old.present.presentation,
+                lecture: LectureState { request: None, ..old.present.lecture },
+                ..Default::default()
+            },
             guide: old.guide,
-            guest: old.guest,
+            place: old.place,
+            visit: old.visit,
             ..Page::default()
         };
         Rc::make_mut(&mut self.terminal).end_all();

@@ -9,18 +9,22 @@ use protocol::{
     Subscription, View,
 };
 
+use super::conceal::ShownBoard;
+use super::time::Displayed;
 use super::{BottomTab, Page, Pane, Screen};
 use crate::board::Board;
 
 /// The state of the diagram area for one run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StageState {
-    /// The items of each view that the worker has sent.
-    pub boards: BTreeMap<View, Rc<Board>>,
+    /// The items of each view that the worker has sent. Components use [`Page::board`].
+    pub(super) boards: BTreeMap<View, Rc<Board>>,
     /// The object that each view was asked to focus on.
     pub focus: BTreeMap<View, Key>,
     /// The diagram items of the compared branch.
-    pub beside: Rc<Board>,
+    pub(super) beside: Rc<Board>,
+    /// The boards on screen that have something concealed.
+    pub(super) shown: Vec<ShownBoard>,
     /// The objects that the Resources view lists, while it replaces the diagram.
     pub resources: Option<Listing>,
     /// The visible rows of the Resources view.
@@ -103,13 +107,7 @@ impl StageState {
 impl Page {
     /// Looks up an item in the current diagram, then in the cluster view.
     pub fn item(&self, key: &str) -> Option<Rc<Item>> {
-        let stage = self.run.stage.boards.get(&self.view).and_then(|board| board.item(key));
-        stage.or_else(|| self.run.stage.boards.get(&View::Cluster)?.item(key)).cloned()
-    }
-
-    /// Returns a view's items, which are empty until the worker sends them.
-    pub fn board(&self, view: View) -> Rc<Board> {
-        self.run.stage.boards.get(&view).cloned().unwrap_or_default()
+        [self.view, View::Cluster].into_iter().find_map(|view| self.board(view).item(key).cloned())
     }
 
     /// Returns the placeholder text until the current diagram's items arrive. Without it, a cluster
@@ -142,10 +140,10 @@ impl Page {
             .collect()
     }
 
-    /// Returns the object that a diagram has chosen, if two futures show it. Otherwise, each side
+    /// Returns the object that a diagram has chosen, if two sides show it. Otherwise, each side
     /// would choose its own.
     fn shared_focus(&self, view: View) -> Option<Key> {
-        let is_shared = self.run.time.futures.is_some() && view == self.view && !view.is_inside();
+        let is_shared = self.run.time.is_split() && view == self.view && !view.is_inside();
         self.run.stage.boards.get(&view).filter(|_| is_shared)?.focus.clone()
     }
 
@@ -217,7 +215,7 @@ impl Page {
 
     fn click(&mut self, key: Key) {
         // A component's inside explains faults, as Why? does.
-        let may_open = !self.diagnosis().is_off() && !self.is_predicting(&key);
+        let may_open = !self.allowed().diagnosis.is_off() && !self.is_predicting(&key);
         match View::opening(&key).filter(|(view, _)| may_open && *view != self.view) {
             Some((view, focus)) => {
                 self.select(None);
@@ -229,8 +227,7 @@ impl Page {
 
     /// Returns whether an item is a possible answer to the lesson's open prediction.
     fn is_predicting(&self, key: &Key) -> bool {
-        let step =
-            self.learn.lesson.as_ref().and_then(|lesson| lesson.steps.get(lesson.at as usize));
+        let step = self.activity.lesson().and_then(|lesson| lesson.steps.get(lesson.at as usize));
         let prediction = step.and_then(|step| step.predict.as_ref());
         prediction.is_some_and(|it| !it.choices.is_empty() && key.starts_with(&it.pick))
     }
@@ -245,9 +242,9 @@ impl Page {
             return self.open(self.view, Some(node));
         }
 
-        let free = self.screen == Screen::Play
-            && self.run.story.is_none()
-            && self.run.time.compared.is_none();
+        let free = self.screen() == Screen::Play
+            && self.run.time.story().is_none()
+            && self.run.time.compared().is_none();
         if let Some(view) = self
             .run
             .side
@@ -265,10 +262,8 @@ impl Page {
     pub(super) fn show_new_workloads(&mut self) {
         let run = &self.run;
         let is_guided =
-            self.learn.lesson.is_some() || run.tutorial.is_some() || run.story.is_some();
-        let is_guided = is_guided || run.scene.is_some() || self.view.is_inside();
-        let is_chosen = is_guided || self.is_adding_example() || run.time.compared.is_some();
-        let is_chosen = is_chosen || run.time.futures.is_some();
+            !self.allowed().examples || run.time.story().is_some() || self.view.is_inside();
+        let is_chosen = is_guided || self.is_adding_example() || run.time.is_split();
         if !is_chosen && !crate::query::is_figure() {
             self.run.stage.focus.remove(&View::Application);
             self.show(View::Application);
@@ -292,7 +287,7 @@ impl Page {
             inside.map_or(View::Cluster, |inside| inside.view)
         };
 
-        let before = self.run.story.as_ref().map(view_of);
+        let before = self.run.time.story().map(view_of);
         if let Some(view) = story.as_ref().map(view_of).filter(|view| Some(*view) != before) {
             if self.view != view || !self.run.stage.shows_diagram() {
                 self.show(view);
@@ -304,7 +299,7 @@ impl Page {
         if story.is_none() && before.is_some_and(|view| view.is_inside() && view == self.view) {
             self.show(View::Cluster);
         }
-        self.run.story = story;
+        self.display(story.map_or(Displayed::Live, Displayed::Following));
     }
 
     pub(super) fn resilience_changed(&mut self, message: ResilienceMessage) {
@@ -318,14 +313,17 @@ impl Page {
 
     /// Copies the lesson's goal markers to every diagram.
     pub(super) fn mark_goals(&mut self) {
-        let aims = self.learn.lesson.as_ref().map(|lesson| lesson.aims.clone()).unwrap_or_default();
+        let aims = match self.activity.lesson() {
+            Some(lesson) if self.allowed().hints => lesson.aims.clone(),
+            _ => Vec::new(),
+        };
         let differ = self.run.stage.boards.values_mut().filter(|board| *board.aims != aims);
         differ.for_each(|board| Rc::make_mut(board).aims = Rc::new(aims.clone()));
     }
 
     /// Copies the differences from the compared branch to every diagram, including that branch's.
     pub(super) fn mark_differences(&mut self) {
-        let marks = self.run.time.compared.as_ref().map_or(&[][..], |compared| &compared.marks);
+        let marks = self.run.time.compared().map_or(&[][..], |compared| &compared.marks);
         for board in self.run.stage.boards.values_mut().chain([&mut self.run.stage.beside]) {
             if **board.differences != *marks {
                 Rc::make_mut(board).differences = Rc::new(marks.to_vec());

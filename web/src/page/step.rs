@@ -4,19 +4,19 @@ use std::rc::Rc;
 
 use protocol::{LessonState, Subscription};
 
-use super::{BottomTab, MobilePanel, Page, Pane, Screen};
+use super::{Activity, BottomTab, Page, Pane};
 
 impl Page {
     /// Stores the lesson's state, and shows what a new step is about.
     pub(super) fn set_lesson(&mut self, lesson: Option<Rc<LessonState>>) {
-        let previous = std::mem::replace(&mut self.learn.lesson, lesson.clone());
-        if lesson.is_some() && previous.is_none() {
-            self.screen = Screen::Learn;
+        let previous = self.activity.lesson().cloned();
+        match lesson {
+            Some(task) if self.run.lesson_rules.is_exam => self.enter(Activity::Exam(task)),
+            Some(lesson) => self.enter(Activity::Lesson(lesson)),
+            None if previous.is_some() => self.enter(Activity::Playground),
+            None => {}
         }
-        if self.screen == Screen::Learn && lesson.is_some() != previous.is_some() {
-            self.layout.sheet = MobilePanel::Lessons;
-        }
-        let Some(lesson) = lesson else { return };
+        let Some(lesson) = self.activity.lesson().cloned() else { return };
 
         // Reset step starts a new run at the same step, which then opens again.
         let previous = previous.filter(|_| self.layout.has_opened_step);
@@ -74,9 +74,9 @@ impl Page {
     /// Returns whether the editor has the lesson's own source, which stays open through all steps.
     fn is_authoring(&self) -> bool {
         let is_custom =
-            |lesson: &LessonState| lesson.card.track.is_empty() && !lesson.card.incident;
+            |lesson: &Rc<LessonState>| lesson.card.track.is_empty() && !lesson.card.incident;
         self.layout.has_editor
             && self.editor.files.tabs.iter().any(|tab| tab.path == "lesson.yaml")
-            && self.learn.lesson.as_deref().is_some_and(is_custom)
+            && self.activity.lesson().is_some_and(is_custom)
     }
 }

@@ -37,7 +37,7 @@ impl Page {
         if let TerminalMessage::Edit { name, text, program } = message {
             self.edit(&name, &text);
             self.editor.draft.program = program;
-            self.present.shows_editor = self.screen == super::Screen::Present;
+            self.present.shows_editor = self.screen() == super::Screen::Present;
             return;
         }
 
@@ -94,7 +94,7 @@ mod tests {
             text: text.into(),
             mentions: Vec::new(),
             fresh: false,
-            reads: code.is_none(),
+            reads: code.is_none().then_some(protocol::Reads::Commands),
             code,
         });
     }

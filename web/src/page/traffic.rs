@@ -31,7 +31,7 @@ impl TrafficState {
 
 impl Page {
     pub(super) fn show_web_page(&mut self, mut web_page: WebPage) {
-        if self.diagnosis() != Diagnosis::Shown {
+        if self.allowed().diagnosis != Diagnosis::Shown {
             (web_page.cause, web_page.about) = Default::default();
         }
         Rc::make_mut(&mut self.run.traffic.browser).page = Some(web_page);

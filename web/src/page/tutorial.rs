@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use protocol::{ChapterSection, ChapterText, CourseCheck, TutorialContents, TutorialMessage, View};
+use protocol::{ChapterSection, ChapterText, CourseCheck, TutorialContents, TutorialMessage};
 use yew::AttrValue;
 
-use super::{BottomTab, Page, Pane, Screen};
+use super::{Activity, BottomTab, Page, Pane, Screen};
 
 /// The open tutorial.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -17,6 +17,8 @@ pub struct TutorialState {
     pub text: Rc<ChapterText>,
     /// The `data:` URL of each image of the current chapter, by path.
     pub images: Rc<BTreeMap<String, AttrValue>>,
+    /// Whether the chapter and its images have arrived.
+    pub is_loaded: bool,
     /// The course check, which replaces the chapter while it's open.
     pub check: Option<Rc<CourseCheck>>,
     /// The last `cd` that the worker asked for, numbered so that it can be repeated.
@@ -58,6 +60,7 @@ impl TutorialState {
     fn set_text(&mut self, text: ChapterText) {
         // The same chapter arrives again after each edit.
         if text.path != self.text.path {
+            self.is_loaded = false;
             self.images = Rc::default();
             self.anchor = AttrValue::default();
             self.chosen_scenes = Rc::default();
@@ -76,7 +79,7 @@ impl Page {
     }
 
     pub(super) fn apply_tutorial(&mut self, action: TutorialAction) {
-        let Some(tutorial) = &mut self.run.tutorial else { return };
+        let Activity::Tutorial(tutorial) = &mut self.activity else { return };
         match action {
             TutorialAction::Read(anchor) => tutorial.anchor = anchor,
             TutorialAction::ChooseScene(scene) => {
@@ -100,20 +103,29 @@ impl Page {
 
     /// Returns the tutorial, if it's what the Learn panel shows.
     pub fn shown_tutorial(&self) -> Option<&TutorialState> {
-        let is_shown = self.screen == Screen::Learn && self.learn.author.is_none();
-        self.run.tutorial.as_ref().filter(|_| is_shown)
+        self.activity.tutorial().filter(|_| self.screen() == Screen::Learn)
     }
 
     pub(super) fn tutorial_changed(&mut self, message: TutorialMessage) {
-        if self.run.tutorial.is_none() && matches!(message, TutorialMessage::Contents(Some(_))) {
-            self.open_tutorial();
+        if self.activity.tutorial().is_none()
+            && matches!(message, TutorialMessage::Contents(Some(_)))
+        {
+            self.enter(Activity::Tutorial(TutorialState::default()));
         }
-        let Some(tutorial) = &mut self.run.tutorial else { return };
+        let Activity::Tutorial(tutorial) = &mut self.activity else { return };
 
         match message {
-            TutorialMessage::Contents(None) => self.run.tutorial = None,
+            TutorialMessage::Contents(None) => self.enter(Activity::Playground),
+            TutorialMessage::Loaded => tutorial.is_loaded = true,
             TutorialMessage::Contents(Some(contents)) => tutorial.contents = contents.into(),
-            TutorialMessage::Chapter(text) => tutorial.set_text(*text),
+            TutorialMessage::Chapter(text) => {
+                let is_revised = tutorial.is_loaded;
+                tutorial.set_text(*text);
+                // The user has dropped the notes that the list covers.
+                if is_revised && self.screen() == Screen::Lessons {
+                    self.place.push_mode(None);
+                }
+            }
             TutorialMessage::Image(path, url) => {
                 Rc::make_mut(&mut tutorial.images).insert(path, url.into());
             }
@@ -123,14 +135,6 @@ impl Page {
             }
             TutorialMessage::Check(check) => tutorial.check = check.map(Rc::from),
         }
-    }
-
-    fn open_tutorial(&mut self) {
-        self.run.tutorial = Some(TutorialState::default());
-        self.screen = Screen::Learn;
-        self.view = View::Application;
-        self.layout.front = Pane::Text;
-        self.layout.panels.maximized = None;
     }
 }
 

@@ -11,7 +11,8 @@ use yew::prelude::*;
 use crate::canvas::focus;
 use crate::page::{Action, Bus, SimulatorAction};
 use crate::panel::dialogs::Copy;
-use crate::panel::terminal::{self, TerminalAction};
+use crate::panel::gate::use_gate;
+use crate::panel::terminal::TerminalAction;
 use crate::window_events::use_window_event;
 use crate::{autosave, lms, student};
 
@@ -34,9 +35,7 @@ fn sign_in(bus: &Bus, link: &ClassLink, name: &str) {
     let switched = autosave::key() != previous;
     let saved = autosave::saved_run().filter(|_| switched);
     if saved.is_some() {
-        bus.act.emit(Action::Simulator(SimulatorAction::Resumed(Some(
-            terminal::load_saved().unwrap_or_default(),
-        ))));
+        bus.act.emit(Action::Simulator(SimulatorAction::Resumed));
     } else if switched {
         bus.act.emit(Action::Terminal(TerminalAction::Clear));
     }
@@ -144,14 +143,17 @@ pub struct SubmissionCodeProps {
 /// Shows the submission code for the student to copy and send.
 #[component]
 pub fn SubmissionCode(props: &SubmissionCodeProps) -> Html {
-    crate::language::use_language();
-    let code = AttrValue::from(props.code.clone());
-    use_effect_with(code.clone(), |_| focus("#hand-in"));
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let gate = use_gate(&bus.send, Some(protocol::ExportKind::Submission.of(&*props.code)));
+    use_effect_with(gate.cleared.clone(), |_| focus("#hand-in"));
     html! {
         <section class="handed" aria-labelledby="handed">
             <h3 id="handed">{ t!("web-class-send") }</h3>
-            <textarea id="hand-in" class="field" readonly=true rows="4" aria-labelledby="handed" value={code.clone()} />
-            <p class="row"><Copy text={code} label={t!("web-copy-code")} primary=true /></p>
+            if let Some(code) = gate.cleared {
+                <textarea id="hand-in" class="field" readonly=true rows="4" aria-labelledby="handed" value={code.value()} />
+                <p class="row"><Copy text={code} label={t!("web-copy-code")} primary=true /></p>
+            }
+            { gate.view }
             if !props.is_final {
                 <p class="quiet">{ t!("web-class-code-note") }</p>
             }

@@ -10,7 +10,6 @@ use i18n::t;
 use js_sys::{Array, Function, Reflect};
 use protocol::{
     AppliedLine, AuthorCommand, Command, FileCommand, FileView, FollowCommand, Problem,
-    TutorialCommand,
 };
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::closure::Closure;
@@ -112,7 +111,7 @@ pub fn Editor(props: &EditorProps) -> Html {
                     <p class="quiet">{ t!("web-editor-lesson-live") }</p>
                 }
                 if let Some(path) = markdown_file {
-                    <button type="button" class="link" onclick={tutorial::send(&bus, TutorialCommand::Open(path))}>{ t!("web-tutorial-open") }</button>
+                    <button type="button" class="link" onclick={tutorial::read(&bus, path)}>{ t!("web-tutorial-open") }</button>
                 }
                 <div id="apply-result" role="status">
                     <ul class="plain">

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Command, DraftSource, LessonCard, LessonCommand};
+use protocol::{DraftSource, LessonCard};
 use yew::prelude::*;
 
 use crate::canvas::{focus, found};
@@ -17,7 +17,7 @@ use crate::page::{
 };
 use crate::panel::faults::{Faults, Group};
 use crate::panel::share::ask;
-use crate::panel::{author, class, learn, lecture_offer, tutorial, workbench};
+use crate::panel::{author, learn, lecture_offer, tutorial, workbench};
 use crate::theme::{self, Theme};
 
 /// Properties of [`Header`].
@@ -35,6 +35,8 @@ pub struct HeaderProps {
     pub workbench: Option<PanelLayout>,
     /// The lesson on screen.
     pub lesson: Option<LessonCard>,
+    /// Whether that lesson leads to others.
+    pub can_leave: bool,
     /// The tutorial on screen.
     pub tutorial: Option<TutorialState>,
     /// The draft on screen.
@@ -52,7 +54,8 @@ pub fn Header(props: &HeaderProps) -> Html {
     let tab = |screen: Screen, title: &'static str| {
         let act = bus.act.clone();
         let onclick = Callback::from(move |_: MouseEvent| act.emit(Action::Screen(screen)));
-        let open = screen == props.screen;
+        let open =
+            screen == props.screen || (screen, props.screen) == (Screen::Learn, Screen::Lessons);
         html! {
             <button type="button" class={classes!("tab", open.then_some("open"))} {onclick}
                 aria-pressed={open.to_string()}>{ title }</button>
@@ -69,7 +72,7 @@ pub fn Header(props: &HeaderProps) -> Html {
         is_own_cluster && props.screen == Screen::Play && props.workbench.is_none();
 
     // The editor shows the solutions, so an exam or an assignment doesn't offer it.
-    let editable = props.lesson.as_ref().filter(|lesson| !props.is_viewing && is_voluntary(lesson));
+    let editable = props.lesson.as_ref().filter(|_| !props.is_viewing && props.can_leave);
     let is_own = editable.is_some_and(|lesson| lesson.track.is_empty() && !lesson.incident);
     let source = props
         .tutorial
@@ -90,7 +93,7 @@ pub fn Header(props: &HeaderProps) -> Html {
             } else if let Some(state) = &props.tutorial {
                 { deferred::html(|| tutorial::breadcrumb(&state.contents, &bus)) }
             } else if let Some(lesson) = &props.lesson {
-                { deferred::html(|| breadcrumb(lesson, &bus)) }
+                { deferred::html(|| breadcrumb(lesson, props.can_leave, &bus)) }
             } else {
                 <nav class="tabs" aria-label={t!("web-header-modes")}>
                     { tab(Screen::Play, t!("web-header-play")) }
@@ -128,15 +131,9 @@ pub fn Header(props: &HeaderProps) -> Html {
     }
 }
 
-/// Returns false for an assignment and for a task of a running exam.
-fn is_voluntary(lesson: &LessonCard) -> bool {
-    class::link().is_none() && learn::exam::task_index(&lesson.name).is_none()
-}
-
 /// Renders the path from the lesson list to a lesson. An exam or an assignment has no way back.
-fn breadcrumb(lesson: &LessonCard, bus: &Bus) -> Html {
-    let can_leave = is_voluntary(lesson);
-    let leave = bus.send.reform(|_: MouseEvent| Command::Lesson(LessonCommand::Leave));
+fn breadcrumb(lesson: &LessonCard, can_leave: bool, bus: &Bus) -> Html {
+    let leave = learn::show_list(bus);
     let track = learn::track_title(lesson);
 
     html! {

@@ -20,7 +20,7 @@ use i18n::t;
 use protocol::{Assigned, Command, Key, LessonCard, LessonCommand, LessonState};
 use yew::prelude::*;
 
-use crate::page::{Bus, ClassState};
+use crate::page::{Action, Allowed, Bus, ClassState, LessonRules, Screen};
 use crate::panel::class::{self, NameForm};
 use assignment::Overview;
 use course::Course;
@@ -32,6 +32,10 @@ pub use tracks::{open as open_lesson, open_first_lesson};
 /// Properties of [`Learn`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct LearnProps {
+    /// The page's address, which may be a class link.
+    pub address: protocol::Address,
+    /// What the lesson allows.
+    pub allowed: Allowed,
     /// The available lessons.
     pub lessons: Rc<Vec<LessonCard>>,
     /// The course of this site or tab, if there is one.
@@ -54,11 +58,10 @@ pub struct LearnProps {
 #[component]
 pub fn Learn(props: &LearnProps) -> Html {
     let lessons = props.lessons.clone();
-    assignment::use_learn_screen(props.is_viewing);
     let again = use_force_update();
     let turn = Callback::from(move |()| again.force_update());
     // A run that is only being viewed can't be submitted or reported to an LMS.
-    let class = class::link().filter(|_| !props.is_viewing);
+    let class = protocol::ClassLink::parse(&props.address.run).filter(|_| !props.is_viewing);
     match (&props.lesson, class) {
         (None, Some(link)) if assignment::has_overview(&link) => html! {
             // The overview sends commands, which need a running worker.
@@ -78,7 +81,7 @@ pub fn Learn(props: &LearnProps) -> Html {
             html! { <div class="body"><p>{ assignment::overview_button(&link, true) }</p></div> }
         }
         (Some(lesson), class) => html! {
-            <Lesson key={format!("{}/{}", lesson.card.name, lesson.at)} lesson={lesson.clone()} next={next_lesson(props, &lesson.card)}
+            <Lesson key={format!("{}/{}", lesson.card.name, lesson.at)} lesson={lesson.clone()} next={next_lesson(props, &lesson.card)} allowed={props.allowed}
                 selected={props.selected.clone()} editor_file={props.editor_file.clone()} {class} submission={props.submission.clone()} is_viewing={props.is_viewing} onleave={turn} />
         },
         // The worker hasn't sent the lessons yet.
@@ -116,9 +119,23 @@ pub fn track_title(card: &LessonCard) -> String {
     }
 }
 
-/// Returns whether hints are disabled for a lesson, by an exam or by the class link.
-pub fn hints_disabled(name: &str) -> bool {
-    exam::task_index(name).is_some() || class::link().is_some_and(|link| link.locks.hints)
+/// Returns the conditions of the lesson `name`, which is opening at the current address.
+pub fn rules(name: &str) -> LessonRules {
+    let link = class::link();
+    // An assigned task gives nothing away before and after its exam, either.
+    let assigns_exam =
+        link.as_ref().is_some_and(|link| matches!(link.assigned(), Assigned::Exam { .. }));
+
+    LessonRules {
+        is_exam: assigns_exam || exam::task_index(name).is_some(),
+        is_assigned: link.is_some(),
+        locks_hints: link.is_some_and(|link| link.locks.hints),
+    }
+}
+
+/// Returns a click handler that shows the lesson list.
+pub fn show_list(bus: &Bus) -> Callback<MouseEvent> {
+    bus.act.reform(|_| Action::Screen(Screen::Lessons))
 }
 
 /// Returns a click handler that sends a lesson command.

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::autosave;
 use crate::canvas::focus;
-use crate::page::{Action, Bus, DialogAction, Screen};
+use crate::page::{Action, Bus, DialogAction};
 use crate::saved_runs::{self, JsRecord, call};
 
 /// Properties of [`MyClusters`].
@@ -85,12 +85,6 @@ fn open(bus: &Bus, id: &str) {
     bus.act.emit(Action::Dialog(DialogAction::Close));
     if saved_runs::current().is_none_or(|run| run.text("id") != id) {
         autosave::reopen(bus, id);
-        // The lesson list would hide a cluster that has no lesson.
-        if matches!(autosave::hash().split('/').next(), Some("" | "#own"))
-            && !autosave::hash().starts_with(autosave::DRAFT)
-        {
-            bus.act.emit(Action::Screen(Screen::Play));
-        }
     }
 }
 

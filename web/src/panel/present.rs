@@ -14,16 +14,15 @@ mod thumbnail;
 use std::cell::Cell;
 use std::rc::Rc;
 
-use protocol::{Command, SCENE, SceneAddress};
+use protocol::{Command, SceneAddress};
 use yew::prelude::*;
 
-use crate::autosave;
 use crate::canvas::DIAGRAM;
 use crate::canvas::focus;
-use crate::page::{Action, Bus, Deck, Move, Overlay, Page, PresentAction, Screen};
+use crate::navigation;
+use crate::page::{Action, Bus, Move, Overlay, Page, Phase, PresentAction, Screen};
 use crate::panel::bookmarks;
 use crate::panel::faults::Group;
-use crate::panel::visit::Guest;
 use command::CommandLine;
 pub use heading::{heading, sentence};
 pub use notes::text_slide;
@@ -37,7 +36,7 @@ thread_local! {
 pub fn footer(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
     html! {
         <>
-            <CommandLine terminal={page.terminal.clone()} is_lecture={page.run.scene.is_some()}>
+            <CommandLine terminal={page.terminal.clone()} is_lecture={page.activity.scene().is_some()}>
                 { command::status(page, bus) }
             </CommandLine>
             { controls::controls(page, faults, bus) }
@@ -54,22 +53,12 @@ pub fn footer(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
 
 /// Opens the built-in lecture at a scene. Leaving it returns to the current address.
 fn open_lecture(scene: usize) {
-    autosave::go(&SceneAddress::start_of(scene).to_string());
+    navigation::go(&SceneAddress::start_of(scene).to_string());
 }
 
 /// Opens the built-in lecture where the user left it, in case they closed it by accident.
 pub fn resume_lecture() {
-    autosave::go(&LAST_STEP.get().to_string());
-}
-
-/// Presents slides from the one with this index. Their scenes run in another worker, and the user's
-/// cluster waits until they leave.
-pub fn open_deck(bus: &Bus, deck: Deck, slide: usize) {
-    let scene = deck.slides.get(slide).and_then(|slide| slide.scene).unwrap_or_default();
-    let link = SceneAddress::start_of(scene).to_string();
-
-    bus.visit.emit(Some(Guest { name: AttrValue::default(), link }));
-    bus.act.emit(Action::Present(PresentAction::Deck(Rc::new(deck), slide)));
+    navigation::go(&LAST_STEP.get().to_string());
 }
 
 /// Returns a click handler that dispatches an action.
@@ -87,9 +76,13 @@ pub fn on_move(bus: &Bus, movement: Move) -> Callback<MouseEvent> {
 pub fn use_present_mode(page: &Page, bus: &Bus) {
     let bus = bus.clone();
     let presentation = page.present.presentation.clone();
-    let is_lecture = page.run.scene.is_some();
+    let is_lecture = page.activity.scene().is_some();
+    if let (Some(scene), None) = (page.activity.scene(), &page.visit) {
+        LAST_STEP.set(scene.address);
+    }
 
-    use_effect_with(page.screen == Screen::Present, move |is_presenting| {
+    let is_running = page.simulator.phase == Phase::Running;
+    use_effect_with(is_running && page.screen() == Screen::Present, move |is_presenting| {
         if !is_presenting {
             return;
         }
@@ -101,31 +94,5 @@ pub fn use_present_mode(page: &Page, bus: &Bus) {
             bookmarks::go(&bus, &presentation, presentation.at);
         }
         focus(DIAGRAM);
-    });
-}
-
-/// Keeps the lecture's step in the URL, and returns to the user's cluster when they leave.
-#[hook]
-pub fn use_lecture_address(page: &Page, bus: &Bus) {
-    let home = use_mut_ref(String::new);
-    let fragment = autosave::hash();
-    if !fragment.starts_with(SCENE) {
-        home.replace(fragment);
-    }
-
-    let bus = bus.clone();
-    let address = page.run.scene.map(|scene| scene.address);
-    let is_guest = page.guest.is_some();
-    use_effect_with((address, page.screen), move |(address, screen)| {
-        let Some(address) = address else { return };
-        match (screen, is_guest) {
-            (Screen::Present, true) => {}
-            (Screen::Present, false) => {
-                LAST_STEP.set(*address);
-                autosave::set_url(&address.to_string(), false);
-            }
-            (_, true) => bus.visit.emit(None),
-            (_, false) => autosave::go(&home.borrow()),
-        }
     });
 }

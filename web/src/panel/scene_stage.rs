@@ -10,7 +10,7 @@ use crate::canvas::{Canvas, focus};
 use crate::display::minutes;
 use crate::icon::{self, icon};
 use crate::page::{Bus, Move, Page};
-use crate::panel::futures;
+use crate::panel::compare;
 use crate::panel::present::command::{self, CommandLine};
 use crate::panel::present::{on_move, sentence, steps};
 use crate::panel::toast::toasts;
@@ -21,9 +21,9 @@ use crate::timeline::play;
 /// `bus` must also be the context of the result, and the caller runs
 /// [`use_commands`](crate::connection::use_commands) for `page`, which sends the steps to the worker.
 pub fn scene_stage(page: &Page, bus: &Bus, controls: Html) -> Html {
-    let is_open = page.run.scene.is_some();
+    let is_open = page.activity.scene().is_some();
     let clock = page.run.time.clock;
-    let stop = page.run.story.as_ref().map(|story| story.stops[story.at as usize].clone());
+    let stop = page.run.time.story().map(|story| story.stops[story.at as usize].clone());
     let text = if is_open { sentence(page) } else { String::new() };
     let waiting = page.waiting_text().map(|_| t!("web-loading"));
 
@@ -37,11 +37,11 @@ pub fn scene_stage(page: &Page, bus: &Bus, controls: Html) -> Html {
                         onclick={on_move(bus, Move::Reset)}>{ t!("present-reset-short") }</button>
                 </div>
             </header>
-            if let Some(state) = &page.run.time.futures {
-                { futures::stage(page, state, bus) }
+            if page.run.time.is_split() {
+                { compare::side_by_side(page, bus) }
             } else {
                 <Canvas view={page.view} board={page.board(page.view)} selected={page.run.side.selected.clone()} playing={clock.playing} {stop}
-                    presenting=false spotlight=false whole=true offers_example=false namespace={page.terminal.place.1.clone()} {waiting} />
+                    presenting=false spotlight=false whole=true namespace={page.terminal.place.1.clone()} {waiting} />
             }
             { toasts(page, bus) }
             <CommandLine terminal={page.terminal.clone()} is_lecture=true>
@@ -77,7 +77,7 @@ fn steps_within_scene(page: &Page, bus: &Bus) -> Html {
         |movement| lecture.target(movement).is_some_and(|it| it.slide == lecture.position.slide);
 
     // During Follow, the buttons go through its hops first.
-    let hop = page.run.story.as_ref().map(|story| story.at);
+    let hop = page.run.time.story().map(|story| story.at);
     let mut steps = steps::current(page, bus);
     steps.back = steps.back.filter(|_| hop.is_some_and(|hop| hop > 0) || stays(Move::Previous));
     steps.next = steps.next.filter(|_| hop.is_some() || stays(Move::Next));

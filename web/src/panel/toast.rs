@@ -22,12 +22,12 @@ pub fn toasts(page: &Page, bus: &Bus) -> Html {
             }
             if let Some(notice) = &page.toasts.notice {
                 { toast(notice, Action::Toast(ToastAction::Dismiss), bus) }
-            } else if let Some(progress) = page.run.time.progress.as_ref().filter(|_| page.run.scene.is_none()) {
+            } else if let Some(progress) = page.run.time.progress.as_ref().filter(|_| page.activity.scene().is_none()) {
                 // This is no live region, because it changes too often.
                 <div class="toast">
                     <span>{ &progress.text }</span><progress aria-label={progress.text.clone()} value={format!("{:.2}", progress.done)}></progress>
                     // A student's cluster has its own button to leave it.
-                    if progress.is_opening && page.guest.is_none() {
+                    if progress.is_opening && page.visit.is_none() {
                         <button type="button" class="button" onclick={cancel}>{ t!("web-clusters-cancel") }</button>
                     }
                 </div>

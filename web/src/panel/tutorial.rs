@@ -22,7 +22,7 @@ use crate::panel::terminal::Activity;
 use contents::Contents;
 use outline::Side;
 pub use scene_pane::ScenePane;
-pub use slides::{copy_button, present_button, slide_text};
+pub use slides::{copy_button, present, present_button, slide_text};
 use text::Text;
 
 /// Properties of [`Tutorial`].
@@ -124,7 +124,7 @@ fn group(state: &TutorialState) -> String {
 pub fn breadcrumb(contents: &TutorialContents, bus: &Bus) -> Html {
     html! {
         <nav class="breadcrumb" aria-label={t!("web-header-breadcrumb")}>
-            <button type="button" onclick={send(bus, TutorialCommand::Leave)}>{ t!("web-header-learn") }</button>
+            <button type="button" onclick={crate::panel::learn::show_list(bus)}>{ t!("web-header-learn") }</button>
             <h2 aria-current="page" title={contents.title.clone()}>{ &contents.title }</h2>
             <span class="quiet wide source">{ &contents.source }</span>
         </nav>
@@ -134,6 +134,15 @@ pub fn breadcrumb(contents: &TutorialContents, bus: &Bus) -> Html {
 /// Returns a click handler that sends a tutorial command.
 pub fn send(bus: &Bus, command: TutorialCommand) -> Callback<MouseEvent> {
     bus.send.reform(move |_| Command::Tutorial(command.clone()))
+}
+
+/// Returns a click handler that opens a Markdown file of the current run as a tutorial.
+pub fn read(bus: &Bus, path: String) -> Callback<MouseEvent> {
+    let bus = bus.clone();
+    Callback::from(move |_| {
+        bus.act.emit(Action::Place(crate::page::PlaceAction::ReadHere));
+        bus.send.emit(Command::Tutorial(TutorialCommand::Open(path.clone())));
+    })
 }
 
 /// Returns a click handler that sends a file command and shows the editor.

@@ -36,6 +36,8 @@ pub enum TutorialMessage {
     Chapter(Box<ChapterText>),
     /// An image of the current chapter: its path and a `data:` URL.
     Image(String, String),
+    /// The current chapter has been sent, with every image that could be loaded.
+    Loaded,
     /// A command that takes the terminal to the current chapter's directory.
     ChangeDirectory(String),
     /// The state of the check, or `None` if it was closed.

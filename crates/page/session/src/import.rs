@@ -41,7 +41,8 @@ impl Host {
                 }
                 self.edit_imported(name, text);
             }
-            InputKind::Run | InputKind::Scenario | InputKind::Lesson | InputKind::Export => {
+            InputKind::Lesson => self.boot_activity(&Start::File(text), wall),
+            InputKind::Run | InputKind::Scenario | InputKind::Export => {
                 self.boot(&Start::File(text), wall);
             }
         }
@@ -75,27 +76,49 @@ impl Host {
         }
     }
 
-    /// Starts a course's cluster, unless the user has worked in this one. Only an `orrery.yaml` also
-    /// replaces a cluster that the user has chosen.
+    /// Starts a new cluster for a course, unless it's a new version of an open folder, or a lesson
+    /// is being taken or written. The user's own run stays saved.
     pub(crate) fn boot_for_folder(&mut self, folder: &Folder, wall: f64) {
+        let Some(run) = &self.run else { return };
         let files = CourseFiles::of_map(&folder.files);
-        let is_free = |run: &Run| is_untouched(run) && run.last_lesson().is_none();
-
-        if course::SETTINGS_FILES.iter().any(|name| folder.files.contains_key(*name)) {
-            if !self.run.as_ref().is_some_and(is_free) {
-                return self.notice(t!("folder-cluster-in-use"));
-            }
-        } else if !self.run.as_ref().is_some_and(is_untouched_sample) || !is_course(&files, false) {
+        let has_settings =
+            course::SETTINGS_FILES.iter().any(|name| folder.files.contains_key(*name));
+        if !has_settings && !is_course(&files, false) {
             return self.leave_sample(wall);
         }
 
-        match course::scenario(&files) {
-            Ok(scenario) => self.boot_with_files(&Start::File(scenario), wall),
-            Err(error) => {
-                self.leave_sample(wall);
-                self.notice(&t!("open-file-error", error));
+        let is_open = self.state.workspace.folder_names().contains(&folder.name);
+        let is_unused = is_untouched(run) && run.scene.is_none() && run.last_lesson().is_none();
+        let stays = is_open || run.branch_state.session.is_some() || run.editor.is_some();
+        if stays && !(is_unused && has_settings) {
+            if has_settings {
+                self.notice(t!("folder-cluster-in-use"));
             }
+            return;
         }
+
+        // The user may have created this cluster for the course.
+        let is_chosen = is_unused
+            && !is_untouched_sample(run)
+            && !has_settings
+            && !self.state.tutorial.is_open();
+        let scenario = if is_chosen { Ok(run.scenario_text()) } else { course::scenario(&files) };
+        let start =
+            scenario.as_ref().map_or_else(|_| empty_cluster(), |text| Start::File(text.clone()));
+
+        if is_open {
+            self.boot_with_files(&start, wall);
+        } else {
+            self.boot_activity(&start, wall);
+        }
+        if let Err(error) = scenario {
+            self.notice(&t!("open-file-error", error));
+        }
+    }
+
+    fn boot_activity(&mut self, start: &Start, wall: f64) {
+        self.out.push(Message::NewActivity);
+        self.boot(start, wall);
     }
 
     fn boot_with_files(&mut self, start: &Start, wall: f64) {

@@ -62,6 +62,8 @@ struct Reader {
     edited_source: Option<String>,
     sent_contents: Option<TutorialContents>,
     sent_chapter: Option<ChapterText>,
+    /// Whether the page knows that it has all of that chapter.
+    is_loaded: bool,
 }
 
 impl Tutorial {
@@ -93,6 +95,25 @@ impl Tutorial {
             (TutorialCommand::CloseCheck, _) => self.close_check(out),
             (_, None) => {}
         }
+    }
+
+    /// Returns whether a tutorial is being read.
+    pub(crate) fn is_open(&self) -> bool {
+        self.reader.is_some()
+    }
+
+    /// Replaces the open tutorial with its new version in `folder`, at the same chapter if that still exists.
+    pub(crate) fn read_again(&mut self, folder: String, workspace: &mut Workspace) {
+        let Some(Reader { mut progress, .. }) = self.reader.take() else { return };
+        if matches!(workspace.peek(&folder, &progress.chapter), Fetched::Missing) {
+            progress.chapter.clear();
+        }
+        workspace.close_unedited(&folder);
+
+        // A version that the user has edited stays, and the new one gets another name.
+        let should_enter = progress.folder != folder;
+        progress.folder = folder;
+        self.reader = Some(Reader { progress, should_enter, ..Reader::default() });
     }
 
     /// Opens a tutorial for a new folder, and sends the page what has changed in the open one.
@@ -255,6 +276,7 @@ impl Reader {
         if (!is_shown || has_new_edits) && !self.progress.chapter.is_empty() {
             let text = self.read_chapter(&files, workspace);
             if self.sent_chapter.as_ref() != Some(&text) {
+                self.is_loaded = false;
                 self.update_missing_images(&text);
                 self.sent_chapter = Some(text.clone());
                 messages.push(TutorialMessage::Chapter(Box::new(text)));
@@ -265,6 +287,12 @@ impl Reader {
         drop(files);
 
         self.request_files(workspace);
+        let is_loaded = self.sent_chapter.as_ref().is_some_and(|text| text.nodes.is_some())
+            && self.missing_images.iter().all(|path| self.has_failed(workspace, path));
+        if !std::mem::replace(&mut self.is_loaded, is_loaded) && is_loaded {
+            messages.push(TutorialMessage::Loaded);
+        }
+
         workspace.set_tutorial_progress(&self.progress);
         messages
     }

@@ -87,8 +87,9 @@ fn link_fragment(text: &str) -> Option<&str> {
     }
 
     let (_, fragment) = text.split_once('#')?;
-    let is_route = ["lesson/", "from/", "class/"].iter().any(|route| fragment.starts_with(route));
-    (is_route || fragment.starts_with(|c: char| c.is_ascii_digit())).then_some(fragment)
+    let (_, run) = protocol::Mode::split(fragment);
+    let is_route = ["lesson/", "from/", "class/"].iter().any(|route| run.starts_with(route));
+    (is_route || run.starts_with(|c: char| c.is_ascii_digit())).then_some(fragment)
 }
 
 fn orrery_kind(object: &Json) -> Option<InputKind<'static>> {

@@ -310,7 +310,7 @@ fn encode(fields: &[u8]) -> String {
 /// [`LINK_CHARS_MAX`] and [`UNPACKED_BYTES_MAX`].
 pub fn parse_fragment(text: &str) -> Result<Fragment, LinkError> {
     let text = text.trim();
-    let text = text.strip_prefix('#').unwrap_or(text);
+    let (_, text) = protocol::Mode::split(text.strip_prefix('#').unwrap_or(text));
     if text.is_empty() {
         return Ok(Fragment::Nothing);
     }

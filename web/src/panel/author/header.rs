@@ -1,16 +1,16 @@
 //! The page's header while a lesson is written: the breadcrumb, Export, Preview and Assign.
 
 use i18n::t;
-use protocol::{AuthorCommand, AuthorMessage};
+use protocol::{AuthorCommand, AuthorMessage, ExportKind};
 use yew::prelude::*;
 
 use super::background::Job;
 use super::{menu, send};
-use crate::canvas::{save_bytes, save_text};
+use crate::canvas::save_bytes;
 use crate::icon::{self, icon};
-use crate::page::{Action, AuthorState, Bus, DialogAction, Notice, ToastAction};
+use crate::page::{Action, AuthorState, Bus, DialogAction, Guest, Notice, ToastAction};
+use crate::panel::gate::{self, Cleared};
 use crate::panel::link_contents::link_contents;
-use crate::panel::visit::Guest;
 use crate::panel::{learn, remote};
 use crate::{autosave, saved_runs};
 
@@ -58,12 +58,12 @@ fn show_drafts(_: &AuthorState, bus: &Bus) {
 }
 
 fn preview(state: &AuthorState, bus: &Bus) {
-    bus.visit.emit(Some(Guest { name: AttrValue::default(), link: state.draft.link.clone() }));
+    bus.visit.emit(Some((Guest::Preview, state.draft.link.clone())));
 }
 
-fn export_yaml(state: &AuthorState, _: &Bus) {
-    // The browser reports a blocked download itself.
-    let _ = save_text(&format!("{}.yaml", state.draft.name), "application/yaml", &state.draft.yaml);
+fn export_yaml(state: &AuthorState, bus: &Bus) {
+    let name = format!("{}.yaml", state.draft.name);
+    gate::download(&bus.send, ExportKind::Lesson.of(&state.draft.yaml), name, "application/yaml");
 }
 
 fn export_scorm(state: &AuthorState, bus: &Bus) {
@@ -71,15 +71,21 @@ fn export_scorm(state: &AuthorState, bus: &Bus) {
     if !state.is_valid() {
         return notify.emit(Notice::bad(t!("web-author-not-valid")));
     }
+    gate::pass(&bus.send, ExportKind::Lesson.of(&state.draft.yaml), move |lesson| {
+        package(lesson, notify.clone())
+    });
+}
+
+fn package(lesson: Cleared, notify: Callback<Notice>) {
     notify.emit(Notice::of(t!("web-author-packaging")));
 
-    let file = state.draft.yaml.clone();
+    let file = lesson.to_string();
     remote::call("siteFiles", &[], move |site| {
         let Ok(site) = serde_wasm_bindgen::from_value(site.0) else {
             return notify.emit(Notice::bad(t!("web-author-no-site")));
         };
         let ondone = Callback::from(move |result: Result<AuthorMessage, String>| match result {
-            Ok(AuthorMessage::Packaged(zip)) => drop(save_bytes(&zip.name, &zip.bytes)),
+            Ok(AuthorMessage::Packaged(zip)) => drop(save_bytes(&zip.name, &zip.bytes, &lesson)),
             other => notify.emit(Notice::bad(other.err().unwrap_or_default())),
         });
         Job::default().start(AuthorCommand::Package(file, site), ondone);

@@ -74,7 +74,7 @@ impl Scope {
         };
         // An exam, an assignment or an embedded lesson doesn't lead to other lessons.
         let is_confined =
-            learn::exam::is_running() || class::link().is_some() || query::is_figure();
+            !page.allowed().other_lessons || class::link().is_some() || query::is_figure();
 
         Scope {
             view,

@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use crate::autosave;
 use crate::canvas::focus;
+use crate::navigation;
 use crate::page::{Action, BottomTab, Bus, LayoutAction, Page};
 use crate::panel::lecture_offer;
 pub use guide::GuideState;
@@ -40,7 +41,7 @@ impl Intro {
         Intro {
             task: guide::task(page.guide.done, &page.board(View::Cluster)),
             progress: page.guide,
-            is_following: page.run.story.is_some(),
+            is_following: page.run.time.story().is_some(),
             link_steps: page.run.link_steps.clone(),
         }
     }
@@ -72,7 +73,7 @@ pub fn Welcome(props: &WelcomeProps) -> Html {
         html! { <li><button type="button" class="button" {onclick}>{ label }</button></li> }
     };
     let incident = Callback::from(|_: MouseEvent| {
-        autosave::go(&format!("{}{FIRST_INCIDENT}", autosave::LESSON))
+        navigation::go(&format!("{}{FIRST_INCIDENT}", autosave::LESSON))
     });
     let edit = bus.act.reform(|_| {
         focus(".editor .rich");

@@ -7,7 +7,8 @@ use protocol::{Assigned, AssignmentOutline, ClassCommand, ClassLink, Command};
 use yew::prelude::*;
 
 use super::exam::{self, Results, TaskBar};
-use crate::page::{Action, Bus, ClassState, Screen};
+use crate::navigation;
+use crate::page::{Bus, ClassState};
 use crate::panel::class::{self, NameForm, StudentBadge, SubmissionCode};
 use crate::{autosave, storage, student};
 
@@ -106,7 +107,7 @@ fn lessons(link: &ClassLink, outline: &Rc<AssignmentOutline>, bus: &Bus) -> Html
             Some((done, steps)) => ("here", t!("web-teach-steps-done", done, steps)),
             None => ("", t!("web-assignment-not-started").to_owned()),
         };
-        let onclick = Callback::from(move |_: MouseEvent| autosave::go(&url));
+        let onclick = Callback::from(move |_: MouseEvent| navigation::go(&url));
         html! {
             <li><button type="button" class="card" {onclick}>
                 <i class={classes!("check-mark", state)}></i><span>{ title }</span><small>{ status }</small>
@@ -146,22 +147,6 @@ fn submit(link: &ClassLink, runs: Vec<(String, String)>) -> Command {
     })
 }
 
-/// Switches to Learn when a link to a list opens, because no lesson starts that would do so.
-#[hook]
-pub fn use_learn_screen(is_viewing: bool) {
-    let bus = use_context::<Bus>().expect("the app provides the bus");
-    // Following such a link may change none of the panel's properties.
-    let render = use_force_update();
-    crate::window_events::use_window_event("hashchange", move |_| render.force_update());
-
-    let link = class::link().filter(|link| !matches!(link.assigned(), Assigned::Lesson(_)));
-    use_effect_with(link, move |link| {
-        if link.is_some() && !is_viewing {
-            bus.act.emit(Action::Screen(Screen::Learn));
-        }
-    });
-}
-
 /// Returns whether there is a student, and the link assigns or may assign a list.
 pub fn has_overview(link: &ClassLink) -> bool {
     !matches!(link.assigned(), Assigned::Lesson(_)) && student::name().is_some()
@@ -170,7 +155,7 @@ pub fn has_overview(link: &ClassLink) -> bool {
 /// Renders the button that leads from a lesson to the overview.
 pub fn overview_button(link: &ClassLink, is_primary: bool) -> Html {
     let url = link.whole().to_string();
-    let onclick = Callback::from(move |_: MouseEvent| autosave::go(&url));
+    let onclick = Callback::from(move |_: MouseEvent| navigation::go(&url));
     html! { <button type="button" class={classes!("button", is_primary.then_some("primary"))} {onclick}>{ t!("web-assignment-overview") }</button> }
 }
 

@@ -15,6 +15,7 @@ use crate::language;
 use crate::page::{Action, Bus, Dialog, DialogAction};
 use crate::panel::author::{self, MyLessons};
 use crate::panel::dialogs::Copy;
+use crate::panel::gate::Cleared;
 use crate::panel::lecture_offer;
 
 /// Properties of [`Course`].
@@ -246,7 +247,7 @@ fn ProgressTransfer(props: &ProgressTransferProps) -> Html {
     html! {
         <section>
             <h2>{ t!("web-course-transfer") }</h2>
-            <p class="row"><code>{ code.clone() }</code><Copy text={code} label={t!("web-course-copy")} /></p>
+            <p class="row"><code>{ code.clone() }</code><Copy text={Cleared::without_run(code)} label={t!("web-course-copy")} /></p>
             <label>{ t!("web-course-enter") }<input type="text" autocomplete="off" {onchange} aria-invalid={wrong.to_string()} /></label>
             <p class="problem" role="status">{ if *wrong { t!("web-course-invalid") } else { "" } }</p>
         </section>

@@ -1,6 +1,7 @@
 //! Exams: the task bar and the setup form. The worker draws and grades the tasks. Each task is a
 //! lesson with its own URL, so its cluster is saved like any other lesson's.
 
+mod banner;
 mod results;
 mod saved;
 
@@ -12,8 +13,9 @@ use protocol::{
 use yew::prelude::*;
 
 use super::course;
-use crate::autosave;
+use crate::navigation;
 use crate::page::{Action, Bus, Screen};
+pub use banner::ExamBanner;
 pub use results::{Navigation, Results};
 pub use saved::{
     begin, begin_assigned, final_runs, finished, is_running, seconds, task_index, unfinished,
@@ -52,9 +54,11 @@ pub struct TaskBarProps {
 pub fn TaskBar(props: &TaskBarProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let render = use_force_update();
+    use_effect_with(props.at, |at| at.iter().for_each(|at| saved::note_open_task(*at)));
+
     let onend = {
-        let bus = bus.clone();
-        props.onend.reform(move |()| finish(&bus))
+        let (bus, is_task_open) = (bus.clone(), props.at.is_some());
+        props.onend.reform(move |()| finish(is_task_open, &bus))
     };
     {
         let (onend, render) = (onend.clone(), render.clone());
@@ -71,18 +75,28 @@ pub fn TaskBar(props: &TaskBarProps) -> Html {
     unfinished().map(|exam| task_bar(&exam, props.at, &bus, &render, onend)).unwrap_or_default()
 }
 
-/// Ends the exam and shows its results.
-fn finish(bus: &Bus) {
+/// Ends the exam. Its results replace an open task, but don't interrupt another activity.
+fn finish(is_task_open: bool, bus: &Bus) {
     saved::end();
     course::open_exam_tab();
+    if !is_task_open {
+        return;
+    }
 
     // The worker answers in order, so the open task is saved by the time that it closes.
     bus.send.emit(Command::Time(TimeCommand::Keep));
     match saved::class_link() {
-        Some(link) => autosave::go(&link.to_string()),
-        None => bus.send.emit(Command::Lesson(LessonCommand::Leave)),
+        Some(link) => navigation::go(&link.to_string()),
+        None => {
+            bus.send.emit(Command::Lesson(LessonCommand::Leave));
+            bus.act.emit(Action::Screen(Screen::Lessons));
+        }
     }
-    bus.act.emit(Action::Screen(Screen::Learn));
+}
+
+fn time_left(exam: &Exam) -> String {
+    let left = exam.seconds_left(seconds());
+    t!("web-exam-left", time = format!("{}:{:02}", left / 60, left % 60))
 }
 
 fn task_bar(
@@ -93,12 +107,12 @@ fn task_bar(
     onend: Callback<()>,
 ) -> Html {
     let task = |(at, task): (usize, &ExamTask)| {
-        let (number, url, send) = (at + 1, url(task), bus.send.clone());
+        let (number, url, bus) = (at + 1, url(task), bus.clone());
         let label = if task.is_flagged { format!("{number} ⚑") } else { number.to_string() };
-        let click = move || match (open == Some(at), autosave::hash() == url) {
-            (true, _) => {}
-            (_, true) => send.emit(Command::Lesson(LessonCommand::Return)),
-            _ => autosave::go(&url),
+        let click = move || {
+            if open != Some(at) {
+                super::tracks::open_fragment(&url, &bus);
+            }
         };
         button(label, "button soft", Some(open == Some(at)), Box::new(click))
     };
@@ -117,13 +131,12 @@ fn task_bar(
             onend.emit(());
         }
     };
-    let left = exam.seconds_left(seconds());
     html! {
         <div class="exam-row">
             { group(t!("web-exam-tasks"), exam.tasks.iter().enumerate().map(task).collect()) }
             { flag.unwrap_or_default() }
             { button(t!("web-exam-end").into(), "button", None, Box::new(end)) }
-            <span role="timer">{ t!("web-exam-left", time = format!("{}:{:02}", left / 60, left % 60)) }</span>
+            <span role="timer">{ time_left(exam) }</span>
         </div>
     }
 }

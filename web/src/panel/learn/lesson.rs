@@ -20,7 +20,7 @@ use super::{assignment, checks, progress, prose, questions, tell};
 use crate::autosave;
 use crate::canvas::{focus, found};
 use crate::icon::{self, icon};
-use crate::page::{Action, Bus, LayoutAction, MobilePanel};
+use crate::page::{Action, Allowed, Bus, Diagnosis, LayoutAction, MobilePanel};
 use crate::panel::class::{self, StudentBadge, SubmissionCode};
 use crate::status_icon::Symbol;
 
@@ -31,6 +31,8 @@ const BULB_ICON: &str = "M9 17v-2a6.5 6.5 0 1 1 6 0v2zM10 21h4";
 pub struct LessonProps {
     /// The lesson's state.
     pub lesson: Rc<LessonState>,
+    /// What the lesson allows.
+    pub allowed: Allowed,
     /// The lesson that follows in the course.
     pub next: Option<LessonCard>,
     /// The selected object.
@@ -66,7 +68,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
 
     let Some(step) = lesson.steps.last() else { return Html::default() };
     let locks = props.class.as_ref().map(|link| link.locks).unwrap_or_default();
-    let exam = exam::task_index(&lesson.card.name);
+    let is_exam = props.allowed.diagnosis == Diagnosis::Exam;
     let text = &lesson.steps.get(*shown as usize).unwrap_or(step).text;
     let panel = Panel {
         props,
@@ -83,10 +85,10 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let has_complaint =
         lesson.count == 1 && !matches!(text.first(), Some(TextNode::Heading { .. }));
     let is_unsolved = step.checks.iter().any(|check| !check.done);
-    let task = step.task.clone().filter(|_| is_unsolved && exam.is_none() && !panel.is_rereading());
+    let task = step.task.clone().filter(|_| is_unsolved && !is_exam && !panel.is_rereading());
     let editor_file = EditorFile(props.editor_file.clone().filter(|_| !panel.is_rereading()));
 
-    let has_feedback = exam.is_none() && !panel.is_rereading();
+    let has_feedback = !is_exam && !panel.is_rereading();
     let prediction = step.predict.as_ref().filter(|_| has_feedback);
     let early_prediction = prediction.and(prediction_position(step));
     let (before, after) = text.split_at(early_prediction.unwrap_or(text.len()));
@@ -121,8 +123,8 @@ pub fn Lesson(props: &LessonProps) -> Html {
             if let Some(task) = task {
                 <TaskReminder {task} text={text_pane} {offset} />
             }
-            if exam.is_some() {
-                <div class="actions"><TaskBar at={exam} /></div>
+            if is_exam {
+                <div class="actions"><TaskBar at={exam::task_index(&lesson.card.name)} /></div>
             } else {
                 { panel.task() }
                 { panel.navigation() }
@@ -152,7 +154,7 @@ fn use_progress_reports(props: &LessonProps) {
     let name = lesson.card.name.clone();
     let is_assigned = props.class.is_some();
 
-    let is_own = !is_assigned && !props.is_viewing && exam::task_index(&name).is_none();
+    let is_own = props.allowed.other_lessons && props.allowed.saving;
     use_effect_with((super::address_or(&name), lesson.at + 1, is_own), |(name, step, is_own)| {
         // A lesson from a file or a share link can't be opened from the list.
         let fragment = autosave::hash();
@@ -272,13 +274,15 @@ impl Panel<'_> {
     fn feedback(&self) -> Html {
         let Panel { props, step, bus, .. } = self;
         let count = step.hints.len() as u32 + step.hints_left;
-        let hints = (1u32..).zip(&step.hints).filter(|_| !self.locks.hints).map(|(number, hint)| html! {
+        let hints = (1u32..).zip(&step.hints).filter(|_| props.allowed.hints).map(|(number, hint)| html! {
             <p class="hint"><b>{ icon(BULB_ICON) }{ t!("web-lesson-hint-position", number, count) }</b>{ prose::line(hint) }</p>
         });
 
         html! {
             <>
-                { checks::goal_legend(&props.lesson.aims) }
+                if props.allowed.hints {
+                    { checks::goal_legend(&props.lesson.aims) }
+                }
                 if let Some(why) = &step.failed {
                     <p class="hint failed" role="alert">{ prose::line(why) }</p>
                 }
@@ -354,7 +358,7 @@ impl Panel<'_> {
                     <button type="button" class="button outlined" disabled={shown == 0}
                         onclick={self.onshow().reform(move |_| shown.saturating_sub(1))}>{ icon(icon::LEFT) }{ t!("web-lesson-previous") }</button>
                 }
-                if has_hints && !self.locks.hints && !self.is_rereading() {
+                if has_hints && self.props.allowed.hints && !self.is_rereading() {
                     <button type="button" class="button outlined" onclick={ask_for_hint}>{ icon(BULB_ICON) }{ t!("web-lesson-hint") }</button>
                 }
                 <span class="space"></span>
@@ -403,7 +407,7 @@ impl Panel<'_> {
                 is_over(&props.lesson).then(|| title_and_handler(card, props.is_viewing, bus).1),
             )
         } else {
-            (t!("web-lesson-all"), is_over(&props.lesson).then(|| tell(bus, LessonCommand::Leave)))
+            (t!("web-lesson-all"), is_over(&props.lesson).then(|| super::show_list(bus)))
         };
 
         let disabled = onclick.is_none();

@@ -9,6 +9,7 @@ use super::started::Started;
 use super::tell;
 use crate::autosave;
 use crate::icon::{self, icon};
+use crate::navigation;
 use crate::page::Bus;
 use crate::roving_tabindex::move_focus;
 
@@ -200,12 +201,21 @@ pub fn open_first_lesson(bus: &Bus) {
 /// Navigates to a lesson's URL, so that saved work is restored and the browser's Back button works.
 pub fn open(address: &str, bus: &Bus) {
     let prefix = if address.starts_with(FROM) { "" } else { autosave::LESSON };
-    let hash = format!("{prefix}{address}");
-    match autosave::hash() == hash {
-        true if autosave::is_open(&hash) => bus.send.emit(Command::Lesson(LessonCommand::Return)),
+    open_fragment(&format!("{prefix}{address}"), bus);
+}
+
+/// Like [`open`], for a whole URL fragment.
+pub fn open_fragment(fragment: &str, bus: &Bus) {
+    if autosave::hash() != fragment {
+        return navigation::go(fragment);
+    }
+
+    navigation::push(&protocol::Address::of_run(fragment));
+    if autosave::is_open(&autosave::key()) {
+        bus.send.emit(Command::Lesson(LessonCommand::Return));
+    } else {
         // The lesson failed to open, so try again.
-        true => autosave::open_url(bus),
-        false => autosave::go(&hash),
+        autosave::open_url(bus);
     }
 }
 

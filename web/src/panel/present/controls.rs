@@ -23,7 +23,7 @@ use crate::timeline::{Slider, play};
 /// Renders the bar.
 pub fn controls(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
     let time = &page.run.time;
-    let is_lecture = page.run.scene.is_some();
+    let is_lecture = page.activity.scene().is_some();
     let position = match page.lecture() {
         Some(lecture) => {
             let number = lecture.position.slide + 1;
@@ -41,13 +41,13 @@ pub fn controls(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
             { steps::steps(page, bus) }
             <div class="present-time">
                 { play(time.clock.playing, false, bus) }
-                <Slider at={time.at} look={time.look.clone()} track={time.track.clone()} filter={page.filter}
+                <Slider at={time.at} look={time.look().cloned()} track={time.track.clone()} filter={page.filter}
                     selected={page.run.side.selected.clone()} playing={time.clock.playing} is_scene={is_lecture} />
                 <output class="time" aria-label={t!("web-timeline-clock")}>
                     { if is_lecture { minutes(time.at) } else { moment(time.at) } }
                 </output>
             </div>
-            <Branches track={time.track.clone()} look={time.look.as_ref().map(|look| look.branch)} />
+            <Branches track={time.track.clone()} look={time.look().map(|look| look.branch)} />
             if !is_lecture {
                 <BookmarksMenu presentation={page.present.presentation.clone()} track={time.track.clone()} link={page.present.link.clone()} />
             }
@@ -74,22 +74,22 @@ fn more(page: &Page, bus: &Bus) -> Html {
             <summary class="key" aria-label={t!("web-header-more")} title={t!("web-header-more")}>{ icon(icon::MORE) }</summary>
             <div class="popup">
                 <ul onclick={|_| close_menus()}>
-                    if page.run.scene.is_some() {
+                    if page.activity.scene().is_some() {
                         { row("reset-step", t!("present-reset"), "r", on_move(bus, Move::Reset)) }
                     }
-                    if page.run.time.futures.is_some() {
+                    if page.run.time.futures().is_some() {
                         { row("end-futures", t!("web-history-stop-comparing"), "Esc", futures::on_click(bus, FuturesCommand::Close)) }
                     } else {
                         { row("open-futures", t!("futures-open"), "", futures::on_click(bus, FuturesCommand::Open)) }
                     }
                     { row("speaker-notes", t!("present-notes"), "s", Callback::from(|_| keys::open_notes())) }
-                    if page.learn.lesson.is_some() {
+                    if page.activity.lesson().is_some() {
                         { row("lesson-text", t!("present-lesson-text"), "", on_click(bus, PresentAction::LessonText(!present.shows_lesson_text))) }
                     }
                     { row("spotlight", t!("web-follow-spotlight"), "", on_click(bus, PresentAction::Spotlight(!present.spotlight))) }
                     if qr::is_reachable() {
                         { row("state-code", t!("present-state-code"), "", qr::show_state(bus)) }
-                        if let Some(scene) = page.run.scene {
+                        if let Some(scene) = page.activity.scene() {
                             { row("embed-scene", t!("present-embed"), "", embed_code::copy_for_scene(scene.address.scene, bus)) }
                         }
                     }

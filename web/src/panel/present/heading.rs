@@ -14,7 +14,7 @@ pub fn heading(page: &Page, bus: &Bus) -> Html {
     html! {
         <header class="present-heading">
             <div>
-                <h1>{ if page.run.time.futures.is_some() { t!("futures-heading", title = title(page)) } else { title(page) } }</h1>
+                <h1>{ if page.run.time.futures().is_some() { t!("futures-heading", title = title(page)) } else { title(page) } }</h1>
                 <p id="told" role="status" class={classes!(is_long(&sentence).then_some("long"))}>{ sentence }</p>
             </div>
             { qr::corner(page, bus) }
@@ -27,7 +27,7 @@ pub(super) fn title(page: &Page) -> String {
         return lecture.slide().map(|slide| slide.title.clone()).unwrap_or_default();
     }
 
-    let lesson = page.learn.lesson.as_ref().map(|lesson| lesson.card.title.clone());
+    let lesson = page.activity.lesson().map(|lesson| lesson.card.title.clone());
     lesson.unwrap_or_else(|| page.view.row().title.text().into())
 }
 
@@ -36,10 +36,10 @@ pub fn sentence(page: &Page) -> String {
     if page.lecture().and_then(|lecture| lecture.slide()).is_some_and(|it| it.scene.is_none()) {
         return String::new();
     }
-    if let Some(story) = &page.run.story {
+    if let Some(story) = page.run.time.story() {
         return story.stops[story.at as usize].text.clone();
     }
-    let futures = page.run.time.futures.as_ref();
+    let futures = page.run.time.futures();
     let is_users = futures.is_some_and(|futures| !futures.is_scripted);
     if let Some(sentence) = page.scene_sentence().filter(|_| !is_users) {
         return sentence.to_owned();
@@ -48,11 +48,7 @@ pub fn sentence(page: &Page) -> String {
         return futures::sentence(futures);
     }
 
-    let step = page.learn.lesson.as_ref().and_then(|lesson| lesson.steps.last());
-    let summary = match step.is_some_and(|step| step.hide_diagnosis) {
-        true => String::new(),
-        false => page.board(page.view).answer.text.clone(),
-    };
+    let summary = page.board(page.view).answer.text.clone();
     match page.present.presentation.now() {
         Some(bookmark) => format!("{}. {summary}", bookmark.name),
         None => summary,

@@ -12,12 +12,13 @@ use crate::icon::{self, icon};
 use crate::keys::plain_key;
 use crate::page::{Action, Bus, LectureState, Move, Page, Position, PresentAction, Slide};
 use crate::panel::dialogs::Copy;
+use crate::panel::gate::Cleared;
 use crate::panel::share::here;
 use crate::panel::tutorial;
 
 /// Renders the overview.
 pub fn overview(page: &Page) -> Html {
-    html! { <Overview lecture={page.present.lecture.clone()} is_open={page.run.scene.is_some()} /> }
+    html! { <Overview lecture={page.present.lecture.clone()} is_open={page.activity.scene().is_some()} /> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -98,7 +99,7 @@ fn Overview(props: &OverviewProps) -> Html {
                 <h2>{ &lecture.deck.title }</h2>
                 <p>{ length(lecture) }</p>
                 if !lecture.is_from_notes && qr::is_reachable() {
-                    <span class="copy-link"><Copy text={format!("{}{}", here(), SceneAddress::default())} label={t!("present-copy-link")} /></span>
+                    <span class="copy-link"><Copy text={Cleared::without_run(format!("{}{}", here(), SceneAddress::default()))} label={t!("present-copy-link")} /></span>
                 }
                 if !lecture.is_from_notes && !crate::query::is_figure() {
                     { tutorial::copy_button(&close, &bus) }

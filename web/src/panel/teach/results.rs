@@ -8,9 +8,8 @@ use yew::prelude::*;
 
 use crate::canvas::{focus, save_text};
 use crate::display::minutes;
-use crate::page::{Action, Bus};
+use crate::page::{Action, Bus, Guest};
 use crate::panel::terminal::TerminalAction;
-use crate::panel::visit::Guest;
 
 /// The byte order mark that makes spreadsheets read a CSV file as UTF-8.
 const BYTE_ORDER_MARK: char = '\u{feff}';
@@ -38,8 +37,10 @@ pub fn ClassResults(props: &ClassResultsProps) -> Html {
     let save = {
         let report = report.clone();
         Callback::from(move |_: MouseEvent| {
+            let table =
+                crate::panel::gate::Cleared::on_screen(format!("{BYTE_ORDER_MARK}{}", report.csv));
             // The browser reports a blocked download itself.
-            let _ = save_text("class.csv", "text/csv", &format!("{BYTE_ORDER_MARK}{}", report.csv));
+            let _ = save_text("class.csv", "text/csv", &table);
         })
     };
     let tables = Tables { report, open, bus };
@@ -167,10 +168,7 @@ impl Tables<'_> {
         let (report, bus) = (self.report.clone(), self.bus.clone());
         let view = Callback::from(move |_: MouseEvent| {
             let graded = &report.all[index];
-            bus.visit.emit(Some(Guest {
-                name: name(graded).to_owned().into(),
-                link: graded.link.clone(),
-            }));
+            bus.visit.emit(Some((Guest::Student(name(graded).to_owned()), graded.link.clone())));
             bus.act.emit(Action::Terminal(TerminalAction::Transcript(graded.transcript.clone())));
         });
 

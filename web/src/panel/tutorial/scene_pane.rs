@@ -77,7 +77,7 @@ fn Player(props: &PlayerProps) -> Html {
     let has_failed = match page.simulator.phase {
         Phase::Starting => false,
         // A worker that can't open its first scene starts the default cluster.
-        Phase::Running => page.run.scene.is_none(),
+        Phase::Running => page.activity.scene().is_none(),
         Phase::Crashed(_) | Phase::Lost(_) => true,
     };
 
@@ -93,8 +93,8 @@ fn Player(props: &PlayerProps) -> Html {
             } else {
                 <ContextProvider<Bus> context={bus.clone()}>
                     { scene_stage(&page, &bus, menu) }
-                    <Timeline at={time.at} clock={time.clock} look={time.look.clone()} track={time.track.clone()} filter={page.filter}
-                        selected={page.run.side.selected.clone()} enabled={page.run.scene.is_some()} story={None} />
+                    <Timeline at={time.at} clock={time.clock} look={time.look().cloned()} track={time.track.clone()} filter={page.filter}
+                        selected={page.run.side.selected.clone()} enabled={page.activity.scene().is_some()} story={None} />
                 </ContextProvider<Bus>>
             }
         </section>

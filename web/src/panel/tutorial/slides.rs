@@ -3,29 +3,38 @@
 use std::collections::BTreeMap;
 
 use i18n::t;
-use protocol::{ChapterSection, Command, TextNode, TutorialCommand};
+use protocol::{ChapterSection, Command, SceneAddress, TextNode, TutorialCommand};
 use yew::prelude::*;
 
 use super::text;
 use crate::autosave;
 use crate::icon::{self, icon};
-use crate::page::{Bus, Deck, Slide, TutorialState};
+use crate::page::{Action, Bus, Deck, Guest, PlaceAction, PresentAction, Slide, TutorialState};
 use crate::panel::learn::prose;
-use crate::panel::present::open_deck;
 
 /// Renders the header's button, which presents the chapter from the section being read.
 pub fn present_button(state: &TutorialState, bus: &Bus) -> Html {
     let is_empty = state.section().is_none();
-    let onclick = {
-        let (state, bus) = (state.clone(), bus.clone());
-        move |_| open_deck(&bus, deck(&state), current_slide(&state))
-    };
+    let slide = current_slide(state);
+    let onclick = bus.act.reform(move |_| Action::Place(PlaceAction::Slides(slide)));
 
     html! {
         <button type="button" class="button outlined present-notes" disabled={is_empty} {onclick}>
             { icon(icon::PLAY) }<span>{ t!("web-notes-present") }</span>
         </button>
     }
+}
+
+/// Presents the chapter from the slide with this index. Its scenes run in another worker, and the
+/// user's cluster waits until they leave.
+pub fn present(state: &TutorialState, slide: usize, bus: &Bus) {
+    let deck = deck(state);
+    // The notes may have become shorter since the address was made.
+    let slide = slide.min(deck.slides.len().saturating_sub(1));
+    let scene = deck.slides.get(slide).and_then(|slide| slide.scene).unwrap_or_default();
+
+    bus.visit.emit(Some((Guest::Notes, SceneAddress::start_of(scene).to_string())));
+    bus.act.emit(Action::Present(PresentAction::Deck(deck.into(), slide)));
 }
 
 /// Renders the overview's button, which opens the copy in a new run. The user's own stays saved.

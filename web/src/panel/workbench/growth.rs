@@ -44,7 +44,7 @@ pub fn use_growth(page: &Page) -> String {
         }
     });
 
-    let step = page.learn.lesson.as_ref().map(|lesson| (lesson.card.name.clone(), lesson.at));
+    let step = page.activity.lesson().map(|lesson| (lesson.card.name.clone(), lesson.at));
     use_effect_with(step, move |_| reset());
 
     format!("--output-height:{}px;--line-length:{};", *output_height, *line_length)

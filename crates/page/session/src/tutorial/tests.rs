@@ -95,6 +95,27 @@ fn a_course_that_is_dropped_during_a_lesson_says_how_to_read_it() {
 }
 
 #[test]
+fn revised_notes_keep_the_cluster_and_other_notes_get_a_new_one() {
+    let mut page = Page::with_files(Start::File(SCENARIO.into()), StoredFiles::default());
+    let mut check = |name: &str, word: &str, is_new_cluster: bool| {
+        page.prints(&format!("kubectl create configmap before-{word}"));
+        page.send(Command::Import {
+            name: name.into(),
+            bytes: format!("# Notes\n\n{word}\n").into(),
+        });
+        page.pass(300.0);
+
+        let text = TextNode::plain_text(page.chapter().nodes.as_ref().unwrap());
+        assert!(text.contains(word), "{text}");
+        assert_eq!(!page.prints("kubectl get configmaps").contains(word), is_new_cluster, "{word}");
+    };
+
+    check("notes.md", "first", true);
+    check("notes.md", "revised", false);
+    check("week-2.md", "other", true);
+}
+
+#[test]
 fn an_application_with_a_readme_opens_as_a_tutorial_only_on_request() {
     let mut page = open(&[COURSE[0], ("map.yaml", CONFIG_MAP)]);
     assert_eq!(page.contents(), None);
@@ -134,9 +155,8 @@ fn an_image_reaches_the_page_as_data() {
     page.read(TutorialCommand::Show("1-config/README.md".into()));
 
     let url = "data:image/svg+xml;base64,PHN2Zy8+";
-    assert!(
-        page.tutorial.contains(&TutorialMessage::Image("1-config/plan.svg".into(), url.into()))
-    );
+    let image = TutorialMessage::Image("1-config/plan.svg".into(), url.into());
+    assert!(page.tutorial.ends_with(&[image, TutorialMessage::Loaded]));
 }
 
 #[test]

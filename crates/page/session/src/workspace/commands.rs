@@ -24,6 +24,7 @@ impl Host {
 
         match command {
             FileCommand::Restore(run_number, stored) => {
+                let stored = crate::export_review::notes::receive(stored, run);
                 workspace.restore(run_number, stored, &mut self.waiting);
             }
             FileCommand::Open(path) => {
@@ -137,11 +138,17 @@ impl Host {
         self.boot_for_folder(&folder, wall);
         let Some(run) = &self.run else { return };
 
+        let is_course = is_course(&CourseFiles::of_map(&folder.files), false);
         // A course doesn't replace the lesson, so the user has to be told how to read it.
-        let is_course_during_lesson = run.branch_state.session.is_some()
-            && is_course(&CourseFiles::of_map(&folder.files), false);
+        let is_course_during_lesson = is_course && run.branch_state.session.is_some();
 
-        self.state.workspace.add_folder(folder, &first, run);
+        let workspace = &mut self.state.workspace;
+        let is_revised = is_course && workspace.folder_names().contains(&folder.name);
+        let name = workspace.add_folder(folder, &first, run);
+        if is_revised {
+            self.state.tutorial.read_again(name, workspace);
+        }
+
         self.out.push(self.state.workspace.store_folders());
         if is_course_during_lesson {
             self.notice(t!("tutorial-during-lesson"));
@@ -175,9 +182,12 @@ impl Workspace {
     fn edit_open_file(&mut self, path: &str, before: &str, text: String, run: &Run) {
         let is_known = self.is_open(path) || self.read(path, run).as_deref() == Some(before);
         if is_known {
-            self.edit(path, before, text, run);
+            self.edit(path, before, text, run).is_typed = true;
         } else if path == self.new_file(run).path {
             self.add(path, text, run);
+            if let Some(draft) = self.take_draft(&self.editor.front.clone()) {
+                self.editor.drafts.push(FileDraft { is_typed: true, ..draft });
+            }
         }
     }
 

@@ -11,9 +11,8 @@ use protocol::{
 use yew::prelude::*;
 
 use super::{button, saved};
-use crate::page::Bus;
+use crate::page::{Bus, Guest};
 use crate::panel::learn::prose;
-use crate::panel::visit::Guest;
 use crate::{autosave, student};
 
 thread_local! {
@@ -256,7 +255,7 @@ fn task_actions(
     solution_of: &UseStateHandle<Option<usize>>,
     bus: &Bus,
 ) -> Html {
-    let guest = Guest { name: AttrValue::default(), link: task.link.clone() };
+    let guest = (Guest::GradedTask, task.link.clone());
     let visit = bus.visit.clone();
     let open = move || visit.emit(Some(guest.clone()));
 

@@ -5,12 +5,15 @@
 
 use protocol::{Assigned, ClassLink, Exam, ExamTask};
 
+use crate::navigation;
 use crate::page::Bus;
 use crate::panel::class;
 use crate::{autosave, storage};
 
 const PRACTICE_KEY: &str = "exam";
 const RETRY_KEY: &str = "exam-retry";
+/// Holds the address of the task that was open last, and on a second line its exam's key.
+const OPEN_TASK_KEY: &str = "exam-open-task";
 /// Stands for the final runs from the end of an exam until they are copied.
 const NOT_COPIED: &str = "-";
 /// Separates the final runs. Links and run files contain no control characters but line breaks.
@@ -72,6 +75,27 @@ pub fn is_running() -> bool {
     load().is_some_and(|exam| exam.seconds_left(seconds()) > 0)
 }
 
+/// Remembers which task of the current exam is open, for [`running`].
+pub fn note_open_task(index: usize) {
+    if let Some(task) = unfinished().as_ref().and_then(|exam| exam.tasks.get(index)) {
+        storage::set(OPEN_TASK_KEY, &format!("{}\n{}", url(task), key()));
+    }
+}
+
+/// Returns the exam whose timer is running and the address of a task of it, from any address.
+pub fn running() -> Option<(Exam, String)> {
+    let last_opened = storage::get(OPEN_TASK_KEY).and_then(|text| {
+        let (address, key) = text.split_once('\n')?;
+        Some((Exam::parse(&storage::get(key)?)?, address.to_owned()))
+    });
+    let current = load().and_then(|exam| {
+        let address = url(exam.tasks.first()?);
+        Some((exam, address))
+    });
+
+    last_opened.into_iter().chain(current).find(|(exam, _)| exam.seconds_left(seconds()) > 0)
+}
+
 /// Returns the index of the task that the open lesson `name` is in the unfinished exam.
 pub fn task_index(name: &str) -> Option<usize> {
     position(&unfinished()?, class_link().as_ref(), name, &autosave::hash())
@@ -103,7 +127,7 @@ pub fn begin(text: &str) {
     }
     storage::set(PRACTICE_KEY, text);
     if let Some(task) = load().unwrap_or_default().tasks.first() {
-        autosave::go(&url(task));
+        navigation::go(&url(task));
     }
 }
 
@@ -153,7 +177,12 @@ pub fn practice(task: &ExamTask, bus: &Bus) {
 
 fn open_afresh(url: &str, bus: &Bus) {
     autosave::forget_at(url);
-    if autosave::hash() == url { autosave::open_url_anew(bus) } else { autosave::go(url) }
+    if autosave::hash() == url {
+        navigation::push(&protocol::Address::of_run(url));
+        autosave::open_url_anew(bus);
+    } else {
+        navigation::go(url);
+    }
 }
 
 /// Ends the current exam.

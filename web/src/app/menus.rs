@@ -1,0 +1,29 @@
+//! Closes the menus, which are `details` elements.
+
+use wasm_bindgen::JsCast;
+use yew::prelude::*;
+
+/// Closes every menu.
+pub fn close_menus() {
+    close_all_menus(None);
+}
+
+/// Closes every menu except the one that was clicked.
+pub(super) fn close_other_menus(event: MouseEvent) {
+    close_all_menus(event.target().and_then(|target| target.dyn_into().ok()).as_ref());
+}
+
+/// Closes every menu except those that contain `except`. Returns whether any menu was open.
+pub(super) fn close_all_menus(except: Option<&web_sys::Element>) -> bool {
+    let document = web_sys::window().and_then(|window| window.document());
+    let open = document.and_then(|d| d.query_selector_all("details.menu[open]").ok());
+    let Some(open) = open else { return false };
+    for i in 0..open.length() {
+        let menu = open.get(i).and_then(|node| node.dyn_into::<web_sys::Element>().ok());
+        if let Some(menu) = menu.filter(|menu| !menu.contains(except.map(|element| &**element))) {
+            // Fails only for an invalid attribute name.
+            let _ = menu.remove_attribute("open");
+        }
+    }
+    open.length() > 0
+}

@@ -1,0 +1,267 @@
+//! Passes the page's state to the components, with one function for each pane.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::View;
+use yew::prelude::*;
+
+use crate::canvas::Canvas;
+use crate::deferred;
+use crate::page::{
+    Action, Activity, BottomTab, Bus, Dialog, LayoutAction, Page, Pane, PanelLayout, Phase, Screen,
+};
+use crate::panel::author::{self, Author};
+use crate::panel::bottom_panel::BottomPanel;
+use crate::panel::browser::{self, Browser};
+use crate::panel::compare::{Differences, side_by_side};
+use crate::panel::dialogs::Dialogs;
+use crate::panel::editor::Editor;
+use crate::panel::events::Events;
+use crate::panel::faults::Group;
+use crate::panel::header::Header;
+use crate::panel::history::{History, HistoryBanner};
+use crate::panel::inspector::{Inspector, Intro};
+use crate::panel::learn::Learn;
+use crate::panel::learn::exam::ExamBanner;
+use crate::panel::object_tree::ObjectTree;
+use crate::panel::question::QuestionBar;
+use crate::panel::resilience::Resilience;
+use crate::panel::resources::Resources;
+use crate::panel::sidebar::{DiagramMenu, Navigation, Sidebar, ViewTabs};
+use crate::panel::terminal::{self, Terminal};
+use crate::panel::traffic::Traffic;
+use crate::panel::tutorial::{ScenePane, Tutorial};
+use crate::panel::{find, present, visit};
+use crate::timeline::Timeline;
+
+/// Renders the reminder of a running exam, unless the exam's own timer is on screen.
+pub fn exam_banner(page: &Page) -> Html {
+    if matches!((&page.activity, page.screen()), (Activity::Exam(_), Screen::Learn)) {
+        return Html::default();
+    }
+    deferred::html(|| html! { <ExamBanner address={page.place.address.clone()} /> })
+}
+
+/// Renders the header.
+pub fn header(page: &Page, faults: Rc<Vec<Group>>) -> Html {
+    let screen = page.screen();
+    let lesson = if screen == Screen::Learn { page.activity.lesson() } else { None };
+
+    html! {
+        <Header version={page.simulator.version.clone()} {screen} outline={page.layout.outline} {faults}
+            stopped={!page.simulator.reports.is_empty()} workbench={workbench(page)}
+            lesson={lesson.map(|lesson| lesson.card.clone())} can_leave={page.allowed().other_lessons}
+            tutorial={page.shown_tutorial().cloned()} author={page.shown_author().cloned()}
+            is_viewing={page.visit.is_some()} />
+    }
+}
+
+/// Returns the layout for the components that have a workbench control, if the workbench is open.
+fn workbench(page: &Page) -> Option<PanelLayout> {
+    page.is_workbench().then_some(page.layout.panels)
+}
+
+/// Renders the row above the main area: a presentation's title, a visit's bar or a link's question.
+pub fn top_row(page: &Page, bus: &Bus) -> Html {
+    let time = &page.run.time;
+
+    if page.screen() == Screen::Present {
+        // The row keeps its place while the heading's code loads.
+        deferred::run(|| present::heading(page, bus)).unwrap_or_else(|| html! { <div></div> })
+    } else if let Some(visit) = &page.visit {
+        deferred::html(|| visit::bar(&visit.guest, bus))
+    } else if let Some(question) = page.question.clone() {
+        deferred::html(|| {
+            html! {
+                <QuestionBar {question} look={page.run.time.look().cloned()} track={time.track.clone()}
+                    is_comparing={page.run.time.compared().is_some()} />
+            }
+        })
+    } else {
+        Html::default()
+    }
+}
+
+/// Renders the activity's text, or the lesson list.
+pub fn text(page: &Page, bus: &Bus) -> Html {
+    let is_shown = match page.screen() {
+        Screen::Play => false,
+        Screen::Lessons | Screen::Learn => true,
+        Screen::Present => page.present.shows_lesson_text && page.activity.lesson().is_some(),
+    };
+    // On a phone, buttons such as Hint are below every pane, but their result is in the text.
+    let onclick = (page.is_single_pane() && page.layout.front != Pane::Text)
+        .then(|| bus.act.reform(|_: MouseEvent| Action::Layout(LayoutAction::Pane(Pane::Text))));
+
+    let activity =
+        if page.screen() == Screen::Lessons { &Activity::Playground } else { &page.activity };
+    let content = deferred::panel(|| match activity {
+        Activity::Authoring(state) => html! { <Author state={state.clone()} /> },
+        Activity::Tutorial(state) => {
+            html! { <Tutorial state={state.clone()} activity={page.terminal.tab().activity()} /> }
+        }
+        _ => html! {
+            <Learn address={page.place.address.clone()} allowed={page.allowed()}
+                course={page.learn.course.clone()} class={page.learn.class.clone()}
+                lessons={page.learn.lessons.clone()} lesson={activity.lesson().cloned()}
+                selected={page.run.side.selected.clone()} editor_file={page.editor_file()}
+                submission={page.run.submission.clone()} is_viewing={page.visit.is_some()} />
+        },
+    });
+
+    html! {
+        <section class="lesson" aria-label={t!("web-header-learn")} hidden={!is_shown} {onclick}>{ content }</section>
+    }
+}
+
+/// Renders the diagram area, with the controls that choose what it shows.
+pub fn stage(page: &Page, bus: &Bus) -> Html {
+    let navigation = Navigation::of(page);
+    let board = page.board(page.view);
+    let (time, selected) = (&page.run.time, &page.run.side.selected);
+    let scene = page.tutorial_scene();
+
+    html! {
+        <>
+            <Sidebar navigation={navigation.clone()} offers_tour={!page.guide.has_ended() && !page.needs_side_panel()} />
+            <DiagramMenu navigation={navigation.clone()} workbench={workbench(page)}
+                subject={board.focus.clone()} choices={board.choices.to_vec()} />
+            <ObjectTree board={page.board(View::Cluster)} selected={selected.clone()} open={page.layout.outline} />
+            if let Some(look) = page.run.time.look().cloned() {
+                { deferred::html(|| html! {
+                    <HistoryBanner {look} at={time.at} track={time.track.clone()} is_comparing={page.run.time.compared().is_some()} />
+                }) }
+            }
+            if !page.run.stage.shows_diagram() || time.is_split() {
+                <div class="view-bar"><ViewTabs ..navigation.clone() /></div>
+            }
+            if page.activity.tutorial().is_some() {
+                { deferred::html(|| html! { <ScenePane {scene} /> }) }
+            }
+            // A scene has the page's only diagram, so that shortcuts and IDs lead to it.
+            if scene.is_none() {
+                { view(page, navigation, bus) }
+            }
+            if page.screen() == Screen::Present {
+                { deferred::html(|| present::text_slide(page)) }
+            }
+        </>
+    }
+}
+
+/// Renders the diagram, or what takes its place.
+fn view(page: &Page, navigation: Navigation, bus: &Bus) -> Html {
+    let (stage, selected) = (&page.run.stage, page.run.side.selected.clone());
+
+    if let Some(listing) = stage.resources.clone() {
+        return deferred::panel(
+            || html! { <Resources {listing} table={stage.table.clone()} {selected} /> },
+        );
+    }
+    if stage.shows_resilience {
+        return deferred::panel(|| html! { <Resilience parts={stage.resilience.clone()} /> });
+    }
+    if page.run.time.is_split() {
+        return deferred::panel(|| side_by_side(page, bus));
+    }
+
+    let stop = page.run.time.story().map(|story| story.stops[story.at as usize].clone());
+    html! {
+        <Canvas view={page.view} board={page.board(page.view)} {selected} {stop} {navigation}
+            problems={page.shown_problems().total} hide_diagnosis={page.allowed().diagnosis.is_off()}
+            playing={page.run.time.clock.playing} presenting={page.screen() == Screen::Present}
+            namespace={page.terminal.place.1.clone()} spotlight={page.present.spotlight}
+            grid_options={page.grid_options} waiting={page.waiting_text()} />
+    }
+}
+
+/// Renders the right panel.
+pub fn side(page: &Page) -> Html {
+    let side = &page.run.side;
+    let selected = side.selected.as_deref();
+    let best_view = selected.and_then(View::fitting);
+    let closer =
+        best_view.is_some_and(|view| view != page.view || page.run.stage.resources.is_some());
+
+    html! {
+        <Inspector selected={side.selected.clone()} item={selected.and_then(|key| page.item(key))} {closer}
+            inspection={side.inspection.clone()} written={side.written.clone()} panels={page.layout.panels}
+            side={page.shown_side()} diagnosis={page.allowed().diagnosis} now_s={page.run.time.at / 1_000_000}
+            intro={Intro::of(page)} history={History::of(page)} />
+    }
+}
+
+/// Renders the bottom panel, whose tabs are the workbench's panes too.
+pub fn bottom(page: &Page, bus: &Bus) -> Html {
+    let is_workbench = page.is_workbench();
+    let bottom_tab = if is_workbench { page.layout.view_tab } else { page.layout.bottom_tab };
+    let terminal_status =
+        page.activity.author().map(|state| deferred::html(|| author::recording_mark(state, bus)));
+    let (run, editor) = (&page.run, &page.editor);
+    let step = page.activity.lesson().and_then(|lesson| lesson.steps.last());
+
+    html! {
+        <BottomPanel {bottom_tab} panels={page.layout.panels} screen={page.screen()} {terminal_status}
+            {is_workbench} allows_workbench={page.allows_workbench()} problems={page.shown_problems().total}
+            is_comparing={page.run.time.compared().is_some()} front={page.front_pane()}
+            is_writing={page.is_writing()} has_selection={run.side.selected.is_some()}>
+            { deferred::panel(|| html! {
+                <Terminal screen={page.terminal.clone()} elsewhere={terminal::elsewhere(page)} />
+            }) }
+            { deferred::panel(|| html! {
+                <Editor files={editor.files.clone()} run={editor.files_run} applied={run.applied.clone()} change={run.edited} />
+            }) }
+            { deferred::panel(|| html! {
+                <Browser state={run.traffic.browser.clone()} open={page.shows(BottomTab::Browser)}
+                    lesson_url={step.and_then(|step| browser::url_in(&step.text))} />
+            }) }
+            { deferred::panel(|| html! {
+                <Traffic board={page.board(View::Cluster)} traces={run.traffic.traces.clone()} requests={run.traffic.requests} />
+            }) }
+            { deferred::panel(|| html! {
+                <Events track={run.time.track.clone()} at={run.time.at} branch={page.run.time.look().map(|look| look.branch)}
+                    filter={page.filter} selected={run.side.selected.clone()} open={page.shows(BottomTab::Events)} />
+            }) }
+            // The right panel covers these two tabs.
+            <p></p>
+            <p></p>
+            if let Some(compared) = page.run.time.compared().cloned() {
+                { deferred::html(|| html! { <Differences {compared} names={page.names()} /> }) }
+            }
+        </BottomPanel>
+    }
+}
+
+/// Renders the timeline, or a presentation's controls.
+pub fn footer(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
+    let time = &page.run.time;
+
+    html! {
+        if page.screen() == Screen::Present {
+            { deferred::html(|| present::footer(page, faults, bus)) }
+        } else if page.tutorial_scene().is_none() {
+            <Timeline at={time.at} clock={time.clock} look={page.run.time.look().cloned()} track={time.track.clone()}
+                filter={page.filter} selected={page.run.side.selected.clone()}
+                enabled={page.simulator.phase == Phase::Running} story={page.run.time.story().cloned()} />
+        }
+    }
+}
+
+/// Renders the open dialog.
+pub fn dialogs(page: &Page) -> Html {
+    let dialogs = &page.dialogs;
+    let about = page.run.side.selected.as_deref().and_then(|key| page.item(key));
+    let scope = if dialogs.open == Some(Dialog::Find) {
+        find::Scope::of(page)
+    } else {
+        find::Scope::default()
+    };
+
+    html! {
+        <Dialogs dialog={dialogs.open} address={dialogs.address.clone()} share={dialogs.share.clone()}
+            found={dialogs.found.clone()} {about} {scope} question={page.question.clone()}
+            lessons={page.learn.lessons.clone()} view={page.view} has_lesson={page.activity.lesson().is_some()}
+            version={page.simulator.version.clone()} report={page.simulator.reports.last().cloned()} />
+    }
+}

@@ -1,0 +1,159 @@
+//! Connects the page's [place](crate::page::PlaceState) to the browser's address, history and title.
+
+use std::cell::RefCell;
+
+use protocol::{Address, Mode};
+use wasm_bindgen::JsValue;
+use yew::prelude::*;
+
+use crate::page::{Action, Bus, Guest, Page, Phase, PlaceAction, Request};
+use crate::panel::tutorial;
+use crate::query::is_figure;
+use crate::window_events::use_window_event;
+use crate::{autosave, deferred};
+
+/// Announces a change of the address for which the browser has no event.
+const CHANGED_EVENT: &str = "orrery-address";
+
+thread_local! {
+    /// The address that the page has handled last. The browser's is newer until its `hashchange` event.
+    static HANDLED: RefCell<Address> = RefCell::new(address());
+}
+
+/// Returns the browser's address.
+pub fn address() -> Address {
+    let hash = web_sys::window().and_then(|window| window.location().hash().ok());
+    Address::parse(&hash.unwrap_or_default())
+}
+
+/// Navigates to a URL fragment, which restores the run saved there.
+pub fn go(fragment: &str) {
+    // The `hashchange` handler opens the run. Setting the fragment can't fail.
+    let _ = web_sys::window().map(|window| window.location().set_hash(fragment));
+}
+
+/// Adds a history entry, without opening its run.
+pub fn push(address: &Address) {
+    write(address, true, &JsValue::NULL);
+}
+
+/// Changes the current history entry, without opening its run.
+pub fn replace(address: &Address) {
+    write(address, false, &JsValue::NULL);
+}
+
+/// Adds the history entry of a visit, from which Forward and a reload can open it again.
+pub fn record_visit(guest: &Guest, link: &str) {
+    // A slide's address says everything about it.
+    if *guest != Guest::Notes {
+        write(&address().with_mode(Some(Mode::Visit)), true, &guest.encode(link).into());
+    }
+}
+
+fn write(next: &Address, is_new_entry: bool, state: &JsValue) -> Option<()> {
+    let (window, current) = (web_sys::window()?, address());
+    // The user's own navigation wins, even before its event has arrived.
+    if HANDLED.with_borrow(|handled| *handled != current) {
+        return None;
+    }
+
+    let fragment = next.to_string();
+    let url = Some(if fragment.is_empty() { "#" } else { &fragment });
+    let history = window.history().ok()?;
+    // A figure's history entries would be those of the article around it.
+    if *next != current && is_new_entry && !is_figure() {
+        history.push_state_with_url(state, "", url).ok()?;
+    } else if *next != current || !state.is_null() {
+        history.replace_state_with_url(state, "", url).ok()?;
+    }
+
+    // The browser may have percent-encoded it.
+    HANDLED.set(address());
+    window.dispatch_event(&Event::new(CHANGED_EVENT).ok()?).ok().map(drop)
+}
+
+/// Follows the browser's address, carries out the page's requests, and sets the window's title.
+#[hook]
+pub fn use_navigation(page: &Page, bus: &Bus) {
+    // The page may already have changed its address while it started the worker.
+    let act = bus.act.clone();
+    use_effect_with((), move |()| act.emit(arrival()));
+    let act = bus.act.clone();
+    use_window_event(CHANGED_EVENT, move |_| act.emit(arrival()));
+
+    let handler_bus = bus.clone();
+    use_window_event("hashchange", move |_| {
+        let previous = HANDLED.replace(address());
+        handler_bus.act.emit(arrival());
+        if previous == address() && is_figure() {
+            // The embed element loads the same address again to reset its figure.
+            autosave::open_url(&handler_bus);
+        } else {
+            leave(&previous, &handler_bus);
+        }
+    });
+
+    let handler_bus = bus.clone();
+    use_effect_with(page.place.requests.clone(), move |requests| {
+        requests.iter().for_each(|request| carry_out(request, &handler_bus));
+    });
+
+    use_visits(page, bus);
+    use_effect_with(page.title(), |title| {
+        if let Some(document) = web_sys::window().and_then(|window| window.document()) {
+            document.set_title(title);
+        }
+    });
+}
+
+fn arrival() -> Action {
+    Action::Place(PlaceAction::Arrived(HANDLED.with_borrow(Address::clone)))
+}
+
+/// Ends what belonged to the previous address, and opens the current one's run.
+fn leave(previous: &Address, bus: &Bus) {
+    bus.visit.emit(None);
+    if previous.run != address().run {
+        autosave::open_url(bus);
+    }
+}
+
+fn carry_out(request: &Request, bus: &Bus) {
+    match request {
+        Request::Push(next) => {
+            let previous = address();
+            push(next);
+            leave(&previous, bus);
+        }
+        Request::Replace(next) => replace(next),
+        Request::Send(command) => bus.send.emit((**command).clone()),
+    }
+}
+
+/// Opens the slide or the visit that the address names, once the run behind it is there.
+#[hook]
+fn use_visits(page: &Page, bus: &Bus) {
+    let is_ready = page.simulator.phase == Phase::Running
+        && !page.place.is_opening()
+        && page.visit.is_none()
+        && bus.is_complete;
+    let mode = if is_ready { page.place.address.mode } else { None };
+    let notes = page.activity.tutorial().filter(|notes| notes.is_loaded).cloned();
+
+    let bus = bus.clone();
+    use_effect_with((mode, notes.is_some()), move |_| match (mode, notes) {
+        (Some(Mode::Slide(slide)), Some(notes)) => {
+            deferred::run(|| tutorial::present(&notes, slide, &bus));
+        }
+        (Some(Mode::Visit), _) => match recorded_visit() {
+            Some(visit) => bus.visit.emit(Some(visit)),
+            // The address was copied from another tab.
+            None => replace(&address().with_mode(None)),
+        },
+        _ => {}
+    });
+}
+
+fn recorded_visit() -> Option<(Guest, String)> {
+    Guest::decode(&web_sys::window()?.history().ok()?.state().ok()?.as_string()?)
+}

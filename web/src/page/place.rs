@@ -1,0 +1,312 @@
+//! Where the user is: the address, and the screen and window title that follow from it.
+//!
+//! The screen isn't stored. It's derived from the address and the activity, so it's the same after
+//! Back, Forward, a reload or a crash. A control changes it by making a [`Request`], which
+//! [`crate::navigation`] carries out.
+
+#[cfg(test)]
+mod tests;
+
+use i18n::t;
+use protocol::{
+    Address, Assigned, ClassLink, Command, LessonCommand, Mode, SCENE, SceneAddress,
+    TutorialCommand,
+};
+
+use super::{Activity, Guest, MobilePanel, Page, Phase, WindowSize};
+use crate::autosave::LESSON;
+
+/// What fills the page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Screen {
+    /// The cluster with all panels.
+    Play,
+    /// The lesson list, or an assignment's overview.
+    Lessons,
+    /// The activity's text, next to the cluster.
+    Learn,
+    /// Only the diagram, enlarged for a projector.
+    Present,
+}
+
+/// The page's address, and those to which it can return.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct PlaceState {
+    /// The latest address. Its run may still be opening.
+    pub address: Address,
+    /// The changes that the browser has yet to make, oldest first.
+    pub requests: Vec<Request>,
+    /// The run that the worker has opened.
+    open_run: String,
+    /// The screen that stays until the run of `address` has opened.
+    held_screen: Option<Screen>,
+    /// The run that was the user's playground most recently.
+    home: String,
+    /// The run from which the lecture was opened.
+    before_lecture: String,
+    /// The mode from which a visit began.
+    before_visit: Option<Mode>,
+}
+
+/// A step that takes the browser to another place.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Request {
+    /// Adds a history entry, and opens its run if that is another one.
+    Push(Address),
+    /// Changes the current history entry, and opens nothing.
+    Replace(Address),
+    /// Ends an activity in the worker.
+    Send(Box<Command>),
+}
+
+/// A change of place, other than choosing a screen.
+#[derive(Clone, Debug)]
+pub enum PlaceAction {
+    /// The browser is at this address. It wins over any request that is still pending.
+    Arrived(Address),
+    /// Presents the tutorial's notes, from the slide with this index.
+    Slides(usize),
+    /// A tutorial is about to open in the current run.
+    ReadHere,
+}
+
+impl PlaceState {
+    /// Creates the state of a page that has loaded at `address`.
+    pub fn new(address: Address) -> PlaceState {
+        let mut place = PlaceState::default();
+        place.set_address(address);
+        place
+    }
+
+    /// Returns whether the run of the address has yet to replace the one on screen.
+    pub fn is_opening(&self) -> bool {
+        self.held_screen.is_some()
+    }
+
+    /// Notes that the worker has said which activity the new run has.
+    pub(super) fn finish_opening(&mut self) {
+        if self.open_run == self.address.run {
+            self.held_screen = None;
+        }
+    }
+
+    /// Notes that the address names no run that the worker could open.
+    pub(super) fn cancel_opening(&mut self) {
+        self.held_screen = None;
+    }
+
+    /// Returns to the mode from which a visit began, unless the browser has left it already.
+    pub(super) fn end_visit(&mut self) {
+        if is_visit(self.address.mode) {
+            self.push_mode(self.before_visit);
+        }
+    }
+
+    fn set_address(&mut self, address: Address) {
+        if !address.run.starts_with(SCENE) {
+            self.before_lecture.clone_from(&address.run);
+        }
+        if !is_visit(address.mode) {
+            self.before_visit = address.mode;
+        }
+        self.address = address;
+    }
+
+    /// Shows the same run in another mode.
+    pub(super) fn push_mode(&mut self, mode: Option<Mode>) {
+        self.set_address(self.address.with_mode(mode));
+        self.requests.push(Request::Push(self.address.clone()));
+    }
+
+    fn replace(&mut self, address: Address) {
+        self.set_address(address.clone());
+        self.requests.push(Request::Replace(address));
+    }
+}
+
+fn is_visit(mode: Option<Mode>) -> bool {
+    matches!(mode, Some(Mode::Slide(_) | Mode::Visit))
+}
+
+impl Page {
+    /// Returns what fills the page.
+    pub fn screen(&self) -> Screen {
+        if let Some(screen) = self.place.held_screen {
+            return screen;
+        }
+        let mode = self.visit.as_ref().map_or(self.place.address.mode, |visit| visit.mode);
+
+        match (mode, &self.activity) {
+            (_, Activity::Lecture(_)) | (Some(Mode::Present), _) => Screen::Present,
+            (Some(Mode::Play), _) => Screen::Play,
+            // The results appear only once the worker has saved and closed the task.
+            (Some(Mode::Lessons), Activity::Exam(_)) => Screen::Learn,
+            (Some(Mode::Lessons), _) => Screen::Lessons,
+            _ => self.usual_screen(),
+        }
+    }
+
+    /// Returns the screen of an address without a mode.
+    fn usual_screen(&self) -> Screen {
+        let assigns_list = || {
+            ClassLink::parse(&self.place.address.run)
+                .is_some_and(|link| !matches!(link.assigned(), Assigned::Lesson(_)))
+        };
+        match self.activity {
+            Activity::Playground if self.visit.is_none() && assigns_list() => Screen::Lessons,
+            Activity::Playground => Screen::Play,
+            Activity::Lecture(_) => Screen::Present,
+            _ => Screen::Learn,
+        }
+    }
+
+    /// Returns the window's title.
+    pub fn title(&self) -> String {
+        let subject = match &self.activity {
+            Activity::Playground => None,
+            Activity::Lesson(lesson) => Some(lesson.card.title.clone()),
+            Activity::Exam(task) => Some(t!("web-title-exam", title = &task.card.title)),
+            Activity::Tutorial(tutorial) => Some(tutorial.contents.title.clone()),
+            Activity::Authoring(author) => Some(t!("web-title-draft", title = &author.draft.title)),
+            Activity::Lecture(_) => self.present.lecture.slide().map(|slide| slide.title.clone()),
+        };
+        let guest = self.visit.as_ref().and_then(|visit| visit.guest.title());
+
+        let mut parts: Vec<&str> = guest.into_iter().chain(subject.as_deref()).collect();
+        match self.screen() {
+            Screen::Lessons => parts = vec![t!("web-header-learn")],
+            Screen::Present => parts.push(t!("web-header-present")),
+            Screen::Play if parts.is_empty() => return t!("web-title").into(),
+            Screen::Play => parts.push(t!("web-header-play")),
+            Screen::Learn => {}
+        }
+        parts.push("Orrery");
+        parts.join(" · ")
+    }
+
+    pub(super) fn apply_place(&mut self, action: PlaceAction) {
+        match action {
+            PlaceAction::Arrived(address) => {
+                if address.run != self.place.address.run {
+                    let is_opening = self.simulator.phase == Phase::Running
+                        && address.run != self.place.open_run;
+                    self.place.held_screen = is_opening.then(|| self.screen());
+                }
+                self.place.requests.clear();
+                self.place.set_address(address);
+            }
+            PlaceAction::Slides(slide) => self.place.push_mode(Some(Mode::Slide(slide))),
+            PlaceAction::ReadHere if self.screen() == Screen::Play && self.visit.is_none() => {
+                self.remember_home();
+                // Without a mode, the entry that Back returns to would show the tutorial too.
+                self.place.replace(self.place.address.with_mode(Some(Mode::Play)));
+                self.place.push_mode(None);
+            }
+            PlaceAction::ReadHere => {}
+        }
+    }
+
+    /// Goes to the screen that the user has chosen.
+    pub(super) fn switch_screen(&mut self, screen: Screen) {
+        let mode = match screen {
+            Screen::Learn if self.usual_screen() == Screen::Play => Some(Mode::Lessons),
+            Screen::Learn => None,
+            _ if screen == self.usual_screen() => None,
+            Screen::Play => Some(Mode::Play),
+            Screen::Lessons => Some(Mode::Lessons),
+            Screen::Present => Some(Mode::Present),
+        };
+        let leaves_list = self.screen() == Screen::Lessons && screen != Screen::Lessons;
+
+        if let Some(visit) = &mut self.visit {
+            match visit.guest {
+                Guest::Notes if screen != Screen::Present => self.place.end_visit(),
+                Guest::Notes => {}
+                _ => visit.mode = mode,
+            }
+        } else if self.activity.scene().is_some() && screen != Screen::Present {
+            let address = Address::of_run(&self.place.before_lecture);
+            self.place.requests.push(Request::Push(address));
+        } else if leaves_list && screen == Screen::Learn {
+            // The header's Learn tab stands for the list too.
+        } else if leaves_list && self.has_finished_with_run() {
+            self.go_home((screen == Screen::Present).then_some(Mode::Present));
+        } else {
+            self.place.push_mode(mode);
+        }
+    }
+
+    /// Returns whether the lesson list covers a lesson's or a tutorial's cluster, not the user's own.
+    fn has_finished_with_run(&self) -> bool {
+        self.activity != Activity::Playground || self.place.address.run.starts_with(LESSON)
+    }
+
+    /// Returns to the user's own cluster. If the activity took place there, it ends.
+    fn go_home(&mut self, mode: Option<Mode>) {
+        if self.place.home != self.place.address.run {
+            let address = Address { run: self.place.home.clone(), mode };
+            return self.place.requests.push(Request::Push(address));
+        }
+
+        let leave = match self.activity {
+            Activity::Tutorial(_) => Command::Tutorial(TutorialCommand::Leave),
+            _ => Command::Lesson(LessonCommand::Leave),
+        };
+        self.place.requests.push(Request::Send(Box::new(leave)));
+        self.place.push_mode(mode);
+    }
+
+    /// Notes that another run is replacing the current one.
+    pub(super) fn leave_place(&mut self) {
+        if self.visit.is_none() {
+            self.remember_home();
+            self.place.open_run.clone_from(&self.place.address.run);
+        }
+    }
+
+    fn remember_home(&mut self) {
+        let run = &self.place.open_run;
+        let is_own =
+            !run.starts_with(LESSON) && !run.starts_with(SCENE) && ClassLink::parse(run).is_none();
+        if is_own && self.activity == Activity::Playground && self.simulator.phase == Phase::Running
+        {
+            self.place.home.clone_from(run);
+        }
+    }
+
+    /// Puts the lecture's position in the address. One history entry stands for the whole lecture.
+    pub(super) fn record_slide(&mut self) {
+        let position = self.present.lecture.position;
+        if self.present.lecture.is_from_notes {
+            self.place.replace(self.place.address.with_mode(Some(Mode::Slide(position.slide))));
+        } else {
+            let step = SceneAddress { scene: position.slide, step: position.step };
+            self.place.replace(Address::of_run(step.to_string()));
+        }
+    }
+
+    /// Adjusts the panels after an action. `before` is the screen that the action began on.
+    pub(super) fn follow_screen(&mut self, before: Screen) {
+        let screen = self.screen();
+        if screen == before {
+            return;
+        }
+
+        self.present.close_panels();
+        self.present.overlay = None;
+        if matches!(screen, Screen::Lessons | Screen::Learn) {
+            self.layout.sheet = MobilePanel::Lessons;
+        } else if self.layout.sheet == MobilePanel::Lessons {
+            self.layout.sheet = MobilePanel::Why;
+        }
+    }
+
+    /// Shows a panel on a phone, where the tabs beside the lesson list take the place of Play.
+    pub(super) fn show_mobile_panel(&mut self, sheet: MobilePanel) {
+        self.layout.sheet = sheet;
+        let is_phone = self.layout.panels.window == WindowSize::Phone;
+        if is_phone && sheet != MobilePanel::Lessons && self.screen() == Screen::Lessons {
+            self.switch_screen(Screen::Play);
+        }
+    }
+}

@@ -1,0 +1,259 @@
+//! Drives the reducer as the browser and the worker do.
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use base::Rng;
+use protocol::{
+    AuthorMessage, LessonCard, LessonState, Message, SceneCommand, SceneMessage, SceneOutline,
+    StepOutline, TutorialMessage,
+};
+use yew::Reducible;
+
+use super::*;
+use crate::page::{Action, Allowed, Diagnosis, LessonRules, Move, PresentAction, SimulatorAction};
+
+const OWN: &str = "#own/1";
+const TUTORIAL: &str = "#own/2";
+const DRAFT: &str = "#own/lesson-1";
+const JOB: &str = "#lesson/job";
+const EXAM: &str = "#lesson/exam-pod~1";
+const LECTURE: &str = "#scene/2";
+const RUNS: [&str; 8] = ["", OWN, TUTORIAL, DRAFT, JOB, EXAM, LECTURE, "#scene/3/2"];
+const SCREENS: [Screen; 4] = [Screen::Play, Screen::Lessons, Screen::Learn, Screen::Present];
+
+/// A browser tab, whose worker answers in order, but only when it's told to.
+#[derive(Default)]
+struct Tab {
+    page: Rc<Page>,
+    history: Vec<Address>,
+    index: usize,
+    /// The runs that the worker has yet to open.
+    booting: VecDeque<String>,
+}
+
+impl Tab {
+    fn at(fragment: &str) -> Tab {
+        let mut tab = Tab { history: vec![Address::parse(fragment)], ..Tab::default() };
+        tab.reload();
+        tab.settle();
+        tab
+    }
+
+    fn address(&self) -> Address {
+        self.history[self.index].clone()
+    }
+
+    fn reload(&mut self) {
+        self.page = Rc::new(Page { place: PlaceState::new(self.address()), ..Page::default() });
+        self.booting = [self.address().run].into();
+    }
+
+    fn crash(&mut self) {
+        self.act(Action::Simulator(SimulatorAction::Restarted));
+        self.booting = [self.address().run].into();
+    }
+
+    fn go(&mut self, address: Address) {
+        if address != self.address() {
+            self.history.truncate(self.index + 1);
+            self.history.push(address);
+            return self.traverse(1);
+        }
+        self.traverse(0);
+    }
+
+    fn traverse(&mut self, distance: isize) {
+        let previous = self.address();
+        self.index = self.index.saturating_add_signed(distance).min(self.history.len() - 1);
+
+        self.act(Action::Place(PlaceAction::Arrived(self.address())));
+        if previous.run != self.address().run {
+            self.booting.push_back(self.address().run);
+        }
+    }
+
+    fn act(&mut self, action: Action) {
+        let step = self.page.present.lecture.request;
+        self.page = self.page.clone().reduce(action);
+
+        let request = self.page.present.lecture.request;
+        if request != step
+            && let Some(SceneCommand::Play(step) | SceneCommand::Restore(step)) = request
+        {
+            self.booting.push_back(step.to_string());
+        }
+        for request in self.page.place.requests.clone() {
+            match request {
+                Request::Push(address) => self.go(address),
+                Request::Replace(address) => {
+                    self.history[self.index] = address;
+                    self.traverse(0);
+                }
+                Request::Send(command) => {
+                    panic!("{command:?} ends an activity that has its own run")
+                }
+            }
+        }
+    }
+
+    fn receive(&mut self, message: Message) {
+        self.act(Action::Worker(Box::new(message)));
+    }
+
+    /// Sends the messages with which the worker opens the next run.
+    fn answer(&mut self) {
+        let Some(run) = self.booting.pop_front() else { return };
+        let outline = |number: u32| SceneOutline {
+            title: format!("Scene {number}"),
+            steps: vec![StepOutline::default(); 2],
+            ..SceneOutline::default()
+        };
+
+        self.receive(Message::Scene(SceneMessage::Outline((1..=4).map(outline).collect())));
+        self.receive(Message::Ready {
+            version: String::new(),
+            seed: String::new(),
+            lessons: Vec::new(),
+            show: None,
+            scene: SceneAddress::parse(&run),
+        });
+        self.act(Action::LessonRules(LessonRules { is_exam: run == EXAM, ..Default::default() }));
+        self.receive(Message::Lesson(run.strip_prefix(LESSON).map(lesson)));
+        self.receive(Message::Author(AuthorMessage::Draft((run == DRAFT).then(Box::default))));
+        if run == TUTORIAL {
+            self.receive(Message::Tutorial(TutorialMessage::Contents(Some(Box::default()))));
+        }
+    }
+
+    fn settle(&mut self) {
+        while !self.booting.is_empty() {
+            self.answer();
+        }
+    }
+
+    /// Returns what the user sees.
+    fn shown(&self) -> (Screen, String, Activity, Allowed) {
+        (self.page.screen(), self.page.title(), self.page.activity.clone(), self.page.allowed())
+    }
+}
+
+fn lesson(name: &str) -> Box<LessonState> {
+    let card = LessonCard {
+        name: name.into(),
+        title: name.into(),
+        minutes: 5,
+        concepts: Vec::new(),
+        incident: false,
+        track: String::new(),
+        level: 1,
+        number: 1,
+        languages: Vec::new(),
+    };
+    Box::new(LessonState {
+        card,
+        at: 0,
+        steps: Vec::new(),
+        count: 1,
+        next: Vec::new(),
+        done: false,
+        aims: Vec::new(),
+        effort: (0, 0),
+        show: None,
+        file: None,
+        has_handles: true,
+        wait: None,
+    })
+}
+
+fn pick<T: Copy>(choices: &[T], rng: &mut Rng) -> T {
+    choices[rng.below(choices.len() as u64) as usize]
+}
+
+#[test]
+fn after_any_sequence_the_page_shows_what_its_address_opens() {
+    const MOVES: [Move; 4] = [Move::Next, Move::Previous, Move::NextSlide, Move::Reset];
+
+    for seed in 0..500 {
+        let mut rng = Rng::new(seed);
+        let mut tab = Tab::at(pick(&RUNS, &mut rng));
+
+        for step in 0..40 {
+            match rng.below(14) {
+                0 | 1 => tab.go(Address::of_run(pick(&RUNS, &mut rng))),
+                2..=4 => tab.act(Action::Screen(pick(&SCREENS, &mut rng))),
+                5 | 6 => tab.act(Action::Present(PresentAction::Move(pick(&MOVES, &mut rng)))),
+                7 | 8 => tab.traverse(pick(&[-2, -1, 1], &mut rng)),
+                9 => pick::<fn(&mut Tab)>(&[Tab::reload, Tab::crash], &mut rng)(&mut tab),
+                10 | 11 => tab.answer(),
+                _ => tab.settle(),
+            }
+
+            let address = tab.address();
+            assert_eq!(tab.page.place.address, address, "seed {seed}, step {step}");
+            if tab.booting.is_empty() {
+                let expected = Tab::at(&address.to_string()).shown();
+                assert_eq!(tab.shown(), expected, "seed {seed}, step {step}, at {address}");
+            }
+        }
+    }
+}
+
+/// Goes from the user's cluster to `run`, chooses the screens, and checks where that leads.
+#[track_caller]
+fn check(run: &str, screens: &[Screen], address: &str, title: &str) {
+    let mut tab = Tab::at(OWN);
+    tab.go(Address::of_run(run));
+    tab.settle();
+
+    for screen in screens {
+        tab.act(Action::Screen(*screen));
+        tab.settle();
+    }
+    assert_eq!((&*tab.address().to_string(), &*tab.page.title()), (address, title));
+}
+
+#[test]
+fn each_screen_has_an_address_and_a_title() {
+    check("", &[Screen::Learn], "#learn", "Learn · Orrery");
+    check(OWN, &[Screen::Present], "#present/own/1", "Present · Orrery");
+    check(JOB, &[Screen::Play], "#play/lesson/job", "job · Play · Orrery");
+    check(JOB, &[Screen::Play, Screen::Learn], JOB, "job · Orrery");
+    check(EXAM, &[], EXAM, "Exam: exam-pod~1 · Orrery");
+    check(LECTURE, &[], LECTURE, "Scene 2 · Present · Orrery");
+}
+
+#[test]
+fn leaving_an_activity_returns_to_the_users_cluster() {
+    let title = "Orrery: a Kubernetes simulator";
+    check(JOB, &[Screen::Lessons, Screen::Play], OWN, title);
+    check(TUTORIAL, &[Screen::Lessons, Screen::Play], OWN, title);
+    check(LECTURE, &[Screen::Play], OWN, title);
+}
+
+#[test]
+fn an_exam_restricts_no_other_activity() {
+    let check = |run: &str, diagnosis, [handles, hints, examples, saving]: [bool; 4]| {
+        let mut tab = Tab::at(EXAM);
+        tab.go(Address::of_run(run));
+        tab.settle();
+
+        let other_lessons = run != EXAM;
+        let expected = Allowed { diagnosis, handles, hints, examples, other_lessons, saving };
+        assert_eq!(tab.page.allowed(), expected, "{run}");
+    };
+
+    check(EXAM, Diagnosis::Exam, [false, false, false, true]);
+    check(OWN, Diagnosis::Shown, [true, true, true, true]);
+    check(DRAFT, Diagnosis::Shown, [true, true, true, true]);
+    check(JOB, Diagnosis::Shown, [true, true, false, true]);
+    check(TUTORIAL, Diagnosis::Shown, [true, true, false, true]);
+    check(LECTURE, Diagnosis::Shown, [true, true, false, false]);
+}
+
+#[test]
+fn a_tutorial_does_not_unlock_an_exam() {
+    let mut tab = Tab::at(EXAM);
+    tab.receive(Message::Tutorial(TutorialMessage::Contents(Some(Box::default()))));
+    assert_eq!(tab.page.allowed().diagnosis, Diagnosis::Exam);
+}

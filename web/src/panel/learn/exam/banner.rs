@@ -1,0 +1,36 @@
+//! The reminder that an exam's timer is running, on every screen that doesn't show its tasks.
+
+use gloo_timers::callback::Interval;
+use i18n::t;
+use yew::prelude::*;
+
+use super::{saved, time_left};
+
+/// Properties of [`ExamBanner`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct ExamBannerProps {
+    /// The page's address. Starting an exam changes it, which renders the banner again.
+    pub address: protocol::Address,
+}
+
+/// Renders the remaining time and the way back, while an exam is running.
+#[component]
+pub fn ExamBanner(_: &ExamBannerProps) -> Html {
+    crate::language::use_language();
+    let running = saved::running();
+
+    let render = use_force_update();
+    use_effect_with(running.is_some(), move |is_running| {
+        let ticks = is_running.then(|| Interval::new(1_000, move || render.force_update()));
+        move || drop(ticks)
+    });
+
+    let Some((exam, href)) = running else { return Html::default() };
+    html! {
+        <section class="exam-banner" aria-label={t!("web-exam-running")}>
+            <b>{ t!("web-exam-running") }</b>
+            <span>{ time_left(&exam) }</span>
+            <a {href}>{ t!("web-exam-return") }</a>
+        </section>
+    }
+}
