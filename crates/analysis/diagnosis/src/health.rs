@@ -238,8 +238,13 @@ fn of_commands(cluster: &Cluster, object: &Object, scope: &Scope) -> Option<Find
             cluster::Command::Terminal(line) => line.as_str(),
             _ => "",
         };
-        let is_named = scope.is_named_in(line) || scope.is_named_in(&failure.output);
-        let may_apply = scope.is_open && (line.contains("kubectl ") || line.contains("helm "));
+        let records = cluster.invocations().of_session(failure.session);
+        let arguments = records.iter().flat_map(|record| &record.invocation.words[1..]);
+
+        // Only the line has the text of a here-document.
+        let mut texts = arguments.map(String::as_str).chain([line, &failure.output]);
+        let is_named = texts.any(|text| scope.is_named_in(text));
+        let may_apply = scope.is_open && records.iter().any(|it| it.invocation.is_api_client());
         failure.at >= created(object) && (is_named || may_apply || failure.lacks_access)
     })?;
 

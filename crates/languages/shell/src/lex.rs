@@ -1,6 +1,7 @@
 //! The shell's lexer.
 
 mod expansion;
+pub mod outline;
 
 use crate::parse::{NESTING_MAX, SyntaxError, TOO_DEEP, ended};
 use crate::tools::{Escapes, expand_escapes};

@@ -10,6 +10,7 @@ use std::sync::Arc;
 
 use crate::lex::{BOTH, Lexer, Raw, Token, is_name, quoted};
 
+pub use crate::lex::outline;
 pub use code::{
     Assign, Code, Fork, Part, Piece, Redirect, Script, Simple, Startup, Target, Var, Word,
 };

@@ -12,6 +12,7 @@ mod memory;
 mod pipes;
 mod programs;
 mod signals;
+mod watched;
 mod world;
 
 use std::sync::Arc;
@@ -100,6 +101,7 @@ pub struct Processes {
     pub(crate) last: u32,
     pub(crate) asked: u64,
     ended: Vec<Ended>,
+    watched: watched::Watched,
     program_signals: Vec<ProgramSignal>,
     /// Extra work done in this run, charged on top of the instruction count.
     pub(crate) work: usize,
@@ -405,6 +407,7 @@ impl Processes {
         let write_failed = std::mem::take(&mut process.write_failed);
         process.status = if write_failed && status == 0 { 1 } else { status };
         process.statuses.clear();
+        self.watched.finish(process.pid, process.status);
 
         let name = running.as_ref().and_then(|running| running.words.first());
         let name = name.map_or("", String::as_str);

@@ -365,6 +365,14 @@ impl Cluster {
         if matches!(command, Command::Apply(_) | Command::Terminal(_)) {
             self.failures.begin_session(self.sessions(), command);
         }
+        let typed_into = match command {
+            Command::Terminal(_) => Some(self.sessions()),
+            Command::Input { session, .. } => Some(*session),
+            _ => None,
+        };
+        if let Some(session) = typed_into {
+            self.workstation.invocations.attribute(session, self.inputs.current);
+        }
 
         match command {
             Command::Apply(yaml) => workstation::apply(self, yaml),
@@ -375,6 +383,10 @@ impl Cluster {
             }
             Command::Interrupt(session) => workstation::interrupt(self, *session),
             Command::Input { session, text } => workstation::type_into(self, *session, text),
+            Command::HiddenInput { session, text } => {
+                self.secret_values.note_hidden_input(text);
+                workstation::type_into(self, *session, text);
+            }
             Command::Panic(reason) => panic!("{reason}"),
             Command::Fault(fault) => {
                 self.apply_fault(fault);

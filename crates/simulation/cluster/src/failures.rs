@@ -95,6 +95,8 @@ impl FailedRequest {
 pub struct FailedCommand {
     /// The command.
     pub command: Command,
+    /// Its terminal session.
+    pub session: usize,
     /// When it ended.
     pub at: Instant,
     /// Its error, or else the last line that it printed. May be empty.
@@ -212,9 +214,12 @@ impl Cluster {
         let error_line = printed.clone().take(ERROR_LINES).find(is_error);
         let last_line = error_line.or_else(|| printed.next());
         let reported = report.filter(|it| it.kind != ErrorKind::RemoteExit).map(|it| &*it.text);
+        let mut records = self.workstation.invocations.of_session(session).iter();
+        let has_kubectl_failed =
+            records.any(|it| it.invocation.is_kubectl() && it.status != Some(0));
         let lacks_access = report.is_some_and(|report| match &report.kind {
             ErrorKind::Rejected(it) => !matches!(&*it.reason, "NotFound" | "AlreadyExists"),
-            kind => *kind == ErrorKind::Other && command.words().starts_with("kubectl"),
+            kind => *kind == ErrorKind::Other && has_kubectl_failed,
         });
 
         if commands.len() == FAILURES_MAX {
@@ -222,7 +227,14 @@ impl Cluster {
         }
         let error: Str = reported.or(last_line).unwrap_or_default().trim().into();
         let output = format!("{error}\n{}", lines.join("\n")).into();
-        commands.push(FailedCommand { command, at: self.now, error, output, lacks_access });
+        commands.push(FailedCommand {
+            command,
+            session,
+            at: self.now,
+            error,
+            output,
+            lacks_access,
+        });
     }
 }
 

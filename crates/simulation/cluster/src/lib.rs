@@ -67,9 +67,11 @@ pub use platform::{Platform, Preset};
 pub use process::{Body, Pid, Process};
 pub use quorum::Later;
 pub use streams::{StreamId, refused_late};
+pub use terminal::invocation::{self, Invocation};
 pub use terminal::workstation::{
     Asked, Checkout, EDITOR_CLOSED, EDITOR_OPENED, EditRequest, FileTrial, FileUse, FileWatch,
-    TerminalOutput,
+    InvocationLog, InvocationRecord, TerminalOutput, executable_placeholder,
+    is_executable_placeholder,
 };
 pub use traffic::{RequestId, RequestRecord, Tally, trace_text};
 
@@ -121,6 +123,7 @@ pub struct Cluster {
     trace: trace_hash::TraceHash,
     evidence: evidence::EvidenceLog,
     failures: failures::Failures,
+    secret_values: secret_values::SecretValues,
     decisions: decisions::Decisions,
     pod_events: traffic::PodEvents,
 
@@ -146,6 +149,11 @@ impl Cluster {
     /// Returns the cluster's configuration.
     pub fn config(&self) -> &Config {
         &self.config
+    }
+
+    /// Returns the commands that have run in the terminal.
+    pub fn invocations(&self) -> &InvocationLog {
+        &self.workstation.invocations
     }
 
     /// Changes [`Config::compat`] for the rest of the run. The input log doesn't record this.
@@ -356,10 +364,13 @@ impl Cluster {
         }
     }
 
-    /// Adds the writes since the last call to the decisions, the trace hash and the outcomes of
-    /// commands.
+    /// Adds the writes since the last call to the decisions, the trace hash, the outcomes of
+    /// commands and the values to hide.
     fn note_writes(&mut self) {
         self.decisions.note_revisions(self.now, &self.server, self.trace.revision());
-        self.trace.catch_up(&self.server, |write| self.inputs.outcomes.note_write(write));
+        self.trace.catch_up(&self.server, |write| {
+            self.inputs.outcomes.note_write(write);
+            self.secret_values.note_write(write, &self.server);
+        });
     }
 }

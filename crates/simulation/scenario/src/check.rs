@@ -12,6 +12,7 @@ mod gaps;
 mod pattern;
 mod phrase;
 mod place;
+mod ran;
 mod replacement;
 mod script;
 
@@ -96,10 +97,12 @@ pub enum Goal {
     },
     /// A command was run since the step opened.
     Ran {
-        /// Prefixes that words of the command must have, in order. Other words may come in between.
+        /// The command. It may leave out words, and shorten the others to prefixes.
         words: Str,
         /// Whether the command must have exited with code 0.
         succeeded: bool,
+        /// See [`compat::Compat::typed_commands`].
+        typed_commands: usize,
     },
     /// A shell script exits with code 0. It runs on a copy of the cluster.
     Script {

@@ -7,9 +7,15 @@
 use cluster::{Command, CommandOutcome};
 use compat::Compat;
 
+use crate::Share;
+
 /// Accepts the commands that earlier releases accepted, although the real tools don't.
-pub const LENIENT_TOOLS: Compat =
-    Compat { lenient_kustomize: true, guessed_programs: false, early_grading: false };
+pub const LENIENT_TOOLS: Compat = Compat {
+    lenient_kustomize: true,
+    guessed_programs: false,
+    early_grading: false,
+    typed_commands: 0,
+};
 
 /// Also accepts the programs and image builds that earlier releases didn't run.
 pub const GUESSED_PROGRAMS: Compat = Compat { guessed_programs: true, ..LENIENT_TOOLS };
@@ -34,11 +40,30 @@ impl SubmissionFormat {
     }
 }
 
+/// Returns the behaviors with which a lesson's checks judge a saved or submitted run.
+///
+/// A student can continue a run in a later release, so each command keeps the rules under which it
+/// was entered. A link without progress gets the current ones, unless it's from an early release.
+pub fn lesson_compat(run: &Share) -> Compat {
+    let entries = run.log.lines().count();
+    let typed_commands = match &run.standing {
+        _ if is_from_early_release(run.trace, &run.outcomes) => entries,
+        Some(progress) => progress.typed_commands.min(entries),
+        None => 0,
+    };
+    Compat { typed_commands, ..Compat::default() }
+}
+
+fn is_from_early_release(trace: Option<u64>, outcomes: &[CommandOutcome]) -> bool {
+    trace.is_some() && outcomes.is_empty()
+}
+
 /// Rewrites a command so that it keeps its effect, if it's from one of the releases that recorded a
 /// trace hash but no outcomes.
 pub(crate) fn migrate(command: &mut Command, trace: Option<u64>, outcomes: &[CommandOutcome]) {
-    let is_from_early_release = trace.is_some() && outcomes.is_empty();
-    if is_from_early_release && let Command::Terminal(line) = command {
+    if is_from_early_release(trace, outcomes)
+        && let Command::Terminal(line) = command
+    {
         *line = without_ignored_words(line).into();
     }
 }

@@ -14,10 +14,11 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 use base::{Duration, Instant, Str};
+use compat::Compat;
 use protocol::{Callout, Key, LessonCard, LessonState, StepState};
 
 use crate::catalog;
-use crate::check::Mismatch;
+use crate::check::{Check, Mismatch};
 use crate::file::{Scenario, TimelineEvent};
 use crate::world::World;
 use display::StepDisplay;
@@ -44,6 +45,8 @@ pub struct LessonSession {
     rebuilt: usize,
     /// The number of leading steps that were already solved in the class link.
     inherited: usize,
+    /// The behaviors of earlier releases that the checks have.
+    compat: Compat,
     /// The diagram and file of each step. Grading never needs them.
     displays: Rc<OnceCell<Vec<StepDisplay>>>,
 }
@@ -64,6 +67,7 @@ impl LessonSession {
             skipped: Vec::new(),
             rebuilt: 0,
             inherited: 0,
+            compat: Compat::default(),
             displays: Rc::default(),
         })
     }
@@ -93,6 +97,7 @@ impl LessonSession {
             skipped: self.skipped.clone(),
             rebuilt: self.rebuilt,
             inherited: self.inherited,
+            typed_commands: self.compat.typed_commands,
             ..self.steps[self.at].progress()
         }
     }
@@ -124,6 +129,17 @@ impl LessonSession {
         self.inherited = steps;
     }
 
+    /// Applies the result of [`crate::legacy::lesson_compat`]. Call it before the first evaluation.
+    pub fn set_compat(&mut self, compat: Compat) {
+        let mut checks = self.scenario.steps.iter().flat_map(|step| &step.checks);
+        if compat.typed_commands > 0 && checks.any(Check::looks_at_commands) {
+            self.compat = compat;
+            for check in Rc::make_mut(&mut self.scenario).step_checks_mut() {
+                check.set_typed_commands(compat.typed_commands);
+            }
+        }
+    }
+
     /// Returns the lesson.
     pub fn scenario(&self) -> &Rc<Scenario> {
         &self.scenario
@@ -144,6 +160,7 @@ impl LessonSession {
         self.steps = opened.collect();
         self.at = self.at.min(last);
         self.scenario = scenario;
+        self.set_compat(self.compat);
         self.displays = Rc::default();
         true
     }

@@ -303,15 +303,6 @@ impl World for CheckContext<'_> {
         }
     }
 
-    fn typed(&self, since: Instant) -> Vec<Str> {
-        let recent = self.cluster.log().iter().rev().take_while(|entry| entry.at >= since);
-        let lines = recent.filter_map(|entry| match &entry.command {
-            Command::Terminal(line) => Some(line.clone()),
-            _ => None,
-        });
-        lines.collect()
-    }
-
     fn runs(&self, part: &str, node: &str) -> bool {
         let Some(component) = ComponentKind::parse(part) else { return false };
         if component == ComponentKind::ApiServer {

@@ -132,24 +132,6 @@ pub trait World {
     /// Returns the simulated cluster, if there is one, for checks that try things on a copy.
     fn cluster(&self) -> Option<&Cluster>;
 
-    /// Returns the commands entered in the terminal at or after `since`.
-    fn typed(&self, since: Instant) -> Vec<Str>;
-
-    /// Returns those of the [typed](Self::typed) commands that have exited with code 0.
-    fn succeeded(&self, since: Instant) -> Vec<Str> {
-        let Some(cluster) = self.cluster() else { return Vec::new() };
-        let mut lines = Vec::new();
-        for (entry, outcome) in cluster.log().iter().zip(cluster.outcomes()) {
-            if let cluster::Command::Terminal(line) = &entry.command
-                && entry.at >= since
-                && outcome.status == Some(0)
-            {
-                lines.push(line.clone());
-            }
-        }
-        lines
-    }
-
     /// Returns whether a cluster component is running on `node`, or anywhere if `node` is empty.
     fn runs(&self, part: &str, node: &str) -> bool;
 }

@@ -16,4 +16,7 @@ pub struct Compat {
     /// Whether the grading rules of release 8ddf9770 apply: checks compare literally, inherited
     /// steps count, and an exam task stays solved.
     pub early_grading: bool,
+    /// The number of leading log entries for which a `ran` check compares the typed text, as releases
+    /// up to f14bd5c7 did, instead of the commands that ran.
+    pub typed_commands: usize,
 }

@@ -1,74 +1,33 @@
 //! Reads and writes the command lines of a solution.
 
-use api::KindInfo;
 use api::json::Json;
 use base::words::shell_quote;
+use cluster::Invocation;
 
 use crate::is_among;
 
-/// The kubectl flags that can stand before the verb and take a separate value.
-const VALUE_FLAGS: &str = "-n --namespace --context --as -c --container -o -l -f";
-
-/// Splits a command line at spaces, without quotes. Substitutions aren't expanded.
-pub(crate) fn words(line: &str) -> Vec<&str> {
-    line.split_whitespace().map(|word| word.trim_matches(['\'', '"', ';'])).collect()
-}
-
-/// Returns the program and the arguments that aren't flags, up to a pipe or `--`.
-pub(crate) fn operands(line: &str) -> Vec<&str> {
-    let mut operands = Vec::new();
-    let mut words = words(line.lines().next().unwrap_or_default()).into_iter();
-
-    while let Some(word) = words.next().filter(|word| !is_among(word, "-- | > >> && ||")) {
-        if is_among(word, VALUE_FLAGS) {
-            words.next();
-        } else if !word.starts_with('-') {
-            operands.push(word);
-        }
-    }
-    operands
-}
-
-/// Returns the verb of a kubectl command, or an empty string for another program.
-pub(crate) fn kubectl_verb(line: &str) -> &str {
-    match operands(line)[..] {
-        ["kubectl" | "k", verb, ..] => verb,
-        _ => "",
-    }
-}
-
-/// Returns the value of the first of the space-separated `flags` that a command has.
-pub(crate) fn flag<'a>(line: &'a str, flags: &str) -> Option<&'a str> {
-    let words = words(line);
-    words.iter().enumerate().find_map(|(index, word)| match word.split_once('=') {
-        Some((name, value)) => is_among(name, flags).then_some(value),
-        None => words.get(index + 1).copied().filter(|_| is_among(word, flags)),
-    })
-}
-
 /// Returns whether a command tests the cluster's behavior, in which case failing can be its point.
 pub(crate) fn is_test(line: &str) -> bool {
-    let verb = kubectl_verb(line);
-    let is_temporary = verb == "run" && line.contains("--rm");
-    let words = words(line);
-    let runs_client = match verb == "exec" || is_temporary {
-        true => words.iter().any(|word| is_among(word, "curl wget")),
-        false => words.first().is_some_and(|word| is_among(word, "curl wget")),
-    };
-    runs_client || verb == "auth" && words.contains(&"can-i")
+    let command = Invocation::first_in(line);
+    let has_client = command.flat_words().iter().any(|word| is_among(word, "curl wget"));
+    match command.kubectl_verb() {
+        "auth" => command.operand(0) == "can-i",
+        "exec" => has_client,
+        "run" => has_client && command.has("rm"),
+        _ => is_among(&command.program, "curl wget"),
+    }
 }
 
 /// Returns a short name for a command, such as `kubectl expose`.
 pub(crate) fn label(line: &str) -> String {
-    let operands = operands(line);
-    let has_verb = operands.first().is_some_and(|program| is_among(program, "kubectl k helm"));
-    operands[..operands.len().min(1 + usize::from(has_verb))].join(" ")
+    let command = Invocation::all_in(line).into_iter().find(|it| !it.program.is_empty());
+    let Invocation { program, verb, .. } = command.unwrap_or_default();
+    format!("{program} {verb}").trim_end().into()
 }
 
-/// Finds a built-in kind by any name that kubectl accepts.
-pub(crate) fn kind_named(word: &str) -> Option<&'static KindInfo> {
-    let mut kinds = api::KINDS.iter().copied();
-    kinds.find(|kind| kind.singular == word || kind.plural == word || kind.short.contains(&word))
+/// Returns the commands that ran for the last entry of a cluster's log.
+pub(crate) fn last_run(cluster: &cluster::Cluster) -> impl Iterator<Item = &Invocation> {
+    cluster.invocations().of_command(cluster.log().len() as u32)
 }
 
 /// Formats labels as a selector, without those that differ between runs.

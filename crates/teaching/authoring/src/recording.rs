@@ -8,19 +8,15 @@ use api::json::Json;
 use api::patch::merge;
 use base::words::shell_quote;
 use base::{Duration, Instant};
-use cluster::{Cluster, Command, CommandOutcome, Entry};
+use cluster::{Cluster, Command, CommandOutcome, Entry, Invocation, InvocationLog};
 use course::commands::{Interaction, interaction};
 use scenario::TimelineEvent;
 
-use crate::commands::{self, is_test, kubectl_verb, quote, with_stdin};
+use crate::commands::{self, is_test, quote, with_stdin};
 use crate::{is_among, text_at};
 
 /// The longest pause that a solution repeats before a command that needs a running Pod.
 const PAUSE_MAX: Duration = Duration::secs(15);
-const READING_VERBS: &str =
-    "get describe logs events top explain version api-resources api-versions cluster-info diff";
-const READING_PROGRAMS: &str =
-    "ls cat less more head tail grep pwd clear history help man tree echo";
 
 /// Returns the solution for the log's entries from index `from`. `before(n)` must return the cluster
 /// as it was just before the entry with index `n`. The entries with the `provided` indices wrote
@@ -34,6 +30,7 @@ pub fn record(
     let mut recorder = Recorder {
         log: cluster.log(),
         outcomes: cluster.outcomes(),
+        invocations: cluster.invocations(),
         before,
         solution: Vec::new(),
         unwritten: Vec::new(),
@@ -58,6 +55,7 @@ pub fn record(
 struct Recorder<'a> {
     log: &'a [Entry],
     outcomes: Vec<CommandOutcome>,
+    invocations: &'a InvocationLog,
     before: &'a dyn Fn(usize) -> Option<Cluster>,
     solution: Vec<TimelineEvent>,
     /// The name and latest text of each file that was edited since the solution's last command.
@@ -131,9 +129,23 @@ impl<'a> Recorder<'a> {
             Some(Interaction::Watch) => self.last_read = Some((index, line)),
             _ if is_test(line) => self.run(index, line),
             _ if has_failed || line.is_empty() => {}
-            _ if only_reads(line) => self.last_read = Some((index, line)),
+            _ if self.only_reads(index, line) => self.last_read = Some((index, line)),
             _ => self.run(index, line),
         }
+    }
+
+    /// Returns whether a line only looked around, so that a solution doesn't need it.
+    fn only_reads(&self, index: usize, line: &str) -> bool {
+        let typed = Invocation::first_in(line);
+        let ran: Vec<&Invocation> = self.invocations.of_command(index as u32 + 1).collect();
+        let has_effect = line.contains(['>', ';', '&', '\n'])
+            || typed.program.is_empty()
+            || is_among(&typed.program, "export declare readonly")
+            || ran.iter().any(|command| command.program == "tee" || awaits_rollout(command));
+
+        // What ran tells what an alias, a function or a variable stands for.
+        let reads = |it: &Invocation| it.is_read_only() || it.has("dry-run") || it.has("help");
+        !has_effect && (reads(&typed) || !ran.is_empty() && ran.into_iter().all(reads))
     }
 
     fn until_next_line(&self, index: usize) -> &'a [Entry] {
@@ -183,11 +195,14 @@ impl<'a> Recorder<'a> {
 
     fn run(&mut self, index: usize, line: &str) {
         self.write_files();
+        self.make_scripts_executable(index, line);
 
-        let verb = kubectl_verb(line);
+        let command = Invocation::first_in(line);
+        let verb = command.kubectl_verb();
+        let waits = verb == "wait" || Invocation::all_in(line).iter().any(awaits_rollout);
         let line = self.without_generated_names(index, line);
         let needs_pod = is_among(verb, "exec logs cp debug get") || line.contains("$(kubectl");
-        if (needs_pod && !is_test(&line) || verb == "wait" || line.contains("rollout status"))
+        if (needs_pod && !is_test(&line) || waits)
             && let Some(written) = self.last_write.take()
             && needs_pod
         {
@@ -201,6 +216,21 @@ impl<'a> Recorder<'a> {
             self.solution.retain(|earlier| *earlier != action);
         }
         self.solution.push(action);
+    }
+
+    /// Adds `chmod` for the author's scripts that a line names, because a lesson's files have no modes.
+    fn make_scripts_executable(&mut self, index: usize, line: &str) {
+        for entry in &self.log[..index] {
+            if let Command::File { name, text } = &entry.command
+                && cluster::is_executable_placeholder(text)
+                && line.contains(&format!("/{}", base::path::base_name(name)))
+            {
+                let action = TimelineEvent::Run(format!("chmod +x ~/{}", quote(name)).into());
+                if !self.solution.contains(&action) {
+                    self.solution.push(action);
+                }
+            }
+        }
     }
 
     fn write_files(&mut self) {
@@ -218,9 +248,7 @@ impl<'a> Recorder<'a> {
 
     /// Returns the shell word for a file, whose name is absolute or relative to the home directory.
     fn path(&self, name: &str) -> String {
-        let has_left_home = self.log.iter().any(|entry| {
-            matches!(&entry.command, Command::Terminal(line) if commands::words(line).contains(&"cd"))
-        });
+        let has_left_home = self.invocations.all().any(|record| record.invocation.program == "cd");
         let home = if has_left_home && !name.starts_with('/') { "~/" } else { "" };
         format!("{home}{}", quote(name))
     }
@@ -251,16 +279,8 @@ fn is_editor_opening(command: &Command) -> bool {
     matches!(command, Command::Input { text, .. } if text == cluster::EDITOR_OPENED)
 }
 
-fn only_reads(line: &str) -> bool {
-    let has_effect = line.contains(['>', ';', '&', '\n']) || line.contains("tee ");
-    let reads = match commands::operands(line)[..] {
-        ["kubectl" | "k", "rollout", "history", ..] => true,
-        ["kubectl" | "k", verb, ..] => is_among(verb, READING_VERBS),
-        ["helm", verb, ..] => is_among(verb, "list ls status get history show search template"),
-        [program, ..] => is_among(program, READING_PROGRAMS),
-        [] => true,
-    };
-    !has_effect && (reads || line.contains("--dry-run") || line.contains("--help"))
+fn awaits_rollout(command: &Invocation) -> bool {
+    command.kubectl_verb() == "rollout" && command.operand(0) == "status"
 }
 
 fn namespace_flag(namespace: &str) -> String {

@@ -5,6 +5,7 @@ mod transcript;
 
 use api::Json;
 use base::path::base_name;
+use terminal::invocation::Invocation;
 use terminal::paste::{self, Open};
 
 pub(crate) use placeholder::is_random_suffix;
@@ -143,10 +144,17 @@ pub fn interaction(command: &str) -> Option<Interaction> {
     let program = words.first().copied().unwrap_or_default();
 
     let is_kubectl = matches!(program, "kubectl" | "k");
+    let mut calls = if is_kubectl { Invocation::all_in(command) } else { Vec::new() };
+    calls.retain(Invocation::is_kubectl);
+    let has_verb = |list: &str| calls.iter().any(|call| is_among(&call.verb, list));
+
     let is_watch = is_among(program, "watch while top")
         || command.contains("while true")
         || command.contains("while sleep")
-        || is_kubectl && has("-w --watch --watch-only --watch=true attach")
+        || has_verb("attach")
+        || calls
+            .iter()
+            .any(|call| call.has("watch") || call.has("watch-only") || call.has("follow"))
         || has("logs tail journalctl") && has("-f --follow --follow=true")
         || has("ping") && !words.iter().any(|word| word.starts_with("-c"));
     // The flags that detach may be combined, as in `-dp`.
@@ -157,15 +165,12 @@ pub fn interaction(command: &str) -> Option<Interaction> {
     let is_local_server =
         is_among(program, "docker podman") && has("run") && has("-p -P --publish") && !is_detached;
     let is_tunnel = is_local_server
-        || is_kubectl && has("port-forward proxy")
+        || has_verb("port-forward proxy")
         || program == "minikube" && has("tunnel service dashboard");
 
     if has_placeholder(command) {
         Some(Interaction::Placeholder)
-    } else if is_among(program, EDITORS)
-        || typed_file(command).is_some()
-        || is_kubectl && has("edit") && !has("create auth")
-    {
+    } else if is_among(program, EDITORS) || typed_file(command).is_some() || has_verb("edit") {
         Some(Interaction::Editor)
     } else if opens_shell(command) {
         Some(Interaction::Shell)

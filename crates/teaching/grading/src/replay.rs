@@ -4,8 +4,9 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use api::Json;
-use base::{Duration, Instant, Str};
-use cluster::{Cluster, Command, Compat, Entry};
+use base::{Duration, Instant};
+use cluster::invocation::outline;
+use cluster::{Cluster, Command, Compat, Entry, Invocation};
 use i18n::t;
 use scenario::{
     Answer, Ask, Change, CheckContext, HistoryRecorder, LessonSession, Query, ReplayError,
@@ -74,10 +75,6 @@ impl World for QuickWorld<'_> {
         self.0.script(text)
     }
 
-    fn typed(&self, since: Instant) -> Vec<Str> {
-        self.0.typed(since)
-    }
-
     fn runs(&self, part: &str, node: &str) -> bool {
         self.0.runs(part, node)
     }
@@ -95,6 +92,7 @@ pub struct Plan {
     /// The indexes of the steps that the student skipped.
     skipped: Vec<usize>,
     skip_record: Rc<SkipRecord>,
+    compat: Compat,
     opened: Instant,
     end: Instant,
 }
@@ -108,6 +106,7 @@ impl Plan {
         let skip_record = share.standing.as_ref().map(|progress| progress.skip_record.clone());
         Ok(Plan {
             skip_record: Rc::new(skip_record.unwrap_or_default()),
+            compat: scenario::legacy::lesson_compat(share),
             replayer: Replayer::new(share),
             log: log.into(),
             step: step.min(lesson.steps.len().saturating_sub(1)),
@@ -127,12 +126,14 @@ impl Plan {
 /// Returns whether a command is sure to leave the cluster and the terminal's files as they are.
 fn only_reads(command: &Command) -> bool {
     let Command::Terminal(line) = command else { return false };
-    let mut words = line.split_whitespace();
+    let [command] = &outline::all_commands(line)[..] else { return false };
+    let invocation = Invocation::of(command);
 
-    matches!(words.next(), Some("kubectl" | "k"))
-        && matches!(words.next(), Some("get" | "describe" | "logs" | "explain" | "events" | "top"))
-        && !line.contains(['|', ';', '&', '>', '$', '`', '(', '\n'])
-        && !line.contains("--raw")
+    invocation.is_kubectl()
+        && invocation.is_read_only()
+        && !invocation.has("raw")
+        && command.redirects.is_empty()
+        && !line.contains('$')
 }
 
 /// Formats an error as a sentence.
@@ -176,6 +177,7 @@ impl Replay {
         let StartState { lesson, cluster, recorder } = start;
         let mut session = LessonSession::start(lesson, opens)?;
         session.mark_skipped(&plan.skipped);
+        session.set_compat(plan.compat);
         let revision = cluster.server().revision();
         let mut replay = Replay {
             transcript: None,

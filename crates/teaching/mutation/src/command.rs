@@ -6,12 +6,15 @@ use std::ops::Range;
 
 use api::Json;
 use base::words::shell_quote;
+use cluster::Invocation;
+use cluster::invocation::{kind_named, outline};
 
 use crate::document::Context;
 use crate::values::{abbreviate, changed, without_unit};
 use crate::{Expected, Mutant};
 
-/// Flags whose value may be the next word.
+/// The flags that are mutated together with a value in the next word. That decides the names of their
+/// mutants, which lessons list under `accepted`, so this list doesn't follow kubectl's definitions.
 const VALUE_FLAGS: &[&str] = &[
     "-n",
     "--namespace",
@@ -52,11 +55,15 @@ pub fn mutants(line: &str, subject: &str, context: &Context<'_>) -> Vec<Mutant<S
         return edited.map(|mutant| mutant.map(|yaml| splice(line, &body, &yaml))).collect();
     }
 
-    let is_separator =
-        |word: &Range<usize>| matches!(&line[word.clone()], "|" | "||" | "&&" | ";" | "\n");
-    for words in words(line).split(is_separator).filter(|words| !words.is_empty()) {
-        command.mutate_arguments(words);
-        command.respell_kubectl(words);
+    for source in outline::commands(line) {
+        let words: Vec<Range<usize>> = source.words.iter().map(|word| word.range.clone()).collect();
+        command.mutate_arguments(&words);
+        for (operator, target) in &source.redirects {
+            if matches!(*operator, "<" | ">" | ">>") && target.text != "/dev/null" {
+                command.mutate_value("", &target.range);
+            }
+        }
+        command.respell_kubectl(&words);
     }
     command.mutants
 }
@@ -98,7 +105,8 @@ impl<'a> CommandLine<'a> {
     }
 
     fn mutate_arguments(&mut self, words: &[Range<usize>]) {
-        let has_subcommand = matches!(self.text(&words[0]), "kubectl" | "k" | "helm");
+        let Some(program) = words.first() else { return };
+        let has_subcommand = Invocation::parse(&[self.text(program)]).is_api_client();
         let mut rest = words.iter().skip(if has_subcommand { 2 } else { 1 });
         while let Some(word) = rest.next() {
             let text = self.text(word);
@@ -233,11 +241,6 @@ impl<'a> CommandLine<'a> {
     }
 }
 
-fn kind_named(name: &str) -> Option<&'static api::KindInfo> {
-    let mut kinds = api::KINDS.iter().copied();
-    kinds.find(|kind| kind.plural == name || kind.singular == name || kind.short.contains(&name))
-}
-
 /// Returns the last word that a script such as `s/old/new/` inserts, or nothing.
 fn sed_replacement(script: &str) -> &str {
     let body = script.strip_prefix("s/").and_then(|body| body.strip_suffix('/'));
@@ -255,31 +258,4 @@ pub fn here_document(line: &str) -> Option<Range<usize>> {
     let newline = operator + line[operator..].find('\n')?;
     let length = line[newline..].find(&format!("\n{delimiter}"))?;
     Some(newline + 1..newline + 1 + length)
-}
-
-/// Finds the words of a line, with their quotes. `;` and a line break are words of their own.
-fn words(line: &str) -> Vec<Range<usize>> {
-    let mut words = Vec::new();
-    let mut start = 0;
-    let mut closers = Vec::new();
-    let mut characters = line.char_indices();
-    while let Some((index, character)) = characters.next() {
-        match (closers.last().copied(), character) {
-            (Some(closer), _) if closer == character => _ = closers.pop(),
-            (Some('\''), _) => {}
-            (_, '\\') => _ = characters.next(),
-            (Some('"'), _) => {}
-            (_, '\'' | '"') => closers.push(character),
-            (_, '(') => closers.push(')'),
-            (None, ' ' | '\t' | ';' | '\n') => {
-                words.push(start..index);
-                words.extend(matches!(character, ';' | '\n').then_some(index..index + 1));
-                start = index + 1;
-            }
-            _ => {}
-        }
-    }
-    words.push(start..line.len());
-    words.retain(|word| !word.is_empty());
-    words
 }

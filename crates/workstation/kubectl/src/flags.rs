@@ -97,10 +97,27 @@ pub struct Args {
     flags: Vec<(&'static str, String)>,
 }
 
+/// What could be read of a command line, which may have mistakes.
+#[derive(Debug)]
+pub struct Parsed {
+    /// The arguments. A flag whose value is missing or invalid has an empty one.
+    pub args: Args,
+    /// Whether a flag was left out, because the command doesn't have it.
+    pub has_unknown_flag: bool,
+    /// The first mistake.
+    error: Option<Failure>,
+}
+
+impl Parsed {
+    fn into_result(self) -> Result<Args> {
+        self.error.map_or(Ok(self.args), Err)
+    }
+}
+
 impl Args {
     /// Parses `words` with a command's flag definitions.
     pub fn parse(command: &str, flags: &'static [Flag], words: &[String]) -> Result<Args> {
-        Args::parse_with(command, flags, &[], words)
+        Args::parse_with(command, flags, &[], words).into_result()
     }
 
     /// Parses `words`, and also accepts the flags in `more`.
@@ -109,7 +126,7 @@ impl Args {
         flags: &'static [Flag],
         more: &[Flag],
         words: &[String],
-    ) -> Result<Args> {
+    ) -> Parsed {
         let mut args = Args { command: command.into(), ..Args::default() };
         let cut = words.iter().position(|word| word == "--").unwrap_or(words.len());
         args.after_dashes = words.get(cut + 1..).map(<[String]>::to_vec);
@@ -122,29 +139,49 @@ impl Args {
             Failure::Plain(format!("{text}\nSee 'kubectl {command} --help' for usage."))
         };
 
+        let mut errors = Vec::new();
+        let mut has_unknown_flag = false;
         let mut parser = lexopt::Parser::from_args(&words[..cut]);
-        while let Some(argument) = parser.next().map_err(|error| usage_error(error.to_string()))? {
-            let is_long = matches!(argument, lexopt::Arg::Long(_));
+        while let Some(argument) = parser.next().transpose() {
+            let is_long = matches!(argument, Ok(lexopt::Arg::Long(_)));
             let flag = match argument {
-                lexopt::Arg::Value(word) => {
+                Ok(lexopt::Arg::Value(word)) => {
                     args.words.push(word.to_string_lossy().into_owned());
                     continue;
                 }
-                lexopt::Arg::Long(long) => find(&|flag| flag.long == long).ok_or_else(|| {
+                Ok(lexopt::Arg::Long(long)) => find(&|flag| flag.long == long).ok_or_else(|| {
                     let kind = ErrorKind::UnknownFlag(format!("--{long}").into());
                     usage_error(format!("unknown flag: --{long}")).with_kind(kind)
-                })?,
-                lexopt::Arg::Short(short) => {
-                    find(&|flag| flag.short == Some(short)).ok_or_else(|| {
+                }),
+                Ok(lexopt::Arg::Short(short)) => find(&|flag| flag.short == Some(short))
+                    .ok_or_else(|| {
                         usage_error(format!("unknown shorthand flag: '{short}' in -{short}"))
-                    })?
-                }
+                    }),
+                Err(error) => Err(usage_error(error.to_string())),
             };
 
-            let value = parse_value(&mut parser, flag, is_long).map_err(usage_error)?;
-            args.flags.push((flag.long, value));
+            match flag {
+                Ok(flag) => {
+                    let value = parse_value(&mut parser, flag, is_long).unwrap_or_else(|message| {
+                        errors.push(usage_error(message));
+                        String::new()
+                    });
+                    args.flags.push((flag.long, value));
+                }
+                Err(error) => {
+                    errors.push(error);
+                    has_unknown_flag = true;
+                    // The rest of the word may be the flag's value.
+                    parser.optional_value();
+                }
+            }
         }
-        Ok(args)
+        Parsed { args, has_unknown_flag, error: errors.into_iter().next() }
+    }
+
+    /// Returns the long name and the value of each flag, in order.
+    pub fn flags(&self) -> &[(&'static str, String)] {
+        &self.flags
     }
 
     /// Returns a copy with different positional arguments.

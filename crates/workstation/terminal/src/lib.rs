@@ -7,6 +7,7 @@
 pub mod access;
 pub mod download;
 pub mod hidden_files;
+pub mod invocation;
 pub mod paste;
 pub mod programs;
 pub mod workstation;

@@ -9,7 +9,7 @@ mod crictl;
 mod editor;
 mod etcdctl;
 mod git;
-mod helm;
+pub(crate) mod helm;
 mod http;
 mod interfaces;
 mod journalctl;
@@ -214,6 +214,17 @@ fn find(name: &str) -> Option<&'static Program> {
 
 fn find_session(name: &str) -> Option<&'static Program> {
     find(name).filter(|program| matches!(program.entry, Entry::Session(_)))
+}
+
+/// Returns whether a name is that of a program here, or of one of the shell's tools.
+pub(crate) fn exists(name: &str) -> bool {
+    find(name).is_some() || shell::commands::knows(name)
+}
+
+/// Returns whether a name runs a kubectl subcommand, as `get` does without a leading `kubectl`.
+pub(crate) fn implies_kubectl(name: &str) -> bool {
+    let is_builtin = matches!(name, "exec" | "set" | "wait");
+    commands::exists(name) && !is_builtin && !exists(name)
 }
 
 /// Returns whether a program is meant for the user's machine, even while a shell in a container is open.

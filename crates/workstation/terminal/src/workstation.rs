@@ -6,11 +6,13 @@ mod context;
 mod disk;
 mod downloads;
 pub(crate) mod editors;
+mod invocation_log;
 pub mod journal;
 mod kubeconfig;
 mod local_programs;
 pub(crate) mod node_mounts;
 pub(crate) mod output;
+mod questions;
 mod sessions;
 pub(crate) mod shells;
 mod trial;
@@ -18,12 +20,14 @@ mod trial;
 use base::{BTreeMap, Instant, Shared, Str};
 
 pub use containers::{restart_container_timer, resume_containers, run_containers, wake_containers};
-pub use disk::{put_file, read_file};
+pub use disk::{executable_placeholder, is_executable_placeholder, put_file, read_file};
 pub use downloads::Checkout;
 pub use editors::{EDITOR_CLOSED, EDITOR_OPENED, EditRequest};
+pub use invocation_log::{InvocationLog, InvocationRecord};
 pub use kubeconfig::{note_stopped_clusters, prompt_home, provide_authority, provide_kubeconfig};
 pub use local_programs::{LocalPrograms, deliver_to_programs};
 pub use output::{Asked, TerminalOutput};
+pub use questions::StreamQuestions;
 pub use sessions::{
     advance_sessions, apply, complete, interrupt, open_session, resume_command, resume_sessions,
     resume_waiting_commands, type_into,
@@ -43,8 +47,11 @@ pub struct Workstation {
     provided_files: BTreeMap<Str, Str>,
     node_mounts: NodeMounts,
     pagers: Pagers,
+    questions: questions::Questions,
     /// The output that the host application hasn't taken yet.
     pub printed: Vec<TerminalOutput>,
+    /// The commands that have run.
+    pub invocations: InvocationLog,
     /// The container engine, once a command has used it.
     pub docker: Option<Shared<docker::Engine>>,
     docker_wake: Option<(Instant, sim::Ticket)>,

@@ -194,6 +194,7 @@ impl Processes {
             return None;
         }
 
+        self.announce_handover(at, &words, world);
         running.words = words;
         Some(running)
     }

@@ -63,6 +63,7 @@ impl Processes {
             return process.call_function(script, pc, args, assigned.temporary);
         }
 
+        self.announce_command(at, &words, world);
         let running = Running { words, vars: assigned.temporary, ..Running::default() };
         self.run_command(at, Box::new(running), world);
     }

@@ -69,6 +69,11 @@ pub trait Host {
     }
     /// Starts a command. Returns `None` if it doesn't exist.
     fn command(&mut self, ask: &Ask<'_>, files: &mut Files<'_>) -> Option<ProgramAction>;
+    /// Receives the expanded words of every command that starts on a terminal, whoever implements it.
+    /// Returns an ID if [`Processes::take_finished`] should report its exit status.
+    fn watch(&mut self, _terminal: u32, _words: &[String]) -> Option<usize> {
+        None
+    }
     /// Writes to a terminal. Stream 1 is stdout and 2 is stderr.
     fn print(&mut self, terminal: u32, stream: u8, text: &str);
     /// Receives `[1] PID` from a shell that shares its jobs. Only the host knows whether a person

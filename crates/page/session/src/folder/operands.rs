@@ -4,6 +4,7 @@
 
 use cluster::Cluster;
 use shell::files::join;
+use shell::parse::outline;
 
 /// Programs that don't read the files that they name.
 const NON_READERS: [&str; 10] =
@@ -86,42 +87,20 @@ pub(super) fn paths(words: &[String]) -> Vec<&str> {
     paths
 }
 
-/// Splits a line into simple commands, including those in `$(…)`, and those into unquoted words.
+/// Returns the words of each command in a line, with `<` or `>` before the target of a redirection.
 pub(super) fn commands(line: &str) -> Vec<Vec<String>> {
-    let mut commands = Vec::new();
-    let mut words = Vec::new();
-    let mut word = String::new();
-    let mut quote = None;
-    let mut outer = Vec::new();
-
-    let mut characters = line.chars().chain(['\n']).peekable();
-    while let Some(character) = characters.next() {
-        match (quote, character) {
-            (None | Some('"'), '\\') => word.extend(characters.next().filter(|next| *next != '\n')),
-            (None | Some('"'), '$') if characters.next_if_eq(&'(').is_some() => {
-                word.clear();
-                outer.push((quote.take(), std::mem::take(&mut words)));
+    let mut all = Vec::new();
+    for command in outline::all_commands(line) {
+        let mut words: Vec<String> = command.words.into_iter().map(|word| word.text).collect();
+        for (operator, target) in command.redirects {
+            if operator == "<<" {
+                // A here-document may be a script, or a manifest that names files.
+                all.extend(target.text.lines().flat_map(commands));
+            } else {
+                words.extend([operator[..1].into(), target.text]);
             }
-            (Some(open), _) if open == character => quote = None,
-            (None, '"' | '\'') => quote = Some(character),
-            (None, '#') if word.is_empty() => {
-                while characters.next_if(|next| *next != '\n').is_some() {}
-            }
-            (None, ' ' | '\t' | '<' | '>' | '\n' | ';' | '&' | '|' | '(' | ')' | '`') => {
-                if !word.is_empty() {
-                    words.push(std::mem::take(&mut word));
-                }
-                match character {
-                    ' ' | '\t' => {}
-                    '<' | '>' => words.push(character.into()),
-                    _ => commands.push(std::mem::take(&mut words)),
-                }
-                if character == ')' {
-                    (quote, words) = outer.pop().unwrap_or_default();
-                }
-            }
-            _ => word.push(character),
         }
+        all.push(words);
     }
-    commands
+    all
 }

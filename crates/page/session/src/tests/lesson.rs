@@ -3,6 +3,7 @@
 mod every_step;
 mod fundamentals;
 mod listed_problems;
+mod ran_checks;
 
 use protocol::{
     Clock, Command, LessonCommand, LessonState, Model, Sort, Speed, Start, StepState, View, Wait,

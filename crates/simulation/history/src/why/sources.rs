@@ -5,7 +5,7 @@ use api::core::v1::LimitRange;
 use api::scheduling::v1::PriorityClass;
 use api::wire::Trigger;
 use api::{Json, Kind as _, Object};
-use cluster::{Cluster, Command};
+use cluster::Cluster;
 
 use super::replay::Replayer;
 use super::{CauseKind, Link, Replay, RootCause, decision_link, provenance, writes};
@@ -105,11 +105,10 @@ fn first_necessary(
 /// without confirming it.
 fn on_node(records: &Records<'_>, replayer: &mut Replayer, finding: &Finding) -> Option<Link> {
     let then = records.then();
-    let is_on_node =
-        |command: &Command| matches!(command, Command::Terminal(line) if line.starts_with("ssh "));
+    let is_on_node = |number| then.invocations().of_command(number).any(|it| it.program == "ssh");
     let candidates: Vec<Link> = then
         .commands()
-        .filter(|(_, at, command)| *at <= then.now() && is_on_node(command))
+        .filter(|(number, at, _)| *at <= then.now() && is_on_node(*number))
         .map(|(number, at, _)| Link {
             end: RootCause::of_command(then, number, at),
             ..decision_link(then, finding)

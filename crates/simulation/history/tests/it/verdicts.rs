@@ -86,6 +86,12 @@ fn a_failed_command_counts_until_it_succeeds() {
 }
 
 #[test]
+fn a_failed_command_counts_if_a_variable_names_the_object() {
+    let read = "k exec $APP -- cat /etc/nginx/extra";
+    check(&["APP=deployment/web", read], "deployment/web", "No such file");
+}
+
+#[test]
 fn a_denial_counts_for_a_kind_without_a_status() {
     let role = "kubectl create role reader --verb=get --resource=pods";
     check(&[role, "kubectl get pods --as=jane"], "role/reader", "Forbidden");
@@ -116,7 +122,7 @@ fn another_program_is_not_confirmed() {
 
 #[test]
 fn a_single_command_on_a_node_is_confirmed() {
-    let remove = "ssh control-plane rm /etc/kubernetes/manifests/kube-scheduler.yaml";
+    let remove = "N=control-plane; ssh $N rm /etc/kubernetes/manifests/kube-scheduler.yaml";
     check_cause(&[remove], "rm /etc", Replay::Confirmed);
 }
 

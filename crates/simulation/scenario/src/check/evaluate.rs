@@ -8,6 +8,7 @@ use i18n::t;
 use super::describe::{counted, fields_of, subject};
 use super::pattern::{Difference, Matcher, lookup, mapping, scalar_text, text_at};
 use super::phrase::{either, phrase};
+use super::ran::CommandPattern;
 use super::{Check, Failure, Goal, circumstances, script};
 use crate::template;
 use crate::world::{Ask, Change, Query, World};
@@ -87,10 +88,10 @@ impl Goal {
             Goal::Request { url, from, host, times, status, distinct_pods } => {
                 return request(world, Ask { from, url, host }, *times, *status, *distinct_pods);
             }
-            Goal::Ran { words, succeeded } => {
-                let typed = if *succeeded { world.succeeded(opened) } else { world.typed(opened) };
-                let mut lines = typed.iter().flat_map(|typed| typed.lines());
-                (!lines.any(|line| matches_command(line, words))).then(|| {
+            Goal::Ran { words, succeeded, typed_commands } => {
+                let pattern = CommandPattern::new(words, *succeeded);
+                let has_run = |cluster| pattern.has_run(cluster, opened, *typed_commands);
+                (!world.cluster().is_some_and(has_run)).then(|| {
                     Failure::new(words.to_string(), t!("check-no-command").into())
                         .saying(t!("check-not-run").into())
                 })
@@ -130,12 +131,6 @@ fn any(checks: &[Check], matcher: Matcher<'_>) -> Option<Failure> {
 
 fn count_facts(count: u32, at_least: u32) -> Vec<(&'static str, String)> {
     vec![("count", count.to_string()), ("atLeast", at_least.to_string())]
-}
-
-/// Returns whether each word of `wanted` is a prefix of a word of `line`, in order.
-fn matches_command(line: &str, wanted: &str) -> bool {
-    let mut words = line.split_whitespace();
-    wanted.split_whitespace().all(|start| words.any(|word| word.starts_with(start)))
 }
 
 /// Returns the query for the objects that could match a pattern.

@@ -1,6 +1,7 @@
 //! Tests of check evaluation and descriptions.
 
 mod effects;
+mod ran;
 mod values;
 
 use super::pattern::text_at;
@@ -17,7 +18,6 @@ pub(crate) struct Fake {
     pub changes: Vec<(Instant, Change)>,
     pub answers: Vec<Answer>,
     pub asked: RefCell<Vec<String>>,
-    pub typed: Vec<Str>,
     /// The components that are stopped.
     pub off: Vec<Str>,
 }
@@ -56,10 +56,6 @@ impl World for Fake {
 
     fn script(&self, text: &str) -> Result<String, String> {
         if text.contains("true") { Ok(String::new()) } else { Err("no".into()) }
-    }
-
-    fn typed(&self, _: Instant) -> Vec<Str> {
-        self.typed.clone()
     }
 
     fn runs(&self, part: &str, _: &str) -> bool {
@@ -257,17 +253,6 @@ fn every_request_must_be_answered_and_by_enough_pods() {
         "2 of 3 requests returned 200; one failed with 503."
     );
     assert_eq!(see(vec![good("a"), good("b")]), "2 of 2 Pods responded.");
-}
-
-#[test]
-fn commands_match_by_word_prefixes() {
-    let see = |line: &str| {
-        let world = Fake { typed: vec![Str::from(line)], ..Fake::default() };
-        say(a_check("ran: kubectl get endpointslice web").verdict(&world, Instant::START))
-    };
-    assert_eq!(see("kubectl get -n shop endpointslices web-7d4x"), "true");
-    assert_eq!(see("cd\nkubectl get endpointslices.discovery.k8s.io web"), "true");
-    assert_eq!(see("kubectl web get endpointslice"), "You haven't run this command yet.");
 }
 
 #[test]

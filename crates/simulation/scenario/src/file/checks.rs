@@ -32,15 +32,18 @@ impl Scenario {
     /// Makes the steps compare spellings instead of values, as earlier releases did. A submission
     /// from one of those needs this to keep its grade.
     pub fn compare_literally(&mut self) {
-        for step in &mut self.steps {
+        for check in self.step_checks_mut() {
+            check.literal = true;
+        }
+    }
+
+    /// Returns the checks of all steps, with the conditions of their hints and failures.
+    pub(crate) fn step_checks_mut(&mut self) -> impl Iterator<Item = &mut Check> {
+        self.steps.iter_mut().flat_map(|step| {
             let hints = step.hints.iter_mut().filter_map(|hint| hint.when.as_mut());
             let failed = step.failed.as_mut().map(|failed| &mut failed.when);
-            step.checks
-                .iter_mut()
-                .chain(hints)
-                .chain(failed)
-                .for_each(|check| check.literal = true);
-        }
+            step.checks.iter_mut().chain(hints).chain(failed)
+        })
     }
 }
 
@@ -74,7 +77,7 @@ pub(crate) fn check(fields: Fields<'_>) -> Option<Check> {
     if succeeded && !fields.has("ran") {
         fields.report_error("succeeded", "\"succeeded\" needs \"ran\"");
     }
-    let ran = fields.text("ran").map(|words| Goal::Ran { words, succeeded });
+    let ran = fields.text("ran").map(|words| Goal::Ran { words, succeeded, typed_commands: 0 });
     let output = pattern(&fields, "output");
     if output.is_some() && !fields.has("script") {
         fields.report_error("output", "\"output\" needs a \"script\"");

@@ -2,6 +2,8 @@
 
 use api::json::Json;
 use base::Url;
+use cluster::Invocation;
+use cluster::invocation::kind_named;
 
 use crate::check::Goal;
 use crate::file::{Scenario, TimelineEvent};
@@ -106,11 +108,11 @@ pub(super) fn in_action(action: &TimelineEvent, lesson: &Scenario) -> Vec<Mentio
 }
 
 /// Returns the namespace of the Pod in which a solution of one `kubectl exec` runs, if it names one.
-pub(super) fn exec_namespace(solution: &[TimelineEvent]) -> Option<&str> {
+pub(super) fn exec_namespace(solution: &[TimelineEvent]) -> Option<String> {
     let [TimelineEvent::Run(line)] = solution else { return None };
-    let arguments = line.strip_prefix("kubectl exec ")?.split_whitespace();
-    let words: Vec<&str> = arguments.take_while(|word| *word != "--").collect();
-    Some(namespace_flag(&words)).filter(|namespace| !namespace.is_empty())
+    let command = Invocation::first_in(line);
+    let namespace = command.flag("namespace")?;
+    (command.kubectl_verb() == "exec").then(|| namespace.into())
 }
 
 /// Returns the objects in YAML. Text that can't be parsed has none.
@@ -159,48 +161,40 @@ fn behind_url(url: &str, namespace: &str, known: &[Mention]) -> Option<Mention> 
 pub(super) fn in_script(script: &str, known: &[Mention]) -> Vec<Mention> {
     let sends_requests = CLIENTS.iter().any(|client| script.contains(client));
     let mut mentions = Vec::new();
-    for command in script.split(['\n', ';', '|', '&', '(', ')']) {
-        let words = command.split_whitespace().map(|word| word.trim_matches(['"', '\'']));
-        let words: Vec<&str> = words.collect();
+    for command in Invocation::all_in(script) {
+        // kubectl may be the argument of a program such as `watch` or `ssh`.
+        let words = command.flat_words();
+        let command = match words.iter().position(|word| word == "kubectl") {
+            Some(start) if !command.is_kubectl() => Invocation::parse(&words[start..]),
+            _ => command,
+        };
 
         // The Pod that sends a request is only a means, and a dry run leaves nothing to show.
-        let is_ignored =
-            (sends_requests && words.contains(&"exec")) || command.contains("--dry-run");
-        if let Some(start) = words.iter().position(|word| CLIENTS.contains(word)) {
-            let namespace = namespace_flag(&words[..start]);
+        let is_ignored = (sends_requests && command.verb == "exec") || command.has("dry-run");
+        if let Some(start) = words.iter().position(|word| CLIENTS.contains(&word.as_str())) {
+            let namespace = command.flag("namespace").unwrap_or("");
             mentions
                 .extend(words[start..].iter().find_map(|word| behind_url(word, namespace, known)));
-        } else if words.contains(&"etcdctl") {
+        } else if words.iter().any(|word| word == "etcdctl") {
             mentions.push(Mention::new(COMPONENT, "", "etcd"));
-        } else if let Some(start) = words.iter().position(|word| *word == "kubectl")
-            && !is_ignored
-        {
-            mentions.extend(in_kubectl(&words[start + 1..]));
+        } else if command.is_kubectl() && !is_ignored {
+            mentions.extend(in_kubectl(&command));
         }
     }
     mentions
 }
 
-fn flag<'a>(words: &[&'a str], flag_name: &str) -> Option<&'a str> {
-    words.iter().enumerate().find_map(|(index, word)| match word.split_once('=') {
-        Some((name, value)) => (name == flag_name).then_some(value),
-        None => words.get(index + 1).copied().filter(|_| *word == flag_name),
-    })
-}
-
-fn namespace_flag<'a>(words: &[&'a str]) -> &'a str {
-    flag(words, "-n").or(flag(words, "--namespace")).unwrap_or("")
-}
-
 /// Returns the object of a kubectl command.
-fn in_kubectl(words: &[&str]) -> Option<Mention> {
-    let arguments = positional_arguments(words);
+fn in_kubectl(command: &Invocation) -> Option<Mention> {
+    // A custom kind is still joined to its name.
+    let mut arguments = vec![command.verb.as_str()];
+    arguments.extend(command.operands.iter().flat_map(|operand| operand.splitn(2, '/')));
 
     let (kind, name) = match arguments[..] {
         ["auth", ..] => ("rolebinding", ""),
         ["explain" | "config", ..] => return None,
-        ["expose", _, name, ..] => ("service", flag(words, "--name").unwrap_or(name)),
-        ["autoscale", _, name, ..] => ("hpa", flag(words, "--name").unwrap_or(name)),
+        ["expose", _, name, ..] => ("service", command.flag("name").unwrap_or(name)),
+        ["autoscale", _, name, ..] => ("hpa", command.flag("name").unwrap_or(name)),
         ["run" | "exec" | "logs", name] => ("pod", name),
         [verb, name] if NODE_COMMANDS.contains(&verb) => ("node", name),
         ["create", kind, subtype, name, ..] if SUBTYPES.contains(&subtype) => (kind, name),
@@ -210,32 +204,13 @@ fn in_kubectl(words: &[&str]) -> Option<Mention> {
     };
 
     let is_literal = name.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '.'));
-    let namespace = namespace_flag(words);
+    let namespace = command.flag("namespace").unwrap_or("");
     let mention = Mention::new(singular(kind)?, namespace, if is_literal { name } else { "" });
     (!namespace.contains('$')).then_some(mention)
 }
 
-/// Returns the arguments that aren't flags or their values, with `kind/name` as two.
-fn positional_arguments<'a>(words: &[&'a str]) -> Vec<&'a str> {
-    const SWITCHES: [&str; 7] = ["-A", "-i", "-t", "-it", "-w", "--all", "--overwrite"];
-
-    let mut arguments = Vec::new();
-    let mut words = words.iter().take_while(|word| **word != "--");
-    while let Some(word) = words.next() {
-        if !word.starts_with('-') {
-            arguments.extend(word.splitn(2, '/'));
-        } else if !word.contains('=') && !SWITCHES.contains(word) {
-            words.next();
-        }
-    }
-    arguments
-}
-
 /// Resolves any of kubectl's names for a kind.
 fn singular(name: &str) -> Option<&'static str> {
-    let built_in = api::KINDS
-        .iter()
-        .find(|info| info.singular == name || info.plural == name || info.short.contains(&name));
     let custom = || GATEWAY_KINDS.into_iter().find(|kind| *kind == name.trim_end_matches('s'));
-    built_in.map(|info| info.singular).or_else(custom)
+    kind_named(name).map(|info| info.singular).or_else(custom)
 }

@@ -10,7 +10,8 @@ use super::SkipRecord;
 /// A learner's progress in the current step, saved so that it survives a page reload.
 ///
 /// Grading doesn't trust it, and derives progress from the commands instead. It only decides
-/// whether a submission from another version gets more time, and which steps earn nothing.
+/// whether a submission from another version gets more time or its own rules, and which steps earn
+/// nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonProgress {
     /// The index of the step at which the learner started.
@@ -35,6 +36,9 @@ pub struct LessonProgress {
     pub help: Vec<HelpUsed>,
     /// What Skip ran and replaced. Submissions have it, but share links don't.
     pub skip_record: SkipRecord,
+    /// The number of leading log entries that come from a release that didn't record what ran. It's
+    /// `usize::MAX` if such a release saved this progress.
+    pub typed_commands: usize,
 }
 
 /// The serialized form of an absent value.
@@ -51,6 +55,7 @@ impl LessonProgress {
             inherited: self.inherited,
             help: self.help,
             skip_record: self.skip_record,
+            typed_commands: self.typed_commands,
             ..LessonProgress::default()
         }
     }
@@ -77,6 +82,10 @@ impl LessonProgress {
                 .flatten()
                 .map_or_else(Vec::new, |list| list.split(',').map(parse_help).collect()),
             skip_record: next().flatten().map(SkipRecord::parse).unwrap_or_default(),
+            typed_commands: next()
+                .flatten()
+                .and_then(|count| count.parse().ok())
+                .unwrap_or(usize::MAX),
         })
     }
 }
@@ -107,7 +116,9 @@ impl fmt::Display for LessonProgress {
 
         // Trailing fields are left out while they are empty.
         let has_record = self.skip_record != SkipRecord::default();
-        let has_class_fields = self.inherited > 0 || !self.help.is_empty() || has_record;
+        let has_count = self.typed_commands != usize::MAX;
+        let has_class_fields =
+            self.inherited > 0 || !self.help.is_empty() || has_record || has_count;
         if self.rebuilt > 0 || has_class_fields {
             if self.skipped.is_empty() {
                 write!(f, " {NONE}")?;
@@ -127,11 +138,15 @@ impl fmt::Display for LessonProgress {
                 help.quiz_attempts
             )?;
         }
-        if has_record {
+        if has_record || has_count {
             if self.help.is_empty() {
                 write!(f, " {NONE}")?;
             }
-            write!(f, " {}", self.skip_record)?;
+            let record: &dyn fmt::Display = if has_record { &self.skip_record } else { &NONE };
+            write!(f, " {record}")?;
+        }
+        if has_count {
+            write!(f, " {}", self.typed_commands)?;
         }
         Ok(())
     }
@@ -152,6 +167,7 @@ mod tests {
             answer: Some(0),
             picked,
             came,
+            typed_commands: usize::MAX,
             ..LessonProgress::default()
         };
         assert_eq!(LessonProgress::parse("1 20000000 1 0 pod/default/a b"), Some(far.clone()));
@@ -163,9 +179,18 @@ mod tests {
             vec![HelpUsed::default(), HelpUsed { hints: 2, solution: true, quiz_attempts: 3 }];
         let helped = LessonProgress { help, ..far.clone() };
         let recorded = LessonProgress { skip_record: SkipRecord::parse("0@5,"), ..far.clone() };
-        for progress in
-            [far, recorded, inherited, helped, skipping, rebuilt, both, LessonProgress::default()]
-        {
+        let continued = LessonProgress { typed_commands: 3, ..recorded.clone() };
+        for progress in [
+            far,
+            continued,
+            recorded,
+            inherited,
+            helped,
+            skipping,
+            rebuilt,
+            both,
+            LessonProgress::default(),
+        ] {
             assert_eq!(LessonProgress::parse(&progress.to_string()), Some(progress));
         }
         assert_eq!(["", "1 2", "0 -5 - - - -"].map(LessonProgress::parse), [None, None, None]);

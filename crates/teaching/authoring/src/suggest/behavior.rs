@@ -2,12 +2,14 @@
 
 use api::json::Json;
 use base::path::base_name;
+use cluster::Invocation;
+use cluster::invocation::{kind_named, outline};
 use i18n::t;
 use scenario::{Ask, CheckContext, Fault, History, TimelineEvent, World as _};
 
 use super::effects::neighbors;
 use super::{Offer, Suggester, Suggestion};
-use crate::commands::{self, flag, kubectl_verb, operands};
+use crate::commands;
 use crate::run_specific::{has_run_specific, is_run_specific};
 use crate::{is_among, nested, object, text_at};
 
@@ -24,12 +26,15 @@ pub(super) fn suggest(action: &TimelineEvent, suggester: &mut Suggester<'_>) {
         TimelineEvent::Fix(fault) => suggest_fault(fault, true, suggester),
         TimelineEvent::Run(line) => {
             suggester.source = commands::label(line);
-            let program = flag(line, "--").filter(|_| kubectl_verb(line) == "exec").unwrap_or("");
-            if kubectl_verb(line) == "auth" || is_among(program, "cat printenv") {
+            let command = Invocation::first_in(line);
+            let verb = command.kubectl_verb();
+            let program = command.container_command.first().map_or("", String::as_str);
+            let logs_in = |it: &Invocation| it.words.iter().any(|word| is_among(word, "ssh scp"));
+            if verb == "auth" || verb == "exec" && is_among(program, "cat printenv") {
                 suggest_output(line, suggester);
             } else if commands::is_test(line) {
-                suggest_request(line, suggester);
-            } else if commands::words(line).iter().any(|word| is_among(word, "ssh scp")) {
+                suggest_request(&command, suggester);
+            } else if Invocation::all_in(line).iter().any(logs_in) {
                 suggest_node_work(suggester);
             }
         }
@@ -108,11 +113,10 @@ pub(super) fn turn_off_printed_variables(found: &mut [Suggestion]) {
         let Some(variable) = suggestion.check.get("expect").and_then(variable_in) else { continue };
         let workload = text_at(&suggestion.check, &["expect", "metadata", "name"]);
         let is_printed = scripts.iter().any(|script| {
-            let target = operands(script).get(2).map(|target| base_name(target));
-            target == Some(workload)
-                && flag(script, "printenv") == Some(variable)
-                && flag(script, "-n --namespace").unwrap_or("default")
-                    == namespace_of(&suggestion.check)
+            let command = Invocation::first_in(script);
+            command.operands.last().is_some_and(|target| target == workload)
+                && command.container_command == ["printenv", variable]
+                && command.flag("namespace").unwrap_or("default") == namespace_of(&suggestion.check)
         });
         suggestion.is_on &= !is_printed;
     }
@@ -135,10 +139,15 @@ fn is_comparable(text: &str) -> bool {
 }
 
 /// Suggests that a GET request with curl or wget gets the same status.
-fn suggest_request(line: &str, suggester: &mut Suggester<'_>) -> Option<()> {
-    let words = commands::words(line);
+fn suggest_request(command: &Invocation, suggester: &mut Suggester<'_>) -> Option<()> {
+    // A quoted header can be inside a quoted script.
+    let words = Invocation::parse(&command.flat_words()).flat_words();
+    let words: Vec<&str> = words.iter().map(String::as_str).collect();
     let client = words.iter().rposition(|word| is_among(word, "curl wget"))?;
-    let is_get = flag(line, "-X -d --data --post-data").is_none();
+    let is_get = !Invocation::parse(&words[client..])
+        .flags
+        .iter()
+        .any(|(name, _)| is_among(name, "X d data post-data"));
     let address = words[client..].windows(2).find_map(|pair| {
         let is_url = !pair[1].starts_with('-') && !is_among(pair[0], CLIENT_FLAGS);
         is_url.then_some(pair[1])
@@ -154,8 +163,8 @@ fn suggest_request(line: &str, suggester: &mut Suggester<'_>) -> Option<()> {
     }
 
     let url = format!("{scheme}://{authority}/{path}");
-    let host = flag(line, "Host:").unwrap_or_default();
-    let from = sender(line, suggester)?;
+    let host = words.iter().copied().skip_while(|word| *word != "Host:").nth(1).unwrap_or_default();
+    let from = sender(command, suggester)?;
     let world = CheckContext { cluster: suggester.after, history: &History::default() };
     let status = world.requests(Ask { from: &from, url: &url, host }, 1).pop()?.status?;
 
@@ -169,19 +178,22 @@ fn suggest_request(line: &str, suggester: &mut Suggester<'_>) -> Option<()> {
 }
 
 /// Returns the `from` of a request check for the place where a command runs.
-fn sender(line: &str, suggester: &Suggester<'_>) -> Option<String> {
-    let namespace = flag(line, "-n --namespace").unwrap_or("default");
-    let target = match operands(line)[..] {
-        [_, "exec", target, ..] => target,
-        [_, "run", ..] => return Some(String::new()),
+fn sender(command: &Invocation, suggester: &Suggester<'_>) -> Option<String> {
+    let (kind, name) = match (command.kubectl_verb(), &command.operands[..]) {
+        ("exec", [kind, name, ..]) => (kind.as_str(), name),
+        ("exec", [name]) => ("pod", name),
+        ("run", _) => return Some(String::new()),
         _ => return Some("outside".into()),
     };
-    if target.contains("$(") {
-        return flag(line, "-l").map(str::to_owned);
+    if name.contains("$(") {
+        return Invocation::all_in(name)
+            .iter()
+            .find_map(|it| it.flag("selector"))
+            .map(str::to_owned);
     }
 
-    let (kind, name) = target.split_once('/').unwrap_or(("pod", target));
-    let stored = suggester.after.server().get(commands::kind_named(kind)?, namespace, name)?;
+    let namespace = command.flag("namespace").unwrap_or("default");
+    let stored = suggester.after.server().get(kind_named(kind)?, namespace, name)?;
     Some(match stored.to_json().at(&["spec", "selector", "matchLabels"]) {
         None => format!("{namespace}/{name}"),
         labels => commands::selector(labels),
@@ -194,9 +206,8 @@ pub(super) fn suggest_files(solution: &[TimelineEvent], suggester: &mut Suggeste
     let has_other_checks = !suggester.found.is_empty();
 
     for line in &lines {
-        let first_line = line.lines().next().unwrap_or_default();
-        let Some(word) = flag(first_line, "> >> tee") else { continue };
-        let path = suggester.after.terminal_path(word);
+        let Some(word) = output_file(line) else { continue };
+        let path = suggester.after.terminal_path(&word);
         let Some(contents) = suggester.after.read_file(&path) else { continue };
 
         let name = base_name(&path);
@@ -224,32 +235,38 @@ pub(super) fn suggest_files(solution: &[TimelineEvent], suggester: &mut Suggeste
     }
 }
 
-/// Suggests that the solution's last command was run, with any spelling of its kind.
+/// Returns the first file to which a line redirects or copies its output.
+fn output_file(line: &str) -> Option<String> {
+    outline::commands(line).into_iter().find_map(|source| {
+        let command = Invocation::of(&source);
+        if command.program == "tee" {
+            return command.operands.into_iter().next();
+        }
+        let outputs =
+            source.redirects.into_iter().filter(|(operator, _)| is_among(operator, "> >>"));
+        outputs.map(|(_, target)| target.text).find(|path| path != "/dev/null")
+    })
+}
+
+/// Suggests that the solution's last command was run.
 pub(super) fn suggest_command(solution: &[TimelineEvent], suggester: &mut Suggester<'_>) {
     let Some(TimelineEvent::Run(line)) = solution.last() else { return };
-    let is_plain = |word: &&str| !word.contains(['$', '<', ':']) && !is_run_specific(word);
+    let command = Invocation::first_in(line);
 
-    // `ran` compares the words as they were typed, and students quote differently.
-    let is_unquoted = |word: &&str| line.split([' ', '\n', ';']).any(|typed| typed == *word);
-    let words = operands(line).into_iter().take_while(is_plain).take_while(is_unquoted).take(3);
-    let words: Vec<&str> = words.map(|word| word.split('/').next().unwrap_or(word)).collect();
-    let ran = |words: &[&str]| nested(&["ran"], words.join(" ").into());
+    // A student may choose another Pod.
+    let count = if is_among(command.kubectl_verb(), "exec logs run") { 2 } else { 3 };
+    let words = [&command.program, &command.verb].into_iter().chain(&command.operands);
+    let words =
+        words.map(|word| word.split('/').next().unwrap_or(word)).filter(|word| !word.is_empty());
+    let is_plain =
+        |word: &&str| !word.contains(['$', '<', ':', ' ', '\n']) && !is_run_specific(word);
+    let pattern = words.take_while(is_plain).take(count).collect::<Vec<_>>().join(" ");
+    if pattern.is_empty() {
+        return;
+    }
 
-    // `ran` compares prefixes, so `k` accepts both kubectl and its alias.
-    let mut check = match words[..] {
-        [] => return,
-        ["kubectl" | "k", verb, name] if commands::kind_named(name).is_some() => {
-            let kind = commands::kind_named(name).into_iter();
-            let mut names: Vec<&str> = kind
-                .flat_map(|kind| [kind.short, &[kind.singular, kind.plural]].concat())
-                .collect();
-            names.dedup_by(|longer, shorter| longer.starts_with(*shorter));
-            nested(&["any"], names.iter().map(|name| ran(&["k", verb, name])).collect::<Json>())
-        }
-        ["kubectl" | "k", verb @ ("exec" | "logs" | "run"), ..] => ran(&["k", verb]),
-        _ => ran(&words),
-    };
-    check.set("text", t!("suggest-ran", command = words.join(" ")));
+    let mut check = nested(&["ran"], pattern.as_str().into());
+    check.set("text", t!("suggest-ran", command = pattern));
     suggester.source = commands::label(line);
     suggester.add(check, true);
 }

@@ -36,7 +36,8 @@ impl ObjectChange {
     pub fn note(&mut self, line: &str, cluster: &Cluster) {
         self.typed.add(line, self.kind, &self.key, cluster);
         self.written = self.get(cluster);
-        self.was_deleted |= commands::words(line).contains(&"delete");
+        self.was_deleted |=
+            commands::last_run(cluster).any(|it| it.words.iter().any(|word| word == "delete"));
     }
 
     /// Returns the object in a cluster, unless it's missing or being deleted.

@@ -95,7 +95,10 @@ fn input_files(line: &str, cluster: &Cluster) -> Vec<(String, Str)> {
         files.extend(cluster.read_file(&path).map(|text| (base_name(&path).into(), text)));
     }
 
-    if let Some(directory) = commands::flag(line, "-f --filename -k --kustomize") {
+    for command in commands::last_run(cluster) {
+        let Some(directory) = command.flag("filename").or(command.flag("kustomize")) else {
+            continue;
+        };
         let prefix = cluster.terminal_path(directory) + "/";
         for (name, text) in cluster.home_files() {
             if cluster.terminal_path(&format!("~/{name}")).starts_with(&prefix) {

@@ -489,6 +489,12 @@ fn steps_that_only_look() {
     check(&[], &["kubectl get services -o wide"], &["k get svc"], &["kubectl get pods"]);
     check(
         &[],
+        &["k --sort-by .metadata.name get svc"],
+        &["kubectl get service"],
+        &["echo k get svc"],
+    );
+    check(
+        &[],
         &["kubectl get nodes -o name | head -1 > node.txt"],
         &["echo node/node-1 > node.txt"],
         &["echo x > node.txt"],

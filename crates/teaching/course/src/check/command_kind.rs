@@ -1,12 +1,11 @@
 //! Tells from a command's words what kind it is: one that reads, changes state, installs a tool or
 //! needs a cloud account.
 
+use cluster::Invocation;
+
 use crate::commands;
 use crate::files::is_among;
 
-const READING_VERBS: &str =
-    "get describe logs explain top events diff auth version cluster-info api-resources list status";
-const READING_PROGRAMS: &str = "cat ls echo grep head tail less pwd which";
 pub(super) const NETWORK_CLIENTS: &str = "curl wget nc nslookup dig ping telnet http";
 /// Programs of the student's desktop, which show something and change nothing.
 const DESKTOP_PROGRAMS: &str =
@@ -26,15 +25,11 @@ pub(super) fn changes_state(command: &str) -> bool {
 
 /// Returns whether a command only shows something, so that no later one depends on it.
 pub(super) fn is_reading(words: &[&str]) -> bool {
-    match words {
-        ["kubectl" | "k" | "helm", rest @ ..] => {
-            has_word(rest, READING_VERBS) && !has_word(rest, "apply create replace")
-        }
-        [program, rest @ ..] => {
-            is_among(program, READING_PROGRAMS) && !has_word(rest, "> >> apply")
-        }
-        [] => false,
-    }
+    let command = Invocation::parse(words);
+
+    // The words go on after a pipe or a redirection.
+    let writing = if command.is_api_client() { "apply create replace" } else { "> >> apply" };
+    command.is_read_only() && !has_word(words, writing)
 }
 
 /// Returns whether a command shows an application's responses or logs, or makes it reachable.

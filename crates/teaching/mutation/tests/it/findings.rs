@@ -119,12 +119,15 @@ fn checks_of_spelling_are_findings() {
   checks: [{script: kubectl get quota big -o yaml | grep -q 1Gi}]
   solution: [kubectl create quota big --hard=memory=1Gi]";
     check(quantity, &["respell action 1 --hard=memory=1Gi"]);
+}
 
+#[test]
+fn a_command_check_accepts_every_name_of_a_kind() {
     let command = "
   text: Look around.
   checks: [{ran: kubectl get pods}]
   solution: [kubectl get pods]";
-    check(command, &["respell action 1 pods"]);
+    check(command, &[]);
 }
 
 #[test]

@@ -50,7 +50,7 @@ use base::{Instant, Str};
 
 use crate::cx::{Cx, Scope};
 use crate::failure::{Result, fail, unknown_command};
-use crate::flags::{Args, Flag, GLOBAL, Takes};
+use crate::flags::{Args, Flag, GLOBAL, Parsed, Takes};
 use crate::json_ext::JsonExt;
 use crate::session::Call;
 pub(crate) use create::config::encoded;
@@ -225,6 +225,12 @@ fn kubectl(cx: &mut Cx<'_>, words: &[String], call: &Call) -> Result<Outcome> {
         Some(timeout) => request_timeout::limit(outcome, cx.now + timeout),
         None => outcome,
     })
+}
+
+/// Reads the words around a command's name without running it. An unknown command has only the
+/// global flags.
+pub fn read(name: &str, words: &[String]) -> Parsed {
+    unsupported::GAPS.read(name, find(name).map_or(&[], |command| command.flags), words)
 }
 
 /// Finds a command and parses the words around its name.

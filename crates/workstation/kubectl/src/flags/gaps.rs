@@ -1,6 +1,6 @@
 //! The commands and flags that a real program has and its simulation doesn't implement.
 
-use super::{Args, Flag, Takes};
+use super::{Args, Flag, Parsed, Takes};
 use crate::failure::{Result, fail_with};
 use crate::report::ErrorKind;
 
@@ -35,6 +35,11 @@ struct Rule {
 impl Gaps {
     /// Parses a command line with the command's own flags and those in the table.
     pub fn parse(self, command: &str, flags: &'static [Flag], words: &[String]) -> Result<Args> {
+        self.read(command, flags, words).into_result()
+    }
+
+    /// Like [`Gaps::parse`], but continues after a mistake.
+    pub fn read(self, command: &str, flags: &'static [Flag], words: &[String]) -> Parsed {
         Args::parse_with(command, flags, &self.flags(command), words)
     }
 

@@ -181,6 +181,12 @@ impl Sessions {
         } else {
             let text: String = progress.printed.iter().map(|(_, text)| text.as_str()).collect();
             if let Some(status) = progress.done {
+                // Only an apply runs without a shell, which would have announced it.
+                let invocations = &mut cluster.workstation_mut().invocations;
+                let words = ["kubectl", "apply", "-f", "-"].map(String::from);
+                if let Some(id) = invocations.start(running.line, &words) {
+                    invocations.finish(id, status);
+                }
                 end_session(cluster, running.line, &text, status);
             } else if !text.is_empty() {
                 cluster.workstation_mut().print(running.line, &text);

@@ -71,6 +71,9 @@ impl Sessions {
         let mut world = World { now, files, host, hostname: "terminal", memory: MEMORY_BYTES };
         act(&mut self.processes, &mut world);
 
+        for (id, status) in self.processes.take_finished() {
+            shells.cluster.workstation_mut().invocations.finish(id, status);
+        }
         node_mounts::store(shells.cluster, &nodes.volumes);
         shells.requests
     }
@@ -95,6 +98,10 @@ impl Host for Shells<'_> {
         let name = ask.words.first()?.rsplit('/').next().unwrap_or_default();
         let requests = &mut self.requests;
         programs::launch(&mut Launch { name, ask, files, cluster: self.cluster, requests })
+    }
+
+    fn watch(&mut self, terminal: u32, words: &[String]) -> Option<usize> {
+        self.cluster.workstation_mut().invocations.start(terminal as usize, words)
     }
 
     fn print(&mut self, terminal: u32, stream: u8, text: &str) {

@@ -175,9 +175,14 @@ fn forwarded_url(
     }
 
     let text = match items::command_before(inside, decision)? {
-        Command::Request { from, url } if from.is_empty() => url,
-        Command::Terminal(line) if !line.contains(" exec ") => line,
-        _ => return None,
+        (_, Command::Request { from, url }) if from.is_empty() => url.to_string(),
+        (number, _) => {
+            let invocations: Vec<_> = inside.cluster.invocations().of_command(number).collect();
+            if invocations.iter().any(|invocation| invocation.kubectl_verb() == "exec") {
+                return None;
+            }
+            invocations.iter().map(|invocation| invocation.words.join(" ") + " ").collect()
+        }
     };
     let forward = request.pod.clone().map(|pod| (pod, place.at.port()));
     let mut ports = text.split(|c: char| !c.is_ascii_digit()).filter_map(|it| it.parse().ok());

@@ -132,10 +132,12 @@ pub fn client(inside: &Inside<'_>, decision: &Decision, request: &NetworkRequest
     }
 }
 
-/// Returns the last command that was entered before a request.
-pub fn command_before<'a>(inside: &Inside<'a>, decision: &Decision) -> Option<&'a Command> {
+/// Returns the last command that was entered before a request, with its number.
+pub fn command_before<'a>(inside: &Inside<'a>, decision: &Decision) -> Option<(u32, &'a Command)> {
     let earlier = inside.cluster.commands().filter(|(_, at, _)| *at <= decision.position.at);
-    earlier.max_by_key(|(number, at, _)| (*at, *number)).map(|(.., command)| command)
+    earlier
+        .max_by_key(|(number, at, _)| (*at, *number))
+        .map(|(number, _, command)| (number, command))
 }
 
 /// Returns what to call a client outside the cluster.
@@ -143,8 +145,8 @@ pub fn outside_name(inside: &Inside<'_>, decision: &Decision) -> &'static str {
     // Follow's copy of a request has no number, and may be a dry run that no command stands for.
     let is_logged = decision.sort.is_from_user && decision.position.number > 0;
     match command_before(inside, decision).filter(|_| is_logged) {
-        Some(Command::Request { .. }) => t!("request-client-browser"),
-        Some(Command::Terminal(_)) => t!("request-client-terminal"),
+        Some((_, Command::Request { .. })) => t!("request-client-browser"),
+        Some((_, Command::Terminal(_))) => t!("request-client-terminal"),
         _ => t!("request-client-external"),
     }
 }
