@@ -97,12 +97,13 @@ test("Export and Assign list the files that a lesson's author used or chose", as
   const expected = ["app/keys/tls.key", "app/values.yaml"];
   const listed = (parent) => parent.getByRole("region", { name: "The recipient can read" }).locator("code").allTextContents();
   await page.getByLabel("Export", { exact: true }).click();
-  await page.getByText("1 file that may hold credentials").waitFor();
+  await page.getByText("Likely credentials in 1 place").waitFor();
   assert.deepEqual(await listed(page), expected);
   assert.deepEqual(await violations(page), []);
 
   await page.getByText("Ready to assign").waitFor();
   await press(page, "Assign");
+  await press(page, "Continue anyway");
   await page.locator("#class-link").waitFor();
   assert.deepEqual(await listed(page.getByRole("dialog")), expected);
   assertQuiet(opened);

@@ -3,8 +3,10 @@
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{HtmlDocument, HtmlElement, HtmlTextAreaElement, Window};
 
+use crate::panel::gate::Cleared;
+
 /// Copies `text` to the clipboard. Returns false if the browser is known to have refused.
-pub fn copy(text: &str) -> bool {
+pub fn copy(text: &Cleared) -> bool {
     let Some(window) = web_sys::window() else { return false };
     let clipboard = window.navigator().clipboard();
     // `navigator.clipboard` exists only in secure contexts.

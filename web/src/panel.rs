@@ -19,6 +19,7 @@ pub mod faults;
 pub mod find;
 pub mod follow;
 pub mod futures;
+pub mod gate;
 pub mod header;
 pub mod history;
 pub mod inspector;

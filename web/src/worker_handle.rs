@@ -12,6 +12,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{ErrorEvent, MessageEvent, Worker, WorkerOptions, WorkerType};
 use yew::Callback;
 
+use crate::panel::gate;
 use crate::{deferred, early_message, language};
 
 /// A handle to a running worker. Dropping it terminates the worker.
@@ -70,7 +71,11 @@ impl WorkerHandle {
             Closure::new(move |event: MessageEvent| match read(&event) {
                 // The editor script handles these messages, so the page doesn't need to render.
                 Some(Ok(Message::Editor(_))) => {}
+                Some(Ok(Message::Review(review))) => gate::receive(*review),
                 Some(Ok(message)) => {
+                    if matches!(message, Message::Crashed { .. }) {
+                        gate::fail_all();
+                    }
                     if matches!(message, Message::Loaded { .. }) {
                         for command in waiting.take().unwrap_or_default() {
                             post(&worker, &command);
@@ -88,6 +93,7 @@ impl WorkerHandle {
             })
         };
         let onerror = Closure::new(move |event: ErrorEvent| {
+            gate::fail_all();
             on_error.emit(t!("web-worker-failed", error = event.message()));
         });
         worker.set_onmessage(Some(onmessage.as_ref().unchecked_ref()));

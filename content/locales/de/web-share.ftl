@@ -29,8 +29,8 @@ web-share-secrets = { $count ->
    *[other] { $count } Secrets
 }
 web-share-credentials = { $count ->
-    [one] 1 Datei, die Zugangsdaten enthalten kann
-   *[other] { $count } Dateien, die Zugangsdaten enthalten können
+    [one] Mögliche Zugangsdaten an 1 Stelle
+   *[other] Mögliche Zugangsdaten an { $count } Stellen
 }
 web-share-other-files = { $count ->
     [one] 1 weitere Datei
@@ -44,6 +44,19 @@ web-share-listed = { $count ->
     [one] Von 1 Datei, die Befehle nur aufgelistet haben, werden nur Name und Größe geteilt.
    *[other] Von { $count } Dateien, die Befehle nur aufgelistet haben, werden nur Namen und Größen geteilt.
 }
+web-gate-title = Vor dem Teilen prüfen
+web-gate-checking = Suche nach Zugangsdaten…
+web-gate-question = Wenn diese Zugangsdaten echt sind, kann jeder Empfänger sie verwenden.
+web-gate-unchecked = Orrery konnte nicht nach Zugangsdaten suchen. Alles, was du eingegeben hast oder ein Befehl gelesen hat, kann enthalten sein.
+web-gate-agree = Trotzdem fortfahren
+web-gate-cancel = Abbrechen
+web-gate-left-out = { $count ->
+    [one] 1 Datei ist nicht enthalten
+   *[other] { $count } Dateien sind nicht enthalten
+}
+web-gate-notes = Die geöffneten Notizen mitgeben: { $path }
+web-gate-choose = Dateien für diesen Link auswählen
+web-gate-choose-note = Befehle, die eine weggelassene Datei lesen, können beim Empfänger andere Ergebnisse liefern.
 web-share-length = Länge des Links
 web-share-limit = von { $limit }: { $note }
 web-share-too-long = Die meisten Programme kürzen so lange Links. Speichere den Lauf als Datei und verschicke diese.

@@ -29,8 +29,8 @@ web-share-secrets = { $count ->
    *[other] { $count } Secrets
 }
 web-share-credentials = { $count ->
-    [one] 1 file that may hold credentials
-   *[other] { $count } files that may hold credentials
+    [one] Likely credentials in 1 place
+   *[other] Likely credentials in { $count } places
 }
 web-share-other-files = { $count ->
     [one] 1 other file
@@ -44,6 +44,19 @@ web-share-listed = { $count ->
     [one] Of 1 file that commands listed but didn't read, only the name and size are shared.
    *[other] Of { $count } files that commands listed but didn't read, only the names and sizes are shared.
 }
+web-gate-title = Check before you share
+web-gate-checking = Checking for credentials…
+web-gate-question = If these credentials are real, anyone who gets this can use them.
+web-gate-unchecked = Orrery couldn't check this for credentials. It may contain anything that you typed or that a command read.
+web-gate-agree = Continue anyway
+web-gate-cancel = Cancel
+web-gate-left-out = { $count ->
+    [one] 1 file is left out
+   *[other] { $count } files are left out
+}
+web-gate-notes = Include the open notes, { $path }
+web-gate-choose = Choose the files in this link
+web-gate-choose-note = Commands that read a file that you leave out may give the recipient different results.
 web-share-length = Link length
 web-share-limit = of { $limit }: { $note }
 web-share-too-long = Most apps truncate a link this long. Save the run as a file and send that instead.

@@ -6,6 +6,8 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, HtmlCanvasElement, HtmlImageElement, Url};
 
+use crate::panel::gate::Cleared;
+
 /// PNG pixels per CSS pixel.
 const SCALE: f64 = 2.0;
 
@@ -16,35 +18,24 @@ pub fn text(scene: &Scene, answer: &Answer) -> String {
     svg(scene, answer, STYLE).replacen("<svg ", &format!("<svg data-theme=\"{theme}\" "), 1)
 }
 
-/// Returns the diagram as an SVG `data:` URL.
-fn data_url(scene: &Scene, answer: &Answer) -> String {
-    let data = js_sys::encode_uri_component(&text(scene, answer));
-    format!("data:image/svg+xml;charset=utf-8,{}", String::from(data))
-}
-
-/// Returns a `data:` URL of a diagram, which an embedded figure shows until it's live.
+/// Returns the SVG document that an embedded figure shows until it's live.
 pub fn still(view: View, board: &Board) -> String {
-    data_url(
+    text(
         &layout(view, board, Size { w: super::DESIGN_SIZE.0, h: super::DESIGN_SIZE.1 }),
         &board.answer,
     )
 }
 
-/// Downloads the diagram as an SVG file. Errors come from the DOM.
-pub fn save_svg(name: &str, scene: &Scene, answer: &Answer) -> Result<(), JsValue> {
-    save_text(&format!("{name}.svg"), "image/svg+xml", &text(scene, answer))
-}
-
 /// Downloads `text` as a file with the given media type. Errors come from the DOM.
-pub fn save_text(name: &str, media: &str, text: &str) -> Result<(), JsValue> {
+pub fn save_text(name: &str, media: &str, text: &Cleared) -> Result<(), JsValue> {
     let options = BlobPropertyBag::new();
     options.set_type(media);
-    let parts = js_sys::Array::of1(&text.into());
+    let parts = js_sys::Array::of1(&JsValue::from_str(text));
     save(name, &Blob::new_with_str_sequence_and_options(&parts, &options)?)
 }
 
-/// Downloads a binary file. Errors come from the DOM.
-pub fn save_bytes(name: &str, bytes: &[u8]) -> Result<(), JsValue> {
+/// Downloads a binary file that packages `_source`. Errors come from the DOM.
+pub fn save_bytes(name: &str, bytes: &[u8], _source: &Cleared) -> Result<(), JsValue> {
     let parts = js_sys::Array::of1(&js_sys::Uint8Array::from(bytes));
     save(name, &Blob::new_with_u8_array_sequence(&parts)?)
 }
@@ -61,7 +52,7 @@ fn save(name: &str, blob: &Blob) -> Result<(), JsValue> {
 
 /// Downloads the diagram as a PNG file once the browser has rasterized it. Errors come from the
 /// DOM.
-pub fn save_png(name: &str, scene: &Scene, answer: &Answer) -> Result<(), JsValue> {
+pub fn save_png(name: &str, svg: &Cleared) -> Result<(), JsValue> {
     let document = web_sys::window().and_then(|window| window.document()).ok_or("no document")?;
     let image = HtmlImageElement::new()?;
     let canvas: HtmlCanvasElement = document.create_element("canvas")?.unchecked_into();
@@ -71,7 +62,7 @@ pub fn save_png(name: &str, scene: &Scene, answer: &Answer) -> Result<(), JsValu
         let _ = paint(&canvas, &drawn, name);
     });
     image.set_onload(Some(ready.unchecked_ref()));
-    image.set_src(&data_url(scene, answer));
+    image.set_src(&svg.svg_url());
     Ok(())
 }
 

@@ -92,7 +92,8 @@ fn options(props: &OptionsProps, is_legend_open: &UseStateHandle<bool>, bus: &Bu
     };
     let save = |format: Format| {
         let props = props.clone();
-        Callback::from(move |_: MouseEvent| save(&props, format))
+        let bus = bus.clone();
+        Callback::from(move |_: MouseEvent| save(&props, format, &bus))
     };
     let table_label =
         if *props.as_table { t!("web-canvas-as-diagram") } else { t!("web-canvas-as-table") };
@@ -130,13 +131,16 @@ enum Format {
 }
 
 /// Downloads the diagram as a picture. The browser reports a blocked download itself.
-fn save(props: &OptionsProps, format: Format) {
+fn save(props: &OptionsProps, format: Format, bus: &Bus) {
     let name = props.view.row().name;
     let still = props.scene.still(&props.board.pulses);
-    let _ = match format {
-        Format::Svg => export::save_svg(name, &still, &props.board.answer),
-        Format::Png => export::save_png(name, &still, &props.board.answer),
-    };
+    let picture = protocol::ExportKind::Rendering.of(export::text(&still, &props.board.answer));
+    crate::panel::gate::pass(&bus.send, picture, move |svg| {
+        let _ = match format {
+            Format::Svg => export::save_text(&format!("{name}.svg"), "image/svg+xml", &svg),
+            Format::Png => export::save_png(name, &svg),
+        };
+    });
 }
 
 /// Renders a count. A count of failures opens Problems, and any other opens Resources.

@@ -55,8 +55,6 @@ pub struct ShareState {
     pub fragment: Option<Rc<str>>,
     /// The time and state checksum at which the link opens.
     pub moment: Option<Moment>,
-    /// The files and Secrets in the link.
-    pub contents: Rc<protocol::LinkContents>,
     /// The running lesson from its start, for a class link.
     pub lesson: Option<Rc<class::LessonLink>>,
     /// Whether to copy the link as soon as it's ready.

@@ -6,11 +6,14 @@ mod outdated;
 use std::rc::Rc;
 
 use i18n::t;
+use protocol::ExportKind;
 use yew::prelude::*;
 
 use crate::page::{Bus, Phase};
 use crate::panel::dialogs::Copy;
+use crate::panel::gate::{self, use_gate};
 use crate::window_events::use_window_event;
+use crate::worker_handle::WorkerHandle;
 
 /// The maximum number of automatic restarts.
 pub const REPORTS_MAX: usize = 8;
@@ -79,7 +82,7 @@ pub fn Crash(props: &CrashProps) -> Html {
         Phase::Crashed(report) => html! {
             <main><section class="window crash" role="alertdialog" aria-labelledby="crash-title">
                 <h1 id="crash-title">{ t!("web-crash-again") }</h1>
-                { crash_report(report) }
+                { crate::deferred::panel(|| html! { <CrashReport report={report.clone()} /> }) }
                 <p class="end">
                     <button type="button" class="button" onclick={start(None)}>{ t!("web-crash-restart") }</button>
                     <button type="button" class="button primary" onclick={start(Some(report.log.clone()))}>
@@ -91,18 +94,40 @@ pub fn Crash(props: &CrashProps) -> Html {
     }
 }
 
+/// Properties of [`CrashReport`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct CrashReportProps {
+    /// The crash.
+    pub report: Rc<Report>,
+}
+
 /// Renders the panic message and the copyable report.
-pub fn crash_report(Report { message, seed, log }: &Report) -> Html {
+#[component]
+pub fn CrashReport(props: &CrashReportProps) -> Html {
+    crate::language::use_language();
+    let Report { message, seed, log } = &*props.report;
+
+    // The page's own worker may be the one that crashed.
+    let worker = use_memo((), |()| WorkerHandle::start(Callback::noop(), Callback::noop(), true));
+    let send = Callback::from(move |command| match &*worker {
+        Ok(worker) => worker.send(command),
+        Err(_) => gate::fail_all(),
+    });
+    let gate = use_gate(&send, Some(ExportKind::RunFile.of(log)));
+
     html! {
         <>
             <p>{ t!("web-crash-explanation") }</p>
             <pre class="said">{ message }</pre>
             <p>{ t!("web-crash-seed") }{ " " }<code>{ seed }</code>{ ". " }
                 { t!("web-crash-replay") }{ " " }<code>{ "orrery run --replay FILE" }</code></p>
-            <label class="crashlog">{ t!("web-crash-report") }
-                <textarea readonly=true rows="10" wrap="off" value={log.clone()} />
-            </label>
-            <p><Copy text={log.clone()} label={t!("web-crash-copy")} /></p>
+            { gate.view }
+            if let Some(log) = gate.cleared {
+                <label class="crashlog">{ t!("web-crash-report") }
+                    <textarea readonly=true rows="10" wrap="off" value={log.value()} />
+                </label>
+                <p><Copy text={log} label={t!("web-crash-copy")} /></p>
+            }
         </>
     }
 }

@@ -12,8 +12,9 @@ use yew::prelude::*;
 use crate::clipboard::copy;
 use crate::keys::{self, HELP};
 use crate::page::{Action, Bus, Dialog, DialogAction, ShareState};
-use crate::panel::crash::{Report, crash_report};
+use crate::panel::crash::{CrashReport, Report};
 use crate::panel::find::{Find, Scope};
+use crate::panel::gate::Cleared;
 use crate::panel::my_clusters::MyClusters;
 use crate::panel::new_cluster::NewCluster;
 use crate::panel::remote::OpenAddress;
@@ -24,7 +25,7 @@ use crate::panel::teach::Teach;
 #[derive(Clone, PartialEq, Properties)]
 pub struct CopyProps {
     /// The text to copy.
-    pub text: AttrValue,
+    pub text: Cleared,
     /// The button's label.
     pub label: AttrValue,
     /// Whether to style it as the primary button.
@@ -39,7 +40,7 @@ pub struct CopyProps {
 #[component]
 pub fn Copy(props: &CopyProps) -> Html {
     crate::language::use_language();
-    let copied = use_state(|| None::<AttrValue>);
+    let copied = use_state(|| None::<Cleared>);
     let onclick = {
         let (copied, text) = (copied.setter(), props.text.clone());
         Callback::from(move |_: MouseEvent| {
@@ -131,7 +132,11 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
         ),
         Some(Dialog::Report) => (
             t!("web-dialog-crashed"),
-            props.report.as_deref().map(crash_report).unwrap_or_default(),
+            props
+                .report
+                .clone()
+                .map(|report| html! { <CrashReport {report} /> })
+                .unwrap_or_default(),
         ),
         Some(Dialog::Help) => (t!("web-shortcuts"), html! { <Help /> }),
         Some(Dialog::NewCluster) => (t!("web-new-cluster"), html! { <NewCluster /> }),

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{SCENES, View};
+use protocol::{ExportKind, SCENES, View};
 use yew::prelude::*;
 
 use crate::board::Board;
@@ -11,13 +11,14 @@ use crate::canvas::still;
 use crate::clipboard::copy;
 use crate::page::{Action, Bus, Notice, ToastAction};
 use crate::panel::dialogs::Copy;
+use crate::panel::gate::{Cleared, use_gate};
 use crate::panel::share::here;
 
 /// Properties of [`EmbedCode`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct EmbedCodeProps {
     /// The share link.
-    pub link: AttrValue,
+    pub link: Cleared,
     /// The current diagram.
     pub view: View,
     /// The diagram's contents, for the preview image.
@@ -38,7 +39,7 @@ struct Options {
 /// Renders the code with its options.
 #[component]
 pub fn EmbedCode(props: &EmbedCodeProps) -> Html {
-    crate::language::use_language();
+    let bus = use_context::<Bus>().expect("the app provides the bus");
     let options = use_state(|| Options { lesson: props.has_lesson, ..Options::default() });
     let checkbox = |label: &'static str, field: fn(&mut Options) -> &mut bool| {
         let mut toggled = *options;
@@ -50,13 +51,16 @@ pub fn EmbedCode(props: &EmbedCodeProps) -> Html {
         html! { <label class="check"><input type="checkbox" {checked} {onchange} />{ label }</label> }
     };
 
-    let image = options.image.then(|| still(props.view, &props.board));
-    let code = AttrValue::from(embed_code(&props.link, props.view, *options, image.as_deref()));
+    // The picture can show a value of a file that was taken out of the link.
+    let picture = options.image.then(|| ExportKind::Rendering.of(still(props.view, &props.board)));
+    let gate = use_gate(&bus.send, picture);
+    let image = gate.cleared.as_ref().map(Cleared::svg_url);
+    let code = props.link.wrap(|link| embed_code(link, props.view, *options, image.as_deref()));
     html! {
         <div class="embed">
             <label for="embed-code">{ t!("web-share-embed-note") }</label>
             <div class="linkrow">
-                <textarea id="embed-code" class="field" readonly=true rows="4" spellcheck="false" value={code.clone()} />
+                <textarea id="embed-code" class="field" readonly=true rows="4" spellcheck="false" value={code.value()} />
                 <Copy text={code} label={t!("web-copy-code")} />
             </div>
             <div class="ways">
@@ -69,6 +73,7 @@ pub fn EmbedCode(props: &EmbedCodeProps) -> Html {
                 }
                 { checkbox(t!("web-share-embed-image"), |options| &mut options.image) }
             </div>
+            { gate.view }
         </div>
     }
 }
@@ -76,7 +81,7 @@ pub fn EmbedCode(props: &EmbedCodeProps) -> Html {
 /// Returns a click handler that copies the code for the scene with this index.
 pub fn copy_for_scene(scene: usize, bus: &Bus) -> Callback<MouseEvent> {
     bus.act.reform(move |_| {
-        let notice = match copy(&scene_code(&here(), scene)) {
+        let notice = match copy(&Cleared::without_run(scene_code(&here(), scene))) {
             true => Notice::of(t!("present-embed-copied")),
             false => Notice::bad(t!("present-embed-failed", name = SCENES[scene])),
         };

@@ -1,8 +1,70 @@
 //! The list of files and Secrets that dialogs show next to a link or an export.
 
 use i18n::t;
-use protocol::LinkContents;
+use protocol::{LinkChoices, LinkContents, Review};
 use yew::prelude::*;
+
+/// The most names that a row lists of the files that are left out.
+const LEFT_OUT_MAX: usize = 200;
+
+/// Renders what an export contains, and which of the user's files it lacks.
+pub fn review_contents(review: &Review) -> Html {
+    let count = review.left_out.len();
+    html! {
+        <>
+            { review.contents.as_ref().map(link_contents).unwrap_or_default() }
+            if count > 0 {
+                <div class="link-contents left-out"><dl class="facts">
+                    { row(t!("web-gate-left-out", count), &review.left_out[..count.min(LEFT_OUT_MAX)], false) }
+                </dl></div>
+            }
+        </>
+    }
+}
+
+/// Renders the checkboxes that add the open notes to a link and take files out of it.
+pub fn link_choices(review: &Review, choices: &UseStateHandle<LinkChoices>) -> Html {
+    html! {
+        <>
+            if let Some(path) = &review.notes {
+                { checkbox(t!("web-gate-notes", path), choices.has_notes, choices, |choices| choices.has_notes ^= true) }
+            }
+            if !review.removable.is_empty() {
+                <details>
+                    <summary>{ t!("web-gate-choose") }</summary>
+                    <div class="removable">{ for review.removable.iter().map(|path| file_checkbox(path.clone(), choices)) }</div>
+                    <p class="note quiet">{ t!("web-gate-choose-note") }</p>
+                </details>
+            }
+        </>
+    }
+}
+
+fn file_checkbox(path: String, choices: &UseStateHandle<LinkChoices>) -> Html {
+    let is_included = !choices.removed.contains(&path);
+    checkbox(path.clone(), is_included, choices, move |choices| {
+        if is_included {
+            choices.removed.push(path.clone());
+        } else {
+            choices.removed.retain(|other| *other != path);
+        }
+    })
+}
+
+fn checkbox(
+    label: String,
+    checked: bool,
+    choices: &UseStateHandle<LinkChoices>,
+    toggle: impl Fn(&mut LinkChoices) + 'static,
+) -> Html {
+    let choices = choices.clone();
+    let onchange = move |_| {
+        let mut next = (*choices).clone();
+        toggle(&mut next);
+        choices.set(next);
+    };
+    html! { <label class="check"><input type="checkbox" {checked} {onchange} />{ label }</label> }
+}
 
 /// Renders all files and Secrets of a link, or nothing if it has none.
 pub fn link_contents(contents: &LinkContents) -> Html {

@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use crate::page::{Action, Bus, DialogAction};
 use crate::panel::dialogs::Copy;
+use crate::panel::gate::Cleared;
 use crate::panel::share::here;
 use crate::saved_runs::JsRecord;
 
@@ -133,7 +134,7 @@ pub fn OpenAddress(props: &OpenAddressProps) -> Html {
                     { if is_asking { t!("web-remote-allow", host) } else { t!("web-remote-open").into() } }
                 </button>
                 if address.starts_with("http") && site.starts_with("http") && site.ends_with('/') {
-                    <Copy text={badge} label={t!("web-remote-badge")} />
+                    <Copy text={Cleared::without_run(badge)} label={t!("web-remote-badge")} />
                 }
             </p>
         </form>

@@ -3,13 +3,15 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Command, ResilienceCommand, Start};
+use protocol::{Command, ExportKind, ResilienceCommand, Start};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::canvas::found;
 use crate::page::Bus;
+use crate::panel::gate::{self, Cleared};
+use crate::panel::share::url;
 
 /// Properties of [`Resilience`].
 #[derive(Clone, PartialEq, Properties)]
@@ -51,15 +53,16 @@ fn press(bus: &Bus, event: &MouseEvent) -> Option<()> {
     let button = event.target_dyn_into::<Element>()?.closest("button").ok()??;
     let action = button.get_attribute("value")?;
     if let Some(text) = button.get_attribute("data-copy") {
-        crate::clipboard::copy(&text);
+        crate::clipboard::copy(&Cleared::on_screen(text));
         return Some(());
     }
     if let Some(link) = button.get_attribute("data-link") {
         if action == "replay" {
             bus.send.emit(Command::Boot { start: Start::Share(link) });
         } else {
-            let location = web_sys::window()?.location();
-            crate::clipboard::copy(&(location.origin().ok()? + &location.pathname().ok()? + &link));
+            gate::pass(&bus.send, ExportKind::Link.of(link), |fragment| {
+                crate::clipboard::copy(&url(&fragment));
+            });
         }
         return Some(());
     }

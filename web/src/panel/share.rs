@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use i18n::{Message, msg, t};
-use protocol::{Command, Item, LinkCommand, Moment, Question, View};
+use protocol::{Command, ExportKind, Item, LinkCommand, Moment, Question, View};
 use qrcodegen::{QrCode, QrCodeEcc};
 use web_sys::{HtmlFormElement, HtmlInputElement};
 use yew::prelude::*;
@@ -15,8 +15,8 @@ use crate::display::{kind_and_name, moment};
 use crate::page::{Action, Bus, Dialog, DialogAction, ShareState};
 use crate::panel::dialogs::Copy;
 use crate::panel::embed_code::EmbedCode;
+use crate::panel::gate::{Cleared, use_gate};
 use crate::panel::learn::remedy;
-use crate::panel::link_contents::link_contents;
 
 /// The link length thresholds, each with a note on where such a link fits.
 const LENGTHS: [(usize, Message); 3] = [
@@ -186,12 +186,11 @@ struct LinkDetailsProps {
 #[component]
 fn LinkDetails(props: &LinkDetailsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let ShareState { fragment, moment, contents, copies, .. } = &props.share;
+    let ShareState { fragment, moment, copies, .. } = &props.share;
     let is_too_long = fragment.as_deref() == Some("");
-    let link = fragment
-        .as_ref()
-        .filter(|_| !is_too_long)
-        .map(|fragment| AttrValue::from(format!("{}{fragment}", here())));
+    let export = fragment.as_deref().filter(|fragment| !fragment.is_empty());
+    let gate = use_gate(&bus.send, export.map(|fragment| ExportKind::Link.of(fragment)));
+    let link = gate.cleared.as_ref().map(url);
     use_effect_with((link.clone(), *copies), |(link, copies)| {
         if let Some(link) = link.as_ref().filter(|_| *copies) {
             copy(link);
@@ -202,21 +201,39 @@ fn LinkDetails(props: &LinkDetailsProps) -> Html {
         return html! {
             <>
                 <p role="status">{ t!("web-notice-too-long") }</p>
-                { link_contents(contents) }
                 <p><button type="button" class="button primary" {onclick}>{ t!("web-share-save") }</button></p>
             </>
         };
     }
-    let Some(link) = link else {
+    if fragment.is_none() {
         return html! { <p role="status">{ t!("web-share-creating") }</p> };
-    };
+    }
+
+    html! {
+        <div class="made">
+            { link.as_ref().map(|link| link_field(link, *copies)).unwrap_or_default() }
+            { gate.view }
+            if let Some(link) = link.clone() {
+                <QrCodePanel {link} />
+            }
+            <ShareOptions {link} view={props.view} board={props.share.board.clone()} has_lesson={props.has_lesson} />
+            if let Some(Moment { trace, .. }) = moment {
+                <p class="note quiet">{ t!("web-share-checksum") }{ " " }
+                    <code id="share-trace">{ trace }</code></p>
+            }
+        </div>
+    }
+}
+
+/// Renders a link with its Copy button and its length meter.
+fn link_field(link: &Cleared, copied: bool) -> Html {
     let length = link.len();
     let level = LENGTHS.iter().position(|(most, _)| length <= *most).unwrap_or(LENGTHS.len());
     html! {
-        <div class="made">
+        <>
             <div class="linkrow">
-                <input id="share-link" class="field" aria-label={t!("web-share-link")} readonly=true value={link.clone()} />
-                <Copy text={link.clone()} label={t!("web-copy")} primary=true copied={*copies} />
+                <input id="share-link" class="field" aria-label={t!("web-share-link")} readonly=true value={link.value()} />
+                <Copy text={link.clone()} label={t!("web-copy")} primary=true {copied} />
             </div>
             <div class={format!("meter level-{level}")} role="group" aria-label={t!("web-share-length")}>
                 { for LENGTHS.iter().enumerate().map(|(at, (most, words))| html! {
@@ -233,20 +250,13 @@ fn LinkDetails(props: &LinkDetailsProps) -> Html {
             if level == LENGTHS.len() {
                 <p>{ t!("web-share-too-long") }</p>
             }
-            { link_contents(contents) }
-            <QrCodePanel link={link.clone()} />
-            <ShareOptions link={link.clone()} view={props.view} board={props.share.board.clone()} has_lesson={props.has_lesson} />
-            if let Some(Moment { trace, .. }) = moment {
-                <p class="note quiet">{ t!("web-share-checksum") }{ " " }
-                    <code id="share-trace">{ trace }</code></p>
-            }
-        </div>
+        </>
     }
 }
 
 #[derive(Clone, PartialEq, Properties)]
 struct QrCodePanelProps {
-    link: AttrValue,
+    link: Cleared,
 }
 
 /// Renders the link's QR code with a button to download it.
@@ -258,7 +268,7 @@ fn QrCodePanel(props: &QrCodePanelProps) -> Html {
         Callback::from(move |_: MouseEvent| {
             if let Some(code) = QrPath::of(&link) {
                 // The browser reports a blocked download itself.
-                let _ = save_text("orrery-link.svg", "image/svg+xml", &code.file());
+                let _ = save_text("orrery-link.svg", "image/svg+xml", &link.wrap(|_| code.file()));
             }
         })
     };
@@ -276,7 +286,7 @@ fn QrCodePanel(props: &QrCodePanelProps) -> Html {
 
 #[derive(Clone, PartialEq, Properties)]
 struct ShareOptionsProps {
-    link: AttrValue,
+    link: Option<Cleared>,
     view: Option<View>,
     board: Rc<Board>,
     has_lesson: bool,
@@ -309,13 +319,13 @@ fn ShareOptions(props: &ShareOptionsProps) -> Html {
         <>
             <ul class="ways" aria-label={t!("web-share-other")}>
                 if props.view.is_some() {
-                    <li><button type="button" class="button" onclick={embed} aria-expanded={embeds.to_string()}>{ t!("web-share-embed") }</button></li>
+                    <li><button type="button" class="button" onclick={embed} disabled={props.link.is_none()} aria-expanded={embeds.to_string()}>{ t!("web-share-embed") }</button></li>
                     <li><button type="button" class="button" onclick={teach}>{ t!("web-class-link") }</button></li>
                 }
                 <li><button type="button" class="button" onclick={file}>{ t!("web-share-save") }</button></li>
             </ul>
-            if let Some(view) = props.view.filter(|_| *embeds) {
-                <EmbedCode link={props.link.clone()} {view} board={props.board.clone()} has_lesson={props.has_lesson} />
+            if let (Some(view), Some(link), true) = (props.view, props.link.clone(), *embeds) {
+                <EmbedCode {link} {view} board={props.board.clone()} has_lesson={props.has_lesson} />
             }
         </>
     }
@@ -330,7 +340,7 @@ pub struct QrPath {
 
 impl QrPath {
     /// Encodes a link. Returns `None` if it's too long to scan.
-    pub fn of(link: &str) -> Option<QrPath> {
+    pub fn of(link: &Cleared) -> Option<QrPath> {
         let code = QrCode::encode_text(link, QrCodeEcc::Low)
             .ok()
             .filter(|_| link.len() <= QR_LENGTH_MAX)?;
@@ -367,13 +377,44 @@ impl QrPath {
 }
 
 /// Renders a link's QR code with a caption, or nothing if the link is too long to scan.
-pub fn qr_code(link: &str, words: &str) -> Html {
+pub fn qr_code(link: &Cleared, words: &str) -> Html {
     let Some(code) = QrPath::of(link) else { return Html::default() };
     html! {
         <figure class="scan">
             { code.svg() }
             <figcaption class="note quiet">{ words.to_owned() }</figcaption>
         </figure>
+    }
+}
+
+/// Returns the link that opens a fragment on this page.
+pub fn url(fragment: &Cleared) -> Cleared {
+    fragment.wrap(|fragment| format!("{}{fragment}", here()))
+}
+
+/// Properties of [`PresentationLink`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct PresentationLinkProps {
+    /// The fragment of the run's link.
+    pub fragment: Rc<str>,
+    /// The bookmarks, as a link has them.
+    pub bookmarks: String,
+}
+
+/// Renders the button that copies a link with bookmarks.
+#[component]
+pub fn PresentationLink(props: &PresentationLinkProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let gate = use_gate(&bus.send, Some(ExportKind::Link.of(&*props.fragment)));
+    let fragment =
+        gate.cleared.map(|run| run.wrap(|run| crate::presentation::join(&props.bookmarks, run)));
+    html! {
+        <>
+            { gate.view }
+            if let Some(fragment) = fragment {
+                <p class="row"><Copy text={url(&fragment)} label={t!("web-bookmark-copy")} /></p>
+            }
+        </>
     }
 }
 
@@ -391,9 +432,10 @@ mod tests {
 
     #[test]
     fn only_short_links_get_a_qr_code() {
-        let code = QrPath::of("https://orrery.example/#lesson/labels").expect("it is short");
+        let code = QrPath::of(&Cleared::without_run("https://orrery.example/#lesson/labels"))
+            .expect("it is short");
         let file = code.file();
         assert!(file.starts_with("<svg ") && file.contains("M0 0h1v1h-1z"), "{file}");
-        assert!(QrPath::of(&"x".repeat(QR_LENGTH_MAX + 1)).is_none());
+        assert!(QrPath::of(&Cleared::without_run("x".repeat(QR_LENGTH_MAX + 1))).is_none());
     }
 }

@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::{ExamResults, GradedRow, LinkContents};
+use crate::{ExamResults, GradedRow};
 
 /// The lesson features that a class link hides from students.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -196,8 +196,8 @@ pub enum ClassCommand {
 /// Messages about assignments and exams.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ClassMessage {
-    /// The link to step 1 of the running lesson, and its contents. Comes with each share link.
-    LessonLink(String, LinkContents),
+    /// The link to step 1 of the running lesson. Comes with each share link.
+    LessonLink(String),
     /// The answer to [`ClassCommand::Outline`].
     Outline(AssignmentOutline),
     /// The answer to [`ClassCommand::Grade`].

@@ -7,6 +7,7 @@
 //! The page contains no Kubernetes logic. The worker formats text, computes statuses, shortens
 //! names and assigns each item its parent.
 
+mod address;
 mod assumptions;
 mod author;
 mod browser;
@@ -17,6 +18,7 @@ mod decision;
 mod editor;
 mod exam;
 mod example;
+mod export;
 mod files;
 mod follow;
 mod futures;
@@ -41,6 +43,7 @@ mod trace;
 mod tutorial;
 mod view;
 
+pub use address::{Address, Mode};
 pub use assumptions::{AssumptionNote, ImageDescription};
 pub use author::{
     AuthorCommand, AuthorMessage, DraftCheck, DraftEdit, DraftField, DraftFile, DraftProblem,
@@ -59,6 +62,7 @@ pub use exam::{
     exam_domain_title,
 };
 pub use example::Example;
+pub use export::{Export, ExportKind, LinkChoices, LinkContents, Review};
 pub use files::{
     Callout, EditorState, FileCommand, FileDraft, FileMessage, FileTab, FileView, FolderFiles,
     ShownFile, StoredFiles,
@@ -87,7 +91,7 @@ pub use message::{
 };
 pub use model::{Listing, Model, Overflow};
 pub use problems::{ClusterProblem, Impact, ProblemList};
-pub use question::{LinkCommand, LinkContents, Question, Reply, Talk};
+pub use question::{LinkCommand, Question, Reply, Talk};
 pub use reader::{
     ChapterText, CourseCheck, TutorialCommand, TutorialContents, TutorialMessage, TutorialProgress,
 };
@@ -97,11 +101,11 @@ pub use scene::{
     COMPONENT_SCENES, SCENE, SCENES, SceneAddress, SceneCommand, SceneMessage, SceneOutline,
     SceneStatus, StepOutline,
 };
-pub use terminal::{Completion, EditorProgram, Mention, TerminalCommand, TerminalMessage};
+pub use terminal::{Completion, EditorProgram, Mention, Reads, TerminalCommand, TerminalMessage};
 pub use text::{CommandBlock, LinkTarget, TextElement, TextNode};
 pub use time::{
-    Branch, Compared, Difference, Differs, Look, Milestone, Requests, Sort, TimeCommand,
-    TimeMessage, Value, Written, parted,
+    ATTACHMENTS, Annotations, Branch, Compared, Difference, Differs, Look, Milestone, Requests,
+    Sort, TimeCommand, TimeMessage, Value, Written, current_branch, parted,
 };
 pub use trace::{Hop, Outcome, Trace};
 pub use tutorial::{

@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     Answer, ClassReport, EditorMessage, FollowState, Found, Grid, Inspection, Key, LessonCard,
-    LessonState, LinkContents, Micros, Op, Question, Requests, Subscription, TerminalMessage,
-    TimeMessage, Trace, View,
+    LessonState, Micros, Op, Question, Requests, Subscription, TerminalMessage, TimeMessage, Trace,
+    View,
 };
 
 /// How fast virtual time passes.
@@ -252,8 +252,8 @@ pub enum Message {
     Follow(Option<Box<FollowState>>),
     /// A message about history and branches.
     Time(TimeMessage),
-    /// The files and Secrets in the link of the [`Message::Share`] that follows.
-    LinkContents(LinkContents),
+    /// What an export reveals.
+    Review(Box<crate::Review>),
     /// A share link.
     Share {
         /// The fragment, with its `#`. Empty if the run is too long for a link.
@@ -287,6 +287,8 @@ pub enum Message {
     Lesson(Option<Box<LessonState>>),
     /// The next [`Message::Ready`] replaces the learner's commands with the lesson's solutions.
     Rebuilding,
+    /// The next run belongs to a lesson or tutorial that the user has dropped, and gets its own address.
+    NewActivity,
     /// An update for the lesson editor.
     Author(crate::AuthorMessage),
     /// A submission code for the teacher.

@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Key, Micros, Remedy, StoredFiles};
+use crate::{Export, Key, LinkChoices, Micros, Remedy, StoredFiles};
 
 /// Link commands other than [`Command::Share`](crate::Command::Share).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -26,23 +26,17 @@ pub enum LinkCommand {
     Save,
     /// Converts a stored run and its drafts to such a file, without opening it.
     Export(String, Box<StoredFiles>),
+    /// Lists what an export reveals. This needs no cluster.
+    Review {
+        /// A number that the answer repeats.
+        id: u32,
+        /// What is about to leave the browser.
+        export: Export,
+        /// The changes to make first, if it's a link.
+        choices: LinkChoices,
+    },
     /// Dismisses the question or answer, and keeps the cluster.
     Close,
-}
-
-/// What a link or run file reveals besides the commands that were typed.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct LinkContents {
-    /// The paths of its files that usually hold credentials, sorted.
-    pub credentials: Vec<String>,
-    /// The paths of its other files, sorted.
-    pub files: Vec<String>,
-    /// The number of files of which it has only the name and size.
-    pub listed_count: usize,
-    /// The names of its Secrets, sorted.
-    pub secrets: Vec<String>,
-    /// The number of lines that were typed into running programs, which may have hidden them.
-    pub input_count: usize,
 }
 
 /// A question from a link, with its answer if it has one.

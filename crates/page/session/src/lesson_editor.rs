@@ -20,7 +20,7 @@ use protocol::{
 };
 use scenario::{Fragment, Origin, Scenario, Share, parse_fragment};
 
-use crate::{Host, link_contents};
+use crate::{Host, export_review};
 use recording::{Position, Recording};
 
 const UNDO_MAX: usize = 20;
@@ -178,7 +178,7 @@ impl Host {
         editor.follow(run, &self.state.workspace);
 
         let mut view = editor.view();
-        view.contents = link_contents::of_draft(&editor.draft, &view.yaml);
+        view.contents = export_review::lesson_contents(&view.yaml);
         files::list(&editor.draft, &self.state.workspace.files(run), &mut view);
 
         let has_changed = editor.store();

@@ -14,6 +14,7 @@ mod course_files;
 mod crash_record;
 mod decisions;
 mod downloads;
+mod export_review;
 mod faults;
 mod feed;
 mod folder;
@@ -26,7 +27,6 @@ mod import;
 mod lesson_control;
 mod lesson_editor;
 mod lesson_forecast;
-mod link_contents;
 mod milestones;
 mod opening;
 mod playback;
@@ -62,6 +62,7 @@ i18n::catalog!(
     "session-actions",
     "session-browser",
     "session-editor",
+    "session-export",
     "session-notices",
     "session-resilience",
     "session-timeline",

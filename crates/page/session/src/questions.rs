@@ -15,7 +15,7 @@ use scenario::{Question, Share, TimelineEvent, remedy};
 
 use crate::feed::micros;
 use crate::run::Run;
-use crate::{Host, downloads, link_contents, saving};
+use crate::{Host, downloads, export_review, saving};
 
 /// Maximum characters in a question, an answer or a name.
 const TEXT_CHARS_MAX: usize = 400;
@@ -149,11 +149,9 @@ impl Run {
         }
     }
 
-    /// Sends a link to the displayed moment, and the list of what it contains.
+    /// Sends a link to the displayed moment.
     fn send_link(&self, share: Share, out: &mut Vec<Message>) {
         let share = downloads::without_repositories(share);
-        out.push(Message::LinkContents(link_contents::list(&share, &self.cluster)));
-
         let fragment = share.to_link().unwrap_or_default();
         out.push(Message::Share { fragment, moment: Some(self.moment()) });
     }
@@ -162,6 +160,14 @@ impl Run {
 impl Host {
     /// Handles a command for questions, answers or saving the run.
     pub(crate) fn link(&mut self, command: LinkCommand) {
+        if let LinkCommand::Review { id, export, choices } = &command {
+            let review =
+                export_review::review(export, choices, self.run.as_ref(), &self.state.workspace);
+            return self
+                .out
+                .push(Message::Review(Box::new(protocol::Review { id: *id, ..review })));
+        }
+
         let view = self.shown();
         let Some(run) = &mut self.run else { return };
 
@@ -175,6 +181,7 @@ impl Host {
                 run.save_file(&self.state.workspace, view, self.version, &mut self.out)
             }
             LinkCommand::Export(stored, files) => saving::export(stored, &files, &mut self.out),
+            LinkCommand::Review { .. } => {}
             LinkCommand::Close => {
                 run.question = None;
                 self.send_question();

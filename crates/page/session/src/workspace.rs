@@ -123,6 +123,16 @@ impl Workspace {
         folder.files.get(folder.relative(path)?)
     }
 
+    /// Returns the paths of the user's own files: those of opened folders, and those added in the editor.
+    pub fn own_paths(&self) -> Vec<String> {
+        let drafts = self.editor.drafts.iter().filter(|draft| self.is_own(draft));
+        let mut paths: Vec<String> = drafts.map(|draft| draft.path.clone()).collect();
+        for folder in &self.folders {
+            paths.extend(folder.files.keys().map(|path| format!("{}/{path}", folder.name)));
+        }
+        paths
+    }
+
     fn draft(&self, path: &str) -> Option<&FileDraft> {
         self.editor.drafts.iter().find(|draft| draft.path == path)
     }

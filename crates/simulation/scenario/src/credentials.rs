@@ -1,4 +1,7 @@
-//! Recognizes the names of files that usually hold credentials.
+//! Recognizes likely credentials: in files by their names, and in text and objects by the rules of
+//! [`redact`](crate::redact).
+
+pub use crate::redact::find::{in_object, in_secret_entry, in_text};
 
 const NAMES: &str = ".env .envrc .git-credentials .htpasswd .netrc .npmrc .pgpass .pypirc .yarnrc.yml \
     admin.conf id_dsa id_ecdsa id_ed25519 id_rsa";

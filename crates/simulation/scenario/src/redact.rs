@@ -4,6 +4,7 @@
 //! syntax, which is a heuristic. Equal values get equal placeholders, so a client's password still
 //! matches its database's.
 
+pub(crate) mod find;
 mod names;
 #[cfg(test)]
 mod tests;

@@ -103,6 +103,12 @@ pub trait Server {
         None
     }
 
+    /// Reads a file that the command can do without. This doesn't count as using it, so a private
+    /// file stays out of the run's log, and is missing unless another command has used it.
+    fn optional_file(&mut self, path: &str) -> Option<String> {
+        self.file(path)
+    }
+
     /// Returns the file, directory or symlink at a path, without following symlinks.
     fn entry(&mut self, path: &str) -> Option<shell::files::Node> {
         self.file(path).map(shell::files::Node::file)

@@ -12,6 +12,7 @@ use crate::canvas::focus;
 use crate::clipboard::copy;
 use crate::icon::{self, icon};
 use crate::page::{Action, Bus};
+use crate::panel::gate::Cleared;
 
 /// Inline code up to this length, such as `app: web`, stays on one line.
 const UNBROKEN_CODE_MAX: usize = 20;
@@ -225,7 +226,7 @@ fn term(text: &str, definition: &str) -> Html {
 }
 
 fn copy_button(text: &str) -> Html {
-    let copied = text.to_owned();
+    let copied = Cleared::on_screen(text.to_owned());
     let onclick = Callback::from(move |_: MouseEvent| {
         copy(&copied);
     });

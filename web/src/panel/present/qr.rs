@@ -1,13 +1,14 @@
 //! The audience's QR codes. Each appears only if it's large enough to scan from a distance.
 
 use i18n::t;
-use protocol::{Command, SceneAddress};
+use protocol::{Command, ExportKind, SceneAddress};
 use yew::prelude::*;
 
 use super::on_click;
 use crate::icon::{self, icon};
 use crate::page::{Action, Bus, Overlay, Page, PresentAction};
-use crate::panel::share::{QrPath, here};
+use crate::panel::gate::{Cleared, use_gate};
+use crate::panel::share::{QrPath, here, url};
 
 /// The most modules per side of the code in the corner, and of one that fills the screen.
 const CORNER_MODULES_MAX: i32 = 33;
@@ -18,7 +19,7 @@ pub fn corner(page: &Page, bus: &Bus) -> Html {
     if !is_reachable() {
         return Html::default();
     }
-    if page.run.scene.is_none() {
+    if page.activity.scene().is_none() {
         return html! {
             <button type="button" class="audience button outlined" onclick={show_state(bus)}>
                 { icon(icon::QR_CODE) }{ t!("web-share-open-yours") }
@@ -31,7 +32,7 @@ pub fn corner(page: &Page, bus: &Bus) -> Html {
         <button type="button" class="audience" title={t!("present-enlarge")}
             onclick={on_click(bus, PresentAction::Overlay(Some(Overlay::SceneCode)))}>
             <span>{ t!("present-open-scene") }<b>{ without_scheme(&link) }</b></span>
-            <Code {link} modules_max={CORNER_MODULES_MAX} />
+            <Code link={Cleared::without_run(link.clone())} modules_max={CORNER_MODULES_MAX} />
         </button>
     }
 }
@@ -49,21 +50,49 @@ pub fn show_state(bus: &Bus) -> Callback<MouseEvent> {
 pub fn scene_overlay(page: &Page, bus: &Bus) -> Html {
     let link = scene_link(page).unwrap_or_default();
     let caption = without_scheme(&link).to_owned();
-    overlay(html! { <><Code {link} modules_max={SCREEN_MODULES_MAX} /><b>{ caption }</b></> }, bus)
+    overlay(
+        html! { <><Code link={Cleared::without_run(link)} modules_max={SCREEN_MODULES_MAX} /><b>{ caption }</b></> },
+        bus,
+    )
 }
 
 /// Renders the code of the cluster's share link at the size of the screen.
 pub fn state_overlay(page: &Page, bus: &Bus) -> Html {
-    let content = match page.present.link.as_deref() {
-        None => html! { <b>{ t!("web-loading") }</b> },
+    match page.present.link.clone() {
+        None => overlay(html! { <b>{ t!("web-loading") }</b> }, bus),
         // The run is too long for a link.
-        Some("") => html! { <b>{ t!("present-code-too-dense") }</b> },
-        Some(fragment) => html! {
-            <Code link={format!("{}{fragment}", here())} modules_max={SCREEN_MODULES_MAX}
-                fallback={html! { <b>{ t!("present-code-too-dense") }</b> }} />
-        },
-    };
-    overlay(content, bus)
+        Some(fragment) if fragment.is_empty() => overlay(too_dense(), bus),
+        Some(fragment) => html! { <StateCode {fragment} /> },
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct StateCodeProps {
+    fragment: AttrValue,
+}
+
+#[component]
+fn StateCode(props: &StateCodeProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let gate = use_gate(&bus.send, Some(ExportKind::Link.of(props.fragment.as_str())));
+    use_effect_with(gate.cleared.is_some(), |_| crate::canvas::focus("#close-overlay"));
+
+    if let Some(fragment) = gate.cleared {
+        let code = html! { <Code link={url(&fragment)} modules_max={SCREEN_MODULES_MAX} fallback={too_dense()} /> };
+        return overlay(code, &bus);
+    }
+    html! {
+        <section class="window before-code" aria-label={t!("web-gate-title")}>
+            { gate.view }
+            <p class="end">
+                <button type="button" id="close-overlay" class="button" onclick={on_click(&bus, PresentAction::Overlay(None))}>{ t!("web-gate-cancel") }</button>
+            </p>
+        </section>
+    }
+}
+
+fn too_dense() -> Html {
+    html! { <b>{ t!("present-code-too-dense") }</b> }
 }
 
 fn overlay(content: Html, bus: &Bus) -> Html {
@@ -90,7 +119,7 @@ fn without_scheme(link: &str) -> &str {
 
 #[derive(Clone, PartialEq, Properties)]
 struct CodeProps {
-    link: AttrValue,
+    link: Cleared,
     modules_max: i32,
     /// What to render in place of a code that has more modules.
     #[prop_or_default]

@@ -4,18 +4,19 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::{
-    ClassCommand, ClassLink, ClassMessage, Command, Exam, FROM, LessonCard, Locks, Message,
+    ClassCommand, ClassLink, ClassMessage, Command, Exam, ExportKind, FROM, LessonCard, Locks,
+    Message,
 };
 use yew::prelude::*;
 
 use super::{input_value, run_job};
 use crate::autosave;
-use crate::page::ShareState;
+use crate::page::{Bus, ShareState};
 use crate::panel::author::LinkValidation;
 use crate::panel::dialogs::Copy;
+use crate::panel::gate::{Cleared, use_gate};
 use crate::panel::learn::exam::{LIMITS_MINUTES, PRESETS, seconds};
-use crate::panel::link_contents::link_contents;
-use crate::panel::share::{here, qr_code};
+use crate::panel::share::{qr_code, url};
 use crate::select::Select;
 
 /// Properties of [`ClassLinkForm`].
@@ -58,7 +59,7 @@ type Options = Vec<(AttrValue, AttrValue)>;
 /// Renders the choice of work and help, and the resulting link.
 #[component]
 pub fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
-    crate::language::use_language();
+    let bus = use_context::<Bus>().expect("the app provides the bus");
     let state = use_state(Form::default);
     let form = &*state;
     let tasks = use_tasks(form);
@@ -72,26 +73,30 @@ pub fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
     let is_cluster = props.share.lesson.is_none()
         && props.share.fragment.as_deref() == Some(&value)
         && form.kind == Kind::Lesson;
-    let fragment = match is_cluster {
-        true => Some(value.clone()),
-        false => class_link(form, &value, tasks.as_deref().unwrap_or_default())
-            .map(|link| link.to_string()),
-    };
-    let link = fragment.map(|fragment| format!("{}{fragment}", here()));
-    let contents = match &props.share.lesson {
-        Some(lesson) => (lesson.fragment == value).then_some(&lesson.contents),
-        None => is_cluster.then_some(&*props.share.contents),
-    };
+    let is_own_lesson = props.share.lesson.as_ref().is_some_and(|lesson| lesson.fragment == value);
+
+    // Every other choice is the name of built-in content, or an address that the teacher typed.
+    let export = (is_cluster || is_own_lesson).then(|| ExportKind::Link.of(&value));
+    let gate = use_gate(&bus.send, export.clone());
+    let target =
+        if export.is_some() { gate.cleared } else { Some(Cleared::without_run(value.clone())) };
+    let link = target.and_then(|target| {
+        if is_cluster {
+            return Some(url(&target));
+        }
+        let class_link = class_link(form, &target, tasks.as_deref().unwrap_or_default())?;
+        Some(url(&target.wrap(|_| class_link.to_string())))
+    });
 
     let is_assigned = !is_cluster && (form.is_touched || props.share.lesson.is_some());
     let onassign = props.onassign.clone();
     use_effect_with(link.clone().filter(|_| is_assigned), move |link| {
-        link.iter().for_each(|link| onassign.emit(link.clone()))
+        link.iter().for_each(|link| onassign.emit(link.to_string()))
     });
 
     // A lesson that comes from the editor has no running cluster, and is known to be valid.
     let is_running_lesson =
-        props.share.fragment.is_some() && (contents.is_some() || value.starts_with(FROM));
+        props.share.fragment.is_some() && (is_own_lesson || value.starts_with(FROM));
     let unvalidated = props.share.lesson.as_ref().filter(|_| is_running_lesson);
 
     let note = match form.kind {
@@ -115,11 +120,11 @@ pub fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
                 }
                 if let Some(link) = &link {
                     <div class="linkrow">
-                        <input id="class-link" class="field" aria-label={t!("web-class-link")} readonly=true value={link.clone()} />
+                        <input id="class-link" class="field" aria-label={t!("web-class-link")} readonly=true value={link.value()} />
                         <Copy text={link.clone()} label={t!("web-copy")} />
                     </div>
                 }
-                { contents.map(link_contents).unwrap_or_default() }
+                { gate.view }
             </div>
             { link.map(|link| qr_code(&link, t!("web-share-scan"))).unwrap_or_default() }
         </section>

@@ -11,6 +11,7 @@ use super::{Place, send};
 use crate::canvas::found;
 use crate::page::{Bus, TutorialState};
 use crate::panel::dialogs::Copy;
+use crate::panel::gate::Cleared;
 use crate::panel::share::here;
 
 /// Properties of [`Contents`].
@@ -76,7 +77,7 @@ pub fn Contents(props: &ContentsProps) -> Html {
                 <p>
                     <button type="button" class="button" title={t!("web-tutorial-check-hint")} onclick={start_check}>{ t!("web-tutorial-check") }</button>
                     if !contents.address.is_empty() && site.starts_with("http") {
-                        <Copy text={format!("{site}{FROM}{}", contents.address)} label={t!("web-tutorial-copy-link")} />
+                        <Copy text={Cleared::without_run(format!("{site}{FROM}{}", contents.address))} label={t!("web-tutorial-copy-link")} />
                     }
                 </p>
             </div>

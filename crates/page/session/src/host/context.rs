@@ -11,7 +11,7 @@ use crate::decisions::LINKED_VIEWS;
 use crate::requests::RecentRequests;
 use crate::run::{OutputTarget, Run};
 use crate::workspace::Workspace;
-use crate::{apply, downloads, faults, feed, link_contents, terminal};
+use crate::{apply, downloads, faults, feed, terminal};
 
 /// Converts a page command to a cluster input. Returns `None` for commands that aren't one.
 pub(crate) fn input(command: &Command) -> Option<Input> {
@@ -157,30 +157,23 @@ impl CommandContext<'_> {
     }
 
     pub(super) fn share(&mut self, from_start: bool, view: Option<ViewSpec>) {
-        let (share, fragment) = if from_start {
+        let fragment = if from_start {
             let course = downloads::opened_course(self.run.live());
             let address = course
                 .and_then(|course| downloads::class_address(self.workspace, &course.directory));
             let fragment = address.map(|address| format!("{FROM}{address}"));
-            (
-                Share::new(self.run.origin.clone()),
-                fragment.unwrap_or_else(|| self.run.link_to_start()),
-            )
+            fragment.unwrap_or_else(|| self.run.link_to_start())
         } else {
             let share = Share { view, ..self.run.share_at(&self.run.cluster) };
-            let share = downloads::without_repositories(share);
-            let fragment = share.to_link().unwrap_or_default();
-            (share, fragment)
+            downloads::without_repositories(share).to_link().unwrap_or_default()
         };
 
         if self.run.branch_state.session.is_some() {
             let start = Share::new(self.run.origin.clone());
-            let contents = link_contents::list(&start, &self.run.cluster);
             let link = start.short().unwrap_or_else(|| start.to_fragment());
-            self.out.push(Message::Class(protocol::ClassMessage::LessonLink(link, contents)));
+            self.out.push(Message::Class(protocol::ClassMessage::LessonLink(link)));
         }
 
-        self.out.push(Message::LinkContents(link_contents::list(&share, &self.run.cluster)));
         let moment = (!from_start).then(|| self.run.moment());
         self.out.push(Message::Share { fragment, moment });
     }

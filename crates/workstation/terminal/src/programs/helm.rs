@@ -8,6 +8,7 @@
 mod charts;
 mod flags;
 mod hooks;
+mod needed_files;
 mod objects;
 mod operation;
 mod prepare;
@@ -139,12 +140,22 @@ fn dispatch(cx: &mut Cx<'_>, words: &[String], call: &Call) -> Result<Outcome> {
     (command.run)(cx, &args)
 }
 
+fn find(name: &str) -> Option<&'static Subcommand> {
+    SUBCOMMANDS.iter().find(|command| command.names.split(' ').any(|alias| alias == name))
+}
+
+/// Reads the words around a subcommand's name without running it.
+pub(crate) fn read(name: &str, words: &[String]) -> kubectl::flags::Parsed {
+    let words: Vec<String> = words.iter().map(|word| flags::with_kubectl_name(word)).collect();
+    let (name, flags) = find(name).map_or((name, flags::NONE), |it| (it.name(), it.flags));
+    flags::GAPS.read(name, flags, &words)
+}
+
 /// Finds a subcommand and parses the words around its name.
 fn parse(name: &str, words: &[String]) -> Result<(&'static Subcommand, Args)> {
     let choice = kubectl::commands::command_at(words).map_or("", |at| &words[at]);
     flags::GAPS.check_command("helm", name, choice)?;
-    let is_named = |command: &&Subcommand| command.names.split(' ').any(|alias| alias == name);
-    let Some(command) = SUBCOMMANDS.iter().find(is_named) else {
+    let Some(command) = find(name) else {
         return fail(format!(
             "unknown command {name:?} for \"helm\"\nRun 'helm --help' for usage."
         ));

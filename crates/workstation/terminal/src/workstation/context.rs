@@ -4,7 +4,7 @@ use base::{BTreeMap, Str};
 use etcd::members::NoAnswer;
 use kubectl::{Headers, Response};
 use shell::Files;
-use shell::files::{NOT_DOWNLOADED, Node, WITHHELD, join};
+use shell::files::{NOT_DOWNLOADED, Node, WITHHELD, is_placeholder, join};
 
 use super::Asked;
 use super::downloads::Downloads;
@@ -193,6 +193,9 @@ impl kubectl::Server for KubectlContext<'_, '_> {
 
         let opened =
             self.open_once(request.path(), &|context| context.cluster.connect_stream(&request));
+        if let Some(Ok(stream)) = &opened {
+            self.cluster.workstation_mut().note_stream(self.line, *stream);
+        }
         opened.ok_or_else(Response::default)?.map_err(|refusal| self.cluster.stream_error(refusal))
     }
 
@@ -239,6 +242,16 @@ impl kubectl::Server for KubectlContext<'_, '_> {
             }
             contents.ok().map(|text| text.to_string())
         })
+    }
+
+    fn optional_file(&mut self, path: &str) -> Option<String> {
+        const READ_BY_ALL: u16 = 0o444;
+
+        let node = self.files.node(&join(self.folder, path))?;
+        if node.remote().is_some() || node.mode & READ_BY_ALL != READ_BY_ALL {
+            return self.file(path);
+        }
+        node.text().filter(|text| !is_placeholder(text)).map(Str::to_string)
     }
 
     fn entry(&mut self, path: &str) -> Option<Node> {

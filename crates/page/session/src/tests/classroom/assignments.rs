@@ -90,7 +90,7 @@ fn a_class_link_starts_at_step_1_whatever_the_teacher_has_tried() {
     press(&mut teacher, LessonCommand::Next);
     teacher.host.handle(Command::Share { from_start: false }, &|| 0.0, &|| 0.0);
     let link = teacher.host.take().into_iter().find_map(|message| match message {
-        Message::Class(ClassMessage::LessonLink(link, _)) => Some(link),
+        Message::Class(ClassMessage::LessonLink(link)) => Some(link),
         _ => None,
     });
     assert_eq!(link, Some(link_to(LESSON)));

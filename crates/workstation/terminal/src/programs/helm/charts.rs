@@ -8,6 +8,7 @@ use kubectl::failure::{Result, fail};
 use kubectl::flags::Args;
 use kubectl::json_ext::JsonExt;
 
+use super::needed_files::{self, References};
 use super::{Outcome, plain, prepare, print, print_table, repositories, unknown_choice, word};
 
 /// The most files and folders that are read for one chart, which also ends loops of symlinks.
@@ -15,14 +16,15 @@ const ENTRIES_MAX: usize = 20_000;
 
 /// Returns the files of a chart, given as a folder, an archive or `REPOSITORY/NAME`.
 fn locate(cx: &mut Cx<'_>, args: &Args, reference: &str) -> Result<Files> {
-    if !args.has("repo") {
-        if !cx.server.folder(reference).is_empty() {
-            return read_folder(cx, reference);
-        }
-        if let Some(packed) = cx.server.file(reference) {
-            return archive::unpack(&bytes::bytes(&packed)).map_err(plain);
-        }
+    if is_folder(cx, args, reference) {
+        return read_folder(cx, reference);
     }
+    if !args.has("repo")
+        && let Some(packed) = cx.server.file(reference)
+    {
+        return archive::unpack(&bytes::bytes(&packed)).map_err(plain);
+    }
+
     let version = args.text("version");
     match (args.text("repo"), reference.split_once('/')) {
         (Some(url), _) => repositories::find(cx, url, reference, version),
@@ -36,22 +38,75 @@ fn locate(cx: &mut Cx<'_>, args: &Args, reference: &str) -> Result<Files> {
 
 /// Loads a chart, given as a folder, an archive or `REPOSITORY/NAME`.
 pub fn load(cx: &mut Cx<'_>, args: &Args, reference: &str) -> Result<Chart> {
-    Chart::load(&locate(cx, args, reference)?).map_err(plain)
+    Chart::load(&locate_for_rendering(cx, args, reference)?).map_err(plain)
+}
+
+fn is_folder(cx: &mut Cx<'_>, args: &Args, reference: &str) -> bool {
+    !args.has("repo") && !cx.server.folder(reference).is_empty()
+}
+
+/// Like [`locate`], but of a folder's files it uses only those that rendering needs, which keeps
+/// the others out of links.
+fn locate_for_rendering(cx: &mut Cx<'_>, args: &Args, reference: &str) -> Result<Files> {
+    if !is_folder(cx, args, reference) {
+        return locate(cx, args, reference);
+    }
+
+    let mut files = Files::new();
+    let mut others = Vec::new();
+    for name in list_folder(cx, reference)? {
+        if !needed_files::defines_chart(&name) {
+            others.push(name);
+        } else if let Some(text) = cx.server.file(&format!("{reference}/{name}")) {
+            files.insert(name.into(), text.into());
+        }
+    }
+
+    // The caller reports why a chart doesn't load.
+    let chart = Chart::load(&Ignore::apply(&files)).unwrap_or_default();
+    let mut references = References::find(cx, args, &chart);
+    while let Some(index) = others.iter().position(|name| references.include(name)) {
+        let name = others.swap_remove(index);
+        if let Some(text) = cx.server.file(&format!("{reference}/{name}")) {
+            references.add_template(&text);
+            files.insert(name.into(), text.into());
+        }
+    }
+
+    // A release stores every file that is at hand, needed or not.
+    for name in others {
+        if let Some(text) = cx.server.optional_file(&format!("{reference}/{name}")) {
+            files.insert(name.into(), text.into());
+        }
+    }
+    Ok(Ignore::apply(&files))
 }
 
 fn read_folder(cx: &mut Cx<'_>, root: &str) -> Result<Files> {
+    let mut files = Files::new();
+    for name in list_folder(cx, root)? {
+        if let Some(text) = cx.server.file(&format!("{root}/{name}")) {
+            files.insert(name.into(), text.into());
+        }
+    }
+    Ok(Ignore::apply(&files))
+}
+
+/// Returns the paths of the files and empty folders in a chart's folder.
+fn list_folder(cx: &mut Cx<'_>, root: &str) -> Result<Vec<String>> {
     if cx.server.file(&format!("{root}/Chart.yaml")).is_none() {
         return fail("Chart.yaml file is missing");
     }
-    let (mut files, mut pending) = (Files::new(), cx.server.folder(root));
+
+    let mut names = Vec::new();
+    let mut pending = cx.server.folder(root);
     for _ in 0..ENTRIES_MAX {
-        let Some(name) = pending.pop() else { return Ok(Ignore::apply(&files)) };
-        let path = format!("{root}/{name}");
-        let children = cx.server.folder(&path);
-        if let Some(text) = children.is_empty().then(|| cx.server.file(&path)).flatten() {
-            files.insert(name.as_str().into(), text.into());
-        }
+        let Some(name) = pending.pop() else { return Ok(names) };
+        let children = cx.server.folder(&format!("{root}/{name}"));
         pending.extend(children.iter().map(|child| format!("{name}/{child}")));
+        if children.is_empty() {
+            names.push(name);
+        }
     }
     fail(format!("the chart has more than {ENTRIES_MAX} files"))
 }
@@ -248,7 +303,7 @@ pub fn lint(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 }
 
 fn lint_notes(cx: &mut Cx<'_>, args: &Args, path: &str) -> Result<Vec<Note>> {
-    let mut chart = match Chart::load(&locate(cx, args, path)?) {
+    let mut chart = match Chart::load(&locate_for_rendering(cx, args, path)?) {
         Ok(chart) => chart,
         Err(error) => return Ok(vec![error_note(&error)]),
     };

@@ -1,0 +1,83 @@
+//! The review of whatever is about to leave the browser.
+
+use serde::{Deserialize, Serialize};
+
+/// A text that the user wants to copy, download or show as a QR code.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Export {
+    /// The text's format.
+    pub kind: ExportKind,
+    /// The text as it would leave.
+    pub text: String,
+}
+
+/// The format of an [`Export`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ExportKind {
+    /// The fragment of a share link.
+    Link,
+    /// A run file or a crash report.
+    RunFile,
+    /// A submission code.
+    Submission,
+    /// A lesson file, which may be invalid.
+    Lesson,
+    /// A picture of the current run or a report on it, as SVG or HTML.
+    Rendering,
+}
+
+impl ExportKind {
+    /// Returns an export of this kind.
+    pub fn of(self, text: impl Into<String>) -> Export {
+        Export { kind: self, text: text.into() }
+    }
+}
+
+/// The changes that the user has chosen for a link.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LinkChoices {
+    /// Those of [`Review::removable`] whose contents stay out.
+    pub removed: Vec<String>,
+    /// Whether to add [`Review::notes`].
+    pub has_notes: bool,
+}
+
+/// The answer to [`LinkCommand::Review`](crate::LinkCommand::Review).
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Review {
+    /// The number of the request.
+    pub id: u32,
+    /// The link after the user's choices, if they changed it.
+    pub changed_link: Option<String>,
+    /// What the export reveals. `None` if it couldn't be read.
+    pub contents: Option<LinkContents>,
+    /// The paths of the user's own files that it lacks, sorted.
+    pub left_out: Vec<String>,
+    /// The paths of the files that the user can take out of a link, sorted.
+    pub removable: Vec<String>,
+    /// The path of the open notes, if the user can add them to a link.
+    pub notes: Option<String>,
+}
+
+impl Review {
+    /// Returns whether the user has to agree before the export leaves.
+    pub fn needs_consent(&self) -> bool {
+        self.contents.as_ref().is_none_or(|contents| !contents.credentials.is_empty())
+    }
+}
+
+/// What an export reveals besides the commands that were typed.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LinkContents {
+    /// The files, objects, commands and inputs that hold likely credentials, sorted. An audience may
+    /// see these names, so they never have the credential itself.
+    pub credentials: Vec<String>,
+    /// The paths of its other files, sorted.
+    pub files: Vec<String>,
+    /// The number of files of which it has only the name and size.
+    pub listed_count: usize,
+    /// The names of its Secrets, sorted.
+    pub secrets: Vec<String>,
+    /// The number of lines that were typed into running programs, which may have hidden them.
+    pub input_count: usize,
+}

@@ -1,0 +1,193 @@
+//! Reviews what is about to leave the browser, for the page's gate.
+//!
+//! The review decodes the export itself, as a recipient would. So it doesn't depend on the code that
+//! wrote the export, and it works for a stored run or a crash report, which have no cluster.
+
+mod inventory;
+pub(crate) mod notes;
+#[cfg(test)]
+mod tests;
+
+use base::BTreeSet;
+use cluster::{Command as Input, Entry, read_log, write_log};
+use grading::Submission;
+use protocol::{Export, ExportKind, FROM, LinkChoices, LinkContents, Review};
+use scenario::{Fragment, Origin, Report, Share, parse_fragment};
+
+use crate::run::Run;
+use crate::saving::Attachments;
+use crate::workspace::Workspace;
+use inventory::Inventory;
+use notes::Notes;
+
+/// The contents of a file that the user took out of a link. Most formats read this as a comment.
+const REMOVED: &str = "# The sender left this file's contents out of the link.\n";
+
+/// How a [crash report](crate::CrashRecord) begins the quotation of a command with the user's text.
+const QUOTED_COMMANDS: [&str; 4] = ["# Apply {", "# Boot {", "# Request {", "# Terminal("];
+
+/// Lists what an export reveals and lacks. `run` is the open one, which it may be an export of.
+#[inline(never)]
+pub(crate) fn review(
+    export: &Export,
+    choices: &LinkChoices,
+    run: Option<&Run>,
+    workspace: &Workspace,
+) -> Review {
+    let mut reviewer =
+        Reviewer { run, workspace, inventory: Inventory::default(), review: Review::default() };
+    let read = match export.kind {
+        ExportKind::Link => reviewer.link(&export.text, choices),
+        ExportKind::RunFile => reviewer.run_file(&export.text),
+        ExportKind::Submission => reviewer.submission(&export.text),
+        ExportKind::Rendering => reviewer.rendering(&export.text),
+        ExportKind::Lesson => {
+            return Review { contents: Some(lesson_contents(&export.text)), ..Review::default() };
+        }
+    };
+
+    let Reviewer { inventory, review, .. } = reviewer;
+    Review { contents: read.map(|()| inventory.finish()), ..review }
+}
+
+/// Lists what a lesson file reveals.
+#[inline(never)]
+pub(crate) fn lesson_contents(file: &str) -> LinkContents {
+    let mut inventory = Inventory::default();
+    inventory.add_scenario(file);
+    inventory.finish()
+}
+
+/// Reads each kind of export. Its methods return `None` for one that they can't decode.
+struct Reviewer<'a> {
+    run: Option<&'a Run>,
+    workspace: &'a Workspace,
+    inventory: Inventory,
+    review: Review,
+}
+
+impl<'a> Reviewer<'a> {
+    fn link(&mut self, fragment: &str, choices: &LinkChoices) -> Option<()> {
+        if let Some(address) = fragment.strip_prefix(FROM) {
+            self.inventory.add_typed(address);
+            return Some(());
+        }
+        let Fragment::Share(mut share) = parse_fragment(fragment).ok()? else { return Some(()) };
+        let mut log = read_log(&share.log).ok()?;
+        let run = self.source_of(&share.origin, &log);
+
+        self.review.removable = remove_files(&mut log, &choices.removed);
+        if !choices.removed.is_empty() {
+            // The run will differ. Its outcomes still tell the recipient which commands do.
+            share.trace = None;
+            share.log = write_log(&log).into();
+            self.review.changed_link = Some(share.to_fragment());
+        }
+
+        if let Some(notes) = run.and_then(|run| Notes::open_in(self.workspace, run))
+            && let Some(with_notes) = notes.added_to(&share, &log)
+            && let Some(link) = with_notes.to_link()
+        {
+            self.review.notes = Some(notes.path);
+            if choices.has_notes {
+                log = read_log(&with_notes.log).ok()?;
+                self.review.changed_link = Some(link);
+            }
+        }
+
+        self.inventory.add_origin(&share.origin);
+        self.add_actions(&share, &log, run);
+        Some(())
+    }
+
+    fn run_file(&mut self, text: &str) -> Option<()> {
+        let (text, attachments) = Attachments::split(text).ok()?;
+        let report = Report::parse(&text).ok()?;
+        let share = report.to_share();
+        // Unlike the share's log, this has the command that crashed.
+        let log = read_log(&report.log).ok()?;
+
+        self.inventory.add_origin(&share.origin);
+        self.inventory.add_typed(&report.message);
+        // A crash report quotes a command that has no log entry, in a form that can't be read back.
+        if text.lines().any(|line| QUOTED_COMMANDS.iter().any(|start| line.starts_with(start))) {
+            return None;
+        }
+
+        self.inventory.add_log(&attachments.entries());
+        for draft in &attachments.drafts {
+            self.inventory.add_file(&draft.path, &draft.text);
+        }
+        self.add_actions(&share, &log, self.source_of(&share.origin, &log));
+        self.inventory.add_output(&attachments.output());
+        Some(())
+    }
+
+    fn submission(&mut self, code: &str) -> Option<()> {
+        let submission = Submission::read_all(code).pop()?.ok()?;
+        for link in std::iter::once(&submission.link).chain(&submission.other_links) {
+            let Fragment::Share(share) = parse_fragment(link).ok()? else { continue };
+            let log = read_log(&share.log).ok()?;
+
+            // The lesson came from the teacher who gets the submission.
+            self.inventory.add_known(&share.origin.file());
+            self.add_actions(&share, &log, self.source_of(&share.origin, &log));
+        }
+        Some(())
+    }
+
+    /// Markup separates names from their values, so this looks for the run's credentials in it.
+    fn rendering(&mut self, markup: &str) -> Option<()> {
+        let run = self.run?;
+        let mut all = Inventory::default();
+        all.add_origin(&run.origin);
+        all.add_log(run.cluster.log());
+        all.add_cluster(&run.cluster);
+        self.inventory = all.shown_in(markup);
+        Some(())
+    }
+
+    /// Adds everything of a share but its origin. `run` is the open run, if the share is of it.
+    fn add_actions(&mut self, share: &Share, log: &[Entry], run: Option<&Run>) {
+        self.inventory.add_log(log);
+        self.inventory.add_scenario(&share.recording);
+        let replaced = share.standing.iter().flat_map(|progress| &progress.skip_record.replaced);
+        for entry in replaced.filter_map(|command| command.entry()) {
+            self.inventory.add_input(&entry.command);
+        }
+        if let Some(question) = &share.talk {
+            self.inventory.add_typed(&question.asks);
+            self.inventory.add_typed(question.says.as_deref().unwrap_or_default());
+        }
+
+        let Some(run) = run else { return };
+        if !log.is_empty() {
+            self.inventory.add_cluster(&run.cluster);
+        }
+        let own: BTreeSet<String> = self.workspace.own_paths().into_iter().collect();
+        self.review.left_out =
+            own.into_iter().filter(|path| !self.inventory.has_file(path)).collect();
+    }
+
+    /// Returns the open run if an export is of it, at whatever time.
+    fn source_of(&self, origin: &Origin, log: &[Entry]) -> Option<&'a Run> {
+        let run = self.run?;
+        // A link omits downloads, so only the times of the entries are comparable.
+        let has_same_log = log.iter().zip(run.cluster.log()).all(|(a, b)| a.at == b.at);
+        (has_same_log && origin.file().trim() == run.origin.file().trim()).then_some(run)
+    }
+}
+
+/// Replaces the contents of the `removed` files. Returns the paths of all files that had contents.
+fn remove_files(log: &mut [Entry], removed: &[String]) -> Vec<String> {
+    let mut paths = BTreeSet::new();
+    for entry in log.iter_mut().filter(|entry| !entry.command.is_name_only()) {
+        let Input::File { name, text } = &mut entry.command else { continue };
+        paths.insert(name.to_string());
+        if removed.iter().any(|path| path == name.as_str()) {
+            *text = REMOVED.into();
+        }
+    }
+    paths.remove(notes::POINTER);
+    paths.into_iter().collect()
+}

@@ -1,0 +1,363 @@
+use std::path::Path;
+
+use cluster::Cluster;
+use protocol::{
+    AuthorCommand, Command, DraftSource, LinkCommand, Message, Start, StoredFiles, TerminalCommand,
+    TimeCommand, TutorialCommand,
+};
+use scenario::{TimelineEvent, catalog};
+
+use super::*;
+use crate::tests::classroom::submit;
+use crate::tests::page::Page;
+
+const SECRET: &str = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\n";
+
+impl Page {
+    pub(crate) fn review(&mut self, export: Export) -> Review {
+        self.review_with(export, LinkChoices::default())
+    }
+
+    fn review_with(&mut self, export: Export, choices: LinkChoices) -> Review {
+        self.host.handle(
+            Command::Link(LinkCommand::Review { id: 1, export, choices }),
+            &|| 0.0,
+            &|| 0.0,
+        );
+        let Some(Message::Review(review)) = self.host.out.pop() else { panic!("no review") };
+        *review
+    }
+
+    fn link_export(&mut self) -> Export {
+        self.send(Command::Share { from_start: false });
+        ExportKind::Link.of(&self.fragment)
+    }
+}
+
+fn with_folder(files: &[(&str, &str)]) -> Page {
+    let mut page = Page::with_files(Start::Default, StoredFiles::default());
+    page.drop_folder(files);
+    page.pass(300.0);
+    page
+}
+
+fn recipient_of(link: String) -> Page {
+    let mut page = Page::with_files(Start::Share(link), StoredFiles::default());
+    page.until("the link has opened", |page| !page.host.is_opening());
+    page.pass(300.0);
+    page
+}
+
+/// Returns what a recipient can read of an export.
+fn decoded(export: &Export) -> String {
+    match export.kind {
+        ExportKind::Link => format!("{:?}", parse_fragment(&export.text).unwrap()),
+        ExportKind::Submission => decoded(
+            &ExportKind::Link.of(Submission::read_all(&export.text).remove(0).unwrap().link),
+        ),
+        ExportKind::RunFile | ExportKind::Lesson | ExportKind::Rendering => export.text.clone(),
+    }
+}
+
+/// Each planted credential, and the places of which a review has to name one.
+const PLANTED: [(&str, &[&str]); 9] = [
+    ("planted-env", &["app/.env", "ConfigMap cfg"]),
+    ("planted-url", &["app/settings.ini"]),
+    ("planted-plain", &["app/a.txt", "Secret plain"]),
+    ("planted-literal", &["kubectl create secret generic gone --from-literal=x=…"]),
+    ("planted-object", &["Pod api"]),
+    ("planted-hidden", &["Input at a password prompt"]),
+    ("planted-typed", &["export API_TOKEN=…"]),
+    ("planted-question", &["Why not token=…"]),
+    ("planted-unread", &[]),
+];
+
+fn with_planted_credentials() -> Page {
+    let mut page = Page::with_files(Start::Lesson("configmap".into()), StoredFiles::default());
+    page.drop_folder(&[
+        (".env", "DB_PASS=planted-env\n"),
+        ("settings.ini", "db = postgres://app:planted-url@db/shop\n"),
+        ("a.txt", "planted-plain"),
+        ("id_rsa", "planted-unread"),
+    ]);
+    page.prints("kubectl create configmap cfg --from-env-file=app/.env; wc app/settings.ini");
+    page.prints("kubectl create secret generic plain --from-file=app/a.txt");
+    page.prints("kubectl create secret generic gone --from-literal=x=planted-literal -n missing");
+
+    let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: api}\nspec:\n  containers:\n  \
+        - {name: api, image: nginx, env: [{name: DB_PASSWORD, value: planted-object}]}\n";
+    page.send(Command::Apply { yaml: pod.into() });
+
+    page.run("bash");
+    for line in ["read -s word\n", "planted-hidden\n", "export API_TOKEN=planted-typed\n", "exit\n"]
+    {
+        page.pass(200.0);
+        page.send(Command::Terminal(TerminalCommand::Input { id: 1, text: line.into() }));
+    }
+    page.pass(200.0);
+    page
+}
+
+/// Checks that an export has at least `count_min` planted credentials, and that each one is named.
+#[track_caller]
+fn check_named(page: &mut Page, export: Export, count_min: usize) {
+    let readable = decoded(&export);
+    let review = page.review(export);
+    assert!(review.needs_consent() && !format!("{review:?}").contains("planted"), "{review:?}");
+
+    let named = review.contents.unwrap().credentials;
+    let present: Vec<_> = PLANTED.iter().filter(|(value, _)| readable.contains(value)).collect();
+    assert!(present.len() >= count_min, "only {present:?}");
+    for (value, places) in present {
+        assert!(
+            named.iter().any(|name| places.contains(&name.as_str())),
+            "{value} isn't in {named:?}"
+        );
+    }
+}
+
+#[test]
+fn no_export_has_a_credential_that_is_not_named() {
+    let page = &mut with_planted_credentials();
+
+    // QR codes, embed code, presentation links and a cluster's class link wrap this link.
+    let link = page.link_export();
+    assert_eq!(page.review(link.clone()).left_out, ["app/id_rsa"]);
+    check_named(page, link, 7);
+
+    page.send(Command::Link(LinkCommand::Ask {
+        asks: "Why not token=planted-question".into(),
+        about: None,
+    }));
+    let question = page.fragment.clone();
+    check_named(page, ExportKind::Link.of(&question), 8);
+
+    let mut colleague = recipient_of(question);
+    colleague.send(Command::Link(LinkCommand::Answer { says: "No".into(), by: String::new() }));
+    let answer = ExportKind::Link.of(&colleague.fragment);
+    check_named(&mut colleague, answer, 8);
+
+    let code = submit(page, "Kim");
+    check_named(page, ExportKind::Submission.of(code), 7);
+
+    page.send(Command::Time(TimeCommand::Keep));
+    let stored = LinkCommand::Export(page.fragment.clone(), Box::new(page.stored_files.clone()));
+    for command in [LinkCommand::Save, stored] {
+        page.send(Command::Link(command));
+        let file = ExportKind::RunFile.of(std::mem::take(&mut page.saved));
+        check_named(page, file, 7);
+    }
+
+    // After a crash, a worker without a cluster reviews the report.
+    let report = page.record.report("dev", "a test").write();
+    check_named(&mut Page::default(), ExportKind::RunFile.of(report), 7);
+    check_named(page, ExportKind::Rendering.of("<text>planted-env</text>"), 1);
+    assert!(!page.review(ExportKind::Rendering.of("<text>cfg</text>")).needs_consent());
+
+    page.send(Command::Lesson(protocol::LessonCommand::Leave));
+    page.author(AuthorCommand::Open(DraftSource::Cluster));
+    page.records("kubectl create namespace lab");
+    for export in
+        [ExportKind::Lesson.of(&page.draft().yaml), ExportKind::Link.of(&page.draft().link)]
+    {
+        check_named(page, export, 2);
+    }
+}
+
+#[test]
+fn a_run_file_names_the_credentials_of_other_branches_and_of_drafts() {
+    let mut page = with_folder(&[("a.txt", "")]);
+    page.prints("kubectl create configmap a --from-literal=token=hunter2");
+    page.send(Command::Time(TimeCommand::Undo));
+    page.pass(500.0);
+    page.writes("app/a.txt", "password: hunter3");
+
+    let link = page.link_export();
+    assert!(!page.review(link).needs_consent());
+
+    page.send(Command::Link(LinkCommand::Save));
+    let contents = page.review(ExportKind::RunFile.of(&page.saved)).contents.unwrap();
+    assert_eq!(
+        contents.credentials,
+        ["app/a.txt", "kubectl create configmap a --from-literal=token=…"]
+    );
+}
+
+#[test]
+fn an_export_that_cannot_be_read_needs_consent() {
+    for kind in [ExportKind::Link, ExportKind::RunFile, ExportKind::Submission] {
+        assert!(Page::default().review(kind.of("damaged")).needs_consent(), "{kind:?}");
+    }
+}
+
+#[test]
+fn built_in_content_needs_no_consent() {
+    let mut found = Vec::new();
+    for name in catalog::names().chain(catalog::task_names()) {
+        let lesson = catalog::lesson(name).unwrap();
+        let mut inventory = Inventory::default();
+        inventory.add_origin(&Origin::File(catalog::text(name).unwrap().into()));
+        for (path, text) in &lesson.files {
+            inventory.add_file(path, text);
+        }
+        for event in lesson.steps.iter().flat_map(|step| &step.solution) {
+            match event {
+                TimelineEvent::Run(line) => inventory.add_input(&Input::Terminal(line.clone())),
+                TimelineEvent::Apply(text) => inventory.add_input(&Input::Apply(text.clone())),
+                _ => {}
+            }
+        }
+        found.extend(inventory.finish().credentials.iter().map(|place| format!("{name}: {place}")));
+    }
+
+    let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../content");
+    for folder in ["examples", "lecture"] {
+        for entry in std::fs::read_dir(content.join(folder)).unwrap() {
+            let path = entry.unwrap().path();
+            if path.extension().is_some_and(|extension| extension == "yaml") {
+                let contents = lesson_contents(&std::fs::read_to_string(&path).unwrap());
+                found.extend(contents.credentials.iter().map(|place| format!("{path:?}: {place}")));
+            }
+        }
+    }
+
+    let mut page = Page::with_files(Start::Default, StoredFiles::default());
+    page.prints(&format!("kubectl apply -f {}config.yaml", viewmodel::EXAMPLES_URL));
+    page.send(Command::Apply { yaml: assets::text("orbit-cafe.yaml").into() });
+    let link = page.link_export();
+    found.extend(page.review(link).contents.unwrap().credentials);
+    assert!(found.is_empty(), "{found:#?}");
+}
+
+#[test]
+fn a_mounted_file_can_be_taken_out_of_a_link() {
+    let mut page = with_folder(&[(".env", "DB_PASS=hunter2\n"), ("index.html", "Shop")]);
+    page.prints("docker run --rm -v $PWD/app:/w busybox ls /w");
+    let link = page.link_export();
+    assert!(page.review(link.clone()).needs_consent());
+
+    let review =
+        page.review_with(link, LinkChoices { removed: vec!["app/.env".into()], has_notes: false });
+    assert!(!review.needs_consent());
+    assert_eq!(review.removable, ["app/.env", "app/index.html"]);
+    assert_eq!(review.left_out, ["app/.env"]);
+
+    let link = review.changed_link.unwrap();
+    assert!(!decoded(&ExportKind::Link.of(&link)).contains("hunter2"));
+    let mut recipient = recipient_of(link);
+    assert!(recipient.differences.is_empty(), "{:?}", recipient.differences);
+    assert_eq!(recipient.prints("cat app/.env app/index.html"), format!("{REMOVED}Shop"));
+}
+
+#[test]
+fn a_link_has_the_open_notes_on_request() {
+    const PATH: &str = "lecture/lecture.md";
+    let mut page = Page::with_files(Start::Default, StoredFiles::default());
+    page.send(Command::Tutorial(TutorialCommand::CopyLecture("Lecture".into())));
+    page.writes(PATH, "# Mine\n\nEdited today.\n");
+
+    for from_start in [false, true] {
+        page.send(Command::Share { from_start });
+        let link = ExportKind::Link.of(&page.fragment);
+        let review = page.review(link.clone());
+        assert_eq!(review.notes.as_deref(), Some(PATH));
+        assert_eq!(review.left_out, [PATH]);
+
+        let review = page.review_with(link, LinkChoices { has_notes: true, ..Default::default() });
+        assert_eq!(review.contents.unwrap().files, [PATH]);
+        let recipient = recipient_of(review.changed_link.unwrap());
+        assert!(recipient.differences.is_empty(), "{:?}", recipient.differences);
+        assert!(format!("{:?}", recipient.tutorial).contains("Edited today."));
+    }
+}
+
+/// Installs a chart whose ConfigMap has `value`, and checks which of its extra files a link has.
+#[track_caller]
+fn check_chart(value: &str, flags: &str, expected: &[&str]) {
+    let template =
+        format!("apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  a: {value}\n");
+    let mut page = with_folder(&[
+        ("Chart.yaml", "apiVersion: v2\nname: app\nversion: 1.0.0\n"),
+        ("templates/a.yaml", &template),
+        ("README.md", "# App"),
+        ("files/a.txt", "hello"),
+    ]);
+    assert!(!page.prints(&format!("helm install app ./app {flags}")).contains("README"));
+
+    let link = page.link_export();
+    let mut files = page.review(link.clone()).contents.unwrap().files;
+    files.retain(|path| !path.ends_with(".yaml"));
+    assert_eq!(files, expected);
+
+    let mut recipient = recipient_of(link.text);
+    assert_eq!(recipient.repeated.clone().unwrap().1, Some(true));
+    assert_eq!(recipient.prints("kubectl get cm a -o jsonpath={.data.a}").trim(), "hello");
+}
+
+#[test]
+fn a_link_has_only_the_files_that_rendering_a_chart_needs() {
+    check_chart("hello", "", &[]);
+    check_chart(r#"{{ .Files.Get "files/a.txt" }}"#, "", &["app/files/a.txt"]);
+    check_chart(
+        "{{ tpl .Values.a . }}",
+        r#"--set-literal 'a={{ .Files.Get "files/a.txt" }}'"#,
+        &["app/files/a.txt"],
+    );
+    check_chart(
+        "{{ .Files.Get .Values.a }}",
+        "--set a=files/a.txt",
+        &["app/README.md", "app/files/a.txt"],
+    );
+}
+
+#[track_caller]
+fn check(scenario: &str, inputs: &[Input], files: &[&str], secrets: &[&str]) {
+    let mut cluster = Cluster::new(cluster::Config::default());
+    for input in inputs {
+        cluster.command(input.clone());
+        cluster.run_for(base::Duration::secs(1));
+    }
+
+    let mut inventory = Inventory::default();
+    inventory.add_scenario(scenario);
+    inventory.add_log(cluster.log());
+    inventory.add_cluster(&cluster);
+    let contents = inventory.finish();
+    assert_eq!([contents.credentials, contents.files].concat(), files);
+    assert_eq!(contents.secrets, secrets);
+}
+
+#[test]
+fn an_ordinary_run_lists_nothing() {
+    check("", &[Input::Terminal("kubectl get secrets".into())], &[], &[]);
+}
+
+#[test]
+fn lists_what_the_scenario_has() {
+    check(&format!("manifests: {SECRET:?}\nfiles: {{a.txt: a}}"), &[], &["a.txt"], &["db"]);
+}
+
+#[test]
+fn lists_names_that_usually_hold_credentials_first() {
+    check("files: {a.txt: a, z/key.pem: z}", &[], &["z/key.pem", "a.txt"], &[]);
+}
+
+#[test]
+fn lists_files_and_secrets_of_here_documents() {
+    let line = format!("cat > a.yaml <<'EOF'\n{SECRET}EOF");
+    check("", &[Input::Terminal(line.into())], &["a.yaml"], &["db"]);
+}
+
+#[test]
+fn lists_removed_files_and_rejected_secrets() {
+    let file = Input::File { name: "a.yaml".into(), text: SECRET.into() };
+    let line = "rm a.yaml; kubectl create secret generic api -n missing";
+    check("", &[file, Input::Terminal(line.into())], &["a.yaml"], &["api", "db"]);
+}
+
+#[test]
+fn lists_secrets_that_commands_generate_even_after_deletion() {
+    let create = "for name in a b; do kubectl create secret generic $name; done";
+    let inputs = [create, "kubectl delete secret a"].map(|line| Input::Terminal(line.into()));
+    check("", &inputs, &[], &["a", "b"]);
+}

@@ -1,0 +1,53 @@
+// @ts-check
+// Exports wait for the user's consent. What counts as a credential is tested in the `session` crate.
+
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { drop, keys } from "./hands.mjs";
+import { close, openTab, play, press, type, violations } from "./harness.mjs";
+
+after(close);
+
+test("a link, a file, a QR code and a crash report name a credential and ask first", async () => {
+  const { page } = await play("", { height: 650 });
+  await drop(page, { "k8s/app.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shop}\n", ".env": "DB_PASS=hunter2\n" });
+  await page.getByRole("tab", { name: "app.yaml" }).waitFor();
+  await openTab(page, "Terminal");
+  await type(page, "kubectl create secret generic db --from-env-file=app/.env");
+  await page.locator(".terminal").getByText("secret/db created").waitFor();
+
+  /**
+   * Checks that `parent` names the file, and that the export isn't on the page yet.
+   * @param {string} parent
+   * @param {string} exported
+   */
+  async function asks(parent, exported) {
+    await page.locator(parent).getByRole("list", { name: "Likely credentials" }).getByText("app/.env", { exact: true }).waitFor();
+    assert.equal(await page.locator(exported).count(), 0);
+  }
+
+  await press(page, "Share");
+  await asks("dialog", "#share-link, .scan");
+  await page.getByRole("list", { name: "1 file is left out" }).getByText("app/k8s/app.yaml").waitFor();
+  assert.deepEqual(await violations(page), []);
+  await page.getByText("Choose the files in this link").click();
+  await page.getByRole("checkbox", { name: "app/.env" }).click();
+  await page.locator("#share-link").waitFor();
+
+  await press(page, "Save as file");
+  await asks("#consent", "#share-link");
+  await Promise.all([page.waitForEvent("download"), press(page, "Continue anyway")]);
+
+  await press(page, "Present");
+  await press(page, "Open on your device");
+  await asks(".before-code", ".large-code");
+  await press(page, "Continue anyway");
+  await page.locator(".large-code svg").waitFor();
+  await keys(page, "Escape", "Escape");
+
+  await type(page, "orrery crash");
+  await press(page, "Show report");
+  await asks("dialog", ".crashlog");
+  await press(page, "Continue anyway");
+  await page.locator(".crashlog").waitFor();
+});

@@ -1,0 +1,159 @@
+//! The one gate for everything that leaves the browser.
+//!
+//! The clipboard, downloads and QR codes accept only a [`Cleared`] text. [`use_gate`] and [`pass`]
+//! return one after the worker has reviewed the export and, if it has likely credentials, the user
+//! has agreed. The constructors of [`Cleared`] are the only exemptions.
+
+mod dialog;
+mod reviews;
+
+use std::ops::Deref;
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{Command, Export, LinkChoices, Review};
+use yew::prelude::*;
+
+use crate::panel::link_contents::{link_choices, review_contents};
+pub use reviews::{fail_all, receive};
+
+/// A text that may leave the browser.
+#[derive(Clone, PartialEq)]
+pub struct Cleared(AttrValue);
+
+impl Cleared {
+    /// Exempts a text that has nothing of a run, such as the address of a lesson.
+    pub fn without_run(text: impl Into<AttrValue>) -> Cleared {
+        Cleared(text.into())
+    }
+
+    /// Exempts plain text that the user is looking at, and could select and copy just as well.
+    pub fn on_screen(text: impl Into<AttrValue>) -> Cleared {
+        Cleared(text.into())
+    }
+
+    /// Puts the text in another form, such as a URL or embed code, which adds nothing of the run.
+    pub fn wrap(&self, form: impl FnOnce(&str) -> String) -> Cleared {
+        Cleared(form(self).into())
+    }
+
+    /// Returns an SVG document as a `data:` URL.
+    pub fn svg_url(&self) -> String {
+        let data = js_sys::encode_uri_component(self);
+        format!("data:image/svg+xml;charset=utf-8,{}", String::from(data))
+    }
+
+    /// Returns the text, for a field that shows it.
+    pub fn value(&self) -> AttrValue {
+        self.0.clone()
+    }
+}
+
+impl Deref for Cleared {
+    type Target = str;
+
+    fn deref(&self) -> &str {
+        &self.0
+    }
+}
+
+/// Calls `deliver` once an export may leave. If that needs the user's consent, a dialog asks for it.
+pub fn pass(send: &Callback<Command>, export: Export, deliver: impl Fn(Cleared) + 'static) {
+    let cleared = Cleared(export.text.clone().into());
+    let deliver = Callback::from(move |()| deliver(cleared.clone()));
+    let onreview = Callback::from(move |review: Review| {
+        if review.needs_consent() {
+            dialog::ask(review, deliver.clone());
+        } else {
+            deliver.emit(());
+        }
+    });
+    reviews::request(send, export, LinkChoices::default(), onreview);
+}
+
+/// Downloads an export as a file, once it may leave.
+pub fn download(send: &Callback<Command>, export: Export, name: String, media_type: &'static str) {
+    // Exports come from deferred panels and messages, so that code has loaded. The browser reports a
+    // blocked download itself.
+    crate::deferred::run(|| {
+        pass(send, export, move |text| drop(crate::canvas::save_text(&name, media_type, &text)))
+    });
+}
+
+/// The state of an export that a component displays.
+#[derive(Default)]
+pub struct Gate {
+    /// The export, once it may leave.
+    pub cleared: Option<Cleared>,
+    /// What it contains and lacks, with the user's choices and any question. Render this at least
+    /// while `cleared` is `None`.
+    pub view: Html,
+}
+
+/// A review, with the request that it answers.
+struct Answer {
+    export: Export,
+    choices: LinkChoices,
+    review: Review,
+}
+
+/// Reviews an export whenever it changes, with the worker that `send` leads to.
+#[hook]
+pub fn use_gate(send: &Callback<Command>, export: Option<Export>) -> Gate {
+    let choices = use_state(LinkChoices::default);
+    let answer = use_state(|| None::<Rc<Answer>>);
+    let agreed = use_state(|| None::<Rc<Answer>>);
+
+    let send = send.clone();
+    let set_answer = answer.setter();
+    use_effect_with((export.clone(), (*choices).clone()), move |request| {
+        let (Some(export), choices) = request.clone() else { return };
+        reviews::request(
+            &send,
+            export.clone(),
+            choices.clone(),
+            Callback::from(move |review| {
+                set_answer.set(Some(Rc::new(Answer {
+                    export: export.clone(),
+                    choices: choices.clone(),
+                    review,
+                })));
+            }),
+        );
+    });
+
+    let Some(export) = export else { return Gate::default() };
+    let Some(answer) = answer.as_ref().filter(|answer| answer.export == export) else {
+        return Gate {
+            cleared: None,
+            view: html! { <p class="quiet">{ t!("web-gate-checking") }</p> },
+        };
+    };
+
+    let review = &answer.review;
+    let has_agreed =
+        agreed.as_ref().is_some_and(|earlier| earlier.review.contents == review.contents);
+    let is_asking = review.needs_consent() && !has_agreed;
+    let text = review.changed_link.clone().unwrap_or(export.text);
+    let cleared = (!is_asking && answer.choices == *choices).then(|| Cleared(text.into()));
+
+    let current = answer.clone();
+    let agree = move |_| agreed.set(Some(current.clone()));
+    let view = html! {
+        <div class="gate">
+            { review_contents(review) }
+            { link_choices(review, &choices) }
+            if is_asking {
+                <p class="consent" role="alert">
+                    { question(review) }
+                    <button type="button" class="button outlined" onclick={agree}>{ t!("web-gate-agree") }</button>
+                </p>
+            }
+        </div>
+    };
+    Gate { cleared, view }
+}
+
+fn question(review: &Review) -> &'static str {
+    if review.contents.is_some() { t!("web-gate-question") } else { t!("web-gate-unchecked") }
+}
