@@ -130,6 +130,7 @@ web-terminal-other-branch = auf einem anderen Zweig
 web-terminal-output = Terminal-Ausgabe
 web-terminal-context = Kontext { $context }, Namespace { $namespace }
 web-terminal-command = Befehlszeile
+web-terminal-hidden-input = Die Eingabe bleibt verborgen
 web-terminal-stdin = Eingabe für den laufenden Befehl
 web-terminal-stop = Stopp
 web-copy = Kopieren

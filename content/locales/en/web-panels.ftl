@@ -130,6 +130,7 @@ web-terminal-other-branch = on another branch
 web-terminal-output = Terminal output
 web-terminal-context = Context { $context }, namespace { $namespace }
 web-terminal-command = Command line
+web-terminal-hidden-input = Input is hidden
 web-terminal-stdin = Input for the running command
 web-terminal-stop = Stop
 web-copy = Copy

@@ -73,7 +73,7 @@ fn last_command(entry: &Entry) -> Html {
 
 /// Returns a command's output as one line, or `None` if it needs the terminal.
 pub fn one_line(entry: &Entry) -> Option<String> {
-    if entry.reads || entry.blocks.len() > 1 {
+    if entry.reads.is_some() || entry.blocks.len() > 1 {
         return None;
     }
 

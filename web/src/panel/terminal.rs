@@ -1,5 +1,6 @@
 //! The terminal. Object names in its output are links that select the object.
 
+mod hidden_input;
 mod history;
 mod input;
 mod persist;
@@ -20,15 +21,16 @@ use crate::clipboard::copy;
 use crate::icon::{self, icon};
 use crate::page::{Action, Bus, Page};
 use crate::panel::follow::Follow;
+use crate::panel::gate::Cleared;
 use crate::panel::inspector::value;
 use crate::roving_tabindex::move_focus;
+use hidden_input::{HiddenInput, use_kept_focus};
 use input::{Input, InputProps};
 use prompt::{asks_for_command, split_prompt};
 use redirect::redirect_typing;
 use screen::{BLOCK_ROWS, Block, When, transcript};
 
 pub use input::fill_prompt;
-pub use persist::{load_saved, use_saved_output};
 pub use screen::{Activity, Entry, Piece, Screen, TerminalAction};
 
 /// Properties of [`Terminal`].
@@ -48,7 +50,7 @@ type Labels = Vec<Option<&'static str>>;
 pub fn elsewhere(page: &Page) -> Vec<Labels> {
     let (branch, now) = page.shown();
     let word = |(of, at): When| match page.run.time.track.is_on(branch, of, at) {
-        true => (page.run.time.look.is_some() && at > now).then_some(t!("web-terminal-later")),
+        true => (page.run.time.look().is_some() && at > now).then_some(t!("web-terminal-later")),
         false => Some(t!("web-terminal-other-branch")),
     };
     let labels = |at: usize| {
@@ -163,7 +165,7 @@ fn Shell(props: &ShellProps) -> Html {
 
     // A program's prompt moves from its output to the input row.
     let mut entries = tab.entries.clone();
-    let reader = entries.iter_mut().rfind(|entry| entry.reads);
+    let reader = entries.iter_mut().rfind(|entry| entry.reads.is_some());
     let reads_command = reader.as_ref().is_some_and(|entry| asks_for_command(entry));
     let program_prompt = reader.and_then(|entry| {
         let (output, prompt) = split_prompt(entry)?;
@@ -175,6 +177,7 @@ fn Shell(props: &ShellProps) -> Html {
     let input =
         InputProps { id: field, choices, reads, reads_command, running: running.clone(), sends };
     let onkeydown = redirect_typing(bus.clone(), input.clone());
+    use_kept_focus(field, tab.hides_input());
 
     let (context, namespace) = &props.screen.place;
     html! {
@@ -205,7 +208,11 @@ fn Shell(props: &ShellProps) -> Html {
                 } else {
                     <label class="unseen" for={field}>{ t!("web-terminal-stdin") }</label>
                 }
-                <Input ..input />
+                if tab.hides_input() {
+                    <HiddenInput ..input />
+                } else {
+                    <Input ..input />
+                }
                 if !running.is_empty() {
                     <button type="button" onclick={stop}>{ t!("web-terminal-stop") }</button>
                 }
@@ -239,7 +246,7 @@ fn CopyOutput(props: &CopyOutputProps) -> Html {
     let copied = use_state(|| None::<Rc<screen::Tab>>);
     let (tab, set_copied) = (props.tab.clone(), copied.setter());
     let onclick = Callback::from(move |_: MouseEvent| {
-        set_copied.set(copy(&transcript(&tab.entries)).then(|| tab.clone()))
+        set_copied.set(copy(&Cleared::on_screen(transcript(&tab.entries))).then(|| tab.clone()))
     });
     html! {
         <>
@@ -323,7 +330,7 @@ fn CommandOutput(props: &CommandOutputProps) -> Html {
                     }) }
                 </pre>
             }
-            if entry.code.is_none() && !entry.reads {
+            if entry.code.is_none() && entry.reads.is_none() {
                 <div class="quiet">{ t!("web-terminal-running") }</div>
             }
         </div>

@@ -320,6 +320,18 @@ impl Kubelet {
         }
     }
 
+    /// Returns what a command waits to read from an `exec` or `attach` session.
+    pub fn question(&self, session: u32) -> Option<shell::Question> {
+        match self.sessions.get(&session)? {
+            Session::Exec(id) => {
+                let stream = self.machine.streams.get(*id)?;
+                self.machine.container(&stream.uid, stream.index)?.question(*id)
+            }
+            Session::Log { uid, index, .. } => self.machine.container(uid, *index)?.question(0),
+            _ => None,
+        }
+    }
+
     /// Drains a session's pending output.
     pub fn take(&mut self, session_id: u32) -> Output {
         let now = self.now;

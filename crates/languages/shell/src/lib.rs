@@ -38,7 +38,7 @@ pub use getopt::{parse_options, supported as supported_options};
 pub use guess::Basis;
 pub use parse::{Script, SyntaxError, command, compile};
 pub use process::{Env, Handle, Process};
-pub use terminal::Terminal;
+pub use terminal::{Question, Terminal};
 pub use vm::{
     Ask, Ended, Host, Processes, ProgramAction, ProgramInfo, ProgramSignal, REST, Start, State,
     World, number as signal_number, signal_name,

@@ -213,6 +213,10 @@ pub(crate) struct Running {
     pub is_program: bool,
     /// Whether the terminal must not echo what the command reads, as for `read -s`.
     pub hides_input: bool,
+    /// See [`crate::Question::key_count`].
+    pub key_count: Option<usize>,
+    /// Whether a spawned program listens to its stdin.
+    pub is_listening: bool,
     /// Whether the program has received a Ctrl-C.
     pub is_interrupted: bool,
     /// The command's PID, assigned when it first blocks.

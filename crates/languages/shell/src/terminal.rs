@@ -22,6 +22,26 @@ pub struct Terminal {
     escape: String,
 }
 
+/// What a command waits for when it's blocked on reading a terminal. A shell at its prompt asks none.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Question {
+    /// Whether the answer must not be displayed, as for `read -s`.
+    pub is_hidden: bool,
+    /// The number of characters that answer it without Enter, as for `read -n`.
+    pub key_count: Option<usize>,
+}
+
+impl Question {
+    /// Returns the keys that send a line as the answer.
+    pub fn keys(self, line: &str) -> String {
+        match line.strip_suffix('\n') {
+            // The command wouldn't read the line break, which would then answer the next question.
+            Some(keys) if Some(keys.chars().count()) == self.key_count => format!("{keys}{CTRL_D}"),
+            _ => line.into(),
+        }
+    }
+}
+
 /// The maximum number of unread input bytes.
 pub const INPUT_MAX: usize = 16 << 20;
 const PAST_MAX: usize = 50;

@@ -62,6 +62,17 @@ pub struct EditorProgram {
     pub command: Option<u32>,
 }
 
+/// What a running command reads from the terminal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Reads {
+    /// Further commands, as a shell in a container does.
+    Commands,
+    /// The answer to a question, or other data.
+    Answer,
+    /// An answer that must never be displayed.
+    HiddenAnswer,
+}
+
 /// A tab completion.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Completion {
@@ -84,8 +95,8 @@ pub enum TerminalMessage {
         mentions: Vec<Mention>,
         /// Whether the text replaces the command's earlier output.
         fresh: bool,
-        /// Whether the command is waiting for input.
-        reads: bool,
+        /// What the command takes the user's next line as, if it reads input.
+        reads: Option<Reads>,
         /// The exit code, once the command has finished.
         code: Option<i32>,
     },

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use api::KINDS;
 use api::object::{Key as ObjectKey, KindInfo};
 use cluster::{Cluster, Command as Input, EditRequest, TerminalOutput};
-use protocol::{Completion, Key, Mention, Message, TerminalCommand, TerminalMessage};
+use protocol::{Completion, Key, Mention, Message, Reads, TerminalCommand, TerminalMessage};
 
 use crate::host::CommandContext;
 use crate::run::OutputTarget;
@@ -31,12 +31,18 @@ pub(crate) fn input(command: &TerminalCommand) -> Option<Input> {
 /// Converts a shell session's output to a message for the page.
 pub(crate) fn printed(cluster: &Cluster, id: u32, output: &TerminalOutput) -> Message {
     let text = format!("{}{}", output.job_notice, output.text);
+    let reads = match output.question {
+        Some(question) if question.is_hidden => Some(Reads::HiddenAnswer),
+        Some(_) => Some(Reads::Answer),
+        None => output.reads.then_some(Reads::Commands),
+    };
+
     Message::Terminal(TerminalMessage::Printed {
         id,
         mentions: mentions(cluster, &text),
         text,
         fresh: output.fresh,
-        reads: output.reads,
+        reads,
         code: output.done,
     })
 }
@@ -56,7 +62,7 @@ pub(crate) fn ended(id: u32) -> Message {
         text,
         mentions,
         fresh: false,
-        reads: false,
+        reads: None,
         code,
     })
 }
@@ -75,13 +81,15 @@ impl CommandContext<'_> {
                 self.printed();
                 self.send_prompt();
             }
-            (_, TerminalCommand::Interrupt { id }) => self.send_to_session(id, Input::Interrupt),
+            (_, TerminalCommand::Interrupt { id }) => {
+                self.send_to_session(id, |_, session| Input::Interrupt(session))
+            }
             (_, TerminalCommand::Input { id, text }) => {
-                self.send_to_session(id, |session| Input::Input { session, text: text.into() });
+                self.send_to_session(id, |cluster, session| cluster.typed(session, &text));
             }
             (_, TerminalCommand::CloseEditor { id }) => {
                 let text = cluster::EDITOR_CLOSED.into();
-                self.send_to_session(id, |session| Input::Input { session, text });
+                self.send_to_session(id, |_, session| Input::Input { session, text });
             }
             (_, TerminalCommand::Complete { id, line }) => {
                 let mut copy = self.workspace.for_completion(&line, self.run);
@@ -100,7 +108,7 @@ impl CommandContext<'_> {
     }
 
     /// Sends an input to the shell session of terminal command `id`.
-    fn send_to_session(&mut self, id: u32, command: impl FnOnce(usize) -> Input) {
+    fn send_to_session(&mut self, id: u32, command: impl FnOnce(&Cluster, usize) -> Input) {
         let session = self
             .run
             .running_commands
@@ -108,7 +116,7 @@ impl CommandContext<'_> {
             .find(|(_, running_commands)| **running_commands == OutputTarget::Line(id));
         if let Some((&session, _)) = session {
             // A shell or a script that has waited for this input may go on to read files.
-            let input = command(session);
+            let input = command(&self.run.cluster, session);
             let notices = self.workspace.hand_over_for_input(&input, self.run);
             self.out.extend(notices.into_iter().map(|text| Message::Notice { text }));
 

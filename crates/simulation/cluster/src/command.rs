@@ -39,6 +39,13 @@ pub enum Command {
         /// The input text.
         text: Str,
     },
+    /// Like [`Command::Input`], for an answer that must never be displayed, such as that to `read -s`.
+    HiddenInput {
+        /// The session number.
+        session: usize,
+        /// The input text.
+        text: Str,
+    },
     /// Injects or clears a fault.
     Fault(Fault),
     /// Sends a request over the cluster network from a Pod, a node or outside the cluster.
@@ -92,7 +99,9 @@ impl Command {
     /// Returns whether the command only adds a directory or a file's placeholder, for a later one to list.
     pub fn is_name_only(&self) -> bool {
         matches!(self, Command::File { name, text }
-            if name.ends_with('/') || shell::files::is_placeholder(text))
+            if name.ends_with('/')
+                || shell::files::is_placeholder(text)
+                || crate::is_executable_placeholder(text))
     }
 
     /// Returns a short summary of the command for display.
@@ -110,7 +119,7 @@ impl Command {
             Command::Input { text, .. } if text == crate::EDITOR_CLOSED => {
                 "saved changes in the editor".to_owned()
             }
-            Command::Input { .. } | Command::Feed { .. } => {
+            Command::Input { .. } | Command::HiddenInput { .. } | Command::Feed { .. } => {
                 "sent input to a container or the terminal".to_owned()
             }
             Command::Open { path, .. } => format!("opened {path}"),
@@ -196,6 +205,9 @@ fn words_of(command: &Command) -> Vec<String> {
         },
         Command::Interrupt(session) => to_strings(&["interrupt", &session.to_string()]),
         Command::Input { session, text } => to_strings(&["input", &session.to_string(), text]),
+        Command::HiddenInput { session, text } => {
+            to_strings(&["input", &session.to_string(), text, "hidden"])
+        }
         Command::Panic(why) => to_strings(&["panic", why]),
         Command::Request { from, url } => to_strings(&["request", from, url]),
         Command::Http { method, path, content_type, body, who } => {
@@ -252,6 +264,9 @@ fn command_of(word: &str, args: &[String]) -> Option<Command> {
             result: Downloaded::Omitted { digest: arg(1)?, header: arg(2)? },
         },
         "interrupt" => Command::Interrupt(args.first()?.parse().ok()?),
+        "input" if arg(2).is_some_and(|word| word == "hidden") => {
+            Command::HiddenInput { session: args.first()?.parse().ok()?, text: arg(1)? }
+        }
         "input" => Command::Input { session: args.first()?.parse().ok()?, text: arg(1)? },
         "panic" => Command::Panic(arg(0)?),
         "request" => Command::Request { from: arg(0)?, url: arg(1)? },
@@ -393,6 +408,7 @@ mod tests {
     #[test]
     fn interrupt_input_and_panic_round_trip() {
         check(Command::Interrupt(12));
+        check(Command::HiddenInput { session: 3, text: "a b\n".into() });
         check(Command::Input { session: 3, text: "ls\r\u{4}".into() });
         check(Command::Panic("asked for".into()));
     }

@@ -54,6 +54,13 @@ impl Streams {
         }
     }
 
+    /// Returns what a command waits to read from a stream.
+    pub fn question(&self, id: StreamId, processes: &Processes) -> Option<shell::Question> {
+        let stream = self.connected(id, processes)?;
+        let Body::Kubelet(kubelet) = &processes[stream.kubelet].body else { return None };
+        kubelet.question(stream.session)
+    }
+
     fn insert(&mut self, stream: OpenStream) -> StreamId {
         if self.open.len() == STREAMS_MAX {
             self.open.pop_first();

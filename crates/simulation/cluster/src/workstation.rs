@@ -34,7 +34,26 @@ impl Cluster {
 
     /// Drains the output of all sessions.
     pub fn take_printed(&mut self) -> Vec<TerminalOutput> {
-        self.workstation.take_printed()
+        self.workstation.take_printed(&|stream| self.streams.question(stream, &self.processes))
+    }
+
+    /// Returns what a command of a session waits to read.
+    pub fn question(&self, session: usize) -> Option<shell::Question> {
+        self.workstation.question(session, &|stream| self.streams.question(stream, &self.processes))
+    }
+
+    /// Returns the command for a line that the user types into a session now.
+    pub fn typed(&self, session: usize, line: &str) -> Command {
+        let Some(question) = self.question(session) else {
+            return Command::Input { session, text: line.into() };
+        };
+
+        let text = question.keys(line).into();
+        if question.is_hidden {
+            Command::HiddenInput { session, text }
+        } else {
+            Command::Input { session, text }
+        }
     }
 
     /// Drains the files that commands opened in the editor.

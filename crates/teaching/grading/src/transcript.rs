@@ -40,7 +40,7 @@ impl Transcript {
 
         let session = match &entry.command {
             Command::Terminal(_) | Command::Apply(_) => Some(cluster.sessions()),
-            Command::Input { session, .. } => Some(*session),
+            Command::Input { session, .. } | Command::HiddenInput { session, .. } => Some(*session),
             _ => None,
         };
         if let Some(session) = session {
@@ -49,7 +49,13 @@ impl Transcript {
 
         let is_solution = record.is_solution(index, entry);
         let source = if is_solution { ActionSource::Solution } else { ActionSource::Student };
-        self.add(entry, opened, source);
+
+        // The logs of earlier releases don't mark hidden input.
+        let command = match &entry.command {
+            Command::Input { session, text } => cluster.typed(*session, text),
+            other => other.clone(),
+        };
+        self.add(&Entry { at: entry.at, command }, opened, source);
     }
 
     /// Adds the commands that Skip took back, as far as they come before the log's entry `index`.
@@ -68,7 +74,9 @@ impl Transcript {
         let index = self.entries.len();
         let line = match command {
             Command::Terminal(line) => line.to_string(),
-            Command::Input { text, .. } if text != cluster::EDITOR_CLOSED => text.trim_end().into(),
+            Command::Input { text, .. } if text != cluster::EDITOR_CLOSED => {
+                text.trim_end_matches(char::is_control).trim_end().into()
+            }
             other => format!("# {}", other.words()),
         };
         let at = (*at).max(opened).since(opened).as_micros() as u64;
@@ -116,5 +124,30 @@ fn append(target: &mut String, text: &str, bytes_max: usize) {
             return;
         }
         target.push(character);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn hidden_input_is_left_out_even_if_the_log_has_no_mark() {
+        let mut cluster = Cluster::new(cluster::Config::default());
+        let session = cluster.sessions();
+        let mut transcript = Transcript::default();
+        for command in [
+            Command::Terminal("read A; read -s B; read -s C".into()),
+            Command::Input { session, text: "ann\n".into() },
+            Command::Input { session, text: "swordfish\n".into() },
+            Command::HiddenInput { session, text: "swordfish\n".into() },
+        ] {
+            let entry = Entry { at: cluster.now(), command };
+            transcript.begin(&entry, &cluster, Instant::START, &SkipRecord::default());
+            cluster.command(entry.command);
+        }
+
+        assert_eq!(transcript.entries[1].command, "ann");
+        assert!(transcript.entries.iter().all(|entry| !entry.command.contains("swordfish")));
     }
 }

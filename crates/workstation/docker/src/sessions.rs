@@ -60,6 +60,12 @@ impl Containers {
         self.sessions.iter().any(|session| session.terminal == Some(terminal))
     }
 
+    /// Returns what a command in a container waits to read from a terminal.
+    pub fn question(&self, terminal: u32) -> Option<shell::Question> {
+        let session = self.sessions.iter().find(|session| session.terminal == Some(terminal))?;
+        self.instance(&session.container)?.question(session.stream())
+    }
+
     /// Drains what the waiting commands print.
     pub fn take_output(&mut self, now: Instant) -> Vec<Output> {
         let mut outputs = Vec::new();

@@ -17,7 +17,7 @@ use crate::panel::bookmarks;
 use crate::panel::command_bar::one_line;
 use crate::panel::follow::Follow;
 use crate::panel::futures;
-use crate::panel::terminal::{Entry, Piece, Screen};
+use crate::panel::terminal::{Activity, Entry, Piece, Screen};
 
 /// The maximum number of output lines shown. The last ones are kept.
 const LINES_MAX: usize = 12;
@@ -56,6 +56,23 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
         move |_| has_run.set(false)
     };
 
+    let field = use_node_ref();
+    let is_hidden = props.terminal.tab().hides_input();
+    {
+        // A half-typed password must not appear when its question ends.
+        let field = field.clone();
+        use_effect_with(is_hidden, move |_| {
+            if let Some(field) = field.cast::<HtmlInputElement>() {
+                field.set_value("");
+            }
+        });
+    }
+    let (field_type, placeholder) = match props.terminal.tab().activity() {
+        _ if is_hidden => ("password", t!("web-terminal-hidden-input")),
+        Activity::Asking(_) => ("text", t!("web-terminal-stdin")),
+        _ => ("text", "kubectl get pods"),
+    };
+
     html! {
         <section class="present-command" aria-label={t!("web-command-bar")}>
             <div class="present-line">
@@ -67,8 +84,8 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
                     } else {
                         <p class="present-last quiet"><span class="for-keyboard">{ t!("present-hint") }</span><span class="for-touch">{ t!("present-hint-touch") }</span></p>
                     }
-                    <input id="present-command" type="text" autocomplete="off" autocapitalize="off" spellcheck="false"
-                        aria-label={t!("present-command")} placeholder="kubectl get pods" class={classes!(has_run.then_some("has-run"))} {onkeydown} {onblur} />
+                    <input id="present-command" ref={field} type={field_type} autocomplete="off" autocapitalize="off" spellcheck="false"
+                        aria-label={t!("present-command")} {placeholder} class={classes!(has_run.then_some("has-run"))} {onkeydown} {onblur} />
                 </div>
                 { props.children.clone() }
             </div>
@@ -110,12 +127,12 @@ pub fn status(page: &Page, bus: &Bus) -> Html {
     let button = |id: &'static str, label: &'static str, onclick| {
         html! { <button type="button" {id} class="button soft" {onclick}>{ label }</button> }
     };
-    let scene = page.run.scene.map(|scene| scene.status);
+    let scene = page.activity.scene().map(|scene| scene.status);
 
     if page.present.shows_editor {
         return button("close-editor", t!("present-close-editor"), close_editor(page, bus));
     }
-    if page.run.story.is_some() {
+    if page.run.time.story().is_some() {
         let end = bus.send.reform(|_| Command::Follow(FollowCommand::End));
         return button("end-follow", t!("web-follow-end"), end);
     }
@@ -124,7 +141,7 @@ pub fn status(page: &Page, bus: &Bus) -> Html {
         let back = Callback::from(move |_| bookmarks::go(&bus, &presentation, presentation.at));
         return button("return", t!("web-follow-return"), back);
     }
-    if page.run.time.look.is_some() && page.present.presentation.at.is_none() {
+    if page.run.time.look().is_some() && page.present.presentation.at.is_none() {
         let now = bus.send.reform(|_| Command::Time(TimeCommand::Now));
         return button("return", t!("web-history-now"), now);
     }
@@ -133,7 +150,7 @@ pub fn status(page: &Page, bus: &Bus) -> Html {
         return html! { <span class="skipping" role="status">{ icon(icon::FAST_FORWARD) }{ text }</span> };
     }
 
-    if page.run.time.futures.as_ref().is_some_and(|futures| !futures.is_scripted) {
+    if page.run.time.futures().is_some_and(|futures| !futures.is_scripted) {
         let close = futures::on_click(bus, FuturesCommand::Close);
         return button("stop-comparing", t!("web-history-stop-comparing"), close);
     }
@@ -185,6 +202,12 @@ fn on_command_key(
                 input.set_value(earlier.map_or(&line, |entry| &entry.line));
             }
             "c" if event.ctrl_key() && line.is_empty() => interrupt(&terminal, &bus),
+            "d" if event.ctrl_key()
+                && let Some(id) = terminal.tab().reading_command() =>
+            {
+                bus.send
+                    .emit(Command::Terminal(TerminalCommand::Input { id, text: "\u{4}".into() }));
+            }
             "Enter" if let Some(id) = terminal.tab().reading_command() => {
                 bus.send.emit(Command::Terminal(TerminalCommand::Input { id, text: line + "\n" }));
                 input.set_value("");

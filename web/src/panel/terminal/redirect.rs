@@ -1,9 +1,10 @@
 //! Sends what is typed while the output has focus to the input field, as in any terminal.
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlTextAreaElement};
+use web_sys::{Element, HtmlElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
+use super::hidden_input;
 use super::input::{InputProps, press_key};
 use crate::canvas::found;
 use crate::page::Bus;
@@ -22,10 +23,12 @@ struct KeyContext {
 pub fn redirect_typing(bus: Bus, input: InputProps) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         let field = found(&format!("#{}", input.id));
-        let Some(field) = field.and_then(|field| field.dyn_into::<HtmlTextAreaElement>().ok())
-        else {
+        let Some(field) = field.and_then(|field| field.dyn_into::<HtmlElement>().ok()) else {
             return;
         };
+        let ordinary = field.dyn_ref::<HtmlTextAreaElement>();
+        let hidden = field.dyn_ref::<HtmlInputElement>();
+        let text = ordinary.map(HtmlTextAreaElement::value).or(hidden.map(HtmlInputElement::value));
 
         let target = event.target_dyn_into::<Element>();
         let selection = web_sys::window().and_then(|window| window.get_selection().ok().flatten());
@@ -35,7 +38,7 @@ pub fn redirect_typing(bus: Bus, input: InputProps) -> Callback<KeyboardEvent> {
             meta: event.meta_key(),
             is_on_button: target.is_some_and(|target| target.tag_name() == "BUTTON"),
             has_selection: selection.is_some_and(|selection| !selection.is_collapsed()),
-            has_input: !field.value().is_empty(),
+            has_input: text.is_some_and(|text| !text.is_empty()),
         };
         if !is_for_input(&event.key(), context) {
             return;
@@ -44,7 +47,11 @@ pub fn redirect_typing(bus: Bus, input: InputProps) -> Callback<KeyboardEvent> {
         // The browser types into whatever has focus after this event, so focus can't wait for a
         // timer. Focusing a text field can't fail.
         let _ = field.focus();
-        press_key(&bus, &input, &field, &event);
+        if let Some(field) = ordinary {
+            press_key(&bus, &input, field, &event);
+        } else if let Some(field) = hidden {
+            hidden_input::press_key(&bus, &input, field, &event);
+        }
 
         // The page would take `/` for its shortcut.
         event.stop_propagation();

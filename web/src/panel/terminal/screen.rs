@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use protocol::{Completion, FollowCommand, Key, Mention, Micros, TerminalMessage, View};
+use protocol::{Completion, FollowCommand, Key, Mention, Micros, Reads, TerminalMessage, View};
 
 /// The maximum number of commands per tab.
 const LINES_MAX: usize = 200;
@@ -50,8 +50,8 @@ pub struct Entry {
     pub blocks: Vec<Rc<Block>>,
     /// The number of lines discarded from the start of the output.
     pub dropped: usize,
-    /// Whether the command is waiting for input.
-    pub reads: bool,
+    /// What the command takes the next line as, if it reads input.
+    pub reads: Option<Reads>,
     /// The exit code, or `None` while the command is running.
     pub code: Option<i32>,
     /// The target of the command's Follow button: the change that it made, or else its last
@@ -156,8 +156,10 @@ pub enum Activity {
     Idle,
     /// It's running.
     Running,
-    /// The command with this ID is waiting for input.
+    /// The command with this ID takes further commands.
     Reading(u32),
+    /// The command with this ID waits for the user's answer.
+    Asking(u32),
     /// Ctrl-C has ended it.
     Interrupted,
 }
@@ -168,8 +170,9 @@ impl Tab {
         const INTERRUPTED: i32 = 130;
 
         let latest = self.entries.iter().rfind(|entry| !entry.echo);
-        match (self.reading_command(), latest.map(|entry| entry.code)) {
-            (Some(id), _) => Activity::Reading(id),
+        match (self.reader(), latest.map(|entry| entry.code)) {
+            (Some((id, Reads::Commands)), _) => Activity::Reading(id),
+            (Some((id, _)), _) => Activity::Asking(id),
             (None, Some(None)) => Activity::Running,
             (None, Some(Some(INTERRUPTED))) => Activity::Interrupted,
             (None, _) => Activity::Idle,
@@ -178,7 +181,16 @@ impl Tab {
 
     /// Returns the ID of the command that is waiting for input.
     pub fn reading_command(&self) -> Option<u32> {
-        self.entries.iter().rev().find(|entry| entry.reads).map(|entry| entry.id)
+        self.reader().map(|(id, _)| id)
+    }
+
+    /// Returns whether the next line must not be displayed.
+    pub fn hides_input(&self) -> bool {
+        matches!(self.reader(), Some((_, Reads::HiddenAnswer)))
+    }
+
+    fn reader(&self) -> Option<(u32, Reads)> {
+        self.entries.iter().rev().find_map(|entry| Some((entry.id, entry.reads?)))
     }
 }
 
@@ -270,7 +282,11 @@ impl Screen {
                     self.push(entry);
                 }
             }
-            TerminalAction::Clear => Rc::make_mut(&mut self.tabs[self.open]).entries.clear(),
+            TerminalAction::Clear => {
+                // Without its question, a password would run as a command.
+                let entries = &mut Rc::make_mut(&mut self.tabs[self.open]).entries;
+                entries.retain(|entry| entry.reads.is_some_and(|reads| reads != Reads::Commands));
+            }
             TerminalAction::Add => {
                 self.tabs_made += 1;
                 self.tabs.push(Rc::new(Tab { number: self.tabs_made, ..Tab::default() }));
@@ -309,7 +325,7 @@ impl Screen {
     pub fn end_all(&mut self) {
         for entry in self.tabs.iter_mut().flat_map(|tab| &mut Rc::make_mut(tab).entries) {
             let entry = Rc::make_mut(entry);
-            (entry.code, entry.reads, entry.follow) = (entry.code.or(Some(0)), false, None);
+            (entry.code, entry.reads, entry.follow) = (entry.code.or(Some(0)), None, None);
             entry.when = None;
         }
     }
@@ -414,7 +430,7 @@ mod tests {
 
     fn printed(id: u32, text: &str, mentions: Vec<Mention>) -> TerminalMessage {
         let text = text.into();
-        TerminalMessage::Printed { id, text, mentions, fresh: false, reads: false, code: None }
+        TerminalMessage::Printed { id, text, mentions, fresh: false, reads: None, code: None }
     }
 
     fn run(screen: &mut Screen, id: u32, line: &str) {
@@ -446,6 +462,17 @@ mod tests {
         screen.hear(printed(2, "node/node-1\n", Vec::new()), START);
         let want = "$ kubectl get nodes -o name\nnode/node-1\n";
         assert_eq!(transcript(&screen.tab().entries), want);
+    }
+
+    #[test]
+    fn a_question_stays_open_when_the_tab_is_cleared() {
+        let mut screen = Screen::default();
+        screen.push(Entry { id: 1, reads: Some(Reads::HiddenAnswer), ..Entry::default() });
+        screen.act(TerminalAction::Clear, START);
+        assert_eq!(
+            (screen.tab().activity(), screen.tab().hides_input()),
+            (Activity::Asking(1), true)
+        );
     }
 
     #[test]

@@ -19,7 +19,7 @@ const PAUSE_MS: u32 = 500;
 /// that is waiting for a watch to be stopped. Then the new block waits behind it.
 ///
 /// Stopping a watch is part of the exercise, so the block goes on. Stopping another command abandons
-/// it. A tunnel stays open while the next commands run.
+/// it. A tunnel stays open while the next commands run, and a question waits for the student.
 #[hook]
 pub fn use_runner(activity: Activity, text: &ChapterText, bus: &Bus) -> Callback<Rc<[String]>> {
     // The command that was entered last, and those after it.
@@ -43,7 +43,8 @@ pub fn use_runner(activity: Activity, text: &ChapterText, bus: &Bus) -> Callback
         let is_abandoned = *activity == Activity::Interrupted && !is_watch;
         let rest: Rc<[String]> =
             queue.get(1..).filter(|_| !is_abandoned).unwrap_or_default().into();
-        let is_due = queue.len() > 1 && (is_tunnel || *activity != Activity::Running);
+        let is_busy = matches!(activity, Activity::Running | Activity::Asking(_));
+        let is_due = queue.len() > 1 && (is_tunnel || !is_busy);
         let timer = is_due.then(|| Timeout::new(PAUSE_MS, move || next.emit(rest)));
         move || drop(timer)
     });
@@ -60,7 +61,7 @@ pub fn use_runner(activity: Activity, text: &ChapterText, bus: &Bus) -> Callback
 /// Enters a line at the prompt. After `kubectl exec -it`, that's the container's.
 fn enter(line: &str, activity: Activity, bus: &Bus) {
     match activity {
-        Activity::Reading(id) => {
+        Activity::Reading(id) | Activity::Asking(id) => {
             let text = format!("{line}\n");
             bus.send.emit(Command::Terminal(TerminalCommand::Input { id, text }));
         }

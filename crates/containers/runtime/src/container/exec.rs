@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use base::Str;
-use shell::{Env, Handle, Start, Terminal, command};
+use shell::{Env, Handle, Question, Start, Terminal, command};
 
 use super::{Container, Host, start};
 
@@ -62,6 +62,11 @@ impl Container {
     /// Writes to the stdin of a stream. Stream 0 is the main process.
     pub fn input(&mut self, stream: u32, text: &str, host: &mut Host<'_>) {
         self.step(host, &mut |processes, world| processes.input(stream, text, world));
+    }
+
+    /// Returns what a command waits to read from a stream. Stream 0 is the main process.
+    pub fn question(&self, stream: u32) -> Option<Question> {
+        self.process_table.as_ref()?.processes.question(stream)
     }
 
     /// Closes the stdin of a stream.

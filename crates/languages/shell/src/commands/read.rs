@@ -3,6 +3,7 @@
 //! Known deviations:
 //! - A backslash doesn't continue a line, and counts as a character for `-n`.
 //! - With `-s`, the terminal still echoes the line break, because the page finds prompts by lines.
+//! - On a TTY, `-t` never expires, because virtual time can run faster than anyone types.
 
 use base::{Duration, Str};
 
@@ -54,8 +55,11 @@ fn wait_for_record(cx: &mut Cx<'_, '_>, until: Until) -> Step {
         cx.running.hides_input = cx.has('s');
         if cx.process.flags.tty {
             cx.err = cx.value('p').unwrap_or_default();
+            cx.running.key_count = (until.length < usize::MAX).then_some(until.length);
         }
-    } else if let Some(seconds) = cx.value('t').and_then(|text| text.parse::<f64>().ok()) {
+    } else if !cx.process.flags.tty
+        && let Some(seconds) = cx.value('t').and_then(|text| text.parse::<f64>().ok())
+    {
         let timeout = Duration::micros((seconds.clamp(0.0, 1e10) * 1e6) as i64);
         return Step::Later(timeout, TIMEOUT_STATUS);
     }

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::report::ErrorKind;
+use crate::terminal::Question;
 
 /// The exit status of a process that SIGPIPE killed.
 const BROKEN_PIPE_STATUS: i32 = 141;
@@ -20,9 +21,7 @@ impl Processes {
             return world.host.input(command, text);
         }
 
-        let is_hidden = foreground
-            .and_then(|process| process.running.as_ref())
-            .is_some_and(|running| running.hides_input);
+        let is_hidden = self.question(id).is_some_and(|question| question.is_hidden);
         let Some(terminal) = self.terminals.get_mut(&id) else { return };
         terminal.is_hidden = is_hidden;
         let (echo, keys) = terminal.input(text);
@@ -36,6 +35,23 @@ impl Processes {
                 Key::Clear => self.redraw_line(id, world),
             }
         }
+    }
+
+    /// Returns what a command waits to read from a terminal, if one does.
+    pub fn question(&self, id: u32) -> Option<Question> {
+        self.list.iter().rev().find_map(|process| {
+            let running = process.running.as_ref()?;
+            let stream = match process.wait {
+                Wait::Input(stream) | Wait::Record(stream, _) => stream,
+                Wait::Host(_) if running.is_listening => 0,
+                _ => return None,
+            };
+
+            let question =
+                Question { is_hidden: running.hides_input, key_count: running.key_count };
+            matches!(process.stream(stream), Handle::Terminal(terminal, _) if terminal == id)
+                .then_some(question)
+        })
     }
 
     /// Prints the prompt and the line being edited again, after the screen was cleared.

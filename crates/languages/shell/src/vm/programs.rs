@@ -43,11 +43,17 @@ impl Processes {
 
     /// Takes what has arrived on a spawned program's stdin. Also returns whether that was the end.
     pub fn read_input(&mut self, id: u64) -> (String, bool) {
-        match self.position_of(id).map(|at| self.read(at, 0, None)) {
-            Some(ReadResult::Text { text, at_end }) => (text, at_end),
-            Some(ReadResult::Later) => (String::new(), false),
-            _ => (String::new(), true),
+        let Some(at) = self.position_of(id) else { return (String::new(), true) };
+        let (text, at_end) = match self.read(at, 0, None) {
+            ReadResult::Text { text, at_end } => (text, at_end),
+            ReadResult::Later => (String::new(), false),
+            ReadResult::End => (String::new(), true),
+        };
+
+        if let Some(running) = &mut self.list[at].running {
+            running.is_listening = !at_end;
         }
+        (text, at_end)
     }
 
     /// Drains the signals for spawned programs. The host runs their handlers or default actions.

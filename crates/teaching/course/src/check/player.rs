@@ -394,8 +394,10 @@ impl Player {
             outcome.errors.extend(later.errors);
         }
 
+        // Testing for a shell would answer the question.
+        let has_asked = self.cluster.question(session).is_some();
         match outcome.end {
-            End::WaitedForInput if self.is_shell(session) => {
+            End::WaitedForInput if !has_asked && self.is_shell(session) => {
                 self.place = Place::Shell(session);
                 outcome.end = End::Continued;
                 return outcome;
@@ -405,7 +407,8 @@ impl Player {
             _ => self.stop(session),
         }
 
-        let is_interactive = outcome.end == End::WaitedForInput && interaction.is_none();
+        let is_interactive =
+            outcome.end == End::WaitedForInput && interaction.is_none() && !has_asked;
         if is_interactive || interaction == Some(Interaction::Shell) {
             self.place = Place::MissingShell;
         }
@@ -518,7 +521,11 @@ impl Player {
 
                 end =
                     printed.done.map(End::Exited).or(end).or(has_status.then_some(End::Continued));
-                prompt_deadline = printed.reads.then(|| self.cluster.now() + PROMPT_TIME);
+
+                // A shell reads input while it runs a command too, so only a question counts there.
+                let is_waiting =
+                    printed.question.is_some() || printed.reads && self.place == Place::Terminal;
+                prompt_deadline = is_waiting.then(|| self.cluster.now() + PROMPT_TIME);
             }
             if let Some(end) = end {
                 break end;
@@ -528,8 +535,6 @@ impl Player {
                 break End::WaitedForInput;
             }
 
-            // A shell reads input while it runs a command too, so that says nothing there.
-            let prompt_deadline = prompt_deadline.filter(|_| self.place == Place::Terminal);
             if !self.cluster.step_before(prompt_deadline.unwrap_or(deadline).min(deadline)) {
                 break if prompt_deadline.is_some() { End::WaitedForInput } else { End::TimedOut };
             }

@@ -66,6 +66,22 @@ fn commands_that_need_the_student_are_not_run() {
 }
 
 #[test]
+fn a_script_that_asks_a_question_is_for_the_student() {
+    let text = "```sh\nsh ask.sh\n```\n```sh\ntest ! -e answered\n```\n";
+    let played =
+        play(&[("lab/a.md", text), ("lab/ask.sh", "read -p 'Name? ' N\ntouch answered\n")]);
+    assert_eq!(results(&played), [("sh ask.sh", NotRun), ("test ! -e answered", Ran)]);
+    assert!(played.reports()[0].commands[0].detail.contains("student's input"));
+
+    check(&[
+        ("kubectl apply -f web.yaml", Ran),
+        ("kubectl exec -it web -- sh", Ran),
+        ("sh -c 'true; read N'", NotRun),
+        ("ls /etc/nginx", Ran),
+    ]);
+}
+
+#[test]
 fn commands_follow_the_student_into_a_container() {
     check(&[
         ("kubectl apply -f web.yaml", Ran),

@@ -2,7 +2,9 @@
 
 use base::{Instant, Str};
 use kubectl::report::{ErrorKind, ErrorReport, Report};
+use shell::Question;
 
+use super::StreamQuestions;
 use crate::{ClusterAccess, Workstation};
 
 /// Output from a terminal session.
@@ -21,8 +23,10 @@ pub struct TerminalOutput {
     pub fresh: bool,
     /// The number of the pager that shows the text, if any. Pagers are numbered from 1.
     pub pager: Option<u32>,
-    /// Whether the session is waiting for input.
+    /// Whether the session takes the next line that the user types.
     pub reads: bool,
+    /// What a command waits to read, as opposed to a shell that takes further commands.
+    pub question: Option<Question>,
     /// The exit code, if the session has ended.
     pub done: Option<i32>,
     /// The last network request that the session sent since its previous output.
@@ -45,10 +49,13 @@ pub struct Asked {
 
 impl Workstation {
     /// Drains the output of all sessions.
-    pub fn take_printed(&mut self) -> Vec<TerminalOutput> {
+    pub fn take_printed(&mut self, in_stream: StreamQuestions<'_>) -> Vec<TerminalOutput> {
+        self.announce_questions(in_stream);
+
         let mut printed = std::mem::take(&mut self.printed);
         for output in &mut printed {
-            output.reads = self.is_reading(output.session);
+            output.question = self.questions.announced.get(&output.session).copied();
+            output.reads = output.question.is_some() || self.is_reading(output.session);
         }
         printed
     }
