@@ -72,6 +72,7 @@ pub(crate) fn cluster(config: Config) -> Cluster {
         trace: Default::default(),
         evidence: Default::default(),
         failures: Default::default(),
+        secret_values: Default::default(),
         decisions: Default::default(),
         pod_events: Default::default(),
 

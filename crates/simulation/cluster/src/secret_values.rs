@@ -3,44 +3,112 @@
 //! A program can print anything that it was given, so values are recognized by their text. Hiding an
 //! ordinary word would garble the message and give the value away, so those are left alone.
 
+mod index;
+
+use api::apps::v1::{DaemonSet, Deployment, StatefulSet};
 use api::core::v1::{Pod, Secret, Service};
 use api::evidence::{DerivedValue, Detail};
 use api::wire::WatchSpec;
 use api::{Key, Kind as _, KindInfo, Object};
+use apiserver::ApiServer;
+use apiserver::ledger::WriteRecord;
 
 use crate::Cluster;
+use index::{ValueIndex, is_word_part};
 
 /// What stands in for a value.
 const HIDDEN: &str = "<redacted>";
-/// A shorter value, or a shorter number, appears in a message by coincidence.
-const VALUE_MIN: usize = 4;
-const NUMBER_MIN: usize = 6;
-/// The shortest part of a value, such as a file's line or a URL's password, that is hidden by itself.
-const PART_MIN: usize = 8;
-/// A value of this length is recognized within a longer word, or where the text is cut off.
-const UNIQUE_MIN: usize = 12;
+/// How much the index may grow before it forgets the values that no Secret has any more.
+const GROWTH_BYTES_MAX: usize = 16 << 20;
 /// Values that are also common in messages.
 const ORDINARY_WORDS: &str = "true false none null default error info debug warn warning password \
     secret token user username admin root test example data database server client service local \
     localhost http https file config";
 
-impl Cluster {
-    /// Replaces the values of Secrets in a text. If `about` is a Pod, that includes the values that
-    /// its containers got before a Secret changed.
-    pub fn hide_secrets(&self, text: &str, about: &Key) -> String {
-        let mut text = text.to_owned();
-        if text.is_empty() {
-            return text;
+/// The values to hide. A log outlives the Secret that it quotes, so they include earlier ones.
+/// Nothing in the simulation reads this.
+#[derive(Clone, Default)]
+pub(crate) struct SecretValues {
+    stored: ValueIndex,
+    /// The size of `stored` when it last had only current values.
+    current_bytes: usize,
+    /// What the user has typed at hidden prompts.
+    typed: ValueIndex,
+}
+
+impl SecretValues {
+    /// Adds the values of the object that has just been written, if it's a Secret.
+    pub fn note_write(&mut self, write: &WriteRecord, server: &ApiServer) {
+        if write.kind != Secret::INFO {
+            return;
+        }
+        if let Some(secret) = server.get(write.kind, &write.key.namespace, &write.key.name) {
+            self.add(&secret);
         }
 
-        // Whole values come before their parts.
-        let values = self.secret_values(about);
-        let wholes = values.iter().map(|value| value.trim());
-        for value in wholes.chain(values.iter().flat_map(|value| parts(value))) {
-            let hidden = hide(&text, value).filter(|_| !self.is_public(value));
-            text = hidden.unwrap_or(text);
+        if self.stored.bytes() > self.current_bytes + GROWTH_BYTES_MAX
+            && let Ok(secrets) = server.list(&WatchSpec::all(Secret::INFO))
+        {
+            self.stored = ValueIndex::default();
+            for secret in &secrets.items {
+                self.add(secret);
+            }
+            self.current_bytes = self.stored.bytes();
         }
-        text
+    }
+
+    pub fn note_hidden_input(&mut self, text: &str) {
+        self.typed.add(text.trim_end_matches(char::is_control));
+    }
+
+    fn add(&mut self, object: &Object) {
+        // No container reads Helm's records, and they are large.
+        let secret = object.get::<Secret>().filter(|secret| !secret.type_.starts_with("helm.sh/"));
+        let Some(secret) = secret else { return };
+
+        for (_, value) in secret.data.iter() {
+            self.stored.add(std::str::from_utf8(&value.0).unwrap_or_default());
+        }
+    }
+}
+
+impl Cluster {
+    /// Replaces hidden input and the values of Secrets in a text, even of changed or deleted ones. If
+    /// `about` is a Pod, that includes the variables that it builds from them.
+    pub fn hide_secrets(&self, text: &str, about: &Key) -> String {
+        let SecretValues { stored, typed, .. } = &self.secret_values;
+        if text.is_empty() || stored.bytes() + typed.bytes() == 0 {
+            return text.into();
+        }
+
+        let lowercase = text.to_ascii_lowercase();
+        let indexes = [stored, typed, &self.composed_values(about)];
+        let mut matches: Vec<_> = indexes.iter().flat_map(|index| index.find(&lowercase)).collect();
+        base::sort::by_key(&mut matches, |found| found.start);
+
+        let mut hidden = String::new();
+        let mut copied = 0;
+        for found in matches {
+            if found.end <= copied {
+                continue;
+            }
+
+            let word_start = text[..found.start].trim_end_matches(is_word_part).len();
+            let word_end = text.len() - text[found.end..].trim_start_matches(is_word_part).len();
+            let word = &lowercase[word_start..word_end];
+            let value = &lowercase[found.clone()];
+            if self.is_public(value) || word != value && self.is_public(word) {
+                continue;
+            }
+
+            // Values that overlap share one replacement.
+            if found.start >= copied {
+                hidden += &text[copied..found.start];
+                hidden += HIDDEN;
+            }
+            copied = found.end;
+        }
+        hidden + &text[copied..]
     }
 
     /// Lists the variables and mounted files of a container's latest run, with their origins.
@@ -60,28 +128,19 @@ impl Cluster {
         kubelet.derived_values(&pod.metadata.uid, container, failure, &objects).unwrap_or_default()
     }
 
-    /// Lists the values of all Secrets, and those that the Pod `about` still has, in lowercase.
-    fn secret_values(&self, about: &Key) -> Vec<String> {
-        let mut values = Vec::new();
-        for secret in self.objects_in(Secret::INFO, "").iter().filter_map(Object::get::<Secret>) {
-            // No container reads Helm's records, and they are large.
-            if !secret.type_.starts_with("helm.sh/") {
-                let texts =
-                    secret.data.iter().filter_map(|(_, it)| std::str::from_utf8(&it.0).ok());
-                values.extend(texts.map(str::to_ascii_lowercase));
-            }
-        }
-
-        if values.is_empty() {
-            return values;
-        }
-
+    /// Returns the variables of the Pod `about` that include a Secret's value through `$(NAME)`.
+    fn composed_values(&self, about: &Key) -> ValueIndex {
+        let mut values = ValueIndex::default();
         let object = self.server.get(Pod::INFO, &about.namespace, &about.name);
         let Some(pod) = object.as_ref().and_then(Object::get::<Pod>) else { return values };
+
         for container in pod.spec.init_containers.iter().chain(&pod.spec.containers) {
+            if !container.env.iter().any(|variable| variable.value.contains("$(")) {
+                continue;
+            }
             for value in self.derived_values(pod, &container.name, &Detail::None) {
                 if value.origin.inputs.iter().any(|input| input.kind == Secret::INFO) {
-                    values.push(value.text.to_ascii_lowercase());
+                    values.add(&value.text);
                 }
             }
         }
@@ -100,8 +159,10 @@ impl Cluster {
         };
 
         let pods = self.objects_in(Pod::INFO, "");
+        let named_kinds = [Service::INFO, Deployment::INFO, StatefulSet::INFO, DaemonSet::INFO];
         ORDINARY_WORDS.split(' ').any(|word| word == value)
-            || self.objects_in(Service::INFO, "").iter().chain(&pods).any(is_named)
+            || named_kinds.iter().any(|kind| self.objects_in(kind, "").iter().any(is_named))
+            || pods.iter().any(is_named)
             || pods.iter().filter_map(Object::get::<Pod>).any(runs_it)
     }
 
@@ -110,46 +171,4 @@ impl Cluster {
         let interest = WatchSpec { namespace: namespace.into(), ..WatchSpec::all(kind) };
         self.server.list(&interest).map(|list| list.items).unwrap_or_default()
     }
-}
-
-/// Lists the parts of a value that a program may print by themselves: its lines, and its words that
-/// mix letters and digits.
-fn parts(value: &str) -> impl Iterator<Item = &str> {
-    let words = value.split(|c: char| c.is_whitespace() || "\"'=:@/,;".contains(c));
-    let mixed = words.filter(|word| {
-        word.contains(|c: char| c.is_ascii_digit()) && word.contains(char::is_alphabetic)
-    });
-    value.lines().map(str::trim).chain(mixed).filter(|part| part.len() >= PART_MIN)
-}
-
-/// Replaces a lowercase value in a text, in any case. Returns `None` if the text doesn't have it.
-fn hide(text: &str, value: &str) -> Option<String> {
-    let is_number = value.bytes().all(|byte| byte.is_ascii_digit());
-    if value.len() < if is_number { NUMBER_MIN } else { VALUE_MIN } {
-        return None;
-    }
-
-    let lowercase = text.to_ascii_lowercase();
-    let is_word_part = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
-    let start_len = value.char_indices().nth(UNIQUE_MIN).map_or(value.len(), |(at, _)| at);
-    let mut hidden = String::new();
-    let mut copied = 0;
-    for (start, _) in lowercase.match_indices(&value[..start_len]) {
-        let shared = lowercase[start..].chars().zip(value.chars()).take_while(|(a, b)| a == b);
-        let end = start + shared.map(|(c, _)| c.len_utf8()).sum::<usize>();
-        let rest = &text[end..];
-
-        let is_value = if end - start < value.len() {
-            rest.is_empty() || rest.starts_with('…')
-        } else {
-            value.len() >= UNIQUE_MIN
-                || !text[..start].ends_with(is_word_part) && !rest.starts_with(is_word_part)
-        };
-        if is_value && start >= copied {
-            hidden += &text[copied..start];
-            hidden += HIDDEN;
-            copied = end;
-        }
-    }
-    (copied > 0).then(|| hidden + &text[copied..])
 }

@@ -262,6 +262,13 @@ fn a_value_is_hidden_if_it_is_cut_off_or_outdated() {
 }
 
 #[test]
+fn a_value_stays_hidden_after_its_secret_is_deleted() {
+    // Without an empty Secret in its place, the answer would be that it is missing.
+    let delete = "kubectl delete secret key; kubectl create secret generic key";
+    check_quote("swordfish", "[sh, -c, 'cat $KEY; sleep 1h']", delete, "open '<redacted>'");
+}
+
+#[test]
 fn ordinary_words_and_public_names_are_not_hidden() {
     let script = "[sh, -c, 'echo main has no password for the reporter; exit 1']";
     for value in ["password", "main", "report", "no"] {
