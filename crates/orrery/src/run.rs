@@ -83,11 +83,18 @@ pub fn main(args: Args) -> Result<ExitCode> {
     let seen = report.seen;
     let replayer = seen.map(|_| Replayer::new(&report.to_share())).unwrap_or_default();
 
-    let until = args.until.unwrap_or_else(|| {
-        let done = log.iter().map(|entry| entry.at - Instant::START);
-        let known = done.chain(seen.map(|seen| seen.at)).max();
-        known.map_or(UNTIL, |known| UNTIL.max(known + REPLAY_TAIL))
-    });
+    let times = log.iter().map(|entry| entry.at - Instant::START);
+    let length = times.chain(seen.map(|seen| seen.at)).max().unwrap_or_default();
+    if length > Report::RUN_MAX && args.until.is_none() {
+        let days = Report::RUN_MAX.as_secs() / (24 * 3_600);
+        bail!(
+            "the run is longer than the limit of {days} days; pass --until to replay a part of it"
+        );
+    }
+
+    // The comparison replays up to the recorded moment, even if that is after `until`.
+    let seen = seen.filter(|seen| seen.at <= Report::RUN_MAX);
+    let until = args.until.unwrap_or_else(|| UNTIL.max(length + REPLAY_TAIL));
     let mut compare = |checkpoint| print_comparison(checkpoint, &report.build);
     let outcome =
         scenario::replay(&scenario, &log, replayer, until, seen, &mut compare).map_err(explain)?;

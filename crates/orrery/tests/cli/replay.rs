@@ -110,3 +110,12 @@ fn an_empty_replay_file_is_called_empty() {
     assert_eq!(output.status.code(), Some(2));
     assert!(errors(&output).contains("the replay file is empty"), "{}", errors(&output));
 }
+
+#[test]
+fn a_run_of_400_days_needs_an_end() {
+    let report = format!("{REPORT}34560000000000 terminal \"true\"\n");
+    let output = run("400-days", &report, &[]);
+    assert_eq!(output.status.code(), Some(2));
+    assert!(errors(&output).contains("limit of 366 days"), "{}", errors(&output));
+    assert!(run("400-days", &report, &["--until", "20s"]).status.success());
+}

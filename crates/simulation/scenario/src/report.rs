@@ -82,6 +82,9 @@ const FENCE: &str = "```";
 const COLOR: &str = "\x1b[";
 
 impl Report {
+    /// The maximum virtual time that a run file replays.
+    pub const RUN_MAX: Duration = Duration::secs(366 * 24 * 3_600);
+
     /// Converts a share into a run file. `build` is the version that writes it.
     pub fn of(share: &Share, build: &str) -> Result<Report, LinkError> {
         let scenario = share.scenario()?;
