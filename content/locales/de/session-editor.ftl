@@ -15,6 +15,7 @@ advice-pod-immutable = Das lässt sich in einem bestehenden Pod nicht ändern. F
 file-unreadable = { $name } lässt sich nicht öffnen. { $reason }
 file-conflict-command = Der Befehl hat die Terminal-Version von { $path } verwendet. Wähle im Editor eine Version.
 file-read-indirectly = Der Befehl liest { $path } über ein Skript oder eine Variable. Geteilte Links enthalten die Datei deshalb jetzt.
+file-assumed-executable = Browser melden keine Dateirechte. Orrery nimmt deshalb an, dass Skripte mit einer #!-Zeile ausführbar sind: { $paths }.
 file-read-credentials = Der Befehl liest Dateien, in denen Zugangsdaten stehen können. Geteilte Links enthalten sie deshalb jetzt: { $paths }.
 file-list-more = { $paths } und { $count } weitere
 file-binary = Das ist keine Textdatei. Um sie in Befehlen zu verwenden, zieh ihren Ordner auf die Seite.

@@ -15,6 +15,7 @@ advice-pod-immutable = This can't be changed in an existing Pod. Run `{ $command
 file-unreadable = Can't open { $name }. { $reason }
 file-conflict-command = The command used the terminal's version of { $path }. Choose a version in the editor.
 file-read-indirectly = The command reads { $path } through a script or a variable, so share links now contain that file.
+file-assumed-executable = Browsers don't report file modes, so Orrery assumes that scripts with a #! line are executable: { $paths }.
 file-read-credentials = The command reads files that may hold credentials, so share links now contain them: { $paths }.
 file-list-more = { $paths } and { $count } more
 file-binary = It isn't a text file. To use it in commands, drop the folder that contains it.

@@ -133,9 +133,17 @@ impl Workspace {
 
         let mut indirect = Vec::new();
         let mut credentials = Vec::new();
+        let mut scripts = Vec::new();
         for ((name, text), file_use) in files.iter().zip(trial.uses) {
             let path = name.as_str();
             let is_draft = self.draft(path).is_some_and(|draft| self.is_due(draft, run));
+
+            if file_use != FileUse::Unused
+                && let Some(input) = execute_bit(name, text, run)
+            {
+                run.cluster.command(input);
+                scripts.push(path);
+            }
 
             if file_use == FileUse::Read {
                 match is_draft {
@@ -170,6 +178,46 @@ impl Workspace {
 
         let warning = (!credentials.is_empty())
             .then(|| t!("file-read-credentials", paths = super::list_paths(&credentials)));
-        indirect.into_iter().chain(warning).collect()
+        let assumption = (!scripts.is_empty())
+            .then(|| t!("file-assumed-executable", paths = super::list_paths(&scripts)));
+        assumption.into_iter().chain(indirect).chain(warning).collect()
+    }
+}
+
+/// Returns the input that has to precede a private script's first arrival on the disk.
+pub(super) fn execute_bit(name: &Str, text: &str, run: &Run) -> Option<Input> {
+    let text = cluster::executable_placeholder(text)?;
+    (!run.cluster.has_had_file(name)).then(|| Input::File { name: name.clone(), text })
+}
+
+#[cfg(test)]
+mod tests {
+    use protocol::{Start, StoredFiles};
+
+    use super::*;
+    use crate::tests::page::Page;
+
+    const SCRIPT: &str = "#!/bin/sh\ncat app/a.txt\n";
+
+    #[test]
+    fn a_dropped_script_is_executable_until_the_user_changes_that() {
+        for first_line in ["true", "ls app"] {
+            let mut page = Page::with_files(Start::Default, StoredFiles::default());
+            page.drop_folder(&[("go.sh", SCRIPT), ("a.txt", "ran")]);
+            page.prints(first_line);
+            assert_eq!(page.prints("app/go.sh"), "ran");
+
+            let mut page = page.reloaded();
+            assert_eq!(page.prints("test -x app/a.txt || app/go.sh; chmod a-x app/go.sh"), "ran");
+            assert!(page.prints("app/go.sh").contains("Permission denied"));
+        }
+    }
+
+    #[test]
+    fn a_script_in_an_earlier_log_keeps_its_mode() {
+        let mut cluster = cluster::Cluster::new(cluster::Config::default());
+        cluster.command(Input::File { name: "app/go.sh".into(), text: SCRIPT.into() });
+        cluster.command(Input::Terminal("app/go.sh".into()));
+        assert_eq!(cluster.outcomes()[1].status, Some(126));
     }
 }

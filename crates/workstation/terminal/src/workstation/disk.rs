@@ -8,7 +8,7 @@ use api::evidence::Detail;
 use base::{BTreeMap, Instant, Str};
 use kubectl::kubeconfig::HOME;
 use shell::Files;
-use shell::files::{Below, Kind, Node, Tree, User, is_placeholder, join};
+use shell::files::{Below, Kind, Node, Tree, User, is_placeholder, join, placeholder};
 
 use super::FileWatch;
 use super::node_mounts::{self, NodeVolumes};
@@ -29,6 +29,20 @@ const SYSTEM_FILES: &[(&str, &str)] = &[
     ("/etc/os-release", "NAME=\"Orrery\"\nID=orrery\nPRETTY_NAME=\"Orrery simulated terminal\"\n"),
     ("/etc/passwd", "root:x:0:0:root:/root:/bin/bash\n"),
 ];
+
+/// Ends the placeholder of a file that is executable.
+const EXECUTABLE: &str = " executable";
+
+/// Returns a placeholder with which [`put_file`] creates an executable file, if `text` is a script.
+/// Browsers don't report file modes, so a `#!` line stands in for the execute bit.
+pub fn executable_placeholder(text: &str) -> Option<Str> {
+    text.starts_with("#!").then(|| (placeholder(text) + EXECUTABLE).into())
+}
+
+/// Returns whether a text comes from [`executable_placeholder`].
+pub fn is_executable_placeholder(text: &str) -> bool {
+    text.strip_suffix(EXECUTABLE).is_some_and(is_placeholder)
+}
 
 /// Returns the contents of a file, which is named as for [`put_file`].
 pub fn read_file(cluster: &dyn ClusterAccess, name: &str) -> Option<Str> {
@@ -69,6 +83,16 @@ pub fn put_file(cluster: &mut dyn ClusterAccess, name: &Str, text: &Str) {
     }
 
     workstation.undo_removals(&path);
+    if is_executable_placeholder(text) {
+        // The file keeps its mode when its contents arrive.
+        if write_upper_layer(cluster, &path, text.trim_end_matches(EXECUTABLE))
+            && let Some(node) = cluster.workstation_mut().sessions.tree.get_mut(&path[1..])
+        {
+            node.mode = 0o755;
+        }
+        return;
+    }
+
     let needs_upper_layer =
         name.contains('/') || workstation.sessions.tree.contains_key(&path[1..]);
     if needs_upper_layer && write_upper_layer(cluster, &path, text) {
@@ -102,11 +126,17 @@ fn write_upper_layer(cluster: &mut dyn ClusterAccess, path: &str, text: &str) ->
 pub(super) fn put_trial_files(cluster: &mut dyn ClusterAccess, files: &[(Str, Str)]) -> Vec<Str> {
     let mut directories = Vec::new();
     for (name, text) in files {
+        let is_new_script =
+            executable_placeholder(text).is_some() && !cluster.workstation().has_had_file(name);
         let workstation = cluster.workstation_mut();
         let path = join(HOME, name);
         let is_hidden = workstation.is_in_removed_directory(&path);
         match workstation.sessions.tree.get_mut(&path[1..]) {
             Some(node) if node.text().is_some() => node.kind = Kind::File(text.clone(), 0),
+            None if !is_hidden && is_new_script => {
+                let script = Node { mode: 0o755, ..Node::file(text.clone()) };
+                workstation.sessions.tree.insert(path[1..].into(), script);
+            }
             None if !is_hidden => _ = workstation.provided_files.insert(name.clone(), text.clone()),
             _ => put_file(cluster, name, text),
         }
