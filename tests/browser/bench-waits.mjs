@@ -188,7 +188,7 @@ async function visit(page, url) {
 }
 
 /** Enters the commands of `WORK`, waits until the run is saved, and returns its virtual seconds. */
-async function work(page, url) {
+export async function work(page, url) {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await openLive(page, url);
 
@@ -220,7 +220,7 @@ export async function openLive(page, url, { selector = '[data-key^="pod/default/
  * @param {string} line
  * @returns {Promise<{ output: string, command_s: number }>} The output, and the time from navigation to its frame.
  */
-async function runCommand(page, line) {
+export async function runCommand(page, line) {
   // Playwright's locators wait for several frames, which would count as the page's time.
   const focus = () => {
     globalThis.bench.answer = Promise.withResolvers();

@@ -137,8 +137,8 @@ for (const [width, height] of [[1366, 768], [390, 844]]) {
       assert.ok(list.height >= 8 * row.height, `${list.height} px for rows of ${row.height} px`);
     }
     // On a telephone there is room for one stage.
-    const names = ["scale deployment web", "Original run"].slice(0, width < 768 ? 0 : 2);
-    assert.deepEqual(await page.locator(".half").filter({ visible: true }).allTextContents(), names);
+    const names = ["scale deployment web", "Original run"].slice(0, width < 768 ? 1 : 2);
+    assert.deepEqual(await page.locator(".future > header > h2").filter({ visible: true }).allTextContents(), names);
     await transitionsEnded(page);
     assert.deepEqual([await faults(page), await violations(page)], [[], []]);
     await page.getByRole("button", { name: "Stop comparing" }).click();

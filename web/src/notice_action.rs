@@ -1,11 +1,10 @@
 //! The buttons of notices, such as the one that returns to a replaced cluster.
 
 use i18n::t;
-use protocol::{Command, FileCommand, LinkCommand};
+use protocol::{Command, FileCommand, LinkCommand, TimeCommand};
 
 use crate::autosave;
-use crate::page::{Action, Bus, Dialog, DialogAction};
-use crate::panel::visit::Guest;
+use crate::page::{Action, Bus, Dialog, DialogAction, Guest};
 
 /// What the button of a notice does.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,6 +23,13 @@ pub enum NoticeAction {
     Unclaimed(String),
     /// Discards the draft of the file with this path, once the user confirms.
     DiscardDraft(String),
+    /// Deletes a branch, once the user confirms.
+    DeleteBranch {
+        /// The branch ID.
+        id: u32,
+        /// Its display name.
+        name: String,
+    },
 }
 
 impl NoticeAction {
@@ -37,6 +43,7 @@ impl NoticeAction {
             NoticeAction::Report => t!("web-notice-report"),
             NoticeAction::Unclaimed(_) => t!("web-notice-view"),
             NoticeAction::DiscardDraft(_) => t!("editor-discard"),
+            NoticeAction::DeleteBranch { .. } => t!("web-history-delete"),
         }
     }
 
@@ -55,17 +62,24 @@ impl NoticeAction {
                 bus.act.emit(Action::Dialog(DialogAction::Open(Dialog::Report)))
             }
             NoticeAction::Anew => autosave::open_url_anew(bus),
+            NoticeAction::DeleteBranch { id, name } => {
+                if confirm(&t!("web-history-delete-confirm", name)) {
+                    bus.send.emit(Command::Time(TimeCommand::Delete(*id)));
+                }
+            }
             NoticeAction::DiscardDraft(path) => {
-                let question = t!("editor-confirm-discard", name = path);
-                let answer = web_sys::window().map(|window| window.confirm_with_message(&question));
-                if matches!(answer, Some(Ok(true))) {
+                if confirm(&t!("editor-confirm-discard", name = path)) {
                     bus.send.emit(Command::Files(FileCommand::Discard(path.clone())));
                 }
             }
             NoticeAction::Unclaimed(link) => {
                 let name = t!("web-notice-unknown-student").into();
-                bus.visit.emit(Some(Guest { name, link: link.clone() }));
+                bus.visit.emit(Some((Guest::Student(name), link.clone())));
             }
         }
     }
+}
+
+fn confirm(question: &str) -> bool {
+    matches!(web_sys::window().map(|window| window.confirm_with_message(question)), Some(Ok(true)))
 }

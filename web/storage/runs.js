@@ -8,7 +8,7 @@
  * @typedef {object} Run
  * @property {string} id
  * @property {string} key The URL fragment that opens the run. On a class link, the student follows it.
- * @property {string} text A share link or a run file. Empty until the run is first saved.
+ * @property {string} text A share link or a run file, with a line for its other branches, bookmarks and output. Empty until the run is first saved.
  * @property {string} name The name that the user gave it.
  * @property {string} title The title of its scenario.
  * @property {string} detail Its last command.
@@ -173,8 +173,9 @@ async function write(run) {
   });
   if (outcome === "slow") return retry(run, revision);
 
-  stall = undefined;
   const isCommitted = outcome === "committed";
+  if (isCommitted && (run.hasWarned || stall?.hasWarned)) dispatchEvent(new Event("orrery-save-recovered"));
+  stall = undefined;
   if (isCommitted) {
     run.base = revision;
     unsavedFolders.delete(foldersId);

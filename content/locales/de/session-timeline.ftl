@@ -20,3 +20,6 @@ futures-branch = Zwei Verläufe
 futures-no-change = Noch keine Änderung
 futures-with-change = Mit der Änderung
 futures-without-change = Ohne die Änderung
+progress-loading-branch = Der gespeicherte Zweig wird wiederholt. Befehle warten, bis er aufgeholt hat.
+notice-branch-different = Dieser Zweig verläuft anders, als er gespeichert wurde. { $differences }
+open-attachments-damaged = Dieser Lauf lässt sich nicht öffnen, weil die Zeile mit seinen Zweigen beschädigt ist. Um nur den aktuellen Zweig zu öffnen, lösche in der Datei die Zeile, die mit „#+“ beginnt.

@@ -46,9 +46,14 @@ web-history-branch-name = Name von Zweig { $number }
 web-history-branch-current = aktuell
 web-history-compare = Vergleichen
 web-view = Ansehen
+web-history-delete = Löschen
+web-history-delete-confirm = Den Zweig „{ $name }“ löschen? Seine eigenen Aktionen und Lesezeichen lassen sich nicht wiederherstellen.
+web-history-too-many = Dieser Lauf hat mehr als { $max } Zweige, was das Speichern verlangsamt. Den ältesten, „{ $name }“, löschen?
 web-history-switch = Wechseln
 web-history-branches = { $count } Zweige
 
+web-compare-title = Zwei Zweige
+web-compare-shown = Angezeigter Zweig
 web-compare-other = Anderer Zweig
 web-compare-since = Seit { $time }
 web-compare-failed = Fehlgeschlagene Anfragen

@@ -20,3 +20,6 @@ futures-branch = Two futures
 futures-no-change = No change yet
 futures-with-change = With the change
 futures-without-change = Without the change
+progress-loading-branch = Replaying the saved branch. Commands wait until it has caught up.
+notice-branch-different = This branch doesn't replay as it was saved. { $differences }
+open-attachments-damaged = Can't open this run, because the line with its branches is damaged. To open only the current branch, delete the line that starts with "#+" from the run file.

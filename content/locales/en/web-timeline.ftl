@@ -46,9 +46,14 @@ web-history-branch-name = Name of branch { $number }
 web-history-branch-current = current
 web-history-compare = Compare
 web-view = View
+web-history-delete = Delete
+web-history-delete-confirm = Delete the branch "{ $name }"? Its own actions and bookmarks can't be restored.
+web-history-too-many = This run has more than { $max } branches, which slows down saving. Delete the oldest one, "{ $name }"?
 web-history-switch = Switch
 web-history-branches = { $count } branches
 
+web-compare-title = Two branches
+web-compare-shown = Displayed branch
 web-compare-other = Other branch
 web-compare-since = Since { $time }
 web-compare-failed = Failed requests

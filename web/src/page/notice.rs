@@ -29,6 +29,8 @@ pub enum ToastAction {
     Dismiss,
     /// Dismisses the warning about unsaved work.
     DismissWarning,
+    /// Withdraws the warning that the browser's storage fails.
+    Saved,
 }
 
 impl ToastState {
@@ -37,6 +39,7 @@ impl ToastState {
             ToastAction::Show(notice) => self.show(notice),
             ToastAction::Dismiss => self.notice = None,
             ToastAction::DismissWarning => self.warning = None,
+            ToastAction::Saved => drop(self.warning.take_if(|warning| warning.is_about_storage)),
         }
     }
 
@@ -75,6 +78,8 @@ pub struct Notice {
     pub bad: bool,
     /// Whether it warns that work isn't saved.
     pub is_unsaved: bool,
+    /// Whether it's true only until the next successful save.
+    pub is_about_storage: bool,
     /// The message text.
     pub text: String,
     /// The action behind the Undo button, if there is one.
@@ -91,7 +96,14 @@ impl Notice {
 
     /// Creates an informational notice.
     pub fn of(text: impl Into<String>) -> Notice {
-        Notice { bad: false, is_unsaved: false, text: text.into(), undo: None, back: None }
+        Notice {
+            bad: false,
+            is_unsaved: false,
+            is_about_storage: false,
+            text: text.into(),
+            undo: None,
+            back: None,
+        }
     }
 
     /// Creates the notice about a download of the simulator's later modules.
@@ -114,6 +126,11 @@ impl Notice {
     /// Creates a warning that work isn't saved. It stays until it's closed.
     pub fn unsaved(text: impl Into<String>) -> Notice {
         Notice { is_unsaved: true, ..Notice::bad(text) }
+    }
+
+    /// Creates a warning that the browser's storage fails, which offers a run file instead.
+    pub fn of_storage(text: &str) -> Notice {
+        Notice { is_about_storage: true, ..Notice::unsaved(text).with(NoticeAction::SaveFile) }
     }
 
     /// Returns how long the notice is shown. It stays if its button is the only way to go on.

@@ -1,19 +1,24 @@
 //! The state behind the timeline: the clock, the branches, their events and their comparison.
 
 use std::collections::VecDeque;
+use std::mem::discriminant;
 use std::rc::Rc;
 
 use i18n::t;
 use protocol::{
-    ClockState, Compared, Frame, Futures, LogLine, Look, Micros, Progress, Speed, TimeMessage,
+    Annotations, Branch, ClockState, Compared, FollowState, Frame, Futures, LogLine, Look, Micros,
+    Progress, Speed, TimeMessage,
 };
 use yew::AttrValue;
 
 use super::{Notice, Page};
 use crate::notice_action::NoticeAction;
+use crate::presentation::Presentation;
 use crate::track::Track;
 
 const LOG_MAX: usize = 200;
+/// With more branches than this, the page asks whether to delete the oldest.
+const BRANCHES_MAX: usize = 32;
 
 /// The time and history of a run.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,12 +33,30 @@ pub struct TimeState {
     pub log: Rc<VecDeque<LogLine>>,
     /// The run's branches and their events.
     pub track: Rc<Track>,
-    /// The point in history being viewed, or `None` for the present.
-    pub look: Option<Look>,
-    /// The differences from the compared branch.
-    pub compared: Option<Rc<Compared>>,
-    /// The two futures that are displayed for comparison.
-    pub futures: Option<Rc<Futures>>,
+    /// Only [`Page::display`] changes this.
+    displayed: Displayed,
+    /// Only [`Page::show_beside`] changes this.
+    beside: Beside,
+    /// The worker's number for the run, once its annotations have been restored.
+    pub run_number: Option<u32>,
+}
+
+/// The displayed time.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Displayed {
+    Live,
+    /// An earlier time, or another branch.
+    Past(Look),
+    /// A hop of a change or request.
+    Following(Rc<FollowState>),
+}
+
+/// What is shown beside the displayed cluster.
+#[derive(Clone, Debug, PartialEq)]
+enum Beside {
+    None,
+    Branch(Rc<Compared>),
+    Future(Rc<Futures>),
 }
 
 impl Default for TimeState {
@@ -44,14 +67,39 @@ impl Default for TimeState {
             progress: None,
             log: Rc::default(),
             track: Rc::default(),
-            look: None,
-            compared: None,
-            futures: None,
+            displayed: Displayed::Live,
+            beside: Beside::None,
+            run_number: None,
         }
     }
 }
 
 impl TimeState {
+    /// Returns the point in history being viewed.
+    pub fn look(&self) -> Option<&Look> {
+        if let Displayed::Past(look) = &self.displayed { Some(look) } else { None }
+    }
+
+    /// Returns the change or request being followed.
+    pub fn story(&self) -> Option<&Rc<FollowState>> {
+        if let Displayed::Following(story) = &self.displayed { Some(story) } else { None }
+    }
+
+    /// Returns whether two clusters are shown side by side.
+    pub fn is_split(&self) -> bool {
+        self.beside != Beside::None
+    }
+
+    /// Returns the differences from the compared branch.
+    pub fn compared(&self) -> Option<&Rc<Compared>> {
+        if let Beside::Branch(compared) = &self.beside { Some(compared) } else { None }
+    }
+
+    /// Returns the two futures on screen.
+    pub fn futures(&self) -> Option<&Rc<Futures>> {
+        if let Beside::Future(futures) = &self.beside { Some(futures) } else { None }
+    }
+
     pub(super) fn apply_frame(&mut self, frame: Frame) {
         self.at = frame.at;
         self.clock = frame.clock;
@@ -73,7 +121,7 @@ impl Page {
     /// Returns the branch and time being shown.
     pub fn shown(&self) -> (u32, Micros) {
         (
-            self.run.time.look.as_ref().map_or(self.run.time.track.runs, |look| look.branch),
+            self.run.time.look().map_or(self.run.time.track.runs, |look| look.branch),
             self.run.time.at,
         )
     }
@@ -81,37 +129,29 @@ impl Page {
     /// Returns the names of the shown branch and the compared branch.
     pub fn names(&self) -> [AttrValue; 2] {
         let (shown, _) = self.shown();
-        let other = self.run.time.compared.as_ref().map_or(shown, |compared| compared.branch);
+        let other = self.run.time.compared().map_or(shown, |compared| compared.branch);
         let name = |id| self.run.time.track.branch(id).map(|branch| branch.name.clone().into());
         [shown, other].map(|id| name(id).unwrap_or_default())
     }
 
     pub(super) fn time_changed(&mut self, message: TimeMessage) {
-        let time = &mut self.run.time;
         match message {
-            TimeMessage::Branches { runs, all, undo } => {
-                // An Undo button would revert an action that happened on another branch.
-                if runs != time.track.runs && time.track.branch(runs).is_some() {
-                    self.toasts.dismiss_undo();
-                }
-                let track = Rc::make_mut(&mut time.track);
-                track.set(runs, all);
-                track.undo = undo;
-            }
-            TimeMessage::Look(look) => {
-                // In the past, Undo would revert an action that hasn't happened yet.
-                if look.is_some() && time.look.is_none() {
-                    self.toasts.dismiss_undo();
-                }
-                time.look = look;
-            }
+            TimeMessage::Branches { runs, all, undo } => self.set_branches(runs, all, undo),
+            TimeMessage::Look(Some(look)) => self.display(Displayed::Past(look)),
+            // Follow isn't in the past either, and has its own message to end it.
+            TimeMessage::Look(None) if self.run.time.story().is_some() => {}
+            TimeMessage::Look(None) => self.display(Displayed::Live),
             TimeMessage::Written(written) => self.show_origin(written),
-            TimeMessage::Compared(compared) => self.compare(compared.map(Rc::from)),
-            TimeMessage::Futures(futures) => {
-                if futures.is_some() && time.futures.is_none() {
-                    self.run.stage.return_to_diagram();
-                }
-                time.futures = futures.map(Rc::from);
+            TimeMessage::Compared(Some(compared)) => {
+                self.show_beside(Beside::Branch(compared.into()))
+            }
+            TimeMessage::Futures(Some(futures)) => self.show_beside(Beside::Future(futures.into())),
+            TimeMessage::Compared(None) | TimeMessage::Futures(None) => {
+                self.show_beside(Beside::None)
+            }
+            TimeMessage::Annotated(run_number, annotations) => {
+                self.restore_annotations(annotations);
+                self.run.time.run_number = Some(run_number);
             }
             // The connection's message handler saves the run.
             TimeMessage::Kept { .. } | TimeMessage::Elapsed { .. } => {}
@@ -122,24 +162,132 @@ impl Page {
         }
     }
 
-    fn compare(&mut self, compared: Option<Rc<Compared>>) {
-        if compared.is_none() {
-            self.layout.end_comparison();
-            // Otherwise, the second diagram belongs to two futures.
-            if self.run.time.compared.is_some() {
+    /// Changes the displayed time.
+    pub(super) fn display(&mut self, next: Displayed) {
+        // In the past, Undo would revert an action that hasn't happened yet.
+        if matches!(next, Displayed::Past(_)) && self.run.time.look().is_none() {
+            self.toasts.dismiss_undo();
+        }
+        self.run.time.displayed = next;
+    }
+
+    /// Opens, updates or closes the second diagram.
+    fn show_beside(&mut self, next: Beside) {
+        if discriminant(&next) != discriminant(&self.run.time.beside) {
+            // Two futures keep their second diagram while a time before their fork is displayed.
+            if self.run.time.compared().is_some() {
+                self.layout.end_comparison();
                 self.run.stage.beside = Rc::default();
             }
-        } else if self.run.time.compared.is_none() {
-            self.layout.begin_comparison();
+            if next != Beside::None {
+                self.run.stage.return_to_diagram();
+            }
+            if matches!(next, Beside::Branch(_)) {
+                self.layout.begin_comparison();
+            }
         }
 
         // Highlight the first difference in both diagrams.
-        if self.run.side.selected.is_none() {
-            let first = compared.as_ref().and_then(|compared| compared.first.as_ref());
-            self.run.side.selected = first.map(|(_, key, _)| key.clone());
+        if let (Beside::Branch(compared), None) = (&next, &self.run.side.selected) {
+            self.run.side.selected = compared.first.as_ref().map(|(_, key, _)| key.clone());
         }
 
-        self.run.time.compared = compared;
+        self.run.time.beside = next;
         self.mark_differences();
+    }
+
+    fn restore_annotations(&mut self, annotations: Option<Annotations>) {
+        if let Some(Annotations { terminal, bookmarks }) = annotations {
+            Rc::make_mut(&mut self.terminal).restore(&terminal);
+            self.present.presentation = Rc::new(Presentation::restore(&bookmarks));
+        } else if self.opening.resumed {
+            Rc::make_mut(&mut self.terminal).restore_legacy();
+        }
+    }
+
+    fn set_branches(&mut self, runs: u32, all: Vec<Branch>, undo: [Option<String>; 2]) {
+        self.move_bookmarks_to(&all);
+        let track = Rc::make_mut(&mut self.run.time.track);
+        // An Undo button would revert an action that happened on another branch.
+        if runs != track.runs && track.branch(runs).is_some() {
+            self.toasts.dismiss_undo();
+        }
+
+        let has_other_count = all.len() != track.branches.len();
+        track.set(runs, all);
+        track.undo = undo;
+        if has_other_count {
+            self.ask_about_surplus_branch();
+        }
+    }
+
+    /// Moves the bookmarks of a deleted branch to one that has their moment too, if there is one.
+    fn move_bookmarks_to(&mut self, remaining: &[Branch]) {
+        let track = &self.run.time.track;
+        Rc::make_mut(&mut self.present.presentation).bookmarks.retain_mut(|bookmark| {
+            if remaining.iter().any(|branch| branch.id == bookmark.branch) {
+                return true;
+            }
+            let heir = remaining
+                .iter()
+                .find(|branch| track.is_on(branch.id, bookmark.branch, bookmark.at));
+            heir.inspect(|heir| bookmark.branch = heir.id).is_some()
+        });
+    }
+
+    /// Offers to delete the oldest branch while there are too many. Nothing is deleted unasked.
+    fn ask_about_surplus_branch(&mut self) {
+        let warning = &mut self.toasts.warning;
+        warning.take_if(|notice| matches!(notice.back, Some(NoticeAction::DeleteBranch { .. })));
+
+        let track = &self.run.time.track;
+        if track.branches.len() > BRANCHES_MAX
+            && let Some(Branch { id, name, .. }) =
+                track.branches.iter().find(|branch| branch.id != track.runs)
+        {
+            let question = Notice::of(t!("web-history-too-many", max = BRANCHES_MAX, name));
+            warning.get_or_insert(
+                question.with(NoticeAction::DeleteBranch { id: *id, name: name.clone() }),
+            );
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Lists branches that all fork from the first one at time 10.
+    fn list(page: &mut Page, ids: std::ops::RangeInclusive<u32>) {
+        let runs = *ids.end();
+        let all = ids.map(|id| Branch {
+            id,
+            name: "a".into(),
+            from: (id > 0).then_some((0, 10)),
+            end: 30,
+            milestones: Vec::new(),
+        });
+        page.set_branches(runs, all.collect(), [None, None]);
+    }
+
+    #[test]
+    fn past_the_limit_the_page_asks_about_the_oldest_branch() {
+        let mut page = Page::default();
+        list(&mut page, 0..=BRANCHES_MAX as u32);
+        let action = page.toasts.warning.clone().unwrap().back;
+        assert_eq!(action, Some(NoticeAction::DeleteBranch { id: 0, name: "a".into() }));
+
+        list(&mut page, 1..=BRANCHES_MAX as u32);
+        assert_eq!(page.toasts.warning, None);
+    }
+
+    #[test]
+    fn a_bookmark_before_the_fork_outlives_its_branch() {
+        let mut page = Page::default();
+        let bookmarks = vec![(0, "5.pod..shared".into()), (0, "20.pod..own".into())];
+        page.restore_annotations(Some(Annotations { bookmarks, ..Annotations::default() }));
+        list(&mut page, 0..=1);
+        list(&mut page, 1..=1);
+        assert_eq!(page.present.presentation.save(), [(1, "5.pod..shared".into())]);
     }
 }

@@ -9,9 +9,8 @@ use yew::prelude::*;
 use crate::display::minutes;
 use crate::field::Field;
 use crate::page::{Action, Bus, PresentAction};
-use crate::panel::dialogs::Copy;
-use crate::panel::share::here;
-use crate::presentation::{Presentation, join};
+use crate::panel::share::PresentationLink;
+use crate::presentation::Presentation;
 use crate::track::Track;
 
 /// Goes to the bookmark with index `at`, or to the present for `None`.
@@ -28,9 +27,12 @@ pub fn go(bus: &Bus, presentation: &Presentation, at: Option<usize>) {
 /// Returns whether a command moves away from the time being shown.
 pub fn leaves(command: &Command) -> bool {
     match command {
-        Command::Time(TimeCommand::Keep | TimeCommand::Who { .. } | TimeCommand::Rename { .. }) => {
-            false
-        }
+        Command::Time(
+            TimeCommand::Keep
+            | TimeCommand::Annotate { .. }
+            | TimeCommand::Who { .. }
+            | TimeCommand::Rename { .. },
+        ) => false,
         Command::Time(_)
         | Command::Clock(Clock::Play | Clock::Step)
         | Command::Terminal(TerminalCommand::Run { .. })
@@ -88,7 +90,7 @@ pub fn BookmarksMenu(props: &BookmarksMenuProps) -> Html {
     };
     let link = link.as_ref().filter(|_| !presentation.bookmarks.is_empty()).map(|link| {
         let text = presentation.write(|named| track.is_on(track.runs, named.branch, named.at));
-        format!("{}{}", here(), join(&text, link))
+        html! { <PresentationLink fragment={link.clone()} bookmarks={text} /> }
     });
     html! {
         <details class="menu branches" id="moments">
@@ -101,10 +103,8 @@ pub fn BookmarksMenu(props: &BookmarksMenuProps) -> Html {
                 <p class="row">
                     <button type="button" class="button" onclick={act(Action::Present(PresentAction::Bookmark))}>{ t!("web-bookmark-add") }</button>
                     <button type="button" class="button" onclick={act(Action::Present(PresentAction::BookmarkAll))}>{ t!("web-bookmark-add-all") }</button>
-                    if let Some(link) = link {
-                        <Copy text={link} label={t!("web-bookmark-copy")} />
-                    }
                 </p>
+                { link.unwrap_or_default() }
             </div>
         </details>
     }

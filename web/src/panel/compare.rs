@@ -1,59 +1,37 @@
-//! Compares two branches side by side: the second diagram and the table of differences.
+//! Compares two branches: their names and legend, and the table of differences.
+
+mod pair;
 
 use std::rc::Rc;
 
-use diagram::{Board, diagrams::TOP};
 use i18n::t;
-use protocol::{Compared, Differs, Key, TimeCommand, View};
+use protocol::{Compared, Differs, Key, TimeCommand};
 use yew::prelude::*;
 
-use crate::canvas::{Drawing, drawn, px, use_size};
 use crate::display::moment;
-use crate::page::{Action, Bus};
+use crate::page::{Action, Bus, Page};
+pub use pair::{SideContent, side_by_side};
 
-/// Properties of [`ComparedCanvas`].
-#[derive(Clone, PartialEq, Properties)]
-pub struct ComparedCanvasProps {
-    /// The diagram to show.
-    pub view: View,
-    /// The diagram's items on the compared branch.
-    pub board: Rc<Board>,
-    /// The names of the shown branch and the compared branch.
-    pub names: [AttrValue; 2],
-    /// The selected object.
-    pub selected: Option<Key>,
-}
-
-/// Renders the compared branch's diagram, and the branch name above each diagram.
-#[component]
-pub fn ComparedCanvas(props: &ComparedCanvasProps) -> Html {
-    let bus = use_context::<Bus>().expect("the app provides the bus");
-    let frame = use_node_ref();
-    let size = use_size(frame.clone(), false);
-    let (scene, zoom) = drawn(props.view, &props.board, *size, false);
-    let select = {
-        let act = bus.act.clone();
-        Callback::from(move |key: Key| act.emit(Action::Select(Some(key))))
-    };
-    let [shown, other] = &props.names;
-    html! {
-        <>
-        <h2 class="half">{ shown }</h2>
-        <section class="twin" aria-label={t!("web-compare-other")}>
-            <h2 class="half">{ other }</h2>
-            <p class="diff-legend">
+/// Describes the branch at position `index`. The displayed one is on the left.
+fn side(page: &Page, index: usize) -> SideContent {
+    let is_own = index == 0;
+    let controls = html! {
+        if !is_own {
+            <div class="diff-legend">
                 <span><i class="diff-added">{ "+" }</i>{ t!("web-compare-added") }</span>
                 <span><i class="diff-removed">{ "−" }</i>{ t!("web-compare-removed") }</span>
                 <span><i class="diff-changed">{ "~" }</i>{ t!("web-compare-changed") }</span>
-            </p>
-            <div class="canvas" ref={frame} tabindex="0" role="region" aria-label={props.board.answer.text.clone()}>
-                <svg class="drawing" aria-hidden="true" width={px(scene.w * zoom)} height={px((scene.h - TOP).max(0.0) * zoom)}
-                    viewBox={format!("0 {TOP} {} {}", scene.w, (scene.h - TOP).max(0.0))}>
-                    <Drawing {scene} selected={props.selected.clone()} {select} run={bus.run.clone()} />
-                </svg>
             </div>
-        </section>
-        </>
+        }
+    };
+
+    let label = if is_own { t!("web-compare-shown") } else { t!("web-compare-other") };
+    SideContent {
+        is_own,
+        label,
+        title: page.names()[index].clone(),
+        controls,
+        ..SideContent::default()
     }
 }
 

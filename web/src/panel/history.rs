@@ -10,6 +10,7 @@ use yew::prelude::*;
 use crate::app::close_menus;
 use crate::display::{minutes, moment, span};
 use crate::field::Field;
+use crate::notice_action::NoticeAction;
 use crate::page::{Bus, Page, SideTab};
 use crate::panel::futures::open_button;
 use crate::track::Track;
@@ -161,6 +162,11 @@ fn branch_list(track: &Track, shown: u32, bus: &Bus) -> Html {
         let typed = Callback::from(move |name: String| {
             send.emit(Command::Time(TimeCommand::Rename { branch: id, name }));
         });
+        let delete = {
+            let bus = bus.clone();
+            let action = NoticeAction::DeleteBranch { id, name: branch.name.clone() };
+            move |_: MouseEvent| action.go(&bus)
+        };
         let from = branch
             .from
             .map_or_else(String::new, |(_, at)| t!("web-history-branch-start", time = minutes(at)));
@@ -176,6 +182,7 @@ fn branch_list(track: &Track, shown: u32, bus: &Bus) -> Html {
                     }
                     { button(bus, t!("web-view"), "", TimeCommand::Go { branch: Some(id), at: end }) }
                     { button(bus, t!("web-history-switch"), "", TimeCommand::Switch(id)) }
+                    <button type="button" class="button plain" onclick={delete}>{ t!("web-history-delete") }</button>
                 }
             </li>
         }
@@ -202,7 +209,7 @@ impl History {
         (page.run.side.tab == Some(SideTab::History)).then(|| History {
             track: page.run.time.track.clone(),
             branch: page.shown().0,
-            past: page.run.time.look.as_ref().map(|look| look.at),
+            past: page.run.time.look().map(|look| look.at),
         })
     }
 }

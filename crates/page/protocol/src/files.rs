@@ -184,6 +184,8 @@ pub struct FileDraft {
     pub is_private: bool,
     /// Whether it was written for the last command. It's kept in case that command overwrites it.
     pub is_written: bool,
+    /// Whether the user has typed in it, as opposed to only opening a file.
+    pub is_typed: bool,
 }
 
 /// The contents of a folder.

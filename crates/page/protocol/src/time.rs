@@ -48,6 +48,8 @@ pub enum TimeCommand {
         /// The new name.
         name: String,
     },
+    /// Deletes a branch that isn't live.
+    Delete(u32),
     /// Resumes from just before the last user action.
     Undo,
     /// Returns to the branch that the last undo left.
@@ -66,8 +68,58 @@ pub enum TimeCommand {
     },
     /// Selects the time range of the Pod timeline. With `None`, the diagram chooses one.
     TimeRange(Option<(Micros, Micros)>),
-    /// Requests a link to the live run, which the page stores to survive a reload.
+    /// Requests the whole run as text, which the page stores to survive a reload.
     Keep,
+    /// Replaces the annotations that are saved with a run.
+    Annotate {
+        /// The number from [`TimeMessage::Annotated`]. Another run may have opened since.
+        run: u32,
+        /// The annotations.
+        annotations: Annotations,
+        /// Whether the user has changed them, so that even a run without commands is worth saving.
+        is_edit: bool,
+    },
+}
+
+/// What only the page knows about a run. The worker saves it with the run, in the page's formats.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Annotations {
+    /// The terminal's tabs, commands and output.
+    pub terminal: String,
+    /// The bookmarks, each with the ID of its branch.
+    pub bookmarks: Vec<(u32, String)>,
+}
+
+impl Annotations {
+    /// Ends a record of [`Annotations::terminal`].
+    pub const RECORD: char = '\u{1e}';
+    /// Separates the fields of a record, which start with its tag and its text.
+    pub const FIELD: char = '\u{1f}';
+
+    /// Returns the terminal's commands and output as plain text.
+    pub fn terminal_text(&self) -> String {
+        let mut text = String::new();
+        for record in self.terminal.split(Self::RECORD) {
+            let mut fields = record.split(Self::FIELD);
+            match (fields.next(), fields.next()) {
+                (Some("p"), Some(output)) => text.push_str(output),
+                (Some("$" | "!" | "#"), Some(line)) => text.extend(["\n", line, "\n"]),
+                _ => {}
+            }
+        }
+        text
+    }
+}
+
+/// Starts the line of a saved run that has everything besides its current branch.
+pub const ATTACHMENTS: &str = "#+ ";
+
+/// Returns the link or run file in a saved run, without the line of [`ATTACHMENTS`].
+pub fn current_branch(saved: &str) -> String {
+    let lines: Vec<&str> =
+        saved.split('\n').filter(|line| !line.starts_with(ATTACHMENTS)).collect();
+    lines.join("\n")
 }
 
 /// The kind of a [`Milestone`].
@@ -236,13 +288,16 @@ pub enum TimeMessage {
     Compared(Option<Box<Compared>>),
     /// The two futures of the displayed moment, if it has them. Sent whenever they change.
     Futures(Option<Box<Futures>>),
-    /// The response to [`TimeCommand::Keep`]: a link to the live run.
+    /// The number of the run that just booted, and its annotations if it was saved with any.
+    Annotated(u32, Option<Annotations>),
+    /// The response to [`TimeCommand::Keep`].
     Kept {
-        /// The fragment, with its `#`, or a run file if the run is too long for a link.
-        /// [`Start::Share`](crate::Start::Share) opens both.
+        /// The fragment, with its `#`, or a run file if the run is too long for a link, and then
+        /// the line of [`ATTACHMENTS`]. [`Start::Share`](crate::Start::Share) opens both.
         fragment: String,
-        /// In a [SCORM package](crate::ClassCommand::Package) of a lesson file, the run without that
-        /// file. There, `Start::Share` opens this too.
+        /// The shorter text for an LMS, if there is one. It has only the current branch, and lacks the
+        /// lesson file of a [SCORM package](crate::ClassCommand::Package). There, `Start::Share`
+        /// opens this too.
         actions: Option<String>,
         /// The title of the run's scenario.
         title: String,

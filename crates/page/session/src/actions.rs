@@ -29,7 +29,11 @@ pub struct UserAction {
 impl UserAction {
     /// Returns the action for a log entry, or `None` if it changed nothing. `wrote` reports whether
     /// a command number caused a write.
-    fn of(entry: &Entry, number: u32, mut wrote: impl FnMut(u32) -> bool) -> Option<UserAction> {
+    pub fn of(
+        entry: &Entry,
+        number: u32,
+        mut wrote: impl FnMut(u32) -> bool,
+    ) -> Option<UserAction> {
         let fault = matches!(entry.command, Command::Fault(_));
         let action = || UserAction { number, at: entry.at, command: entry.command.clone() };
         (fault || wrote(number)).then(action)
@@ -67,7 +71,9 @@ pub fn describe(command: &Command) -> String {
         Command::Input { text, .. } if text == cluster::EDITOR_CLOSED => {
             t!("user-action-edit").into()
         }
-        Command::Input { .. } | Command::Feed { .. } => t!("user-action-input").into(),
+        Command::Input { .. } | Command::HiddenInput { .. } | Command::Feed { .. } => {
+            t!("user-action-input").into()
+        }
         Command::Open { path, .. } => t!("user-action-open-stream", path),
         Command::Close(_) => t!("user-action-close-stream").into(),
         Command::Terminal(_) | Command::Http { .. } | Command::Panic(_) => return command.words(),

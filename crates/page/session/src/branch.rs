@@ -3,6 +3,7 @@
 //! While the user views the past, a copy replaces the live cluster in [`Run::cluster`], so code
 //! that reads the cluster needs no special case.
 
+use std::cell::OnceCell;
 use std::collections::VecDeque;
 
 use base::{BTreeMap, Duration, Instant};
@@ -16,6 +17,7 @@ use crate::actions::{self, UserAction};
 use crate::feed::{Feed, instant, micros};
 use crate::goal_markers;
 use crate::run::{OutputTarget, Run};
+use crate::saving::BranchLog;
 use crate::second_cluster::SecondCluster;
 
 /// How often the diagrams sample the cluster while it replays toward a target time.
@@ -47,6 +49,8 @@ pub struct BranchState {
     pub lessons: VecDeque<(Instant, LessonSession)>,
     /// The user's actions, oldest first.
     pub actions: Vec<UserAction>,
+    /// The saved form of a branch that isn't live. An unloaded branch has only this and its actions.
+    pub(crate) log: OnceCell<BranchLog>,
     /// The diagrams' accumulated state, saved while another branch is live.
     memory: HistorySnapshot,
     /// The watches on the cluster, saved while another branch is live.
@@ -54,6 +58,10 @@ pub struct BranchState {
 }
 
 impl BranchState {
+    pub(crate) fn unloaded(log: BranchLog) -> BranchState {
+        BranchState { actions: log.actions(), log: log.into(), ..BranchState::default() }
+    }
+
     /// Returns the lesson's state at time `at`.
     pub fn lesson(&self, at: Instant) -> Option<&LessonSession> {
         let then = self.lessons.iter().rev().find(|(seen, _)| *seen <= at);
@@ -95,7 +103,7 @@ impl Run {
         self.suspended.as_ref().map(|suspended| suspended.end)
     }
 
-    /// Returns the latest state of a branch's cluster.
+    /// Returns the latest state of a branch's cluster, unless the branch is unloaded.
     pub fn newest(&self, of: BranchId) -> Option<&Cluster> {
         if of == self.past.live() { Some(self.live()) } else { self.past.branch(of)?.left() }
     }
@@ -203,8 +211,6 @@ impl Run {
         let before = std::mem::replace(&mut self.branch_state, branch_state);
         self.others
             .insert(left, BranchState { memory: suspended.memory, feed: suspended.feed, ..before });
-        // Forking may have dropped the oldest branches.
-        self.others.retain(|id, _| self.past.branch(*id).is_some());
         self.replay.clear();
         // Commands that were already running at the fork keep running.
         let keeps_running = |session: &usize| of == left && *session < self.cluster.sessions();
@@ -219,7 +225,6 @@ impl Run {
     pub(crate) fn branch_off(&mut self) -> BranchId {
         let id = self.past.branch_off(&self.cluster);
         self.others.insert(id, self.branch_state.until(&self.cluster));
-        self.others.retain(|id, _| self.past.branch(*id).is_some());
         id
     }
 
@@ -235,10 +240,18 @@ impl Run {
         }
     }
 
+    /// Loads a branch from a separate replay of its log.
+    pub(crate) fn load_branch(&mut self, id: BranchId, replay: Run) {
+        self.past.load(id, &replay.past, &replay.cluster);
+        let memory = replay.views.memory();
+        self.others.insert(id, BranchState { memory, feed: replay.feed, ..replay.branch_state });
+    }
+
     /// Removes a branch that isn't live.
     pub(crate) fn forget_branch(&mut self, id: BranchId) {
         self.past.forget(id);
         self.others.remove(&id);
+        self.undone.retain(|undone| *undone != id);
     }
 
     /// Makes branch `to` live, resuming where it was suspended. Returns the IDs of the previous
@@ -247,7 +260,8 @@ impl Run {
         self.back();
         let left = self.past.live();
         self.cluster = self.past.switch(&self.cluster, to)?;
-        let branch_state = self.others.remove(&to).unwrap_or_default();
+        let mut branch_state = self.others.remove(&to).unwrap_or_default();
+        branch_state.log.take();
         let memory = self.views.memory();
         let before = std::mem::replace(&mut self.branch_state, branch_state);
         let feed = std::mem::replace(&mut self.feed, self.branch_state.feed.clone());

@@ -11,6 +11,7 @@ use scenario::History;
 use viewmodel::{key_of, who};
 
 use crate::feed::micros;
+use crate::host::Beside;
 use crate::run::Run;
 use crate::second_cluster::SecondCluster;
 use crate::sliced_seek::SlicedSeek;
@@ -37,14 +38,16 @@ impl Comparison {
     /// exist.
     fn open(run: &Run, with: BranchId, of: BranchId, views: &[Subscription]) -> Option<Comparison> {
         let parted = run.parted(with, of);
-        // One of the two branches has a checkpoint at the fork, unless it was pruned.
-        let begun = [with, of].into_iter().find_map(|id| run.past.kept_at(id, parted)).cloned();
+        // One of the two branches has a checkpoint at the fork, unless it was pruned or reloaded.
+        let log = run.newest(of)?.log();
+        let mut checkpoints = [with, of].into_iter().filter_map(|id| run.past.kept_at(id, parted));
+        let begun = checkpoints.find(|checkpoint| log.starts_with(checkpoint.log())).cloned();
         let seek = || run.past.seek(run.live(), of, parted);
         let cluster = begun.or_else(|| Some(seek()?.finish()))?;
 
         let parted = (parted, requests(&cluster));
         let mut second = SecondCluster::new(of, cluster, &run.feed, views);
-        second.follow_log(run.newest(of)?.log());
+        second.follow_log(log);
         Some(Comparison { second, seek: None, parted, sent: None })
     }
 
@@ -177,34 +180,43 @@ impl Host {
     /// Starts comparing with branch `with`, at a time that both branches have reached. `None` ends
     /// the comparison.
     pub(crate) fn compare(&mut self, with: Option<BranchId>, wall: f64) {
-        self.state.comparison = None;
+        self.close_beside();
         let Some(run) = &self.run else { return };
         let shown = self.shown_branch();
         let other =
             with.filter(|with| *with != shown).and_then(|with| Some((with, run.newest(with)?)));
-        let Some((with, newest)) = other else {
-            return self.out.push(Message::Time(TimeMessage::Compared(None)));
-        };
+        let Some((with, newest)) = other else { return };
 
         // Pause at the latest time that both branches have, just before the present.
         let at = run.cluster.now().min(newest.now() - Duration::micros(1));
         let at = at.min(run.live().now() - Duration::micros(1));
         let comparison = Comparison::open(run, shown, with, &self.visible_views());
         self.seek_to(Some(shown), at, wall);
-        self.state.comparison = comparison.filter(|_| self.state.history_view.is_some());
+        if let (Some(run), Some(comparison)) = (&mut self.run, comparison)
+            && self.state.displayed.past().is_some()
+        {
+            run.show_beside(Beside::Branch(Box::new(comparison)), &mut self.out);
+        }
     }
 
     /// Advances the compared branch to the displayed time.
     pub(crate) fn advance_comparison(&mut self) {
-        if let (Some(run), Some(comparison)) = (&self.run, &mut self.state.comparison) {
-            comparison.advance_to(run);
-        }
+        let Some(run) = &mut self.run else { return };
+        run.with_beside(|beside, run| {
+            if let Beside::Branch(comparison) = beside {
+                comparison.advance_to(run);
+            }
+        });
     }
 
     /// Completes the compared branch's seek and updates the page.
     pub(crate) fn finish_comparison_seek(&mut self, wall: f64) {
-        let (Some(run), Some(comparison)) = (&self.run, &mut self.state.comparison) else { return };
-        comparison.finish_seek(run);
+        let Some(run) = &mut self.run else { return };
+        run.with_beside(|beside, run| {
+            if let Beside::Branch(comparison) = beside {
+                comparison.finish_seek(run);
+            }
+        });
         self.state.playback.anchor(wall, run.cluster.now());
         self.send_history_view();
         self.request_refresh();
@@ -215,8 +227,9 @@ impl Host {
         if self.is_seeking() {
             return;
         }
-        let (Some(run), Some(comparison)) = (&self.run, &mut self.state.comparison) else { return };
-        let found = comparison.compare(run);
+        let Some(run) = &mut self.run else { return };
+        let found = run.beside.comparison().map(|comparison| comparison.compare(run));
+        let (Some(found), Some(comparison)) = (found, run.beside.comparison_mut()) else { return };
         if comparison.sent.as_ref() != Some(&found) {
             self.out.push(Message::Time(TimeMessage::Compared(Some(Box::new(found.clone())))));
             comparison.sent = Some(found);

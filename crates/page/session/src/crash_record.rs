@@ -9,6 +9,7 @@ use scenario::{LessonProgress, Report, Seen};
 use crate::Host;
 use crate::host::input;
 use crate::run::Run;
+use crate::saving::Attachments;
 
 /// A serialized copy of the command log, and the last known good state.
 #[derive(Default)]
@@ -31,6 +32,9 @@ pub struct CrashRecord {
     placed: usize,
     outcomes: Vec<CommandOutcome>,
     pending_command: String,
+    /// The other branches and the two futures, as of `branches_revision`.
+    attachments: Attachments,
+    branches_revision: Option<u32>,
 }
 
 /// Returns whether a command imports objects from a real cluster.
@@ -62,6 +66,12 @@ impl CrashRecord {
         if self.boot != host.boots() {
             *self = CrashRecord::of(run, host.boots());
         }
+        let revision = host.state.branches_revision;
+        if self.branches_revision.replace(revision) != Some(revision) {
+            // Recovery may cut the live log, so the other branches share none of it.
+            self.attachments = Attachments::of_branches(run, "");
+        }
+
         let cluster = run.live();
         let log = cluster.log();
         if self.written < log.len() {
@@ -115,7 +125,7 @@ impl CrashRecord {
             step: self.step,
             progress: self.progress.clone(),
             scenario: self.scenario.clone(),
-            log: format!("{}{}", self.log, self.pending_command),
+            log: self.attachments.join(&format!("{}{}", self.log, self.pending_command)),
             places: self.places.clone(),
             outcomes: self.outcomes.clone(),
             extras: self

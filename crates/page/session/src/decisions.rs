@@ -300,7 +300,7 @@ impl Host {
         self.finish_seek(wall);
 
         let Some(run) = &mut self.run else { return };
-        if self.state.history_view.is_none() {
+        if self.state.displayed.past().is_none() {
             run.cluster.run_until(at);
             self.state.timer_lookahead = None;
         }

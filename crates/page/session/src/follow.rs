@@ -18,6 +18,8 @@ use viewmodel::{ChangeTracker, Write};
 
 use crate::Host;
 use crate::feed::{instant, write};
+use crate::host::Displayed;
+use crate::run::Run;
 use crate::source::ClusterSource;
 
 /// Following ends after `QUIET` without a hop, or after `LENGTH_MAX` in total.
@@ -38,6 +40,16 @@ impl Following {
     /// Returns the index of the current hop.
     pub fn at(&self) -> u32 {
         self.story.at
+    }
+
+    /// Displays the live cluster again, at the displayed time or its own, whichever is later.
+    pub(crate) fn end(&self, run: &mut Run) {
+        if self.before.is_some() {
+            let at = run.cluster.now();
+            run.decisions.release(&mut run.views);
+            run.back();
+            run.cluster.run_until(at.max(run.cluster.now()));
+        }
     }
 }
 
@@ -74,17 +86,15 @@ impl Host {
     /// Handles a Follow command: start, go to a hop, or stop.
     pub(crate) fn follow(&mut self, command: FollowCommand, wall: f64) {
         match command {
-            FollowCommand::Change(number) => {
-                self.end_follow(wall);
-                self.follow_change(number, wall);
-            }
+            FollowCommand::Change(number) => self.follow_change(number, wall),
             FollowCommand::Request(id) => {
-                self.end_follow(wall);
+                self.return_to_present(wall);
                 let (Some(run), Some(sent)) = (&mut self.run, self.state.requests.find(id)) else {
                     return;
                 };
                 run.decisions.pin(&mut run.views, View::RequestPath, sent.path.clone());
-                self.state.following = Some(Following { story: sent.story.clone(), before: None });
+                let following = Following { story: sent.story.clone(), before: None };
+                self.display(Displayed::Following(Box::new(following)), wall);
                 self.hold(0);
             }
             FollowCommand::Decision(id) => {
@@ -92,7 +102,7 @@ impl Host {
                 self.show_decision(id);
             }
             FollowCommand::Go(at) => {
-                let stops = self.state.following.as_ref().map_or(0, |now| now.story.stops.len());
+                let stops = self.state.displayed.following().map_or(0, |now| now.story.stops.len());
                 if at as usize >= stops { self.end_follow(wall) } else { self.hold(at as usize) }
             }
             FollowCommand::End => self.end_follow(wall),
@@ -102,7 +112,7 @@ impl Host {
     fn follow_change(&mut self, number: Option<u32>, wall: f64) {
         self.return_to_present(wall);
         // Follow replays one cluster.
-        self.close_futures();
+        self.close_beside();
         let Some(run) = &mut self.run else { return };
         run.drain();
 
@@ -133,15 +143,17 @@ impl Host {
         let stops = hops(number, &before, &log);
         if !stops.is_empty() {
             let before = Some((before, log));
-            self.state.following =
-                Some(Following { story: FollowState { title, stops, at: 0 }, before });
+            let following = Following { story: FollowState { title, stops, at: 0 }, before };
+            self.display(Displayed::Following(Box::new(following)), wall);
             self.hold(0);
         }
     }
 
     /// Pauses at hop `at`. Hop 0 is just before the command.
     fn hold(&mut self, at: usize) {
-        let (Some(run), Some(following)) = (&mut self.run, &mut self.state.following) else {
+        let (Some(run), Displayed::Following(following)) =
+            (&mut self.run, &mut self.state.displayed)
+        else {
             return;
         };
         if let Some((before, log)) = &following.before {
@@ -162,23 +174,6 @@ impl Host {
         }
         following.story.at = at as u32;
         self.out.push(Message::Follow(Some(Box::new(following.story.clone()))));
-        self.request_refresh();
-    }
-
-    /// Stops following. The live cluster resumes from the displayed time or its own current time,
-    /// whichever is later.
-    pub(crate) fn end_follow(&mut self, wall: f64) {
-        let (Some(run), Some(following)) = (&mut self.run, self.state.following.take()) else {
-            return;
-        };
-        if following.before.is_some() {
-            let at = run.cluster.now();
-            run.decisions.release(&mut run.views);
-            run.back();
-            run.cluster.run_until(at.max(run.cluster.now()));
-        }
-        self.state.playback.play(self.state.playback.playing(), wall, run.cluster.now());
-        self.out.push(Message::Follow(None));
         self.request_refresh();
     }
 }

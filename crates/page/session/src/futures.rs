@@ -5,6 +5,7 @@
 
 mod report;
 mod request_counts;
+mod saved;
 mod shared_log;
 #[cfg(test)]
 mod tests;
@@ -15,15 +16,16 @@ use base::{BTreeMap, Instant};
 use cluster::{Cluster, Command as Input};
 use history::BranchId;
 use i18n::t;
-use protocol::{Command, FuturesCommand, Message, TerminalCommand, TimeMessage};
+use protocol::{Command, FuturesCommand, Message, Subscription, TerminalCommand, TimeMessage};
 use scenario::{History, StepFutures};
 
 use crate::actions::describe;
-use crate::host::{SLICE_MS, step_for_slice};
+use crate::host::{Beside, SLICE_MS, step_for_slice};
 use crate::run::Run;
 use crate::second_cluster::SecondCluster;
 use crate::{Host, milestones, terminal};
 use request_counts::RequestCounts;
+pub(crate) use saved::SavedFutures;
 use shared_log::SharedLog;
 
 /// The state of two futures.
@@ -60,25 +62,26 @@ impl Host {
     pub(crate) fn futures(&mut self, command: FuturesCommand, wall: f64) {
         match command {
             FuturesCommand::Open => self.fork_displayed_moment(wall),
-            FuturesCommand::Close => self.close_futures(),
+            FuturesCommand::Close => self.close_beside(),
             FuturesCommand::Toggle(position) => self.toggle_change(position, wall),
             FuturesCommand::Use(position) => {
                 self.futures_mut().into_iter().for_each(|futures| futures.use_side(position));
             }
         }
+        self.send_branches();
         self.send_futures();
         self.request_refresh();
     }
 
     fn futures_mut(&mut self) -> Option<&mut Futures> {
-        self.run.as_mut()?.futures.as_deref_mut()
+        self.run.as_mut()?.beside.futures_mut()
     }
 
     fn fork_displayed_moment(&mut self, wall: f64) {
-        self.close_futures();
+        self.close_beside();
         self.end_follow(wall);
         self.finish_seek(wall);
-        if self.state.history_view.is_some() {
+        if self.state.displayed.past().is_some() {
             self.fork(self.shown_branch(), t!("futures-branch"), wall);
         }
         self.open_futures(None);
@@ -86,57 +89,19 @@ impl Host {
 
     /// Forks the live cluster. Without a `step`, the user's next action is the change.
     pub(crate) fn open_futures(&mut self, step: Option<StepFutures>) {
-        self.close_futures();
+        self.close_beside();
         let views = self.visible_views();
         let Some(run) = &mut self.run else { return };
 
-        // Simulator events with the same timestamp come before the fork, as they do before a command.
-        run.cluster.run_until(run.cluster.now());
-        run.drain();
-        let fork = run.cluster.clone();
-        let side = |has_change| Side { has_change, requests: RequestCounts::new(&fork) };
-        let branch = run.branch_off();
-
-        run.futures = Some(Box::new(Futures {
-            parent: run.past.live(),
-            shared_log: SharedLog::new(&fork),
-            own_side: side(true),
-            other_side: side(false),
-            other: SecondCluster::new(branch, fork.clone(), &run.feed, &views),
-            is_replaying: false,
-            // The side whose switch is on starts on the right.
-            own_position: usize::from(!step.as_ref().is_some_and(|step| step.removes)),
-            is_using_other: false,
-            other_commands: BTreeMap::new(),
-            sent: None,
-            step,
-            fork,
-        }));
-    }
-
-    /// Returns to one cluster. The other side stays as a branch, if there was a change.
-    pub(crate) fn close_futures(&mut self) {
-        let Some(run) = &mut self.run else { return };
-        let Some(mut futures) = run.futures.take() else { return };
-
-        match futures.branch_name(&futures.other_side) {
-            Some(name) => run.store_branch(&futures.other, &name),
-            None => run.forget_branch(futures.other.branch),
-        }
-        if futures.step.is_some() {
-            run.mark_improvised();
-        }
-
-        futures.end_other_commands(&mut self.out);
-        self.out.push(Message::Time(TimeMessage::Futures(None)));
-        self.send_branches();
+        let futures = Futures::open(run, step, &views);
+        run.show_beside(Beside::Future(Box::new(futures)), &mut self.out);
     }
 
     /// Makes the live cluster's latest input the change, unless there is one. In a step of a scene,
     /// only the step makes it.
     pub(crate) fn mark_change(&mut self, author: Author) {
         let Some(run) = &mut self.run else { return };
-        let Some(futures) = &mut run.futures else { return };
+        let Some(futures) = run.beside.futures_mut() else { return };
         if futures.shared_log.change().is_some()
             || futures.step.is_some() != (author == Author::Step)
         {
@@ -151,33 +116,18 @@ impl Host {
     fn toggle_change(&mut self, position: usize, wall: f64) {
         self.return_to_present(wall);
         let Some(run) = &mut self.run else { return };
-        // Changing the live branch would close the futures.
-        let Some(mut futures) = run.futures.take_if(|it| it.shared_log.change().is_some()) else {
-            return;
-        };
-        futures.shared_log.extend_from(run.cluster.log(), futures.own_side.has_change);
-        run.mark_improvised();
-
-        if position == futures.own_position {
-            futures.own_side.has_change ^= true;
-            let ended = futures.replay_own_side(run);
+        let ended = run
+            .with_beside(|beside, run| beside.futures_mut()?.toggle(position, run, &mut self.out));
+        if let Some(ended) = ended {
             self.announce_branch_change(ended, wall);
-        } else {
-            futures.other_side.has_change ^= true;
-            futures.restart_other_side(run, &mut self.out);
         }
-
-        if let Some(run) = &mut self.run {
-            run.futures = Some(futures);
-        }
-        self.send_branches();
     }
 
     /// Runs the command of a handle on the other side. Both sides get it, but its output comes from
     /// the side that has the handle's object. Returns false for any other input.
     pub(crate) fn run_for_other_side(&mut self, command: &Command) -> bool {
         let Some(run) = &mut self.run else { return false };
-        let Some(futures) = &mut run.futures else { return false };
+        let Some(futures) = run.beside.futures_mut() else { return false };
         let is_using_other = std::mem::take(&mut futures.is_using_other);
         let (Command::Terminal(TerminalCommand::Run { id, line }), true) =
             (command, is_using_other)
@@ -201,18 +151,18 @@ impl Host {
     fn shows_futures(&self) -> bool {
         let Some(run) = &self.run else { return false };
         let is_after_fork = |futures: &Futures| run.cluster.now() >= futures.fork.now();
-        self.shown_branch() == run.past.live() && run.futures.as_deref().is_some_and(is_after_fork)
+        self.shown_branch() == run.past.live() && run.beside.futures().is_some_and(is_after_fork)
     }
 
     /// Returns whether the other side has yet to reach the displayed time.
     pub(crate) fn is_other_side_behind(&self) -> bool {
         let Some(run) = self.run.as_ref().filter(|_| self.shows_futures()) else { return false };
-        run.futures.as_ref().is_some_and(|futures| futures.other.cluster.now() < run.cluster.now())
+        run.beside.futures().is_some_and(|futures| futures.other.cluster.now() < run.cluster.now())
     }
 
     /// Returns whether a frame would show the sides at different times, without saying so.
     pub(crate) fn are_futures_out_of_step(&self) -> bool {
-        let futures = self.run.as_ref().and_then(|run| run.futures.as_ref());
+        let futures = self.run.as_ref().and_then(|run| run.beside.futures());
         self.is_other_side_behind() && futures.is_some_and(|futures| !futures.is_replaying)
     }
 
@@ -220,10 +170,11 @@ impl Host {
     pub(crate) fn advance_futures(&mut self, clock: &dyn Fn() -> f64) {
         let are_shown = self.shows_futures();
         let Some(run) = self.run.as_mut().filter(|_| are_shown) else { return };
-        let Some(mut futures) = run.futures.take() else { return };
-
-        futures.advance(run, &mut self.out, clock);
-        run.futures = Some(futures);
+        run.with_beside(|beside, run| {
+            if let Beside::Future(futures) = beside {
+                futures.advance(run, &mut self.out, clock);
+            }
+        });
     }
 
     /// Sends the state of the two futures, if it has changed.
@@ -244,13 +195,79 @@ pub(crate) enum Author {
 impl Run {
     /// Counts the live cluster's new requests, if it's one of two futures.
     pub(crate) fn count_requests(&mut self) {
-        if let Some(futures) = self.futures.as_mut().filter(|_| self.suspended.is_none()) {
+        if let Some(futures) = self.beside.futures_mut().filter(|_| self.suspended.is_none()) {
             futures.own_side.requests.note(&self.cluster);
         }
     }
 }
 
 impl Futures {
+    /// Forks the live cluster.
+    fn open(run: &mut Run, step: Option<StepFutures>, views: &[Subscription]) -> Futures {
+        // Simulator events with the same timestamp come before the fork, as they do before a command.
+        run.cluster.run_until(run.cluster.now());
+        run.drain();
+        let fork = run.cluster.clone();
+        let side = |has_change| Side { has_change, requests: RequestCounts::new(&fork) };
+        let branch = run.branch_off();
+
+        Futures {
+            parent: run.past.live(),
+            shared_log: SharedLog::new(&fork),
+            own_side: side(true),
+            other_side: side(false),
+            other: SecondCluster::new(branch, fork.clone(), &run.feed, views),
+            is_replaying: false,
+            // The side whose switch is on starts on the right.
+            own_position: usize::from(!step.as_ref().is_some_and(|step| step.removes)),
+            is_using_other: false,
+            other_commands: BTreeMap::new(),
+            sent: None,
+            step,
+            fork,
+        }
+    }
+
+    /// Keeps the other side as a branch, if there was a change.
+    pub(crate) fn close(mut self, run: &mut Run, out: &mut Vec<Message>) {
+        match self.branch_name(&self.other_side) {
+            Some(name) => run.store_branch(&self.other, &name),
+            None => run.forget_branch(self.other.branch),
+        }
+        if self.step.is_some() {
+            run.mark_improvised();
+        }
+
+        self.end_other_commands(out);
+        out.push(Message::Time(TimeMessage::Futures(None)));
+    }
+
+    /// Returns whether the futures can't go on without a branch.
+    pub(crate) fn needs(&self, branch: BranchId) -> bool {
+        [self.parent, self.other.branch].contains(&branch)
+    }
+
+    /// Adds or removes the change on a side. If another branch becomes live, returns the IDs of the
+    /// terminal commands that this ends.
+    fn toggle(
+        &mut self,
+        position: usize,
+        run: &mut Run,
+        out: &mut Vec<Message>,
+    ) -> Option<Vec<u32>> {
+        self.shared_log.change()?;
+        self.shared_log.extend_from(run.cluster.log(), self.own_side.has_change);
+        run.mark_improvised();
+
+        if position == self.own_position {
+            self.own_side.has_change ^= true;
+            return Some(self.replay_own_side(run));
+        }
+        self.other_side.has_change ^= true;
+        self.restart_other_side(run, out);
+        None
+    }
+
     fn use_side(&mut self, position: usize) {
         // Until the change, the clusters are equal, so the run's own can take either place.
         if self.shared_log.change().is_none() && self.step.is_none() {

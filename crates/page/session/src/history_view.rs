@@ -14,7 +14,7 @@ use protocol::{Look, Message, TimeMessage};
 use crate::Host;
 use crate::actions::UserAction;
 use crate::feed::micros;
-use crate::host::SLICE_MS;
+use crate::host::{Displayed, SLICE_MS};
 use crate::run::Run;
 use crate::sliced_seek::SlicedSeek;
 
@@ -129,7 +129,7 @@ impl Host {
     /// Returns the displayed branch and time, or the target of the seek in progress.
     pub(crate) fn seek_target(&self) -> Option<Target> {
         let run = self.run.as_ref()?;
-        Some(match &self.state.history_view {
+        Some(match self.state.displayed.past() {
             Some(HistoryView { task: Some(task), .. }) => task.end(),
             Some(history_view) => (history_view.of, run.cluster.now()),
             None => (run.past.live(), run.cluster.now()),
@@ -153,12 +153,15 @@ impl Host {
             return self.return_to_present(wall);
         }
 
-        self.end_follow(wall);
-        let Some(run) = &self.run else { return };
-        let played = self.state.playback.playing();
+        if self.state.displayed.past().is_none() {
+            let view = HistoryView { of: live, played: self.state.playback.playing(), task: None };
+            self.display(Displayed::Past(Box::new(view)), wall);
+        }
+        let (Some(run), Some(history_view)) = (&self.run, self.state.displayed.past_mut()) else {
+            return;
+        };
         self.state.playback.play(false, wall, run.cluster.now());
-        let new = HistoryView { of: live, played, task: None };
-        let history_view = self.state.history_view.get_or_insert(new);
+
         let to = (of, at);
         match &mut history_view.task {
             Some(task) if wall - task.begun < CANCEL_AFTER_MS => task.queued = Some(to),
@@ -181,7 +184,7 @@ impl Host {
         let to = range.end.min(run.live().now() - TICK);
         self.seek_to(None, to, wall);
         let Some(target) = self.seek_target() else { return };
-        let (Some(run), Some(history_view)) = (&self.run, &mut self.state.history_view) else {
+        let (Some(run), Some(history_view)) = (&self.run, self.state.displayed.past_mut()) else {
             return;
         };
         let from = range.start.min(to) - RANGE_LEAD_IN;
@@ -193,9 +196,9 @@ impl Host {
     pub(crate) fn advance_seek(&mut self, clock: &dyn Fn() -> f64) -> bool {
         let Some(run) = &mut self.run else { return false };
         let task =
-            self.state.history_view.as_mut().and_then(|history_view| history_view.task.as_mut());
+            self.state.displayed.past_mut().and_then(|history_view| history_view.task.as_mut());
         let comparison =
-            self.state.comparison.as_mut().and_then(|comparison| comparison.seek.as_mut());
+            run.beside.comparison_mut().and_then(|comparison| comparison.seek.as_mut());
         let is_displayed = task.is_some();
         let there = match (task, comparison) {
             (Some(task), _) => match &mut task.seek {
@@ -224,21 +227,23 @@ impl Host {
 
     /// Returns whether the displayed or the compared branch is still seeking.
     pub(crate) fn is_seeking(&self) -> bool {
-        self.state.history_view.as_ref().is_some_and(|history_view| history_view.task.is_some())
-            || self.state.comparison.as_ref().is_some_and(|comparison| comparison.seek.is_some())
+        self.state.displayed.seek().is_some() || self.comparison_seek().is_some()
+    }
+
+    fn comparison_seek(&self) -> Option<&SlicedSeek> {
+        self.run.as_ref()?.beside.comparison()?.seek.as_ref()
     }
 
     /// Returns whether a seek is in its second phase, which updates the diagrams as it replays.
     pub(crate) fn is_replaying_lead_in(&self) -> bool {
-        let task =
-            self.state.history_view.as_ref().and_then(|history_view| history_view.task.as_ref());
+        let task = self.state.displayed.seek();
         task.is_some_and(|task| task.seek.is_none())
     }
 
     /// Finishes the seek to the latest target synchronously, however long that takes.
     pub(crate) fn finish_seek(&mut self, wall: f64) {
         loop {
-            let (Some(run), Some(history_view)) = (&mut self.run, &mut self.state.history_view)
+            let (Some(run), Some(history_view)) = (&mut self.run, self.state.displayed.past_mut())
             else {
                 return;
             };
@@ -256,7 +261,8 @@ impl Host {
     /// Completes the current phase of a seek. The first phase ends by displaying the historical
     /// cluster, and the second ends the seek.
     fn finish_seek_phase(&mut self, wall: f64) {
-        let (Some(run), Some(history_view)) = (&mut self.run, &mut self.state.history_view) else {
+        let (Some(run), Some(history_view)) = (&mut self.run, self.state.displayed.past_mut())
+        else {
             return;
         };
         let Some(task) = &mut history_view.task else { return };
@@ -293,25 +299,22 @@ impl Host {
 
     /// Sends the displayed branch, time and seek progress to the page.
     pub(crate) fn send_history_view(&mut self) {
-        let comparison =
-            self.state.comparison.as_ref().and_then(|comparison| comparison.seek.as_ref());
-        let comparison = comparison.map(SlicedSeek::progress);
-        let look =
-            self.run.as_ref().zip(self.state.history_view.as_ref()).map(|(run, history_view)| {
-                let now = run.cluster.now();
-                let ((of, at), progress) = match &history_view.task {
-                    Some(task) => {
-                        let advance_to = task.seek.as_ref().map_or(now, SlicedSeek::now);
-                        (task.end(), Some(history::progress(task.from, advance_to, task.target.1)))
-                    }
-                    None => ((history_view.of, now), comparison),
-                };
-                let task = history_view.task.as_ref().zip(progress);
-                let seconds_left =
-                    task.and_then(|(task, done)| task.seconds_left(done, self.progress_sent_ms));
-                let (at, now) = (micros(at), micros(run.live().now()));
-                Look { branch: of.0, at, now, progress, seconds_left }
-            });
+        let comparison = self.comparison_seek().map(SlicedSeek::progress);
+        let look = self.run.as_ref().zip(self.state.displayed.past()).map(|(run, history_view)| {
+            let now = run.cluster.now();
+            let ((of, at), progress) = match &history_view.task {
+                Some(task) => {
+                    let advance_to = task.seek.as_ref().map_or(now, SlicedSeek::now);
+                    (task.end(), Some(history::progress(task.from, advance_to, task.target.1)))
+                }
+                None => ((history_view.of, now), comparison),
+            };
+            let task = history_view.task.as_ref().zip(progress);
+            let seconds_left =
+                task.and_then(|(task, done)| task.seconds_left(done, self.progress_sent_ms));
+            let (at, now) = (micros(at), micros(run.live().now()));
+            Look { branch: of.0, at, now, progress, seconds_left }
+        });
         self.out.push(Message::Time(TimeMessage::Look(look)));
     }
 }

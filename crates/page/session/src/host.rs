@@ -7,7 +7,9 @@
 //! 3. `execute_input` chooses its cluster: the live one, a copy of the past or a new branch.
 //! 4. `act` runs it there, through a [`CommandContext`].
 
+mod beside;
 mod context;
+mod displayed;
 mod frames;
 mod run_state;
 mod time_slice;
@@ -32,7 +34,9 @@ use crate::resilience::Resilience;
 use crate::resources::Resources;
 use crate::run::Run;
 use crate::scene::Lecture;
+pub(crate) use beside::Beside;
 pub(crate) use context::{CommandContext, input, sender};
+pub(crate) use displayed::Displayed;
 use frames::Frames;
 use run_state::RunState;
 pub(crate) use time_slice::{SLICE_MS, step_for_slice};
@@ -125,10 +129,10 @@ impl Host {
     /// A command that depends on the cluster's state waits until the run has opened. Opening
     /// another run discards the waiting commands.
     pub fn handle(&mut self, command: Command, clock: &dyn Fn() -> f64, memory: &dyn Fn() -> f64) {
-        if self.is_opening() && needs_open_run(&command) {
+        if self.is_replaying() && needs_open_run(&command) {
             self.waiting.push_back(command);
             let begun = clock();
-            while self.is_opening() && clock() - begun < SLICE_MS {
+            while self.is_replaying() && clock() - begun < SLICE_MS {
                 self.slice(clock);
             }
             return;
@@ -238,7 +242,7 @@ impl Host {
             self.end_follow(wall);
             self.release_decision();
             self.state.timer_lookahead = None;
-            if self.state.history_view.is_some() && self.try_read_only(&command, wall) {
+            if self.state.displayed.past().is_some() && self.try_read_only(&command, wall) {
                 return;
             }
             self.resume_after_stepping(wall);
@@ -309,7 +313,7 @@ impl Host {
 
     /// Starts, pauses or steps the clock, or sets its speed.
     pub(crate) fn clock(&mut self, clock: Clock, wall: f64) {
-        if let Some(at) = self.state.following.as_ref().map(Following::at) {
+        if let Some(at) = self.state.displayed.following().map(Following::at) {
             match clock {
                 Clock::Step => return self.follow(FollowCommand::Go(at + 1), wall),
                 Clock::Play => return self.end_follow(wall),
@@ -317,7 +321,7 @@ impl Host {
                 Clock::Speed(_) | Clock::SpeedFor(..) => {}
             }
         }
-        if clock == Clock::Step && self.state.history_view.is_some() {
+        if clock == Clock::Step && self.state.displayed.past().is_some() {
             return self.go_to_event(false, None, wall);
         }
 

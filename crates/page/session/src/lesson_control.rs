@@ -11,6 +11,7 @@ use scenario::{LessonProgress, LessonSession, Rehearsal, Share};
 
 use crate::Host;
 use crate::run::Run;
+use crate::saving::Attachments;
 
 /// A state in which a step opens.
 struct StepStart {
@@ -150,9 +151,17 @@ impl Host {
             }),
             ..Share::new(run.origin.clone())
         };
+        let mut branches = run.saved_branches(&link.log);
+        if let Some(branches) = &mut branches {
+            let mut entries = run.live().log().iter().enumerate();
+            let replaced = entries.find(|(index, entry)| start.log.get(*index) != Some(entry));
+            branches.part_at(replaced.map_or(start.at, |(_, entry)| entry.at.min(start.at)));
+        }
+        let text = Attachments { branches, ..Attachments::default() }.join(&link.to_fragment());
+
         let question = run.question.take();
         self.out.extend(start.is_rebuilt.then_some(Message::Rebuilding));
-        self.boot(&Start::Share(link.to_fragment()), wall);
+        self.boot(&Start::Share(text), wall);
 
         let Some(run) = &mut self.run else { return };
         // The link is internal, so don't report whether its replay matched.

@@ -20,7 +20,7 @@ impl Run {
     /// Returns the message that lists all branches with their timeline markers.
     pub(crate) fn branches(&self) -> Message {
         // The other of two futures has no fixed end yet.
-        let running = self.futures.as_ref().map(|futures| futures.other.branch);
+        let running = self.beside.futures().map(|futures| futures.other.branch);
         let listed = self.past.branches().filter(|(id, _)| Some(*id) != running);
         let branches = listed.filter_map(|(id, branch)| {
             Some(Branch {
@@ -30,7 +30,7 @@ impl Run {
                     name => name.into(),
                 },
                 from: branch.from().map(|(of, at)| (of.0, micros(at))),
-                end: micros(self.newest(id)?.now()),
+                end: micros(self.end_of(id)?),
                 milestones: milestones(self, id)?,
             })
         });
@@ -49,10 +49,10 @@ fn last_action(branch_state: &BranchState) -> Option<String> {
 
 /// Returns a branch's timeline markers, oldest first.
 fn milestones(run: &Run, of: BranchId) -> Option<Vec<Milestone>> {
-    let (branch_state, newest) = (run.branch_state(of)?, run.newest(of)?);
+    let branch_state = run.branch_state(of)?;
     let actions = branch_state.actions.iter().map(|action| action.milestone());
     let actions = actions.map(|long| Milestone { text: short(&long.text), ..long });
-    let planned = newest.config().timeline.iter();
+    let planned = run.newest(of).unwrap_or(run.live()).config().timeline.iter();
     let faults =
         planned.filter(|entry| matches!(entry.command, Input::Fault(_))).map(|entry| Milestone {
             at: micros(entry.at),

@@ -9,13 +9,14 @@
 use i18n::t;
 use protocol::{
     AuthorMessage, Clock, Command, FileCommand, FileMessage, LessonCommand, LinkCommand, Message,
-    Start, TimeCommand,
+    Start, TimeCommand, TimeMessage,
 };
 use scenario::{Share, catalog};
 
 use crate::host::CommandContext;
 use crate::playback::Playback;
-use crate::run::Run;
+use crate::run::{Run, StartError};
+use crate::saving::Attachments;
 use crate::{Host, Next};
 
 impl Host {
@@ -51,26 +52,42 @@ impl Host {
 
     /// Starts the run that `start` describes, or tells the page why it can't.
     pub(crate) fn boot(&mut self, start: &Start, wall: f64) {
-        let expected = self.expected.take();
-        let run = match start {
-            Start::Student { lesson, name } => {
-                Run::for_student(self.downloads.assignment(lesson, &mut self.out), lesson, name)
-            }
-            _ => expected.map_or_else(|| Run::new(start), |run| run.reuse_for(start)),
-        };
-
-        let run = match run {
-            Ok(run) => run,
+        let (run, attachments) = match self.create_run(start.clone()) {
+            Ok(created) => created,
             Err(reason) => {
                 self.out.push(Message::Refused { reason });
                 // Keep the current cluster if there is one.
                 if self.run.is_some() {
                     return;
                 }
-                Run::default_cluster()
+                (Run::default_cluster(), Attachments::default())
             }
         };
         self.replace_run(run, wall);
+        self.out.extend(self.state.workspace.open_attached(attachments));
+    }
+
+    /// Returns the run that `start` describes, and the attachments that belong to its workspace.
+    fn create_run(&mut self, mut start: Start) -> Result<(Run, Attachments), StartError> {
+        let mut attachments = Attachments::take_from(&mut start)?;
+        let mut run = match (&start, self.expected.take()) {
+            (Start::Student { lesson, name }, _) => {
+                Run::for_student(self.downloads.assignment(lesson, &mut self.out), lesson, name)?
+            }
+            // The preloaded cluster may be past the fork of two futures.
+            (_, Some(preloaded)) if attachments.futures.is_none() => preloaded.reuse_for(&start)?,
+            _ => Run::new(&start)?,
+        };
+
+        if let Some(branches) = attachments.branches.take() {
+            run.restore_branches(branches);
+        }
+        run.annotations = attachments.annotations.take();
+        run.coming_futures = attachments.futures.take();
+        if !run.is_fast_forwarding() {
+            run.reopen_futures();
+        }
+        Ok((run, attachments))
     }
 
     /// Makes `run` the current one, and tells the page.
@@ -90,14 +107,16 @@ impl Host {
         });
         self.out.extend(run.notice.clone().map(|text| Message::Notice { text }));
         let lesson = run.branch_state.session.as_ref().map(|lesson| Box::new(lesson.state(now)));
-        self.out.push(Message::Lesson(lesson));
         if run.editor.is_none() && self.run.as_ref().is_some_and(|old| old.editor.is_some()) {
             self.out.push(Message::Author(AuthorMessage::Draft(None)));
         }
+        self.out.push(Message::Lesson(lesson));
         self.out.push(Message::Files(FileMessage::Load(self.boots)));
+        self.out.push(Message::Time(TimeMessage::Annotated(self.boots, run.annotations.clone())));
 
         run.views.subscribe(&self.views);
         self.run = Some(run);
+        self.subscribe_second_cluster();
 
         self.context().iter_mut().for_each(CommandContext::send_prompt);
         self.send_branches();
@@ -115,6 +134,7 @@ impl Host {
         }
         // Don't reopen files that replayed commands opened in the editor.
         run.cluster.take_edits();
+        self.subscribe_second_cluster();
 
         self.context().iter_mut().for_each(CommandContext::send_prompt);
         self.send_branches();
@@ -123,9 +143,15 @@ impl Host {
         self.compare_answer(wall);
     }
 
+    /// Returns whether commands have to wait, for the run to open or for a branch to load.
+    pub(crate) fn is_replaying(&self) -> bool {
+        self.is_opening() || self.run.as_ref().is_some_and(|run| run.loading.is_some())
+    }
+
     /// Returns whether the run is on its way to its opening time.
     pub(crate) fn is_opening(&self) -> bool {
-        self.state.following.is_none() && self.run.as_ref().is_some_and(Run::is_fast_forwarding)
+        self.state.displayed.following().is_none()
+            && self.run.as_ref().is_some_and(Run::is_fast_forwarding)
     }
 }
 
@@ -146,8 +172,8 @@ pub(crate) fn needs_open_run(command: &Command) -> bool {
         | Command::Inspect(_)
         | Command::Find(_)
         | Command::Resources(_)
-        | Command::Time(TimeCommand::Keep)
-        | Command::Link(LinkCommand::Export(..))
+        | Command::Time(TimeCommand::Keep | TimeCommand::Annotate { .. })
+        | Command::Link(LinkCommand::Export(..) | LinkCommand::Review { .. })
         | Command::DrawExam { .. }
         | Command::Class(_)
         | Command::Translation(_) => false,

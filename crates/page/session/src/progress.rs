@@ -22,6 +22,11 @@ impl Run {
 
     /// Returns the progress that the page should show, if any.
     pub(crate) fn progress(&mut self) -> Option<Progress> {
+        if let Some(loading) = &self.loading {
+            let text = t!("progress-loading-branch").into();
+            return Some(Progress { text, done: loading.progress(), is_opening: false });
+        }
+
         let (from, now, to) = (self.begun, self.cluster.now(), self.fast_forward_to);
         let is_slow = self.is_large() || to - from > LONG_RUN || self.opening_ms > SLOW_OPENING_MS;
         if self.is_fast_forwarding() && is_slow {

@@ -7,7 +7,7 @@ use base::{BTreeMap, Duration, Instant, Str};
 use cluster::{Cluster, Entry, read_log};
 use history::{BranchId, RunHistory};
 use i18n::t;
-use protocol::{Key, LogLine, Message, Moment, Start, Subscription, View, ViewFrame};
+use protocol::{Annotations, Key, LogLine, Message, Moment, Start, Subscription, View, ViewFrame};
 use scenario::{
     Fragment, History, InputKind, LessonProgress, LessonSession, LinkError, Origin, Replayer,
     Report, Scenario, Share, ViewSpec, Way, catalog, classify, copy, parse_fragment, way_to,
@@ -18,16 +18,16 @@ use crate::actions;
 use crate::branch::{BranchState, SuspendedCluster};
 use crate::decisions::{Decisions, Displayed};
 use crate::feed::{ClusterFacts, Feed};
-use crate::futures::Futures;
+use crate::futures::SavedFutures;
+use crate::host::Beside;
 use crate::lesson_editor::LessonEditor;
 use crate::questions::QuestionThread;
 use crate::resume::PendingRestore;
+use crate::saving::LoadingBranch;
 use crate::scene::ScenePlayer;
 
 /// The scenario that the page opens by default.
 pub(crate) const DEFAULT: &str = include_str!("default.yaml");
-/// Maximum virtual time that a run file replays.
-const FILE_RUN_MAX: Duration = Duration::secs(366 * 24 * 3_600);
 /// The first branch has no name until the user gives it one, so that its label follows the language.
 const FIRST_BRANCH_NAME: &str = "";
 
@@ -66,8 +66,14 @@ pub struct Run {
     pub question: Option<QuestionThread>,
     /// The step of the lecture that this run plays.
     pub(crate) scene: Option<ScenePlayer>,
-    /// The second cluster and the change, while the run is one of two futures.
-    pub(crate) futures: Option<Box<Futures>>,
+    /// What is shown beside the displayed cluster.
+    pub(crate) beside: Beside,
+    /// The two futures that the run was saved with, until its replay reaches their fork.
+    pub(crate) coming_futures: Option<SavedFutures>,
+    /// The saved branch that is being replayed, because a command needs it.
+    pub(crate) loading: Option<Box<LoadingBranch>>,
+    /// The page's terminal output and bookmarks.
+    pub(crate) annotations: Option<Annotations>,
     /// The lesson that is being written.
     pub(crate) editor: Option<Box<LessonEditor>>,
     /// The run fast-forwards to this time before it follows the wall clock.
@@ -232,7 +238,7 @@ impl Run {
             false => t!("open-file-incomplete"),
         })?;
 
-        let mut run = Run::share_within(&report.to_share(), FILE_RUN_MAX, None)?;
+        let mut run = Run::long_share(&report.to_share())?;
         if has_crashed {
             run.reports_replay = false;
             run.pause_on_open = true;
@@ -264,6 +270,11 @@ impl Run {
 
     pub(crate) fn share(share: &Share) -> Result<Run, StartError> {
         Run::share_within(share, Share::RUN_MAX, None)
+    }
+
+    /// Like [`Run::share`], for a run that may be too long for a link.
+    pub(crate) fn long_share(share: &Share) -> Result<Run, StartError> {
+        Run::share_within(share, Report::RUN_MAX, None)
     }
 
     fn share_within(
@@ -309,6 +320,9 @@ impl Run {
         }
 
         run.begin(scenario, step, Instant::START + share.opened.unwrap_or_default());
+        if let Some(session) = &mut run.branch_state.session {
+            session.set_compat(scenario::legacy::lesson_compat(share));
+        }
         run.expect(PendingRestore { progress: share.standing.clone() });
         if !share.recording.is_empty() {
             run.editor = LessonEditor::restore(&share.recording);
@@ -360,7 +374,10 @@ impl Run {
             replayer: None,
             question: None,
             scene: None,
-            futures: None,
+            beside: Beside::None,
+            coming_futures: None,
+            loading: None,
+            annotations: None,
             editor: None,
             fast_forward_to: Instant::START + scenario.opens,
             reports_replay: false,
@@ -432,10 +449,11 @@ impl Run {
     /// Returns the share link data for this run at `cluster`'s time.
     pub fn share_at(&self, cluster: &Cluster) -> Share {
         let session = self.branch_state.lesson(cluster.now());
-        // A link has no quiz answers, but it says which steps were skipped or rebuilt.
-        let progress = session
-            .map(LessonSession::progress)
-            .filter(|progress| !progress.skipped.is_empty() || progress.rebuilt > 0);
+        // A link has no quiz answers, but it says which steps were skipped or rebuilt, and which
+        // commands come from an earlier release.
+        let progress = session.map(LessonSession::progress).filter(|progress| {
+            !progress.skipped.is_empty() || progress.rebuilt > 0 || progress.typed_commands > 0
+        });
         Share {
             standing: progress.map(LessonProgress::at_start),
             step: session.map(|session| session.at() as u32 + 1),
@@ -461,6 +479,7 @@ impl Run {
     /// Finishes the initial replay. For a link, returns the messages that list its author's actions
     /// and say whether the replay matched.
     pub fn finish_opening(&mut self) -> Vec<Message> {
+        self.reopen_futures();
         let replayer = self.replayer.take();
         // An answer link is replayed twice, the second time without the answer's commands.
         if !self.question.as_ref().is_some_and(QuestionThread::compares_next) {
@@ -497,7 +516,7 @@ impl Run {
 
         // A future that was replayed has only the actions from before its fork. Any other run that
         // has actions has only skipped time.
-        if recorded.is_empty() || self.futures.is_some() {
+        if recorded.is_empty() || self.beside.futures().is_some() {
             let known = recorded.last().map_or(0, |action| action.number);
             let replayed = actions::all(&self.cluster).into_iter();
             recorded.extend(replayed.filter(|action| action.number > known));
@@ -513,7 +532,10 @@ impl Run {
     /// Runs the next simulator event or replayed command that is due by `until`. Returns false if
     /// there is none. A caller that stops earlier must call [`Cluster::finish_skipping`].
     pub fn step_before(&mut self, until: Instant) -> bool {
-        if self.futures.is_none() {
+        if self.step_to_fork(until) {
+            return true;
+        }
+        if self.beside.futures().is_none() {
             return self.run_next(until);
         }
 
@@ -524,7 +546,7 @@ impl Run {
         has_stepped
     }
 
-    fn run_next(&mut self, until: Instant) -> bool {
+    pub(crate) fn run_next(&mut self, until: Instant) -> bool {
         let next = self.replay.front().map(|entry| entry.at).filter(|at| *at <= until);
         let (Some(replayer), Some(at)) = (&mut self.replayer, next) else {
             return history::skip(&mut self.cluster, &mut self.replay, until);

@@ -1,15 +1,26 @@
 //! Serializes the run for the page to store, and reports when it outgrows a link.
 
+mod attachments;
+mod branches;
+mod loading;
+#[cfg(test)]
+mod random_tests;
+#[cfg(test)]
+mod tests;
+
 use base::{Duration, Instant};
 use i18n::t;
-use protocol::{Message, StoredFiles, TimeMessage};
+use protocol::{Annotations, Message, StoredFiles, TimeMessage};
 use scenario::{Fragment, LessonSession, Report, Share, ViewSpec, parse_fragment};
 
 use crate::feed::micros;
 use crate::run::{Run, StartError};
 use crate::suspend_data::Package;
 use crate::workspace::{self, Workspace};
-use crate::{actions, downloads};
+use crate::{Host, actions, downloads};
+pub(crate) use attachments::Attachments;
+pub(crate) use branches::BranchLog;
+pub(crate) use loading::LoadingBranch;
 
 /// Wall-clock milliseconds between reports that the clock has advanced.
 const REPORT_MS: f64 = 1_500.0;
@@ -27,7 +38,7 @@ pub(crate) struct SaveReports {
 }
 
 impl SaveReports {
-    /// Sends the live run as a link, or as a run file if it's too long for one.
+    /// Sends the whole run. Its live branch is a link, or a run file if it's too long for one.
     pub(crate) fn send_run(
         &mut self,
         run: &Run,
@@ -43,11 +54,13 @@ impl SaveReports {
         let link = share.to_link();
         let is_too_long =
             link.is_none() && downloads::without_repositories(share.clone()).to_link().is_none();
-        let Ok(fragment) = link.map_or_else(|| run_file(&share, version), Ok) else { return };
+        let Ok(live) = link.map_or_else(|| run_file(&share, version), Ok) else { return };
+        let fragment = Attachments::of(run, &share.log).join(&live);
+        let actions = package.and_then(|package| package.actions(&share));
 
         out.push(Message::Time(TimeMessage::Kept {
+            actions: actions.or((live != fragment).then_some(live)),
             fragment,
-            actions: package.and_then(|package| package.actions(&share)),
             title: run.title.to_string(),
             detail: last.unwrap_or_default().chars().take(DETAIL_CHARS_MAX).collect(),
         }));
@@ -84,8 +97,21 @@ impl SaveReports {
     }
 }
 
+impl Host {
+    /// Replaces the annotations, unless they belong to an earlier run.
+    pub(crate) fn annotate(&mut self, run_number: u32, annotations: Annotations) {
+        if let Some(run) = &mut self.run
+            && run_number == self.state.run_number
+            && run.annotations.as_ref() != Some(&annotations)
+        {
+            run.annotations = Some(annotations);
+            self.request_save();
+        }
+    }
+}
+
 impl Run {
-    /// Sends the displayed moment and the workspace's drafts as a run file.
+    /// Sends the whole run and the workspace's drafts as a run file.
     pub(crate) fn save_file(
         &mut self,
         workspace: &Workspace,
@@ -95,14 +121,19 @@ impl Run {
     ) {
         // The file gets the drafts, but the run's own log, and so its later links, must not.
         let original = self.cluster.clone();
-        let notice = workspace.clone().save_all(self);
-        out.extend(notice.map(|text| Message::Notice { text }));
+        let mut workspace = workspace.clone();
+        workspace.write_shared_drafts(self);
+        let mut live = self.live().clone();
+        live.run_until(live.now());
 
-        self.cluster.run_until(self.cluster.now());
-        let progress = self.branch_state.lesson(self.cluster.now()).map(LessonSession::progress);
-        let share = Share { view, standing: progress, ..self.share_at(&self.cluster) };
+        let progress = self.branch_state.lesson(live.now()).map(LessonSession::progress);
+        let share = Share { view, standing: progress, ..self.share_at(&live) };
+        let mut attachments = Attachments::of(self, &share.log);
+        let notice = workspace.attach_drafts(&live, &mut attachments);
+
+        out.extend(notice.map(|text| Message::Notice { text }));
         out.push(match run_file(&share, version) {
-            Ok(text) => Message::Saved { text },
+            Ok(text) => Message::Saved { text: attachments.join(&text) },
             Err(text) => Message::Notice { text },
         });
 
@@ -112,6 +143,10 @@ impl Run {
 
 /// Sends a stored run and its drafts as a run file, without replaying it.
 pub(crate) fn export(stored: String, files: &StoredFiles, out: &mut Vec<Message>) {
+    let (stored, mut attachments) = match Attachments::split(&stored) {
+        Ok(parts) => parts,
+        Err(text) => return out.push(Message::Notice { text }),
+    };
     let file = match parse_fragment(&stored) {
         _ if Report::is_saved(&stored) => Ok(stored),
         // A link doesn't say which version computed its trace hash.
@@ -122,9 +157,9 @@ pub(crate) fn export(stored: String, files: &StoredFiles, out: &mut Vec<Message>
 
     match file {
         Ok(mut text) => {
-            let notice = workspace::add_drafts(&mut text, files);
+            let notice = workspace::add_drafts(&mut text, files, &mut attachments);
             out.extend(notice.map(|text| Message::Notice { text }));
-            out.push(Message::Saved { text });
+            out.push(Message::Saved { text: attachments.join(&text) });
         }
         Err(text) => out.push(Message::Notice { text }),
     }

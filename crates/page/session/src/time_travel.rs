@@ -18,7 +18,7 @@ use crate::Host;
 use crate::actions::{UserAction, describe};
 use crate::feed::instant;
 use crate::history_view::{HistoryView, SeekPurpose, SeekTask};
-use crate::host::input;
+use crate::host::{Displayed, input};
 use crate::milestones;
 use crate::run::Run;
 use crate::sliced_seek::SlicedSeek;
@@ -30,11 +30,14 @@ const ASK_MAX: Duration = Duration::secs(5);
 impl Host {
     /// Handles a time travel command.
     pub(crate) fn time(&mut self, command: TimeCommand, wall: f64) {
+        if self.load_branch_for(&command) {
+            return;
+        }
+
         // Returning to the present cancels a slow undo.
-        let task =
-            self.state.history_view.as_ref().and_then(|history_view| history_view.task.as_ref());
+        let task = self.state.displayed.seek();
         let cancels = command == TimeCommand::Now && task.is_some_and(|task| task.is_slow(wall));
-        if command != TimeCommand::Keep && !cancels {
+        if !matches!(command, TimeCommand::Keep | TimeCommand::Annotate { .. }) && !cancels {
             self.end_undo(wall);
         }
 
@@ -44,10 +47,7 @@ impl Host {
                 let from = self.seek_target().map(|(_, at)| Instant(at.0.saturating_add(by)));
                 from.into_iter().for_each(|at| self.seek_to(None, at, wall));
             }
-            TimeCommand::Compare(with) => {
-                self.close_futures();
-                self.compare(with.map(BranchId), wall);
-            }
+            TimeCommand::Compare(with) => self.compare(with.map(BranchId), wall),
             TimeCommand::Futures(command) => self.futures(command, wall),
             TimeCommand::Who { key, value } => {
                 let Some(run) = &self.run else { return };
@@ -74,41 +74,28 @@ impl Host {
                 }
                 self.send_branches();
             }
+            TimeCommand::Delete(branch) => self.delete_branch(BranchId(branch), wall),
             TimeCommand::Undo => self.undo(wall),
             TimeCommand::Redo => match self.run.as_mut().and_then(|run| run.undone.pop()) {
                 Some(to) => self.switch(to, wall),
                 None => self.notice(t!("notice-nothing-to-redo")),
             },
             TimeCommand::Keep => self.keep(),
+            TimeCommand::Annotate { run, annotations, .. } => self.annotate(run, annotations),
         }
     }
 
     /// Returns the displayed branch.
     pub(crate) fn shown_branch(&self) -> BranchId {
         let live = self.run.as_ref().map_or(BranchId(0), |run| run.past.live());
-        self.state.history_view.as_ref().map_or(live, |history_view| history_view.of)
-    }
-
-    /// Returns to the present, and restarts the clock if it was running.
-    pub(crate) fn return_to_present(&mut self, wall: f64) {
-        let (Some(run), Some(history_view)) = (&mut self.run, self.state.history_view.take())
-        else {
-            return;
-        };
-        run.back();
-        self.state.playback.play(
-            history_view.played || self.state.playback.playing(),
-            wall,
-            run.cluster.now(),
-        );
-        self.compare(None, wall);
-        self.send_history_view();
-        self.request_refresh();
+        self.state.displayed.past().map_or(live, |history_view| history_view.of)
     }
 
     /// Handles playback reaching the end of the displayed branch.
     pub(crate) fn caught_up(&mut self, wall: f64) {
-        let (Some(run), Some(history_view)) = (&self.run, &self.state.history_view) else { return };
+        let (Some(run), Some(history_view)) = (&self.run, self.state.displayed.past()) else {
+            return;
+        };
         if history_view.of == run.past.live() {
             return self.return_to_present(wall);
         }
@@ -120,7 +107,7 @@ impl Host {
     /// object count.
     pub(crate) fn go_to_event(&mut self, back: bool, about: Option<&str>, wall: f64) {
         let Some(run) = &self.run else { return };
-        if !back && self.state.history_view.is_none() {
+        if !back && self.state.displayed.past().is_none() {
             return self.clock(Clock::Step, wall);
         }
 
@@ -155,7 +142,7 @@ impl Host {
             return false;
         };
 
-        let (Some(run), Some(history_view)) = (&self.run, &self.state.history_view) else {
+        let (Some(run), Some(history_view)) = (&self.run, self.state.displayed.past()) else {
             return false;
         };
         let (kept, of) = (run.cluster.clone(), history_view.of);
@@ -201,28 +188,42 @@ impl Host {
     pub(crate) fn fork(&mut self, of: BranchId, name: &str, wall: f64) {
         let Some(run) = &mut self.run else { return };
         let ended = run.fork(of, name);
+        self.close_beside();
         self.announce_branch_change(ended, wall);
     }
 
     /// Makes branch `to` live, resuming where it was suspended.
     fn switch(&mut self, to: BranchId, wall: f64) {
-        self.end_follow(wall);
         self.return_to_present(wall);
-        let ended = self.run.as_mut().and_then(|run| run.switch(to));
-        ended.into_iter().for_each(|ended| self.announce_branch_change(ended, wall));
+        self.close_beside();
+        if let Some(ended) = self.run.as_mut().and_then(|run| run.switch(to)) {
+            self.announce_branch_change(ended, wall);
+        }
+    }
+
+    /// Deletes a branch, after closing whatever shows or needs it.
+    fn delete_branch(&mut self, id: BranchId, wall: f64) {
+        self.return_to_present(wall);
+        let futures = self.run.as_ref().and_then(|run| run.beside.futures());
+        if futures.is_some_and(|futures| futures.needs(id)) {
+            self.close_beside();
+        }
+
+        if let Some(run) = &mut self.run {
+            run.forget_branch(id);
+        }
+        self.send_branches();
     }
 
     /// Updates the page after another branch became live, and ends the terminal commands in
     /// `ended`.
     pub(crate) fn announce_branch_change(&mut self, ended: Vec<u32>, wall: f64) {
-        self.close_futures();
-        let played = self.state.history_view.take().is_some_and(|history_view| history_view.played);
+        self.return_to_present(wall);
         self.release_decision();
         let Some(run) = &self.run else { return };
-        self.state.playback.play(played || self.state.playback.playing(), wall, run.cluster.now());
+        self.state.playback.play(self.state.playback.playing(), wall, run.cluster.now());
 
         self.boots += 1;
-        self.compare(None, wall);
         (self.state.lesson, self.state.lesson_due, self.state.inspection) = (None, None, None);
 
         self.out.extend(ended.into_iter().map(crate::terminal::ended));
@@ -230,13 +231,11 @@ impl Host {
             context.send_prompt();
         }
         self.send_branches();
-        self.send_history_view();
         self.request_refresh();
     }
 
     /// Starts a seek to just before the last user action, to fork there.
     fn undo(&mut self, wall: f64) {
-        self.end_follow(wall);
         self.return_to_present(wall);
         let Some(run) = self.run.as_ref().filter(|run| !run.is_fast_forwarding()) else { return };
 
@@ -255,13 +254,12 @@ impl Host {
         self.state.playback.play(false, wall, run.cluster.now());
         let task =
             Some(SeekTask::new((of, to), SeekPurpose::Undo(action), SlicedSeek::new(seek), wall));
-        self.state.history_view = Some(HistoryView { of, played, task });
+        self.display(Displayed::Past(Box::new(HistoryView { of, played, task })), wall);
     }
 
     /// Finishes an undo in progress before another command runs.
     fn end_undo(&mut self, wall: f64) {
-        let task =
-            self.state.history_view.as_ref().and_then(|history_view| history_view.task.as_ref());
+        let task = self.state.displayed.seek();
         if task.is_some_and(SeekTask::undoes) {
             self.finish_seek(wall);
         }
@@ -282,7 +280,6 @@ impl Host {
 
     /// Starts searching for the next timer.
     fn skip_to_timer(&mut self, wall: f64) {
-        self.end_follow(wall);
         self.return_to_present(wall);
         let Some(run) = self.run.as_ref().filter(|run| !run.is_fast_forwarding()) else { return };
         self.state.timer_lookahead = Some(TimerLookahead::new(&run.cluster));
@@ -309,6 +306,7 @@ impl Host {
 
     /// Sends all branches and their timeline markers to the page.
     pub(crate) fn send_branches(&mut self) {
+        self.state.branches_revision = self.state.branches_revision.wrapping_add(1);
         self.out.extend(self.run.as_ref().map(Run::branches));
     }
 }

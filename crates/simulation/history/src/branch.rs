@@ -15,8 +15,10 @@ pub struct BranchId(pub u32);
 pub struct Branch {
     name: Str,
     from: Option<(BranchId, Instant)>,
-    /// Sorted by time, and never empty.
+    /// Sorted by time. Empty while the branch is unloaded.
     checkpoints: Vec<Checkpoint>,
+    /// Whether the checkpoints before the fork are those of the parent.
+    shares_checkpoints: bool,
     /// The cluster's latest state, while another branch is live.
     left: Option<Checkpoint>,
 }
@@ -37,7 +39,28 @@ impl Checkpoint {
 
 impl Branch {
     pub(crate) fn new(name: Str, from: Option<(BranchId, Instant)>, cluster: &Cluster) -> Branch {
-        Branch { name, from, checkpoints: vec![Checkpoint::new(cluster)], left: None }
+        let checkpoints = vec![Checkpoint::new(cluster)];
+        Branch { name, from, checkpoints, shares_checkpoints: true, left: None }
+    }
+
+    pub(crate) fn unloaded(name: Str, from: Option<(BranchId, Instant)>) -> Branch {
+        Branch { name, from, checkpoints: Vec::new(), shares_checkpoints: false, left: None }
+    }
+
+    /// Returns whether the branch has checkpoints. Without them, only its name and fork are known.
+    pub fn is_loaded(&self) -> bool {
+        !self.checkpoints.is_empty()
+    }
+
+    /// Returns the branch that has the checkpoints before this one's first.
+    pub(crate) fn checkpoint_parent(&self) -> Option<BranchId> {
+        if self.shares_checkpoints { self.from.map(|(parent, _)| parent) } else { None }
+    }
+
+    /// Replaces the checkpoints by ones that reach back to the start of the run.
+    pub(crate) fn set_checkpoints(&mut self, newest_first: &[Cluster]) {
+        self.checkpoints = newest_first.iter().rev().map(Checkpoint::new).collect();
+        self.shares_checkpoints = false;
     }
 
     /// Returns the display name.
@@ -86,10 +109,6 @@ impl Branch {
         self.checkpoints.iter().map(|kept| &kept.cluster)
     }
 
-    pub(crate) fn before(&self, at: Instant) -> Option<&Cluster> {
-        self.checkpoints().rev().find(|kept| kept.now() <= at)
-    }
-
     /// Returns the estimated memory use of the checkpoints and the suspended cluster.
     pub(crate) fn bytes(&self) -> usize {
         let pairs = self.checkpoints().zip(self.checkpoints().skip(1));
@@ -106,12 +125,10 @@ impl Branch {
         self.checkpoints.remove(at);
     }
 
-    /// Takes over the checkpoints before the fork from a parent branch that is being removed.
-    pub(crate) fn inherit(&mut self, from: &Branch) {
+    /// Takes the place of a parent branch that is being removed.
+    pub(crate) fn replace_parent(&mut self, parent: &Branch) {
         let Some((_, forked)) = self.from else { return };
-        let older = from.checkpoints().filter(|kept| kept.now() <= forked).map(Checkpoint::new);
-        self.checkpoints.splice(0..0, older.collect::<Vec<_>>());
-        self.from = from.from;
+        self.from = parent.from.map(|(grandparent, at)| (grandparent, at.min(forked)));
     }
 
     pub(crate) fn suspend(&mut self, cluster: &Cluster) {

@@ -30,9 +30,6 @@ pub use why::{CauseKind, Link, Replay, RootCause, shown_links};
 use base::{BTreeMap, Instant, Str};
 use cluster::{Cluster, Entry};
 
-/// Maximum number of branches. Forking beyond this drops the oldest.
-const BRANCHES_MAX: usize = 16;
-
 /// The branches and checkpoints of a run. The caller owns the live cluster and passes it in where
 /// needed.
 pub struct RunHistory {
@@ -117,10 +114,57 @@ impl RunHistory {
         if id == self.live {
             return false;
         }
+        self.unload(id);
         let Some(gone) = self.branches.remove(&id) else { return false };
         let came_from = |branch: &&mut Branch| branch.from().is_some_and(|(from, _)| from == id);
-        self.branches.values_mut().filter(came_from).for_each(|branch| branch.inherit(&gone));
+        for child in self.branches.values_mut().filter(came_from) {
+            child.replace_parent(&gone);
+        }
         true
+    }
+
+    /// Frees the clusters of a branch that isn't live. Its children get those that they need.
+    pub fn unload(&mut self, id: BranchId) {
+        let children = self.branches().filter(|(_, branch)| branch.checkpoint_parent() == Some(id));
+        for child in children.map(|(child, _)| child).collect::<Vec<_>>() {
+            let checkpoints: Vec<Cluster> = self.kept(child).cloned().collect();
+            if let Some(child) = self.branches.get_mut(&child) {
+                child.set_checkpoints(&checkpoints);
+            }
+        }
+
+        if let Some(branch) = self.branches.get_mut(&id) {
+            *branch = Branch::unloaded(branch.name().clone(), branch.from());
+        }
+    }
+
+    /// Loads a branch from the history of a separate replay of it, which has reached `cluster`.
+    pub fn load(&mut self, id: BranchId, replay: &RunHistory, cluster: &Cluster) {
+        self.copy_checkpoints(id, replay);
+        self.store(id, cluster);
+        self.prune(cluster.now());
+    }
+
+    fn copy_checkpoints(&mut self, id: BranchId, source: &RunHistory) {
+        if let Some(branch) = self.branches.get_mut(&id) {
+            branch.set_checkpoints(&source.kept(source.live).cloned().collect::<Vec<_>>());
+        }
+    }
+
+    /// Replaces the branches by saved ones, each with its name and fork. The live branch becomes
+    /// `live`, which must be one of them, and the others are unloaded.
+    pub fn restore(
+        &mut self,
+        live: BranchId,
+        saved: impl Iterator<Item = (BranchId, Str, Option<(BranchId, Instant)>)>,
+    ) {
+        let branches: BTreeMap<BranchId, Branch> =
+            saved.map(|(id, name, from)| (id, Branch::unloaded(name, from))).collect();
+        let begun = branches.keys().map(|id| id.0 + 1).max().unwrap_or_default();
+
+        let mut restored = RunHistory { branches, live, begun, limits: self.limits };
+        restored.copy_checkpoints(live, self);
+        *self = restored;
     }
 
     /// Starts replaying branch `id` to time `at`. `cluster` is the live cluster. Returns `None` if
@@ -153,11 +197,7 @@ impl RunHistory {
 
     /// Returns the latest checkpoint at or before `at`, in the branch or its ancestors.
     fn before(&self, id: BranchId, at: Instant) -> Option<&Cluster> {
-        let branch = self.branches.get(&id)?;
-        branch.before(at).or_else(|| {
-            let (from, forked) = branch.from()?;
-            self.before(from, at.min(forked))
-        })
+        self.kept(id).find(|kept| kept.now() <= at)
     }
 
     /// Traces a field's value back to its root cause, in at most five links. `then` is the cluster
@@ -172,17 +212,15 @@ impl RunHistory {
 
     /// Returns the checkpoints of a branch and its ancestors, newest first.
     fn kept(&self, id: BranchId) -> impl Iterator<Item = &Cluster> {
-        let mut next = Some((id, None));
+        let mut next = Some((id, Instant(i64::MAX)));
         std::iter::from_fn(move || {
-            let (id, until) = next?;
+            let (id, end) = next?;
             let branch = self.branches.get(&id)?;
-            next = branch.from().map(|(from, forked)| (from, Some(forked)));
-            Some(
-                branch
-                    .checkpoints()
-                    .rev()
-                    .filter(move |kept| until.is_none_or(|at| kept.now() <= at)),
-            )
+
+            // At the time of the fork, the parent's checkpoint may already have other commands.
+            let forked = branch.checkpoints().next()?.now();
+            next = branch.checkpoint_parent().map(|parent| (parent, forked.min(end)));
+            Some(branch.checkpoints().rev().filter(move |kept| kept.now() < end))
         })
         .flatten()
     }
@@ -218,23 +256,18 @@ impl RunHistory {
         }
     }
 
-    /// Adds a branch of `of` that starts at `then`, and drops the oldest if there are too many.
+    /// Adds a branch of `of` that starts at `then`.
     fn add(&mut self, of: BranchId, then: &Cluster, name: &str) -> BranchId {
         let id = BranchId(self.begun);
         self.begun += 1;
         self.branches.insert(id, Branch::new(name.into(), Some((of, then.now())), then));
-
-        while self.branches.len() > BRANCHES_MAX {
-            let oldest = self.branches.keys().copied().find(|old| *old != id && *old != of);
-            oldest.map(|oldest| self.forget(oldest));
-        }
         id
     }
 
     /// Suspends `cluster`, makes branch `to` live and returns its cluster. Returns `None` if `to`
-    /// is unknown or already live.
+    /// is unknown, unloaded or already live.
     pub fn switch(&mut self, cluster: &Cluster, to: BranchId) -> Option<Cluster> {
-        if to == self.live || !self.branches.contains_key(&to) {
+        if to == self.live || !self.branches.get(&to)?.is_loaded() {
             return None;
         }
         self.suspend(cluster);

@@ -97,7 +97,7 @@ fn removing_a_parent_keeps_its_childs_history() {
 }
 
 #[test]
-fn the_number_of_branches_is_bounded() {
+fn a_branch_rewinds_after_its_ancestors_are_unloaded() {
     let (mut cluster, mut past) = run(10);
     for number in 0..40 {
         let then = past.seek(&cluster, past.live(), at(9)).map(Seek::finish).unwrap();
@@ -105,7 +105,11 @@ fn the_number_of_branches_is_bounded() {
         cluster = then;
         cluster.run_for(Duration::secs(1));
     }
-    assert_eq!(past.branches().count(), BRANCHES_MAX);
+    for id in 0..40 {
+        past.unload(BranchId(id));
+    }
+    assert_eq!(past.branches().count(), 41);
+    assert!(past.switch(&cluster, BranchId(0)).is_none());
     assert!(past.seek(&cluster, past.live(), at(5)).is_some());
 }
 

@@ -38,7 +38,7 @@ pub fn steps(page: &Page, bus: &Bus) -> Html {
 
 /// Returns the steps being presented: Follow's hops, a scene's steps, or else the bookmarks.
 pub fn current(page: &Page, bus: &Bus) -> Steps {
-    match (&page.run.story, page.lecture()) {
+    match (page.run.time.story(), page.lecture()) {
         (Some(story), lecture) => hops(story, lecture, bus),
         (None, Some(lecture)) => scene_steps(lecture, bus),
         (None, None) => bookmark_steps(page, bus),

@@ -1,8 +1,8 @@
-//! Saves the terminal's output and restores it after a reload.
+//! The format in which the terminal's output is saved with its run.
 //!
 //! Records are separated by U+001E and their fields by U+001F. The first field is a tag:
 //! - `t` starts the next tab.
-//! - `$`, `!` and `#` start a successful, failed or echoed command.
+//! - `$`, `!` and `#` start a successful, failed or echoed command. Its branch and time may follow.
 //! - `p` is a piece of that command's output.
 //! - `o` gives the open tab.
 //!
@@ -10,43 +10,51 @@
 
 use std::rc::Rc;
 
-use yew::prelude::*;
+use protocol::Annotations;
 
 use super::screen::{Entry, Piece, Screen, TerminalAction, When};
-use crate::window_events::use_window_event_while;
 use crate::{autosave, storage};
 
-const RECORD: char = '\u{1e}';
-const FIELD: char = '\u{1f}';
+const RECORD: char = Annotations::RECORD;
+const FIELD: char = Annotations::FIELD;
 /// The size limit in bytes, shared equally by the tabs. Each keeps its newest output.
 const BYTES_MAX: usize = 200_000;
+/// A damaged run file could have any number of tabs.
+const TABS_MAX: usize = 100;
 
-/// Saves the terminal on `visibilitychange`, which also fires before the page is closed or
-/// reloaded.
-#[hook]
-pub fn use_saved_output(screen: Option<Rc<Screen>>) {
-    let last = use_mut_ref(Rc::<Screen>::default);
-    if let Some(screen) = screen {
-        last.replace(screen);
+impl Screen {
+    /// Returns the tabs and their newest output, as text.
+    pub fn save(&self) -> String {
+        write(self)
     }
-    // An unused terminal must not overwrite what another browser tab saved.
-    let used = use_mut_ref(|| false);
-    *used.borrow_mut() |= !last.borrow().tab().entries.is_empty();
-    let used = *used.borrow();
-    use_window_event_while(used, "visibilitychange", move |_| {
-        let hash = autosave::key();
-        storage::set_for_tab(name(&hash), &format!("{hash}\n{}", write(&last.borrow())));
-    });
-}
 
-/// Loads the terminal output saved for the current URL and student.
-pub fn load_saved() -> Option<Screen> {
-    let hash = autosave::key();
-    autosave::of(&hash, &storage::get(name(&hash))?).map(|text| read(&text))
-}
+    /// Puts saved output before the commands that were entered while its run opened.
+    pub fn restore(&mut self, text: &str) {
+        // After a lost worker, the screen still has the saved commands.
+        for tab in &mut self.tabs {
+            Rc::make_mut(tab).entries.retain(|entry| entry.code.is_none());
+        }
 
-fn name(hash: &str) -> &'static str {
-    if hash.is_empty() { "terminal" } else { autosave::TERMINAL_OF_LINK }
+        let saved = read(text);
+        let typed_in = (!self.tab().entries.is_empty()).then_some(self.open);
+        for _ in self.tabs.len()..saved.tabs.len() {
+            self.act(TerminalAction::Add, When::default());
+        }
+
+        for (tab, saved) in self.tabs.iter_mut().zip(&saved.tabs) {
+            Rc::make_mut(tab).entries.splice(0..0, saved.entries.iter().cloned());
+        }
+        self.act(TerminalAction::Open(typed_in.unwrap_or(saved.open)), When::default());
+    }
+
+    /// Restores the output that an earlier release kept in local storage for this URL and student.
+    pub fn restore_legacy(&mut self) {
+        let key = autosave::key();
+        let name = if key.is_empty() { "terminal" } else { autosave::TERMINAL_OF_LINK };
+        if let Some(text) = storage::get(name).and_then(|entry| autosave::of(&key, &entry)) {
+            self.restore(&text);
+        }
+    }
 }
 
 fn write(screen: &Screen) -> String {
@@ -62,7 +70,15 @@ fn write(screen: &Screen) -> String {
                 None | Some(0) => "$",
                 Some(_) => "!",
             };
-            let Some(line) = Some(record(&[letter, &entry.line])).filter(&mut fits) else { break };
+            let line = match entry.when {
+                Some((branch, at)) => {
+                    record(&[letter, &entry.line, &branch.to_string(), &at.to_string()])
+                }
+                None => record(&[letter, &entry.line]),
+            };
+            if !fits(&line) {
+                break;
+            }
             let pieces =
                 entry.blocks.iter().flat_map(|block| &block.pieces).rev().map(
                     |piece| match piece {
@@ -92,16 +108,23 @@ fn read(text: &str) -> Screen {
             screen.push(whole);
         }
         match (&fields[..], &mut entry) {
-            (["t"], _) => screen.act(TerminalAction::Add, When::default()),
+            (["t"], _) if screen.tabs.len() < TABS_MAX => {
+                screen.act(TerminalAction::Add, When::default())
+            }
             (["o", at], _) => {
                 screen.act(TerminalAction::Open(at.parse().unwrap_or(0)), When::default())
             }
-            (&[letter @ ("$" | "!" | "#"), line], _) => {
+            (&[letter @ ("$" | "!" | "#"), line, ref when @ ..], _) => {
+                let when = match when {
+                    [branch, at] => branch.parse().ok().zip(at.parse().ok()),
+                    _ => None,
+                };
                 let code = Some(i32::from(letter == "!"));
                 entry = Some(Entry {
                     line: line.into(),
                     echo: letter == "#",
                     code,
+                    when,
                     ..Entry::default()
                 });
             }
@@ -128,7 +151,7 @@ mod tests {
     #[test]
     fn restores_tabs_commands_and_links() {
         let text =
-            kept("$:get|p:web:pod/a/web|p: |p:Ready:pod/a/web:status|p:\n|t|!:no|#:same|o:0|");
+            kept("$:get|p:web:pod/a/web|p: |p:Ready:pod/a/web:status|p:\n|t|!:no:1:50|#:same|o:0|");
         let screen = read(&text);
         assert_eq!(transcript(&screen.tab().entries), "$ get\nweb Ready\n");
         assert_eq!(transcript(&screen.tabs[1].entries), "$ no\n# same\n");

@@ -13,13 +13,13 @@ impl Run {
     /// Returns the state of the two futures, if it has changed. `are_shown` is false at a moment that
     /// has only one.
     pub(super) fn report_futures(&mut self, are_shown: bool) -> Option<Message> {
-        let futures = self.futures.as_ref()?;
+        let futures = self.beside.futures()?;
         let state = are_shown.then(|| futures.state(self));
         if futures.sent == state {
             return None;
         }
 
-        self.futures.as_mut()?.sent.clone_from(&state);
+        self.beside.futures_mut()?.sent.clone_from(&state);
         Some(Message::Time(TimeMessage::Futures(state.map(Box::new))))
     }
 }

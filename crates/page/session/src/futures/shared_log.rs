@@ -15,6 +15,27 @@ impl SharedLog {
         SharedLog { entries: fork.log().to_vec(), change: None }
     }
 
+    /// Rebuilds the log from a side's. Returns `None` if the change doesn't fit at `index`.
+    pub(super) fn of_side(
+        mut entries: Vec<Entry>,
+        has_change: bool,
+        index: usize,
+        change: Entry,
+    ) -> Option<SharedLog> {
+        if !has_change {
+            let replaced = index..index.checked_add(without_change(&change).iter().count())?;
+            entries.get(replaced.clone())?;
+            entries.splice(replaced, [change]);
+        }
+
+        let fits = index < entries.len() && entries.is_sorted_by_key(|entry| entry.at);
+        fits.then_some(SharedLog { entries, change: Some(index) })
+    }
+
+    pub(super) fn change_index(&self) -> Option<usize> {
+        self.change
+    }
+
     pub(super) fn change(&self) -> Option<&Entry> {
         self.change.map(|index| &self.entries[index])
     }

@@ -65,7 +65,7 @@ fn sides(page: &Page) -> [FutureSide; 2] {
 /// Returns the run's own cluster and the other one.
 fn clusters(page: &Page) -> [&Cluster; 2] {
     let run = page.host.run().unwrap();
-    [&run.cluster, &run.futures.as_ref().unwrap().other.cluster]
+    [&run.cluster, &run.beside.futures().unwrap().other.cluster]
 }
 
 fn traces(page: &Page) -> [u64; 2] {

@@ -3,10 +3,8 @@
 use base::Instant;
 use protocol::{Inspection, LessonState};
 
+use super::Displayed;
 use crate::browser::Browser;
-use crate::comparison::Comparison;
-use crate::follow::Following;
-use crate::history_view::HistoryView;
 use crate::playback::Playback;
 use crate::requests::RecentRequests;
 use crate::saving::SaveReports;
@@ -17,15 +15,14 @@ use crate::workspace::Workspace;
 /// The state of the clock and the panels, which starts over when another cluster boots.
 #[derive(Default)]
 pub(crate) struct RunState {
+    /// Tells this run from those that booted before it.
+    pub run_number: u32,
     pub playback: Playback,
-    /// The change being followed. The live cluster is paused meanwhile.
-    pub following: Option<Following>,
-    /// The historical view, if one is open. The live cluster is paused meanwhile.
-    pub history_view: Option<HistoryView>,
+    pub displayed: Displayed,
     /// The search for the next timer, while one is in progress.
     pub timer_lookahead: Option<TimerLookahead>,
-    /// The branch being compared with the displayed one.
-    pub comparison: Option<Comparison>,
+    /// Changes whenever the branches or the two futures may have.
+    pub branches_revision: u32,
 
     /// Traces of recent requests.
     pub requests: RecentRequests,
@@ -50,6 +47,7 @@ impl RunState {
     /// can't mistake something of this run for the next one's.
     pub fn for_next_run(&self, run_number: u32, playback: Playback) -> RunState {
         RunState {
+            run_number,
             playback,
             requests: self.requests.for_next_run(),
             workspace: self.workspace.for_next_run(run_number),

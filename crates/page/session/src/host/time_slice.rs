@@ -30,7 +30,7 @@ impl Host {
         self.out.extend(self.run.as_ref().and_then(|run| self.lecture.update_status(run)));
         let next = if self.fetch_wanted_files() { Next::Now } else { next };
 
-        if self.is_opening() {
+        if self.is_replaying() {
             return next;
         }
         if self.waiting.is_empty() {
@@ -38,7 +38,7 @@ impl Host {
             return if is_busy || !self.waiting.is_empty() { Next::Now } else { next };
         }
 
-        while !self.is_opening()
+        while !self.is_replaying()
             && let Some(command) = self.waiting.pop_front()
         {
             self.execute(command, clock, &|| 0.0);
@@ -54,6 +54,7 @@ impl Host {
         if let Some(run) = &self.run {
             self.state.save_reports.report_elapsed(run, wall, &mut self.out);
         }
+        self.unload_surplus_branches();
         self.update_tutorial();
         self.update_draft();
 
@@ -75,7 +76,9 @@ impl Host {
             return if is_preloading { Next::Now } else { Next::Never };
         }
 
-        let is_seeking = self.advance_seek(clock) || self.advance_timer_lookahead(clock);
+        let is_seeking = self.advance_loading(clock)
+            || self.advance_seek(clock)
+            || self.advance_timer_lookahead(clock);
         if self.is_replaying_lead_in() {
             return Next::Now;
         }
@@ -89,7 +92,7 @@ impl Host {
         self.advance_futures(clock);
         is_behind |= self.is_other_side_behind();
 
-        let is_following = self.state.following.is_some();
+        let is_following = self.state.displayed.following().is_some();
         if let Some(mut context) = self.context().filter(|_| !is_following) {
             context.run.drain();
             if was_fast_forwarding {
@@ -117,7 +120,7 @@ impl Host {
 
     /// Returns the virtual time that the displayed cluster should reach, or `None` if it's paused.
     fn due(&self, wall: f64) -> Option<Instant> {
-        let run = self.run.as_ref().filter(|_| self.state.following.is_none())?;
+        let run = self.run.as_ref().filter(|_| self.state.displayed.following().is_none())?;
         if run.is_fast_forwarding() {
             return Some(run.fast_forward_to);
         }
@@ -192,7 +195,12 @@ impl Host {
 
 impl Run {
     /// Runs events up to `due` for one time slice. Returns true if the slice ended first.
-    fn run_for_slice(&mut self, due: Instant, begun: f64, clock: &dyn Fn() -> f64) -> bool {
+    pub(crate) fn run_for_slice(
+        &mut self,
+        due: Instant,
+        begun: f64,
+        clock: &dyn Fn() -> f64,
+    ) -> bool {
         let slice_ms = if self.is_large() { LARGE_SLICE_MS } else { SLICE_MS };
         let is_behind = step_for_slice(begun, slice_ms, clock, &mut || self.step_before(due));
         if is_behind {

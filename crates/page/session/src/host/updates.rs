@@ -105,7 +105,7 @@ impl Host {
         let now = run.cluster.now();
         let revision = run.cluster.server().revision();
         let changed = revision != self.last_refresh.revision;
-        if self.state.following.is_none()
+        if self.state.displayed.following().is_none()
             && (changed || self.state.lesson_due.is_some_and(|at| at <= now))
         {
             self.refresh_lesson();
@@ -152,7 +152,7 @@ impl Host {
     }
 
     fn refresh_lesson(&mut self) {
-        let looked_at = self.state.history_view.as_ref().map(HistoryView::of);
+        let looked_at = self.state.displayed.past().map(HistoryView::of);
         let Some(run) = &mut self.run else { return };
         let Some((mut state, due)) = run.lesson_state(looked_at) else { return };
         if looked_at.is_none() {
@@ -195,8 +195,10 @@ impl Host {
 
         let at = feed::micros(run.cluster.now());
         let clock = self.state.playback.state();
-        let clock =
-            ClockState { playing: clock.playing && self.state.following.is_none(), ..clock };
+        let clock = ClockState {
+            playing: clock.playing && self.state.displayed.following().is_none(),
+            ..clock
+        };
         self.frames.merge_announced(&mut log);
         let requests = comparison::requests(&run.cluster);
         let progress = run.progress();
@@ -225,7 +227,7 @@ impl Host {
     pub(super) fn subscribe(&mut self, views: Vec<Subscription>) {
         if let Some(run) = &mut self.run {
             // Follow changes the diagram itself.
-            if self.state.following.is_none() {
+            if self.state.displayed.following().is_none() {
                 run.decisions.resubscribe(&mut run.views, &self.views, &views);
             }
             run.views.subscribe(&views);
@@ -262,13 +264,11 @@ impl Host {
     /// Returns the second cluster, if there is one, and the checkpoints of its branch.
     fn second_cluster(&mut self) -> Option<(&mut SecondCluster, &RunHistory)> {
         let run = self.run.as_mut()?;
-        let compared = self.state.comparison.as_mut().map(|comparison| &mut comparison.second);
-        let second = compared.or(run.futures.as_mut().map(|futures| &mut futures.other))?;
-        Some((second, &run.past))
+        Some((run.beside.cluster_mut()?, &run.past))
     }
 
     /// Switches the second diagram to the displayed view.
-    fn subscribe_second_cluster(&mut self) {
+    pub(crate) fn subscribe_second_cluster(&mut self) {
         let views = self.visible_views();
         if let Some((second, _)) = self.second_cluster() {
             second.views.subscribe(&views);

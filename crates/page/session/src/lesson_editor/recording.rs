@@ -55,7 +55,6 @@ impl Position {
 
 impl Host {
     pub(super) fn start_recording(&mut self, wall: f64) -> Result<(), String> {
-        self.end_follow(wall);
         self.return_to_present(wall);
         let Some(run) = &mut self.run else { return Ok(()) };
         let Some(editor) = &run.editor else { return Ok(()) };

@@ -58,7 +58,7 @@ fn check(name: &str) {
     for (step, command) in forward.chain(back) {
         finish(&mut page, command);
 
-        let futures = page.host.run().unwrap().futures.as_ref();
+        let futures = page.host.run().unwrap().beside.futures();
         let other_trace = futures.map(|futures| futures.other.cluster.trace_hash());
         assert_eq!(other_trace, reports[step].unchanged_trace, "{command:?}");
         assert_eq!(page.futures.is_some(), other_trace.is_some(), "{command:?}");

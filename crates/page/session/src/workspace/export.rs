@@ -1,15 +1,94 @@
-//! Adds stored drafts to a run file without replaying it, which may be slow or crash.
+//! Puts drafts in a run file, and takes them out again.
+//!
+//! The draft of a file that is part of the run ends its log. What the user typed in any other file is
+//! attached, so that it's a draft again when the file opens, and stays out of later links.
 
 use base::{BTreeSet, Instant};
-use cluster::{Command as Input, CommandOutcome, Entry, read_log, write_log};
+use cluster::{Cluster, Command as Input, CommandOutcome, Entry, read_log, write_log};
 use i18n::t;
-use protocol::StoredFiles;
+use protocol::{EditorState, FileDraft, FolderFiles, Message, StoredFiles};
 use scenario::Report;
+use scenario::credentials::is_credential_file;
 
-use super::list_paths;
+use super::{Workspace, is_kubectl_edit, list_paths};
+use crate::saving::Attachments;
 
-/// Makes a run file end by writing the drafts of the files that it has. Returns a notice about the others.
-pub(crate) fn add_drafts(run_file: &mut String, files: &StoredFiles) -> Option<String> {
+impl Workspace {
+    /// Attaches the drafts that `live` lacks. Returns a notice about the files that are left out.
+    pub fn attach_drafts(&self, live: &Cluster, attachments: &mut Attachments) -> Option<String> {
+        // Drafts come first, because they exist nowhere else.
+        let mut left_out = Vec::new();
+        let editor = self.stored_editor();
+        for draft in editor.drafts.iter().filter(|draft| !draft.is_written) {
+            let is_base_logged = live.read_file(&draft.path).as_deref() == draft.base.as_deref();
+            if !attach(draft, is_base_logged, &editor, attachments) {
+                left_out.push(draft.path.clone());
+            }
+        }
+
+        for folder in &self.folders {
+            let unused = folder.unused_files(live);
+            let unedited = unused.keys().filter(|path| self.draft(path).is_none());
+            left_out.extend(unedited.map(ToString::to_string));
+        }
+        left_out_notice(&left_out)
+    }
+
+    /// Opens the drafts of a run file. Returns the message that stores its tutorial's folder.
+    pub fn open_attached(&mut self, attachments: Attachments) -> Option<Message> {
+        for draft in attachments.drafts {
+            let path = draft.path.clone();
+            self.take_draft(&path);
+            self.editor.drafts.push(draft);
+            self.open(&path);
+        }
+
+        // A tutorial needs a folder. The run file doesn't have its originals, so they are empty.
+        let tutorial = attachments.tutorial?;
+        let prefix = format!("{}/", tutorial.folder);
+        let mut files = Vec::new();
+        for draft in &mut self.editor.drafts {
+            if let Some(path) = draft.path.strip_prefix(&prefix) {
+                files.push((path.to_owned(), draft.base.get_or_insert_default().clone()));
+            }
+        }
+        self.folders.push(FolderFiles { name: tutorial.folder.clone(), files }.into());
+        self.editor.tutorial = Some(tutorial);
+        Some(self.store_folders())
+    }
+}
+
+/// Attaches a draft and returns true, if the user typed it and its name suggests no credentials.
+fn attach(
+    draft: &FileDraft,
+    is_base_logged: bool,
+    editor: &EditorState,
+    attachments: &mut Attachments,
+) -> bool {
+    let name = draft.path.trim_end_matches(".draft");
+    if !draft.is_typed || is_credential_file(name) || is_kubectl_edit(&draft.path) {
+        return false;
+    }
+
+    // The text before the edit may have what the user has deliberately removed.
+    let base = if is_base_logged { draft.base.clone() } else { None };
+    attachments.drafts.push(FileDraft { base, is_private: true, ..draft.clone() });
+
+    if let Some(tutorial) = &editor.tutorial
+        && draft.path == format!("{}/{}", tutorial.folder, tutorial.chapter)
+    {
+        attachments.tutorial = Some(tutorial.clone());
+    }
+    true
+}
+
+/// Adds stored drafts to a run file without replaying it, which may be slow or crash. Returns a
+/// notice about the files that are left out.
+pub(crate) fn add_drafts(
+    run_file: &mut String,
+    files: &StoredFiles,
+    attachments: &mut Attachments,
+) -> Option<String> {
     let mut report = Report::parse(run_file).ok()?;
     let log = read_log(&report.log).ok()?;
     let seen = report.seen.as_mut()?;
@@ -34,7 +113,9 @@ pub(crate) fn add_drafts(run_file: &mut String, files: &StoredFiles) -> Option<S
         let is_in_folder =
             files.folders.iter().any(|folder| draft.path.starts_with(&format!("{}/", folder.name)));
         if (is_in_folder || draft.is_private) && !is_logged(&draft.path) {
-            left_out.push(draft.path.clone());
+            if !attach(draft, false, &files.editor, attachments) {
+                left_out.push(draft.path.clone());
+            }
             unused.remove(&draft.path);
             continue;
         }
@@ -56,6 +137,6 @@ pub(crate) fn add_drafts(run_file: &mut String, files: &StoredFiles) -> Option<S
 }
 
 /// Names the first of the files that a run file lacks, if there are any.
-pub(super) fn left_out_notice(paths: &[String]) -> Option<String> {
+fn left_out_notice(paths: &[String]) -> Option<String> {
     (!paths.is_empty()).then(|| t!("file-left-out", paths = list_paths(paths)))
 }

@@ -6,7 +6,6 @@ use cluster::{Cluster, Command as Input};
 use i18n::t;
 use protocol::FileDraft;
 
-use super::export::left_out_notice;
 use super::{Workspace, is_kubectl_edit, is_visible};
 use crate::folder::Reach;
 use crate::run::Run;
@@ -52,12 +51,18 @@ impl Workspace {
     /// Returns inputs that put on a copy of the disk all that [`Workspace::hand_over`] may write.
     pub fn inputs_for_trial(&self, line: &str, run: &Run) -> Vec<Input> {
         let mut files = self.private_files(line, run);
+        let mut inputs: Vec<Input> = files
+            .iter()
+            .filter_map(|(name, text)| super::private_files::execute_bit(name, text, run))
+            .collect();
+
         for draft in &self.editor.drafts {
             if self.is_due(draft, run) && !self.is_own(draft) {
                 files.insert(draft.path.as_str().into(), draft.text.as_str().into());
             }
         }
-        files.into_iter().map(|(name, text)| Input::File { name, text }).collect()
+        inputs.extend(files.into_iter().map(|(name, text)| Input::File { name, text }));
+        inputs
     }
 
     /// Returns whether the next command sees a draft instead of the file on the disk.
@@ -122,21 +127,6 @@ impl Workspace {
                 self.write(&draft.path, run);
             }
         }
-    }
-
-    /// Writes the drafts that a run file may have. Returns a notice about the files that it lacks.
-    pub fn save_all(&mut self, run: &mut Run) -> Option<String> {
-        self.write_shared_drafts(run);
-
-        // Drafts come first, because they exist nowhere else.
-        let drafts = self.stored_editor().drafts.into_iter().filter(|draft| !draft.is_written);
-        let mut paths: Vec<String> = drafts.map(|draft| draft.path).collect();
-        for folder in &self.folders {
-            let unused = folder.unused_files(&run.cluster);
-            let unedited = unused.keys().filter(|path| self.draft(path).is_none());
-            paths.extend(unedited.map(ToString::to_string));
-        }
-        left_out_notice(&paths)
     }
 
     /// Saves a file and removes its mark of unapplied edits, unless the cluster is going to reject it.

@@ -37,6 +37,7 @@ impl Workspace {
         self.restore_downloaded_files(stored.downloads);
 
         let recent = std::mem::replace(&mut self.editor, stored.editor);
+        self.editor.tutorial = self.editor.tutorial.take().or(recent.tutorial);
         for draft in recent.drafts {
             if self.draft(&draft.path).is_none() {
                 self.editor.drafts.push(draft);
@@ -152,8 +153,8 @@ impl Workspace {
         self.left_behind.insert(left, drafts);
     }
 
-    /// Returns the tabs and drafts to store. Only the live branch is stored, so the drafts of the
-    /// others become private files of their own.
+    /// Returns the tabs and drafts to store. There is one set for the run, so the drafts of other
+    /// branches become private files of their own.
     pub(super) fn stored_editor(&self) -> EditorState {
         let mut editor = self.editor.clone();
         for draft in self.left_behind.values().flatten() {
@@ -168,7 +169,13 @@ impl Workspace {
 
             let text = draft.text.clone();
             editor.tabs.push(FileTab { path: path.clone(), is_edited: true });
-            editor.drafts.push(FileDraft { path, text, is_private: true, ..FileDraft::default() });
+            editor.drafts.push(FileDraft {
+                path,
+                text,
+                is_private: true,
+                is_typed: draft.is_typed,
+                ..FileDraft::default()
+            });
         }
         editor
     }

@@ -45,7 +45,7 @@ impl Page {
         self.front().text
     }
 
-    pub(super) fn writes(&mut self, path: &str, text: &str) {
+    pub(crate) fn writes(&mut self, path: &str, text: &str) {
         let before = self.shows(path);
         self.file(FileCommand::Edit { path: path.into(), before, text: text.into(), number: 1 });
     }

@@ -1,0 +1,57 @@
+// @ts-check
+// Compares reloading a run that has five branches with one that has a single branch: `node tests/browser/branch-bench.mjs`.
+
+import assert from "node:assert/strict";
+import { Build, openLive, runCommand, work } from "./bench-waits.mjs";
+import { autosaved } from "./hands.mjs";
+import { baseUrl, close } from "./harness.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+const ROUNDS = 5;
+
+/**
+ * Saves 45 minutes of work with this many branches, all of that length. Returns its virtual seconds.
+ * @param {Page} page
+ * @param {string} url
+ * @param {number} branches
+ */
+async function prepare(page, url, branches) {
+  const seconds = await work(page, url);
+  for (let count = 2; count <= branches; count++) {
+    await runCommand(page, `kubectl create configmap try-${count}`);
+    await page.locator(".undo button").first().click();
+    await page.locator(".branches > summary", { hasText: String(count) }).waitFor();
+  }
+
+  await runCommand(page, `echo ${branches} branches`);
+  await autosaved(page, `echo ${branches} branches`);
+  return seconds;
+}
+
+const build = new Build(await baseUrl());
+try {
+  const runs = [];
+  for (const branches of [1, 5]) {
+    const url = `${build.url}#own/${branches}`;
+    const clockSecondsMin = await build.inTab(1, (/** @type {Page} */ page) => prepare(page, url, branches));
+    runs.push({ branches, url, clockSecondsMin, best: Infinity });
+  }
+
+  // The runs take turns, so that other load on the machine slows both.
+  for (let round = 0; round < ROUNDS; round++) {
+    for (const run of runs) {
+      await build.inTab(1, async (/** @type {Page} */ page) => {
+        const { wait_s } = await openLive(page, run.url, run);
+        assert.equal((await page.locator(".branches li").count()) || 1, run.branches);
+        run.best = Math.min(run.best, wait_s);
+      });
+    }
+  }
+
+  const [one, five] = runs.map(({ best }) => best);
+  console.log(`One branch: ${one.toFixed(2)} s. Five branches: ${five.toFixed(2)} s, or ${(five / one).toFixed(2)} times as long.`);
+} finally {
+  await build.close();
+  await close();
+}

@@ -1,0 +1,66 @@
+// @ts-check
+// The page's part in saving a whole run: its bookmarks, its terminal and the warning about failed saves.
+
+import { after, test } from "node:test";
+import { storedRun } from "./hands.mjs";
+import { assertQuiet, close, play, press, type } from "./harness.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+after(close);
+
+/** @type {(page: Page, name: string) => import("playwright-core").Locator} */
+const created = (page, name) => page.locator(".terminal pre", { hasText: `configmap/${name} created` });
+
+/** @type {(page: Page, name: string) => Promise<void>} */
+async function create(page, name) {
+  await type(page, `kubectl create configmap ${name}`);
+  await created(page, name).waitFor();
+}
+
+test("a prepared demo keeps its branch, bookmark and output through a lesson and a reload", async () => {
+  const opened = await play("", { fresh: true });
+  const { page } = opened;
+  await create(page, "prepared");
+  await page.locator(".stage [role=application]").press("m");
+  await page.locator(".undo button").first().click();
+  await create(page, "improvised");
+  await storedRun(page, ({ text }) => text.includes("improvised"));
+
+  await page.evaluate(() => (location.hash = "#lesson/self-heal"));
+  await created(page, "prepared").waitFor({ state: "detached" });
+  for (const comeBack of [() => page.goBack(), () => page.reload()]) {
+    await comeBack();
+    await page.getByText("Your cluster is as you left it.").waitFor();
+    for (const name of ["prepared", "improvised"]) await created(page, name).waitFor({ state: "attached" });
+  }
+
+  await page.locator(".branches > summary").click();
+  await press(page, "Switch");
+  await type(page, "kubectl get configmap prepared -o jsonpath='found {.metadata.name}'");
+  await page.locator(".terminal pre", { hasText: "found prepared" }).waitFor();
+  await storedRun(page, ({ text }) => text.includes("found") && text.includes('"bookmarks":[[0,'));
+
+  page.once("dialog", (/** @type {import("playwright-core").Dialog} */ dialog) => dialog.accept());
+  await page.locator(".branches > summary").click();
+  await press(page, "Delete");
+  await page.locator(".branches").waitFor({ state: "detached" });
+  assertQuiet(opened);
+});
+
+test("the warning about storage goes away once saving works again", async () => {
+  const { page } = await play("", { fresh: true });
+  const put = await page.evaluateHandle(() => IDBObjectStore.prototype.put);
+  await page.evaluate(() => {
+    IDBObjectStore.prototype.put = () => {
+      throw new DOMException("full", "QuotaExceededError");
+    };
+  });
+  await create(page, "first");
+  const warning = page.getByRole("alert").filter({ hasText: "can't be saved" });
+  await warning.waitFor();
+
+  await put.evaluate((/** @type {IDBObjectStore["put"]} */ original) => void (IDBObjectStore.prototype.put = original));
+  await create(page, "second");
+  await warning.waitFor({ state: "detached" });
+});

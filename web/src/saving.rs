@@ -1,0 +1,97 @@
+//! Has the worker save the terminal's output and the bookmarks, and reports whether saving works.
+
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use i18n::t;
+use protocol::{Annotations, Command, TimeCommand};
+use yew::prelude::*;
+
+use crate::page::{Action, Bus, Notice, Page, ToastAction};
+use crate::panel::terminal::Screen;
+use crate::presentation::Presentation;
+use crate::window_events::use_window_event;
+
+/// How often the output of a command that is still running is saved.
+const RUNNING_MS: u32 = 1_000;
+
+/// Keeps the run's annotations and the warning about failed saves current.
+#[hook]
+pub fn use_saving(page: &Page, bus: &Bus) {
+    let sender = use_mut_ref(Sender::default);
+    let send = bus.send.clone();
+    let state = page.run.time.run_number.map(|run| PageState {
+        run,
+        terminal: page.terminal.clone(),
+        presentation: page.present.presentation.clone(),
+    });
+    use_effect_with(state, move |state| {
+        let previous = std::mem::replace(&mut sender.borrow_mut().latest, state.clone());
+        let Some(state) = state else { return };
+
+        let previous = previous.filter(|previous| previous.run == state.run);
+        let is_edit = previous.as_ref().is_some_and(|previous| state.is_edit_of(previous));
+        let is_due = previous.is_none_or(|previous| {
+            previous.finished() != state.finished() || previous.terminal.open != state.terminal.open
+        });
+        if is_edit || is_due {
+            send.emit(state.command(is_edit));
+        } else if !std::mem::replace(&mut sender.borrow_mut().is_scheduled, true) {
+            let flush = move || {
+                sender.borrow_mut().is_scheduled = false;
+                let latest = sender.borrow().latest.clone();
+                if let Some(latest) = latest {
+                    send.emit(latest.command(false));
+                }
+            };
+            Timeout::new(RUNNING_MS, flush).forget();
+        }
+    });
+
+    let warn = bus
+        .act
+        .reform(|text: &'static str| Action::Toast(ToastAction::Show(Notice::of_storage(text))));
+    let failed = warn.clone();
+    use_window_event("orrery-save-failed", move |_| failed.emit(t!("web-notice-save-failed")));
+    use_window_event("orrery-save-stalled", move |_| warn.emit(t!("web-notice-save-stalled")));
+    let act = bus.act.clone();
+    use_window_event("orrery-save-recovered", move |_| act.emit(Action::Toast(ToastAction::Saved)));
+}
+
+#[derive(Default)]
+struct Sender {
+    latest: Option<PageState>,
+    is_scheduled: bool,
+}
+
+/// What the annotations of a run are made from.
+#[derive(Clone, PartialEq)]
+struct PageState {
+    run: u32,
+    terminal: Rc<Screen>,
+    presentation: Rc<Presentation>,
+}
+
+impl PageState {
+    fn command(&self, is_edit: bool) -> Command {
+        let annotations =
+            Annotations { terminal: self.terminal.save(), bookmarks: self.presentation.save() };
+        Command::Time(TimeCommand::Annotate { run: self.run, annotations, is_edit })
+    }
+
+    /// Returns whether the user has changed a bookmark or cleared output.
+    fn is_edit_of(&self, previous: &PageState) -> bool {
+        self.presentation.bookmarks != previous.presentation.bookmarks
+            || self.finished() < previous.finished()
+    }
+
+    /// Counts the commands that have exited.
+    fn finished(&self) -> usize {
+        self.terminal
+            .tabs
+            .iter()
+            .flat_map(|tab| &tab.entries)
+            .filter(|entry| entry.code.is_some())
+            .count()
+    }
+}
