@@ -159,6 +159,14 @@ fn view(page: &Page, navigation: Navigation, bus: &Bus) -> Html {
             || html! { <Resources {listing} table={stage.table.clone()} {selected} /> },
         );
     }
+    let diagnosis = page.allowed().diagnosis;
+    if stage.shows_resilience && diagnosis.is_off() {
+        return html! {
+            <section class="stage" aria-label={t!("web-resilience")}>
+                <div class="canvas"><p class="waiting" role="status">{ diagnosis.off_text() }</p></div>
+            </section>
+        };
+    }
     if stage.shows_resilience {
         return deferred::panel(|| html! { <Resilience parts={stage.resilience.clone()} /> });
     }
@@ -169,7 +177,7 @@ fn view(page: &Page, navigation: Navigation, bus: &Bus) -> Html {
     let stop = page.run.time.story().map(|story| story.stops[story.at as usize].clone());
     html! {
         <Canvas view={page.view} board={page.board(page.view)} {selected} {stop} {navigation}
-            problems={page.shown_problems().total} hide_diagnosis={page.allowed().diagnosis.is_off()}
+            problems={page.shown_problems().total} hide_diagnosis={diagnosis.is_off()}
             playing={page.run.time.clock.playing} presenting={page.screen() == Screen::Present}
             namespace={page.terminal.place.1.clone()} spotlight={page.present.spotlight}
             grid_options={page.grid_options} waiting={page.waiting_text()} />
@@ -178,7 +186,7 @@ fn view(page: &Page, navigation: Navigation, bus: &Bus) -> Html {
 
 /// Renders the right panel.
 pub fn side(page: &Page) -> Html {
-    let side = &page.run.side;
+    let side = page.shown_side();
     let selected = side.selected.as_deref();
     let best_view = selected.and_then(View::fitting);
     let closer =
@@ -187,7 +195,7 @@ pub fn side(page: &Page) -> Html {
     html! {
         <Inspector selected={side.selected.clone()} item={selected.and_then(|key| page.item(key))} {closer}
             inspection={side.inspection.clone()} written={side.written.clone()} panels={page.layout.panels}
-            side={page.shown_side()} diagnosis={page.allowed().diagnosis} now_s={page.run.time.at / 1_000_000}
+            side={side.clone()} diagnosis={page.allowed().diagnosis} now_s={page.run.time.at / 1_000_000}
             intro={Intro::of(page)} history={History::of(page)} />
     }
 }
@@ -199,6 +207,7 @@ pub fn bottom(page: &Page, bus: &Bus) -> Html {
     let terminal_status =
         page.activity.author().map(|state| deferred::html(|| author::recording_mark(state, bus)));
     let (run, editor) = (&page.run, &page.editor);
+    let traffic = page.shown_traffic();
     let step = page.activity.lesson().and_then(|lesson| lesson.steps.last());
 
     html! {
@@ -213,11 +222,11 @@ pub fn bottom(page: &Page, bus: &Bus) -> Html {
                 <Editor files={editor.files.clone()} run={editor.files_run} applied={run.applied.clone()} change={run.edited} />
             }) }
             { deferred::panel(|| html! {
-                <Browser state={run.traffic.browser.clone()} open={page.shows(BottomTab::Browser)}
+                <Browser state={traffic.browser.clone()} open={page.shows(BottomTab::Browser)}
                     lesson_url={step.and_then(|step| browser::url_in(&step.text))} />
             }) }
             { deferred::panel(|| html! {
-                <Traffic board={page.board(View::Cluster)} traces={run.traffic.traces.clone()} requests={run.traffic.requests} />
+                <Traffic board={page.board(View::Cluster)} traces={traffic.traces.clone()} requests={traffic.requests} />
             }) }
             { deferred::panel(|| html! {
                 <Events track={run.time.track.clone()} at={run.time.at} branch={page.run.time.look().map(|look| look.branch)}

@@ -1,10 +1,13 @@
-//! Takes what the activity doesn't allow out of the diagrams, before they reach any component.
+//! Takes what the activity doesn't allow out of the diagrams and panels, before they reach any
+//! component. The page keeps the originals, so the explanations appear as soon as a step is solved.
 
 use std::rc::Rc;
 
-use protocol::{StatusIcon, View};
+use i18n::t;
+use protocol::{Command, FollowCommand, TimeCommand, View};
 
-use super::{Allowed, Page};
+use super::traffic::TrafficState;
+use super::{Allowed, Diagnosis, Page, SideState};
 use crate::board::Board;
 
 /// A board as components may see it, and what it was made from.
@@ -15,7 +18,69 @@ pub(super) struct ShownBoard {
     shown: Rc<Board>,
 }
 
+impl Diagnosis {
+    /// Returns whether a command must not be sent, because its answer would explain a fault.
+    pub fn refuses(self, command: &Command) -> bool {
+        let explains = match command {
+            Command::Follow(command) => *command != FollowCommand::End,
+            Command::Time(TimeCommand::Who { .. }) | Command::Resilience(_) => true,
+            _ => false,
+        };
+        explains && self.is_off()
+    }
+
+    /// Says why there is no diagnosis.
+    pub fn off_text(self) -> &'static str {
+        match self {
+            Diagnosis::Exam => t!("web-exam-no-why"),
+            _ => t!("web-problems-hidden"),
+        }
+    }
+}
+
 impl Page {
+    /// Returns whether a diagram is withheld, because it can't be drawn without pointing at the
+    /// cause. A lesson step keeps the diagram that its author chose.
+    pub fn withholds(&self, view: View) -> bool {
+        let chosen = self.activity.lesson().and_then(|lesson| lesson.show.as_ref());
+        self.allowed().diagnosis.is_off()
+            && diagram::explains_faults(view)
+            && chosen.is_none_or(|chosen| chosen.view != view)
+    }
+
+    /// Returns the state of the Browser and Traffic tabs. Without a diagnosis, they have only what
+    /// the client saw.
+    pub fn shown_traffic(&self) -> TrafficState {
+        let diagnosis = self.allowed().diagnosis;
+        let mut traffic = self.run.traffic.clone();
+
+        if diagnosis != Diagnosis::Shown
+            && let Some(web_page) = &mut Rc::make_mut(&mut traffic.browser).page
+        {
+            web_page.cause.clear();
+            web_page.about = None;
+            if diagnosis.is_off() {
+                web_page.request = None;
+            }
+        }
+        if diagnosis.is_off() {
+            for trace in Rc::make_mut(&mut traffic.traces) {
+                Rc::make_mut(trace).hops.clear();
+            }
+        }
+        traffic
+    }
+
+    /// Returns the right panel's state. Without a diagnosis, it has no problems and no value's origin.
+    pub fn shown_side(&self) -> SideState {
+        let mut side = SideState { tab: self.side_tab(), ..self.run.side.clone() };
+        if self.allowed().diagnosis.is_off() {
+            side.problems = Rc::default();
+            side.written = None;
+        }
+        side
+    }
+
     /// Returns a view's items, which are empty until the worker sends them.
     pub fn board(&self, view: View) -> Rc<Board> {
         self.run
@@ -40,7 +105,7 @@ impl Page {
         let mut prepared = Vec::new();
         for (view, source) in own.into_iter().flatten().chain([(self.view, &stage.beside)]) {
             let shown = self.shown_board(view, source);
-            if !Rc::ptr_eq(&shown, source) {
+            if !Rc::ptr_eq(&shown, source) && !self.withholds(view) {
                 prepared.push(ShownBoard { source: source.clone(), allowed, shown });
             }
         }
@@ -48,6 +113,10 @@ impl Page {
     }
 
     fn shown_board(&self, view: View, source: &Rc<Board>) -> Rc<Board> {
+        if self.withholds(view) {
+            return Rc::default();
+        }
+
         let allowed = self.allowed();
         let mut prepared = self.run.stage.shown.iter();
         match prepared.find(|it| Rc::ptr_eq(&it.source, source) && it.allowed == allowed) {
@@ -61,11 +130,7 @@ fn conceal(view: View, source: &Rc<Board>, allowed: Allowed) -> Rc<Board> {
     let mut board = source.clone();
 
     if allowed.diagnosis.is_off() {
-        let mut symptoms = diagram::symptoms_only(view, &board);
-        let answer = Rc::make_mut(&mut symptoms.answer);
-        answer.text.clear();
-        answer.mark = StatusIcon::Plain;
-        board = Rc::new(symptoms);
+        board = Rc::new(diagram::symptoms_only(view, &board));
     }
     if !allowed.handles {
         board = Rc::new(board.without_handles());
@@ -75,3 +140,6 @@ fn conceal(view: View, source: &Rc<Board>, allowed: Allowed) -> Rc<Board> {
     }
     board
 }
+
+#[cfg(test)]
+mod tests;

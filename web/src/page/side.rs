@@ -208,14 +208,13 @@ impl Page {
         }
     }
 
-    /// Returns the right panel's state. In the workbench, the tabs above the diagram choose its tab.
-    pub fn shown_side(&self) -> SideState {
-        let tab = match self.layout.view_tab {
+    /// Returns the right panel's tab. In the workbench, the tabs above the diagram choose it.
+    pub(super) fn side_tab(&self) -> Option<SideTab> {
+        match self.layout.view_tab {
             _ if !self.is_workbench() => self.run.side.tab,
             BottomTab::Problems => Some(SideTab::Problems),
             _ => Some(SideTab::Inspector),
-        };
-        SideState { tab, ..self.run.side.clone() }
+        }
     }
 
     /// Returns whether the right panel has content that justifies opening it in Play mode.

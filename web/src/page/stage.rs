@@ -110,9 +110,13 @@ impl Page {
         [self.view, View::Cluster].into_iter().find_map(|view| self.board(view).item(key).cloned())
     }
 
-    /// Returns the placeholder text until the current diagram's items arrive. Without it, a cluster
-    /// that is still opening would look empty.
+    /// Returns the placeholder text until the current diagram's items arrive, or while they are
+    /// withheld. Without it, the cluster would look empty.
     pub fn waiting_text(&self) -> Option<&'static str> {
+        if self.withholds(self.view) {
+            return Some(self.allowed().diagnosis.off_text());
+        }
+
         let boards = &self.run.stage.boards;
         if boards.contains_key(&self.view) {
             return None;

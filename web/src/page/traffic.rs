@@ -5,12 +5,12 @@ use std::rc::Rc;
 
 use protocol::{Requests, Trace, WebPage};
 
-use super::{Diagnosis, Page};
+use super::Page;
 use crate::panel::browser::BrowserState;
 
 const TRACES_MAX: usize = 30;
 
-/// The HTTP requests of a run.
+/// The HTTP requests of a run. Components use [`Page::shown_traffic`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct TrafficState {
     /// The Browser tab's state.
@@ -30,10 +30,7 @@ impl TrafficState {
 }
 
 impl Page {
-    pub(super) fn show_web_page(&mut self, mut web_page: WebPage) {
-        if self.allowed().diagnosis != Diagnosis::Shown {
-            (web_page.cause, web_page.about) = Default::default();
-        }
+    pub(super) fn show_web_page(&mut self, web_page: WebPage) {
         Rc::make_mut(&mut self.run.traffic.browser).page = Some(web_page);
     }
 }

@@ -24,10 +24,14 @@ pub struct FollowProps {
     pub what: FollowCommand,
 }
 
-/// Renders the button that starts following.
+/// Renders the button that starts following, unless explanations are off.
 #[component]
 pub fn Follow(props: &FollowProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
+    if bus.diagnosis.is_off() {
+        return Html::default();
+    }
+
     let what = props.what;
     let view = match what {
         FollowCommand::Decision(decision) => Some(decision.view),

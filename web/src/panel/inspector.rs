@@ -21,7 +21,7 @@ use crate::page::{
 };
 use crate::panel::faults;
 use crate::panel::history::{History, HistoryTab};
-use crate::panel::problems::{Problems, off_text};
+use crate::panel::problems::Problems;
 use crate::roving_tabindex::move_focus;
 use crate::status_icon::Symbol;
 
@@ -247,7 +247,7 @@ fn ObjectDetails(props: &ObjectDetailsProps) -> Html {
     }
     let open = if tabs.iter().any(|(has, _)| *has == *tab) { *tab } else { Tab::Why };
     let part = match open {
-        Tab::Why if props.diagnosis.is_off() => html! { off_text(props.diagnosis) },
+        Tab::Why if props.diagnosis.is_off() => html! { props.diagnosis.off_text() },
         Tab::Why => why::why(inspection, &bus),
         Tab::Summary => summary(inspection, &bus),
         Tab::Yaml => yaml(inspection, &bus),
@@ -350,6 +350,10 @@ fn row(fact: &Fact, bus: &Bus) -> Html {
 /// Renders a value as a button that shows who set it. If `stop` is true, the button is its list's
 /// tab stop.
 pub fn value(text: &str, key: &Key, value: Value, stop: bool, bus: &Bus) -> Html {
+    if bus.diagnosis.is_off() {
+        return html! { text };
+    }
+
     let (bus, key) = (bus.clone(), key.clone());
     let onclick = Callback::from(move |_: MouseEvent| bus.who(&key, &value));
     html! {

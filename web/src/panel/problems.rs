@@ -29,7 +29,7 @@ pub fn Problems(props: &ProblemsProps) -> Html {
     html! {
         <div class="problems" tabindex="0" role="region" aria-label={t!("web-problems")}>
             if props.diagnosis.is_off() {
-                <p class="quiet">{ off_text(props.diagnosis) }</p>
+                <p class="quiet">{ props.diagnosis.off_text() }</p>
             } else if *total == 0 && *withheld > 0 {
                 <h2 class="all-clear">{ t!("web-problems-none-in-step") }</h2>
             } else if *total == 0 {
@@ -48,14 +48,6 @@ pub fn Problems(props: &ProblemsProps) -> Html {
                 { super::assumptions::notes(&props.list, &bus) }
             }
         </div>
-    }
-}
-
-/// Says why there is no diagnosis.
-pub fn off_text(diagnosis: Diagnosis) -> &'static str {
-    match diagnosis {
-        Diagnosis::Exam => t!("web-exam-no-why"),
-        _ => t!("web-problems-hidden"),
     }
 }
 

@@ -36,7 +36,7 @@ pub use scale::{PROJECTED_SCALE, at_scale, fill, fill_half, scale_for};
 pub use scene::{Figure, Folding, Link, LinkTarget, Part, PlacedKnob, Scene, Size, Way, along};
 pub use shapes::{Knob, pod_status};
 pub use svg::{STYLE, markup, svg};
-pub use symptoms::symptoms_only;
+pub use symptoms::{explains_faults, symptoms_only};
 pub use text::{fit, width_of};
 
 i18n::catalog!(

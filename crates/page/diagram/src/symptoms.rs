@@ -1,4 +1,4 @@
-//! Hides the causes of faults, for lesson steps in which the learner has to find them.
+//! Hides the causes of faults, for exams and lesson steps in which the learner has to find them.
 //!
 //! A symptom is what `kubectl get` or a client would report, such as Pending or 503. A cause is what
 //! Orrery concludes by comparing objects. Layouts that word a cause check `Board::hides_causes`.
@@ -15,6 +15,13 @@ use protocol::{Fit, Item, Kind, Model, Op, State, StatusIcon, View, ViewFrame};
 
 use crate::board::Board;
 
+/// Returns whether a diagram's very shape points at causes: it draws a component's decision, the hop
+/// at which a request failed, or the verdicts of selectors or policies. [`symptoms_only`] can only
+/// remove the words from such a diagram.
+pub fn explains_faults(view: View) -> bool {
+    view.is_inside() || matches!(view, View::Labels | View::NetworkPolicies)
+}
+
 /// Returns a copy of `board` that shows what is failing, but neither why nor how to fix it.
 pub fn symptoms_only(view: View, board: &Board) -> Board {
     // The Service diagram draws a Pod that its selector doesn't match only to explain the fault.
@@ -29,7 +36,7 @@ pub fn symptoms_only(view: View, board: &Board) -> Board {
             return Some(Op::Remove(item.key.clone()));
         }
 
-        let concealed = without_cause(Item::clone(item));
+        let concealed = without_cause(view, Item::clone(item));
         (concealed != **item).then(|| Op::Upsert(Box::new(concealed)))
     });
     let ops = changes.collect();
@@ -38,14 +45,20 @@ pub fn symptoms_only(view: View, board: &Board) -> Board {
     board.apply(&ViewFrame { view, reset: None, answer: None, grid: None, choices: None, ops });
     board.hides_causes = true;
     let answer = Rc::make_mut(&mut board.answer);
+    answer.mark = StatusIcon::Plain;
+    answer.text.clear();
     answer.why.clear();
     answer.help.clear();
     board
 }
 
-fn without_cause(mut item: Item) -> Item {
+fn without_cause(view: View, mut item: Item) -> Item {
     let state_before = item.state.clone();
 
+    // These tooltips explain each stage of a decision.
+    if view.is_inside() {
+        item.facts.clear();
+    }
     conceal_model(&mut item);
     conceal_status(item.kind, &mut item.state);
     for tag in item.tags.iter_mut().filter(|tag| tag.fit == Fit::Differs) {
@@ -66,7 +79,7 @@ fn conceal_status(kind: Kind, state: &mut State) {
     }
 
     match (kind, state.mark) {
-        (Kind::Claim, Failed) if state.word != "Lost" => {
+        (Kind::Claim, Failed | Pending) if state.word != "Lost" => {
             state.mark = Pending;
             state.word = "Pending".into();
         }
@@ -86,12 +99,20 @@ fn conceal_model(item: &mut Item) {
     let no_status = State { mark: StatusIcon::Plain, ..State::default() };
 
     match &mut item.model {
+        Model::ConfigReference(_) if mark == StatusIcon::NotReady => item.state = no_status,
         Model::ConfigReference(_) if mark == StatusIcon::Failed => {
             item.state = no_status;
             item.edges.clear();
         }
         Model::Service(service) => service.ports.iter_mut().for_each(|port| port.is_wrong = false),
+        // The status may name a port that the Pods don't listen on.
+        Model::ClusterService(_) | Model::Tile(_)
+            if item.kind == Kind::Service && mark == StatusIcon::NotReady =>
+        {
+            item.state.word = t!("workload-label-cause-hidden").into();
+        }
         Model::Backend(backend) => {
+            backend.mismatch.clear();
             backend.is_closed = false;
             backend.has_left = false;
             item.state.note.clear();
@@ -110,7 +131,8 @@ fn conceal_model(item: &mut Item) {
             item.state = no_status;
         }
         Model::Connection(connection) => {
-            // The handle names the policy and the direction that decide the connection.
+            // The note and the handle name the policy that decides the connection.
+            item.state.note.clear();
             item.handles.clear();
             for check in &mut connection.checks {
                 item.facts.retain(|fact| fact.value != check.reason);
@@ -123,20 +145,19 @@ fn conceal_model(item: &mut Item) {
                 shortfall.clear();
             }
         }
-        Model::Scheduler(part) => {
-            item.facts.clear();
-            match &mut **part {
-                scheduler::Part::Cycle(cycle) => cycle.filters.iter_mut().for_each(String::clear),
-                scheduler::Part::Lane(lane) if mark == StatusIcon::Failed => {
-                    lane.load = None;
-                    item.state.word = t!("workload-label-cause-hidden").into();
-                }
-                scheduler::Part::Lane(_) => {}
+        Model::Scheduler(part) => match &mut **part {
+            scheduler::Part::Cycle(cycle) => cycle.filters.iter_mut().for_each(String::clear),
+            scheduler::Part::Lane(lane) if mark == StatusIcon::Failed => {
+                lane.load = None;
+                item.state.word = t!("workload-label-cause-hidden").into();
             }
+            scheduler::Part::Lane(_) => {}
+        },
+        Model::Application(MapItem::Chip)
+            if matches!(mark, StatusIcon::Failed | StatusIcon::Off) =>
+        {
+            item.state = no_status
         }
-        Model::None if item.key == scheduler::BIND => item.facts.clear(),
-        Model::Kubelet(_) => item.facts.clear(),
-        Model::Application(MapItem::Chip) if mark == StatusIcon::Failed => item.state = no_status,
         Model::Application(MapItem::Card(card)) => {
             let is_workload = card.role == Role::Workload;
             if let Some(problem) = &mut card.problem

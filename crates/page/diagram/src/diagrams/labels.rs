@@ -56,9 +56,10 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         details_endpoints: false,
         captions: vec![t!("labels-label-selected", count = selection.matching)],
         others_caption: t!("labels-label-others", count = selection.others),
-        empty_text: match selection.selector.is_empty() {
-            true => t!("labels-label-no-selector"),
-            false => t!("service-label-no-match"),
+        empty_text: match selection.selector.as_str() {
+            _ if board.hides_causes => "",
+            "" => t!("labels-label-no-selector"),
+            _ => t!("service-label-no-match"),
         },
     };
     let plan = selected.draw(&mut scene, body, Source::Above(card));

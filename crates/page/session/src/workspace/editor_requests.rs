@@ -1,6 +1,7 @@
 //! Answers the editor's requests, from its language service and the run's files.
 
 use protocol::{Ask, EditorReply, LessonState};
+use scenario::catalog;
 
 use super::Workspace;
 use crate::folder::{Folder, Revision};
@@ -13,8 +14,6 @@ impl Workspace {
     /// Returns the reply to a request from the editor.
     pub fn answer(&self, ask: Ask, run: Option<&Run>, lesson: Option<&LessonState>) -> EditorReply {
         let cluster = run.map(|run| &run.cluster);
-        let step = lesson.and_then(|lesson| lesson.steps.last());
-        let hides_diagnosis = step.is_some_and(|step| step.hide_diagnosis);
 
         match ask {
             Ask::Check { text } if text.len() > TEXT_MAX => EditorReply::Remarks(Vec::new()),
@@ -23,7 +22,9 @@ impl Workspace {
                 editor::complete(&text, line as usize, column as usize, cluster)
             }
             // The notes would point at the lines that a faulty release changes.
-            Ask::Compare { .. } if hides_diagnosis => EditorReply::Remarks(Vec::new()),
+            Ask::Compare { .. } if lesson.is_some_and(hides_diagnosis) => {
+                EditorReply::Remarks(Vec::new())
+            }
             Ask::Compare { text } => EditorReply::Remarks(
                 cluster.map_or_else(Vec::new, |cluster| editor::live_differences(&text, cluster)),
             ),
@@ -46,4 +47,10 @@ impl Workspace {
         let files = run.map(|run| self.files(run)).unwrap_or_default();
         folder.as_in(&files).render(folder.relative(path).unwrap_or_default(), revision)
     }
+}
+
+/// An exam's task hides it throughout, because notes that reappeared would say that it's solved.
+fn hides_diagnosis(lesson: &LessonState) -> bool {
+    lesson.steps.last().is_some_and(|step| step.hide_diagnosis)
+        || catalog::task_names().any(|name| lesson.card.name == name)
 }

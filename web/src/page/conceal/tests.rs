@@ -1,0 +1,135 @@
+//! Plants a cause in the worker's messages, and looks for it in what components get.
+
+use protocol::{
+    Hop, LessonCard, LessonState, Message, Outcome, ROWS, Subscription, Trace, Value, WebPage,
+    Written,
+};
+
+use super::*;
+use crate::page::Activity;
+
+const CAUSE: &str = "the selector is misspelled";
+const SYMPTOM: &str = "connection refused";
+
+fn exam(view: View) -> Activity {
+    let card = LessonCard {
+        name: "task".into(),
+        title: "Task".into(),
+        minutes: 5,
+        concepts: Vec::new(),
+        incident: false,
+        track: String::new(),
+        level: 1,
+        number: 1,
+        languages: Vec::new(),
+    };
+    Activity::Exam(Rc::new(LessonState {
+        card,
+        at: 0,
+        steps: Vec::new(),
+        count: 1,
+        next: Vec::new(),
+        done: false,
+        aims: Vec::new(),
+        effort: (0, 0),
+        show: Some(Subscription::new(view, None)),
+        file: None,
+        has_handles: true,
+        wait: None,
+    }))
+}
+
+/// Returns what `read` finds during an exam, and checks that the cause appears only afterwards.
+#[track_caller]
+fn check(plant: impl FnOnce(&mut Page), read: impl Fn(&Page) -> String) -> String {
+    let mut page = Page { activity: exam(View::Cluster), ..Page::default() };
+    plant(&mut page);
+    page.prepare_boards();
+    let concealed = read(&page);
+    assert!(!concealed.contains(CAUSE), "{concealed}");
+
+    page.activity = Activity::Playground;
+    assert!(read(&page).contains(CAUSE));
+    concealed
+}
+
+#[test]
+fn no_diagram_has_a_summary_on_either_side() {
+    let mut board = Board::default();
+    Rc::make_mut(&mut board.answer).text = CAUSE.into();
+    let board = Rc::new(board);
+
+    for row in &ROWS {
+        let plant = |page: &mut Page| {
+            page.view = row.view;
+            page.run.stage.boards.insert(row.view, board.clone());
+            page.run.stage.beside = board.clone();
+        };
+        check(plant, |page| format!("{:?}", [page.board(row.view), page.board_beside()]));
+    }
+}
+
+#[test]
+fn a_request_has_only_its_result() {
+    let hop = Hop {
+        after: 0,
+        place: "node-1".into(),
+        key: None,
+        text: CAUSE.into(),
+        outcome: Outcome::Dropped,
+        rules: Vec::new(),
+    };
+    let trace = Trace {
+        id: 1,
+        at: 0,
+        from: "pod/default/client".into(),
+        url: "http://web/".into(),
+        ok: false,
+        result: SYMPTOM.into(),
+        body: String::new(),
+        took: 0,
+        hops: vec![hop],
+    };
+    let web_page = WebPage { status: SYMPTOM.into(), cause: CAUSE.into(), ..WebPage::default() };
+
+    for message in [Message::Trace(Box::new(trace)), Message::WebPage(Box::new(web_page))] {
+        let shown =
+            check(|page| page.receive(message), |page| format!("{:?}", page.shown_traffic()));
+        assert!(shown.contains(SYMPTOM));
+    }
+}
+
+#[test]
+fn a_value_has_no_origin() {
+    let written = Written {
+        key: "service/default/web".into(),
+        value: String::new(),
+        causes: Vec::new(),
+        replay: CAUSE.into(),
+    };
+    check(
+        |page| page.run.side.written = Some(Rc::new(written)),
+        |page| format!("{:?}", page.shown_side()),
+    );
+}
+
+#[test]
+fn a_task_keeps_only_its_own_explaining_diagram() {
+    let page = Page { activity: exam(View::Scheduler), ..Page::default() };
+    let views = [View::Scheduler, View::Service, View::RequestPath, View::Labels];
+    assert_eq!(views.map(|view| page.withholds(view)), [false, false, true, true]);
+}
+
+#[test]
+fn requests_for_explanations_are_refused() {
+    let who = TimeCommand::Who { key: "node/node-1".into(), value: Value::Line(0) };
+    for command in [
+        Command::Follow(FollowCommand::Change(None)),
+        Command::Time(who),
+        Command::Resilience(Default::default()),
+    ] {
+        assert!(Diagnosis::Exam.refuses(&command) && Diagnosis::Hidden.refuses(&command));
+        assert!(!Diagnosis::OnRequest.refuses(&command));
+    }
+    assert!(!Diagnosis::Hidden.refuses(&Command::Follow(FollowCommand::End)));
+}
