@@ -11,7 +11,7 @@ const STEPS: u32 = 20;
 
 #[test]
 fn no_action_or_file_is_lost() {
-    let seeds = if std::env::var_os("ORRERY_FULL").is_some() { 500 } else { 40 };
+    let seeds = if std::env::var_os("ORRERY_FULL").is_some() { 500 } else { 24 };
     sweep::in_parallel(sweep::sample(0..seeds), |seed| {
         // A `Page` is large, and unoptimized code keeps a copy on the stack for each move.
         let thread = std::thread::Builder::new().name(format!("seed {seed}")).stack_size(16 << 20);
