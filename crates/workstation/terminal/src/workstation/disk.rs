@@ -84,13 +84,7 @@ pub fn put_file(cluster: &mut dyn ClusterAccess, name: &Str, text: &Str) {
 
     workstation.undo_removals(&path);
     if is_executable_placeholder(text) {
-        // The file keeps its mode when its contents arrive.
-        if write_upper_layer(cluster, &path, text.trim_end_matches(EXECUTABLE))
-            && let Some(node) = cluster.workstation_mut().sessions.tree.get_mut(&path[1..])
-        {
-            node.mode = 0o755;
-        }
-        return;
+        return create_executable(cluster, name, text.trim_end_matches(EXECUTABLE));
     }
 
     let needs_upper_layer =
@@ -105,6 +99,20 @@ pub fn put_file(cluster: &mut dyn ClusterAccess, name: &Str, text: &Str) {
         workstation.sessions.tree.remove(&path[1..]);
     }
     workstation.provided_files.insert(name.clone(), text.clone());
+}
+
+/// Creates an executable file and its directories. It keeps its mode when its contents are replaced.
+fn create_executable(cluster: &mut dyn ClusterAccess, name: &str, text: &str) {
+    for (end, _) in name.match_indices('/') {
+        put_file(cluster, &name[..=end].into(), &Str::new());
+    }
+
+    let path = join(HOME, name);
+    if write_upper_layer(cluster, &path, text)
+        && let Some(node) = cluster.workstation_mut().sessions.tree.get_mut(&path[1..])
+    {
+        node.mode = 0o755;
+    }
 }
 
 /// Writes a file as a command would. Returns whether that succeeded.
