@@ -32,13 +32,17 @@ impl<'a> CommandPattern<'a> {
         let log = cluster.log();
         let first = log.partition_point(|entry| entry.at < since);
 
+        // The line has to succeed too, because a `grep` after the command tests its output.
+        let outcomes = if self.must_succeed { cluster.outcomes() } else { Vec::new() };
+        let is_eligible = |index: usize| !self.must_succeed || outcomes[index].status == Some(0);
+
         // Entries are numbered from 1, and the commands of a timeline are beyond the log.
         let numbers = first.max(typed_commands) + 1..=log.len();
         let records = cluster.invocations().all();
         let records: Vec<_> =
             records.filter(|it| numbers.contains(&(it.command as usize))).collect();
         let mut eligible = records.iter().filter(|it| !self.must_succeed || it.status == Some(0));
-        if eligible.any(|record| self.matches(&record.invocation)) {
+        if eligible.any(|it| is_eligible(it.command as usize - 1) && self.matches(&it.invocation)) {
             return true;
         }
 
@@ -47,7 +51,7 @@ impl<'a> CommandPattern<'a> {
             let ran = records.iter().copied().filter(|it| it.command as usize == index + 1);
             self.is_spelled_in(line)
                 && (index < typed_commands || self.matches_line(line, ran))
-                && (!self.must_succeed || cluster.outcomes()[index].status == Some(0))
+                && is_eligible(index)
         })
     }
 

@@ -144,7 +144,7 @@ fn a_mistyped_command_passes_unless_it_must_succeed() {
 fn malformed_actions_are_survived() {
     let step = r#"
   text: "Say ä ```"
-  checks: [{ran: echo}]
+  checks: [{ran: cat}]
   solution: [{apply: "a: [1]\na: 2"}, {apply: "["}, "cat > x <<E\nE", "cat > x <<", "echo > ä '\\"]"#;
     assert!(names(&report(step, Scope::All).findings).contains(&"drop action 1"));
 }

@@ -83,11 +83,11 @@ fn flags_and_kinds_may_have_any_order_and_form() {
 }
 
 #[test]
-fn success_is_that_of_the_command_and_not_of_its_line() {
+fn both_the_command_and_its_line_must_succeed() {
     check(
         "{ran: kubectl get pod, succeeded: true}",
-        &["kubectl get pod hello; false"],
-        &["kubectl get pod other", "kubectl get pod other || true", "kubectl get pod -w"],
+        &["k get pod | grep hello"],
+        &["k get pod | grep other", "kubectl get pod other || true", "kubectl get pod -w"],
     );
 }
 
