@@ -9,7 +9,7 @@
 
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
+import { VirtualWorker, bundle } from "./virtual-worker.js";
 
 const COMMANDS = [
   "help",
@@ -47,6 +47,9 @@ const TRACKS = ["fundamentals", "workloads", "networking"];
 /** The number of calls during all of this from which a function counts as hot. */
 const HOT_CALLS_MIN = 50_000;
 const BENCH = { nodes: 100, pods: 1_000 };
+/** The time that passes whenever the worker reads the clock, on a fast device and on slow ones. */
+const CLOCK_READ_MS = 0.1;
+const SLOW_CLOCK_READS_MS = [4, 32, 128];
 const BENCH_CLOCK_READ_MS = 200;
 const WAIT_MS = 4_000;
 const SCENE_SPEED = 4;
@@ -59,81 +62,44 @@ const [folder] = process.argv.slice(2);
 const module = new WebAssembly.Module(readFileSync(join(folder, "instrumented.wasm")));
 /** @type {Record<string, any>[]} The exports of each instance. */
 const workers = [];
-let startedCount = 0;
-let nowMs = 0;
-/** The time that passes whenever the worker reads the clock. */
-let clockReadMs = 0.1;
-/** @type {{ dueMs: number, tick: () => void } | undefined} The worker ignores all but its latest timer. */
-let timer;
-/** @type {any[]} The messages that haven't been handled yet. */
-const inbox = [];
+const script = bundle(join(folder, "worker.js"));
+/** @type {VirtualWorker} The newest instance. */
+let worker;
 /** @type {Record<string, any>} The latest message of each kind. */
 const latest = {};
 /** @type {{ program: unknown, words: string[] }[]} The handles that diagrams have shown since this list was last emptied. */
 const handles = [];
 
-/** @param {() => void} tick */
-function schedule(tick, delayMs = 0) {
-  timer = { dueMs: nowMs + delayMs, tick };
-  return 0;
+/** @param {string} name */
+function late(name) {
+  const file = join(folder, "late", name);
+  return existsSync(file) ? readFileSync(file, "utf8") : undefined;
 }
 
-/** @type {Record<string, unknown>} */
-const scope = {
-  performance: { now: () => (nowMs += clockReadMs) },
-  setTimeout: schedule,
-  postMessage: (/** @type {unknown} */ message) => inbox.push(message),
-  MessageChannel: class {
-    port1 = { postMessage: (/** @type {unknown} */ data) => schedule(() => this.port2.onmessage({ data })) };
-    /** @type {any} */
-    port2 = {};
-  },
-  late(/** @type {string} */ name) {
-    const file = join(folder, "late", name);
-    return existsSync(file) ? readFileSync(file, "utf8") : undefined;
-  },
-};
-
-/** @param {object} command */
-function post(command) {
-  /** @type {any} */ (globalThis).onmessage({ data: command });
-}
-
-/** Answers the worker's messages as the page does. */
-function handleMessages() {
-  while (inbox.length > 0) {
-    const message = inbox.shift();
-    if (message.Crashed || message.Refused) throw new Error(message.Crashed?.message ?? message.Refused.reason);
-
-    Object.assign(latest, message, message.Time, message.Files, message.Scene);
-    if (message.Ready) delete latest.Status;
-    for (const { ops } of message.Frame?.views ?? []) handles.push(...ops.flatMap((/** @type {any} */ op) => op.Upsert?.handles ?? []));
-    if (message.Frame) post({ Ack: { seq: message.Frame.seq } });
-    if (message.Files?.Load !== undefined) restoreFiles(message.Files.Load);
-  }
+/**
+ * Answers one of the worker's messages as the page does.
+ * @param {any} message
+ */
+function handleMessage(message) {
+  Object.assign(latest, message, message.Time, message.Files, message.Scene);
+  if (message.Ready) delete latest.Status;
+  for (const { ops } of message.Frame?.views ?? []) handles.push(...ops.flatMap((/** @type {any} */ op) => op.Upsert?.handles ?? []));
+  if (message.Files?.Load !== undefined) restoreFiles(message.Files.Load);
 }
 
 /** @param {number} runNumber */
 function restoreFiles(runNumber) {
-  post({ Files: { Restore: [runNumber, { ...NO_FILES, editor: latest.StoreEditor ?? NO_FILES.editor }] } });
+  worker.send({ Files: { Restore: [runNumber, { ...NO_FILES, editor: latest.StoreEditor ?? NO_FILES.editor }] } });
 }
 
 /**
  * Sends a command, and lets the worker run for a while.
  * @param {object} command
  */
-function send(command) {
-  const endMs = nowMs + WAIT_MS;
-  post(command);
-  handleMessages();
-
-  while (timer && timer.dueMs < endMs) {
-    const { dueMs, tick } = timer;
-    timer = undefined;
-    nowMs = Math.max(nowMs, dueMs);
-    tick();
-    handleMessages();
-  }
+function sendAndWait(command) {
+  const endMs = worker.nowMs + WAIT_MS;
+  worker.send(command);
+  worker.runUntil(endMs);
 }
 
 /** @param {string} view */
@@ -142,56 +108,56 @@ function subscription(view) {
 }
 
 /** @param {object | string} start */
-async function openInNewWorker(start) {
-  // The bindings keep their instance, so each worker imports its own.
-  const bindings = await import(`${pathToFileURL(join(folder, "worker.js"))}?${startedCount++}`);
-  workers.push(bindings.initSync({ module }));
-  post({ Subscribe: [subscription("Cluster")] });
-  send({ Boot: { start } });
+function openInNewWorker(start, clockReadMs = CLOCK_READ_MS) {
+  worker = new VirtualWorker(script, { late }, clockReadMs);
+  worker.onMessage = handleMessage;
+  workers.push(worker.exports.initSync({ module }));
+  worker.send({ Subscribe: [subscription("Cluster")] });
+  sendAndWait({ Boot: { start } });
 }
 
 function saveAndReload() {
-  send({ Time: "Keep" });
-  send({ Boot: { start: { Share: latest.Kept.fragment } } });
+  sendAndWait({ Time: "Keep" });
+  sendAndWait({ Boot: { start: { Share: latest.Kept.fragment } } });
 }
 
-async function useDefaultCluster() {
-  await openInNewWorker("Default");
-  for (const view of VIEWS) send({ Subscribe: [subscription(view)] });
-  for (const [id, line] of COMMANDS.entries()) send({ Terminal: { Run: { id, line } } });
-  send({ Terminal: { Complete: { id: 0, line: "kubectl get po" } } });
-  send({ Editor: { number: 1, ask: { Check: { text: MANIFEST } } } });
-  send({ Apply: { yaml: MANIFEST } });
-  send({ Translation: "view-cluster-title = Cluster" });
+function useDefaultCluster() {
+  openInNewWorker("Default");
+  for (const view of VIEWS) sendAndWait({ Subscribe: [subscription(view)] });
+  for (const [id, line] of COMMANDS.entries()) sendAndWait({ Terminal: { Run: { id, line } } });
+  sendAndWait({ Terminal: { Complete: { id: 0, line: "kubectl get po" } } });
+  sendAndWait({ Editor: { number: 1, ask: { Check: { text: MANIFEST } } } });
+  sendAndWait({ Apply: { yaml: MANIFEST } });
+  sendAndWait({ Translation: "view-cluster-title = Cluster" });
 
-  for (const key of [...OBJECTS, "pod/default/try", undefined]) send({ Inspect: key });
-  send({ Fault: { KillPod: "pod/default/try" } });
-  for (const Clock of ["Pause", { Speed: { Times: 10 } }, "Play"]) send({ Clock });
-  send({ Share: { from_start: false } });
+  for (const key of [...OBJECTS, "pod/default/try", undefined]) sendAndWait({ Inspect: key });
+  sendAndWait({ Fault: { KillPod: "pod/default/try" } });
+  for (const Clock of ["Pause", { Speed: { Times: 10 } }, "Play"]) sendAndWait({ Clock });
+  sendAndWait({ Share: { from_start: false } });
   saveAndReload();
-  await openInNewWorker({ Share: latest.Kept.fragment });
-  send({ Boot: { start: "Default" } });
+  openInNewWorker({ Share: latest.Kept.fragment });
+  sendAndWait({ Boot: { start: "Default" } });
 }
 
 /** Takes the welcome panel's tour, and applies the editor's first file. */
-async function useWelcomePanel() {
-  await openInNewWorker("Default");
-  send({ Inspect: "service/default/web" });
+function useWelcomePanel() {
+  openInNewWorker("Default");
+  sendAndWait({ Inspect: "service/default/web" });
   const pod = /pod\/default\/(web-[\w-]+)/.exec(JSON.stringify(latest))?.[1];
   if (!pod) throw new Error("the default cluster has no web Pod");
 
-  post({ Terminal: { Run: { id: 1, line: `kubectl delete pod ${pod} --wait=false` } } });
-  send({ Follow: { Change: undefined } });
-  for (const index of latest.Follow.stops.keys()) send({ Follow: { Go: index + 1 } });
+  worker.send({ Terminal: { Run: { id: 1, line: `kubectl delete pod ${pod} --wait=false` } } });
+  sendAndWait({ Follow: { Change: undefined } });
+  for (const index of latest.Follow.stops.keys()) sendAndWait({ Follow: { Go: index + 1 } });
 
-  post({ Fault: { NodeOff: "node/node-1" } });
-  send({ Clock: { SpeedFor: [{ Times: 200 }, EVICTION_US] } });
+  worker.send({ Fault: { NodeOff: "node/node-1" } });
+  sendAndWait({ Clock: { SpeedFor: [{ Times: 200 }, EVICTION_US] } });
 
-  send({ Editor: { number: 1, ask: { Check: { text: STARTER } } } });
-  send({ Editor: { number: 2, ask: { Compare: { text: STARTER } } } });
-  send({ Apply: { yaml: STARTER } });
-  send({ Editor: { number: 3, ask: { Compare: { text: STARTER } } } });
-  send({ Time: "Keep" });
+  sendAndWait({ Editor: { number: 1, ask: { Check: { text: STARTER } } } });
+  sendAndWait({ Editor: { number: 2, ask: { Compare: { text: STARTER } } } });
+  sendAndWait({ Apply: { yaml: STARTER } });
+  sendAndWait({ Editor: { number: 3, ask: { Compare: { text: STARTER } } } });
+  sendAndWait({ Time: "Keep" });
 
   // If a visitor leaves the first run early, its files arrive during the next one.
   openLesson(latest.Ready.lessons[0].name);
@@ -199,50 +165,68 @@ async function useWelcomePanel() {
 }
 
 /** Plays every step of the lecture, and presses each kind of handle once. */
-async function useLecture() {
-  await openInNewWorker({ Share: "#scene/1" });
+function useLecture() {
+  openInNewWorker({ Share: "#scene/1" });
   const pressed = new Set();
 
   for (const [scene, { steps }] of latest.Outline.entries()) {
     for (const step of steps.keys()) playStep({ scene, step });
 
     handles.length = 0;
-    send({ Scene: { Restore: { scene, step: 0 } } });
+    sendAndWait({ Scene: { Restore: { scene, step: 0 } } });
     for (const { program, words } of handles.splice(0)) {
       const kind = words.slice(0, 2).join(" ").split("/")[0];
       if (program !== "Kubectl" || words[0] === "edit" || pressed.has(kind)) continue;
       pressed.add(kind);
-      send({ Terminal: { Run: { id: 1, line: `kubectl '${words.join("' '")}'` } } });
+      sendAndWait({ Terminal: { Run: { id: 1, line: `kubectl '${words.join("' '")}'` } } });
     }
   }
 
+  SLOW_CLOCK_READS_MS.forEach(interruptScene);
+
   // The first command of most visits, which then doesn't wait for the next module.
-  await openInNewWorker("Default");
-  send({ Terminal: { Run: { id: 1, line: "kubectl get pods" } } });
-  send({ Time: "Keep" });
+  openInNewWorker("Default");
+  sendAndWait({ Terminal: { Run: { id: 1, line: "kubectl get pods" } } });
+  sendAndWait({ Time: "Keep" });
+}
+
+/**
+ * Uses a handle while a step opens, while it plays and after it. A slow device reports its progress, and makes commands wait.
+ * @param {number} clockReadMs
+ */
+function interruptScene(clockReadMs) {
+  openInNewWorker({ Share: "#scene/labels" }, clockReadMs);
+  const { scene } = latest.Ready.scene;
+
+  for (const delayMs of [0, WAIT_MS / 4, WAIT_MS, WAIT_MS * 8]) {
+    worker.send({ Scene: { Play: { scene, step: 0 } } });
+    worker.runUntil(worker.nowMs + delayMs);
+    sendAndWait({ Terminal: { Run: { id: 1, line: "kubectl label pod web-a app-" } } });
+    playStep({ scene, step: 1 });
+  }
 }
 
 /** @param {{ scene: number, step: number }} address */
 function playStep(address) {
-  post({ Scene: { Play: address } });
-  post({ Inspect: undefined });
-  send({ Clock: { Speed: { Times: SCENE_SPEED } } });
+  worker.send({ Scene: { Play: address } });
+  worker.send({ Inspect: undefined });
+  sendAndWait({ Clock: { Speed: { Times: SCENE_SPEED } } });
 
   for (let turn = 0; !latest.Status?.is_finished; turn++) {
     if (turn === STEP_TURNS_MAX) throw new Error(`step ${JSON.stringify(address)} of the lecture doesn't end`);
 
     const { Follow: story } = latest;
-    if (story) post({ Subscribe: [subscription("Cluster"), subscription(story.stops[story.at].inside?.view ?? "Cluster")] });
-    send(story ? { Follow: { Go: story.at + 1 } } : { Clock: "Play" });
+    if (story) worker.send({ Subscribe: [subscription("Cluster"), subscription(story.stops[story.at].inside?.view ?? "Cluster")] });
+    sendAndWait(story ? { Follow: { Go: story.at + 1 } } : { Clock: "Play" });
   }
 }
 
 /** @param {string} name */
 function openLesson(name) {
   delete latest.StoreEditor;
-  send({ Boot: { start: { Share: `#lesson/${name}` } } });
-  send({ Subscribe: [subscription("Cluster"), latest.Lesson.show ?? latest.Ready.show].filter(Boolean) });
-  send({ Terminal: { Run: { id: 0, line: "kubectl get pods" } } });
+  sendAndWait({ Boot: { start: { Share: `#lesson/${name}` } } });
+  sendAndWait({ Subscribe: [subscription("Cluster"), latest.Lesson.show ?? latest.Ready.show].filter(Boolean) });
+  sendAndWait({ Terminal: { Run: { id: 0, line: "kubectl get pods" } } });
   saveAndReload();
 }
 
@@ -257,18 +241,16 @@ function functionsCalled(instances, callsMin) {
   return names.map((name) => name.slice("called ".length));
 }
 
-for (const [name, value] of Object.entries(scope)) Object.defineProperty(globalThis, name, { value, configurable: true });
-
-await useLecture();
+useLecture();
 // The lecture's clusters are small, so its calls don't count toward the hot functions.
 writeFileSync(join(folder, "scenes.txt"), functionsCalled(workers.splice(0), 1).join("\n"));
 
-await useWelcomePanel();
-await useDefaultCluster();
+useWelcomePanel();
+useDefaultCluster();
 const lesson = `lesson/${latest.Ready.lessons[0].name}`;
-await openInNewWorker({ Share: `#${lesson}` });
-send({ Class: { Outline: lesson } });
-send({ Boot: { start: { Pupil: { lesson, name: "Student 1" } } } });
+openInNewWorker({ Share: `#${lesson}` });
+sendAndWait({ Class: { Outline: lesson } });
+sendAndWait({ Boot: { start: { Pupil: { lesson, name: "Student 1" } } } });
 for (const { name, track } of latest.Ready.lessons) {
   if (TRACKS.includes(track)) openLesson(name);
 }
@@ -277,7 +259,6 @@ const commonWorkers = [...workers];
 writeFileSync(join(folder, "common.txt"), functionsCalled(commonWorkers, 1).join("\n"));
 
 // The benchmark repeats its work for a fixed time.
-clockReadMs = BENCH_CLOCK_READ_MS;
-await openInNewWorker({ Bench: BENCH });
+openInNewWorker({ Bench: BENCH }, BENCH_CLOCK_READ_MS);
 const hot = [...functionsCalled(workers.slice(-1), BENCH.pods / 2), ...functionsCalled(commonWorkers, HOT_CALLS_MIN)];
 appendFileSync(join(folder, "called.txt"), `\n${hot.join("\n")}`);

@@ -10,10 +10,12 @@ export class VirtualWorker {
   latest = {};
   /** @type {object[]} Every update of a diagram so far. */
   viewFrames = [];
+  /** @type {(message: any) => void} Called for each message, before a frame is acknowledged. */
+  onMessage = () => {};
 
   /** @type {any[]} The messages that haven't been handled yet. */
   #inbox = [];
-  /** @type {{ tick: () => void, isImmediate: boolean } | undefined} The worker ignores all but its latest timer. */
+  /** @type {{ tick: () => void, dueMs: number, isImmediate: boolean } | undefined} The worker ignores all but its latest timer. */
   #timer;
   /** @type {Record<string, any>} */
   #scope;
@@ -24,11 +26,14 @@ export class VirtualWorker {
    * @param {number} clockReadMs The time that passes whenever the worker reads the clock.
    */
   constructor(script, globals, clockReadMs = 0) {
-    const wake = (/** @type {() => void} */ tick) => (this.#timer = { tick, isImmediate: true });
+    this.clockReadMs = clockReadMs;
+    const wake = (/** @type {() => void} */ tick) => (this.#timer = { tick, dueMs: this.nowMs, isImmediate: true });
     this.#scope = {
       ...globals,
-      performance: { now: () => (this.nowMs += clockReadMs) },
-      setTimeout: (/** @type {() => void} */ tick) => void (this.#timer = { tick, isImmediate: false }),
+      performance: { now: () => (this.nowMs += this.clockReadMs) },
+      setTimeout: (/** @type {() => void} */ tick, delayMs = 0) => {
+        this.#timer = { tick, dueMs: this.nowMs + delayMs, isImmediate: false };
+      },
       MessageChannel: class {
         port1 = { postMessage: (/** @type {unknown} */ data) => wake(() => this.port2.onmessage({ data })) };
         /** @type {any} */
@@ -85,6 +90,18 @@ export class VirtualWorker {
     }
   }
 
+  /**
+   * Fires the worker's timers when they are due, until its clock reads `endMs`. The time that it's busy counts too.
+   * @param {number} endMs
+   */
+  runUntil(endMs) {
+    while (this.#timer && this.#timer.dueMs < endMs) {
+      this.nowMs = Math.max(this.nowMs, this.#timer.dueMs);
+      this.#takeTimer()?.tick();
+      this.#handleMessages();
+    }
+  }
+
   #takeTimer() {
     const timer = this.#timer;
     this.#timer = undefined;
@@ -97,6 +114,7 @@ export class VirtualWorker {
       if (message.Crashed || message.Refused) throw new Error(message.Crashed?.message ?? message.Refused.reason);
 
       Object.assign(this.latest, message);
+      this.onMessage(message);
       if (message.Frame) {
         this.viewFrames.push(...message.Frame.views);
         this.send({ Ack: { seq: message.Frame.seq } });
