@@ -22,7 +22,7 @@ use lexopt::prelude::*;
 use crate::licenses::{self, Artifact};
 use crate::{process, sources, tools};
 
-pub use binaries::{for_node, has_compiled};
+pub use binaries::{for_node, has_compiled, node_package};
 
 /// Lets the page load only its own files, and fetch those that the user opens from an address.
 /// Nothing inline is allowed except style attributes.
@@ -87,6 +87,7 @@ fn trunk_hook() -> Result<()> {
 
 fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     tools::for_page()?;
+    process::run(process::command("node").args(["web/tools/check-yaml.js", "content"]))?;
     let root = process::root();
     let page = std::fs::read_to_string(root.join("index.html"))?;
 
@@ -94,8 +95,6 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     let mut files = binaries::build(mode, prebuilt)?;
 
     println!("[2/2] Bundling the editor, the lessons and the styles");
-    process::run(process::command("node").args(["web/tools/check-yaml.js", "content"]))?;
-
     for link in head::links(&page).iter().filter(|link| link.get("rel") != "rust") {
         let name = link.get("href");
         files.insert(name.to_owned(), std::fs::read(root.join(name))?);

@@ -68,6 +68,16 @@ pub fn for_node(mode: Mode, name: &str) -> Result<Files> {
     Ok(files)
 }
 
+/// Writes the result of [`for_node`] as a package that scripts can import, and returns its folder.
+pub fn node_package(mode: Mode, name: &str) -> Result<PathBuf> {
+    let mut files = for_node(mode, name)?;
+    files.insert("package.json".to_owned(), br#"{"type": "module"}"#.to_vec());
+
+    let dir = process::target_dir().join("node").join(name);
+    super::write_dir(&files, &dir)?;
+    Ok(dir)
+}
+
 /// Compiles the named binaries, and returns them with their JavaScript bindings.
 fn compile(mode: Mode, names: &[&str]) -> Result<Files> {
     let mut cargo = cargo_for_wasm(mode);
@@ -158,7 +168,7 @@ fn cargo_for_wasm(mode: Mode) -> Command {
 }
 
 /// Returns the directories of Cargo's binaries and of their bindings.
-fn output_dirs(mode: Mode) -> (PathBuf, PathBuf) {
+pub(super) fn output_dirs(mode: Mode) -> (PathBuf, PathBuf) {
     let profile_dir = match mode {
         Mode::Play | Mode::Quick => "play",
         Mode::Release => "page",

@@ -39,12 +39,9 @@ pub fn for_articles(mode: Mode) -> Result<Files> {
 /// Writes the still images and their list to `out`. The release's worker must have been built.
 fn render_stills(out: &Path) -> Result<()> {
     println!("rendering the still images for embedded figures");
-    let mut files = super::for_node(Mode::Release, "stills")?;
-    files.insert("package.json".to_owned(), br#"{"type": "module"}"#.to_vec());
-    let renderer = process::target_dir().join("stills-renderer");
-    super::write_dir(&files, &renderer)?;
+    let renderer = super::node_package(Mode::Release, "stills")?;
+    let (_, bindings) = super::binaries::output_dirs(Mode::Release);
 
-    let bindings = process::target_dir().join("bound/page");
     let mut node = process::command("node");
     process::run(node.arg("web/tools/stills.js").arg(bindings).arg(renderer).arg(out))
 }

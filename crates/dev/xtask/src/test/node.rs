@@ -25,11 +25,7 @@ pub fn clients(report: &mut Report) -> Result<()> {
 
 /// Runs the tests of the `selftest` crate on wasm32.
 pub fn wasm(options: &Options, report: &mut Report) -> Result<()> {
-    let mut files = build::for_node(options.wasm_mode(), "selftest")?;
-    files.insert("package.json".to_owned(), br#"{"type": "module"}"#.to_vec());
-
-    let dir = process::target_dir().join("selftest");
-    build::write_dir(&files, &dir)?;
+    let dir = build::node_package(options.wasm_mode(), "selftest")?;
     report.run(test_runner(&["tests/wasm"])?.env("ORRERY_SELFTEST", dir))
 }
 
