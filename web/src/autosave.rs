@@ -132,6 +132,11 @@ impl Autosave {
         self.state.borrow_mut().is_suspended = false;
     }
 
+    /// Returns whether the user's worker has yet to open a run that it was asked for.
+    pub fn is_opening(&self) -> bool {
+        !self.is_suspended() && !is_figure() && !self.state.borrow().booting.is_empty()
+    }
+
     /// Returns whether saving is suspended.
     pub fn is_suspended(&self) -> bool {
         self.state.borrow().is_suspended
@@ -288,6 +293,13 @@ impl Autosave {
             return None;
         }
         let had_run = std::mem::replace(&mut state.has_run, true);
+        // The lecture's next step opens without a request to boot, and answers none.
+        if state.scene.is_some()
+            && state.booting.front().is_none_or(|next| !next.key.starts_with(SCENE))
+        {
+            return None;
+        }
+
         let mut next = state.booting.pop_front().or_else(|| state.expected.take())?;
         state.is_edited = false;
         let is_latest = state.booting.is_empty();
@@ -328,8 +340,9 @@ impl Autosave {
 
     /// Returns to the current run's address, if the worker crashed before it had opened another.
     fn abandon_opening(&self) {
-        let is_opening = !self.is_suspended() && !self.state.borrow().booting.is_empty();
-        if is_opening && let Some(run) = saved_runs::current() {
+        if self.is_opening()
+            && let Some(run) = saved_runs::current()
+        {
             navigation::replace(&Address::of_run(fragment_of(&run.text("key"))));
         }
     }

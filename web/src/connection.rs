@@ -15,8 +15,8 @@ use crate::frame_pacing::FramePacer;
 use crate::language;
 use crate::notice_action::NoticeAction;
 use crate::page::{
-    Action, Bus, DialogAction, Guest, Notice, Page, Phase, PresentAction, SimulatorAction,
-    ToastAction,
+    Action, Bus, DialogAction, Guest, Notice, Page, Phase, PlaceAction, PresentAction,
+    SimulatorAction, ToastAction,
 };
 use crate::panel::gate;
 use crate::panel::learn::{self, exam};
@@ -47,6 +47,11 @@ pub fn use_secondary_bus(page: &UseReducerHandle<Page>, start: Start) -> Bus {
 fn use_connection(page: &UseReducerHandle<Page>, secondary: Option<Start>) -> Bus {
     let dispatch = page.dispatcher();
     let current_language = use_state_eq(AttrValue::default);
+    let diagnosis = page.allowed().diagnosis;
+    // Handlers keep the callbacks of earlier renders, which must obey the current activity too.
+    let current_diagnosis = use_memo((), |()| Cell::new(diagnosis));
+    current_diagnosis.set(diagnosis);
+
     let shared = use_memo((), |()| {
         let worker = WorkerSlot::default();
         let count = Rc::new(Cell::new(0_u32));
@@ -65,6 +70,12 @@ fn use_connection(page: &UseReducerHandle<Page>, secondary: Option<Start>) -> Bu
             let (worker, pacer, autosave) = (worker.clone(), pacer.clone(), autosave.clone());
             let act = act.clone();
             Callback::from(move |command: Command| {
+                let diagnosis = current_diagnosis.get();
+                if diagnosis.refuses(&command) {
+                    let notice = Notice::of(diagnosis.off_text());
+                    return act.emit(Action::Toast(ToastAction::Show(notice)));
+                }
+
                 autosave.before_command(&command);
                 if bookmarks::leaves(&command) {
                     act.emit(Action::Present(PresentAction::Moved));
@@ -141,7 +152,17 @@ fn use_connection(page: &UseReducerHandle<Page>, secondary: Option<Start>) -> Bu
         let set_language = language_switch(current_language.setter(), &worker, &act, &pacer);
         let language = AttrValue::default();
         (
-            Bus { send, act, run, restart, visit, language, set_language, is_complete: false },
+            Bus {
+                send,
+                act,
+                run,
+                restart,
+                visit,
+                language,
+                set_language,
+                is_complete: false,
+                diagnosis,
+            },
             worker,
             pacer,
             autosave,
@@ -171,7 +192,7 @@ fn use_connection(page: &UseReducerHandle<Page>, secondary: Option<Start>) -> Bu
     }
     editor::use_requested_file(&page.editor.draft, &shared.0.send);
     let is_complete = crate::deferred::use_is_loaded();
-    Bus { language: (*current_language).clone(), is_complete, ..shared.0.clone() }
+    Bus { language: (*current_language).clone(), is_complete, diagnosis, ..shared.0.clone() }
 }
 
 /// Creates the callback that switches the page and the running worker to another language.
@@ -238,6 +259,10 @@ fn start(
                         .ready()
                         .into_iter()
                         .for_each(|id| act.emit(Action::Simulator(SimulatorAction::Replaced(id))));
+                    if !is_guest {
+                        let is_latest = !autosave.is_opening();
+                        act.emit(Action::Place(PlaceAction::Opened { is_latest }));
+                    }
                 }
                 // An embedded figure doesn't show the "Opened at" notice.
                 Message::Repeated { same: Some(true) | None, .. } if is_figure() => return,

@@ -3,7 +3,7 @@
 use protocol::{Key, TimeCommand, UserAction, Value};
 use yew::{AttrValue, Callback};
 
-use super::{Action, BottomTab, Guest, LayoutAction, Notice, PanelLayout, ToastAction};
+use super::{Action, BottomTab, Diagnosis, Guest, LayoutAction, Notice, PanelLayout, ToastAction};
 
 /// The context through which components send worker commands and page actions.
 #[derive(Clone, PartialEq)]
@@ -25,6 +25,8 @@ pub struct Bus {
     pub set_language: Callback<AttrValue>,
     /// Whether the [deferred](crate::deferred) code has loaded.
     pub is_complete: bool,
+    /// Whether the page may say what is wrong. While it's off, `send` refuses requests for explanations.
+    pub diagnosis: Diagnosis,
 }
 
 impl Bus {

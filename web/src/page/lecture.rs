@@ -177,9 +177,10 @@ impl LectureState {
 }
 
 impl Page {
-    /// Returns the lecture, if the current run is one of its steps.
+    /// Returns the lecture, if the current run is one of its steps. A deck of notes doesn't wait for its worker.
     pub fn lecture(&self) -> Option<&LectureState> {
-        self.activity.scene().map(|_| &self.present.lecture)
+        let lecture = &self.present.lecture;
+        (self.activity.scene().is_some() || lecture.is_from_notes).then_some(lecture)
     }
 
     /// Returns the current step's sentence, unless it no longer describes the displayed cluster.

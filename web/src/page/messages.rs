@@ -45,8 +45,6 @@ impl Page {
             Message::Asked { line, number } => {
                 self.offer_follow(line, FollowCommand::Request(number));
             }
-            // A component's inside explains faults, as Why? does.
-            Message::Decided { .. } if self.allowed().diagnosis.is_off() => {}
             Message::Decided { line, decision } => {
                 self.offer_follow(line, FollowCommand::Decision(decision));
             }

@@ -36,8 +36,8 @@ pub struct PlaceState {
     pub address: Address,
     /// The changes that the browser has yet to make, oldest first.
     pub requests: Vec<Request>,
-    /// The run that the worker has opened.
-    open_run: String,
+    /// The run that the worker has opened, unless the user had left its address by then.
+    open_run: Option<String>,
     /// The screen that stays until the run of `address` has opened.
     held_screen: Option<Screen>,
     /// The run that was the user's playground most recently.
@@ -64,6 +64,11 @@ pub enum Request {
 pub enum PlaceAction {
     /// The browser is at this address. It wins over any request that is still pending.
     Arrived(Address),
+    /// Another run is replacing the current one.
+    Opened {
+        /// Whether it's the run of the latest address.
+        is_latest: bool,
+    },
     /// Presents the tutorial's notes, from the slide with this index.
     Slides(usize),
     /// A tutorial is about to open in the current run.
@@ -85,7 +90,7 @@ impl PlaceState {
 
     /// Notes that the worker has said which activity the new run has.
     pub(super) fn finish_opening(&mut self) {
-        if self.open_run == self.address.run {
+        if self.open_run.as_ref() == Some(&self.address.run) {
             self.held_screen = None;
         }
     }
@@ -189,11 +194,18 @@ impl Page {
             PlaceAction::Arrived(address) => {
                 if address.run != self.place.address.run {
                     let is_opening = self.simulator.phase == Phase::Running
-                        && address.run != self.place.open_run;
+                        && self.place.open_run.as_ref() != Some(&address.run);
                     self.place.held_screen = is_opening.then(|| self.screen());
                 }
                 self.place.requests.clear();
                 self.place.set_address(address);
+            }
+            PlaceAction::Opened { is_latest } => {
+                self.remember_home();
+                self.place.open_run = is_latest.then(|| self.place.address.run.clone());
+                if !is_latest {
+                    self.place.held_screen = Some(self.screen());
+                }
             }
             PlaceAction::Slides(slide) => self.place.push_mode(Some(Mode::Slide(slide))),
             PlaceAction::ReadHere if self.screen() == Screen::Play && self.visit.is_none() => {
@@ -208,15 +220,8 @@ impl Page {
 
     /// Goes to the screen that the user has chosen.
     pub(super) fn switch_screen(&mut self, screen: Screen) {
-        let mode = match screen {
-            Screen::Learn if self.usual_screen() == Screen::Play => Some(Mode::Lessons),
-            Screen::Learn => None,
-            _ if screen == self.usual_screen() => None,
-            Screen::Play => Some(Mode::Play),
-            Screen::Lessons => Some(Mode::Lessons),
-            Screen::Present => Some(Mode::Present),
-        };
-        let leaves_list = self.screen() == Screen::Lessons && screen != Screen::Lessons;
+        let mode = self.mode_for(screen);
+        let is_in_list = self.screen() == Screen::Lessons;
 
         if let Some(visit) = &mut self.visit {
             match visit.guest {
@@ -224,15 +229,35 @@ impl Page {
                 Guest::Notes => {}
                 _ => visit.mode = mode,
             }
-        } else if self.activity.scene().is_some() && screen != Screen::Present {
-            let address = Address::of_run(&self.place.before_lecture);
-            self.place.requests.push(Request::Push(address));
-        } else if leaves_list && screen == Screen::Learn {
+            return;
+        }
+
+        match screen {
+            // The activity on screen has been left already.
+            _ if self.place.is_opening() => self.place.push_mode(mode),
+            Screen::Play | Screen::Lessons | Screen::Learn if self.activity.scene().is_some() => {
+                let address = Address::of_run(&self.place.before_lecture);
+                self.place.requests.push(Request::Push(address));
+            }
             // The header's Learn tab stands for the list too.
-        } else if leaves_list && self.has_finished_with_run() {
-            self.go_home((screen == Screen::Present).then_some(Mode::Present));
-        } else {
-            self.place.push_mode(mode);
+            Screen::Learn if is_in_list => {}
+            Screen::Play | Screen::Present if is_in_list && self.has_finished_with_run() => {
+                self.go_home((screen == Screen::Present).then_some(Mode::Present));
+            }
+            _ => self.place.push_mode(mode),
+        }
+    }
+
+    /// Returns the mode that gives a screen. A run that is still opening is taken for a playground.
+    fn mode_for(&self, screen: Screen) -> Option<Mode> {
+        let usual = if self.place.is_opening() { Screen::Play } else { self.usual_screen() };
+        match screen {
+            Screen::Learn if usual == Screen::Play => Some(Mode::Lessons),
+            Screen::Learn => None,
+            _ if screen == usual => None,
+            Screen::Play => Some(Mode::Play),
+            Screen::Lessons => Some(Mode::Lessons),
+            Screen::Present => Some(Mode::Present),
         }
     }
 
@@ -256,16 +281,8 @@ impl Page {
         self.place.push_mode(mode);
     }
 
-    /// Notes that another run is replacing the current one.
-    pub(super) fn leave_place(&mut self) {
-        if self.visit.is_none() {
-            self.remember_home();
-            self.place.open_run.clone_from(&self.place.address.run);
-        }
-    }
-
     fn remember_home(&mut self) {
-        let run = &self.place.open_run;
+        let Some(run) = &self.place.open_run else { return };
         let is_own =
             !run.starts_with(LESSON) && !run.starts_with(SCENE) && ClassLink::parse(run).is_none();
         if is_own && self.activity == Activity::Playground && self.simulator.phase == Phase::Running

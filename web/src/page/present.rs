@@ -92,7 +92,7 @@ impl Page {
     pub(super) fn apply_present(&mut self, action: PresentAction) {
         match action {
             PresentAction::Move(movement)
-                if self.activity.scene().is_some() && !self.place.is_opening() =>
+                if self.lecture().is_some() && !self.place.is_opening() =>
             {
                 self.present.lecture.go(movement);
                 self.record_slide();

@@ -48,7 +48,6 @@ pub struct OpeningState {
 impl Page {
     /// Replaces the current run, and shows the new one's initial diagram if it has one.
     pub(super) fn open_run(&mut self, show: Option<Subscription>, scene: Option<SceneAddress>) {
-        self.leave_place();
         if self.simulator.phase == Phase::Running {
             self.present.presentation = Rc::default();
             self.toasts.leave_run();

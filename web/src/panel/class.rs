@@ -12,7 +12,6 @@ use crate::canvas::focus;
 use crate::page::{Action, Bus, SimulatorAction};
 use crate::panel::dialogs::Copy;
 use crate::panel::gate::use_gate;
-use crate::panel::terminal::TerminalAction;
 use crate::window_events::use_window_event;
 use crate::{autosave, lms, student};
 
@@ -36,8 +35,6 @@ fn sign_in(bus: &Bus, link: &ClassLink, name: &str) {
     let saved = autosave::saved_run().filter(|_| switched);
     if saved.is_some() {
         bus.act.emit(Action::Simulator(SimulatorAction::Resumed));
-    } else if switched {
-        bus.act.emit(Action::Terminal(TerminalAction::Clear));
     }
     let start = saved.map_or_else(|| start(link.clone()), Start::Share);
     bus.send.emit(Command::Boot { start });

@@ -110,6 +110,8 @@ impl Host {
             self.boot_with_files(&start, wall);
         } else {
             self.boot_activity(&start, wall);
+            // A new run has no stored files to wait for.
+            self.files(FileCommand::Restore(self.boots, Default::default()), wall);
         }
         if let Err(error) = scenario {
             self.notice(&t!("open-file-error", error));

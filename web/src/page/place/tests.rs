@@ -1,6 +1,6 @@
 //! Drives the reducer as the browser and the worker do.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use base::Rng;
@@ -111,6 +111,7 @@ impl Tab {
         };
 
         self.receive(Message::Scene(SceneMessage::Outline((1..=4).map(outline).collect())));
+        self.act(Action::Place(PlaceAction::Opened { is_latest: self.booting.is_empty() }));
         self.receive(Message::Ready {
             version: String::new(),
             seed: String::new(),
@@ -174,6 +175,7 @@ fn pick<T: Copy>(choices: &[T], rng: &mut Rng) -> T {
 fn after_any_sequence_the_page_shows_what_its_address_opens() {
     const MOVES: [Move; 4] = [Move::Next, Move::Previous, Move::NextSlide, Move::Reset];
 
+    let mut opened = BTreeMap::new();
     for seed in 0..500 {
         let mut rng = Rng::new(seed);
         let mut tab = Tab::at(pick(&RUNS, &mut rng));
@@ -192,8 +194,10 @@ fn after_any_sequence_the_page_shows_what_its_address_opens() {
             let address = tab.address();
             assert_eq!(tab.page.place.address, address, "seed {seed}, step {step}");
             if tab.booting.is_empty() {
-                let expected = Tab::at(&address.to_string()).shown();
-                assert_eq!(tab.shown(), expected, "seed {seed}, step {step}, at {address}");
+                let expected = opened
+                    .entry(address.to_string())
+                    .or_insert_with_key(|fragment| Tab::at(fragment).shown());
+                assert_eq!(tab.shown(), *expected, "seed {seed}, step {step}, at {address}");
             }
         }
     }

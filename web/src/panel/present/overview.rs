@@ -18,7 +18,7 @@ use crate::panel::tutorial;
 
 /// Renders the overview.
 pub fn overview(page: &Page) -> Html {
-    html! { <Overview lecture={page.present.lecture.clone()} is_open={page.activity.scene().is_some()} /> }
+    html! { <Overview lecture={page.present.lecture.clone()} is_open={page.lecture().is_some()} /> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
