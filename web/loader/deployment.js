@@ -56,8 +56,8 @@ export function rememberFigureRun(worker) {
 
   worker.addEventListener("message", ({ data }) => {
     if (data.Ready) figureFragment = "";
-    // A run that is too long for a link comes as a run file.
-    else if (data.Time?.Kept?.fragment.startsWith("#")) figureFragment = data.Time.Kept.fragment;
+    // A run that is too long for a link comes as a run file. Other branches follow a link on a second line.
+    else if (data.Time?.Kept?.fragment.startsWith("#")) figureFragment = data.Time.Kept.fragment.split("\n")[0];
   });
 }
 

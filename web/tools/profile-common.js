@@ -116,8 +116,14 @@ function openInNewWorker(start, clockReadMs = CLOCK_READ_MS) {
   sendAndWait({ Boot: { start } });
 }
 
-function saveAndReload() {
+function save() {
+  const annotations = { terminal: '$\x1fecho "a"\x1ep\x1fa\n\x1e', bookmarks: [] };
+  worker.send({ Time: { Annotate: { run: latest.Annotated[0], annotations, is_edit: false } } });
   sendAndWait({ Time: "Keep" });
+}
+
+function saveAndReload() {
+  save();
   sendAndWait({ Boot: { start: { Share: latest.Kept.fragment } } });
 }
 
@@ -134,6 +140,8 @@ function useDefaultCluster() {
   sendAndWait({ Fault: { KillPod: "pod/default/try" } });
   for (const Clock of ["Pause", { Speed: { Times: 10 } }, "Play"]) sendAndWait({ Clock });
   sendAndWait({ Share: { from_start: false } });
+  const link = { kind: "Link", text: latest.Share.fragment };
+  sendAndWait({ Link: { Review: { id: 1, export: link, choices: { removed: [], has_notes: false } } } });
   saveAndReload();
   openInNewWorker({ Share: latest.Kept.fragment });
   sendAndWait({ Boot: { start: "Default" } });
@@ -187,7 +195,7 @@ function useLecture() {
   // The first command of most visits, which then doesn't wait for the next module.
   openInNewWorker("Default");
   sendAndWait({ Terminal: { Run: { id: 1, line: "kubectl get pods" } } });
-  sendAndWait({ Time: "Keep" });
+  save();
 }
 
 /**
