@@ -215,6 +215,8 @@ pub(crate) struct Running {
     pub hides_input: bool,
     /// See [`crate::Question::key_count`].
     pub key_count: Option<usize>,
+    /// Whether the command has a timeout that no answer has canceled.
+    pub has_timeout: bool,
     /// Whether a spawned program listens to its stdin.
     pub is_listening: bool,
     /// Whether the program has received a Ctrl-C.

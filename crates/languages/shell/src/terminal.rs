@@ -29,22 +29,32 @@ pub struct Question {
     pub is_hidden: bool,
     /// The number of characters that answer it without Enter, as for `read -n`.
     pub key_count: Option<usize>,
+    /// Whether the command has a timeout, as for `read -t`.
+    pub has_timeout: bool,
 }
 
 impl Question {
     /// Returns the keys that send a line as the answer.
     pub fn keys(self, line: &str) -> String {
-        match line.strip_suffix('\n') {
+        let mut keys: String = match line.strip_suffix('\n') {
             // The command wouldn't read the line break, which would then answer the next question.
             Some(keys) if Some(keys.chars().count()) == self.key_count => format!("{keys}{CTRL_D}"),
             _ => line.into(),
+        };
+        if self.has_timeout {
+            keys.push(IN_TIME);
         }
+        keys
     }
 }
 
 /// The maximum number of unread input bytes.
 pub const INPUT_MAX: usize = 16 << 20;
 const PAST_MAX: usize = 50;
+
+/// Ends an answer that cancels its question's timeout. The logs of earlier releases lack it, and so
+/// `read -t` still times out when they are replayed. The line discipline ignores this character.
+pub(crate) const IN_TIME: char = '\x06';
 
 const CTRL_C: char = '\x03';
 const CTRL_D: char = '\x04';

@@ -3,7 +3,7 @@
 //! Known deviations:
 //! - A backslash doesn't continue a line, and counts as a character for `-n`.
 //! - With `-s`, the terminal still echoes the line break, because the page finds prompts by lines.
-//! - On a TTY, `-t` never expires, because virtual time can run faster than anyone types.
+//! - `-t` doesn't expire while no input arrives, and an answer in the page's terminal is always in time.
 
 use base::{Duration, Str};
 
@@ -53,11 +53,12 @@ fn wait_for_record(cx: &mut Cx<'_, '_>, until: Until) -> Step {
     if cx.running.state == 0 {
         cx.running.state = 1;
         cx.running.hides_input = cx.has('s');
+        cx.running.has_timeout = cx.value('t').is_some();
         if cx.process.flags.tty {
             cx.err = cx.value('p').unwrap_or_default();
             cx.running.key_count = (until.length < usize::MAX).then_some(until.length);
         }
-    } else if !cx.process.flags.tty
+    } else if cx.running.has_timeout
         && let Some(seconds) = cx.value('t').and_then(|text| text.parse::<f64>().ok())
     {
         let timeout = Duration::micros((seconds.clamp(0.0, 1e10) * 1e6) as i64);

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::report::ErrorKind;
-use crate::terminal::Question;
+use crate::terminal::{IN_TIME, Question};
 
 /// The exit status of a process that SIGPIPE killed.
 const BROKEN_PIPE_STATUS: i32 = 141;
@@ -19,6 +19,13 @@ impl Processes {
             && !text.contains('\x03')
         {
             return world.host.input(command, text);
+        }
+
+        if text.ends_with(IN_TIME) && self.is_tty(id) {
+            let readers = self.list.iter_mut().filter(|process| process.reads_terminal(id));
+            for running in readers.filter_map(|process| process.running.as_mut()) {
+                running.has_timeout = false;
+            }
         }
 
         let is_hidden = self.question(id).is_some_and(|question| question.is_hidden);
@@ -47,8 +54,11 @@ impl Processes {
                 _ => return None,
             };
 
-            let question =
-                Question { is_hidden: running.hides_input, key_count: running.key_count };
+            let question = Question {
+                is_hidden: running.hides_input,
+                key_count: running.key_count,
+                has_timeout: running.has_timeout && self.is_tty(id),
+            };
             matches!(process.stream(stream), Handle::Terminal(terminal, _) if terminal == id)
                 .then_some(question)
         })

@@ -84,3 +84,13 @@ fn a_logged_command_line_is_never_an_answer() {
     terminal.cluster.command(Command::Terminal("read A".into()));
     terminal.prints("echo ran", "ran");
 }
+
+#[test]
+fn input_from_an_earlier_log_still_times_out() {
+    let mut cluster = Terminal::new(Config { nodes: 1, ..Config::default() }).cluster;
+    let session = cluster.sessions();
+    cluster.command(Command::Terminal("read -t 1 A".into()));
+    cluster.command(Command::Input { session, text: "x\n".into() });
+    cluster.run_for(Duration::secs(5));
+    assert_eq!(cluster.outcomes()[0].status, Some(142));
+}
