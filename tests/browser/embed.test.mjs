@@ -165,6 +165,7 @@ test("what Share gives for an article is a figure of this cluster, with the diag
   await press(own.page, "Embed code");
   assert.ok((await own.page.locator("#embed-code").inputValue()).length < 1000);
   await own.page.getByLabel(/^Preview image/).check();
+  await own.page.getByText("Checking for credentials").waitFor({ state: "detached" });
   const code = await own.page.getByLabel(/^Paste this HTML into your page/).inputValue();
   await own.release();
   const { page, errors } = await visit(await site({ pages: { "index.html": `<!doctype html><title>An article</title>${code}` } }));

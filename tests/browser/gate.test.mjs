@@ -10,7 +10,7 @@ after(close);
 
 test("a link, a file, a QR code and a crash report name a credential and ask first", async () => {
   const { page } = await play("", { height: 650 });
-  await drop(page, { "k8s/app.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shop}\n", ".env": "DB_PASS=hunter2\n" });
+  await drop(page, { "app/k8s/app.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shop}\n", "app/.env": "DB_PASS=hunter2\n" });
   await page.getByRole("tab", { name: "app.yaml" }).waitFor();
   await openTab(page, "Terminal");
   await type(page, "kubectl create secret generic db --from-env-file=app/.env");

@@ -209,6 +209,8 @@ fn LinkDetails(props: &LinkDetailsProps) -> Html {
         return html! { <p role="status">{ t!("web-share-creating") }</p> };
     }
 
+    // The checksum is that of the link before the user's changes.
+    let moment = if gate.cleared.as_deref() == export { moment.as_ref() } else { None };
     html! {
         <div class="made">
             { link.as_ref().map(|link| link_field(link, *copies)).unwrap_or_default() }
