@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { chromium } from "playwright-core";
+import { findChromium } from "./chromium.mjs";
 import { WAIT_MS_MAX } from "./clock.mjs";
 
 const SAMPLE_MS = 150;
@@ -22,7 +23,7 @@ export class Profile {
     const profile = new Profile();
     profile.#directory = await mkdtemp(join(tmpdir(), "orrery-profile-"));
     profile.#context = await chromium.launchPersistentContext(profile.#directory, {
-      executablePath: process.env.CHROME,
+      executablePath: findChromium(),
       args: ["--disable-gpu", "--disable-quic"],
       viewport: { width: 1366, height: 768 },
     });

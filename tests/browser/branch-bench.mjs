@@ -11,13 +11,14 @@ import { baseUrl, close } from "./harness.mjs";
 const ROUNDS = 5;
 
 /**
- * Saves 45 minutes of work with this many branches, all of that length. Returns its virtual seconds.
+ * Opens a link, and saves it with this many branches, all of its length.
  * @param {Page} page
  * @param {string} url
  * @param {number} branches
+ * @param {number} clockSecondsMin
  */
-async function prepare(page, url, branches) {
-  const seconds = await work(page, url);
+async function prepare(page, url, branches, clockSecondsMin) {
+  await openLive(page, url, { clockSecondsMin });
   for (let count = 2; count <= branches; count++) {
     await runCommand(page, `kubectl create configmap try-${count}`);
     await page.locator(".undo button").first().click();
@@ -26,15 +27,23 @@ async function prepare(page, url, branches) {
 
   await runCommand(page, `echo ${branches} branches`);
   await autosaved(page, `echo ${branches} branches`);
-  return seconds;
 }
 
 const build = new Build(await baseUrl());
 try {
+  // Both runs continue the same 45 minutes of work, because a busy machine can overshoot that time.
+  const { link, clockSecondsMin } = await build.inTab(1, async (/** @type {Page} */ page) => {
+    const clockSecondsMin = await work(page, `${build.url}#own/1`);
+    await runCommand(page, "echo done working");
+    const { text } = await autosaved(page, "echo done working");
+    return { link: text.split("\n")[0], clockSecondsMin };
+  });
+
   const runs = [];
   for (const branches of [1, 5]) {
-    const url = `${build.url}#own/${branches}`;
-    const clockSecondsMin = await build.inTab(1, (/** @type {Page} */ page) => prepare(page, url, branches));
+    // A link ignores periods at its end, but each URL has its own saved run.
+    const url = build.url + link + ".".repeat(branches);
+    await build.inTab(1, (/** @type {Page} */ page) => prepare(page, url, branches, clockSecondsMin));
     runs.push({ branches, url, clockSecondsMin, best: Infinity });
   }
 
@@ -42,8 +51,9 @@ try {
   for (let round = 0; round < ROUNDS; round++) {
     for (const run of runs) {
       await build.inTab(1, async (/** @type {Page} */ page) => {
-        const { wait_s } = await openLive(page, run.url, run);
+        const { wait_s, clockSeconds } = await openLive(page, run.url, run);
         assert.equal((await page.locator(".branches li").count()) || 1, run.branches);
+        console.log(`Branches: ${run.branches}. ${clockSeconds} virtual seconds in ${wait_s.toFixed(2)} s.`);
         run.best = Math.min(run.best, wait_s);
       });
     }
