@@ -24,6 +24,9 @@ pub(crate) use loading::LoadingBranch;
 
 /// Wall-clock milliseconds between reports that the clock has advanced.
 const REPORT_MS: f64 = 1_500.0;
+/// Each report makes the page store the whole run. While only the clock advances, reports are
+/// spaced so that it stores at most this many bytes per millisecond.
+const IDLE_BYTES_PER_MS: f64 = 50.0;
 /// How much virtual time after the last action is saved. A reload has to replay all of it.
 const IDLE_MAX: Duration = Duration::secs(600);
 /// Maximum characters of the last action's description.
@@ -35,6 +38,16 @@ pub(crate) struct SaveReports {
     /// The wall-clock and virtual times of the last report.
     last: Option<(f64, Instant)>,
     has_warned: bool,
+    sent: SentRun,
+}
+
+/// The run as the page last got it.
+#[derive(Default)]
+struct SentRun {
+    bytes: usize,
+    entry_count: usize,
+    moment: Option<Duration>,
+    is_file: bool,
 }
 
 impl SaveReports {
@@ -51,12 +64,21 @@ impl SaveReports {
         let last = run.replay.back().filter(|_| run.is_fast_forwarding());
         let last = last.or(run.live().log().last()).map(|entry| actions::describe(&entry.command));
 
-        let link = share.to_link();
-        let is_too_long =
-            link.is_none() && downloads::without_repositories(share.clone()).to_link().is_none();
+        // Compressing is most of the work, and waiting doesn't make a run fit into a link.
+        let entry_count = run.live().log().len();
+        let has_only_waited =
+            entry_count == self.sent.entry_count && share.moment >= self.sent.moment;
+        let stays_file = self.sent.is_file && has_only_waited;
+        let link = if stays_file { None } else { share.to_link() };
+        let is_file = link.is_none();
+        let is_too_long = is_file
+            && !stays_file
+            && downloads::without_repositories(share.clone()).to_link().is_none();
+
         let Ok(live) = link.map_or_else(|| run_file(&share, version), Ok) else { return };
         let fragment = Attachments::of(run, &share.log).join(&live);
         let actions = package.and_then(|package| package.actions(&share));
+        self.sent = SentRun { bytes: fragment.len(), entry_count, moment: share.moment, is_file };
 
         out.push(Message::Time(TimeMessage::Kept {
             actions: actions.or((live != fragment).then_some(live)),
@@ -73,7 +95,11 @@ impl SaveReports {
     pub(crate) fn report_elapsed(&mut self, run: &Run, wall: f64, out: &mut Vec<Message>) {
         let now = run.live().now();
         let (reported_ms, reported) = *self.last.get_or_insert((wall, now));
-        if wall - reported_ms < REPORT_MS || now == reported {
+        let mut interval_ms = REPORT_MS;
+        if run.live().log().len() == self.sent.entry_count {
+            interval_ms = interval_ms.max(self.sent.bytes as f64 / IDLE_BYTES_PER_MS);
+        }
+        if wall - reported_ms < interval_ms || now == reported {
             return;
         }
 
