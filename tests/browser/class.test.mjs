@@ -343,12 +343,12 @@ test("a talk goes from one named moment to the next, and one key leads back from
   await told.getByText("More are asked for").waitFor();
   await page.getByRole("group", { name: "Bookmark 1 of 2" }).waitFor();
   // The clock may still be seeking. The saved bookmarks start with the time of the first one, in microseconds.
-  const reached = () => {
-    const bookmark = parseInt(localStorage.getItem("orrery:tour").split("\n")[1], 10) / 1e6;
+  const saved = await storedRun(page, ({ text }) => text.includes("More_are"));
+  const reached = (bookmark) => {
     const text = document.querySelector(".time").textContent;
     return Math.abs(text.split(":").reduce((sum, part) => sum * 60 + Number(part), 0) - bookmark) < 0.1 && text;
   };
-  const there = await (await page.waitForFunction(reached)).jsonValue();
+  const there = await (await page.waitForFunction(reached, /"bookmarks":\[\[0,"(\d+)/.exec(saved.text)[1] / 1e6)).jsonValue();
   assert.deepEqual([await faults(page), await violations(page)], [[], []]);
   // Another diagram, and time that passes there.
   await keys(page, "4", "Space");

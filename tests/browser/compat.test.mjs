@@ -32,7 +32,9 @@ test("stored runs, editor files and exam progress still open", async () => {
   const opened = await open("", { fresh: true, init: `(${restore})(${JSON.stringify(saved)})` });
   const { page } = opened;
 
-  // The page ends the exam by itself and switches to the results, so wait for that first.
+  // The page ends the exam by itself, so wait for that first.
+  await page.getByText("Your score: 42%").waitFor({ state: "attached" });
+  await press(page, "Learn");
   await page.getByText("Your score: 42%").waitFor();
   await press(page, "Play");
 

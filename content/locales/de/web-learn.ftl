@@ -112,6 +112,7 @@ web-exam-end = Prüfung beenden
 web-exam-confirm = Prüfung beenden? Danach kannst du deine Antworten nicht mehr ändern.
 web-exam-left = noch { $time }
 web-exam-running = Prüfung läuft
+web-exam-ended = Die Prüfung ist beendet. Die Ergebnisse stehen dort, wo du sie gestartet hast.
 web-exam-return = Zur Prüfung
 web-exam-review = Lektion wiederholen
 web-exam-no-why = Während einer Prüfung sind Erklärungen ausgeschaltet.

@@ -109,6 +109,7 @@ web-exam-end = End exam
 web-exam-confirm = End the exam? You can't change your answers afterward.
 web-exam-left = { $time } left
 web-exam-running = Exam running
+web-exam-ended = The exam has ended. Its results are where you started it.
 web-exam-return = Back to the exam
 web-exam-review = Review the lesson
 web-exam-no-why = Explanations are off during an exam.

@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 use super::course;
 use crate::navigation;
-use crate::page::{Action, Bus, Screen};
+use crate::page::{Action, Bus, Notice, Screen, ToastAction};
 pub use banner::ExamBanner;
 pub use results::{Navigation, Results};
 pub use saved::{
@@ -80,7 +80,7 @@ fn finish(is_task_open: bool, bus: &Bus) {
     saved::end();
     course::open_exam_tab();
     if !is_task_open {
-        return;
+        return announce_end(bus);
     }
 
     // The worker answers in order, so the open task is saved by the time that it closes.
@@ -92,6 +92,10 @@ fn finish(is_task_open: bool, bus: &Bus) {
             bus.act.emit(Action::Screen(Screen::Lessons));
         }
     }
+}
+
+fn announce_end(bus: &Bus) {
+    bus.act.emit(Action::Toast(ToastAction::Show(Notice::of(t!("web-exam-ended")))));
 }
 
 fn time_left(exam: &Exam) -> String {

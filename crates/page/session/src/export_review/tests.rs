@@ -1,3 +1,5 @@
+//! Plants credentials, and checks what the review of each export says.
+
 use std::path::Path;
 
 use cluster::Cluster;

@@ -4,7 +4,8 @@ use gloo_timers::callback::Interval;
 use i18n::t;
 use yew::prelude::*;
 
-use super::{saved, time_left};
+use super::{announce_end, saved, time_left};
+use crate::page::Bus;
 
 /// Properties of [`ExamBanner`].
 #[derive(Clone, PartialEq, Properties)]
@@ -16,12 +17,18 @@ pub struct ExamBannerProps {
 /// Renders the remaining time and the way back, while an exam is running.
 #[component]
 pub fn ExamBanner(_: &ExamBannerProps) -> Html {
-    crate::language::use_language();
+    let bus = use_context::<Bus>().expect("the app provides the bus");
     let running = saved::running();
 
     let render = use_force_update();
     use_effect_with(running.is_some(), move |is_running| {
-        let ticks = is_running.then(|| Interval::new(1_000, move || render.force_update()));
+        let tick = move || {
+            if saved::running().is_none() {
+                announce_end(&bus);
+            }
+            render.force_update();
+        };
+        let ticks = is_running.then(|| Interval::new(1_000, tick));
         move || drop(ticks)
     });
 
