@@ -112,6 +112,11 @@ test("an assigned exam is visible from the lecture, which keeps its handles", as
   await press(page, "Start exam");
   await page.locator(PLACES.exam.selector).waitFor();
 
+  // The same task at another address gives nothing away either.
+  await page.evaluate(() => (location.hash = "#lesson/exam-fix-service"));
+  await page.getByRole("link", { name: "Back to the exam" }).waitFor();
+  assert.equal(await page.locator(".lesson .checks").count(), 0);
+
   await page.evaluate(() => (location.hash = "#scene/labels"));
   await advanceUntil(page, page.getByRole("button", { name: /^Remove .* from web-a/ }));
   assert.deepEqual(await violations(page), []);

@@ -51,3 +51,24 @@ test("a link, a file, a QR code and a crash report name a credential and ask fir
   await press(page, "Continue anyway");
   await page.locator(".crashlog").waitFor();
 });
+
+test("a presentation link has what was typed in Present, asks first, and opens with its bookmark", async () => {
+  const { page } = await play();
+  await press(page, "Present");
+  await page.locator(".stage [role=application]:focus").waitFor();
+  await page.locator("#present-command").fill("kubectl create secret generic late --from-literal=pw=hunter2");
+  await page.keyboard.press("Enter");
+  await page.locator(".present-last", { hasText: "secret/late created" }).waitFor();
+
+  await page.locator("#moments > summary").click();
+  await press(page, "Add bookmark");
+  await press(page, "Copy presentation link");
+  await page.locator("#consent").getByText("Secret late", { exact: true }).waitFor();
+  await press(page, "Continue anyway");
+  await page.getByText("The presentation link was copied.").waitFor();
+
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.evaluate(async () => (location.href = await navigator.clipboard.readText()));
+  await press(page, "Present");
+  await page.locator(".present-steps button").waitFor();
+});

@@ -118,8 +118,12 @@ impl Presentation {
     pub fn load() -> Presentation {
         let hash = autosave::hash();
         let left = storage::get(STORAGE_KEY).and_then(|kept| autosave::of(&hash, &kept));
-        left.or(split(&hash).map(|(presentation, _)| presentation.to_owned()))
-            .map_or_else(Presentation::default, |t| Presentation::read(&t))
+        left.map_or_else(|| Presentation::of_link(&hash), |text| Presentation::read(&text))
+    }
+
+    /// Returns the bookmarks in a URL fragment. Only a presentation link has any.
+    pub fn of_link(fragment: &str) -> Presentation {
+        split(fragment).map(|(bookmarks, _)| Presentation::read(bookmarks)).unwrap_or_default()
     }
 }
 

@@ -89,4 +89,10 @@ web-bookmark-menu = Lesezeichen
 web-bookmark-empty = Setze Lesezeichen an den Stellen, die du vorführen willst. Bild ab springt zum nächsten, Escape zurück zum aktuellen.
 web-bookmark-add = Lesezeichen setzen
 web-bookmark-add-all = Lesezeichen für jede Aktion
+web-bookmark-copied = Der Präsentationslink wurde kopiert.
+web-bookmark-copy-failed = Der Browser hat das Kopieren des Links nicht erlaubt.
+web-bookmark-left-out = { $count ->
+        [one] Im Link fehlt 1 Lesezeichen, das auf einem anderen Zweig liegt.
+       *[other] Im Link fehlen { $count } Lesezeichen, die auf anderen Zweigen liegen.
+    }
 web-bookmark-copy = Link zur Vorführung kopieren

@@ -92,4 +92,10 @@ web-bookmark-menu = Bookmarks
 web-bookmark-empty = Bookmark the times that you want to present. Page Down goes to the next bookmark, and Escape returns to the current one.
 web-bookmark-add = Add bookmark
 web-bookmark-add-all = Bookmark every action
+web-bookmark-copied = The presentation link was copied.
+web-bookmark-copy-failed = The browser didn't allow copying the link.
+web-bookmark-left-out = { $count ->
+        [one] The link leaves out 1 bookmark, which is on another branch.
+       *[other] The link leaves out { $count } bookmarks, which are on other branches.
+    }
 web-bookmark-copy = Copy presentation link

@@ -118,7 +118,7 @@ impl Page {
     }
 
     pub(super) fn set_share_link(&mut self, fragment: Rc<str>, moment: Option<Moment>) {
-        self.present.link = Some(fragment.clone()).filter(|link| !link.is_empty());
+        self.present.link = Some(fragment.clone());
         self.dialogs.share.fragment = Some(fragment);
         self.dialogs.share.moment = moment;
     }

@@ -62,6 +62,8 @@ pub enum PresentAction {
     Overlay(Option<Overlay>),
     /// Shows or hides the lesson's text.
     LessonText(bool),
+    /// Discards the share link, because a newer one is being created.
+    ForgetLink,
     /// Hides the editor.
     CloseEditor,
     /// Turns the spotlight on or off.
@@ -108,6 +110,7 @@ impl Page {
                 self.present.overlay = overlay;
             }
             PresentAction::LessonText(is_shown) => self.present.shows_lesson_text = is_shown,
+            PresentAction::ForgetLink => self.present.link = None,
             PresentAction::CloseEditor => self.present.shows_editor = false,
             PresentAction::Spotlight(is_on) => self.present.spotlight = is_on,
             PresentAction::Presentation(presentation) => {

@@ -11,6 +11,7 @@ use super::traffic::TrafficState;
 use super::{Activity, Applied, LessonRules, Notice, Page, Phase, SideState};
 use crate::display;
 use crate::notice_action::NoticeAction;
+use crate::presentation::Presentation;
 
 /// Everything that describes the current run. Opening another run replaces it whole, so a field
 /// here can never show data of the previous cluster.
@@ -49,7 +50,8 @@ impl Page {
     /// Replaces the current run, and shows the new one's initial diagram if it has one.
     pub(super) fn open_run(&mut self, show: Option<Subscription>, scene: Option<SceneAddress>) {
         if self.simulator.phase == Phase::Running {
-            self.present.presentation = Rc::default();
+            let link = if self.place.is_opening() { &self.place.address.run } else { "" };
+            self.present.presentation = Rc::new(Presentation::of_link(link));
             self.toasts.leave_run();
             Rc::make_mut(&mut self.terminal).clear_all();
         }

@@ -8,8 +8,8 @@ use yew::prelude::*;
 
 use crate::display::minutes;
 use crate::field::Field;
-use crate::page::{Action, Bus, PresentAction};
-use crate::panel::share::PresentationLink;
+use crate::page::{Action, Bus, Notice, PresentAction, ToastAction};
+use crate::panel::{gate, share};
 use crate::presentation::Presentation;
 use crate::track::Track;
 
@@ -58,7 +58,7 @@ pub struct BookmarksMenuProps {
 #[component]
 pub fn BookmarksMenu(props: &BookmarksMenuProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let BookmarksMenuProps { presentation, track, link } = props;
+    let BookmarksMenuProps { presentation, track, .. } = props;
     let act = |act: Action| {
         let bus = bus.clone();
         Callback::from(move |_: MouseEvent| bus.act.emit(act.clone()))
@@ -88,10 +88,13 @@ pub fn BookmarksMenu(props: &BookmarksMenuProps) -> Html {
             </li>
         }
     };
-    let link = link.as_ref().filter(|_| !presentation.bookmarks.is_empty()).map(|link| {
-        let text = presentation.write(|named| track.is_on(track.runs, named.branch, named.at));
-        html! { <PresentationLink fragment={link.clone()} bookmarks={text} /> }
-    });
+    let copy = use_link_copying(props, &bus);
+    let left_out = presentation
+        .bookmarks
+        .iter()
+        .filter(|it| !track.is_on(track.runs, it.branch, it.at))
+        .count();
+
     html! {
         <details class="menu branches" id="moments">
             <summary class="button">{ t!("web-bookmark-menu") }</summary>
@@ -104,10 +107,59 @@ pub fn BookmarksMenu(props: &BookmarksMenuProps) -> Html {
                     <button type="button" class="button" onclick={act(Action::Present(PresentAction::Bookmark))}>{ t!("web-bookmark-add") }</button>
                     <button type="button" class="button" onclick={act(Action::Present(PresentAction::BookmarkAll))}>{ t!("web-bookmark-add-all") }</button>
                 </p>
-                { link.unwrap_or_default() }
+                if !presentation.bookmarks.is_empty() {
+                    <p class="row"><button type="button" class="button" onclick={copy}>{ t!("web-bookmark-copy") }</button></p>
+                }
+                if left_out > 0 {
+                    <p class="quiet">{ t!("web-bookmark-left-out", count = left_out) }</p>
+                }
             </div>
         </details>
     }
+}
+
+/// Returns a click handler that asks for the run's link, and copies it with the bookmarks.
+#[hook]
+fn use_link_copying(props: &BookmarksMenuProps, bus: &Bus) -> Callback<MouseEvent> {
+    let is_waiting = use_mut_ref(|| false);
+    {
+        let (props, bus, is_waiting) = (props.clone(), bus.clone(), is_waiting.clone());
+        use_effect_with(props.link.clone(), move |link| {
+            if let Some(link) = link
+                && is_waiting.take()
+            {
+                let track = &props.track;
+                let bookmarks =
+                    props.presentation.write(|it| track.is_on(track.runs, it.branch, it.at));
+                copy_link(link, bookmarks, &bus);
+            }
+        });
+    }
+
+    let (bus, presentation) = (bus.clone(), props.presentation.clone());
+    Callback::from(move |_| {
+        is_waiting.replace(true);
+        // A link ends at the displayed time, and later bookmarks need the whole run.
+        go(&bus, &presentation, None);
+        bus.act.emit(Action::Present(PresentAction::ForgetLink));
+        bus.send.emit(Command::Share { from_start: false });
+    })
+}
+
+fn copy_link(fragment: &str, bookmarks: String, bus: &Bus) {
+    let notify = bus.act.reform(|notice| Action::Toast(ToastAction::Show(notice)));
+    if fragment.is_empty() {
+        return notify.emit(Notice::bad(t!("web-notice-too-long")));
+    }
+
+    gate::pass(&bus.send, protocol::ExportKind::Link.of(fragment), move |run| {
+        let link = share::url(&run.wrap(|run| crate::presentation::join(&bookmarks, run)));
+        notify.emit(if crate::clipboard::copy(&link) {
+            Notice::of(t!("web-bookmark-copied"))
+        } else {
+            Notice::bad(t!("web-bookmark-copy-failed"))
+        });
+    });
 }
 
 /// Returns a bookmark's default name: the last milestone up to `at`, or else the time.

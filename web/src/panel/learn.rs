@@ -125,9 +125,12 @@ pub fn rules(name: &str) -> LessonRules {
     // An assigned task gives nothing away before and after its exam, either.
     let assigns_exam =
         link.as_ref().is_some_and(|link| matches!(link.assigned(), Assigned::Exam { .. }));
+    // Nor does a share link or another variant of a task, while its exam is running.
+    let is_copy_of_task =
+        exam::running().is_some_and(|(exam, _)| exam.tasks.iter().any(|task| task.name() == name));
 
     LessonRules {
-        is_exam: assigns_exam || exam::task_index(name).is_some(),
+        is_exam: assigns_exam || is_copy_of_task || exam::task_index(name).is_some(),
         is_assigned: link.is_some(),
         locks_hints: link.is_some_and(|link| link.locks.hints),
     }

@@ -14,7 +14,7 @@ mod thumbnail;
 use std::cell::Cell;
 use std::rc::Rc;
 
-use protocol::{Command, SceneAddress};
+use protocol::SceneAddress;
 use yew::prelude::*;
 
 use crate::canvas::DIAGRAM;
@@ -36,7 +36,7 @@ thread_local! {
 pub fn footer(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
     html! {
         <>
-            <CommandLine terminal={page.terminal.clone()} is_lecture={page.activity.scene().is_some()}>
+            <CommandLine terminal={page.terminal.clone()} is_lecture={page.activity.scene().is_some()} skipped={commands_elsewhere(page)}>
                 { command::status(page, bus) }
             </CommandLine>
             { controls::controls(page, faults, bus) }
@@ -49,6 +49,20 @@ pub fn footer(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
             } }
         </>
     }
+}
+
+/// Counts the terminal's last commands that ran after the displayed time, or on another branch.
+fn commands_elsewhere(page: &Page) -> usize {
+    let Some(look) = page.run.time.look() else { return 0 };
+    let is_elsewhere =
+        |(branch, at)| at > page.run.time.at || !page.run.time.track.is_on(look.branch, branch, at);
+    page.terminal
+        .tab()
+        .entries
+        .iter()
+        .rev()
+        .take_while(|entry| entry.when.is_some_and(is_elsewhere))
+        .count()
 }
 
 /// Opens the built-in lecture at a scene. Leaving it returns to the current address.
@@ -76,7 +90,6 @@ pub fn on_move(bus: &Bus, movement: Move) -> Callback<MouseEvent> {
 pub fn use_present_mode(page: &Page, bus: &Bus) {
     let bus = bus.clone();
     let presentation = page.present.presentation.clone();
-    let is_lecture = page.activity.scene().is_some();
     if let (Some(scene), None) = (page.activity.scene(), &page.visit) {
         LAST_STEP.set(scene.address);
     }
@@ -85,10 +98,6 @@ pub fn use_present_mode(page: &Page, bus: &Bus) {
     use_effect_with(is_running && page.screen() == Screen::Present, move |is_presenting| {
         if !is_presenting {
             return;
-        }
-        if !is_lecture {
-            // The presentation link is built on the run's.
-            bus.send.emit(Command::Share { from_start: false });
         }
         if presentation.at.is_some() {
             bookmarks::go(&bus, &presentation, presentation.at);

@@ -394,32 +394,6 @@ pub fn url(fragment: &Cleared) -> Cleared {
     fragment.wrap(|fragment| format!("{}{fragment}", here()))
 }
 
-/// Properties of [`PresentationLink`].
-#[derive(Clone, PartialEq, Properties)]
-pub struct PresentationLinkProps {
-    /// The fragment of the run's link.
-    pub fragment: Rc<str>,
-    /// The bookmarks, as a link has them.
-    pub bookmarks: String,
-}
-
-/// Renders the button that copies a link with bookmarks.
-#[component]
-pub fn PresentationLink(props: &PresentationLinkProps) -> Html {
-    let bus = use_context::<Bus>().expect("the app provides the bus");
-    let gate = use_gate(&bus.send, Some(ExportKind::Link.of(&*props.fragment)));
-    let fragment =
-        gate.cleared.map(|run| run.wrap(|run| crate::presentation::join(&props.bookmarks, run)));
-    html! {
-        <>
-            { gate.view }
-            if let Some(fragment) = fragment {
-                <p class="row"><Copy text={url(&fragment)} label={t!("web-bookmark-copy")} /></p>
-            }
-        </>
-    }
-}
-
 /// Returns the page's URL without its query and fragment.
 pub fn here() -> String {
     let Some(window) = web_sys::window() else { return String::new() };

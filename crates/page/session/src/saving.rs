@@ -11,7 +11,7 @@ mod tests;
 use base::{Duration, Instant};
 use i18n::t;
 use protocol::{Annotations, Message, StoredFiles, TimeMessage};
-use scenario::{Fragment, LessonSession, Report, Share, ViewSpec, parse_fragment};
+use scenario::{Fragment, LessonSession, Origin, Report, Share, ViewSpec, parse_fragment};
 
 use crate::feed::micros;
 use crate::run::{Run, StartError};
@@ -75,7 +75,10 @@ impl SaveReports {
             && !stays_file
             && downloads::without_repositories(share.clone()).to_link().is_none();
 
-        let Ok(live) = link.map_or_else(|| run_file(&share, version), Ok) else { return };
+        let opens = run.fast_forward_to - Instant::START;
+        let file =
+            || Report::with_start(&share, version, run.seed, opens).ok().map(|it| it.write());
+        let Some(live) = link.or_else(file) else { return };
         let fragment = Attachments::of(run, &share.log).join(&live);
         let actions = package.and_then(|package| package.actions(&share));
         self.sent = SentRun { bytes: fragment.len(), entry_count, moment: share.moment, is_file };
@@ -83,7 +86,12 @@ impl SaveReports {
         out.push(Message::Time(TimeMessage::Kept {
             actions: actions.or((live != fragment).then_some(live)),
             fragment,
-            title: run.title.to_string(),
+            // A link to a bare cluster has no title, only a stand-in name.
+            title: if matches!(run.origin, Origin::Bare { .. }) {
+                String::new()
+            } else {
+                run.title.to_string()
+            },
             detail: last.unwrap_or_default().chars().take(DETAIL_CHARS_MAX).collect(),
         }));
         if is_too_long {

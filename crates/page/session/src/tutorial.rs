@@ -97,6 +97,11 @@ impl Tutorial {
         }
     }
 
+    /// Returns the open tutorial's title.
+    pub(crate) fn title(&self) -> Option<&str> {
+        Some(&self.reader.as_ref()?.sent_contents.as_ref()?.title)
+    }
+
     /// Returns whether a tutorial is being read.
     pub(crate) fn is_open(&self) -> bool {
         self.reader.is_some()

@@ -88,9 +88,19 @@ impl Report {
     /// Converts a share into a run file. `build` is the version that writes it.
     pub fn of(share: &Share, build: &str) -> Result<Report, LinkError> {
         let scenario = share.scenario()?;
+        Report::with_start(share, build, scenario.seed, scenario.opens)
+    }
+
+    /// Like [`Report::of`], given the scenario's seed and opening time. Parsing a large one is slow.
+    pub fn with_start(
+        share: &Share,
+        build: &str,
+        seed: u64,
+        opens: Duration,
+    ) -> Result<Report, LinkError> {
         let log = read_log(&share.log).map_err(|error| LinkError::Refused(error.to_string()))?;
         let seen = Seen {
-            at: share.moment.unwrap_or(scenario.opens),
+            at: share.moment.unwrap_or(opens),
             trace: share.trace.unwrap_or_default(),
             done: log.len(),
         };
@@ -99,10 +109,10 @@ impl Report {
         let extras = Report { extras: Some(share.clone()), ..Report::default() }.to_share();
         Ok(Report {
             build: build.into(),
-            seed: scenario.seed.to_string(),
+            seed: seed.to_string(),
             message: String::new(),
             seen: Some(seen),
-            step: share.step.map(|step| (step, share.opened.unwrap_or(scenario.opens))),
+            step: share.step.map(|step| (step, share.opened.unwrap_or(opens))),
             progress: share.standing.clone(),
             scenario: share.origin.file(),
             log: write_log(&log),

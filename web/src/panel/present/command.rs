@@ -31,6 +31,9 @@ pub struct CommandLineProps {
     pub terminal: Rc<Screen>,
     /// Whether a lecture scene is open.
     pub is_lecture: bool,
+    /// How many of the last commands didn't lead to the displayed cluster.
+    #[prop_or_default]
+    pub skipped: usize,
     /// What follows the command. See [`status`].
     pub children: Html,
 }
@@ -39,12 +42,13 @@ pub struct CommandLineProps {
 #[component]
 pub fn CommandLine(props: &CommandLineProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let entry = props.terminal.tab().entries.last().map(Rc::as_ref);
+    let entry = props.terminal.tab().entries.iter().nth_back(props.skipped).map(Rc::as_ref);
 
     // The output of a command from before the presentation starts closed.
     let closed = use_state(|| entry.filter(|_| !props.is_lecture).map(|entry| entry.id));
     let inline = entry.and_then(inline_output);
-    let block = entry.filter(|entry| inline.is_none() && *closed != Some(entry.id));
+    let block =
+        entry.filter(|entry| inline.is_none() && props.skipped == 0 && *closed != Some(entry.id));
     let failed = entry.and_then(|entry| entry.code).filter(|code| *code != 0).map(|_| "failed");
 
     // The field keeps the focus after Enter, or a corrected command would act as shortcuts. It then

@@ -265,6 +265,7 @@ impl Inventory {
 
         let line = command.replacen(stdin, "", 1);
         let mut values = in_text(&line);
+        values.extend(piped_passwords(command));
         for invocation in Invocation::all_in(command) {
             if invocation.kubectl_verb() != "create" || invocation.operand(0) != "secret" {
                 continue;
@@ -382,6 +383,25 @@ impl Inventory {
         // A lesson file indents the files in it, so compare line by line.
         MADE_UP.contains(&value) || value.lines().all(|line| self.known.contains(line.trim()))
     }
+}
+
+/// Returns what a line prints or redirects into a command with `--password-stdin`.
+fn piped_passwords(line: &str) -> Vec<String> {
+    let commands = cluster::invocation::outline::commands(line);
+    let Some(login) = commands.iter().position(|it| Invocation::of(it).has("password-stdin"))
+    else {
+        return Vec::new();
+    };
+
+    let inputs =
+        commands[login].redirects.iter().filter(|(operator, _)| operator.starts_with("<<"));
+    let mut values: Vec<String> = inputs.map(|(_, word)| word.text.trim().to_owned()).collect();
+    if let Some(mut source) = commands[..login].last().map(Invocation::of)
+        && matches!(source.program.as_str(), "echo" | "printf")
+    {
+        values.extend(source.operands.pop());
+    }
+    values
 }
 
 /// Returns whether a text is a built-in lesson, which a run file has in full.

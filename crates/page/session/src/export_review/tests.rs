@@ -335,6 +335,16 @@ fn an_ordinary_run_lists_nothing() {
 }
 
 #[test]
+fn names_a_password_that_is_given_on_stdin() {
+    for (line, name) in [
+        ("echo -n Pear3 | docker login -u bob --password-stdin", "echo -n …"),
+        ("docker login --password-stdin <<< Pear3", "docker login --password-stdin <<< …"),
+    ] {
+        check("", &[Input::Terminal(line.into())], &[name], &[]);
+    }
+}
+
+#[test]
 fn lists_what_the_scenario_has() {
     check(&format!("manifests: {SECRET:?}\nfiles: {{a.txt: a}}"), &[], &["a.txt"], &["db"]);
 }

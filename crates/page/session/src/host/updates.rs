@@ -301,6 +301,10 @@ impl Host {
 
     /// Sends the live run for the page to store.
     pub(crate) fn keep(&mut self) {
+        if let (Some(run), Some(title)) = (&mut self.run, self.state.tutorial.title()) {
+            run.title = title.into();
+        }
+
         let Some(run) = &self.run else { return };
         let view = self.shown();
         let package = self.classroom.package.as_ref();
