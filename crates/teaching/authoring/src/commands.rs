@@ -6,9 +6,17 @@ use cluster::Invocation;
 
 use crate::is_among;
 
+/// Returns a line's first command, with its here-document as one more word. A recorded shell gets
+/// its commands that way.
+pub(crate) fn with_script(line: &str) -> Invocation {
+    let mut command = Invocation::first_in(line);
+    command.words.extend(stdin(line).map(str::to_owned));
+    command
+}
+
 /// Returns whether a command tests the cluster's behavior, in which case failing can be its point.
 pub(crate) fn is_test(line: &str) -> bool {
-    let command = Invocation::first_in(line);
+    let command = with_script(line);
     let has_client = command.flat_words().iter().any(|word| is_among(word, "curl wget"));
     match command.kubectl_verb() {
         "auth" => command.operand(0) == "can-i",

@@ -33,7 +33,7 @@ pub(super) fn suggest(action: &TimelineEvent, suggester: &mut Suggester<'_>) {
             if verb == "auth" || verb == "exec" && is_among(program, "cat printenv") {
                 suggest_output(line, suggester);
             } else if commands::is_test(line) {
-                suggest_request(&command, suggester);
+                suggest_request(&commands::with_script(line), suggester);
             } else if Invocation::all_in(line).iter().any(logs_in) {
                 suggest_node_work(suggester);
             }
