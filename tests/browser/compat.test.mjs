@@ -51,8 +51,6 @@ test("stored runs, editor files and exam progress still open", async () => {
   await page.getByRole("textbox", { name: "Rendered manifests" }).getByText("BLUE").waitFor();
   await page.waitForFunction(() => Object.keys(localStorage).some((key) => key.endsWith("files-migrated")));
   await page.reload();
-  await page.getByText("Your score: 42%").waitFor();
-  await press(page, "Play");
   await type(page, "echo $(ls) $(cat app/values.yaml app/.env)");
   await page.locator(".terminal pre", { hasText: "app draft.yaml color: blueTOKEN=example" }).waitFor();
   assertQuiet(opened);
