@@ -60,6 +60,7 @@ test("the language chosen in the lesson list survives a reload and reaches the e
   await page.reload();
   await button(page, german["web-header-present"]).waitFor();
   assert.equal(await lang(page), "de");
+  await press(page, german["web-header-play"]);
   await openTab(page, german["web-panel-editor"]);
   await press(page, german["editor-menu"]);
   await button(page, german["web-editor-open"]).waitFor();

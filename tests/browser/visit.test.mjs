@@ -84,7 +84,7 @@ test("whoever looks at a pupil's cluster comes back to their own with one button
   assertQuiet(opened);
 });
 
-test("a reload while one looks at a pupil's cluster brings back the own one, and the keyboard leads back too", async () => {
+test("a reload while one looks at a pupil's cluster keeps the own one, and the keyboard leads back too", async () => {
   const code = await handIn("Anna");
   const { page } = await play();
   await type(page, "kubectl create deployment own --image=nginx");
@@ -104,6 +104,7 @@ test("a reload while one looks at a pupil's cluster brings back the own one, and
   await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 500)));
   await advance(page, 2);
   await page.reload();
+  await press(page, "Back to my cluster");
   await waitForOutline(page, "the own pod", has("own-"));
   await look();
   await tabTo(page, "Back to my cluster");

@@ -3,8 +3,8 @@
 use i18n::t;
 use protocol::{Command, FileCommand, LinkCommand, TimeCommand};
 
-use crate::autosave;
 use crate::page::{Action, Bus, Dialog, DialogAction, Guest};
+use crate::{autosave, navigation};
 
 /// What the button of a notice does.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,7 +57,10 @@ impl NoticeAction {
         match self {
             NoticeAction::To(id) => autosave::reopen(bus, id),
             NoticeAction::SaveFile => bus.send.emit(Command::Link(LinkCommand::Save)),
-            NoticeAction::Retry => autosave::open_url(bus),
+            NoticeAction::Retry => {
+                navigation::replace(&navigation::address().with_mode(None));
+                autosave::open_url(bus);
+            }
             NoticeAction::Report => {
                 bus.act.emit(Action::Dialog(DialogAction::Open(Dialog::Report)))
             }

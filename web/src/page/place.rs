@@ -95,9 +95,12 @@ impl PlaceState {
         }
     }
 
-    /// Notes that the address names no run that the worker could open.
+    /// Notes that the address names no run that the worker could open. The lesson list stays, so
+    /// that the user can choose again.
     pub(super) fn cancel_opening(&mut self) {
-        self.held_screen = None;
+        if self.held_screen.take() == Some(Screen::Lessons) {
+            self.replace(self.address.with_mode(Some(Mode::Lessons)));
+        }
     }
 
     /// Returns to the mode from which a visit began, unless the browser has left it already.
