@@ -33,7 +33,8 @@ pub struct WorkerHandle {
 struct Suspension {
     /// Messages buffered while the worker is suspended. `None` while it's active.
     buffered: RefCell<Option<Vec<Message>>>,
-    /// The sequence number of the last delivered frame, and whether the clock was running.
+    /// The sequence number of the last delivered frame, and whether the clock was paused. Before the
+    /// first frame, it runs.
     frame: Cell<(u32, bool)>,
 }
 
@@ -47,7 +48,7 @@ impl Suspension {
             return None;
         }
         if let Message::Frame(frame) = &message {
-            self.frame.set((frame.seq, frame.clock.playing));
+            self.frame.set((frame.seq, !frame.clock.playing));
         }
         Some(message)
     }
@@ -128,11 +129,11 @@ impl WorkerHandle {
 
     /// Delivers the buffered messages, and restarts the clock if it was running.
     pub fn resume(&self) {
-        let ((seq, played), buffered) =
+        let ((seq, was_paused), buffered) =
             (self.suspension.frame.get(), self.suspension.buffered.take());
         buffered.into_iter().flatten().for_each(|message| self.on_message.emit(message));
         self.sync_language();
-        if played {
+        if !was_paused {
             self.send(Command::Clock(Clock::Play));
         }
         // The acknowledgment of the last frame may have gone to the other worker.
