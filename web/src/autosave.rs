@@ -82,8 +82,8 @@ struct NextRun {
 }
 
 impl NextRun {
-    /// Settles the key of a run that has opened. Unless the user has gone elsewhere since, which
-    /// `is_latest` tells, the browser goes to its address.
+    /// Assigns the storage key of a run that has opened, and updates the URL. `is_latest` is false if
+    /// the user has navigated since, in which case the URL doesn't change.
     fn choose_address(&mut self, is_latest: bool) {
         let is_taken =
             [LESSON, FROM, DRAFT, SCENE].iter().any(|prefix| self.key.starts_with(prefix));
@@ -293,7 +293,7 @@ impl Autosave {
             return None;
         }
         let had_run = std::mem::replace(&mut state.has_run, true);
-        // The lecture's next step opens without a request to boot, and answers none.
+        // Moving to another step sends no `Boot` command, so its `Ready` must not consume a queued one.
         if state.scene.is_some()
             && state.booting.front().is_none_or(|next| !next.key.starts_with(SCENE))
         {

@@ -44,7 +44,7 @@ pub fn replace(address: &Address) {
 
 /// Adds the history entry of a visit, from which Forward and a reload can open it again.
 pub fn record_visit(guest: &Guest, link: &str) {
-    // A slide's address says everything about it.
+    // Slides are restored from their URL, so they need no history state.
     if *guest != Guest::Notes {
         write(&address().with_mode(Some(Mode::Visit)), true, &guest.encode(link).into());
     }
@@ -60,7 +60,7 @@ fn write(next: &Address, is_new_entry: bool, state: &JsValue) -> Option<()> {
     let fragment = next.to_string();
     let url = Some(if fragment.is_empty() { "#" } else { &fragment });
     let history = window.history().ok()?;
-    // A figure's history entries would be those of the article around it.
+    // An iframe shares its parent's history, so an embedded figure adds no entries.
     if *next != current && is_new_entry && !is_figure() {
         history.push_state_with_url(state, "", url).ok()?;
     } else if *next != current || !state.is_null() {
@@ -130,7 +130,7 @@ fn carry_out(request: &Request, bus: &Bus) {
     }
 }
 
-/// Opens the slide or the visit that the address names, once the run behind it is there.
+/// Opens the slide or the visit that the address names, once the user's own run has loaded.
 #[hook]
 fn use_visits(page: &Page, bus: &Bus) {
     let is_ready = page.simulator.phase == Phase::Running

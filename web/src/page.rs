@@ -23,6 +23,8 @@ mod simulator;
 mod stage;
 mod step;
 mod terminal;
+#[cfg(test)]
+mod test_support;
 mod time;
 mod traffic;
 mod tutorial;

@@ -177,7 +177,8 @@ impl LectureState {
 }
 
 impl Page {
-    /// Returns the lecture, if the current run is one of its steps. A deck of notes doesn't wait for its worker.
+    /// Returns the lecture, if the current run is one of its steps. Slides made from notes are
+    /// available before their worker has started.
     pub fn lecture(&self) -> Option<&LectureState> {
         let lecture = &self.present.lecture;
         (self.activity.scene().is_some() || lecture.is_from_notes).then_some(lecture)

@@ -236,7 +236,7 @@ impl Page {
         }
 
         match screen {
-            // The activity on screen has been left already.
+            // Another run is opening, so the choice applies to that run.
             _ if self.place.is_opening() => self.place.push_mode(mode),
             Screen::Play | Screen::Lessons | Screen::Learn if self.activity.scene().is_some() => {
                 let address = Address::of_run(&self.place.before_lecture);
@@ -251,7 +251,7 @@ impl Page {
         }
     }
 
-    /// Returns the mode that gives a screen. A run that is still opening is taken for a playground.
+    /// Returns the mode that gives a screen. A run that is still opening is treated as a playground.
     fn mode_for(&self, screen: Screen) -> Option<Mode> {
         let usual = if self.place.is_opening() { Screen::Play } else { self.usual_screen() };
         match screen {

@@ -70,7 +70,8 @@ impl Page {
             (None, Activity::Tutorial(_) | Activity::Lecture(_)) => {
                 self.enter(Activity::Playground)
             }
-            // A lesson or a draft can go on in a new run, as after Reset step. The worker says so next.
+            // A lesson or draft can continue in a new run, as after Reset step. If it doesn't, the
+            // worker's next messages close it.
             (None, _) => {}
         }
 

@@ -122,10 +122,10 @@ pub fn track_title(card: &LessonCard) -> String {
 /// Returns the conditions of the lesson `name`, which is opening at the current address.
 pub fn rules(name: &str) -> LessonRules {
     let link = class::link();
-    // An assigned task gives nothing away before and after its exam, either.
-    let assigns_exam =
-        link.as_ref().is_some_and(|link| matches!(link.assigned(), Assigned::Exam { .. }));
-    // Nor does a share link or another variant of a task, while its exam is running.
+    // An assigned task is also restricted before and after its exam.
+    let assigns_exam = exam::class_link().is_some();
+
+    // While an exam is running, share links to its tasks and their other variants are restricted too.
     let is_copy_of_task =
         exam::running().is_some_and(|(exam, _)| exam.tasks.iter().any(|task| task.name() == name));
 

@@ -23,6 +23,7 @@ use crate::navigation;
 use crate::page::{Action, Bus, Move, Overlay, Page, Phase, PresentAction, Screen};
 use crate::panel::bookmarks;
 use crate::panel::faults::Group;
+use crate::panel::terminal::elsewhere_label;
 use command::CommandLine;
 pub use heading::{heading, sentence};
 pub use notes::text_slide;
@@ -53,9 +54,11 @@ pub fn footer(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
 
 /// Counts the terminal's last commands that ran after the displayed time, or on another branch.
 fn commands_elsewhere(page: &Page) -> usize {
-    let Some(look) = page.run.time.look() else { return 0 };
-    let is_elsewhere =
-        |(branch, at)| at > page.run.time.at || !page.run.time.track.is_on(look.branch, branch, at);
+    if page.run.time.look().is_none() {
+        return 0;
+    }
+
+    let is_elsewhere = |when| elsewhere_label(page, when).is_some();
     page.terminal
         .tab()
         .entries

@@ -48,15 +48,20 @@ type Labels = Vec<Option<&'static str>>;
 /// Returns a label for each command on screen that isn't in the history being shown, because
 /// it ran later or on another branch.
 pub fn elsewhere(page: &Page) -> Vec<Labels> {
-    let (branch, now) = page.shown();
-    let word = |(of, at): When| match page.run.time.track.is_on(branch, of, at) {
-        true => (page.run.time.look().is_some() && at > now).then_some(t!("web-terminal-later")),
-        false => Some(t!("web-terminal-other-branch")),
-    };
+    let word = |when| elsewhere_label(page, when);
     let labels = |at: usize| {
         page.terminal.tabs[at].entries.iter().map(|entry| entry.when.and_then(word)).collect()
     };
     page.terminal.shown().into_iter().map(labels).collect()
+}
+
+/// Returns the label of a command that ran after the displayed time or on another branch.
+pub fn elsewhere_label(page: &Page, (branch, at): When) -> Option<&'static str> {
+    let (shown, now) = page.shown();
+    if !page.run.time.track.is_on(shown, branch, at) {
+        return Some(t!("web-terminal-other-branch"));
+    }
+    (page.run.time.look().is_some() && at > now).then_some(t!("web-terminal-later"))
 }
 
 /// Output auto-scrolls while the user is within this many pixels of the bottom.

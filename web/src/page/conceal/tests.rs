@@ -1,42 +1,19 @@
 //! Plants a cause in the worker's messages, and looks for it in what components get.
 
 use protocol::{
-    Hop, LessonCard, LessonState, Message, Outcome, ROWS, Subscription, Trace, Value, WebPage,
-    Written,
+    Hop, LessonState, Message, Outcome, ROWS, Subscription, Trace, Value, WebPage, Written,
 };
 
 use super::*;
 use crate::page::Activity;
+use crate::page::test_support::lesson;
 
 const CAUSE: &str = "the selector is misspelled";
 const SYMPTOM: &str = "connection refused";
 
 fn exam(view: View) -> Activity {
-    let card = LessonCard {
-        name: "task".into(),
-        title: "Task".into(),
-        minutes: 5,
-        concepts: Vec::new(),
-        incident: false,
-        track: String::new(),
-        level: 1,
-        number: 1,
-        languages: Vec::new(),
-    };
-    Activity::Exam(Rc::new(LessonState {
-        card,
-        at: 0,
-        steps: Vec::new(),
-        count: 1,
-        next: Vec::new(),
-        done: false,
-        aims: Vec::new(),
-        effort: (0, 0),
-        show: Some(Subscription::new(view, None)),
-        file: None,
-        has_handles: true,
-        wait: None,
-    }))
+    let show = Some(Subscription::new(view, None));
+    Activity::Exam(Rc::new(LessonState { show, ..*lesson("task") }))
 }
 
 /// Returns what `read` finds during an exam, and checks that the cause appears only afterwards.

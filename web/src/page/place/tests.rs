@@ -5,12 +5,12 @@ use std::rc::Rc;
 
 use base::Rng;
 use protocol::{
-    AuthorMessage, LessonCard, LessonState, Message, SceneCommand, SceneMessage, SceneOutline,
-    StepOutline, TutorialMessage,
+    AuthorMessage, Message, SceneCommand, SceneMessage, SceneOutline, StepOutline, TutorialMessage,
 };
 use yew::Reducible;
 
 use super::*;
+use crate::page::test_support::lesson;
 use crate::page::{Action, Allowed, Diagnosis, LessonRules, Move, PresentAction, SimulatorAction};
 
 const OWN: &str = "#own/1";
@@ -137,34 +137,6 @@ impl Tab {
     fn shown(&self) -> (Screen, String, Activity, Allowed) {
         (self.page.screen(), self.page.title(), self.page.activity.clone(), self.page.allowed())
     }
-}
-
-fn lesson(name: &str) -> Box<LessonState> {
-    let card = LessonCard {
-        name: name.into(),
-        title: name.into(),
-        minutes: 5,
-        concepts: Vec::new(),
-        incident: false,
-        track: String::new(),
-        level: 1,
-        number: 1,
-        languages: Vec::new(),
-    };
-    Box::new(LessonState {
-        card,
-        at: 0,
-        steps: Vec::new(),
-        count: 1,
-        next: Vec::new(),
-        done: false,
-        aims: Vec::new(),
-        effort: (0, 0),
-        show: None,
-        file: None,
-        has_handles: true,
-        wait: None,
-    })
 }
 
 fn pick<T: Copy>(choices: &[T], rng: &mut Rng) -> T {
