@@ -141,9 +141,16 @@ impl<'a> Reviewer<'a> {
         let run = self.run?;
         let mut all = Inventory::default();
         all.add_origin(&run.origin);
+        // A comparison and the terminal's output show other branches too.
+        all.add_log(&run.entries_of_all_branches());
         all.add_log(run.cluster.log());
         all.add_cluster(&run.cluster);
         self.inventory = all.shown_in(markup);
+
+        let is_plain_text = !markup.trim_start().starts_with('<');
+        if is_plain_text {
+            self.inventory.add_output(markup);
+        }
         Some(())
     }
 

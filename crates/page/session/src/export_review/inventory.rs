@@ -43,8 +43,8 @@ pub(super) struct Inventory {
     listed: BTreeSet<String>,
     secrets: BTreeSet<String>,
     input_count: usize,
-    /// Text that the recipient has anyway.
-    known: String,
+    /// The credentials that the recipient has anyway, both as written and decoded.
+    known: BTreeSet<String>,
     /// The user's files and typed lines.
     written: String,
 }
@@ -83,7 +83,13 @@ impl Inventory {
 
     /// Declares that the recipient has a lesson, so that its passwords are no news from here on.
     pub fn add_known(&mut self, lesson: &str) {
-        self.known.push_str(lesson);
+        let mut of_lesson = Inventory::default();
+        of_lesson.add_variant(lesson);
+
+        for value in of_lesson.credentials.into_values().flatten() {
+            self.known.extend(decode_base64(&value));
+            self.known.insert(value);
+        }
     }
 
     pub fn add_origin(&mut self, origin: &Origin) {
@@ -104,6 +110,11 @@ impl Inventory {
         }
 
         // A lesson with variants may be YAML only once they are filled in.
+        self.add_variant(text);
+    }
+
+    /// Adds a scenario or a lesson as it runs, with the values of its variant.
+    fn add_variant(&mut self, text: &str) {
         let Ok(scenario) = Scenario::parse(text) else { return self.add_manifests(text) };
         self.add_manifests(&scenario.manifests);
         for (name, text) in &scenario.files {
@@ -177,8 +188,11 @@ impl Inventory {
                     self.add_command(text);
                 }
             }
+            Input::HiddenInput { text, .. } if text.trim().is_empty() => {}
+            // The user can't see what was typed, so it counts even if it's a well-known password.
             Input::HiddenInput { text, .. } => {
-                self.add_credentials(t!("export-hidden-input"), vec![text.trim().to_owned()]);
+                let place = t!("export-hidden-input").to_owned();
+                self.credentials.entry(place).or_default().insert(text.trim().to_owned());
             }
             Input::Http { body, who, .. } => {
                 self.add_manifests(body);
@@ -367,8 +381,7 @@ impl Inventory {
 
     fn add_credentials(&mut self, place: &str, values: Vec<String>) {
         for value in values {
-            let decoded =
-                STANDARD.decode(&value).ok().and_then(|bytes| String::from_utf8(bytes).ok());
+            let decoded = decode_base64(&value);
             if !self.is_public(&value) && !decoded.is_some_and(|plain| self.is_public(&plain)) {
                 self.credentials.entry(place.to_owned()).or_default().insert(value);
             }
@@ -380,9 +393,12 @@ impl Inventory {
             return true;
         }
 
-        // A lesson file indents the files in it, so compare line by line.
-        MADE_UP.contains(&value) || value.lines().all(|line| self.known.contains(line.trim()))
+        value.trim().is_empty() || MADE_UP.contains(&value) || self.known.contains(value)
     }
+}
+
+fn decode_base64(value: &str) -> Option<String> {
+    String::from_utf8(STANDARD.decode(value).ok()?).ok()
 }
 
 /// Returns what a line prints or redirects into a command with `--password-stdin`.

@@ -186,10 +186,45 @@ fn a_run_file_names_the_credentials_of_other_branches_and_of_drafts() {
 }
 
 #[test]
+fn downloaded_output_names_the_credentials_of_other_branches_and_its_own() {
+    let mut page = with_folder(&[("a.txt", "")]);
+    page.prints("kubectl create secret generic a --from-literal=x=hunter2");
+    page.send(Command::Time(TimeCommand::Undo));
+    page.pass(500.0);
+
+    let mut asks = |output| page.review(ExportKind::Rendering.of(output)).needs_consent();
+    assert!(asks("$ cat x\nhunter2\n"));
+    assert!(asks("$ env\nAPI_TOKEN=hunter3\n"));
+    assert!(!asks("$ ls\napp\n"));
+}
+
+#[test]
 fn an_export_that_cannot_be_read_needs_consent() {
     for kind in [ExportKind::Link, ExportKind::RunFile, ExportKind::Submission] {
         assert!(Page::default().review(kind.of("damaged")).needs_consent(), "{kind:?}");
     }
+}
+
+#[test]
+fn a_password_is_named_although_the_lesson_has_the_same_word() {
+    assert!(catalog::text("configmap").unwrap().contains("metadata"));
+    let mut page = Page::with_files(Start::Lesson("configmap".into()), StoredFiles::default());
+    page.prints("export DB_PASSWORD=metadata");
+
+    let link = page.link_export();
+    assert_eq!(page.review(link).contents.unwrap().credentials, ["export DB_PASSWORD=…"]);
+}
+
+#[test]
+fn hidden_input_is_named_even_if_it_is_an_example_password() {
+    let mut page = with_folder(&[("a.txt", "")]);
+    page.run("read -s word");
+    page.pass(200.0);
+    page.send(Command::Terminal(TerminalCommand::Input { id: 1, text: "s3cret\n".into() }));
+    page.pass(200.0);
+
+    let link = page.link_export();
+    assert_eq!(page.review(link).contents.unwrap().credentials, ["Input at a password prompt"]);
 }
 
 #[test]

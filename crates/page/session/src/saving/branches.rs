@@ -105,6 +105,13 @@ impl Run {
         }
     }
 
+    /// Returns the input of every branch, whether or not it's loaded.
+    pub(crate) fn entries_of_all_branches(&self) -> Vec<Entry> {
+        let others =
+            self.others.keys().filter_map(|id| read_log(&self.branch_log(*id)?.lines).ok());
+        others.flatten().chain(self.live().log().iter().cloned()).collect()
+    }
+
     /// Returns the latest time of a branch, whether or not it's loaded.
     pub(crate) fn end_of(&self, id: BranchId) -> Option<Instant> {
         self.newest(id).map(Cluster::now).or_else(|| Some(instant(self.branch_log(id)?.end)))
