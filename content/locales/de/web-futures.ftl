@@ -20,5 +20,6 @@ futures-own-actions = { $count ->
 }
 futures-failed = Fehler
 futures-no-requests = Seit der Verzweigung hat kein Pod eine Anfrage gesendet.
+futures-stalled = Keine neuen Anfragen. Der Client wartet vielleicht auf ein Timeout.
 futures-legend-squares = Jedes Quadrat ist eine Anfrage, jede Spalte eine Sekunde. Ein Kreuz markiert eine Anfrage ohne Antwort.
 futures-legend-bars = Jeder Balken zeigt die Anfragen einer Sekunde. Der untere, orange Teil blieb ohne Antwort.

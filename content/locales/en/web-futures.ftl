@@ -20,5 +20,6 @@ futures-own-actions = { $count ->
 }
 futures-failed = failed
 futures-no-requests = No Pod has sent a request since the fork.
+futures-stalled = No new requests. The client may be waiting for a timeout.
 futures-legend-squares = Each square is a request, and each column a second. A cross marks a request that got no response.
 futures-legend-bars = Each bar is the requests of one second. Its lower, orange part got no response.

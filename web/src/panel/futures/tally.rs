@@ -14,6 +14,8 @@ const COLUMNS_PER_ROW: u64 = 5;
 /// The distance between squares, and their size, in the chart's units.
 const PITCH: f64 = 27.0;
 const SQUARE: f64 = 24.0;
+/// After this many seconds without a request, the tally says why its count has stopped.
+const STALLED_SECONDS: usize = 5;
 
 /// The size of both sides' charts, so that they can be compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -78,8 +80,20 @@ pub fn Tally(TallyProps { requests, seconds, scale }: &TallyProps) -> Html {
                 <path class="unanswered" d={chart.lost} />
                 <path class="cross" d={chart.crosses} />
             </svg>
+            if has_stalled(*requests, seconds) {
+                <p class="quiet stalled">{ t!("futures-stalled") }</p>
+            }
         </div>
     }
+}
+
+/// Returns whether the requests stopped with a failure. A client without a timeout waits two
+/// minutes for a Pod that is gone, so a whole outage can count as one failed request.
+fn has_stalled(requests: Requests, seconds: &[Requests]) -> bool {
+    let Some(last) = seconds.iter().rposition(|second| second.all > 0) else {
+        return requests.lost > 0;
+    };
+    seconds[last].lost > 0 && seconds.len() - last > STALLED_SECONDS
 }
 
 /// Returns the length of a row or column of squares.
@@ -157,6 +171,19 @@ mod tests {
 
         let Chart { answered, lost, crosses } = Chart::of(&seconds, scale);
         assert_eq!([answered, lost, crosses].map(|path| path.matches('M').count()), expected);
+    }
+
+    #[test]
+    fn only_a_long_pause_after_a_failure_is_explained() {
+        let [answered, failed] = [0, 1].map(|lost| Requests { all: 1, lost });
+        let stalls = |sent: &[Requests], idle_seconds| {
+            has_stalled(failed, &[sent, &vec![Requests::default(); idle_seconds]].concat())
+        };
+
+        assert!(stalls(&[answered, failed], 5));
+        assert!(stalls(&[], 30));
+        assert!(!stalls(&[answered, failed], 4));
+        assert!(!stalls(&[failed, answered], 5));
     }
 
     #[test]
