@@ -23,7 +23,7 @@ use crate::panel::header::Header;
 use crate::panel::history::{History, HistoryBanner};
 use crate::panel::inspector::{Inspector, Intro};
 use crate::panel::learn::Learn;
-use crate::panel::learn::exam::{self, ExamBanner};
+use crate::panel::learn::exam::ExamBanner;
 use crate::panel::object_tree::ObjectTree;
 use crate::panel::question::QuestionBar;
 use crate::panel::resilience::Resilience;
@@ -37,12 +37,12 @@ use crate::timeline::Timeline;
 
 /// Renders the reminder of a running exam, unless the exam's own timer is on screen.
 pub fn exam_banner(page: &Page) -> Html {
-    if let (Activity::Exam(task), Screen::Learn) = (&page.activity, page.screen())
-        && (page.place.is_opening() || exam::task_index(&task.card.name).is_some())
-    {
+    let is_task = matches!(page.activity, Activity::Exam(_));
+    let is_copy = is_task && !page.run.lesson_rules.is_graded && !page.place.is_opening();
+    if is_task && !is_copy && page.screen() == Screen::Learn {
         return Html::default();
     }
-    deferred::html(|| html! { <ExamBanner address={page.place.address.clone()} /> })
+    deferred::html(|| html! { <ExamBanner address={page.place.address.clone()} {is_copy} /> })
 }
 
 /// Renders the header.

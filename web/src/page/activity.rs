@@ -33,6 +33,8 @@ pub enum Activity {
 pub struct LessonRules {
     /// Whether the lesson is a task of an exam.
     pub is_exam: bool,
+    /// Whether that exam grades this run. It doesn't grade a share link or another variant.
+    pub is_graded: bool,
     /// Whether a class link assigned it.
     pub is_assigned: bool,
     /// Whether that link turns hints off.

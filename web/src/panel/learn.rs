@@ -128,9 +128,11 @@ pub fn rules(name: &str) -> LessonRules {
     // While an exam is running, share links to its tasks and their other variants are restricted too.
     let is_copy_of_task =
         exam::running().is_some_and(|(exam, _)| exam.tasks.iter().any(|task| task.name() == name));
+    let is_graded = exam::task_index(name).is_some();
 
     LessonRules {
-        is_exam: assigns_exam || is_copy_of_task || exam::task_index(name).is_some(),
+        is_exam: assigns_exam || is_copy_of_task || is_graded,
+        is_graded,
         is_assigned: link.is_some(),
         locks_hints: link.is_some_and(|link| link.locks.hints),
     }

@@ -12,11 +12,13 @@ use crate::page::Bus;
 pub struct ExamBannerProps {
     /// The page's address. Starting an exam changes it, which renders the banner again.
     pub address: protocol::Address,
+    /// Whether the page shows a copy of a task, which isn't graded.
+    pub is_copy: bool,
 }
 
 /// Renders the remaining time and the way back, while an exam is running.
 #[component]
-pub fn ExamBanner(_: &ExamBannerProps) -> Html {
+pub fn ExamBanner(props: &ExamBannerProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let running = saved::running();
 
@@ -35,7 +37,11 @@ pub fn ExamBanner(_: &ExamBannerProps) -> Html {
     let Some((exam, href)) = running else { return Html::default() };
     html! {
         <section class="exam-banner" aria-label={t!("web-exam-running")}>
-            <b>{ t!("web-exam-running") }</b>
+            if props.is_copy {
+                <b role="alert">{ t!("web-exam-copy") }</b>
+            } else {
+                <b>{ t!("web-exam-running") }</b>
+            }
             <span>{ time_left(&exam) }</span>
             <a {href}>{ t!("web-exam-return") }</a>
         </section>
