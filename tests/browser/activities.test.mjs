@@ -114,7 +114,7 @@ test("an assigned exam is visible from the lecture, which keeps its handles", as
 
   // The same task at another address gives nothing away either.
   await page.evaluate(() => (location.hash = "#lesson/exam-fix-service"));
-  await page.getByRole("link", { name: "Back to the exam" }).waitFor();
+  await page.getByText("This copy isn't graded").waitFor();
   assert.equal(await page.locator(".lesson .checks").count(), 0);
 
   await page.evaluate(() => (location.hash = "#scene/labels"));
@@ -148,4 +148,25 @@ test("the latest address wins, and a crash returns to the same step or slide", a
   await isAt(page, slide);
   await page.keyboard.press("Shift+PageUp");
   await isAt(page, PLACES.slide);
+
+  // Slides save nothing, so files that are dropped on them go to the tutorial's run.
+  await drop(page, { "first.txt": "one", "second.txt": "two" });
+  await isAt(page, PLACES.tutorial);
+  await page.locator(".editor").getByText("second.txt").first().waitFor();
+});
+
+test("work that is done after a refused address is there after a reload", async () => {
+  const { page } = await play("#lesson/missing");
+  const own = { ...PLACES.playground, hash: /^#own\/0$/ };
+  await isAt(page, { ...own, hash: /missing$/ });
+  await type(page, "kubectl create configmap mine");
+  await isAt(page, own);
+
+  await page.evaluate(() => (location.hash = "#1junk"));
+  await page.getByRole("alert").getByText("isn't an Orrery link").waitFor();
+  await isAt(page, own);
+  await page.reload();
+  await page.getByText("Your cluster is as you left it.").waitFor();
+  await type(page, "kubectl delete configmap mine");
+  await page.locator(".terminal").getByText('"mine" deleted').waitFor();
 });

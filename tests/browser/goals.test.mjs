@@ -63,7 +63,7 @@ test("a lesson follows its file in the YAML editor, and is validated for a class
   const { page } = await play();
   await apply(page, lesson("Look around."));
   await page.locator(".lesson .prose").getByText("Look around.").waitFor();
-  await page.getByLabel("YAML", { exact: true }).fill(lesson("List the files."));
+  await page.getByLabel("YAML", { exact: true }).filter({ hasText: "Look around." }).fill(lesson("List the files."));
   await page.locator(".lesson .prose").getByText("List the files.").waitFor();
 
   await press(page, "Share");

@@ -131,7 +131,8 @@ test("a link, a damaged one and a lesson leave the way back to what was done", a
   await go("#112.abcdefghijkl.AAAAAA");
   await page.getByRole("alert").getByText("corrupted").waitFor();
   await waitForOutline(page, "the own pod runs on", own);
-  await go("");
+  await page.waitForURL(({ hash }) => !hash);
+  await page.reload();
   await page.getByText("Your cluster is as you left it.").waitFor();
   await waitForOutline(page, "the own pod is still there", own);
   await go("#lesson/labels");

@@ -31,6 +31,8 @@ pub const LESSON: &str = "#lesson/";
 /// The URL fragment prefix of a cluster that the user created while a lesson's URL was open. A
 /// number follows it.
 pub const OWN: &str = "#own/";
+/// The URL fragment of the default cluster that starts if the page's first address can't be opened.
+const FALLBACK: &str = "#own/0";
 /// The URL fragment prefix of a run that has a draft of the lesson editor.
 pub const DRAFT: &str = "#own/lesson-";
 /// Storage key that is set once [`migrate`] has assigned the runs of older releases to students.
@@ -341,9 +343,9 @@ impl Autosave {
     /// Returns to the current run's address, if the worker crashed before it had opened another.
     fn abandon_opening(&self) {
         if self.is_opening()
-            && let Some(run) = saved_runs::current()
+            && let Some(run) = open_run()
         {
-            navigation::replace(&Address::of_run(fragment_of(&run.text("key"))));
+            navigation::replace(&Address::of_run(run));
         }
     }
 
@@ -364,8 +366,21 @@ impl Autosave {
             state.booting.pop_front();
             state.expected = None;
             if !state.has_run {
-                state.booting.push_front(NextRun { key: format!("{OWN}0"), ..NextRun::default() });
+                state.booting.push_front(NextRun { key: FALLBACK.into(), ..NextRun::default() });
             }
+        }
+    }
+
+    /// Returns whether the default cluster runs because the page's first address was refused.
+    pub fn is_fallback(&self) -> bool {
+        !self.is_suspended() && !self.is_opening() && is_open(FALLBACK) && hash() != FALLBACK
+    }
+
+    /// Gives the fallback cluster its own address, once the user has changed it. Until then, a
+    /// reload tries the refused address again.
+    pub fn leave_refused_address(&self) {
+        if self.is_saving() && self.is_fallback() {
+            navigation::replace(&Address { run: FALLBACK.into(), ..navigation::address() });
         }
     }
 
@@ -444,6 +459,11 @@ pub fn is_open(key: &str) -> bool {
     saved_runs::current().is_some_and(|run| run.text("key") == key)
 }
 
+/// Returns the URL fragment of the running cluster. An embedded figure has none.
+pub fn open_run() -> Option<String> {
+    saved_runs::current().map(|run| fragment_of(&run.text("key")).to_owned())
+}
+
 /// Opens the current URL: its saved run, or else the cluster that it names.
 pub fn open_url(bus: &Bus) {
     let Some(saved) = saved_run() else { return open_url_anew(bus) };
@@ -453,8 +473,7 @@ pub fn open_url(bus: &Bus) {
 
 /// Opens the cluster that the current URL names, ignoring saved work.
 pub fn open_url_anew(bus: &Bus) {
-    let current = saved_runs::current().map(|run| run.text("key")).unwrap_or_default();
-    match take_address(fragment_of(&current)) {
+    match take_address(&open_run().unwrap_or_default()) {
         Some(address) => bus.act.emit(Action::Dialog(DialogAction::OpenAddress(address.into()))),
         None => bus.send.emit(Command::Boot { start: start_from_url() }),
     }

@@ -5,7 +5,8 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::{
-    Command, Message, Micros, Start, Subscription, TerminalCommand, TimeCommand, TimeMessage, View,
+    Command, FileCommand, Message, Micros, Start, Subscription, TerminalCommand, TimeCommand,
+    TimeMessage, View,
 };
 use yew::prelude::*;
 
@@ -219,7 +220,10 @@ fn language_switch(
 fn opens_file(command: &Command) -> bool {
     match command {
         Command::Import { name, .. } => !name.is_empty(),
-        _ => matches!(command, Command::Files(protocol::FileCommand::OpenFolder(_))),
+        Command::Files(
+            FileCommand::OpenFolder(_) | FileCommand::Upload { .. } | FileCommand::UploadAll(_),
+        ) => true,
+        _ => false,
     }
 }
 
@@ -263,6 +267,9 @@ fn start(
                         let is_latest = !autosave.is_opening();
                         act.emit(Action::Place(PlaceAction::Opened { is_latest }));
                     }
+                    if autosave.is_fallback() {
+                        act.emit(Action::Place(PlaceAction::Refused(autosave::open_run())));
+                    }
                 }
                 // An embedded figure doesn't show the "Opened at" notice.
                 Message::Repeated { same: Some(true) | None, .. } if is_figure() => return,
@@ -283,6 +290,7 @@ fn start(
                 Message::Time(TimeMessage::Kept { fragment, actions, title, detail }) => {
                     let fits = autosave.keep(fragment, actions.as_deref(), title, detail);
                     follow_up = (!fits).then(|| Notice::bad(t!("web-notice-too-long-for-lms")));
+                    autosave.leave_refused_address();
                 }
                 Message::Time(TimeMessage::Elapsed { unsaved_until }) => {
                     return autosave.elapsed(*unsaved_until);
@@ -296,7 +304,12 @@ fn start(
                     return crate::panel::remote::fetch(request, notify, send_download.clone());
                 }
                 Message::Files(message) => stored_files::handle(message, &autosave, &send_files),
-                Message::Refused { .. } => autosave.refused(),
+                Message::Refused { .. } => {
+                    autosave.refused();
+                    if !is_guest && !autosave.is_opening() {
+                        act.emit(Action::Place(PlaceAction::Refused(autosave::open_run())));
+                    }
+                }
                 Message::Author(protocol::AuthorMessage::Draft(None)) => autosave.draft_closed(),
                 Message::NewActivity => autosave.expect_new_activity(),
                 Message::Rebuilding => autosave.keep_current_run(),

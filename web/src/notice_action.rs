@@ -1,9 +1,12 @@
 //! The buttons of notices, such as the one that returns to a replaced cluster.
 
+use std::rc::Rc;
+
 use i18n::t;
-use protocol::{Command, FileCommand, LinkCommand, TimeCommand};
+use protocol::{Address, Command, ExportKind, FileCommand, LinkCommand, TimeCommand};
 
 use crate::page::{Action, Bus, Dialog, DialogAction, Guest};
+use crate::panel::gate;
 use crate::{autosave, navigation};
 
 /// What the button of a notice does.
@@ -13,8 +16,10 @@ pub enum NoticeAction {
     To(String),
     /// Downloads the run as a file.
     SaveFile,
-    /// Opens the current URL again after a failed download.
-    Retry,
+    /// Downloads this terminal output as a file.
+    SaveOutput(Rc<str>),
+    /// Opens the run at this address, or else at the current one, after a failed download.
+    Retry(Option<String>),
     /// Opens the current URL from the start, ignoring saved work.
     Anew,
     /// Shows the crash report.
@@ -38,7 +43,8 @@ impl NoticeAction {
         match self {
             NoticeAction::To(_) => t!("web-notice-back"),
             NoticeAction::SaveFile => t!("web-share-save"),
-            NoticeAction::Retry => t!("web-crash-retry"),
+            NoticeAction::SaveOutput(_) => t!("web-clusters-download"),
+            NoticeAction::Retry(_) => t!("web-crash-retry"),
             NoticeAction::Anew => t!("web-notice-reset"),
             NoticeAction::Report => t!("web-notice-report"),
             NoticeAction::Unclaimed(_) => t!("web-notice-view"),
@@ -57,8 +63,14 @@ impl NoticeAction {
         match self {
             NoticeAction::To(id) => autosave::reopen(bus, id),
             NoticeAction::SaveFile => bus.send.emit(Command::Link(LinkCommand::Save)),
-            NoticeAction::Retry => {
-                navigation::replace(&navigation::address().with_mode(None));
+            NoticeAction::SaveOutput(text) => {
+                let export = ExportKind::Rendering.of(&**text);
+                gate::download(&bus.send, export, "orrery-terminal.txt".into(), "text/plain");
+            }
+            NoticeAction::Retry(run) => {
+                if let Some(run) = run {
+                    navigation::push(&Address::of_run(run));
+                }
                 autosave::open_url(bus);
             }
             NoticeAction::Report => {
@@ -83,6 +95,7 @@ impl NoticeAction {
     }
 }
 
-fn confirm(question: &str) -> bool {
+/// Asks a question in the browser's own dialog, and returns whether the user agreed.
+pub fn confirm(question: &str) -> bool {
     matches!(web_sys::window().map(|window| window.confirm_with_message(question)), Some(Ok(true)))
 }

@@ -17,6 +17,7 @@ web-clusters-cancel = Abbrechen
 web-notice-save-failed = Dein Cluster kann nicht gespeichert werden, weil der Speicher dieses Browsers voll oder deaktiviert ist. Speichere ihn als Datei, bevor du den Tab schließt.
 web-notice-save-stalled = Der Speicher dieses Browsers antwortet nur langsam. Orrery versucht weiter, deinen Cluster zu speichern. Speichere ihn zur Sicherheit als Datei.
 web-notice-too-long = Dieser Lauf ist jetzt zu lang für einen Link, der bis zu 24 Stunden Clusterzeit und 200.000 Zeichen fasst. Speichere ihn als Datei, um ihn zu teilen.
+web-notice-output-full = Das Terminal hat mehr Ausgabe, als ein Lauf speichern kann, daher wird die älteste verworfen. Vorher herunterladen?
 web-notice-resumed-earlier = Bei { $at } mit allen deinen Befehlen wiederhergestellt. Die Uhr war bis etwa { $reached } weitergelaufen, was für eine Wiederholung zu lang ist.
 web-notice-resumed-different = Deine Befehle wurden bis { $at } wiederholt. Eine andere Version von Orrery hat sie gespeichert. { $differences }
 web-notice-download-failed = Ein Teil von Orrery konnte nicht heruntergeladen werden. Prüfe deine Verbindung und versuche es erneut.

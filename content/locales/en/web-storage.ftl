@@ -17,6 +17,7 @@ web-clusters-cancel = Cancel
 web-notice-save-failed = Your cluster can't be saved, because this browser's storage is full or disabled. Save it as a file before you close the tab.
 web-notice-save-stalled = This browser's storage is slow to respond. Orrery keeps trying to save your cluster. To be safe, save it as a file.
 web-notice-too-long = This run is now too long for a link, which holds up to 24 hours of cluster time and 200,000 characters. Save it as a file to share it.
+web-notice-output-full = The terminal has more output than a run can keep, so the oldest will be dropped. Download it first?
 web-notice-resumed-earlier = Restored at { $at } with all your commands. The clock had run on to about { $reached }, which is too long to replay.
 web-notice-resumed-different = Your commands were replayed up to { $at }. Another version of Orrery saved them. { $differences }
 web-notice-download-failed = Part of Orrery couldn't be downloaded. Check your connection and try again.

@@ -57,11 +57,7 @@ impl Page {
 
     pub(super) fn files_changed(&mut self, message: FileMessage) {
         match message {
-            FileMessage::Load(run_number) => {
-                self.editor.files_run = run_number;
-                self.editor.files = Rc::default();
-                self.run.applied = None;
-            }
+            FileMessage::Load(run_number) => self.editor.files_run = run_number,
             FileMessage::View(view) => self.show_files(view),
             FileMessage::StoreEditor(_)
             | FileMessage::StoreFolders(_)
@@ -140,6 +136,14 @@ mod tests {
         let actions = messages.into_iter().map(|message| Action::Worker(Box::new(message)));
         let notice = actions.fold(Rc::new(page), Page::reduce).toasts.notice.clone().unwrap();
         notice.back == Some(NoticeAction::DiscardDraft("web.yaml".into()))
+    }
+
+    #[test]
+    fn a_new_run_never_appears_with_a_file_of_the_previous_one() {
+        let mut page = Page::default();
+        page.receive(view("draft"));
+        page.open_run(None, None);
+        assert_eq!(page.editor.files.file, None);
     }
 
     #[test]

@@ -57,6 +57,13 @@ impl ToastState {
         self.show(Notice { back, ..notice });
     }
 
+    /// Makes the Try again button open `run`, even after the page has left its address.
+    pub(super) fn retry_at(&mut self, run: &str) {
+        if let Some(Notice { back: Some(NoticeAction::Retry(target)), .. }) = &mut self.notice {
+            target.get_or_insert_with(|| run.to_owned());
+        }
+    }
+
     pub(super) fn dismiss_undo(&mut self) {
         self.notice.take_if(|notice| notice.undo.is_some());
     }
@@ -110,7 +117,7 @@ impl Notice {
     pub(super) fn of_download(state: Download) -> Notice {
         match state {
             Download::Failed => {
-                Notice::bad(t!("web-notice-download-failed")).with(NoticeAction::Retry)
+                Notice::bad(t!("web-notice-download-failed")).with(NoticeAction::Retry(None))
             }
             Download::Retrying => Notice::bad(t!("web-notice-download-retrying")),
             Download::Done => Notice::of(t!("web-notice-download-done")),
@@ -135,7 +142,7 @@ impl Notice {
 
     /// Returns how long the notice is shown. It stays if its button is the only way to go on.
     pub fn lifetime_ms(&self) -> Option<u32> {
-        let stays = matches!(self.back, Some(NoticeAction::Retry | NoticeAction::Unclaimed(_)))
+        let stays = matches!(self.back, Some(NoticeAction::Retry(_) | NoticeAction::Unclaimed(_)))
             || self.text.len() > EXPIRING_LENGTH_MAX;
         (!stays).then_some(if self.bad { ERROR_LIFETIME_MS } else { LIFETIME_MS })
     }

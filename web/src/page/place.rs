@@ -69,6 +69,8 @@ pub enum PlaceAction {
         /// Whether it's the run of the latest address.
         is_latest: bool,
     },
+    /// The worker has refused to open something, and has the run at this address instead.
+    Refused(Option<String>),
     /// Presents the tutorial's notes, from the slide with this index.
     Slides(usize),
     /// A tutorial is about to open in the current run.
@@ -92,14 +94,6 @@ impl PlaceState {
     pub(super) fn finish_opening(&mut self) {
         if self.open_run.as_ref() == Some(&self.address.run) {
             self.held_screen = None;
-        }
-    }
-
-    /// Notes that the address names no run that the worker could open. The lesson list stays, so
-    /// that the user can choose again.
-    pub(super) fn cancel_opening(&mut self) {
-        if self.held_screen.take() == Some(Screen::Lessons) {
-            self.replace(self.address.with_mode(Some(Mode::Lessons)));
         }
     }
 
@@ -128,6 +122,8 @@ impl PlaceState {
 
     fn replace(&mut self, address: Address) {
         self.set_address(address.clone());
+        // A scene beside a tutorial has no browser that would take its requests.
+        self.requests.pop_if(|request| matches!(request, Request::Replace(_)));
         self.requests.push(Request::Replace(address));
     }
 }
@@ -210,6 +206,7 @@ impl Page {
                     self.place.held_screen = Some(self.screen());
                 }
             }
+            PlaceAction::Refused(open_run) => self.cancel_opening(open_run),
             PlaceAction::Slides(slide) => self.place.push_mode(Some(Mode::Slide(slide))),
             PlaceAction::ReadHere if self.screen() == Screen::Play && self.visit.is_none() => {
                 self.remember_home();
@@ -219,6 +216,24 @@ impl Page {
             }
             PlaceAction::ReadHere => {}
         }
+    }
+
+    /// Stays on the screen that the user was leaving, and restores its address.
+    fn cancel_opening(&mut self, open_run: Option<String>) {
+        let held_screen = self.place.held_screen.take();
+        let Some(run) = open_run else { return };
+        // The lecture's steps share the saved run at which it began.
+        let run = self.activity.scene().map_or(run, |scene| scene.address.to_string());
+        self.toasts.retry_at(&self.place.address.run);
+        self.place.open_run = Some(run.clone());
+
+        let Some(screen) = held_screen else { return };
+        if self.activity.scene().is_some() {
+            return self.place.replace(Address::of_run(run));
+        }
+        // The mode of a screen depends on the run.
+        self.place.set_address(Address::of_run(run));
+        self.place.replace(self.place.address.with_mode(self.mode_for(screen)));
     }
 
     /// Goes to the screen that the user has chosen.

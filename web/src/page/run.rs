@@ -35,6 +35,8 @@ pub struct RunState {
     pub submission: Option<Rc<str>>,
     /// The actions of the opened link's author.
     pub link_steps: Rc<Vec<Milestone>>,
+    /// Whether the user has been offered the terminal's oldest output as a file.
+    pub has_offered_output: bool,
 }
 
 /// What the page knows about a run before the worker has opened it.
@@ -62,6 +64,7 @@ impl Page {
         }
 
         let previous = std::mem::take(&mut self.run);
+        self.editor.files = Rc::default();
         if let (Some(old), Some(new)) = (self.activity.scene(), scene) {
             self.run.stage.carry_over(previous.stage, old.address.scene == new.scene);
         }
@@ -89,10 +92,9 @@ impl Page {
     /// Reports why the worker didn't open a run.
     pub(super) fn run_refused(&mut self, reason: String) {
         let button = self.toasts.notice.take().and_then(|notice| notice.back);
-        let back = button.filter(|button| *button == NoticeAction::Retry);
+        let back = button.filter(|button| matches!(button, NoticeAction::Retry(_)));
         self.toasts.show(Notice { back, ..Notice::bad(reason) });
         self.opening = OpeningState::default();
-        self.place.cancel_opening();
         self.present.lecture.request = None;
     }
 

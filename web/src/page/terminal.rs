@@ -2,11 +2,13 @@
 
 use std::rc::Rc;
 
+use i18n::t;
 use protocol::{FollowCommand, TerminalMessage};
 
-use super::{BottomTab, MobilePanel, Page, WindowSize};
+use super::{BottomTab, MobilePanel, Notice, Page, WindowSize};
+use crate::notice_action::NoticeAction;
 use crate::panel::command_bar::one_line;
-use crate::panel::terminal::TerminalAction;
+use crate::panel::terminal::{TerminalAction, transcript};
 
 impl Page {
     /// Returns whether the command bar stands in for the terminal.
@@ -31,6 +33,7 @@ impl Page {
 
         let shown = self.shown();
         Rc::make_mut(&mut self.terminal).act(action, shown);
+        self.offer_old_output();
     }
 
     pub(super) fn terminal_changed(&mut self, message: TerminalMessage) {
@@ -42,14 +45,37 @@ impl Page {
         }
 
         let opens_pager = matches!(message, TerminalMessage::Page { .. });
+        // Measuring all output after each line of a watch would be too slow.
+        let has_ended = matches!(
+            message,
+            TerminalMessage::Printed { code: Some(_), .. } | TerminalMessage::Echo { .. }
+        );
         let shown = self.shown();
         Rc::make_mut(&mut self.terminal).hear(message, shown);
+        if has_ended {
+            self.offer_old_output();
+        }
 
         let Some(id) = self.layout.background_command else { return };
         if opens_pager || self.needs_terminal(id) {
             self.layout.background_command = None;
             self.open_bottom_tab(BottomTab::Terminal);
         }
+    }
+
+    /// Offers the output as a file, the first time that a run has more than it can keep. The
+    /// question holds a copy, so the user can go on working before answering.
+    fn offer_old_output(&mut self) {
+        let may_ask =
+            !self.run.has_offered_output && self.toasts.warning.is_none() && self.allowed().saving;
+        if !may_ask || !self.terminal.is_full() {
+            return;
+        }
+
+        let text: String = self.terminal.tabs.iter().map(|tab| transcript(&tab.entries)).collect();
+        let question = Notice::of(t!("web-notice-output-full"));
+        self.toasts.warning = Some(question.with(NoticeAction::SaveOutput(text.into())));
+        self.run.has_offered_output = true;
     }
 
     /// Returns whether the user would miss a command's result while the terminal stays closed.
@@ -103,6 +129,36 @@ mod tests {
         let mut page = Page::default();
         run(&mut page, text, code);
         !page.shows_command_bar()
+    }
+
+    /// Checks that `fill` leads to one question, which has the first output although no save does.
+    #[track_caller]
+    fn check_offer(fill: impl Fn(&mut Page)) {
+        let mut page = Page::default();
+        run(&mut page, "oldest\n", Some(0));
+        assert_eq!(page.toasts.warning, None);
+
+        fill(&mut page);
+        assert!(!page.terminal.save().contains("oldest"));
+        let button = page.toasts.warning.take().unwrap().back;
+        assert!(matches!(button, Some(NoticeAction::SaveOutput(text)) if text.contains("oldest")));
+
+        fill(&mut page);
+        assert_eq!(page.toasts.warning, None);
+    }
+
+    #[test]
+    fn output_that_is_too_large_to_save_is_offered_as_a_file() {
+        check_offer(|page| run(page, &format!("{:99}\n", "row").repeat(2_100), Some(0)));
+    }
+
+    #[test]
+    fn commands_are_offered_as_a_file_before_they_leave_the_scrollback() {
+        check_offer(|page| {
+            for _ in 0..250 {
+                run(page, "", Some(0));
+            }
+        });
     }
 
     #[test]

@@ -28,10 +28,10 @@ use hidden_input::{HiddenInput, use_kept_focus};
 use input::{Input, InputProps};
 use prompt::{asks_for_command, split_prompt};
 use redirect::redirect_typing;
-use screen::{BLOCK_ROWS, Block, When, transcript};
+use screen::{BLOCK_ROWS, Block, When};
 
 pub use input::fill_prompt;
-pub use screen::{Activity, Entry, Piece, Screen, TerminalAction};
+pub use screen::{Activity, Entry, Piece, Screen, TerminalAction, transcript};
 
 /// Properties of [`Terminal`].
 #[derive(Clone, PartialEq, Properties)]

@@ -19,6 +19,8 @@ const DRAFT: &str = "#own/lesson-1";
 const JOB: &str = "#lesson/job";
 const EXAM: &str = "#lesson/exam-pod~1";
 const LECTURE: &str = "#scene/2";
+/// An address that the worker refuses.
+const MISSING: &str = "#lesson/missing";
 const RUNS: [&str; 8] = ["", OWN, TUTORIAL, DRAFT, JOB, EXAM, LECTURE, "#scene/3/2"];
 const SCREENS: [Screen; 4] = [Screen::Play, Screen::Lessons, Screen::Learn, Screen::Present];
 
@@ -30,6 +32,8 @@ struct Tab {
     index: usize,
     /// The runs that the worker has yet to open.
     booting: VecDeque<String>,
+    /// The run that it has.
+    open_run: Option<String>,
 }
 
 impl Tab {
@@ -45,11 +49,13 @@ impl Tab {
     }
 
     fn reload(&mut self) {
+        self.open_run = None;
         self.page = Rc::new(Page { place: PlaceState::new(self.address()), ..Page::default() });
         self.booting = [self.address().run].into();
     }
 
     fn crash(&mut self) {
+        self.open_run = None;
         self.act(Action::Simulator(SimulatorAction::Restarted));
         self.booting = [self.address().run].into();
     }
@@ -60,6 +66,11 @@ impl Tab {
             self.history.push(address);
             return self.traverse(1);
         }
+        self.traverse(0);
+    }
+
+    fn replace(&mut self, address: Address) {
+        self.history[self.index] = address;
         self.traverse(0);
     }
 
@@ -86,10 +97,7 @@ impl Tab {
         for request in self.page.place.requests.clone() {
             match request {
                 Request::Push(address) => self.go(address),
-                Request::Replace(address) => {
-                    self.history[self.index] = address;
-                    self.traverse(0);
-                }
+                Request::Replace(address) => self.replace(address),
                 Request::Send(command) => {
                     panic!("{command:?} ends an activity that has its own run")
                 }
@@ -101,9 +109,28 @@ impl Tab {
         self.act(Action::Worker(Box::new(message)));
     }
 
-    /// Sends the messages with which the worker opens the next run.
+    /// Has the worker open or refuse the next run.
     fn answer(&mut self) {
-        let Some(run) = self.booting.pop_front() else { return };
+        match self.booting.pop_front() {
+            Some(run) if run == MISSING => self.refuse(),
+            Some(run) => self.open(&run),
+            None => {}
+        }
+    }
+
+    fn refuse(&mut self) {
+        if self.open_run.is_none() {
+            self.open("#own/0");
+        }
+        if self.booting.is_empty() {
+            self.act(Action::Place(PlaceAction::Refused(self.open_run.clone())));
+        }
+        self.receive(Message::Refused { reason: "No such lesson.".into() });
+    }
+
+    /// Sends the messages with which the worker opens a run.
+    fn open(&mut self, run: &str) {
+        self.open_run = Some(run.into());
         let outline = |number: u32| SceneOutline {
             title: format!("Scene {number}"),
             steps: vec![StepOutline::default(); 2],
@@ -117,7 +144,7 @@ impl Tab {
             seed: String::new(),
             lessons: Vec::new(),
             show: None,
-            scene: SceneAddress::parse(&run),
+            scene: SceneAddress::parse(run),
         });
         self.act(Action::LessonRules(LessonRules { is_exam: run == EXAM, ..Default::default() }));
         self.receive(Message::Lesson(run.strip_prefix(LESSON).map(lesson)));
@@ -153,13 +180,14 @@ fn after_any_sequence_the_page_shows_what_its_address_opens() {
         let mut tab = Tab::at(pick(&RUNS, &mut rng));
 
         for step in 0..40 {
-            match rng.below(14) {
+            match rng.below(15) {
                 0 | 1 => tab.go(Address::of_run(pick(&RUNS, &mut rng))),
                 2..=4 => tab.act(Action::Screen(pick(&SCREENS, &mut rng))),
                 5 | 6 => tab.act(Action::Present(PresentAction::Move(pick(&MOVES, &mut rng)))),
                 7 | 8 => tab.traverse(pick(&[-2, -1, 1], &mut rng)),
                 9 => pick::<fn(&mut Tab)>(&[Tab::reload, Tab::crash], &mut rng)(&mut tab),
                 10 | 11 => tab.answer(),
+                12 => tab.go(Address::of_run(MISSING)),
                 _ => tab.settle(),
             }
 
@@ -205,6 +233,16 @@ fn leaving_an_activity_returns_to_the_users_cluster() {
     check(JOB, &[Screen::Lessons, Screen::Play], OWN, title);
     check(TUTORIAL, &[Screen::Lessons, Screen::Play], OWN, title);
     check(LECTURE, &[Screen::Play], OWN, title);
+}
+
+#[test]
+fn a_refused_address_returns_to_the_previous_one() {
+    for previous in ["", "#learn/own/1", "#present/own/1", JOB, "#play/lesson/job", LECTURE] {
+        let mut tab = Tab::at(previous);
+        tab.go(Address::of_run(MISSING));
+        tab.settle();
+        assert_eq!(tab.address().to_string(), previous);
+    }
 }
 
 #[test]

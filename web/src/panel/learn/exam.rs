@@ -14,6 +14,7 @@ use yew::prelude::*;
 
 use super::course;
 use crate::navigation;
+use crate::notice_action::confirm;
 use crate::page::{Action, Bus, Notice, Screen, ToastAction};
 pub use banner::ExamBanner;
 pub use results::{Navigation, Results};
@@ -131,8 +132,7 @@ fn task_bar(
         Some(button(t!("web-exam-flag").into(), "button", pressed, Box::new(click)))
     });
     let end = move || {
-        let answer = web_sys::window().map(|w| w.confirm_with_message(t!("web-exam-confirm")));
-        if !matches!(answer, Some(Ok(false))) {
+        if confirm(t!("web-exam-confirm")) {
             onend.emit(());
         }
     };

@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 use protocol::Annotations;
 
-use super::screen::{Entry, Piece, Screen, TerminalAction, When};
+use super::screen::{Entry, LINES_MAX, Piece, Screen, TerminalAction, When};
 use crate::{autosave, storage};
 
 const RECORD: char = Annotations::RECORD;
@@ -26,6 +26,14 @@ impl Screen {
     /// Returns the tabs and their newest output, as text.
     pub fn save(&self) -> String {
         write(self)
+    }
+
+    /// Returns whether a tab's oldest output is missing from a save, or is about to be discarded.
+    pub fn is_full(&self) -> bool {
+        self.tabs.iter().any(|tab| {
+            let bytes: usize = tab.entries.iter().map(|entry| saved_bytes(entry)).sum();
+            bytes >= BYTES_MAX / self.tabs.len() || tab.entries.len() >= LINES_MAX
+        })
     }
 
     /// Puts saved output before the commands that were entered while its run opened.
@@ -65,33 +73,43 @@ fn write(screen: &Screen) -> String {
             room > 0
         };
         for entry in tab.entries.iter().rev() {
-            let letter = match entry.code {
-                _ if entry.echo => "#",
-                None | Some(0) => "$",
-                Some(_) => "!",
-            };
-            let line = match entry.when {
-                Some((branch, at)) => {
-                    record(&[letter, &entry.line, &branch.to_string(), &at.to_string()])
-                }
-                None => record(&[letter, &entry.line]),
-            };
+            let line = command_record(entry);
             if !fits(&line) {
                 break;
             }
-            let pieces =
-                entry.blocks.iter().flat_map(|block| &block.pieces).rev().map(
-                    |piece| match piece {
-                        Piece::Text(text) => record(&["p", text]),
-                        Piece::Name(text, key) => record(&["p", text, key]),
-                        Piece::Value(text, key, field) => record(&["p", text, key, field]),
-                    },
-                );
+            let pieces = output_fields(entry).rev().map(|fields| record(&fields));
             records.extend(pieces.take_while(&mut fits).chain([line]));
         }
         records.into_iter().rev().collect::<String>()
     });
     tabs.collect::<Vec<_>>().join(&record(&["t"])) + &record(&["o", &screen.open.to_string()])
+}
+
+fn command_record(entry: &Entry) -> String {
+    let letter = match entry.code {
+        _ if entry.echo => "#",
+        None | Some(0) => "$",
+        Some(_) => "!",
+    };
+    match entry.when {
+        Some((branch, at)) => record(&[letter, &entry.line, &branch.to_string(), &at.to_string()]),
+        None => record(&[letter, &entry.line]),
+    }
+}
+
+/// Returns the fields of each record of a command's output.
+fn output_fields(entry: &Entry) -> impl DoubleEndedIterator<Item = Vec<&str>> {
+    entry.blocks.iter().flat_map(|block| &block.pieces).map(|piece| match piece {
+        Piece::Text(text) => vec!["p", text],
+        Piece::Name(text, key) => vec!["p", text, key],
+        Piece::Value(text, key, field) => vec!["p", text, key, field],
+    })
+}
+
+fn saved_bytes(entry: &Entry) -> usize {
+    // Each field ends with a separator.
+    let output: usize = output_fields(entry).flatten().map(|field| field.len() + 1).sum();
+    command_record(entry).len() + output
 }
 
 fn record(fields: &[&str]) -> String {

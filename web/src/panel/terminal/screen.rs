@@ -5,7 +5,7 @@ use std::rc::Rc;
 use protocol::{Completion, FollowCommand, Key, Mention, Micros, Reads, TerminalMessage, View};
 
 /// The maximum number of commands per tab.
-const LINES_MAX: usize = 200;
+pub(super) const LINES_MAX: usize = 200;
 /// How many commands a full tab discards at once. Each removal makes the browser restyle all the others.
 const LINES_DROPPED: usize = 50;
 /// The number of output lines per block. A full block never changes, so it's rendered only once.
