@@ -87,7 +87,6 @@ fn trunk_hook() -> Result<()> {
 
 fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     tools::for_page()?;
-    process::run(process::command("node").args(["web/tools/check-yaml.js", "content"]))?;
     let root = process::root();
     let page = std::fs::read_to_string(root.join("index.html"))?;
 

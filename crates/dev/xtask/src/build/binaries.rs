@@ -33,8 +33,7 @@ const WASM_OPT_FLAGS: &[&str] = &[
 pub fn build(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     let names: &[&str] = if prebuilt.is_some() { &["worker"] } else { &["web", "worker"] };
     let mut files = std::thread::scope(|scope| {
-        // Both results are cached for the steps that follow.
-        let scripts = scope.spawn(|| tools::node_packages().and_then(|()| super::nodejs::files()));
+        let scripts = scope.spawn(run_node_steps);
         let files = compile(mode, names);
         join(scripts).and(files)
     })?;
@@ -47,6 +46,16 @@ pub fn build(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
         shrink(&mut files, &compiled, &split::Splitter::new(&native::binary(WASM_SPLIT)))?;
     }
     Ok(files)
+}
+
+/// Does the part of the build that can run during the compilation.
+fn run_node_steps() -> Result<()> {
+    // Both results are cached for the steps that follow.
+    tools::node_packages()?;
+    super::nodejs::files()?;
+
+    // On a fresh clone, the script's parser exists only after those packages are installed.
+    process::run(process::command("node").args(["web/tools/check-yaml.js", "content"]))
 }
 
 /// Returns whether the page has been built in this mode before.
