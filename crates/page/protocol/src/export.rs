@@ -22,7 +22,7 @@ pub enum ExportKind {
     Submission,
     /// A lesson file, which may be invalid.
     Lesson,
-    /// A picture of the current run or a report on it, as SVG or HTML.
+    /// A picture of the current run or a report on it, as SVG or HTML, or its terminal's output as text.
     Rendering,
 }
 
