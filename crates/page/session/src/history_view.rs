@@ -150,6 +150,10 @@ impl Host {
             self.notice(t!("notice-out-of-reach"));
         }
         if of == live && at >= end {
+            // An embedded figure's `seek` waits for an answer, even if the time doesn't change.
+            if self.state.displayed.past().is_none() {
+                self.send_history_view();
+            }
             return self.return_to_present(wall);
         }
 

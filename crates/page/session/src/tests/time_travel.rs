@@ -1,8 +1,8 @@
 //! Tests of time travel: viewing history, forking, undo and comparing branches.
 
 use protocol::{
-    Clock, Command, Fault, FollowCommand, Kind, LessonCommand, Sort, Speed, Start, TerminalCommand,
-    TimeCommand, Value, View,
+    Clock, Command, Fault, FollowCommand, Kind, LessonCommand, Message, Sort, Speed, Start,
+    TerminalCommand, TimeCommand, TimeMessage, Value, View,
 };
 
 use crate::tests::page::{Page, running};
@@ -42,6 +42,17 @@ fn done(lines: &[&str]) -> (Page, Vec<u64>) {
     }
     let times = page.branches.1[0].milestones.iter().map(|deed| deed.at).collect();
     (page, times)
+}
+
+#[test]
+fn a_seek_to_the_present_is_answered() {
+    let mut page = running();
+    page.send(Command::Clock(Clock::Pause));
+    page.pass(200.0);
+
+    let seek = TimeCommand::Go { branch: None, at: page.at };
+    page.host.handle(Command::Time(seek), &|| 0.0, &|| 0.0);
+    assert!(page.host.take().contains(&Message::Time(TimeMessage::Look(None))));
 }
 
 #[test]
