@@ -114,6 +114,7 @@ test("an assigned exam is visible from the lecture, which keeps its handles", as
 
   // The same task at another address gives nothing away either.
   await page.evaluate(() => (location.hash = "#lesson/exam-fix-service"));
+  await page.getByRole("link", { name: "Back to the exam" }).waitFor();
   await page.getByText("This copy isn't graded").waitFor();
   assert.equal(await page.locator(".lesson .checks").count(), 0);
 
