@@ -69,7 +69,7 @@ pub enum PlaceAction {
         /// Whether it's the run of the latest address.
         is_latest: bool,
     },
-    /// The worker has refused to open something, and has the run at this address instead.
+    /// The worker couldn't open a run or file. Holds the address of the run that is still open.
     Refused(Option<String>),
     /// Presents the tutorial's notes, from the slide with this index.
     Slides(usize),
@@ -122,7 +122,7 @@ impl PlaceState {
 
     fn replace(&mut self, address: Address) {
         self.set_address(address.clone());
-        // A scene beside a tutorial has no browser that would take its requests.
+        // Keep only the latest replacement, because an embedded scene never drains this queue.
         self.requests.pop_if(|request| matches!(request, Request::Replace(_)));
         self.requests.push(Request::Replace(address));
     }
@@ -222,7 +222,7 @@ impl Page {
     fn cancel_opening(&mut self, open_run: Option<String>) {
         let held_screen = self.place.held_screen.take();
         let Some(run) = open_run else { return };
-        // The lecture's steps share the saved run at which it began.
+        // During a lecture, `run` is the step at which it was opened, so use the current step.
         let run = self.activity.scene().map_or(run, |scene| scene.address.to_string());
         self.toasts.retry_at(&self.place.address.run);
         self.place.open_run = Some(run.clone());

@@ -131,7 +131,7 @@ mod tests {
         !page.shows_command_bar()
     }
 
-    /// Checks that `fill` leads to one question, which has the first output although no save does.
+    /// Checks that `fill` prompts once, and that the download includes the discarded output.
     #[track_caller]
     fn check_offer(fill: impl Fn(&mut Page)) {
         let mut page = Page::default();
