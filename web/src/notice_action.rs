@@ -64,7 +64,7 @@ impl NoticeAction {
             NoticeAction::To(id) => autosave::reopen(bus, id),
             NoticeAction::SaveFile => bus.send.emit(Command::Link(LinkCommand::Save)),
             NoticeAction::SaveOutput(text) => {
-                let export = ExportKind::Rendering.of(&**text);
+                let export = ExportKind::Transcript.of(&**text);
                 gate::download(&bus.send, export, "orrery-terminal.txt".into(), "text/plain");
             }
             NoticeAction::Retry(run) => {

@@ -22,8 +22,10 @@ pub enum ExportKind {
     Submission,
     /// A lesson file, which may be invalid.
     Lesson,
-    /// A picture of the current run or a report on it, as SVG or HTML, or its terminal's output as text.
+    /// A picture of the current run or a report on it, as SVG or HTML.
     Rendering,
+    /// The terminal's commands and their output, as text.
+    Transcript,
 }
 
 impl ExportKind {

@@ -41,6 +41,7 @@ pub(crate) fn review(
         ExportKind::RunFile => reviewer.run_file(&export.text),
         ExportKind::Submission => reviewer.submission(&export.text),
         ExportKind::Rendering => reviewer.rendering(&export.text),
+        ExportKind::Transcript => reviewer.transcript(&export.text),
         ExportKind::Lesson => {
             return Review { contents: Some(lesson_contents(&export.text)), ..Review::default() };
         }
@@ -143,14 +144,19 @@ impl<'a> Reviewer<'a> {
         all.add_origin(&run.origin);
         // A comparison and the terminal's output show other branches too.
         all.add_log(&run.entries_of_all_branches());
-        all.add_log(run.cluster.log());
+        let shows_past = !std::ptr::eq(&run.cluster, run.live());
+        if shows_past {
+            all.add_log(run.cluster.log());
+        }
         all.add_cluster(&run.cluster);
         self.inventory = all.shown_in(markup);
+        Some(())
+    }
 
-        let is_plain_text = !markup.trim_start().starts_with('<');
-        if is_plain_text {
-            self.inventory.add_output(markup);
-        }
+    /// Output can also have credentials that the run doesn't store, such as a requested token.
+    fn transcript(&mut self, text: &str) -> Option<()> {
+        self.rendering(text)?;
+        self.inventory.add_output(text);
         Some(())
     }
 

@@ -57,7 +57,10 @@ fn decoded(export: &Export) -> String {
         ExportKind::Submission => decoded(
             &ExportKind::Link.of(Submission::read_all(&export.text).remove(0).unwrap().link),
         ),
-        ExportKind::RunFile | ExportKind::Lesson | ExportKind::Rendering => export.text.clone(),
+        ExportKind::RunFile
+        | ExportKind::Lesson
+        | ExportKind::Rendering
+        | ExportKind::Transcript => export.text.clone(),
     }
 }
 
@@ -192,7 +195,7 @@ fn downloaded_output_names_the_credentials_of_other_branches_and_its_own() {
     page.send(Command::Time(TimeCommand::Undo));
     page.pass(500.0);
 
-    let mut asks = |output| page.review(ExportKind::Rendering.of(output)).needs_consent();
+    let mut asks = |output| page.review(ExportKind::Transcript.of(output)).needs_consent();
     assert!(asks("$ cat x\nhunter2\n"));
     assert!(asks("$ env\nAPI_TOKEN=hunter3\n"));
     assert!(!asks("$ ls\napp\n"));
