@@ -343,7 +343,7 @@ impl Autosave {
     /// Returns to the current run's address, if the worker crashed before it had opened another.
     fn abandon_opening(&self) {
         if self.is_opening()
-            && let Some(run) = open_run()
+            && let Some(run) = current_run()
         {
             navigation::replace(&Address::of_run(run));
         }
@@ -460,7 +460,7 @@ pub fn is_open(key: &str) -> bool {
 }
 
 /// Returns the URL fragment of the running cluster. An embedded figure has none.
-pub fn open_run() -> Option<String> {
+pub fn current_run() -> Option<String> {
     saved_runs::current().map(|run| fragment_of(&run.text("key")).to_owned())
 }
 
@@ -473,7 +473,7 @@ pub fn open_url(bus: &Bus) {
 
 /// Opens the cluster that the current URL names, ignoring saved work.
 pub fn open_url_anew(bus: &Bus) {
-    match take_address(&open_run().unwrap_or_default()) {
+    match take_address(&current_run().unwrap_or_default()) {
         Some(address) => bus.act.emit(Action::Dialog(DialogAction::OpenAddress(address.into()))),
         None => bus.send.emit(Command::Boot { start: start_from_url() }),
     }

@@ -268,7 +268,7 @@ fn start(
                         act.emit(Action::Place(PlaceAction::Opened { is_latest }));
                     }
                     if autosave.is_fallback() {
-                        act.emit(Action::Place(PlaceAction::Refused(autosave::open_run())));
+                        act.emit(Action::Place(PlaceAction::Refused(autosave::current_run())));
                     }
                 }
                 // An embedded figure doesn't show the "Opened at" notice.
@@ -307,7 +307,7 @@ fn start(
                 Message::Refused { .. } => {
                     autosave.refused();
                     if !is_guest && !autosave.is_opening() {
-                        act.emit(Action::Place(PlaceAction::Refused(autosave::open_run())));
+                        act.emit(Action::Place(PlaceAction::Refused(autosave::current_run())));
                     }
                 }
                 Message::Author(protocol::AuthorMessage::Draft(None)) => autosave.draft_closed(),
