@@ -16,8 +16,8 @@ const EXPIRING_LENGTH_MAX: usize = 200;
 pub struct ToastState {
     /// The current toast, such as the reason why a link was rejected.
     pub notice: Option<Notice>,
-    /// The warning about unsaved work, which other notices don't replace.
-    pub warning: Option<Notice>,
+    /// The warnings about work that could be lost. Each stays until the user closes it.
+    pub warnings: Vec<Notice>,
 }
 
 /// An action that shows or dismisses a toast.
@@ -27,8 +27,8 @@ pub enum ToastAction {
     Show(Notice),
     /// Dismisses the notice.
     Dismiss,
-    /// Dismisses the warning about unsaved work.
-    DismissWarning,
+    /// Dismisses the warning with this text.
+    DismissWarning(String),
     /// Withdraws the warning that the browser's storage fails.
     Saved,
 }
@@ -38,16 +38,31 @@ impl ToastState {
         match action {
             ToastAction::Show(notice) => self.show(notice),
             ToastAction::Dismiss => self.notice = None,
-            ToastAction::DismissWarning => self.warning = None,
-            ToastAction::Saved => drop(self.warning.take_if(|warning| warning.is_about_storage)),
+            ToastAction::DismissWarning(text) => {
+                self.warnings.retain(|warning| warning.text != text)
+            }
+            ToastAction::Saved => self.warnings.retain(|warning| !warning.is_about_storage),
         }
     }
 
     /// Replaces the current notice. A warning about unsaved work gets its own place.
     pub(super) fn show(&mut self, notice: Notice) {
-        self.notice = None;
-        let place = if notice.is_unsaved { &mut self.warning } else { &mut self.notice };
-        *place = Some(notice);
+        if notice.is_unsaved {
+            self.notice = None;
+            self.warn(notice);
+        } else {
+            self.notice = Some(notice);
+        }
+    }
+
+    /// Adds a warning. Only the newest one about the browser's storage is kept.
+    pub(super) fn warn(&mut self, warning: Notice) {
+        if warning.is_about_storage {
+            self.warnings.retain(|shown| !shown.is_about_storage);
+        }
+        if !self.warnings.contains(&warning) {
+            self.warnings.push(warning);
+        }
     }
 
     /// Shows a notice with the current one's navigation button, unless it has its own.
@@ -70,7 +85,7 @@ impl ToastState {
 
     /// Dismisses the toasts of a run that is being replaced.
     pub(super) fn leave_run(&mut self) {
-        self.warning = None;
+        self.warnings.clear();
         // Keep a notice that leads to a saved run when two clusters open in quick succession.
         self.notice.take_if(|notice| {
             !matches!(notice.back, Some(NoticeAction::To(_) | NoticeAction::Unclaimed(_)))
@@ -168,7 +183,8 @@ mod tests {
         ];
         let page = actions.into_iter().fold(Rc::new(Page::default()), Page::reduce);
 
-        assert_eq!((&page.toasts.notice, &page.toasts.warning), (&None, &Some(warning)));
-        assert_eq!(page.reduce(Action::Toast(ToastAction::DismissWarning)).toasts.warning, None);
+        let dismiss = Action::Toast(ToastAction::DismissWarning(warning.text.clone()));
+        assert_eq!(page.toasts, ToastState { notice: None, warnings: vec![warning] });
+        assert_eq!(page.reduce(dismiss).toasts.warnings, []);
     }
 }

@@ -33,7 +33,7 @@ impl Page {
 
         let shown = self.shown();
         Rc::make_mut(&mut self.terminal).act(action, shown);
-        self.offer_old_output();
+        self.limit_output();
     }
 
     pub(super) fn terminal_changed(&mut self, message: TerminalMessage) {
@@ -45,16 +45,9 @@ impl Page {
         }
 
         let opens_pager = matches!(message, TerminalMessage::Page { .. });
-        // Measuring all output after each line of a watch would be too slow.
-        let has_ended = matches!(
-            message,
-            TerminalMessage::Printed { code: Some(_), .. } | TerminalMessage::Echo { .. }
-        );
         let shown = self.shown();
         Rc::make_mut(&mut self.terminal).hear(message, shown);
-        if has_ended {
-            self.offer_old_output();
-        }
+        self.limit_output();
 
         let Some(id) = self.layout.background_command else { return };
         if opens_pager || self.needs_terminal(id) {
@@ -63,18 +56,21 @@ impl Page {
         }
     }
 
+    fn limit_output(&mut self) {
+        self.offer_old_output();
+        Rc::make_mut(&mut self.terminal).drop_old_lines();
+    }
+
     /// Offers the output as a file, the first time that a run has more than it can keep. The
     /// question holds a copy, so the user can go on working before answering.
     fn offer_old_output(&mut self) {
-        let may_ask =
-            !self.run.has_offered_output && self.toasts.warning.is_none() && self.allowed().saving;
-        if !may_ask || !self.terminal.is_full() {
+        if self.run.has_offered_output || !self.allowed().saving || !self.terminal.is_full() {
             return;
         }
 
         let text: String = self.terminal.tabs.iter().map(|tab| transcript(&tab.entries)).collect();
         let question = Notice::of(t!("web-notice-output-full"));
-        self.toasts.warning = Some(question.with(NoticeAction::SaveOutput(text.into())));
+        self.toasts.warn(question.with(NoticeAction::SaveOutput(text.into())));
         self.run.has_offered_output = true;
     }
 
@@ -110,7 +106,7 @@ mod tests {
     use protocol::View;
 
     use super::*;
-    use crate::page::{Pane, StageAction};
+    use crate::page::{Pane, StageAction, ToastAction};
 
     /// Runs a command that prints `text` and exits with `code`, or else waits for input.
     fn run(page: &mut Page, text: &str, code: Option<i32>) {
@@ -136,20 +132,30 @@ mod tests {
     fn check_offer(fill: impl Fn(&mut Page)) {
         let mut page = Page::default();
         run(&mut page, "oldest\n", Some(0));
-        assert_eq!(page.toasts.warning, None);
+        assert_eq!(page.toasts.warnings, []);
 
+        // Neither an earlier nor a later warning takes the question's place.
+        page.toasts.show(Notice::of_storage("Storage is full."));
         fill(&mut page);
+        page.toasts.show(Notice::of_storage("Storage is blocked."));
+        page.toasts.apply(ToastAction::Saved);
+
         assert!(!page.terminal.save().contains("oldest"));
-        let button = page.toasts.warning.take().unwrap().back;
+        let button = page.toasts.warnings.remove(0).back;
         assert!(matches!(button, Some(NoticeAction::SaveOutput(text)) if text.contains("oldest")));
 
         fill(&mut page);
-        assert_eq!(page.toasts.warning, None);
+        assert_eq!(page.toasts.warnings, []);
     }
 
     #[test]
     fn output_that_is_too_large_to_save_is_offered_as_a_file() {
         check_offer(|page| run(page, &format!("{:99}\n", "row").repeat(2_100), Some(0)));
+    }
+
+    #[test]
+    fn a_running_command_offers_its_lines_before_they_scroll_away() {
+        check_offer(|page| run(page, &"row\n".repeat(6_000), None));
     }
 
     #[test]

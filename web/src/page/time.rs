@@ -237,8 +237,8 @@ impl Page {
 
     /// Offers to delete the oldest branch while there are too many. Nothing is deleted unasked.
     fn ask_about_surplus_branch(&mut self) {
-        let warning = &mut self.toasts.warning;
-        warning.take_if(|notice| matches!(notice.back, Some(NoticeAction::DeleteBranch { .. })));
+        let warnings = &mut self.toasts.warnings;
+        warnings.retain(|notice| !matches!(notice.back, Some(NoticeAction::DeleteBranch { .. })));
 
         let track = &self.run.time.track;
         if track.branches.len() > BRANCHES_MAX
@@ -246,9 +246,8 @@ impl Page {
                 track.branches.iter().find(|branch| branch.id != track.runs)
         {
             let question = Notice::of(t!("web-history-too-many", max = BRANCHES_MAX, name));
-            warning.get_or_insert(
-                question.with(NoticeAction::DeleteBranch { id: *id, name: name.clone() }),
-            );
+            warnings
+                .push(question.with(NoticeAction::DeleteBranch { id: *id, name: name.clone() }));
         }
     }
 }
@@ -274,11 +273,11 @@ mod tests {
     fn past_the_limit_the_page_asks_about_the_oldest_branch() {
         let mut page = Page::default();
         list(&mut page, 0..=BRANCHES_MAX as u32);
-        let action = page.toasts.warning.clone().unwrap().back;
+        let action = page.toasts.warnings[0].back.clone();
         assert_eq!(action, Some(NoticeAction::DeleteBranch { id: 0, name: "a".into() }));
 
         list(&mut page, 1..=BRANCHES_MAX as u32);
-        assert_eq!(page.toasts.warning, None);
+        assert_eq!(page.toasts.warnings, []);
     }
 
     #[test]

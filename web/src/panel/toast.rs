@@ -1,4 +1,4 @@
-//! Toasts: notices, the warning about unsaved work, and the progress of long work.
+//! Toasts: notices, warnings about unsaved work, and the progress of long work.
 
 use gloo_timers::callback::Interval;
 use i18n::t;
@@ -8,18 +8,19 @@ use crate::canvas::found;
 use crate::icon::{self, icon};
 use crate::page::{Action, Bus, Notice, Page, ToastAction};
 
-/// Renders the current notice, below the warning about unsaved work if there is one.
+/// Renders the current notice, below any warnings about unsaved work.
 pub fn toasts(page: &Page, bus: &Bus) -> Html {
     let cancel = {
         let bus = bus.clone();
         Callback::from(move |_: MouseEvent| crate::autosave::open_new_run(&bus))
     };
+    let warning = |warning: &Notice| {
+        toast(warning, Action::Toast(ToastAction::DismissWarning(warning.text.clone())), bus)
+    };
 
     html! {
         <div class="toasts">
-            if let Some(warning) = &page.toasts.warning {
-                { toast(warning, Action::Toast(ToastAction::DismissWarning), bus) }
-            }
+            { for page.toasts.warnings.iter().map(warning) }
             if let Some(notice) = &page.toasts.notice {
                 { toast(notice, Action::Toast(ToastAction::Dismiss), bus) }
             } else if let Some(progress) = page.run.time.progress.as_ref().filter(|_| page.activity.scene().is_none()) {

@@ -19,6 +19,8 @@ const RECORD: char = Annotations::RECORD;
 const FIELD: char = Annotations::FIELD;
 /// The size limit in bytes, shared equally by the tabs. Each keeps its newest output.
 const BYTES_MAX: usize = 200_000;
+/// An upper bound on the tag, branch, time and separators in a command's record.
+const COMMAND_OVERHEAD_BYTES: usize = 35;
 /// A damaged run file could have any number of tabs.
 const TABS_MAX: usize = 100;
 
@@ -31,8 +33,10 @@ impl Screen {
     /// Returns whether a tab's oldest output is missing from a save, or is about to be discarded.
     pub fn is_full(&self) -> bool {
         self.tabs.iter().any(|tab| {
-            let bytes: usize = tab.entries.iter().map(|entry| saved_bytes(entry)).sum();
-            bytes >= BYTES_MAX / self.tabs.len() || tab.entries.len() >= LINES_MAX
+            let bytes: usize = tab.entries.iter().map(|entry| entry_bytes(entry)).sum();
+            bytes >= BYTES_MAX / self.tabs.len()
+                || tab.entries.len() >= LINES_MAX
+                || tab.entries.iter().any(|entry| entry.is_too_long())
         })
     }
 
@@ -68,17 +72,17 @@ impl Screen {
 fn write(screen: &Screen) -> String {
     let tabs = screen.tabs.iter().map(|tab| {
         let (mut room, mut records) = (BYTES_MAX / screen.tabs.len(), Vec::new());
-        let mut fits = |record: &String| {
-            room = room.saturating_sub(record.len());
+        let mut fits = |bytes: usize| {
+            room = room.saturating_sub(bytes);
             room > 0
         };
         for entry in tab.entries.iter().rev() {
-            let line = command_record(entry);
-            if !fits(&line) {
+            if !fits(command_bytes(entry)) {
                 break;
             }
-            let pieces = output_fields(entry).rev().map(|fields| record(&fields));
-            records.extend(pieces.take_while(&mut fits).chain([line]));
+            let kept = pieces(entry).rev().take_while(|piece| fits(piece_bytes(piece)));
+            records.extend(kept.map(|piece| with_fields(piece, record)));
+            records.push(command_record(entry));
         }
         records.into_iter().rev().collect::<String>()
     });
@@ -97,19 +101,30 @@ fn command_record(entry: &Entry) -> String {
     }
 }
 
-/// Returns the fields of each record of a command's output.
-fn output_fields(entry: &Entry) -> impl DoubleEndedIterator<Item = Vec<&str>> {
-    entry.blocks.iter().flat_map(|block| &block.pieces).map(|piece| match piece {
-        Piece::Text(text) => vec!["p", text],
-        Piece::Name(text, key) => vec!["p", text, key],
-        Piece::Value(text, key, field) => vec!["p", text, key, field],
-    })
+fn pieces(entry: &Entry) -> impl DoubleEndedIterator<Item = &Piece> {
+    entry.blocks.iter().flat_map(|block| &block.pieces)
 }
 
-fn saved_bytes(entry: &Entry) -> usize {
+/// Calls `visit` with the fields of a piece's record. Measuring a piece then allocates nothing.
+fn with_fields<T>(piece: &Piece, visit: impl FnOnce(&[&str]) -> T) -> T {
+    match piece {
+        Piece::Text(text) => visit(&["p", text]),
+        Piece::Name(text, key) => visit(&["p", text, key]),
+        Piece::Value(text, key, field) => visit(&["p", text, key, field]),
+    }
+}
+
+fn entry_bytes(entry: &Entry) -> usize {
+    command_bytes(entry) + pieces(entry).map(piece_bytes).sum::<usize>()
+}
+
+fn command_bytes(entry: &Entry) -> usize {
+    entry.line.len() + COMMAND_OVERHEAD_BYTES
+}
+
+fn piece_bytes(piece: &Piece) -> usize {
     // Each field ends with a separator.
-    let output: usize = output_fields(entry).flatten().map(|field| field.len() + 1).sum();
-    command_record(entry).len() + output
+    with_fields(piece, |fields| fields.iter().map(|field| field.len() + 1).sum())
 }
 
 fn record(fields: &[&str]) -> String {

@@ -321,6 +321,18 @@ impl Screen {
         }
     }
 
+    /// Discards the oldest lines of each command that has too many.
+    pub fn drop_old_lines(&mut self) {
+        for tab in &mut self.tabs {
+            while let Some(at) = tab.entries.iter().position(|entry| entry.is_too_long()) {
+                let entry = Rc::make_mut(&mut Rc::make_mut(tab).entries[at]);
+                let surplus = entry.blocks.len() - BLOCKS_MAX;
+                entry.dropped +=
+                    entry.blocks.drain(..surplus).map(|block| block.rows).sum::<usize>();
+            }
+        }
+    }
+
     /// Marks all commands as finished, after the worker has been replaced.
     pub fn end_all(&mut self) {
         for entry in self.tabs.iter_mut().flat_map(|tab| &mut Rc::make_mut(tab).entries) {
@@ -366,8 +378,11 @@ impl Entry {
             at = end;
         }
         self.text(text.get(at..).unwrap_or(""));
-        let surplus = self.blocks.len().saturating_sub(BLOCKS_MAX);
-        self.dropped += self.blocks.drain(..surplus).map(|block| block.rows).sum::<usize>();
+    }
+
+    /// Returns whether the command has printed more lines than it can keep.
+    pub(super) fn is_too_long(&self) -> bool {
+        self.blocks.len() > BLOCKS_MAX
     }
 
     /// Appends one span of output.
@@ -490,6 +505,7 @@ mod tests {
         run(&mut screen, 1, "seq");
         for _ in 0..60 {
             screen.hear(printed(1, &"row\n".repeat(BLOCK_ROWS + 1), vec![]), START);
+            screen.drop_old_lines();
         }
         let entry = &screen.tab().entries[0];
         assert_eq!(entry.blocks.len(), BLOCKS_MAX);
