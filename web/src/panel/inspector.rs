@@ -22,6 +22,7 @@ use crate::page::{
 use crate::panel::faults;
 use crate::panel::history::{History, HistoryTab};
 use crate::panel::problems::Problems;
+use crate::panel::terminal::program_output;
 use crate::roving_tabindex::move_focus;
 use crate::status_icon::Symbol;
 
@@ -255,7 +256,7 @@ fn ObjectDetails(props: &ObjectDetailsProps) -> Html {
         Tab::Events => events(inspection),
         Tab::Log => html! {
             { for inspection.logs.iter().map(|log| html! {
-                <section><h3>{ &log.container }</h3><pre class="said">{ &log.text }</pre></section>
+                <section><h3>{ &log.container }</h3><pre class="said">{ program_output(&log.text) }</pre></section>
             }) }
         },
     };
@@ -419,7 +420,7 @@ fn events(inspection: &Inspection) -> Html {
                         <strong>{ &event.reason }</strong>
                         <span class="quiet">{ if event.count > 1 { t!("web-inspector-event-count", count = event.count) } else { String::new() } }</span>
                     </p>
-                    <p>{ &event.message }</p>
+                    <p>{ program_output(&event.message) }</p>
                     <p class="note quiet">{ &event.from }</p>
                 </li>
             }) }

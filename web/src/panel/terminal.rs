@@ -1,8 +1,9 @@
 //! The terminal. Object names in its output are links that select the object.
 
+mod colors;
 mod hidden_input;
-mod history;
 mod input;
+mod output;
 mod persist;
 mod prompt;
 mod redirect;
@@ -12,7 +13,7 @@ mod table;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Command, TerminalCommand, Value};
+use protocol::{Command, TerminalCommand};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
@@ -22,16 +23,20 @@ use crate::icon::{self, icon};
 use crate::page::{Action, Bus, Page};
 use crate::panel::follow::Follow;
 use crate::panel::gate::Cleared;
-use crate::panel::inspector::value;
+use crate::prompt::{KeyRow, use_close_guard};
 use crate::roving_tabindex::move_focus;
 use hidden_input::{HiddenInput, use_kept_focus};
 use input::{Input, InputProps};
+use output::Rows;
 use prompt::{asks_for_command, split_prompt};
-use redirect::redirect_typing;
-use screen::{BLOCK_ROWS, Block, When};
+use redirect::use_redirected_typing;
+use screen::{BLOCK_ROWS, When};
+use table::TableFinder;
 
 pub use input::fill_prompt;
-pub use screen::{Activity, Entry, Piece, Screen, TerminalAction, transcript};
+pub use output::program_output;
+pub use protocol::output::Piece;
+pub use screen::{Activity, Choices, Entry, Screen, TerminalAction, transcript};
 
 /// Properties of [`Terminal`].
 #[derive(Clone, PartialEq, Properties)]
@@ -70,6 +75,10 @@ const NEAR: i32 = 12;
 /// Renders the open tab, and the second one of a split.
 #[component]
 pub fn Terminal(props: &TerminalProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    use_close_guard(&bus);
+    use_redirected_typing();
+
     // Splitting can put another tab in the focused field's place, so keep focus with the open tab.
     use_effect_with((props.screen.open, props.screen.beside), |_| {
         if found(".shell:not(.open):focus-within").is_some() {
@@ -171,25 +180,40 @@ fn Shell(props: &ShellProps) -> Html {
     // A program's prompt moves from its output to the input row.
     let mut entries = tab.entries.clone();
     let reader = entries.iter_mut().rfind(|entry| entry.reads.is_some());
-    let reads_command = reader.as_ref().is_some_and(|entry| asks_for_command(entry));
+    let reads_command = reader.as_ref().is_some_and(|entry| {
+        entry.reads == Some(protocol::Reads::Commands) && asks_for_command(entry)
+    });
     let program_prompt = reader.and_then(|entry| {
         let (output, prompt) = split_prompt(entry)?;
         *entry = Rc::new(output);
         Some(prompt)
     });
 
+    // What a program has cleared away is one click away, like a terminal's scrollback.
+    let revealed_by = use_state(|| None);
+    let cleared_by = tab.entries.get(tab.cleared_commands()).map(|entry| entry.id);
+    let cleared = if *revealed_by == cleared_by { 0 } else { tab.cleared_commands() };
+    let cleared_blocks = entries[..cleared].iter().flat_map(|entry| &entry.blocks);
+    let cleared_rows = cleared + cleared_blocks.map(|block| block.rows).sum::<usize>();
+    let reveal = Callback::from(move |_: MouseEvent| {
+        revealed_by.set(cleared_by);
+        focus("#command");
+    });
+
     let choices = props.screen.choices.clone();
     let input =
         InputProps { id: field, choices, reads, reads_command, running: running.clone(), sends };
-    let onkeydown = redirect_typing(bus.clone(), input.clone());
     use_kept_focus(field, tab.hides_input());
 
     let (context, namespace) = &props.screen.place;
     html! {
         <div class={classes!("shell", is_open.then_some("open"))} {onfocusin} {onclick}>
-            <div class="scroll" ref={scroll} {onscroll} {onkeydown} ondblclick={Callback::from(whole_name)} tabindex="0"
+            <div class="scroll" ref={scroll} {onscroll} ondblclick={Callback::from(whole_name)} tabindex="0"
                 role="region" aria-label={output}>
-                { for entries.iter().enumerate().map(|(i, entry)| html! {
+                if cleared > 0 {
+                    <button type="button" class="link" onclick={reveal}>{ t!("web-terminal-earlier", rows = cleared_rows) }</button>
+                }
+                { for entries.iter().enumerate().skip(cleared).map(|(i, entry)| html! {
                     <CommandOutput key={tab.dropped + i} entry={entry.clone()} elsewhere={props.elsewhere.get(i).copied().flatten()} />
                 }) }
             </div>
@@ -207,7 +231,7 @@ fn Shell(props: &ShellProps) -> Html {
                     </label>
                 } else if let Some(prompt) = program_prompt {
                     <label class="program" for={field}>
-                        { prompt.trim_end() }
+                        <span>{ output::render(&prompt, None) }</span>
                         <span class="unseen">{ t!("web-terminal-stdin") }</span>
                     </label>
                 } else {
@@ -226,7 +250,7 @@ fn Shell(props: &ShellProps) -> Html {
                         <div class="terminal-tools">
                             if !tab.entries.is_empty() {
                                 <CopyOutput tab={tab.clone()} />
-                                <button type="button" onclick={act(TerminalAction::Clear)}>{ t!("web-terminal-clear") }</button>
+                                <button type="button" class="clear" onclick={act(TerminalAction::Clear)}>{ t!("web-terminal-clear") }</button>
                             }
                             <button type="button" class="button icon split" aria-label={t!("web-terminal-split")} title={t!("web-terminal-split")}
                                 aria-pressed={props.screen.beside.is_some().to_string()} onclick={act(TerminalAction::Split)}>{ icon(icon::SPLIT) }</button>
@@ -235,6 +259,7 @@ fn Shell(props: &ShellProps) -> Html {
                     </div>
                 }
             </div>
+            <KeyRow />
         </div>
     }
 }
@@ -307,10 +332,19 @@ fn CommandOutput(props: &CommandOutputProps) -> Html {
     };
     // `kubectl diff` exits with 1 when it finds differences. Output that is restored after a reload
     // has no reports, so only the text can tell.
-    let first_text = entry.blocks.first().and_then(|block| block.pieces.first()).map(Piece::text);
+    let first_text = entry.pieces().next().map(Piece::text);
     let is_diff = entry.code == Some(1) && first_text.is_some_and(|text| text.starts_with("diff "));
     let has_failed = entry.code.is_some_and(|code| code != 0) && !is_diff;
-    let is_table = entry.blocks.first().is_some_and(|block| table::is_table(&block.pieces));
+
+    let mut tables = TableFinder::default();
+    let mut has_table = false;
+    let mut blocks = Vec::new();
+    for (i, block) in entry.blocks.iter().enumerate().skip(hidden) {
+        let in_table = tables.classify(&block.pieces);
+        has_table |= in_table.contains(&true);
+        blocks.push(html! { <Rows key={entry.dropped / BLOCK_ROWS + i} block={block.clone()} {in_table} /> });
+    }
+
     html! {
         <div class={classes!(props.elsewhere.map(|_| "elsewhere"))}>
             <div class={classes!("typed", entry.echo.then_some("echo"))}>
@@ -328,11 +362,9 @@ fn CommandOutput(props: &CommandOutputProps) -> Html {
                 <div class="quiet">{ t!("web-terminal-dropped", rows = entry.dropped) }</div>
             }
             if !entry.blocks.is_empty() {
-                <pre onkeydown={Callback::from(move_focus)} tabindex={is_table.then_some("0")}
-                    class={classes!(has_failed.then_some("failed"), is_table.then_some("columns"))}>
-                    { for entry.blocks.iter().enumerate().skip(hidden).map(|(i, block)| html! {
-                        <Rows key={entry.dropped / BLOCK_ROWS + i} block={block.clone()} />
-                    }) }
+                <pre onkeydown={Callback::from(move_focus)} tabindex={has_table.then_some("0")}
+                    class={classes!(has_failed.then_some("failed"), has_table.then_some("columns"))}>
+                    { for blocks }
                 </pre>
             }
             if entry.code.is_none() && entry.reads.is_none() {
@@ -340,30 +372,6 @@ fn CommandOutput(props: &CommandOutputProps) -> Html {
             }
         </div>
     }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct RowsProps {
-    block: Rc<Block>,
-}
-
-/// Renders one block of output. A full block never renders again.
-#[component]
-fn Rows(props: &RowsProps) -> Html {
-    let bus = use_context::<Bus>().expect("the app provides the bus");
-    let piece = |piece: &Piece| match piece {
-        Piece::Text(text) => html! { text },
-        Piece::Name(name, key) => {
-            let (act, key) = (bus.act.clone(), key.clone());
-            let onclick =
-                Callback::from(move |_: MouseEvent| act.emit(Action::Select(Some(key.clone()))));
-            html! { <button type="button" class="link" {onclick}>{ name }</button> }
-        }
-        Piece::Value(text, key, field) => {
-            value(text, key, Value::Field(field.clone()), false, &bus)
-        }
-    };
-    props.block.pieces.iter().map(piece).collect()
 }
 
 /// Makes a double click select a whole name, including hyphens, dots and slashes.

@@ -59,9 +59,14 @@ pub fn explain(cluster: &Cluster, chain: &[Finding]) -> Option<Explanation> {
     Some(Explanation {
         subject: first.place.clone(),
         severity: first.severity(),
-        text: cluster.hide_secrets(&text, &first.place.key),
-        why: cluster.hide_secrets(&sentences.join(" "), &root.place.key),
+        text: displayable(cluster, &text, &first.place.key),
+        why: displayable(cluster, &sentences.join(" "), &root.place.key),
     })
+}
+
+/// Removes escape sequences from a text that quotes a program, and then the Secrets that they may have split.
+fn displayable(cluster: &Cluster, text: &str, about: &api::Key) -> String {
+    cluster.hide_secrets(&protocol::output::strip_sequences(text), about)
 }
 
 /// Returns what there is to say about a finding, beyond its component's message. May be empty.
@@ -75,7 +80,7 @@ pub fn elaborate(cluster: &Cluster, finding: &Finding) -> String {
     let is_new =
         |text: &String| !message.contains(text.to_lowercase().trim_end_matches(['.', '…']));
     let sentences = text.into_iter().chain(hint(cluster, finding)).filter(is_new);
-    cluster.hide_secrets(&sentences.collect::<Vec<_>>().join(" "), &finding.place.key)
+    displayable(cluster, &sentences.collect::<Vec<_>>().join(" "), &finding.place.key)
 }
 
 /// Says in one sentence what is wrong with `place`, or with its container `name`.

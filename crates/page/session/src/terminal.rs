@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use api::KINDS;
 use api::object::{Key as ObjectKey, KindInfo};
 use cluster::{Cluster, Command as Input, EditRequest, TerminalOutput};
+use protocol::output::{ESCAPE, chars_outside_sequences, plain_text};
 use protocol::{Completion, Key, Mention, Message, Reads, TerminalCommand, TerminalMessage};
 
 use crate::host::CommandContext;
@@ -49,7 +50,7 @@ pub(crate) fn printed(cluster: &Cluster, id: u32, output: &TerminalOutput) -> Me
 
 /// Returns the message for output that a pager shows.
 pub(crate) fn paged(output: &TerminalOutput) -> Option<Message> {
-    let (pager, text) = (output.pager?, output.text.clone());
+    let (pager, text) = (output.pager?, plain_text(&output.text));
     Some(Message::Terminal(TerminalMessage::Page { pager, text }))
 }
 
@@ -156,6 +157,8 @@ impl CommandContext<'_> {
 
 /// Maximum number of words per message to look up as object names.
 const WORDS_MAX: usize = 4_000;
+/// How much of a message with escape sequences is searched for those words.
+const STYLED_BYTES_MAX: usize = 64 << 10;
 
 /// The kinds to try for a name without a kind, in order.
 const TRIED: &str = "pod node deployment service statefulset daemonset replicaset job cronjob ingress configmap secret \
@@ -168,6 +171,29 @@ fn kind_of(word: &str) -> Option<&'static KindInfo> {
 
 /// Finds the object names and table cells in `text` that can become links.
 fn mentions(cluster: &Cluster, text: &str) -> Vec<Mention> {
+    if !text.contains(ESCAPE) {
+        return plain_mentions(cluster, text);
+    }
+
+    let mut plain = String::new();
+    let mut offsets = Vec::new();
+    for (at, character) in chars_outside_sequences(text) {
+        if at > STYLED_BYTES_MAX && character.is_whitespace() {
+            break;
+        }
+        plain.push(character);
+        offsets.extend((at as u32..).take(character.len_utf8()));
+    }
+
+    let mut mentions = plain_mentions(cluster, &plain);
+    for mention in &mut mentions {
+        mention.start = offsets[mention.start as usize];
+        mention.end = offsets[mention.end as usize - 1] + 1;
+    }
+    mentions
+}
+
+fn plain_mentions(cluster: &Cluster, text: &str) -> Vec<Mention> {
     let current_namespace = cluster.terminal_context().1;
     let common_kinds: Vec<&KindInfo> = TRIED.split_whitespace().filter_map(kind_of).collect();
     let mut mentions = Vec::new();
@@ -346,6 +372,7 @@ mod tests {
             "NAMESPACE   NAME   TYPE\ndefault     web    X\n",
             "default=namespace/default web=service/default/web X=service/default/web.spec.type",
         );
+        check("✓ \x1b[1mservice/\x1b[32mweb\x1b[0m\n", "web=service/default/web");
         check("webs web2 Web web_1 10.96.0.1\n", "");
     }
 }

@@ -120,6 +120,9 @@ fn lines(cluster: &Cluster, link: &Link) -> Vec<Cause> {
     let mut rows = Vec::new();
     let mut add = |at, text: String, said: String| {
         let about = Some(key_of(link.place.kind, &link.place.key));
+        // An escape sequence could have split a Secret's value.
+        let plain = protocol::output::strip_sequences(&said);
+        let said = if plain == said { said } else { cluster.hide_secrets(&plain, &link.place.key) };
         rows.push(Cause { at: micros(at), text, said, about, decision: None });
     };
 

@@ -63,7 +63,9 @@ pub fn of_events(now: Instant, event: &Event) -> Option<LogLine> {
     let of = &event.involved_object;
     let kind = api::KINDS.iter().find(|info| info.kind == of.kind)?;
     let key = Key::new(of.namespace.clone(), of.name.clone());
-    let text = format!("{} {key}, {}: {}", of.kind, event.reason, event.message);
+    // The message of a failed probe or hook quotes the command's output.
+    let message = protocol::output::strip_sequences(&event.message);
+    let text = format!("{} {key}, {}: {message}", of.kind, event.reason);
     (event.type_ == "Warning").then(|| LogLine {
         at: micros(now),
         text,

@@ -135,7 +135,7 @@ pub fn transcripts(report: &ClassReport) -> String {
                 entry.source.mark(),
                 entry.command.replace('\n', "\n    > ")
             );
-            for line in entry.output.lines() {
+            for line in protocol::output::plain_text(&entry.output).lines() {
                 let _ = writeln!(text, "    {line}");
             }
         }

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::canvas::{focus, save_text};
 use crate::display::minutes;
 use crate::page::{Action, Bus, Guest};
-use crate::panel::terminal::TerminalAction;
+use crate::panel::terminal::{TerminalAction, program_output};
 
 /// The byte order mark that makes spreadsheets read a CSV file as UTF-8.
 const BYTE_ORDER_MARK: char = '\u{feff}';
@@ -239,7 +239,7 @@ fn transcript(graded: &Graded) -> Html {
             }
             for entry in &graded.transcript {
                 <b class={classes!((entry.status != 0).then_some("problem"))}>{ format!("{} {}$ {}", minutes(entry.at), entry.source.mark(), entry.command) }</b>
-                { &entry.output }
+                { program_output(&entry.output) }
             }
         </pre>
     }

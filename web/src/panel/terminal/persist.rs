@@ -3,7 +3,10 @@
 //! Records are separated by U+001E and their fields by U+001F. The first field is a tag:
 //! - `t` starts the next tab.
 //! - `$`, `!` and `#` start a successful, failed or echoed command. Its branch and time may follow.
-//! - `p` is a piece of that command's output.
+//! - `p` is a piece of that command's output: its text, its link's key and field, and its style.
+//!   Empty fields at the end are left out. A style is `attributes,foreground,background`, where a
+//!   color is a palette index or 2^24 plus its RGB value. The text has no escape sequences, so the
+//!   export review reads it as the user does.
 //! - `o` gives the open tab.
 //!
 //! Unknown tags are ignored.
@@ -11,9 +14,10 @@
 use std::rc::Rc;
 
 use protocol::Annotations;
+use protocol::output::{Color, Link, Piece, Style};
 
-use super::screen::{Entry, LINES_MAX, Piece, Screen, TerminalAction, When};
-use crate::{autosave, storage};
+use super::screen::{Entry, LINES_MAX, Screen, TerminalAction, When};
+use crate::{autosave, deferred, storage};
 
 const RECORD: char = Annotations::RECORD;
 const FIELD: char = Annotations::FIELD;
@@ -57,6 +61,10 @@ impl Screen {
             Rc::make_mut(tab).entries.splice(0..0, saved.entries.iter().cloned());
         }
         self.act(TerminalAction::Open(typed_in.unwrap_or(saved.open)), When::default());
+
+        // Until the second module has loaded, the run's first prompt waits for it, and does this then.
+        self.may_have_raw_output = true;
+        deferred::run(|| self.interpret_restored());
     }
 
     /// Restores the output that an earlier release kept in local storage for this URL and student.
@@ -80,8 +88,13 @@ fn write(screen: &Screen) -> String {
             if !fits(command_bytes(entry)) {
                 break;
             }
-            let kept = pieces(entry).rev().take_while(|piece| fits(piece_bytes(piece)));
-            records.extend(kept.map(|piece| with_fields(piece, record)));
+            // A cut within a line could separate a credential from the name that reveals it.
+            for block in entry.blocks.iter().rev() {
+                if !fits(block.pieces.iter().map(piece_bytes).sum()) {
+                    break;
+                }
+                records.extend(block.pieces.iter().rev().map(|piece| with_fields(piece, record)));
+            }
             records.push(command_record(entry));
         }
         records.into_iter().rev().collect::<String>()
@@ -101,21 +114,49 @@ fn command_record(entry: &Entry) -> String {
     }
 }
 
-fn pieces(entry: &Entry) -> impl DoubleEndedIterator<Item = &Piece> {
-    entry.blocks.iter().flat_map(|block| &block.pieces)
+/// Calls `visit` with the fields of a piece's record.
+fn with_fields<T>(piece: &Piece, visit: impl FnOnce(&[&str]) -> T) -> T {
+    let (key, field) = piece.link.as_ref().map_or(("", ""), |link| (&link.key, &link.field));
+    let fields = ["p", &piece.text, key, field, &write_style(piece.style)];
+    let unused = fields.iter().rev().take_while(|field| field.is_empty()).count();
+    visit(&fields[..fields.len() - unused])
 }
 
-/// Calls `visit` with the fields of a piece's record. Measuring a piece then allocates nothing.
-fn with_fields<T>(piece: &Piece, visit: impl FnOnce(&[&str]) -> T) -> T {
-    match piece {
-        Piece::Text(text) => visit(&["p", text]),
-        Piece::Name(text, key) => visit(&["p", text, key]),
-        Piece::Value(text, key, field) => visit(&["p", text, key, field]),
+fn read_piece(fields: &[&str]) -> Piece {
+    let field = |at: usize| fields.get(at).copied().unwrap_or_default();
+    let link = Link { key: field(1).into(), field: field(2).into() };
+    let link = (!link.key.is_empty()).then(|| Rc::new(link));
+    Piece { text: field(0).into(), style: read_style(field(3)), link }
+}
+
+fn write_style(style: Style) -> String {
+    if style == Style::default() {
+        return String::new();
     }
+
+    let color = |color| match color {
+        None => String::new(),
+        Some(Color::Indexed(index)) => u32::from(index).to_string(),
+        Some(Color::Rgb([red, green, blue])) => {
+            u32::from_be_bytes([1, red, green, blue]).to_string()
+        }
+    };
+    format!("{},{},{}", style.attributes, color(style.foreground), color(style.background))
+}
+
+fn read_style(text: &str) -> Style {
+    let mut numbers = text.split(',');
+    let mut next = || numbers.next()?.parse::<u32>().ok();
+    let color = |number: u32| match number.to_be_bytes() {
+        [0, .., index] => Color::Indexed(index),
+        [_, rgb @ ..] => Color::Rgb(rgb),
+    };
+    let attributes = next().unwrap_or(0) as u8;
+    Style { attributes, foreground: next().map(color), background: next().map(color) }
 }
 
 fn entry_bytes(entry: &Entry) -> usize {
-    command_bytes(entry) + pieces(entry).map(piece_bytes).sum::<usize>()
+    command_bytes(entry) + entry.pieces().map(piece_bytes).sum::<usize>()
 }
 
 fn command_bytes(entry: &Entry) -> usize {
@@ -161,11 +202,7 @@ fn read(text: &str) -> Screen {
                     ..Entry::default()
                 });
             }
-            (&["p", text], Some(entry)) => entry.add(Piece::Text(text.into())),
-            (&["p", text, key], Some(entry)) => entry.add(Piece::Name(text.into(), key.into())),
-            (&["p", text, key, field], Some(entry)) => {
-                entry.add(Piece::Value(text.into(), key.into(), field.into()))
-            }
+            (["p", fields @ ..], Some(entry)) => entry.add(&read_piece(fields)),
             _ => {}
         }
     }
@@ -197,6 +234,24 @@ mod tests {
         assert!(text.len() < BYTES_MAX + 10);
         let shown = transcript(&read(&text).tab().entries);
         assert!(shown.starts_with("$ seq\na row\n") && shown.ends_with("last\n"));
+    }
+    #[test]
+    fn output_with_raw_sequences_opens_and_is_saved_with_styles() {
+        let mut screen = Screen::default();
+        screen.restore(&kept(
+            "$:x|p:old\n\x1b[H\x1b[J\x1b[1;31m|p:web:pod/a/web|p:\x1b[;48;2;0;0;1m!|",
+        ));
+
+        let saved = kept("$:x|p:old\n|p:web:pod/a/web::1,1,|p:!:::0,,16777217|o:0|");
+        assert_eq!(screen.save(), saved);
+        assert_eq!(read(&saved).tab().entries[0].blocks, screen.tab().entries[0].blocks);
+    }
+    #[test]
+    fn the_export_review_reads_a_colored_credential_whole() {
+        let mut screen = Screen::default();
+        screen.restore(&kept("$:env|p:DB_\x1b[31mPASS\x1b[mWORD=sword\x1b[1mfish42|"));
+        let annotations = Annotations { terminal: screen.save(), ..Annotations::default() };
+        assert_eq!(annotations.terminal_text(), "\nenv\nDB_PASSWORD=swordfish42");
     }
     #[test]
     fn ignores_malformed_records() {

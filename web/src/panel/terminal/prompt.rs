@@ -1,8 +1,6 @@
 //! The prompt of a running program, such as the shell that `ssh` starts.
 
-use std::rc::Rc;
-
-use super::screen::{Entry, Piece};
+use super::{Entry, Piece};
 
 /// A longer unfinished line, in bytes, is mostly output that lacks a final newline.
 const PROMPT_BYTES_MAX: usize = 80;
@@ -13,20 +11,15 @@ const SECRET_WORDS: [&str; 5] = ["pass", "secret", "token", "key", "pin"];
 
 /// Splits the entry of a program that waits for input into its output and its prompt. Returns
 /// `None` if it has no prompt that fits beside the input field.
-pub fn split_prompt(entry: &Entry) -> Option<(Entry, String)> {
+pub fn split_prompt(entry: &Entry) -> Option<(Entry, Vec<Piece>)> {
     let prompt = unfinished_line(entry);
     if prompt.is_empty() || prompt.len() > PROMPT_BYTES_MAX {
         return None;
     }
 
     let mut output = entry.clone();
-    let pieces = &mut Rc::make_mut(output.blocks.last_mut()?).pieces;
-    while let Some(piece) = pieces.pop() {
-        if let Some(end) = piece.text().rfind('\n') {
-            pieces.push(Piece::Text(piece.text()[..=end].into()));
-            break;
-        }
-    }
+    output.split_off(prompt.len() - prompt.trim_end().len());
+    let prompt = output.split_off(prompt.trim_end().len());
     Some((output, prompt))
 }
 
@@ -50,16 +43,16 @@ fn unfinished_line(entry: &Entry) -> String {
 
 #[cfg(test)]
 mod tests {
+    use protocol::output::Link;
+
     use super::*;
 
     /// Returns an entry that printed `text`, in which bars enclose an object's name.
     fn printed(text: &str) -> Entry {
         let mut entry = Entry::default();
         for (index, part) in text.split('|').enumerate() {
-            entry.add(match index % 2 {
-                0 => Piece::Text(part.into()),
-                _ => Piece::Name(part.into(), "node/node-1".into()),
-            });
+            let link = Link { key: "node/node-1".into(), field: String::new() };
+            entry.add(&Piece { link: (index % 2 == 1).then(|| link.into()), ..Piece::plain(part) });
         }
         entry
     }
@@ -67,7 +60,8 @@ mod tests {
     #[test]
     fn the_prompt_leaves_the_output_even_if_it_has_a_link() {
         let split = split_prompt(&printed("|node-1| Ready\nroot@|node-1|:~# "));
-        assert_eq!(split, Some((printed("|node-1| Ready\n"), "root@node-1:~# ".into())));
+        let prompt = printed("root@|node-1|:~#").pieces().cloned().collect();
+        assert_eq!(split, Some((printed("|node-1| Ready\n"), prompt)));
     }
 
     #[test]

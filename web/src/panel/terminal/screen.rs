@@ -2,30 +2,26 @@
 
 use std::rc::Rc;
 
-use protocol::{Completion, FollowCommand, Key, Mention, Micros, Reads, TerminalMessage, View};
+use protocol::output::{Emulator, Link, Piece, Update};
+use protocol::{Completion, FollowCommand, Mention, Micros, Reads, TerminalMessage, View};
+
+use crate::deferred;
 
 /// The maximum number of commands per tab.
 pub(super) const LINES_MAX: usize = 200;
 /// How many commands a full tab discards at once. Each removal makes the browser restyle all the others.
 const LINES_DROPPED: usize = 50;
-/// The number of output lines per block. A full block never changes, so it's rendered only once.
+/// The number of output lines per block. Only the last blocks change, so the others render once.
 pub const BLOCK_ROWS: usize = 100;
 /// The maximum number of blocks per command, which bounds long-running watches.
 const BLOCKS_MAX: usize = 50;
+/// The exit code after Ctrl-C.
+const INTERRUPTED: i32 = 130;
+/// What `clear` prints.
+const CLEAR_SCREEN: &str = "\x1b[H\x1b[J";
 
 /// A branch ID and a simulated time on it.
 pub type When = (u32, Micros);
-
-/// A span of command output.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Piece {
-    /// Plain text.
-    Text(String),
-    /// An object's name and key. Clicking it selects the object.
-    Name(String, Key),
-    /// A field's value, its object's key and the field's path.
-    Value(String, Key, String),
-}
 
 /// Up to [`BLOCK_ROWS`] lines of output.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -50,6 +46,10 @@ pub struct Entry {
     pub blocks: Vec<Rc<Block>>,
     /// The number of lines discarded from the start of the output.
     pub dropped: usize,
+    /// The cursor and the lines that can still change, once the command has printed something.
+    pub emulator: Option<Rc<Emulator>>,
+    /// Whether the command has cleared the screen.
+    pub has_cleared: bool,
     /// What the command takes the next line as, if it reads input.
     pub reads: Option<Reads>,
     /// The exit code, or `None` while the command is running.
@@ -96,6 +96,8 @@ pub struct Screen {
     pub place: (String, String),
     /// The latest tab completions.
     pub choices: Rc<Choices>,
+    /// Whether restored output still waits for [`Screen::interpret_restored`].
+    pub(super) may_have_raw_output: bool,
     tabs_made: u32,
     /// The commands that had no response when the cluster was replaced. One that was entered while
     /// the new cluster started runs there, and is shown again with its first output.
@@ -111,6 +113,7 @@ impl Default for Screen {
             beside: None,
             place: Default::default(),
             choices: Rc::default(),
+            may_have_raw_output: false,
             tabs_made: 1,
             unanswered: Vec::new(),
         }
@@ -141,14 +144,6 @@ pub enum TerminalAction {
     Close(usize),
 }
 
-impl Piece {
-    /// Returns the text as printed.
-    pub fn text(&self) -> &str {
-        let (Piece::Text(text) | Piece::Name(text, _) | Piece::Value(text, ..)) = self;
-        text
-    }
-}
-
 /// What the latest command of a tab is doing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Activity {
@@ -167,8 +162,6 @@ pub enum Activity {
 impl Tab {
     /// Returns what the latest command is doing. One that waits for input counts as the latest.
     pub fn activity(&self) -> Activity {
-        const INTERRUPTED: i32 = 130;
-
         let latest = self.entries.iter().rfind(|entry| !entry.echo);
         match (self.reader(), latest.map(|entry| entry.code)) {
             (Some((id, Reads::Commands)), _) => Activity::Reading(id),
@@ -189,6 +182,13 @@ impl Tab {
         matches!(self.reader(), Some((_, Reads::HiddenAnswer)))
     }
 
+    /// Returns how many commands are out of view because a later one cleared the screen. They come
+    /// back if that one is interrupted, as after `watch`.
+    pub fn cleared_commands(&self) -> usize {
+        let hides = |entry: &Rc<Entry>| entry.has_cleared && entry.code != Some(INTERRUPTED);
+        self.entries.iter().rposition(hides).unwrap_or(0)
+    }
+
     fn reader(&self) -> Option<(u32, Reads)> {
         self.entries.iter().rev().find_map(|entry| Some((entry.id, entry.reads?)))
     }
@@ -207,6 +207,14 @@ impl Screen {
 
     /// Applies a message from the worker.
     pub fn hear(&mut self, message: TerminalMessage, now: When) {
+        // These messages wait for the second module, so the emulator can be in it too.
+        deferred::run(|| {
+            self.interpret_restored();
+            self.apply(message, now);
+        });
+    }
+
+    fn apply(&mut self, message: TerminalMessage, now: When) {
         match message {
             TerminalMessage::Printed { id, text, mentions, fresh, reads, code } => {
                 if let Some(at) = self.unanswered.iter().position(|entry| entry.id == id) {
@@ -219,8 +227,7 @@ impl Screen {
                     };
                     let entry = Rc::make_mut(&mut Rc::make_mut(tab).entries[at]);
                     if fresh {
-                        entry.blocks.clear();
-                        entry.dropped = 0;
+                        entry.print(CLEAR_SCREEN, &[]);
                     }
                     entry.print(&text, &mentions);
                     entry.reads = reads;
@@ -271,21 +278,12 @@ impl Screen {
             TerminalAction::Run { id, line } => {
                 self.push(Entry { id, line, when: Some(now), ..Entry::default() })
             }
+            // Only panels of the second module send these two.
             TerminalAction::Transcript(transcript) => {
-                for recorded in transcript {
-                    let mut entry = Entry {
-                        line: format!("{}{}", recorded.source.mark(), recorded.command),
-                        code: Some(recorded.status),
-                        ..Entry::default()
-                    };
-                    entry.print(&recorded.output, &[]);
-                    self.push(entry);
-                }
+                deferred::run(|| self.add_transcript(transcript));
             }
             TerminalAction::Clear => {
-                // Without its question, a password would run as a command.
-                let entries = &mut Rc::make_mut(&mut self.tabs[self.open]).entries;
-                entries.retain(|entry| entry.reads.is_some_and(|reads| reads != Reads::Commands));
+                deferred::run(|| self.clear());
             }
             TerminalAction::Add => {
                 self.tabs_made += 1;
@@ -317,6 +315,42 @@ impl Screen {
                         self.open.min(self.tabs.len() - 1)
                     };
                 }
+            }
+        }
+    }
+
+    fn add_transcript(&mut self, transcript: Vec<protocol::TranscriptEntry>) {
+        for recorded in transcript {
+            let mut entry = Entry {
+                line: format!("{}{}", recorded.source.mark(), recorded.command),
+                code: Some(recorded.status),
+                ..Entry::default()
+            };
+            entry.print(&recorded.output, &[]);
+            // A student's `clear` hides nothing from the teacher.
+            self.push(Entry { has_cleared: false, ..entry });
+        }
+    }
+
+    fn clear(&mut self) {
+        // Without the command that reads it, the next line would run in the wrong place.
+        let entries = &mut Rc::make_mut(&mut self.tabs[self.open]).entries;
+        entries.retain(|entry| entry.reads.is_some());
+        for entry in entries.iter_mut().map(Rc::make_mut) {
+            if entry.reads == Some(Reads::Commands)
+                && let Some(emulator) = &mut entry.emulator
+            {
+                let update = Rc::make_mut(emulator).clear_above_prompt();
+                entry.update(update);
+            }
+        }
+    }
+
+    /// Interprets the escape sequences in output that an earlier release saved.
+    pub(super) fn interpret_restored(&mut self) {
+        if std::mem::take(&mut self.may_have_raw_output) {
+            for entry in self.tabs.iter_mut().flat_map(|tab| &mut Rc::make_mut(tab).entries) {
+                Rc::make_mut(entry).interpret_raw_output();
             }
         }
     }
@@ -362,22 +396,69 @@ impl Screen {
 impl Entry {
     /// Appends output, turning the object names and values in `mentions` into links.
     fn print(&mut self, text: &str, mentions: &[Mention]) {
-        let mut at = 0;
-        for mention in mentions {
-            let (start, end) = (mention.start as usize, mention.end as usize);
-            // Skip a mention with an invalid range. Its text is still printed.
-            let (Some(before), Some(name)) = (text.get(at..start), text.get(start..end)) else {
-                continue;
-            };
-            self.text(before);
-            let key = mention.key.clone();
-            self.add(match mention.field.as_str() {
-                "" => Piece::Name(name.into(), key),
-                field => Piece::Value(name.into(), key, field.into()),
-            });
-            at = end;
+        let update = Rc::make_mut(self.emulator.get_or_insert_default()).write(text, mentions);
+        self.update(update);
+    }
+
+    fn update(&mut self, update: Update) {
+        if update.clears {
+            self.blocks.clear();
+            self.dropped = 0;
+            self.has_cleared = true;
         }
-        self.text(text.get(at..).unwrap_or(""));
+        self.split_off(update.erased_bytes);
+        for piece in &update.pieces {
+            self.add(piece);
+        }
+    }
+
+    /// Removes the last `bytes` of the output, and returns them.
+    pub(super) fn split_off(&mut self, mut bytes: usize) -> Vec<Piece> {
+        let mut removed = Vec::new();
+        while bytes > 0
+            && let Some(block) = self.blocks.last_mut().map(Rc::make_mut)
+            && let Some(mut piece) = block.pieces.pop()
+        {
+            let text = piece.text.split_off(piece.text.len().saturating_sub(bytes));
+            bytes -= text.len();
+            block.rows -= text.matches('\n').count();
+            removed.push(Piece { text, style: piece.style, link: piece.link.clone() });
+
+            if !piece.text.is_empty() {
+                block.pieces.push(piece);
+            } else if block.pieces.is_empty() {
+                self.blocks.pop();
+            }
+        }
+        removed.reverse();
+        removed
+    }
+
+    /// Prints restored output again if it has control characters, which earlier releases saved.
+    fn interpret_raw_output(&mut self) {
+        let is_raw = |c: char| c.is_control() && c != '\n' && c != '\t';
+        if !self.pieces().any(|piece| piece.text.contains(is_raw)) {
+            return;
+        }
+
+        let mut text = String::new();
+        let mut mentions = Vec::new();
+        for piece in self.pieces() {
+            let start = text.len() as u32;
+            // That release showed what came before a clearing too, so it stays.
+            text +=
+                &piece.text.replace(CLEAR_SCREEN, "").replace("\x1b[2J", "").replace("\x1b[H", "");
+            if let Some(Link { key, field }) = piece.link.as_deref().cloned() {
+                mentions.push(Mention { start, end: text.len() as u32, key, field });
+            }
+        }
+        self.blocks.clear();
+        self.print(&text, &mentions);
+    }
+
+    /// Returns the output so far.
+    pub(super) fn pieces(&self) -> impl Iterator<Item = &Piece> {
+        self.blocks.iter().flat_map(|block| &block.pieces)
     }
 
     /// Returns whether the command has printed more lines than it can keep.
@@ -386,24 +467,15 @@ impl Entry {
     }
 
     /// Appends one span of output.
-    pub(super) fn add(&mut self, piece: Piece) {
-        match piece {
-            Piece::Text(text) => self.text(&text),
-            piece => self.block().pieces.push(piece),
-        }
-    }
-
-    fn text(&mut self, mut text: &str) {
+    pub(super) fn add(&mut self, piece: &Piece) {
+        let mut text = piece.text();
         while !text.is_empty() {
             let block = self.block();
             let ends = text.match_indices('\n').take(BLOCK_ROWS - block.rows);
             let (rows, end) = ends.fold((0, 0), |(rows, _), (at, _)| (rows + 1, at + 1));
             let full = block.rows + rows == BLOCK_ROWS;
             let (now, rest) = text.split_at(if full { end } else { text.len() });
-            match block.pieces.last_mut() {
-                Some(Piece::Text(last)) => last.push_str(now),
-                _ => block.pieces.push(Piece::Text(now.into())),
-            }
+            piece.append_like(now, &mut block.pieces);
             block.rows += rows;
             text = rest;
         }
@@ -425,11 +497,7 @@ pub fn transcript(entries: &[Rc<Entry>]) -> String {
         text.push_str(if entry.echo { "# " } else { "$ " });
         text.push_str(&entry.line);
         text.push('\n');
-        for piece in entry.blocks.iter().flat_map(|block| &block.pieces) {
-            text.push_str(match piece {
-                Piece::Text(text) | Piece::Name(text, _) | Piece::Value(text, ..) => text,
-            });
-        }
+        text.extend(entry.pieces().map(Piece::text));
         if !text.ends_with('\n') {
             text.push('\n');
         }
@@ -463,7 +531,8 @@ mod tests {
         let want = "$ kubectl delete pod web-1\npod \"web-1\" deleted\n# kubectl get pods\n";
         let entries = &screen.tab().entries;
         assert_eq!(transcript(entries), want);
-        let name = Piece::Name("web-1".into(), "pod/default/web-1".into());
+        let link = Link { key: "pod/default/web-1".into(), field: String::new() };
+        let name = Piece { link: Some(link.into()), ..Piece::plain("web-1") };
         assert!(entries[0].blocks[0].pieces.contains(&name));
     }
 
@@ -488,6 +557,42 @@ mod tests {
             (screen.tab().activity(), screen.tab().hides_input()),
             (Activity::Asking(1), true)
         );
+    }
+
+    #[test]
+    fn a_shell_keeps_only_its_prompt_when_the_tab_is_cleared() {
+        let mut screen = Screen::default();
+        let mut shell =
+            Entry { id: 1, line: "ssh".into(), reads: Some(Reads::Commands), ..Entry::default() };
+        shell.print("/ # ls\nbin\n/ # ", &[]);
+        screen.push(shell);
+
+        screen.act(TerminalAction::Clear, START);
+        assert_eq!(screen.tab().activity(), Activity::Reading(1));
+        screen.hear(printed(1, "pwd\n/\n", vec![]), START);
+        assert_eq!(transcript(&screen.tab().entries), "$ ssh\n/ # pwd\n/\n");
+    }
+
+    #[test]
+    fn a_program_that_clears_the_screen_only_hides_other_commands() {
+        let mut screen = Screen::default();
+        run(&mut screen, 1, "ls");
+        run(&mut screen, 2, "ssh");
+        screen.hear(printed(2, &"old\n".repeat(300), vec![]), START);
+        screen.hear(printed(2, "\x1b[H\x1b[Jnew\n", vec![]), START);
+        assert_eq!(transcript(&screen.tab().entries), "$ ls\n$ ssh\nnew\n");
+        assert_eq!(screen.tab().cleared_commands(), 1);
+    }
+
+    #[test]
+    fn the_cursor_can_return_to_a_full_block() {
+        let mut redrawn = Entry::default();
+        redrawn.print(&"äö\n".repeat(BLOCK_ROWS + 1), &[]);
+        redrawn.print("\x1b[2Ax\n\x1b[J", &[]);
+
+        let mut expected = Entry::default();
+        expected.print(&("äö\n".repeat(BLOCK_ROWS - 1) + "xö\n"), &[]);
+        assert_eq!(redrawn.blocks, expected.blocks);
     }
 
     #[test]

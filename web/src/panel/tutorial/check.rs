@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use super::{Place, edit};
 use crate::page::Bus;
+use crate::panel::terminal::program_output;
 
 /// Renders the progress, the totals and each chapter's verdict.
 pub fn report(check: &CourseCheck, folder: &str, onnavigate: &Callback<Place>, bus: &Bus) -> Html {
@@ -64,7 +65,7 @@ fn chapter(report: &ChapterReport, onnavigate: &Callback<Place>) -> Html {
                 }
                 <pre>{ &report.command }</pre>
                 if !report.detail.is_empty() {
-                    <pre class="quiet">{ &report.detail }</pre>
+                    <pre class="quiet">{ program_output(&report.detail) }</pre>
                 }
             </li>
         }

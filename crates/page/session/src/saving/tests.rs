@@ -104,6 +104,19 @@ fn two_futures_come_back_with_their_switches() {
 }
 
 #[test]
+fn the_review_finds_a_credential_that_colors_have_split() {
+    let mut page = tiny();
+    let terminal =
+        "p:DB_PA|p:SSWORD=sw:::1,1,|p:ordfish42\n|".replace('|', "\u{1e}").replace(':', "\u{1f}");
+    let annotations = Annotations { terminal, bookmarks: Vec::new() };
+    time(&mut page, TimeCommand::Annotate { run: 1, annotations, is_edit: true });
+
+    let [file, _] = run_files(&mut page);
+    let contents = page.review(protocol::ExportKind::RunFile.of(&file)).contents.unwrap();
+    assert_eq!(contents.credentials, [i18n::t!("export-terminal-output")]);
+}
+
+#[test]
 fn a_run_file_from_the_past_has_the_present_and_the_annotations_of_its_own_run() {
     let mut page = forked();
     let annotations =

@@ -1,0 +1,84 @@
+//! Renders a program's output as text, with its colors and links.
+
+use std::rc::Rc;
+
+use protocol::Value;
+use protocol::output::{self, Piece, Style};
+use yew::prelude::*;
+
+use super::colors::css;
+use super::screen::Block;
+use crate::page::{Action, Bus};
+use crate::panel::inspector::value;
+
+/// A run of lines with more pieces is shown as plain text, because each piece is an element.
+const PIECES_MAX: usize = 10_000;
+
+/// Renders complete output outside the terminal, such as a log, as the terminal would show it.
+pub fn program_output(text: &str) -> Html {
+    render(&output::pieces(text), None)
+}
+
+/// Properties of [`Rows`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct RowsProps {
+    pub block: Rc<Block>,
+    /// Whether each of its lines belongs to a table.
+    pub in_table: Vec<bool>,
+}
+
+/// Renders one block of output. It renders again only if the block changes.
+#[component]
+pub fn Rows(props: &RowsProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+
+    let mut sections: Vec<(bool, Vec<Piece>)> = Vec::new();
+    let mut line = 0;
+    for piece in &props.block.pieces {
+        for text in piece.text.split_inclusive('\n') {
+            let in_table = props.in_table[line];
+            if sections.last().is_none_or(|(is_table, _)| *is_table != in_table) {
+                sections.push((in_table, Vec::new()));
+            }
+            let (_, pieces) = sections.last_mut().expect("one was pushed");
+            piece.append_like(text, pieces);
+            line += usize::from(text.ends_with('\n'));
+        }
+    }
+
+    let section = |(is_table, pieces): &(bool, Vec<Piece>)| {
+        let content = render(pieces, Some(&bus));
+        if *is_table {
+            html! { <span class="table-rows">{ content }</span> }
+        } else {
+            content
+        }
+    };
+    sections.iter().map(section).collect()
+}
+
+/// Renders pieces. Without a bus, links are only text.
+pub fn render(pieces: &[Piece], bus: Option<&Bus>) -> Html {
+    if pieces.len() > PIECES_MAX {
+        return pieces.iter().map(Piece::text).collect::<String>().into();
+    }
+
+    let styled = |piece: &Piece| {
+        if piece.style == Style::default() {
+            return linked(piece, bus);
+        }
+        html! { <span class="styled" style={css(piece.style)}>{ linked(piece, bus) }</span> }
+    };
+    pieces.iter().map(styled).collect()
+}
+
+fn linked(piece: &Piece, bus: Option<&Bus>) -> Html {
+    let (Some(link), Some(bus)) = (&piece.link, bus) else { return piece.text().into() };
+    if !link.field.is_empty() {
+        return value(&piece.text, &link.key, Value::Field(link.field.clone()), false, bus);
+    }
+
+    let key = link.key.clone();
+    let onclick = bus.act.reform(move |_: MouseEvent| Action::Select(Some(key.clone())));
+    html! { <button type="button" class="link" {onclick}>{ &piece.text }</button> }
+}
