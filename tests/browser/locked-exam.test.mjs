@@ -76,6 +76,8 @@ test("no diagram or panel of a locked exam names the cause", async () => {
   assert.deepEqual(withheld, ["Resilience test", "Labels", "Network policies", "Request path"]);
 
   await diagram(page, "Service");
+  // Right after a click, the key would go to the terminal.
+  await page.keyboard.press("Tab");
   await page.locator(".stage .canvas").press("n");
   await page.locator(".toast", { hasText: OFF }).waitFor();
   await check("Follow");

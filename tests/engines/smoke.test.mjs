@@ -6,6 +6,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { test } from "node:test";
 import { lessonFile } from "../browser/lesson-files.mjs";
+import { FIRST_COMMAND, STEPS, promptLine } from "../readline/presses.mjs";
 import { codeScenario, compareWithNative } from "./code.mjs";
 import { ENGINES, which } from "./engines.mjs";
 import { ENTER, Session, until } from "./webdriver.mjs";
@@ -51,6 +52,16 @@ async function work(browser) {
   await live(browser);
   await run(browser, "kubectl get deploy own -o name", "deployment.apps/own");
   return link;
+}
+
+/** @param {Session} browser */
+async function editLine(browser) {
+  await run(browser, FIRST_COMMAND, "one two-three");
+  for (const [keys, line] of STEPS) {
+    for (const key of keys.split(" ")) await browser.press(key);
+    assert.equal(await browser.evaluate(promptLine), line, keys);
+  }
+  await run(browser, "echo got !$", "got two-three");
 }
 
 /** @param {Session} browser */
@@ -133,6 +144,7 @@ for (const engine of ENGINES) {
   test(engine.name, { skip: !installed.includes(engine) && `${engine.driver} isn't installed` }, async (t) => {
     const [browser, other, { insecureHost }] = [await start(engine, t), previous, engine];
     await t.test("starts, runs a command and keeps it after a reload", async () => void (previous = await work(browser)));
+    await t.test("edits a line with the keys of bash", () => editLine(browser));
     await t.test("plays a lesson step", () => playLessonStep(browser));
     await t.test("embeds a figure", () => embedFigure(browser));
     await t.test("runs code with the native trace hash, also after rewinding and forking", () => withFigure(browser, codeScenario(), compareWithNative));

@@ -13,6 +13,8 @@ const ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
 
 /** The Enter key, for {@link Session.type}. */
 export const ENTER = "\uE007";
+/** @type {Record<string, string>} */
+const KEYS = { Backspace: "\uE003", Control: "\uE009", Alt: "\uE00A", Escape: "\uE00C" };
 
 /**
  * @typedef {object} Engine
@@ -153,6 +155,17 @@ export class Session {
    */
   async type(xpath, text) {
     await this.send("POST", `${await this.find(xpath)}/value`, { text });
+  }
+
+  /**
+   * Presses keys together in the focused element.
+   * @param {string} chord Such as `Control+a`.
+   */
+  async press(chord) {
+    const keys = chord.split("+").map((name) => KEYS[name] ?? name);
+    const down = keys.map((value) => ({ type: "keyDown", value }));
+    const up = keys.map((value) => ({ type: "keyUp", value })).reverse();
+    await this.send("POST", "/actions", { actions: [{ type: "key", id: "keyboard", actions: [...down, ...up] }] });
   }
 
   /**

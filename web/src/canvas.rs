@@ -43,7 +43,7 @@ use animation::Animations;
 pub use draw::Drawing;
 use draw::SvgDefs;
 pub use export::{save_bytes, save_text, still};
-pub use focus::focus;
+pub use focus::{awaited_focus, focus, focus_now};
 use handles::Handles;
 use highlight::HopHighlight;
 use map::use_map;

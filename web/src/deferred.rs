@@ -22,7 +22,8 @@ extern "C" {
     fn has_second_module() -> bool;
 }
 
-fn is_loaded() -> bool {
+/// Returns whether the second module has loaded.
+pub fn is_loaded() -> bool {
     !cfg!(target_arch = "wasm32") || has_second_module()
 }
 

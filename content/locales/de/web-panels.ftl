@@ -163,7 +163,8 @@ web-terminal-dropped = { $rows ->
    *[other] { $rows } frühere Zeilen wurden
 } verworfen
 web-terminal-running = Läuft. Mit Strg-C abbrechen.
-web-terminal-history = Befehlsverlauf
+web-terminal-ctrl-w = Mit Strg-W schließt der Browser den Tab. In der Befehlszeile löscht Alt-W ein Wort.
+web-terminal-key-row = Zusatztasten
 web-terminal-completions = Vervollständigungen
 web-terminal-keys = Tab vervollständigt, Strg-R durchsucht den Verlauf. Um das Feld zu verlassen, drücke Escape und dann Tab.
 

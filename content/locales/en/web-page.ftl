@@ -114,7 +114,7 @@ web-fidelity-simplified = Simplified
 web-fidelity-simplified-list = A container image is a scripted behavior: its startup time, ports, logs and exit. Durations come from a seeded random number generator.
 web-fidelity-absent = Not simulated
 web-fidelity-absent-list = No real containers run, and no network traffic leaves the tab.
-web-dialog-shortcuts-scope = Single-key shortcuts work while the diagram or the timeline has focus. The / key works anywhere outside a text field.
+web-dialog-shortcuts-scope = Single-key shortcuts work while the diagram or the timeline has focus. The / key works anywhere outside a text field. While the terminal is open, typing after a click goes to its prompt, so use Tab to reach the diagram.
 web-dialog-shortcuts-enable = Enable single-key shortcuts
 
 web-find-label = Name, kind, label or status

@@ -163,7 +163,8 @@ web-terminal-dropped = { $rows ->
    *[other] { $rows } earlier lines were
 } discarded
 web-terminal-running = Running. Press Ctrl-C to stop.
-web-terminal-history = Command history
+web-terminal-ctrl-w = The browser keeps Ctrl-W for closing the tab. At the prompt, Alt-W deletes a word.
+web-terminal-key-row = Extra keys
 web-terminal-completions = Completions
 web-terminal-keys = Tab completes, and Ctrl-R searches the history. To leave the field, press Escape, then Tab.
 

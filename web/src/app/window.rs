@@ -15,7 +15,7 @@ use crate::page::{
 use crate::panel::count::counted;
 use crate::panel::follow::handle_remote_key;
 use crate::window_events::use_window_event;
-use crate::{import, theme};
+use crate::{import, prompt, theme};
 
 /// Applies the user's theme.
 #[hook]
@@ -77,6 +77,7 @@ pub fn use_global_handlers(bus: &Bus) {
         act.emit(Action::Layout(LayoutAction::Resized(window_size())))
     });
     import::use_import(bus);
+    prompt::use_type_ahead();
 }
 
 /// Exposes the benchmark result to browser automation as `window.__bench`.

@@ -1,54 +1,68 @@
 //! Moves the keyboard focus to an element that may not have been rendered yet.
 
-use std::cell::Cell;
+use std::cell::RefCell;
 
 use gloo_timers::callback::Timeout;
 use web_sys::Element;
 
 use super::found;
+use crate::deferred;
 
 /// An element can't take the focus until it's visible, so a request is tried several times.
 const RETRIES: u32 = 20;
 const RETRY_MS: u32 = 25;
 
 thread_local! {
-    /// The number of the latest request. Earlier ones are void.
-    static LATEST_REQUEST: Cell<u32> = const { Cell::new(0) };
+    /// The latest request, until it ends.
+    static PENDING: RefCell<Option<Request>> = const { RefCell::new(None) };
 }
 
 /// Focuses the first element that matches `selector`, after pending renders have finished. The
 /// request ends if another one is made, or if the user moves the focus first.
 pub fn focus(selector: &'static str) {
-    let number = LATEST_REQUEST.get().wrapping_add(1);
-    LATEST_REQUEST.set(number);
-    Request { number, selector, origin: active_element() }.schedule(0, RETRIES);
+    let _timer = Timeout::new(0, || attempt(RETRIES));
+    PENDING.set(Some(Request { selector, origin: active_element(), _timer }));
+}
+
+/// Returns the selector of the element that the focus is on its way to.
+pub fn awaited_focus() -> Option<&'static str> {
+    PENDING.with_borrow(|pending| {
+        let request = pending.as_ref()?;
+        let has_arrived = found(request.selector).map(Element::from) == active_element();
+        (!has_arrived && !request.is_overtaken()).then_some(request.selector)
+    })
 }
 
 struct Request {
-    number: u32,
     selector: &'static str,
     /// The element that had the focus when the request was made.
     origin: Option<Element>,
+    /// Dropping it cancels the next attempt.
+    _timer: Timeout,
 }
 
 impl Request {
-    fn schedule(self, delay_ms: u32, retries: u32) {
-        let attempt = move || {
-            if !self.is_overtaken() && !focus_now(self.selector) && retries > 0 {
-                self.schedule(RETRY_MS, retries - 1);
-            }
-        };
-        Timeout::new(delay_ms, attempt).forget();
-    }
-
     fn is_overtaken(&self) -> bool {
         // The browser also moves the focus: to the body when its element disappears, and back to
         // the opener when a dialog closes.
         let active = active_element().filter(|element| element.tag_name() != "BODY");
         let dialog = self.origin.as_ref().and_then(|origin| origin.closest("dialog").ok()?);
-        let has_user_moved = active.is_some() && active != self.origin && dialog.is_none();
-        has_user_moved || self.number != LATEST_REQUEST.get()
+        active.is_some() && active != self.origin && dialog.is_none()
     }
+}
+
+fn attempt(retries: u32) {
+    let Some(request) = PENDING.take() else { return };
+    if request.is_overtaken() || focus_now(request.selector) || retries == 0 {
+        return;
+    }
+
+    // Most panels can't appear until their code has arrived.
+    let retries = if deferred::is_loaded() { retries - 1 } else { retries };
+    let _timer = Timeout::new(RETRY_MS, move || attempt(retries));
+    PENDING.with_borrow_mut(|pending| {
+        pending.get_or_insert(Request { _timer, ..request });
+    });
 }
 
 fn active_element() -> Option<Element> {
@@ -56,7 +70,7 @@ fn active_element() -> Option<Element> {
 }
 
 /// Tries to focus an element, and returns whether it now has focus.
-fn focus_now(selector: &str) -> bool {
+pub fn focus_now(selector: &str) -> bool {
     let Some(element) = found(selector) else { return false };
     // The editor passes its focus on to CodeMirror. Taking it back would lose the next keys.
     if element.matches(".rich:focus-within").unwrap_or(false) {

@@ -9,9 +9,9 @@ use yew::prelude::*;
 use crate::canvas::focus;
 use crate::deferred;
 use crate::icon::{self, icon};
-use crate::page::{Action, BottomTab, Bus, LayoutAction, PanelLayout};
+use crate::page::{Action, BottomTab, Bus, LayoutAction, Page, PanelLayout};
 use crate::panel::follow::Follow;
-use crate::panel::terminal::{Entry, Piece};
+use crate::panel::terminal::{Entry, Piece, elsewhere_label};
 
 /// The most lines of output that the bar joins into one.
 const LINES_MAX: usize = 2;
@@ -19,7 +19,7 @@ const LINES_MAX: usize = 2;
 /// Properties of [`CommandBar`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct CommandBarProps {
-    /// The last command of the terminal's open tab.
+    /// See [`shown_command`].
     pub entry: Option<Rc<Entry>>,
     /// The panels' layout.
     pub panels: PanelLayout,
@@ -48,6 +48,19 @@ pub fn CommandBar(props: &CommandBarProps) -> Html {
             </button>
         </section>
     }
+}
+
+/// Returns the open tab's last command among those that led to the displayed cluster.
+pub fn shown_command(page: &Page) -> Option<Rc<Entry>> {
+    page.terminal.tab().entries.iter().nth_back(commands_elsewhere(page)).cloned()
+}
+
+/// Counts the open tab's last commands that ran after the displayed time, or on another branch,
+/// as an undone command did.
+pub fn commands_elsewhere(page: &Page) -> usize {
+    let is_elsewhere = |when| elsewhere_label(page, when).is_some();
+    let latest_first = page.terminal.tab().entries.iter().rev();
+    latest_first.take_while(|entry| entry.when.is_some_and(is_elsewhere)).count()
 }
 
 fn last_command(entry: &Entry) -> Html {

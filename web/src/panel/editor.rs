@@ -20,6 +20,7 @@ use crate::canvas::focus;
 use crate::page::{Action, Applied, BottomTab, Bus, Draft, LayoutAction, Notice, ToastAction};
 use crate::panel::follow::Follow;
 use crate::panel::tutorial;
+use crate::prompt::KeyRow;
 
 /// Marks the text as a lesson file, whose edits update the running lesson.
 const LESSON: &str = "kind: Lesson";
@@ -123,6 +124,7 @@ pub fn Editor(props: &EditorProps) -> Html {
                     <Follow what={FollowCommand::Change(Some(number))} />
                 }
             </div>
+            <KeyRow />
         </div>
     }
 }

@@ -22,8 +22,8 @@ use crate::canvas::focus;
 use crate::navigation;
 use crate::page::{Action, Bus, Move, Overlay, Page, Phase, PresentAction, Screen};
 use crate::panel::bookmarks;
+use crate::panel::command_bar::commands_elsewhere;
 use crate::panel::faults::Group;
-use crate::panel::terminal::elsewhere_label;
 use command::CommandLine;
 pub use heading::{heading, sentence};
 pub use notes::text_slide;
@@ -50,22 +50,6 @@ pub fn footer(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
             } }
         </>
     }
-}
-
-/// Counts the terminal's last commands that ran after the displayed time, or on another branch.
-fn commands_elsewhere(page: &Page) -> usize {
-    if page.run.time.look().is_none() {
-        return 0;
-    }
-
-    let is_elsewhere = |when| elsewhere_label(page, when).is_some();
-    page.terminal
-        .tab()
-        .entries
-        .iter()
-        .rev()
-        .take_while(|entry| entry.when.is_some_and(is_elsewhere))
-        .count()
 }
 
 /// Opens the built-in lecture at a scene. Leaving it returns to the current address.

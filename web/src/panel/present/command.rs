@@ -1,6 +1,7 @@
 //! The command line of Present mode: the last command in large type, its output, and the field for
 //! the next one.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use i18n::t;
@@ -14,10 +15,12 @@ use crate::display::minutes;
 use crate::icon::{self, icon};
 use crate::page::{Action, Bus, Move, Page, PresentAction};
 use crate::panel::bookmarks;
-use crate::panel::command_bar::one_line;
+use crate::panel::command_bar::{one_line, shown_command};
 use crate::panel::follow::Follow;
 use crate::panel::futures;
 use crate::panel::terminal::{Activity, Entry, Piece, Screen};
+use crate::prompt::{Prompt, PromptOptions, Reader, key_press, use_prompt};
+use crate::readline::History;
 
 /// The maximum number of output lines shown. The last ones are kept.
 const LINES_MAX: usize = 12;
@@ -54,13 +57,21 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
     // The field keeps the focus after Enter, or a corrected command would act as shortcuts. It then
     // stays transparent until the next key, so that the output shows.
     let has_run = use_state_eq(|| false);
-    let onkeydown = on_command_key(&props.terminal, has_run.setter(), &bus);
+    let prompt = use_command_prompt(&props.terminal, has_run.setter(), &bus);
+    let onkeydown = {
+        let prompt = prompt.clone();
+        move |event| on_command_key(&event, &prompt)
+    };
+    let oninput = {
+        let prompt = prompt.clone();
+        move |_| prompt.observe()
+    };
     let onblur = {
         let has_run = has_run.setter();
         move |_| has_run.set(false)
     };
 
-    let field = use_node_ref();
+    let field = prompt.node.clone();
     let is_hidden = props.terminal.tab().hides_input();
     {
         // A half-typed password must not appear when its question ends.
@@ -89,7 +100,8 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
                         <p class="present-last quiet"><span class="for-keyboard">{ t!("present-hint") }</span><span class="for-touch">{ t!("present-hint-touch") }</span></p>
                     }
                     <input id="present-command" ref={field} type={field_type} autocomplete="off" autocapitalize="off" spellcheck="false"
-                        aria-label={t!("present-command")} {placeholder} class={classes!(has_run.then_some("has-run"))} {onkeydown} {onblur} />
+                        aria-label={t!("present-command")} {placeholder} class={classes!(has_run.then_some("has-run"))} {onkeydown} {oninput} {onblur} />
+                    { prompt.note() }
                 </div>
                 { props.children.clone() }
             </div>
@@ -161,7 +173,7 @@ pub fn status(page: &Page, bus: &Bus) -> Html {
 
     // A scene's own command needs the whole line.
     let is_scripted = scene.is_some_and(|status| !status.is_improvised);
-    let follow = page.terminal.tab().entries.last().and_then(|entry| entry.follow);
+    let follow = shown_command(page).and_then(|entry| entry.follow);
     html! {
         if !is_scripted {
             { for follow.map(|what| html! { <Follow {what} /> }) }
@@ -189,43 +201,66 @@ fn interrupt(terminal: &Screen, bus: &Bus) {
     }
 }
 
-/// Handles the command line's keys. Escape returns to the diagram.
-fn on_command_key(
+/// Connects the field to the open tab. Its history has a scene's commands too, so that a presenter
+/// can vary them.
+#[hook]
+fn use_command_prompt(
     terminal: &Rc<Screen>,
     has_run: UseStateSetter<bool>,
     bus: &Bus,
-) -> Callback<KeyboardEvent> {
-    let (terminal, bus) = (terminal.clone(), bus.clone());
-    Callback::from(move |event: KeyboardEvent| {
-        let input = event.target_unchecked_into::<HtmlInputElement>();
-        let (line, entries) = (input.value(), &terminal.tab().entries);
-        match &*event.key() {
-            "ArrowUp" => {
-                let shown = entries.iter().position(|entry| entry.line == line);
-                let earlier = entries[..shown.unwrap_or(entries.len())].last();
-                input.set_value(earlier.map_or(&line, |entry| &entry.line));
-            }
-            "c" if event.ctrl_key() && line.is_empty() => interrupt(&terminal, &bus),
-            "d" if event.ctrl_key()
-                && let Some(id) = terminal.tab().reading_command() =>
-            {
-                bus.send
-                    .emit(Command::Terminal(TerminalCommand::Input { id, text: "\u{4}".into() }));
-            }
-            "Enter" if let Some(id) = terminal.tab().reading_command() => {
-                bus.send.emit(Command::Terminal(TerminalCommand::Input { id, text: line + "\n" }));
-                input.set_value("");
-                has_run.set(true);
-            }
-            "Enter" if !line.trim().is_empty() => {
-                interrupt(&terminal, &bus);
-                bus.run.emit(line);
-                input.set_value("");
-                has_run.set(true);
-            }
-            "Escape" => focus(DIAGRAM),
-            _ => return,
+) -> Rc<Prompt> {
+    let tab = terminal.tab();
+    let reader = match tab.activity() {
+        Activity::Reading(id) => Reader::Program(id),
+        Activity::Asking(id) => Reader::Question(id),
+        _ => Reader::Workstation,
+    };
+
+    let last = tab.entries.last();
+    let history = use_memo((tab.entries.len(), last.map(|entry| entry.line.clone())), |_| {
+        let mut history = History::default();
+        for entry in &tab.entries {
+            history.push(&entry.line);
         }
-        event.prevent_default();
+        RefCell::new(history)
+    });
+
+    let on_line = {
+        let (terminal, bus, history) = (terminal.clone(), bus.clone(), history.clone());
+        Callback::from(move |line: String| {
+            match reader {
+                Reader::Workstation if line.trim().is_empty() => return,
+                Reader::Workstation => interrupt(&terminal, &bus),
+                Reader::Program(_) => history.borrow_mut().push(line.trim()),
+                Reader::Question(_) => {}
+            }
+            has_run.set(true);
+        })
+    };
+
+    use_prompt(PromptOptions {
+        reader,
+        is_hidden: tab.hides_input(),
+        history,
+        choices: terminal.choices.clone(),
+        running: last.iter().filter(|entry| entry.code.is_none()).map(|entry| entry.id).collect(),
+        on_line,
     })
+}
+
+/// Handles the command line's keys. Escape returns to the diagram.
+fn on_command_key(event: &KeyboardEvent, prompt: &Prompt) {
+    let Some(key) = key_press(event) else { return };
+    if prompt.press(&key) {
+        return event.prevent_default();
+    }
+
+    if key.is_enter() {
+        prompt.enter();
+    } else if key.name == "Escape" {
+        focus(DIAGRAM);
+    } else {
+        return;
+    }
+    event.prevent_default();
 }

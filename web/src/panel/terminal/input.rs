@@ -1,26 +1,24 @@
-//! The terminal's input field: history, completion, search and stdin for running commands.
+//! The terminal's input field, with its completions and saved history.
 
 use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Command, TerminalCommand};
-use wasm_bindgen::JsCast;
-use web_sys::HtmlTextAreaElement;
+use protocol::Completion;
 use yew::prelude::*;
 
-use super::history::History;
-use super::screen::{Choices, TerminalAction};
+use super::screen::Choices;
 use crate::canvas::{focus, found};
-use crate::page::{Action, Bus};
+use crate::prompt::{Field, Prompt, PromptOptions, Reader, key_press, use_prompt};
+use crate::readline::{History, KeyPress, Line};
+use crate::storage::storage;
 
-/// The maximum height of the field, in rows.
-const ROWS_MAX: u32 = 8;
+const HISTORY_KEY: &str = "orrery.history";
 
 thread_local! {
     /// The command history, which both halves of a split terminal share.
-    static HISTORY: Rc<RefCell<History>> = Rc::new(RefCell::new(History::load()));
+    static HISTORY: Rc<RefCell<History>> = Rc::new(RefCell::new(load_history()));
     /// The commands typed into running programs, such as a shell on a node. They're never saved.
     static PROGRAM_HISTORY: Rc<RefCell<History>> = Rc::default();
 }
@@ -43,83 +41,117 @@ pub struct InputProps {
 }
 
 impl InputProps {
-    /// Returns the history of whatever reads the next line.
-    fn history(&self) -> Rc<RefCell<History>> {
-        match self.reads {
-            Some(_) => PROGRAM_HISTORY.with(Rc::clone),
-            None => HISTORY.with(Rc::clone),
-        }
+    /// Connects a prompt to whatever reads the next line, and to that reader's history.
+    pub(super) fn prompt_options(&self, is_hidden: bool) -> PromptOptions {
+        let (reader, history) = match self.reads {
+            None => (Reader::Workstation, HISTORY.with(Rc::clone)),
+            Some(id) if is_hidden || !self.reads_command => (Reader::Question(id), Rc::default()),
+            Some(id) => (Reader::Program(id), PROGRAM_HISTORY.with(Rc::clone)),
+        };
+
+        let on_line = {
+            let (sends, history) = (self.sends.clone(), history.clone());
+            Callback::from(move |line: String| {
+                sends.emit(());
+                if !matches!(reader, Reader::Question(_)) {
+                    history.borrow_mut().push(line.trim());
+                }
+                if reader == Reader::Workstation {
+                    save_history(&history.borrow());
+                }
+            })
+        };
+        let (choices, running) = (self.choices.clone(), self.running.clone());
+        PromptOptions { reader, is_hidden, history, choices, running, on_line }
     }
 }
 
-/// The suggestion list above the input field.
+fn load_history() -> History {
+    let text = storage(false).and_then(|storage| storage.get_item(HISTORY_KEY).ok()?);
+    History::decode(&text.unwrap_or_default())
+}
+
+/// If storage is unavailable, the history lasts only until the page is closed.
+fn save_history(history: &History) {
+    if let Some(storage) = storage(false) {
+        let _ = storage.set_item(HISTORY_KEY, &history.encode());
+    }
+}
+
+/// The list of completions above the input field.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Suggestions {
-    /// Each suggestion's text and description.
-    all: Vec<(String, String)>,
+    all: Vec<Completion>,
     /// The index of the highlighted suggestion.
     at: usize,
     /// The byte offset from which a suggestion replaces the input.
     from: usize,
-    /// Whether these are history matches instead of completions.
-    past: bool,
+}
+
+#[derive(Default)]
+struct TabState {
+    /// The ID of the request for completions that is still of use.
+    request: Option<u32>,
+    /// Whether the next Tab leaves the field. Escape enables this, to avoid a keyboard trap.
+    leaves: bool,
 }
 
 /// Renders the input field and its suggestions.
 #[component]
 pub fn Input(props: &InputProps) -> Html {
-    let bus = use_context::<Bus>().expect("the app provides the bus");
-    let field = use_node_ref();
-    let past = props.history();
-    let asked = use_mut_ref(|| 0_u32);
+    let prompt = use_prompt(props.prompt_options(false));
+    let tab = use_mut_ref(TabState::default);
     let suggestions = use_state_eq(Suggestions::default);
     {
-        let (field, suggestions, asked) = (field.clone(), suggestions.setter(), asked.clone());
+        let (prompt, suggestions, tab) = (prompt.clone(), suggestions.setter(), tab.clone());
         use_effect_with(props.choices.clone(), move |choices| {
-            let Some(field) = field.cast::<HtmlTextAreaElement>() else { return };
-            if choices.id != 0 && choices.id == *asked.borrow() {
-                suggestions.set(answered(&field, choices));
+            if tab.borrow().request == Some(choices.id) {
+                suggestions.set(answered(&prompt.field(), choices));
             }
         });
     }
+
     let oninput = {
-        let suggestions = suggestions.setter();
-        Callback::from(move |event: InputEvent| {
-            if let Some(field) = event.target_dyn_into::<HtmlTextAreaElement>() {
-                grow(&field);
-            }
+        let (prompt, suggestions, tab) = (prompt.clone(), suggestions.setter(), tab.clone());
+        move |_: InputEvent| {
+            prompt.field().fit_rows();
+            prompt.observe();
+            tab.borrow_mut().leaves = false;
             suggestions.set(Suggestions::default());
-        })
+        }
     };
     let onkeydown = {
-        let (props, suggestions) = (props.clone(), suggestions.clone());
-        Callback::from(move |event: KeyboardEvent| {
-            let Some(field) = event.target_dyn_into::<HtmlTextAreaElement>() else { return };
-            let keys = Keys { bus: &bus, props: &props, field: &field, past: &past, asked: &asked };
-            if let Some(next) = keys.pressed(&event, &suggestions) {
-                event.prevent_default();
+        let (prompt, suggestions) = (prompt.clone(), suggestions.clone());
+        let is_workstation = props.reads.is_none();
+        move |event: KeyboardEvent| {
+            let Some(key) = key_press(&event).filter(|key| !key.is_modifier()) else { return };
+            if let Some(next) = press_in_list(&key, &prompt.field(), &suggestions) {
                 suggestions.set(next);
+            } else if press_in_field(&key, &prompt, &mut tab.borrow_mut(), is_workstation) {
+                suggestions.set(Suggestions::default());
+            } else {
+                return;
             }
-        })
+            event.prevent_default();
+        }
     };
     let pick = |at: usize| {
-        let (suggestions, field) = (suggestions.clone(), field.clone());
+        let (suggestions, prompt) = (suggestions.clone(), prompt.clone());
         Callback::from(move |event: MouseEvent| {
             // Keep focus in the field.
             event.prevent_default();
-            if let Some(field) = field.cast::<HtmlTextAreaElement>() {
-                take(&field, &suggestions, at);
-            }
+            take(&prompt.field(), &suggestions, at);
             suggestions.set(Suggestions::default());
         })
     };
+
     let hint = if props.reads.is_some() { "" } else { "kubectl get pods -o wide" };
     let marked = (!suggestions.all.is_empty()).then(|| format!("choice-{}", suggestions.at));
     html! {
         <div class="line">
             if !suggestions.all.is_empty() {
-                <ul class="choices" id="choices" role="listbox" aria-label={if suggestions.past { t!("web-terminal-history") } else { t!("web-terminal-completions") }}>
-                    { for suggestions.all.iter().enumerate().map(|(i, (text, hint))| html! {
+                <ul class="choices" id="choices" role="listbox" aria-label={t!("web-terminal-completions")}>
+                    { for suggestions.all.iter().enumerate().map(|(i, Completion { text, hint })| html! {
                         <li key={i} id={format!("choice-{i}")} role="option" aria-selected={(i == suggestions.at).to_string()}
                             onmousedown={pick(i)}>
                             <span>{ text }</span><span class="quiet">{ hint }</span>
@@ -127,7 +159,8 @@ pub fn Input(props: &InputProps) -> Html {
                     }) }
                 </ul>
             }
-            <textarea id={props.id} ref={field} rows="1" autocomplete="off" autocapitalize="off" spellcheck="false"
+            { prompt.note() }
+            <textarea id={props.id} ref={prompt.node.clone()} rows="1" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false"
                 aria-description={t!("web-terminal-keys")}
                 aria-controls={marked.clone().map(|_| "choices")} aria-activedescendant={marked}
                 placeholder={hint} {oninput} {onkeydown} />
@@ -135,158 +168,64 @@ pub fn Input(props: &InputProps) -> Html {
     }
 }
 
-/// Handles a key that was pressed outside the field, and that doesn't ask for suggestions.
-pub fn press_key(
-    bus: &Bus,
-    props: &InputProps,
-    field: &HtmlTextAreaElement,
-    event: &KeyboardEvent,
-) {
-    let keys = Keys { bus, props, field, past: &props.history(), asked: &RefCell::default() };
-    if keys.pressed(event, &Suggestions::default()).is_some() {
-        event.prevent_default();
-    }
+/// Handles a key for the open list and returns the new list, or `None` if the key isn't for it.
+fn press_in_list(key: &KeyPress, field: &Field, list: &Suggestions) -> Option<Suggestions> {
+    let last = list.all.len().checked_sub(1)?;
+    let step = match key.name.as_str() {
+        "Tab" if key.shift => last,
+        "ArrowUp" => last,
+        "Tab" | "ArrowDown" => 1,
+        "Enter" => {
+            take(field, list, list.at);
+            return Some(Suggestions::default());
+        }
+        "Escape" => return Some(Suggestions::default()),
+        _ => return None,
+    };
+    Some(Suggestions { at: (list.at + step) % list.all.len(), ..list.clone() })
 }
 
-struct Keys<'a> {
-    bus: &'a Bus,
-    props: &'a InputProps,
-    field: &'a HtmlTextAreaElement,
-    past: &'a RefCell<History>,
-    asked: &'a RefCell<u32>,
-}
-
-impl Keys<'_> {
-    /// Handles a key press and returns the new suggestions, or `None` to let the browser handle it.
-    fn pressed(&self, event: &KeyboardEvent, suggestions: &Suggestions) -> Option<Suggestions> {
-        let (key, text) = (event.key(), self.field.value());
-        let open = !suggestions.all.is_empty();
-        let moved = |by: isize| {
-            let count = suggestions.all.len() as isize;
-            Some(Suggestions {
-                at: (suggestions.at as isize + by).rem_euclid(count) as usize,
-                ..suggestions.clone()
-            })
-        };
-        if event.ctrl_key() && !event.alt_key() {
-            return self.control(&key, &text, suggestions);
-        }
-        match key.as_str() {
-            "Enter" if open => {
-                take(self.field, suggestions, suggestions.at);
-                Some(Suggestions::default())
-            }
-            "Enter" if event.shift_key() || event.is_composing() => None,
-            "Enter" if self.props.reads.is_none() && is_unfinished(&text) => None,
-            "Enter" => {
-                self.send(text);
-                Some(Suggestions::default())
-            }
-            "Tab" if open => moved(if event.shift_key() { -1 } else { 1 }),
-            "Tab" if !event.shift_key() && !text.trim().is_empty() && !self.field.leaves() => {
-                self.ask(&text);
-                Some(Suggestions::default())
-            }
-            "Escape" if open => Some(Suggestions::default()),
-            "Escape" => {
-                self.field.set_leaves(true);
-                None
-            }
-            "ArrowUp" if open => moved(-1),
-            "ArrowDown" if open => moved(1),
-            "ArrowUp" if !before(self.field).contains('\n') => {
-                let line = self.past.borrow_mut().older(&text);
-                write(self.field, &line);
-                Some(Suggestions::default())
-            }
-            "ArrowDown" if !text[before(self.field).len()..].contains('\n') => {
-                let line = self.past.borrow_mut().newer();
-                write(self.field, &line);
-                Some(Suggestions::default())
-            }
-            _ => {
-                self.field.set_leaves(false);
-                None
-            }
-        }
+/// Handles any other key, and returns whether it's used up.
+fn press_in_field(
+    key: &KeyPress,
+    prompt: &Prompt,
+    tab: &mut TabState,
+    is_workstation: bool,
+) -> bool {
+    let leaves = std::mem::replace(&mut tab.leaves, key.name == "Escape");
+    if prompt.press(key) {
+        tab.request = None;
+        return true;
+    }
+    if key.shift {
+        return false;
     }
 
-    fn control(&self, key: &str, text: &str, suggestions: &Suggestions) -> Option<Suggestions> {
-        match key {
-            "r" if suggestions.past => Some(Suggestions {
-                at: (suggestions.at + 1) % suggestions.all.len().max(1),
-                ..suggestions.clone()
-            }),
-            "r" => {
-                let found = self.past.borrow().search(text).into_iter();
-                let all = found.map(|line| (line, String::new())).collect();
-                Some(Suggestions { all, past: true, ..Suggestions::default() })
+    let field = prompt.field();
+    if key.is_enter() {
+        let line = field.line();
+        if is_workstation && is_unfinished(&line.text) {
+            // For Enter itself, the browser adds the line and scrolls to it.
+            if !key.ctrl {
+                return false;
             }
-            // With a selection, Ctrl-C copies instead.
-            "c" if self.field.selection_start() == self.field.selection_end() => {
-                if text.is_empty() {
-                    self.props
-                        .running
-                        .iter()
-                        .for_each(|&id| self.tell(TerminalCommand::Interrupt { id }));
-                }
-                write(self.field, "");
-                Some(Suggestions::default())
-            }
-            "d" if text.is_empty() => {
-                let id = self.props.reads?;
-                self.tell(TerminalCommand::Input { id, text: "\u{4}".into() });
-                Some(Suggestions::default())
-            }
-            "l" => {
-                self.bus.act.emit(Action::Terminal(TerminalAction::Clear));
-                Some(Suggestions::default())
-            }
-            "u" => {
-                write(self.field, "");
-                Some(Suggestions::default())
-            }
-            _ => None,
+            insert(&field, line.cursor, "\n");
+        } else {
+            prompt.enter();
         }
+        tab.request = None;
+    } else if key.name == "Tab" && !leaves && !field.line().text.trim().is_empty() {
+        tab.request = prompt.request_completions();
+    } else {
+        return false;
     }
-
-    fn tell(&self, command: TerminalCommand) {
-        self.bus.send.emit(Command::Terminal(command));
-    }
-
-    fn send(&self, text: String) {
-        self.props.sends.emit(());
-        write(self.field, "");
-        if let Some(id) = self.props.reads {
-            // An empty line only returns to the end of the history.
-            self.past.borrow_mut().push(if self.props.reads_command { text.trim() } else { "" });
-            return self.tell(TerminalCommand::Input { id, text: text + "\n" });
-        }
-        let line = text.trim();
-        match line {
-            "" => {}
-            "clear" => self.bus.act.emit(Action::Terminal(TerminalAction::Clear)),
-            line => self.bus.run.emit(line.into()),
-        }
-        let mut past = self.past.borrow_mut();
-        past.push(line);
-        past.save();
-    }
-
-    /// Requests completions for the text before the cursor.
-    fn ask(&self, text: &str) {
-        // The other half of a split terminal may have asked in the meantime.
-        let id = self.props.choices.id.max(*self.asked.borrow()) + 1;
-        *self.asked.borrow_mut() = id;
-        let line = text[..before(self.field).len()].to_string();
-        self.tell(TerminalCommand::Complete { id, line });
-    }
+    true
 }
 
 /// Inserts the completions' common prefix, and returns them as suggestions if there are several.
-fn answered(field: &HtmlTextAreaElement, choices: &Choices) -> Suggestions {
-    let now = before(field);
-    let Some(typed) = now.get(choices.from..) else { return Suggestions::default() };
+fn answered(field: &Field, choices: &Choices) -> Suggestions {
+    let line = field.line();
+    let Some(typed) = line.before().get(choices.from..) else { return Suggestions::default() };
     let words: Vec<&str> = choices.all.iter().map(|choice| choice.text.as_str()).collect();
     let common = common(&words);
     if common.len() > typed.len() && common.starts_with(typed) {
@@ -296,8 +235,7 @@ fn answered(field: &HtmlTextAreaElement, choices: &Choices) -> Suggestions {
     if words.len() < 2 {
         return Suggestions::default();
     }
-    let all = choices.all.iter().map(|choice| (choice.text.clone(), choice.hint.clone())).collect();
-    Suggestions { all, from: choices.from, ..Suggestions::default() }
+    Suggestions { all: choices.all.clone(), at: 0, from: choices.from }
 }
 
 /// Returns the longest common prefix of `words`.
@@ -308,55 +246,27 @@ fn common(words: &[&str]) -> String {
 }
 
 /// Inserts the suggestion at index `at` into the field.
-fn take(field: &HtmlTextAreaElement, suggestions: &Suggestions, at: usize) {
-    let Some((text, _)) = suggestions.all.get(at) else { return };
-    if suggestions.past {
-        return write(field, text);
-    }
+fn take(field: &Field, suggestions: &Suggestions, at: usize) {
+    let Some(Completion { text, .. }) = suggestions.all.get(at) else { return };
     let end = if text.ends_with(['=', '/', '.']) { "" } else { " " };
     insert(field, suggestions.from, &format!("{text}{end}"));
 }
 
-/// Returns the text before the cursor.
-fn before(field: &HtmlTextAreaElement) -> String {
-    let place = field.selection_start().ok().flatten().unwrap_or(u32::MAX);
-    up_to(&field.value(), place)
-}
-
-/// Returns the first `units` UTF-16 code units of `text`. DOM offsets use these units.
-fn up_to(text: &str, units: u32) -> String {
-    let mut left = units as usize;
-    let fits = |c: &char| {
-        let fits = c.len_utf16() <= left;
-        left = left.saturating_sub(c.len_utf16());
-        fits
-    };
-    text.chars().take_while(fits).collect()
-}
-
 /// Replaces the text between byte offset `from` and the cursor.
-fn insert(field: &HtmlTextAreaElement, from: usize, new: &str) {
-    let (text, now) = (field.value(), before(field));
-    let Some(kept) = now.get(..from) else { return };
-    let head = format!("{kept}{new}");
-    let place = head.encode_utf16().count() as u32;
-    field.set_value(&format!("{head}{}", &text[now.len()..]));
-    // The offset is within the text, so this can't fail.
-    let _ = field.set_selection_range(place, place);
-    grow(field);
+fn insert(field: &Field, from: usize, new: &str) {
+    let line = field.line();
+    let Some(kept) = line.before().get(..from) else { return };
+    field.set_line(&Line { text: [kept, new, line.after()].concat(), cursor: from + new.len() });
 }
 
 /// Puts a command at the prompt for editing, with its first `<placeholder>` selected.
 pub fn fill_prompt(text: &str) {
-    let field = found("#command").and_then(|field| field.dyn_into::<HtmlTextAreaElement>().ok());
-    let Some(field) = field else { return };
-    write(&field, text);
+    let Some(element) = found("textarea#command") else { return };
+    let field = Field::new(element.into());
+    field.set_line(&Line::new(text));
     focus("#command");
-
     if let Some(range) = first_placeholder(text) {
-        let offset = |end: usize| text[..end].encode_utf16().count() as u32;
-        // Both offsets are within the text, so this can't fail.
-        let _ = field.set_selection_range(offset(range.start), offset(range.end));
+        field.select(text, range);
     }
 }
 
@@ -366,17 +276,6 @@ fn first_placeholder(text: &str) -> Option<Range<usize>> {
         let is_name = name.starts_with(char::is_alphabetic) && !name.contains(['\n', '<']);
         is_name.then_some(start..start + name.len() + 2)
     })
-}
-
-fn write(field: &HtmlTextAreaElement, text: &str) {
-    field.set_value(text);
-    grow(field);
-}
-
-/// Resizes the field to fit its text, up to `ROWS_MAX`.
-fn grow(field: &HtmlTextAreaElement) {
-    let rows = field.value().split('\n').count() as u32;
-    field.set_rows(rows.min(ROWS_MAX));
 }
 
 /// Returns whether a shell would wait for more input: an open quote, an unterminated here-document
@@ -418,27 +317,6 @@ fn is_unfinished(text: &str) -> bool {
     quote.is_some() || escaped || !ends.is_empty()
 }
 
-/// Tracks whether the next Tab leaves the field. Escape enables this, to avoid a keyboard trap.
-trait Leave {
-    fn leaves(&self) -> bool;
-    fn set_leaves(&self, leaves: bool);
-}
-
-impl Leave for HtmlTextAreaElement {
-    fn leaves(&self) -> bool {
-        self.has_attribute("data-leaves")
-    }
-
-    fn set_leaves(&self, leaves: bool) {
-        // Fails only for an invalid attribute name.
-        let _ = if leaves {
-            self.set_attribute("data-leaves", "")
-        } else {
-            self.remove_attribute("data-leaves")
-        };
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -457,13 +335,6 @@ mod tests {
         assert_eq!(common(&["größe", "grün"]), "gr");
         assert_eq!(common(&["one"]), "one");
         assert_eq!(common(&["a", ""]), "");
-    }
-
-    #[test]
-    fn cursor_offsets_use_utf16() {
-        assert_eq!(up_to("a😀b", 3), "a😀");
-        assert_eq!(up_to("äb", 1), "ä");
-        assert_eq!(up_to("ab", u32::MAX), "ab");
     }
 
     #[test]

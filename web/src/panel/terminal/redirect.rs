@@ -1,17 +1,35 @@
-//! Sends what is typed while the output has focus to the input field, as in any terminal.
+//! Sends typing to the prompt while the terminal is open: from its output, as in any terminal, and
+//! from whatever was clicked. Someone who moves the focus with the keyboard keeps the shortcuts.
+
+use std::cell::Cell;
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, HtmlInputElement, HtmlTextAreaElement};
+use web_sys::Element;
 use yew::prelude::*;
 
-use super::hidden_input;
-use super::input::{InputProps, press_key};
-use crate::canvas::found;
-use crate::page::Bus;
+use crate::canvas::{focus_now, found};
+use crate::keys::is_typing;
+use crate::prompt::{Field, forward};
+use crate::window_events::use_window_capture;
 
-/// The circumstances of a key press in the output.
+/// The prompt, unless a pager covers it.
+const PROMPT: &str = ".shell:not(:has(> .pager)) #command";
+/// What has its own use for letters, apart from text fields and dialogs.
+const OWN_KEYS: &str = ".menu[open], .pager, .app.present, .scene-stage";
+
+/// Where a key was pressed.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+enum Place {
+    #[default]
+    Terminal,
+    Timeline,
+    Elsewhere,
+}
+
+/// The circumstances of a key press.
 #[derive(Clone, Copy, Default)]
 struct KeyContext {
+    place: Place,
     ctrl: bool,
     meta: bool,
     is_on_button: bool,
@@ -19,53 +37,69 @@ struct KeyContext {
     has_input: bool,
 }
 
-/// Returns the output's `keydown` handler.
-pub fn redirect_typing(bus: Bus, input: InputProps) -> Callback<KeyboardEvent> {
-    Callback::from(move |event: KeyboardEvent| {
-        let field = found(&format!("#{}", input.id));
-        let Some(field) = field.and_then(|field| field.dyn_into::<HtmlElement>().ok()) else {
-            return;
-        };
-        let ordinary = field.dyn_ref::<HtmlTextAreaElement>();
-        let hidden = field.dyn_ref::<HtmlInputElement>();
-        let text = ordinary.map(HtmlTextAreaElement::value).or(hidden.map(HtmlInputElement::value));
+/// Takes the prompt's keys before any shortcut sees them.
+#[hook]
+pub fn use_redirected_typing() {
+    let is_after_click = use_memo((), |()| Cell::new(false));
+    {
+        let is_after_click = is_after_click.clone();
+        use_window_capture("pointerdown", move |_| is_after_click.set(true));
+    }
 
-        let target = event.target_dyn_into::<Element>();
-        let selection = web_sys::window().and_then(|window| window.get_selection().ok().flatten());
-        let context = KeyContext {
-            // Windows reports AltGr, which types characters, as Ctrl-Alt.
-            ctrl: event.ctrl_key() && !event.alt_key(),
-            meta: event.meta_key(),
-            is_on_button: target.is_some_and(|target| target.tag_name() == "BUTTON"),
-            has_selection: selection.is_some_and(|selection| !selection.is_collapsed()),
-            has_input: text.is_some_and(|text| !text.is_empty()),
-        };
-        if !is_for_input(&event.key(), context) {
-            return;
+    use_window_capture("keydown", move |event| {
+        let Some(key) = event.dyn_ref::<KeyboardEvent>() else { return };
+        let Some(target) = event.target_dyn_into::<Element>() else { return };
+        if target.id() == "command" || key.key() == "Tab" {
+            is_after_click.set(false);
+        } else if !is_typing(key) {
+            redirect(key, &target, is_after_click.get());
         }
+    });
+}
 
-        // The browser types into whatever has focus after this event, so focus can't wait for a
-        // timer. Focusing a text field can't fail.
-        let _ = field.focus();
-        if let Some(field) = ordinary {
-            press_key(&bus, &input, field, &event);
-        } else if let Some(field) = hidden {
-            hidden_input::press_key(&bus, &input, field, &event);
-        }
+fn redirect(event: &KeyboardEvent, target: &Element, is_after_click: bool) {
+    let is_in = |selector| target.closest(selector).is_ok_and(|ancestor| ancestor.is_some());
+    let Some(field) = found(PROMPT) else { return };
+    if is_in(OWN_KEYS) || !(is_after_click || is_in(".terminal") || target.tag_name() == "BODY") {
+        return;
+    }
 
-        // The page would take `/` for its shortcut.
-        event.stop_propagation();
-    })
+    let place = if is_in(".terminal") {
+        Place::Terminal
+    } else if is_in(".timeline") {
+        Place::Timeline
+    } else {
+        Place::Elsewhere
+    };
+    let selection = web_sys::window().and_then(|window| window.get_selection().ok().flatten());
+    let context = KeyContext {
+        place,
+        // Windows reports AltGr, which types characters, as Ctrl-Alt.
+        ctrl: event.ctrl_key() && !event.alt_key(),
+        meta: event.meta_key(),
+        is_on_button: is_in("button, summary"),
+        has_selection: selection.is_some_and(|selection| !selection.is_collapsed()),
+        has_input: !Field::new(field.clone().into()).line().text.is_empty(),
+    };
+
+    // The prompt of a closed terminal can't take the focus.
+    if is_for_input(&event.key(), context) && focus_now(PROMPT) {
+        forward(event, &field);
+    }
 }
 
 /// Returns whether a key belongs to the input field. Those that scroll, copy or press a button don't.
 fn is_for_input(key: &str, context: KeyContext) -> bool {
+    let is_in_terminal = context.place == Place::Terminal;
     match key {
-        "v" => true,
+        "v" if is_in_terminal => true,
         _ if context.meta => false,
         "c" if context.ctrl => !context.has_selection,
-        _ if context.ctrl => matches!(key, "d" | "l" | "u"),
-        "Enter" => !context.is_on_button,
+        _ if context.ctrl => is_in_terminal && matches!(key, "d" | "l" | "p" | "r" | "u"),
+        "," | "." | "[" | "]" if context.place == Place::Timeline => false,
+        // As a shortcut, it leads to the prompt too.
+        "/" => is_in_terminal || context.has_input,
+        "Enter" => is_in_terminal && !context.is_on_button,
         " " => !context.is_on_button && context.has_input,
         "Backspace" | "Dead" | "Process" => true,
         _ => key.chars().count() == 1,
@@ -89,6 +123,14 @@ mod tests {
     fn text_is_typed_and_navigation_keys_scroll() {
         let scrolling = ["ArrowUp", "PageDown", "Home", " ", "Tab", "Shift"];
         check(KeyContext::default(), &["l", "/", "ä", "Backspace", "Enter"], &scrolling);
+    }
+
+    #[test]
+    fn after_a_click_letters_are_typed_and_playback_keys_stay() {
+        let diagram = KeyContext { place: Place::Elsewhere, ..KeyContext::default() };
+        check(diagram, &["b", "p", "v", "3", "."], &[" ", "/", "Enter", "Escape", "ArrowLeft"]);
+        check(KeyContext { ctrl: true, ..diagram }, &["c"], &["k", "r", "v", "z"]);
+        check(KeyContext { place: Place::Timeline, ..diagram }, &["k"], &[".", "]"]);
     }
 
     #[test]
