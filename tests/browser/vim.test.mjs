@@ -70,6 +70,53 @@ test("vim saves with :wq and ZZ, refuses :q after a change, and discards with :q
   assertQuiet(opened);
 });
 
+test("an exam's habits work without waiting for the editor or the prompt", async (t) => {
+  const opened = await play();
+  const { page } = opened;
+  /** @param {string} keys */
+  const typeAhead = async (keys) => {
+    for (const key of keys) await page.keyboard.press(key === "\x1b" ? "Escape" : key);
+  };
+  await type(page, "echo 'set sw=4 rnu' > ~/.vimrc; echo 'colorscheme desert' >> ~/.vimrc; echo set$?");
+  await printed(page, "set0");
+
+  await t.test("keys wait for the editor's script, and for the prompt after :wq", async () => {
+    await run(page, "vim a.yaml");
+    await typeAhead("ia:\nb: 1\x1b:wq\ntr ' ' _ <a.yaml\n");
+    await printed(page, "____b:_1");
+  });
+
+  await t.test("keys return to the prompt if no editor opens", async () => {
+    await run(page, "vim a b");
+    await typeAhead("echo $((6*111))\n");
+    await printed(page, "666");
+  });
+
+  await t.test("errors keep the focus, and options change the display", async () => {
+    await run(page, "vim a.yaml; cat a.yaml");
+    await page.getByText(`~/.vimrc, line 2: This editor doesn't support ":colorscheme desert".`).waitFor();
+    await page.locator(".cm-lineNumbers.relative").waitFor();
+    await edit(page, "b: 1", ":nonsense\n/none\n:set nornu nonu list ts=x\n");
+    await page.getByText("E521").waitFor();
+    assert.equal(await page.locator(".cm-lineNumbers:visible").count(), 0);
+    assert.equal(await page.locator("[data-sign='$']").count(), 2);
+
+    await page.keyboard.press("Control+v");
+    await typeAhead("GI#\x1b:wq\n");
+    await printed(page, /#a:\s*# {4}b: 1/);
+  });
+
+  await t.test("nano searches and replaces", async () => {
+    await run(page, "nano a.yaml; cat a.yaml");
+    await page.keyboard.press("Control+\\");
+    await typeAhead("#\n%\na");
+    await page.keyboard.press("Control+x");
+    await typeAhead("y\n");
+    await printed(page, /%a:\s*% {4}b: 1/);
+  });
+  assertQuiet(opened);
+});
+
 test("kubectl edit keeps the text of a rejected change, and applies the corrected one", async () => {
   const opened = await play();
   const { page } = opened;

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 
-const FOLDERS = ["browser", "editor", "embed", "loader", "storage", "styles"];
+const FOLDERS = ["browser", "editor", "editor/vim", "embed", "loader", "storage", "styles"];
 
 const NEWER_FEATURES = {
   ".js": {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { EditorState } from "@codemirror/state";
-import { textLike } from "../../web/editor/document.js";
+import { textLike, textWithLastEnding, withoutLastEnding } from "../../web/editor/document.js";
 
 function check(text, changes, expected) {
   const { state } = EditorState.create({ doc: text }).update({ changes });
@@ -15,3 +15,10 @@ test("a new line ends as the first one does", () => check("a\r\nb", { from: 3, i
 test("the first line ending of a file is a line feed", () => check("", { from: 0, insert: "a\n" }, "a\n"));
 test("joining two lines removes the whole CRLF", () => check("a\r\nb\r\n", { from: 1, to: 2 }, "ab\r\n"));
 test("several changes apply at once", () => check("a\r\nb\r\nc", [{ from: 0, insert: "#" }, { from: 4, to: 5, insert: "d" }], "#a\r\nb\r\nd"));
+
+test("in Vim, the last line ending is hidden and kept", () => {
+  for (const [text, expected] of [["a\r\n", "#a\r\n"], ["a\n\n", "#a\n\n"], ["a", "#a\n"], ["", "#\n"]]) {
+    const { state } = EditorState.create({ doc: withoutLastEnding(text) }).update({ changes: { from: 0, insert: "#" } });
+    assert.equal(textWithLastEnding(state, text), expected);
+  }
+});

@@ -37,6 +37,22 @@ export function textLike(state, original) {
 }
 
 /**
+ * Returns a file's text as Vim shows it: the last line ending starts no further line.
+ * @param {string} text
+ */
+export const withoutLastEnding = (text) => text.replace(/\r?\n$/, "");
+
+/**
+ * Like {@link textLike}, for a document that lacks the last line ending.
+ * @param {import("@codemirror/state").EditorState} state
+ * @param {string} original
+ */
+export function textWithLastEnding(state, original) {
+  const shown = withoutLastEnding(original);
+  return state.doc.length === 0 ? "" : textLike(state, shown) + (original.slice(shown.length) || "\n");
+}
+
+/**
  * Converts an offset in the document, where a CRLF is one character, to one in the file's text.
  * @param {string} text
  * @param {number} documentOffset

@@ -6,9 +6,9 @@ import { Annotation, Compartment, EditorState } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
 import { Banner } from "./banner.js";
 import { callouts, showCallouts } from "./callouts.js";
-import { changeTo, textLike } from "./document.js";
+import { changeTo, textLike, textWithLastEnding, withoutLastEnding } from "./document.js";
 import { make } from "./dom.js";
-import { basics, commonKeys, manifestSupport } from "./extensions.js";
+import { basics, commonKeys, manifestSupport, searchPhrases } from "./extensions.js";
 import { Rendering } from "./folder.js";
 import { decode, isArchive, isBinary, readFolder } from "./folder-files.js";
 import { Header } from "./header.js";
@@ -32,7 +32,7 @@ const FILE_BYTES_MAX = 64 * 1024 * 1024;
 /**
  * `ShownFile` and `FileView` in `crates/page/protocol/src/files.rs`, and `ScriptState` in `web/src/panel/editor.rs`.
  * @typedef {{path: string, text: string, saved?: string, has_conflict?: boolean, is_locked?: boolean, download?: string, folder?: string,
- *   program?: {vim: boolean, command?: number}, callouts?: import("./callouts.js").Callout[]}} ShownFile
+ *   program?: {vim: boolean, command?: number, rc?: string, commands?: string[]}, callouts?: import("./callouts.js").Callout[]}} ShownFile
  * @typedef {{tabs: {path: string, is_edited: boolean}[], file?: ShownFile, revision: number, last_edit: number}} FileView
  * @typedef {{files: FileView, run: number, problems: import("./mistakes.js").Problem[], language: string}} PageState
  */
@@ -157,6 +157,7 @@ export class Editor {
       this.takesFocus = false;
       this.view.focus();
     }
+    this.programs.announceReady();
   }
 
   /**
@@ -165,33 +166,57 @@ export class Editor {
    */
   showFile(file, isOtherRun) {
     const previous = this.file;
-    const text = isBinary(file.text) ? this.message("editor-binary-file") : file.text;
     // After a rejected change, `kubectl edit` opens the same file again, with the errors at its top.
     const isReopened = this.programs.editsObject && file.text !== previous.text;
     const isNewProgram = file.program?.command !== undefined && (isReopened || file.program.command !== previous.program?.command);
     this.file = { ...file };
 
     if (isOtherRun || isNewProgram || file.path !== previous.path) {
+      this.programs.commandLine.close();
       this.states.set(previous.path, this.view.state);
       for (const path of this.states.keys()) {
         if (isOtherRun || !this.state.files.tabs.some((tab) => tab.path === path)) this.states.delete(path);
       }
-      this.view.setState((!isNewProgram && this.states.get(file.path)) || this.createState(text));
+      this.view.setState((!isNewProgram && this.states.get(file.path)) || this.createState(this.shownText));
       this.view.dispatch({ scrollIntoView: true });
       this.mode = "";
     }
 
-    const changes = changeTo(this.view.state, text);
-    if (changes) this.view.dispatch({ changes, annotations: fromWorker.of(true) });
+    this.showText();
     showCallouts(this.view, file.callouts ?? []);
     this.configure();
+  }
+
+  get shownText() {
+    const { text, program } = this.file;
+    if (isBinary(text)) return this.message("editor-binary-file");
+    return program?.vim ? withoutLastEnding(text) : text;
+  }
+
+  /** Brings the document up to date with the file. */
+  showText() {
+    const changes = changeTo(this.view.state, this.shownText);
+    if (!changes) return;
+
+    // A question about a match would replace the wrong text.
+    if (this.programs.commandLine.question?.choices) this.programs.commandLine.cancel();
+    this.view.dispatch({ changes, annotations: fromWorker.of(true) });
+  }
+
+  /**
+   * Replaces the text of the file in front.
+   * @param {string} text
+   */
+  setText(text) {
+    this.sendEdit(text);
+    this.showText();
   }
 
   /** Gives the file in front its keys, and locks it if it can't be edited. */
   configure() {
     const { path, text, program, is_locked } = this.file;
     const isLocked = !path || is_locked || isBinary(text);
-    const mode = [this.programs.usesVim, Boolean(program), isLocked].join();
+    const mode = [this.programs.usesVim, JSON.stringify(program), isLocked].join();
     if (mode === this.mode) return;
 
     this.mode = mode;
@@ -209,7 +234,9 @@ export class Editor {
       basics,
       callouts,
       syntaxOf(path),
-      manifestSupport(path, this.ask),
+      searchPhrases((id) => this.message(id)),
+      // Vim's document lacks the last line ending, which is part of a block scalar's value.
+      manifestSupport(path, (request) => this.ask("Compare" in request ? { Compare: { text: this.view.state.toText(this.file.text).toString() } } : request)),
       keymap.of([
         { key: "Mod-Enter", run: () => (void this.apply(), true) },
         { key: "Mod-s", run: () => (this.programs.save(), true) },
@@ -227,10 +254,16 @@ export class Editor {
     if (docChanged || selectionSet) this.programs.notify(docChanged ? "" : this.programs.notice);
     if (!docChanged || transactions.some((transaction) => transaction.annotation(fromWorker))) return;
 
+    const { text, program } = this.file;
+    this.sendEdit(program?.vim ? textWithLastEnding(state, text) : textLike(state, text));
+  }
+
+  /** @param {string} text */
+  sendEdit(text) {
     const { path, text: before } = this.file;
-    this.file.text = textLike(state, before);
+    this.file.text = text;
     this.pendingEdit = Math.max(this.pendingEdit, this.state.files.last_edit) + 1;
-    this.send({ Edit: { path, before, text: this.file.text, number: this.pendingEdit } });
+    this.send({ Edit: { path, before, text, number: this.pendingEdit } });
   }
 
   /** Applies the file in front, or what its folder renders. `kubectl edit` applies its own file, and a system file is only saved. */

@@ -18,6 +18,23 @@ import { isSystemFile } from "./system-files.js";
 /** YAML files of Helm and Kustomize, which the API's schemas don't describe. */
 const TOOL_FILE = /(^|\/)(templates\/.*|Chart|kustomization|[^/]*(values|patch)[^/]*)\.ya?ml$/;
 
+/** The interface text for each label of CodeMirror's search panel. */
+const SEARCH_LABELS = {
+  Find: "editor-search-find",
+  Replace: "editor-search-replacement",
+  next: "editor-search-next",
+  previous: "editor-search-previous",
+  "match case": "editor-search-case",
+  regexp: "editor-search-regexp",
+  "by word": "editor-search-word",
+  replace: "editor-search-replace",
+  "replace all": "editor-search-replace-all",
+  close: "editor-search-close",
+};
+
+/** @param {(id: string) => string} message */
+export const searchPhrases = (message) => EditorState.phrases.of(Object.fromEntries(Object.entries(SEARCH_LABELS).map(([label, id]) => [label, message(id)])));
+
 export const basics = [
   lineNumbers(),
   foldGutter(),

@@ -1,5 +1,6 @@
 // @ts-check
 // The editor's header: the open files as tabs, Apply or Save, and the file menu.
+import { openSearchPanel } from "@codemirror/search";
 import { button, make } from "./dom.js";
 import { isBinary } from "./folder-files.js";
 import { isSource } from "./languages.js";
@@ -92,6 +93,7 @@ export class Header {
       item(editor.message("editor-open-folder"), () => choose({ webkitdirectory: true }, (files) => editor.openFolder(files))),
       item(editor.message("web-editor-download"), () => download(file), { disabled: isBinary(file.text) }),
       make("hr", {}),
+      item(editor.message("editor-search"), () => openSearchPanel(editor.view)),
       item(editor.message("editor-all-files"), () => tree.toggle(), { ariaPressed: String(tree.isShown) }),
       item(editor.message("editor-vim"), () => programs.toggleVim(), { ariaPressed: String(programs.usesVim) }),
       make("hr", {}),

@@ -7,6 +7,7 @@ import { javascript, json } from "@codemirror/legacy-modes/mode/javascript";
 import { EditorView } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import { colours } from "./look.js";
+import { yamlIndent } from "./yaml-indent.js";
 
 const codeColors = syntaxHighlighting(
   HighlightStyle.define([
@@ -26,7 +27,7 @@ const SOURCES = [
   { pattern: /(^|\/|\.)(docker|container)file([.-][^/]*)?$/i, syntax: StreamLanguage.define(dockerFile) },
 ];
 
-export const yamlSyntax = [yaml(), colours];
+export const yamlSyntax = [yaml(), yamlIndent, colours];
 
 /** @param {string} path */
 const sourceOf = (path) => (/\.ya?ml$/i.test(path) ? undefined : SOURCES.find(({ pattern }) => pattern.test(path)));

@@ -1,8 +1,10 @@
 // @ts-check
 // The editors that terminal commands started, such as `vim FILE`: their keys, saving, exiting and the mode line.
-import { getCM } from "@replit/codemirror-vim";
+import { CommandLine } from "./command-line.js";
 import { make } from "./dom.js";
-import { modeOf, ordinaryKeys, vimKeys } from "./keys.js";
+import { ordinaryKeys } from "./keys.js";
+import { Nano } from "./nano.js";
+import { VimSession } from "./vim/session.js";
 
 const VIM_SETTING = "orrery:vim-keys";
 
@@ -11,6 +13,8 @@ export class Programs {
   prefersVim;
   /** The program that was in front then. The choice overrides its own keys. */
   toggledFor = "";
+  /** The editor whose keys the file in front has, unless they're the ordinary ones. @type {VimSession | Nano | undefined} */
+  running;
   notice = "";
   mode = make("strong", { className: "mode" });
   hint = make("span", { className: "hint", role: "status" });
@@ -20,6 +24,12 @@ export class Programs {
   /** @param {import("./editor.js").Editor} editor */
   constructor(editor) {
     this.editor = editor;
+    this.commandLine = new CommandLine(editor.view);
+    this.mode.after(this.commandLine.dom);
+    // A key can change Vim's mode without an update of the editor.
+    editor.view.contentDOM.addEventListener("keyup", () => this.draw());
+    editor.view.contentDOM.addEventListener("focus", () => this.announceReady());
+    addEventListener("orrery-editor-awaited", () => this.announceReady());
     try {
       this.prefersVim = JSON.parse(localStorage.getItem(VIM_SETTING) ?? "null") ?? undefined;
     } catch {
@@ -46,7 +56,16 @@ export class Programs {
 
   /** Returns the key bindings for the file in front. */
   keys() {
-    return this.usesVim ? vimKeys(this) : ordinaryKeys(this, Boolean(this.editor.file.program));
+    const { path, program } = this.editor.file;
+    // After the menu has switched the keys, the settings are those of the other editor.
+    const { rc = "", commands = [] } = program?.vim === this.usesVim ? program : {};
+    if (this.usesVim) {
+      this.running = VimSession.of(this.editor.view) ?? new VimSession(this, { path, rc, commands });
+      return this.running.extension;
+    }
+
+    this.running = program && new Nano(this, { rc, commands });
+    return [this.running?.extension ?? [], ordinaryKeys];
   }
 
   toggleVim() {
@@ -61,9 +80,9 @@ export class Programs {
     }
   }
 
-  /** @param {string} id */
-  message(id) {
-    return this.editor.message(id);
+  /** @type {import("./editor.js").Editor["message"]} */
+  message(id, values) {
+    return this.editor.message(id, values);
   }
 
   isModified() {
@@ -81,7 +100,7 @@ export class Programs {
     }
 
     // As in Vim and nano, the last line ends with a newline.
-    if (file.program && file.text && !file.text.endsWith("\n")) view.dispatch({ changes: { from: view.state.doc.length, insert: "\n" } });
+    if (file.program && file.text && !file.text.endsWith("\n")) editor.setText(`${file.text}\n`);
     file.saved = file.text;
     editor.hasPendingSave = editor.pendingEdit > 0;
 
@@ -92,10 +111,16 @@ export class Programs {
     return true;
   }
 
+  revert() {
+    if (!this.editor.view.state.readOnly) this.editor.setText(this.editor.file.saved ?? "");
+  }
+
   exit() {
     // The result of applying the object is shown in the editor, and may call for a correction.
     if (this.editsObject && !this.isAwaited && !this.isModified()) return;
 
+    const { program } = this.editor.file;
+    if (program) dispatchEvent(new CustomEvent("orrery-editor-exit", { detail: program }));
     this.editor.send({ Exit: this.editor.file.path });
     focusPrompt(lastPrompt, this.editor.link.host);
   }
@@ -112,24 +137,32 @@ export class Programs {
 
   /** Call after the editor's keys were replaced. */
   configured() {
-    getCM(this.editor.view)?.on("vim-mode-change", () => queueMicrotask(() => this.draw()));
     this.notify("");
+    this.running?.attach();
+  }
+
+  /** Tells `web/loader/type-ahead.js` if a command's editor takes keys. */
+  announceReady() {
+    const { file, root, view } = this.editor;
+    if (file.program && root.activeElement === view.contentDOM) dispatchEvent(new CustomEvent("orrery-editor-ready", { detail: file }));
   }
 
   draw() {
     const { editor, hint } = this;
-    const vimMode = modeOf(editor.view);
+    const vim = VimSession.of(editor.view);
+    const vimMode = vim?.mode ?? "";
     this.mode.textContent = vimMode;
     this.line.hidden = !vimMode && !this.notice && !this.isAwaited;
 
-    const vimHint = vimMode === "INSERT" ? "editor-vim-insert" : "editor-vim-normal";
+    const vimHint = vim?.isInserting ? "editor-vim-insert" : "editor-vim-normal";
     const text = this.notice || this.message(vimMode ? vimHint : "editor-nano-hint");
     // A screen reader announces every write to the hint.
     if (hint.textContent !== text) hint.textContent = text;
 
     const { doc, selection } = editor.view.state;
     const line = doc.lineAt(selection.main.head);
-    this.position.textContent = editor.message("editor-position", { line: line.number, column: selection.main.head - line.from + 1 });
+    const position = editor.message("editor-position", { line: line.number, column: selection.main.head - line.from + 1 });
+    this.position.textContent = [vim?.pendingKeys, vim?.options.ruler !== false && position].filter(Boolean).join("  ");
   }
 }
 

@@ -3,6 +3,7 @@
 import { isGone, isScriptGone, reloadWithRun, rememberFigureRun, reportOutdated, watchForGoneFiles } from "./deployment.js";
 import { ModuleCache } from "./module-cache.js";
 import { applyStyles } from "./styles.js";
+import { TypeAhead } from "./type-ahead.js";
 import { Unpacker } from "./unpacker.js";
 
 const FILES = "FILES";
@@ -299,6 +300,7 @@ let waiting = start(!isCompressed && isFirst);
 
 /** The worker that runs now. */
 let running;
+const typeAhead = new TypeAhead();
 
 /** A worker for the page, which listens to it from the same moment on and misses nothing. One that works `aside` is not the
  * one of the cluster that the page shows. */
@@ -309,6 +311,7 @@ globalThis.orreryWorker = (aside) => {
   if (!aside) [waiting, running] = [undefined, worker];
   if (!aside) figure.then((own) => own?.attend(worker));
   if (!aside) worker.addEventListener("message", paged);
+  if (!aside) typeAhead.watch(worker);
   worker.addEventListener("message", onFirstFrame);
   worker.addEventListener("message", cleared);
   worker.addEventListener("error", cleared);

@@ -33,7 +33,7 @@ const DECODER: [(&str, &str); 3] = [
     ),
 ];
 /// The modules that the page's start script imports, in the same form.
-const START_MODULES: [(&str, &str); 4] = [
+const START_MODULES: [(&str, &str); 5] = [
     (
         "import { isGone, isScriptGone, reloadWithRun, rememberFigureRun, reportOutdated, \
          watchForGoneFiles } from \"./deployment.js\";",
@@ -46,6 +46,10 @@ const START_MODULES: [(&str, &str); 4] = [
     (
         "import { applyStyles } from \"./styles.js\";",
         include_str!("../../../../../web/loader/styles.js"),
+    ),
+    (
+        "import { TypeAhead } from \"./type-ahead.js\";",
+        include_str!("../../../../../web/loader/type-ahead.js"),
     ),
     (
         "import { Unpacker } from \"./unpacker.js\";",

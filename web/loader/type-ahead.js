@@ -1,0 +1,140 @@
+// @ts-check
+// Keeps the keys that are typed while an editor opens or exits, and presses them again where they belong.
+//
+// A real terminal buffers input for whichever program reads it next. Here, the prompt takes commands while others run, and the
+// editor's script may not have loaded yet. This file is part of the start script for that reason.
+
+/** A line that probably opens an editor. After any other, keys are kept only once the worker has opened one. */
+const EDITOR_COMMAND = /(^|[;&|])\s*(sudo\s+|\w+=\S*\s+)*(n?vim?|view|nano|(k|kubectl)\s([^;&|\n]*\s)?edit)\s[^\n]*\n?$/;
+
+/**
+ * What the keys wait for: a command that may open an editor, the editor of a file, or the command whose editor has exited.
+ * @typedef {{phase: "command" | "editor" | "exit", command?: number, path?: string}} Wait
+ * @typedef {{init: KeyboardEventInit, text: string}} KeptKey
+ */
+
+const isAtPrompt = () => Boolean(document.activeElement?.matches(".terminal textarea"));
+
+export class TypeAhead {
+  /** @type {Wait | undefined} */
+  wait;
+  /** @type {KeptKey[]} */
+  keys = [];
+  isReplaying = false;
+  /** Whether an editor has exited, and the focus hasn't moved on yet. */
+  awaitsFocus = false;
+
+  constructor() {
+    addEventListener("keydown", (event) => this.keep(event), true);
+    addEventListener("paste", (event) => this.keepPasted(event), true);
+    addEventListener("focusin", () => {
+      if (this.awaitsFocus) setTimeout(() => this.replay());
+      this.awaitsFocus = false;
+    });
+    addEventListener("pointerdown", () => this.keys.length > 0 || this.reset(), true);
+    addEventListener("orrery-download-failed", () => this.reset());
+
+    addEventListener("orrery-editor-ready", (event) => {
+      const { path, program } = /** @type {CustomEvent} */ (event).detail;
+      if (this.wait?.phase === "editor" && this.wait.path === path && this.wait.command === program.command) this.release();
+    });
+    addEventListener("orrery-editor-exit", (event) => {
+      const { command } = /** @type {CustomEvent} */ (event).detail;
+      this.wait = command === undefined ? undefined : { phase: "exit", command };
+      this.awaitsFocus = !isAtPrompt();
+    });
+  }
+
+  /**
+   * Follows the terminal's commands and their results.
+   * @param {Worker} worker
+   */
+  watch(worker) {
+    const post = worker.postMessage.bind(worker);
+    worker.postMessage = (/** @type {any} */ command) => {
+      const { id, line, text = "" } = command.Terminal?.Run ?? command.Terminal?.Input ?? {};
+      if (EDITOR_COMMAND.test(line ?? text) && isAtPrompt()) this.wait = { phase: "command", command: id };
+      post(command);
+    };
+
+    worker.addEventListener("message", ({ data }) => {
+      const { Edit: edit, Printed: printed } = data?.Terminal ?? {};
+      if (data?.Ready) this.reset();
+      if (edit?.program && (this.awaitsFocus || this.wait || isAtPrompt())) {
+        this.wait = { phase: "editor", command: edit.program.command, path: edit.name };
+        this.awaitsFocus = false;
+      }
+      if (!printed || !this.wait || printed.id !== this.wait.command || this.wait.phase === "editor") return;
+
+      if (this.wait.phase === "exit" || printed.reads || printed.code !== undefined) this.release();
+    });
+  }
+
+  reset() {
+    this.wait = undefined;
+    this.awaitsFocus = false;
+    this.keys = [];
+  }
+
+  release() {
+    this.wait = undefined;
+    // The page hasn't handled the same message yet.
+    setTimeout(() => this.replay());
+  }
+
+  /**
+   * After an exit, text appears at the prompt at once. Only Enter waits, because the shell that gets the line isn't known yet.
+   * @param {string} [key]
+   */
+  mustWait(key) {
+    return this.awaitsFocus || (this.wait?.phase === "exit" ? key === "Enter" : Boolean(this.wait));
+  }
+
+  /** @param {KeyboardEvent} event */
+  keep(event) {
+    const { key, code, keyCode, ctrlKey, altKey, shiftKey, metaKey } = event;
+    // An editor that opens again can keep its focus and its text, and so have nothing to report by itself.
+    if (this.wait?.phase === "editor") dispatchEvent(new Event("orrery-editor-awaited"));
+    if (!event.isTrusted || (this.keys.length === 0 && !this.mustWait(key))) return;
+    if (!document.activeElement?.matches("body, .terminal textarea, .editor .rich")) return;
+    // As in a terminal, Ctrl-C discards what was typed ahead.
+    if (ctrlKey && key === "c") return this.reset();
+
+    const isPaste = (ctrlKey || metaKey) && key.toLowerCase() === "v";
+    if (event.isComposing || (metaKey && !isPaste) || !/^(.|Enter|Escape|Tab|Backspace|Delete|Home|End|Arrow.*)$/u.test(key)) return;
+
+    // Windows reports AltGr, which types characters, as Ctrl-Alt.
+    const isText = [...key].length === 1 && !isPaste && (!ctrlKey || altKey);
+    this.keys.push({ init: { key, code, keyCode, ctrlKey, altKey, shiftKey, metaKey }, text: isText ? key : "" });
+    event.stopImmediatePropagation();
+    if (!isPaste) event.preventDefault();
+  }
+
+  /** @param {ClipboardEvent} event */
+  keepPasted(event) {
+    const shortcut = this.keys.at(-1);
+    if (shortcut?.init.key?.toLowerCase() !== "v") return;
+
+    shortcut.text += event.clipboardData?.getData("text/plain") ?? "";
+    event.stopImmediatePropagation();
+    event.preventDefault();
+  }
+
+  async replay() {
+    if (this.isReplaying) return;
+
+    this.isReplaying = true;
+    while (this.keys.length > 0 && !this.mustWait(this.keys[0].init.key)) {
+      const [{ init, text }] = this.keys;
+      const target = document.activeElement?.shadowRoot?.activeElement ?? document.activeElement;
+      const isUnhandled = target?.dispatchEvent(new KeyboardEvent("keydown", { ...init, bubbles: true, cancelable: true, composed: true }));
+      if (isUnhandled && text) document.execCommand("insertText", false, text);
+      if (isUnhandled && init.key === "Backspace") document.execCommand("delete");
+
+      // The key can open or exit an editor. It stays in the queue meanwhile, so that new keys don't overtake it.
+      await new Promise((resolve) => setTimeout(resolve));
+      this.keys.shift();
+    }
+    this.isReplaying = false;
+  }
+}
