@@ -34,6 +34,7 @@ const GROUPS = [
       <C-v>jI#<Esc>5G0.
       <C-v>jj$A,<Esc>
       6G0<C-v>jjld
+      l<C-v>jD
       :set sw=4<CR>l<C-v>j>
       A<C-t><C-t><C-d>x<Esc>`,
   },

@@ -142,8 +142,12 @@ Vim.defineOperator("indent", (cm, { indentRight, linewise, repeat = 1 }, ranges)
 // The library's operator leaves an empty line at the end of a file, or puts one into the register.
 Vim.defineOperator("delete", (cm, { linewise, registerName }, ranges) => {
   const session = sessionOf(cm);
+  const { visualBlock, insertMode, sel } = cm.state.vim;
+  // `D` deletes from the block's left edge, whichever corner the selection started in.
+  const left = Math.min(sel.anchor.ch, sel.head.ch);
+  if (visualBlock && linewise) cm.setSelections(ranges.map(({ head }) => ({ anchor: { line: head.line, ch: left }, head })));
+
   const { doc, selection } = session.view.state;
-  const { visualBlock, insertMode } = cm.state.vim;
   const lines = linewise && !visualBlock ? linesOf(cm, ranges, true) : undefined;
   const text = lines ? `${textOf(doc, lines)}\n` : cm.getSelection();
   if (text && !insertMode) Vim.getRegisterController().pushText(registerName, "delete", text, Boolean(lines), visualBlock);

@@ -33,7 +33,9 @@ export class Mappings {
     const [, left = "", right = ""] = /^(?:<(?:silent|buffer|nowait|unique)>\s*)*(\S*)\s*(.*)$/i.exec(text) ?? [];
     const keys = this.parse(left);
     const isShadowed = keys.length > 1 && !modes.includes("insert") && !PREFIX_KEYS.includes(keys[0]);
-    if (!right || isShadowed || /<(expr|plug|sid|script)>/i.test(text)) throw new Unsupported(`:map ${text}`.trim());
+    // The library would type the name of this key.
+    const typesTab = modes.includes("insert") && /<tab>/i.test(right);
+    if (!right || isShadowed || typesTab || /<(expr|plug|sid|script)>/i.test(text)) throw new Unsupported(`:map ${text}`.trim());
 
     const result = this.parse(right).join("");
     for (const mode of modes) this.all.push({ keys: keys.join(""), result, mode, isRecursive });

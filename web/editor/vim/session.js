@@ -6,7 +6,8 @@
 // - After `key: value`, a new line starts under the key. Vim indents further, and corrects that at the next colon.
 // - `softtabstop` affects Backspace only in the indentation.
 // - There's one file and one window, and no shell: no `:!`, `:r`, `:w FILE`, `:e FILE` or `:split`.
-// - After `u` and after inserting into a visual block, the cursor can be in another column.
+// - After `u` and after inserting into a visual block, the cursor can be elsewhere in the changed text.
+// - `~/.vimrc` runs with the file already loaded, so a command such as `:retab` in it changes the file.
 // - A macro doesn't record Ex commands, and `:normal!` applies mappings.
 import { acceptCompletion, closeCompletion } from "@codemirror/autocomplete";
 import { indentLess } from "@codemirror/commands";
