@@ -4,14 +4,14 @@
 #   port           the default port
 #   options        the flags and $VARIABLES that set host, port, user, password, database and text (the query).
 #                  Those under `takes` have a value that changes nothing
-#   switches       the flags that select a table (pretty), leave out headers (bare) or change nothing (accepts).
-#                  Any other flag is recorded as an assumption
+#   switches       the flags that select a table (pretty), leave out headers (bare), turn the password prompt on (asks)
+#                  or off (neverAsks), or change nothing (accepts). Any other flag is recorded as an assumption
 #   firstArgument  the parameter that the first positional argument sets. By default, all form the query
 #   sends          `nothing` only connects, and `get` sends an HTTP GET. By default, it sends the query
 #   output         what it prints on success
 #   error          what it prints if the connection fails, before it exits with `exitCode`
 #   version        the output of --version
-#   interactive    the script for interactive mode
+#   interactive    the script for interactive mode. $database is the database on the command line, or else the user
 
 - name: reach
   everywhere: true
@@ -57,6 +57,7 @@
     database: [-D, --database]
     text: ["-e", --execute]
   switches:
+    asks: [-p, --password]
     pretty: [-t, --table]
     bare: [-N, -s, --skip-column-names, --silent]
     accepts: [-A, -B, -r, --batch, --raw, --protocol, --connect-timeout, --skip-ssl, --ssl-mode]
@@ -87,6 +88,7 @@
     user: [-u, --user]
     password: [-p=, --password, $MYSQL_PWD]
   switches:
+    asks: [-p, --password]
     accepts: [-A, -B, -d, -q, -R, --all-databases, --databases, --no-data, --quick, --routines, --triggers, --events, --opt,
       --single-transaction, --lock-tables, --skip-lock-tables, --no-tablespaces, --add-drop-table, --protocol, --skip-ssl]
   firstArgument: database
@@ -100,6 +102,7 @@
     host: [-h, --host]
     user: [-u, --user]
     password: [-p=, --password, $MYSQL_PWD]
+  switches: {asks: [-p, --password]}
   sends: nothing
   output: mysqld is alive
   error: |-
@@ -120,7 +123,9 @@
     takes: [-v, --set, -f, -F, -P]
   switches:
     bare: [-t, -A, --tuples-only, --no-align]
-    accepts: [-q, -w, -X, --quiet, --no-password, --no-psqlrc]
+    asks: [-W, --password]
+    neverAsks: [-w, --no-password]
+    accepts: [-q, -X, --quiet, --no-psqlrc]
   firstArgument: database
   error: |-
     psql: error: connection to server at "{{host}}", port {{port}} failed: {{why}}
@@ -129,16 +134,16 @@
     echo "psql (18.1)"
     echo 'Type "help" for help.'
     echo
-    query= prompt="postgres=# "
-    while read -r -p "$prompt" line; do
+    query= prompt="=# "
+    while read -r -p "${database:-postgres}$prompt" line; do
       case $line in
         '\q'*|exit|quit) exit;;
         ""|--*) ;;
-        '\c '*) set -- "$@" -d "${line#* }"; echo "You are now connected to database \"${line#* }\" as user \"postgres\".";;
+        '\c '*) database=${line#* }; set -- "$@" -d "$database"; echo "You are now connected to database \"$database\" as user \"postgres\".";;
         '\'*) psql "$@" -c "$line";;
-        *';'|*'; --'*) psql "$@" -c "$query$line"; query= prompt="postgres=# ";;
+        *';'|*'; --'*) psql "$@" -c "$query$line"; query= prompt="=# ";;
         *) query="$query$line
-    " prompt="postgres-# ";;
+    " prompt="-# ";;
       esac
     done
 

@@ -16,7 +16,7 @@ pub struct Client {
     /// The flags and environment variables for each parameter: `host`, `port`, `user`, `password`,
     /// `database` and `text`. Those under `takes` have a value that changes nothing.
     pub options: Vec<(Str, Vec<Str>)>,
-    /// The flags without a value, by their effect: `pretty`, `bare` or `accepts`.
+    /// The flags without a value, by their effect: `pretty`, `bare`, `asks`, `neverAsks` or `accepts`.
     pub switches: Vec<(Str, Vec<Str>)>,
     /// The parameter that the first positional argument sets. If empty, all positional arguments
     /// form the query.

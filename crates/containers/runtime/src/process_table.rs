@@ -330,6 +330,12 @@ impl shell::Host for ContainerHost<'_> {
         self.image_context.has(name) || may_be_installed(name, files)
     }
 
+    fn program_names(&self) -> Vec<String> {
+        let image = &self.image_context.image;
+        let own = image.programs.iter().flat_map(|program| &program.names).chain(&image.clients);
+        own.map(|name| name.to_string()).chain(net::names().map(String::from)).collect()
+    }
+
     fn may_have_user(&self, name: &str) -> bool {
         // A server's image has a user that is named after it, such as `mongodb` in `mongo`.
         let image = self.image_context.name.as_str();
@@ -423,13 +429,14 @@ impl shell::Host for ContainerHost<'_> {
         }
 
         let tree = FileTree(files);
-        let process_env = ProcessEnv::new(&env, self.hostname, &tree);
+        let mut process_env = ProcessEnv::new(&env, self.hostname, &tree);
+        process_env.has_keyboard = ask.process.has_keyboard();
         let act = here.command(ask.words, input, last, &process_env)?;
         files.set_failure(process_env.take_cause());
         self.note_guesses(name, process_env);
 
         // Without a TTY, a client reads all of its input, because a statement can span lines.
-        let reads_script = ask.piped || ask.open && !ask.process.has_tty();
+        let reads_script = ask.stdin.is_none() && (ask.piped || ask.open && !ask.process.has_tty());
         Some(match act {
             invocation::ProgramAction::Serves(server) => {
                 self.serve(ask.process.pid, *server, files)

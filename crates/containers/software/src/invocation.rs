@@ -192,6 +192,8 @@ pub struct ProcessEnv<'a> {
     pub files: &'a dyn Tree,
     /// What the program has read of these.
     pub inputs: Inputs,
+    /// Whether input can arrive on the program's terminal, whatever its stdin is.
+    pub has_keyboard: bool,
     assumed: RefCell<Vec<Assumption>>,
     cause: Cell<Option<Detail>>,
     has_skipped_program: Cell<bool>,
@@ -206,6 +208,7 @@ impl<'a> ProcessEnv<'a> {
             files,
             has_read_hostname: Cell::new(false),
             inputs: Inputs::default(),
+            has_keyboard: false,
             assumed: RefCell::default(),
             cause: Cell::new(None),
             has_skipped_program: Cell::new(false),

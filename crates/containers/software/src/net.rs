@@ -97,6 +97,11 @@ pub fn knows(name: &str) -> bool {
     NAMES.contains(&name) || ip::NAMES.contains(&name)
 }
 
+/// Returns the names of all network tools.
+pub fn names() -> impl Iterator<Item = &'static str> {
+    NAMES.iter().copied().chain(ip::NAMES)
+}
+
 fn fails(why: impl Into<String>, status: i32) -> ToolStart {
     ToolStart::Said(String::new(), why.into(), status)
 }

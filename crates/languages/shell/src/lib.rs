@@ -9,6 +9,7 @@
 //! - Errors have BusyBox's wording, and no line number.
 //! - Job control is limited to `&`, `wait` and `kill`.
 
+mod alias;
 mod arithmetic;
 mod braces;
 mod cause;
@@ -32,6 +33,7 @@ mod vm;
 #[cfg(test)]
 mod tests;
 
+pub use alias::expand_aliases;
 pub use error_name::with_shell_name;
 pub use files::Files;
 pub use getopt::{parse_options, supported as supported_options};

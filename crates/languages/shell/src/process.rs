@@ -7,9 +7,11 @@ use std::sync::Arc;
 use base::{BTreeMap, Instant, Str};
 
 use crate::cause::Causes;
+use crate::commands::ask::Dialog;
 use crate::files::Root;
 use crate::guess::Guesses;
 use crate::parse::Script;
+use crate::terminal::Keyboard;
 use crate::vm::JobOwner;
 
 /// Environment variables.
@@ -74,6 +76,8 @@ pub struct Flags {
     pub null_glob: bool,
     /// Whether the shell is bash instead of sh.
     pub bash: bool,
+    /// `--norc`: an interactive bash doesn't read `~/.bashrc`.
+    pub skips_bashrc: bool,
     /// Whether the shell prints a prompt.
     pub prompts: bool,
     /// Whether this is a subshell of an interactive shell, such as a command of its pipeline.
@@ -217,6 +221,8 @@ pub(crate) struct Running {
     pub key_count: Option<usize>,
     /// Whether the command has a timeout that no answer has canceled.
     pub has_timeout: bool,
+    /// What the command has asked so far.
+    pub dialog: Dialog,
     /// Whether a spawned program listens to its stdin.
     pub is_listening: bool,
     /// Whether the program has received a Ctrl-C.
@@ -256,7 +262,8 @@ pub struct Process {
     pub(crate) env: Arc<Env>,
     pub(crate) vars: Arc<BTreeMap<Str, Variable>>,
     pub(crate) functions: Arc<BTreeMap<Str, (Arc<Script>, usize)>>,
-    pub(crate) aliases: Arc<BTreeMap<Str, Str>>,
+    /// The aliases.
+    pub aliases: Arc<BTreeMap<Str, Str>>,
     /// Trap commands by signal name, such as `TERM` or `EXIT`.
     pub(crate) traps: Arc<BTreeMap<Str, Str>>,
     pub(crate) flags: Flags,
@@ -284,6 +291,10 @@ pub struct Process {
     pub(crate) reads: bool,
     pub(crate) partial: String,
     pub(crate) prompted: bool,
+    /// The state of the controlling terminal, as of the current command's latest step.
+    pub(crate) keyboard: Keyboard,
+    /// The PID of the interactive shell whose history this process sees, or 0 for the host's history.
+    pub(crate) history_owner: u32,
     pub(crate) random: u32,
     /// The value of `$0`, if it isn't the shell's name.
     pub(crate) script_name: Option<Str>,
@@ -353,6 +364,8 @@ impl Process {
             reads: false,
             partial: String::new(),
             prompted: false,
+            keyboard: Keyboard::Closed,
+            history_owner: 0,
             random: pid.wrapping_mul(7_919),
             script_name: None,
             write_failed: false,
@@ -372,6 +385,11 @@ impl Process {
     /// Returns whether the current command reads from a TTY.
     pub fn has_tty(&self) -> bool {
         self.flags.tty
+    }
+
+    /// Returns whether input can arrive on the controlling terminal, whatever stdin is.
+    pub fn has_keyboard(&self) -> bool {
+        self.keyboard != Keyboard::Closed
     }
 
     /// Moves on to the next value of `RANDOM`.

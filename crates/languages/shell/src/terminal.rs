@@ -1,6 +1,8 @@
 //! A terminal's line discipline, which buffers and edits a line until a program reads it. Also
 //! serves as a plain stream.
 
+use base::Duration;
+
 /// An input source: a TTY or a plain stream.
 #[derive(Clone, Debug, Default)]
 pub struct Terminal {
@@ -14,6 +16,8 @@ pub struct Terminal {
     pub(crate) ended: bool,
     /// Whether typed text is kept off the screen and out of the history.
     pub(crate) is_hidden: bool,
+    /// Whether [`USER_PRESENT`] has arrived.
+    pub(crate) has_user: bool,
     line: String,
     past: Vec<String>,
     /// The history entry being shown, counted from the newest.
@@ -23,7 +27,7 @@ pub struct Terminal {
 }
 
 /// What a command waits for when it's blocked on reading a terminal. A shell at its prompt asks none.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Question {
     /// Whether the answer must not be displayed, as for `read -s`.
     pub is_hidden: bool,
@@ -31,6 +35,8 @@ pub struct Question {
     pub key_count: Option<usize>,
     /// Whether the command has a timeout, as for `read -t`.
     pub has_timeout: bool,
+    /// Whether the command waits for [`USER_PRESENT`], and hasn't asked anything yet.
+    pub awaits_user: bool,
 }
 
 impl Question {
@@ -46,6 +52,25 @@ impl Question {
         }
         keys
     }
+}
+
+/// The input with which the host application reports that a user watches a terminal.
+///
+/// Editors, password prompts and `rm -i` wait for it. Scripts never send it, and neither do the logs
+/// of the releases in which those commands didn't wait.
+pub const USER_PRESENT: &str = "\u{1}opened";
+/// How long a command waits for [`USER_PRESENT`].
+pub const USER_TIMEOUT: Duration = Duration::secs(2);
+
+/// Who can type into a process's controlling terminal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Keyboard {
+    /// No input can arrive.
+    Closed,
+    /// A user or a script.
+    Open,
+    /// A user.
+    Attended,
 }
 
 /// The maximum number of unread input bytes.
@@ -79,6 +104,14 @@ impl Terminal {
     /// Creates a terminal or plain stream. See the fields of the same names.
     pub fn new(is_tty: bool, open: bool) -> Terminal {
         Terminal { is_tty, open, ..Terminal::default() }
+    }
+
+    pub(crate) fn keyboard(&self) -> Keyboard {
+        match (self.open, self.has_user) {
+            (false, _) => Keyboard::Closed,
+            (true, false) => Keyboard::Open,
+            (true, true) => Keyboard::Attended,
+        }
     }
 
     /// Processes typed input. Returns the text to echo and any control keys.

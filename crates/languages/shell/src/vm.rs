@@ -20,6 +20,7 @@ use std::sync::Arc;
 use api::evidence::Detail;
 use base::{BTreeMap, Duration, Instant, Str};
 
+use crate::commands::History;
 use crate::files::{FILE_BYTES_MAX, Files, Root};
 use crate::guess::{Basis, Guesses};
 use crate::parse::Script;
@@ -61,7 +62,8 @@ pub struct State {
     /// The shell variables.
     pub vars: Arc<BTreeMap<Str, Variable>>,
     pub(crate) functions: Arc<BTreeMap<Str, (Arc<Script>, usize)>>,
-    pub(crate) aliases: Arc<BTreeMap<Str, Str>>,
+    /// The aliases.
+    pub aliases: Arc<BTreeMap<Str, Str>>,
     pub(crate) flags: Flags,
     /// The working directory.
     pub cwd: Str,
@@ -94,6 +96,8 @@ pub struct Processes {
     pub(crate) list: Vec<Process>,
     pub(crate) pipes: BTreeMap<u32, String>,
     pub(crate) jobs: Jobs,
+    /// The command histories, by [`Process::history_owner`].
+    pub(crate) histories: BTreeMap<u32, History>,
     /// Terminals and plain streams by ID.
     pub terminals: BTreeMap<u32, Terminal>,
     /// Makes the random numbers differ from those of other process tables.

@@ -38,6 +38,23 @@ pub enum TerminalCommand {
         /// The line up to the cursor.
         line: String,
     },
+    /// Requests tab completions from the shell of a running command, on a node or in a container.
+    CompleteInput {
+        /// The request ID, returned with the completions.
+        id: u32,
+        /// The ID of the command.
+        command: u32,
+        /// The line up to the cursor.
+        line: String,
+    },
+    /// Requests the lines that `history` lists. They arrive as [`TerminalMessage::Completions`], whose
+    /// `from` is the number of the first. There are none unless the shell waits for a new command.
+    History {
+        /// The request ID, returned with the lines.
+        id: u32,
+        /// The ID of the running command whose shell is meant, or `None` for the terminal's own.
+        command: Option<u32>,
+    },
 }
 
 /// A range of terminal output that names an object or shows one of its values.
@@ -54,12 +71,18 @@ pub struct Mention {
 }
 
 /// An editor that a terminal command started.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EditorProgram {
     /// Whether it uses Vim keys instead of nano's.
     pub vim: bool,
     /// The ID of the command that waits for [`TerminalCommand::CloseEditor`], if any.
     pub command: Option<u32>,
+    /// The `~/.vimrc` or `~/.nanorc` of the machine on which it was started.
+    #[serde(default)]
+    pub rc: String,
+    /// The arguments of `+` and `-c`, to run after the file has opened.
+    #[serde(default)]
+    pub commands: Vec<String>,
 }
 
 /// What a running command reads from the terminal.

@@ -11,6 +11,7 @@ mod beside;
 mod context;
 mod displayed;
 mod frames;
+mod prompts;
 mod run_state;
 mod time_slice;
 mod updates;
@@ -21,7 +22,7 @@ use base::Duration;
 use cluster::Command as Input;
 use protocol::{
     Clock, Command, EditorCommand, EditorMessage, FollowCommand, Message, Question, Start,
-    Subscription,
+    Subscription, TerminalCommand,
 };
 
 use crate::classroom::Classroom;
@@ -269,6 +270,12 @@ impl Host {
         let Some(mut context) = self.context() else { return };
         match (command, input) {
             (Command::Apply { yaml }, Some(input)) => context.apply(&yaml, input),
+            (Command::Terminal(TerminalCommand::CompleteInput { id, command, line }), _) => {
+                context.complete_input(id, command, &line)
+            }
+            (Command::Terminal(TerminalCommand::History { id, command }), _) => {
+                context.send_history(id, command)
+            }
             (Command::Terminal(command), _) => context.terminal(command),
             (_, Some(Input::Fault(fault))) => context.fault(fault),
             (Command::Request { from, url }, _) => drop(context.request(from, url)),

@@ -309,6 +309,10 @@ impl Cluster {
     pub fn command(&mut self, command: Command) {
         let number = self.inputs.record(self.now, command.clone());
         self.begin_outcome(number, &command);
+        // A scenario's own commands stay out of the history, where they would give away an incident.
+        if let Command::Terminal(line) = &command {
+            self.workstation.add_to_history(line);
+        }
         self.run(&command);
     }
 

@@ -8,6 +8,8 @@ use std::sync::Arc;
 use base::{BTreeMap, Str};
 use runtime::registry::pushed::Pushed;
 use runtime::{Image, Reference};
+use shell::commands::{History, Query};
+use shell::terminal::{USER_PRESENT, USER_TIMEOUT};
 use terminal::download::DownloadError;
 use terminal::workstation::{
     self, Checkout, DownloadTrial, EditRequest, FileTrial, FileWatch, PrivateFileTrial,
@@ -42,6 +44,23 @@ impl Cluster {
         self.workstation.question(session, &|stream| self.streams.question(stream, &self.processes))
     }
 
+    /// Returns the input that a host must send at once if a user watches a session, because a
+    /// command such as `rm -i` asks only then.
+    pub fn presence_report(&self, session: usize) -> Option<Command> {
+        let in_stream = |stream| self.streams.question(stream, &self.processes);
+        if !self.workstation.awaits_user(session, &in_stream) {
+            return None;
+        }
+
+        // A report may be on its way to a container, or may have been lost.
+        let report = Command::Input { session, text: USER_PRESENT.into() };
+        let mut latest_reports = self.log().iter().rev().take_while(|entry| {
+            entry.at + USER_TIMEOUT >= self.now
+                && matches!(&entry.command, Command::Input { text, .. } if text == USER_PRESENT)
+        });
+        latest_reports.all(|entry| entry.command != report).then_some(report)
+    }
+
     /// Returns the command for a line that the user types into a session now.
     pub fn typed(&self, session: usize, line: &str) -> Command {
         let Some(question) = self.question(session) else {
@@ -74,6 +93,37 @@ impl Cluster {
         let completion = workstation::complete(self, line);
         self.decisions = decisions;
         completion
+    }
+
+    /// Returns the tab completions for a line of a session's shell, on a node or in a container.
+    pub fn complete_input(&self, session: usize, line: &str) -> kubectl::Completion {
+        let ask = |query: Query<'_>| self.query_shell(session, query);
+        workstation::complete_input(&mut self.clone(), session, line, &ask)
+    }
+
+    /// Returns what `history` lists in a session's shell, or with `None` at the terminal's prompt.
+    /// It's empty unless that shell waits for a new command.
+    pub fn shell_history(&self, session: Option<usize>) -> History {
+        let Some(session) = session else { return self.workstation.history() };
+
+        let mut items = self.query_shell(session, Query::History).into_iter();
+        let dropped = items.next().and_then(|count| count.parse().ok()).unwrap_or(0);
+        History { dropped, lines: Arc::new(items.map(Str::from).collect()) }
+    }
+
+    /// Types a query into a copy of a session's shell.
+    fn query_shell(&self, session: usize, query: Query<'_>) -> Vec<String> {
+        if self.question(session).is_some() {
+            return Vec::new();
+        }
+
+        let mut copy = self.clone();
+        copy.take_printed();
+        copy.command(Command::Input { session, text: query.line().into() });
+        copy.run_until(self.now);
+
+        let outputs = copy.take_printed().into_iter().filter(|output| output.session == session);
+        Query::items(&outputs.map(|output| output.text).collect::<String>())
     }
 
     /// Returns the Pod and port that `kubectl port-forward` connects a local port to.

@@ -68,6 +68,15 @@ pub(crate) fn migrate(command: &mut Command, trace: Option<u64>, outcomes: &[Com
     }
 }
 
+/// Returns whether a command is a `history` that its release lacked. That it now succeeds changes
+/// nothing in the run.
+pub(crate) fn is_missing_history(command: &Command, recorded: CommandOutcome) -> bool {
+    let Command::Terminal(line) = command else { return false };
+    recorded.status.is_some_and(|status| status != 0)
+        && line.split([' ', '|']).next() == Some("history")
+        && !line.contains([';', '&', '\n'])
+}
+
 /// Removes the words after `--` that those releases' kubectl ignored. Their lessons could wrap a
 /// line between `--` and `wait=false`, and a student who typed that space passed the step.
 fn without_ignored_words(line: &str) -> &str {

@@ -89,6 +89,10 @@ impl Replayer {
             let guess = self.guesses.get(&index).filter(|_| same_trace != Some(true));
             let change = if let Some(name) = guess {
                 Some(t!("replay-name-guessed", name))
+            } else if has_outcomes
+                && legacy::is_missing_history(&entry.command, self.outcomes[index])
+            {
+                None
             } else if has_outcomes {
                 change_between(self.outcomes[index], outcome)
             } else if same_trace == Some(false) {

@@ -198,7 +198,8 @@ fn heredoc_delimiter(line: &str) -> Option<String> {
     let (_, rest) = line.split_once("<<")?;
 
     // The line may continue after the delimiter: `cat <<EOF > FILE`.
-    let word = rest.trim_start_matches('-').split_whitespace().next().unwrap_or_default();
+    let word =
+        rest.trim_start_matches('-').trim_start().split([' ', '\t', '>', '|', ';']).next()?;
     Some(word.trim_matches(['\'', '"']).to_owned())
 }
 

@@ -44,6 +44,9 @@ impl Transcript {
             _ => None,
         };
         if let Some(session) = session {
+            if cluster.presence_report(session).as_ref() == Some(&entry.command) {
+                return;
+            }
             self.sessions.insert(session, self.entries.len());
         }
 

@@ -119,7 +119,7 @@ pub fn complete(
 }
 
 /// Returns where a line's last command starts: after the last unquoted `|`, `;`, `&&` or `$(`.
-fn command_start(line: &str) -> usize {
+pub fn command_start(line: &str) -> usize {
     let (mut start, mut quote) = (0, None);
     for (at, c) in line.char_indices() {
         match (quote, c) {

@@ -32,7 +32,7 @@ mod server;
 mod session;
 pub mod text;
 
-pub use complete::{Choices, Completion, complete};
+pub use complete::{Choices, Completion, command_start, complete};
 pub use download::DownloadError;
 pub use home::{ChartRepository, Home, Port};
 pub use kustomize::standalone::kustomize;

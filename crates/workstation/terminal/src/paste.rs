@@ -34,7 +34,7 @@ pub fn script(text: &str) -> Result<String, String> {
             None if prompted && !is_command(line) => continue,
             None => line,
         };
-        if command.contains("<(kubectl completion") {
+        if only_loads_completion(command) {
             continue;
         }
 
@@ -60,6 +60,11 @@ fn continued_line(line: &str, is_prompted: bool, open: &Open) -> String {
     let line = line.strip_prefix("> ").filter(|_| is_prompted).unwrap_or(line);
     let line = if line == ">" && is_prompted { "" } else { line };
     if open.document.is_some() { line.to_string() } else { ascii_punctuation(line) }
+}
+
+/// Returns whether a line does nothing but load kubectl's completion, which is built in.
+fn only_loads_completion(line: &str) -> bool {
+    line.starts_with("source <(kubectl completion") && !line.contains([';', '&'])
 }
 
 fn is_command(line: &str) -> bool {
@@ -95,6 +100,7 @@ const WORDS: &[&str] = &[
     "export",
     "for",
     "grep",
+    "history",
     "if",
     "jq",
     "ls",

@@ -221,6 +221,11 @@ pub(crate) fn exists(name: &str) -> bool {
     find(name).is_some() || shell::commands::knows(name)
 }
 
+/// Returns the names of all programs.
+pub(crate) fn names() -> Vec<String> {
+    PROGRAMS.iter().flat_map(|program| program.names).map(|name| name.to_string()).collect()
+}
+
 /// Returns whether a name runs a kubectl subcommand, as `get` does without a leading `kubectl`.
 pub(crate) fn implies_kubectl(name: &str) -> bool {
     let is_builtin = matches!(name, "exec" | "set" | "wait");

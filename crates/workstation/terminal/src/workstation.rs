@@ -12,6 +12,7 @@ mod kubeconfig;
 mod local_programs;
 pub(crate) mod node_mounts;
 pub(crate) mod output;
+mod prompt;
 mod questions;
 mod sessions;
 pub(crate) mod shells;
@@ -27,9 +28,10 @@ pub use invocation_log::{InvocationLog, InvocationRecord};
 pub use kubeconfig::{note_stopped_clusters, prompt_home, provide_authority, provide_kubeconfig};
 pub use local_programs::{LocalPrograms, deliver_to_programs};
 pub use output::{Asked, TerminalOutput};
+pub use prompt::{complete, complete_input};
 pub use questions::StreamQuestions;
 pub use sessions::{
-    advance_sessions, apply, complete, interrupt, open_session, resume_command, resume_sessions,
+    advance_sessions, apply, interrupt, open_session, resume_command, resume_sessions,
     resume_waiting_commands, type_into,
 };
 pub use trial::{DownloadTrial, FileTrial, FileUse, FileWatch, PrivateFileTrial, TrialScope};

@@ -3,6 +3,8 @@
 //! Known deviations:
 //! - The client sends its output format with the query, and the server formats the result.
 
+mod password;
+
 use std::sync::{Arc, OnceLock};
 
 use base::{Duration, Str};
@@ -10,6 +12,7 @@ use images::catalog::catalog;
 use images::fill::{Known, fill};
 use network::{Call, HttpRequest, Origin, Outcome, Payload, Response, To, Trace};
 use shell::compile;
+use shell::tools::shell_quoted;
 
 use super::{EXPORT, Question, WORD};
 use crate::invocation::{ProcessEnv, ProgramAction};
@@ -51,6 +54,7 @@ struct ParsedArgs {
     has_query: bool,
     /// The file to run, from `psql -f`.
     script: Option<String>,
+    prompt: password::Prompt,
 }
 
 impl ParsedArgs {
@@ -136,27 +140,33 @@ impl Client {
         process_env: &ProcessEnv<'_>,
     ) -> ProgramAction {
         let mut parsed = self.read(words, process_env);
+        password::apply_answer(&mut parsed, process_env);
         if let Err(why) = parsed.load_script(&self.names[0], folder, process_env) {
             return ProgramAction::Fails(why);
         }
 
-        if !parsed.has_query && !self.pings && !self.reads {
-            match input {
-                Some(text) => parsed.question.text = text.into(),
-                None => {
-                    let args = words[1..].iter().map(Str::from).collect();
-                    return match compile(&self.open) {
-                        Ok(script) => ProgramAction::Runs(script, args),
-                        Err(why) => ProgramAction::Ends {
-                            takes: Duration::ZERO,
-                            note: Str::new(),
-                            prints: why.to_string().into(),
-                            code: 2,
-                        },
-                    };
-                }
+        let reads_queries = !parsed.has_query && !self.pings && !self.reads;
+        let is_interactive = reads_queries && input.is_none();
+        let mut args: Vec<Str> = words[1..].iter().map(Str::from).collect();
+
+        if (is_interactive || process_env.has_keyboard)
+            && let Some(script) = password::script(&words[0], self, &parsed, is_interactive)
+        {
+            if reads_queries && let Some(text) = input {
+                args.extend(["--line".into(), text.into()]);
             }
+            return run_script(&script, args);
         }
+        if is_interactive {
+            let names = [&parsed.question.database, &parsed.question.user];
+            let database = names.into_iter().find(|name| !name.is_empty()).cloned();
+            let database = shell_quoted(&database.unwrap_or_default());
+            return run_script(&format!("database={database}\n{}", self.open), args);
+        }
+        if reads_queries {
+            parsed.question.text = input.unwrap_or_default().into();
+        }
+
         let payload = match (self.pings, self.reads) {
             (true, _) => Payload::Connect,
             (_, true) => {
@@ -222,6 +232,17 @@ impl Client {
             // If the operands are a command, as for redis-cli, `-5` after the first is part of it.
             let takes_flags = operands.is_empty() || !self.first.is_empty();
 
+            // An option that also takes a password asks only if none follows.
+            let takes_value = matches!(self.option(word), Some((_, None)));
+            let lacks_value = rest.clone().next().is_none_or(|next| next.starts_with('-'));
+            if self.effect(word) == Some("asks") && (!takes_value || lacks_value) {
+                if self.option(word).is_some() {
+                    parsed.question.password.clear();
+                }
+                parsed.prompt = password::Prompt::Always;
+                continue;
+            }
+
             match word {
                 "--pretty" => (parsed.question.pretty, parsed.question.talks) = (true, true),
                 "-f" | "--file" if self.names[0] == "psql" => {
@@ -234,7 +255,7 @@ impl Client {
                 _ if word.starts_with('-') && word.len() > 1 && takes_flags => {
                     let found = self.option(word);
                     for switch in switches(word, found) {
-                        self.apply_switch(&switch, &mut parsed.question, process_env);
+                        self.apply_switch(&switch, parsed, process_env);
                     }
                     if let Some((parameter, value)) = found {
                         parsed.set(parameter, value.or_else(|| rest.next()).unwrap_or_default());
@@ -246,11 +267,18 @@ impl Client {
         operands
     }
 
-    fn apply_switch(&self, switch: &str, question: &mut Question, process_env: &ProcessEnv<'_>) {
+    /// Returns the group of `switches` that lists a flag.
+    fn effect(&self, switch: &str) -> Option<&str> {
         let known = self.switches.iter().find(|(_, names)| names.iter().any(|name| name == switch));
-        match known.map(|(effect, _)| effect.as_str()) {
-            Some("pretty") => question.pretty = true,
-            Some("bare") => question.bare = true,
+        known.map(|(effect, _)| effect.as_str())
+    }
+
+    fn apply_switch(&self, switch: &str, parsed: &mut ParsedArgs, process_env: &ProcessEnv<'_>) {
+        match self.effect(switch) {
+            Some("pretty") => parsed.question.pretty = true,
+            Some("bare") => parsed.question.bare = true,
+            Some("asks") => parsed.prompt = password::Prompt::Always,
+            Some("neverAsks") => parsed.prompt = password::Prompt::Never,
             None if !self.pings && !self.reads => process_env.assume(format!(
                 "The simulator ignores the option {switch} of {}, so its output can differ from the real one.",
                 self.names[0]
@@ -294,6 +322,18 @@ impl Client {
             }
         }
         joined
+    }
+}
+
+fn run_script(source: &str, args: Vec<Str>) -> ProgramAction {
+    match compile(source) {
+        Ok(script) => ProgramAction::Runs(script, args),
+        Err(why) => ProgramAction::Ends {
+            takes: Duration::ZERO,
+            note: Str::new(),
+            prints: why.to_string().into(),
+            code: 2,
+        },
     }
 }
 

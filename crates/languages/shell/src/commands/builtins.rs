@@ -34,6 +34,9 @@ pub(super) fn run(cx: &mut Cx<'_, '_>) -> Option<Step> {
             if cx.has('v') || cx.has('V') { describe(cx) } else { Step::Becomes(cx.plain()) }
         }),
         "alias" | "unalias" => ("+ a p", alias),
+        "history" if cx.process.flags.bash || cx.process.history_owner != 0 => {
+            ("+ c | a d n p r s w", super::history::history)
+        }
         "umask" => ("+", super::disk::umask),
         "shopt" => ("+ s u q o", super::options::shopt),
         _ => return run_without_options(cx),
@@ -43,7 +46,8 @@ pub(super) fn run(cx: &mut Cx<'_, '_>) -> Option<Step> {
 
 fn run_without_options(cx: &mut Cx<'_, '_>) -> Option<Step> {
     Some(match cx.name {
-        ":" | "hash" | "times" | "bg" | "enable" | "complete" => Step::Done(0),
+        ":" | "hash" | "times" | "bg" | "enable" => Step::Done(0),
+        "complete" => complete(cx),
         // Inside a loop, the compiler has turned these into jumps.
         "break" | "continue" => Step::Done(0),
 
@@ -58,6 +62,8 @@ fn run_without_options(cx: &mut Cx<'_, '_>) -> Option<Step> {
         "getopts" => super::getopts::getopts(cx),
         "ulimit" => ulimit(cx),
         REPORT_GAP => report_gap(cx),
+        super::OPEN_TERMINAL => super::ask::open_terminal(cx),
+        super::query::BUILTIN => super::query::answer(cx),
 
         CONNECT if !cx.process.flags.bash || !cx.world.host.knows(CONNECT) => {
             cx.err = format!("sh: can't create {}: nonexistent directory\n", cx.args.first()?);
@@ -65,6 +71,15 @@ fn run_without_options(cx: &mut Cx<'_, '_>) -> Option<Step> {
         }
         _ => return None,
     })
+}
+
+/// Implements `complete`. kubectl, Helm and their aliases are completed without it.
+fn complete(cx: &mut Cx<'_, '_>) -> Step {
+    let is_built_in = |arg: &&str| matches!(*arg, "__start_kubectl" | "__start_helm");
+    if cx.process.has_job_control() && !cx.args.iter().any(is_built_in) {
+        cx.err = "complete: custom completions have no effect here; Tab completes kubectl and its aliases\n".into();
+    }
+    Step::Done(0)
 }
 
 /// Prints its arguments as `echo` does, and reports them as a gap in the simulator.
@@ -226,7 +241,8 @@ fn alias(cx: &mut Cx<'_, '_>) -> Step {
 
     let is_shown = |name: &Str| words.is_empty() || words.iter().any(|word| name == word.as_str());
     let shown = aliases.iter().filter(|(name, _)| is_shown(name));
-    cx.out = shown.map(|(name, text)| format!("{name}='{text}'\n")).collect();
+    let keyword = if cx.process.flags.bash { "alias " } else { "" };
+    cx.out = shown.map(|(name, text)| format!("{keyword}{name}='{text}'\n")).collect();
 
     let defined = words.iter().filter_map(|word| word.split_once('='));
     aliases.extend(defined.map(|(name, text)| (Str::from(name), Str::from(text))));

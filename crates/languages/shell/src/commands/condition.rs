@@ -9,10 +9,10 @@ use crate::vm::World;
 const ARGUMENTS_MAX: usize = 500;
 
 /// The builtins that every shell has.
-const BUILTINS: &[&str] = &[
+pub(super) const BUILTINS: &[&str] = &[
     "cd", "echo", "eval", "exec", "exit", "export", "printf", "pwd", "read", "set", "shift",
     "test", "trap", "type", "unset", "wait", "true", "false", "kill", ":", ".", "[", "alias",
-    "local", "jobs", "fg",
+    "local", "jobs", "fg", "history", "source", "unalias",
 ];
 
 pub(super) fn is_builtin(name: &str) -> bool {

@@ -1,4 +1,7 @@
 //! `cp` and `mv`.
+//!
+//! Known deviations:
+//! - With `-i`, all questions come before the first file is copied.
 
 use base::path::base_name;
 
@@ -7,6 +10,11 @@ use super::{Cx, Step};
 use crate::files::{DENIED, Kind, MISSING, Node, READ, Why};
 
 pub(super) fn copy(cx: &mut Cx<'_, '_>) -> Step {
+    let is_interactive = match cx.is_interactive(if cx.name == "mv" { "fn" } else { "n" }) {
+        Ok(is_interactive) => is_interactive,
+        Err(step) => return step,
+    };
+
     let mut sources = cx.plain();
     let Some(to) = cx.value('t').or_else(|| sources.pop()).filter(|_| !sources.is_empty()) else {
         cx.err = format!("{}: missing operand\n", cx.name);
@@ -22,6 +30,7 @@ pub(super) fn copy(cx: &mut Cx<'_, '_>) -> Step {
         return Step::Done(1);
     }
 
+    let mut pairs = Vec::new();
     for from in sources {
         // The last component of `DIRECTORY/.` names the target itself, which copies the contents.
         let name = base_name(from.trim_end_matches('/'));
@@ -30,11 +39,36 @@ pub(super) fn copy(cx: &mut Cx<'_, '_>) -> Step {
         } else {
             to.clone()
         };
+        if is_interactive && let Err(step) = confirm_overwrites(cx, &from, &to) {
+            return step;
+        }
+        pairs.push((from, to));
+    }
+
+    for (from, to) in pairs {
         if let Err(error) = copy_one(cx, &from, &to) {
             cx.err += &format!("{}: {error}\n", cx.name);
         }
     }
     cx.ended()
+}
+
+/// Asks about each file that an operand would overwrite.
+fn confirm_overwrites(cx: &mut Cx<'_, '_>, from: &str, to: &str) -> Result<(), Step> {
+    let source = cx.path(from);
+    let follow = if cx.has('L') { Follow::Always } else { Follow::Start };
+    for (path, _) in walk(cx, &source, follow) {
+        let inner = &path[source.trim_end_matches('/').len()..];
+        let existing = cx.world.files.node(&cx.path(&format!("{to}{inner}")));
+        if existing.is_some_and(|node| !node.is_dir()) {
+            cx.confirm(overwrite_question(to, inner))?;
+        }
+    }
+    Ok(())
+}
+
+fn overwrite_question(to: &str, inner: &str) -> String {
+    format!("overwrite '{to}{inner}'")
 }
 
 /// One operand and its destination, as typed and as absolute paths.
@@ -131,7 +165,8 @@ impl Transfer<'_> {
 
             let is_kept =
                 |old: Node| !old.is_dir() && (cx.has('n') || cx.has('u') && old.time >= node.time);
-            if cx.world.files.node(&destination).is_some_and(is_kept) {
+            let is_declined = cx.answer(&overwrite_question(to, inner)) == Some(false);
+            if is_declined || cx.world.files.node(&destination).is_some_and(is_kept) {
                 is_complete = false;
                 continue;
             }

@@ -104,6 +104,15 @@ pub(super) fn mkdir(cx: &mut Cx<'_, '_>) -> Step {
 
 /// Implements `rm` and `rmdir`.
 pub(super) fn rm(cx: &mut Cx<'_, '_>) -> Step {
+    match cx.is_interactive("f") {
+        Ok(true) if !cx.options.words.is_empty() => {
+            let removal = cx.plain().iter().try_for_each(|path| remove_if_confirmed(cx, path));
+            return removal.err().unwrap_or_else(|| cx.ended());
+        }
+        Ok(_) => {}
+        Err(step) => return step,
+    }
+
     let is_recursive = cx.has('r') || cx.has('R');
     let is_forced = cx.has('f');
     let is_rmdir = cx.name == "rmdir";
@@ -129,6 +138,40 @@ pub(super) fn rm(cx: &mut Cx<'_, '_>) -> Step {
             Some(_) => files.remove(path),
         }
     })
+}
+
+/// Implements `rm -i` for one operand. A directory in which a file is kept stays without a question.
+fn remove_if_confirmed(cx: &mut Cx<'_, '_>, operand: &str) -> Result<(), Step> {
+    let is_recursive = cx.has('r') || cx.has('R');
+    let mut pending = vec![(operand.to_string(), false)];
+
+    while let Some((path, was_entered)) = pending.pop() {
+        let absolute = cx.path(&path);
+        let question = format!("remove '{path}'");
+        let Some(node) = cx.world.files.link(&absolute) else {
+            if cx.answer(&question).is_none() {
+                report(cx, &path, Err(MISSING));
+            }
+            continue;
+        };
+
+        let names = if node.is_dir() { cx.world.files.list(&absolute) } else { Vec::new() };
+        if node.is_dir() && !is_recursive && !cx.has('d') {
+            report(cx, &path, Err("Is a directory"));
+        } else if names.is_empty() {
+            if cx.confirm(question)? {
+                let result = cx.world.files.remove(&absolute);
+                report(cx, &path, result);
+            }
+        } else if !is_recursive {
+            report(cx, &path, Err("Directory not empty"));
+        } else if !was_entered && cx.confirm(format!("descend into directory '{path}'"))? {
+            let directory = path.trim_end_matches('/');
+            pending.push((path.clone(), true));
+            pending.extend(names.iter().rev().map(|name| (format!("{directory}/{name}"), false)));
+        }
+    }
+    Ok(())
 }
 
 /// The symlinks that [`walk`] follows, as the options `-P`, `-H` and `-L` select them.

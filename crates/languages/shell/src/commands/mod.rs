@@ -1,6 +1,7 @@
 //! Command lookup and dispatch: builtins, file and process tools, scripts and host commands.
 
 mod archive;
+pub(crate) mod ask;
 mod builtins;
 mod cat;
 pub(crate) mod condition;
@@ -13,10 +14,12 @@ mod driver;
 mod find;
 mod getopts;
 mod gzip;
+mod history;
 mod jobs;
 mod listing;
 mod options;
 mod output;
+mod query;
 mod read;
 pub mod sysctl;
 mod system;
@@ -24,21 +27,25 @@ mod table;
 mod text_tools;
 mod xargs;
 
+pub use ask::OPEN_TERMINAL;
 pub use control::Row as ProcessRow;
 pub use date::format_time as date;
+pub use history::History;
 pub use options::{Launch, inline_script, script_file};
+pub use query::Query;
 
 use std::sync::Arc;
 
 use api::evidence::{Detail, FileError};
 use base::path::base_name;
-use base::{Duration, Rng, Str, ToolError, bytes};
+use base::{BTreeMap, Duration, Rng, Str, ToolError, bytes};
 
 use crate::files::{EXECUTE, Kind, MISSING, join};
 use crate::getopt::{Options, supported};
 use crate::parse::{Code, Script, command, compile, without_byte_order_mark};
 use crate::process::{Completion, Deadline, Handle, Process, Running, Until, Wait};
 use crate::report::ErrorKind;
+use crate::terminal::{Keyboard, Terminal};
 use crate::tools;
 use crate::vm::{Ask, Jobs, Processes, ProgramAction, World};
 use table::TOOLS;
@@ -61,6 +68,7 @@ pub(crate) struct Cx<'a, 'w> {
     pub has_gap: bool,
     pub process: &'a mut Process,
     pub jobs: &'a mut Jobs,
+    pub histories: &'a mut BTreeMap<u32, History>,
     pub world: &'a mut World<'w>,
 }
 
@@ -278,6 +286,8 @@ impl Processes {
 
         // A command sees only its own process, so collect what it needs of the others.
         self.list[at].flags.tty = self.stream_is_tty(at, 0);
+        let terminal = self.list[at].terminal.and_then(|id| self.terminals.get(&id));
+        self.list[at].keyboard = terminal.map_or(Keyboard::Closed, Terminal::keyboard);
         let is_stdin_open = matches!(self.list[at].stream(0), Handle::Terminal(id, _)
             if self.terminals.get(&id).is_some_and(|terminal| terminal.open));
         let mut rows = match name {
@@ -299,6 +309,7 @@ impl Processes {
             has_gap: false,
             process: &mut self.list[at],
             jobs: &mut self.jobs,
+            histories: &mut self.histories,
             world,
         };
         let mut ask_host = |cx: &mut Cx<'_, '_>| host(words, &mut self.asked, is_stdin_open, cx);

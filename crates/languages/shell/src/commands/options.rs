@@ -109,8 +109,9 @@ impl<'a> CommandLine<'a> {
         while let Some(option) = next_option(&mut args) {
             match option {
                 "-" | "--" => break,
-                // There are no startup files to read or skip.
-                "--login" | "--noprofile" | "--norc" => continue,
+                // There is no profile to read or skip.
+                "--login" | "--noprofile" => continue,
+                "--norc" => line.flags.skips_bashrc = true,
                 "--posix" => line.flags.inherit_exit = true,
                 _ if option.starts_with("--") => return Err(unsupported(option)),
                 _ => {
@@ -209,6 +210,11 @@ pub(super) fn set(cx: &mut Cx<'_, '_>) -> Step {
             cx.out += &format!("{name:15}\t{}\n", if on { "on" } else { "off" });
         }
         return Step::Done(0);
+    }
+
+    if cx.args == ["-o", "vi"] && cx.process.has_job_control() {
+        cx.err =
+            "set: vi mode has no effect here; the prompt keeps readline's default keys\n".into();
     }
 
     let mut args = cx.args.as_slice();

@@ -25,7 +25,7 @@ pub(super) const TOOLS: &[(&str, Option<&str>, Tool)] = &[
     (
         "cp",
         Some(
-            "r=recursive R a=archive p f=force n=no-clobber u=update v=verbose t:=target-directory \
+            "r=recursive R a=archive p i=interactive f=force n=no-clobber u=update v=verbose t:=target-directory \
              T=no-target-directory L=dereference P=no-dereference d H --preserve? --no-preserve:",
         ),
         copy::copy,
@@ -69,7 +69,9 @@ pub(super) const TOOLS: &[(&str, Option<&str>, Tool)] = &[
     ("mount", None, listing::mount),
     (
         "mv",
-        Some("f=force n=no-clobber u=update v=verbose t:=target-directory T=no-target-directory"),
+        Some(
+            "i=interactive f=force n=no-clobber u=update v=verbose t:=target-directory T=no-target-directory",
+        ),
         copy::copy,
     ),
     ("nice", Some("+ n:=adjustment #n"), system::instead),
@@ -79,7 +81,7 @@ pub(super) const TOOLS: &[(&str, Option<&str>, Tool)] = &[
     ("pwd", Some("L P"), system::pwd),
     ("readlink", Some("f=canonicalize e m n=no-newline"), disk::readlink),
     ("realpath", Some("e m"), disk::readlink),
-    ("rm", Some("r=recursive R f=force d=dir v=verbose"), disk::rm),
+    ("rm", Some("r=recursive R i=interactive f=force d=dir v=verbose"), disk::rm),
     ("rmdir", Some(""), disk::rm),
     ("setsid", Some("+ w=wait"), system::instead),
     ("sleep", Some(""), system::sleep),

@@ -2,13 +2,21 @@
 
 use base::path::base_name;
 
-use crate::parse::compile;
+use crate::parse::{command, compile};
 use crate::process::{Process, Until, Wait};
 use crate::vm::{Processes, ReadResult, World};
 
 impl Processes {
     /// Reads the next command from stdin, with a prompt if the shell is interactive.
     pub(super) fn next_line(&mut self, at: usize, world: &mut World<'_>) {
+        let process = &self.list[at];
+        if process.flags.prompts && process.history_owner != process.pid {
+            self.start_history(at);
+            if let Some(path) = startup_file(&self.list[at], world) {
+                return self.list[at].load_script(command(&[".", path.as_str()]));
+            }
+        }
+
         if !self.list[at].prompted {
             self.prompt(at, world);
         }
@@ -32,7 +40,12 @@ impl Processes {
         process.prompted = false;
         process.partial.push_str(line);
 
-        match compile(&process.partial) {
+        let compiled = compile(&process.partial);
+        if process.flags.prompts && !compiled.as_ref().is_err_and(|error| error.is_incomplete()) {
+            self.histories.entry(process.history_owner).or_default().add(&process.partial);
+        }
+
+        match compiled {
             Ok(script) => {
                 process.partial.clear();
                 process.load_script(script);
@@ -58,6 +71,13 @@ impl Processes {
             if process.partial.is_empty() { primary_prompt(process, world) } else { "> ".into() };
         self.print(at, 2, &prompt, world);
     }
+}
+
+/// Returns the path of `~/.bashrc`, if it exists and a new interactive shell reads it.
+fn startup_file(process: &Process, world: &World<'_>) -> Option<String> {
+    let path = format!("{}/.bashrc", process.get("HOME")?.trim_end_matches('/'));
+    let is_read = process.flags.bash && !process.flags.skips_bashrc;
+    (is_read && world.files.node(&path).is_some()).then_some(path)
 }
 
 /// Expands the escapes of `PS1`.

@@ -6,9 +6,8 @@ use base::Str;
 
 use crate::arithmetic::sum;
 use crate::expand::ProcessVariables;
-use crate::parse::{Assign, Code, DECLARES, Script, Simple};
+use crate::parse::{Assign, Code, DECLARES, Piece, Script, Simple};
 use crate::process::{Process, Running, Value};
-use crate::tools::shell_quoted;
 use crate::vm::{BYTES_PER_INSTRUCTION, Processes, World};
 
 /// The result of a command's assignments.
@@ -54,8 +53,10 @@ impl Processes {
             return process.shut();
         }
 
-        if let Some(alias) = process.aliases.get(name.as_str()) {
-            words = expand_alias(alias, words);
+        // Quoting bypasses an alias, as in `\rm`.
+        let first_piece = simple.words.first().and_then(|word| word.first());
+        if !matches!(first_piece, Some(Piece::Text(text, true)) if !text.is_empty()) {
+            words = crate::expand_aliases(&process.aliases, words);
         }
         let function = words.first().and_then(|name| process.functions.get(name.as_str()));
         if let Some((script, pc)) = function.cloned() {
@@ -67,20 +68,6 @@ impl Processes {
         let running = Running { words, vars: assigned.temporary, ..Running::default() };
         self.run_command(at, Box::new(running), world);
     }
-}
-
-/// Replaces a command's first word with the text of its alias.
-fn expand_alias(alias: &str, words: Vec<String>) -> Vec<String> {
-    let has_syntax = alias.contains(|c| "|&;<>()$`\\\"'*~".contains(c));
-    if !has_syntax {
-        let args = words.into_iter().skip(1);
-        return alias.split_whitespace().map(String::from).chain(args).collect();
-    }
-
-    // An alias isn't expanded recursively.
-    let bypass = if alias.split_whitespace().next() == Some(&words[0]) { "command" } else { "" };
-    let args = words[1..].iter().map(|word| shell_quoted(word));
-    ["eval", bypass, alias].into_iter().map(String::from).chain(args).collect()
 }
 
 impl Process {

@@ -147,7 +147,7 @@ pub(super) fn printf(
 }
 
 /// Quotes a word with backslashes, as `printf %q` does.
-pub(crate) fn shell_quoted(word: &str) -> String {
+pub fn shell_quoted(word: &str) -> String {
     if word.is_empty() {
         return "''".into();
     }

@@ -21,7 +21,8 @@ mod text;
 pub use compare::unified;
 pub use escape::unescape;
 pub(crate) use escape::{Escapes, expand_escapes};
-pub(crate) use format::{Conversion, shell_quoted};
+pub(crate) use format::Conversion;
+pub use format::shell_quoted;
 pub use jq::documents;
 pub use sort::natural;
 
@@ -162,6 +163,11 @@ pub(crate) const TAIL_OPTIONS: &str =
 /// Returns whether a tool of this name exists.
 pub fn knows(name: &str) -> bool {
     TOOLS.iter().any(|(known, ..)| *known == name)
+}
+
+/// Returns the names of all tools.
+pub(crate) fn names() -> impl Iterator<Item = &'static str> {
+    TOOLS.iter().map(|(name, ..)| *name)
 }
 
 /// Runs a tool, or returns `None` if it doesn't exist. The tool reads stdin only if it needs to.

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::report::ErrorKind;
-use crate::terminal::{IN_TIME, Question};
+use crate::terminal::{IN_TIME, Question, USER_PRESENT};
 
 /// The exit status of a process that SIGPIPE killed.
 const BROKEN_PIPE_STATUS: i32 = 141;
@@ -10,6 +10,13 @@ const BROKEN_PIPE_STATUS: i32 = 141;
 impl Processes {
     /// Delivers input to a terminal.
     pub fn input(&mut self, id: u32, text: &str, world: &mut World<'_>) {
+        // Any other input shows that the confirmation won't come.
+        let was_awaited = self.stop_awaiting_user(id);
+        if was_awaited && text == USER_PRESENT {
+            self.terminals.entry(id).or_default().has_user = true;
+            return;
+        }
+
         // A host command in the foreground gets everything but Ctrl-C, without line editing.
         let foreground =
             self.list.iter().rfind(|process| process.reads_terminal(id) && process.lives());
@@ -21,6 +28,9 @@ impl Processes {
             return world.host.input(command, text);
         }
 
+        if text == USER_PRESENT {
+            return;
+        }
         if text.ends_with(IN_TIME) && self.is_tty(id) {
             let readers = self.list.iter_mut().filter(|process| process.reads_terminal(id));
             for running in readers.filter_map(|process| process.running.as_mut()) {
@@ -44,10 +54,24 @@ impl Processes {
         }
     }
 
+    /// Resumes the commands that wait for [`USER_PRESENT`] on a terminal. Returns whether there were any.
+    pub fn stop_awaiting_user(&mut self, id: u32) -> bool {
+        let mut was_awaited = false;
+        for process in self.list.iter_mut().filter(|process| process.awaits_user(id)) {
+            process.wait = Wait::Ready;
+            was_awaited = true;
+        }
+        was_awaited
+    }
+
     /// Returns what a command waits to read from a terminal, if one does.
     pub fn question(&self, id: u32) -> Option<Question> {
         self.list.iter().rev().find_map(|process| {
             let running = process.running.as_ref()?;
+            if process.awaits_user(id) {
+                return Some(Question { awaits_user: true, ..Question::default() });
+            }
+
             let stream = match process.wait {
                 Wait::Input(stream) | Wait::Record(stream, _) => stream,
                 Wait::Host(_) if running.is_listening => 0,
@@ -58,6 +82,7 @@ impl Processes {
                 is_hidden: running.hides_input,
                 key_count: running.key_count,
                 has_timeout: running.has_timeout && self.is_tty(id),
+                awaits_user: false,
             };
             matches!(process.stream(stream), Handle::Terminal(terminal, _) if terminal == id)
                 .then_some(question)
@@ -85,6 +110,11 @@ impl Processes {
     pub fn is_at_prompt(&self, id: u32) -> Option<bool> {
         let shell = &self.list[self.reader(id)?];
         Some(shell.wait == Wait::Input(0) && shell.running.is_none())
+    }
+
+    /// Returns the innermost shell that reads commands from a terminal.
+    pub fn interactive_shell(&self, id: u32) -> Option<&Process> {
+        Some(&self.list[self.reader(id)?])
     }
 
     /// Returns the index of the innermost shell that reads commands from a terminal.

@@ -41,6 +41,10 @@ pub trait Host {
     fn provides(&self, _name: &str, _files: &Files<'_>) -> bool {
         false
     }
+    /// Returns the names of the host's programs, for tab completion.
+    fn program_names(&self) -> Vec<String> {
+        Vec::new()
+    }
     /// Returns whether a user or group may exist although `/etc/passwd` or `/etc/group` lacks it.
     fn may_have_user(&self, _name: &str) -> bool {
         false

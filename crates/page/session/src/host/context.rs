@@ -70,12 +70,13 @@ impl CommandContext<'_> {
             let at = feed::micros(action.at);
             let text = t!("user-action-log-line", action = action.text());
             self.frames.announce(LogLine { at, text, about: None, warning: false });
+            self.out.extend(number.map(|number| Message::Changed { line, number, at }));
         }
-        self.out.extend(number.map(|number| Message::Changed { line, number }));
     }
 
     /// Routes the output of shell sessions to the terminal or the editor.
     pub(crate) fn printed(&mut self) {
+        self.report_presence();
         self.send_edits();
         let is_live = self.run.suspended.is_none();
         for output in self.run.cluster.take_printed() {

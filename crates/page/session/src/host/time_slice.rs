@@ -202,7 +202,10 @@ impl Run {
         clock: &dyn Fn() -> f64,
     ) -> bool {
         let slice_ms = if self.is_large() { LARGE_SLICE_MS } else { SLICE_MS };
-        let is_behind = step_for_slice(begun, slice_ms, clock, &mut || self.step_before(due));
+        // On a fast clock, a command would give up waiting for the user within one slice.
+        let mut step = || self.presence_report().is_none() && self.step_before(due);
+        let is_out_of_time = step_for_slice(begun, slice_ms, clock, &mut step);
+        let is_behind = is_out_of_time || self.presence_report().is_some();
         if is_behind {
             self.cluster.finish_skipping();
         }

@@ -483,7 +483,7 @@ fn a_lesson_has_vim_keys_only_on_request() {
     ] {
         page.run(line);
         page.until(line, |page| page.front().program.is_some());
-        assert_eq!(page.front().program.unwrap().vim, vim, "{line}");
+        assert_eq!(page.front().program.as_ref().unwrap().vim, vim, "{line}");
         page.file(FileCommand::Exit(page.front().path));
     }
 }

@@ -122,7 +122,7 @@ impl Workspace {
             is_locked,
             download,
             folder: folder.filter(|folder| !self.is_tutorial(folder)),
-            program: self.programs.get(path).copied(),
+            program: self.programs.get(path).cloned(),
         }
     }
 

@@ -16,6 +16,7 @@ mod kubectl_errors;
 mod limits;
 mod node_programs;
 mod platforms;
+mod prompts;
 mod questions;
 mod reports;
 mod runs;

@@ -48,7 +48,7 @@ pub(super) fn run_pager(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
 
 fn open(launch: &mut Launch<'_, '_>, keys: Keys) -> ProgramAction {
     let Launch { name: program, ask, files, cluster, requests } = launch;
-    let operands = operands(ask);
+    let (operands, commands) = files_and_commands(ask, keys);
     let (Some(file), Some(terminal)) = (operands.first(), ask.process.terminal) else {
         return failed(format!("{program}: specify a file to open in the editor\n"), 1);
     };
@@ -72,13 +72,36 @@ fn open(launch: &mut Launch<'_, '_>, keys: Keys) -> ProgramAction {
     let session = terminal as usize;
     let vim = keys == Keys::Vim;
     let waits = vim || name_in_home.is_none() || !ask.last || ask.process.parent != 0;
-    requests.edits.push((ask.id, EditRequest { session, name, text, vim, waits }));
+    let rc_file = if vim { ".vimrc" } else { ".nanorc" };
+    let rc_name = match &files.root {
+        Some(root) => format!("{}:{HOME}/{rc_file}", root.hostname),
+        None => rc_file.into(),
+    };
+    let request = EditRequest { session, name, text, vim, waits, rc_name, commands };
+    requests.edits.push((ask.id, request));
 
     if waits {
         cluster.workstation_mut().print(session, &format!("{file} is open in the editor.\n"));
         return ProgramAction::Waits;
     }
     failed(format!("{file} is open in the editor. Your next command will see the changes.\n"), 0)
+}
+
+/// Splits an editor's arguments into files and the commands of `+` and Vim's `-c`.
+fn files_and_commands(ask: &Ask<'_>, keys: Keys) -> (Vec<Str>, Vec<String>) {
+    let mut files = Vec::new();
+    let mut commands = Vec::new();
+    let mut args = ask.words[1..].iter();
+    while let Some(arg) = args.next() {
+        match arg.strip_prefix('+') {
+            Some("") => commands.push("$".into()),
+            Some(command) => commands.push(command.into()),
+            None if arg == "-c" && keys == Keys::Vim => commands.extend(args.next().cloned()),
+            None if arg.starts_with('-') => {}
+            None => files.push(arg.into()),
+        }
+    }
+    (files, commands)
 }
 
 fn operands(ask: &Ask<'_>) -> Vec<Str> {

@@ -19,16 +19,21 @@ use crate::{ClusterAccess, Workstation};
 /// The terminal's disk quota in bytes.
 const DISK_BYTES: u64 = 32 << 20;
 /// The directories that always exist.
-const DIRECTORIES: &str = "bin etc home media mnt opt root run sbin srv tmp usr/bin usr/local/bin \
-    usr/local/share usr/share var/lib var/log var/tmp";
+const DIRECTORIES: &str = "bin etc etc/bash_completion.d home media mnt opt root run sbin srv tmp \
+    usr/bin usr/local/bin usr/local/share usr/share var/lib var/log var/tmp";
 /// The files that come with the terminal.
 const SYSTEM_FILES: &[(&str, &str)] = &[
+    ("/etc/bash_completion", BASH_COMPLETION),
     ("/etc/group", "root:x:0:\n"),
     ("/etc/hostname", "terminal\n"),
     ("/etc/hosts", "127.0.0.1\tlocalhost\n127.0.1.1\tterminal\n"),
     ("/etc/os-release", "NAME=\"Orrery\"\nID=orrery\nPRETTY_NAME=\"Orrery simulated terminal\"\n"),
     ("/etc/passwd", "root:x:0:0:root:/root:/bin/bash\n"),
+    ("/etc/profile.d/bash_completion.sh", BASH_COMPLETION),
+    ("/usr/share/bash-completion/bash_completion", BASH_COMPLETION),
 ];
+/// Stands in for the bash-completion package, which many guides load first.
+const BASH_COMPLETION: &str = "# Tab completion is built into this terminal.\n";
 
 /// Ends the placeholder of a file that is executable.
 const EXECUTABLE: &str = " executable";

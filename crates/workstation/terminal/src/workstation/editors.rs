@@ -1,17 +1,15 @@
 //! Editors and pagers. The host application shows them, and the command waits for an editor to close.
 
-use base::{BTreeMap, Duration, Instant};
+use base::{BTreeMap, Instant};
+use shell::terminal::{USER_PRESENT, USER_TIMEOUT};
 
 use super::sessions::Sessions;
 use crate::{ClusterAccess, Workstation};
 
 /// The input with which the host application reports that it shows a session's editor.
-pub const EDITOR_OPENED: &str = "\u{1}opened";
+pub const EDITOR_OPENED: &str = USER_PRESENT;
 /// The input with which the host application reports that the user closed a session's editor.
 pub const EDITOR_CLOSED: &str = "\u{1}closed";
-
-/// How long an editor waits for [`EDITOR_OPENED`]. Scripts and older logs never send it.
-const OPEN_TIMEOUT: Duration = Duration::secs(2);
 
 /// The ANSI sequences that enter and leave the alternate screen, which enclose a pager's text.
 pub(crate) const PAGER_START: &str = "\x1b[?1049h";
@@ -30,6 +28,10 @@ pub struct EditRequest {
     pub vim: bool,
     /// Whether the command waits for [`EDITOR_CLOSED`].
     pub waits: bool,
+    /// The name of the `~/.vimrc` or `~/.nanorc` on the command's machine, in the form of `name`.
+    pub rc_name: String,
+    /// The arguments of `+` and `-c`, which the editor runs at the start.
+    pub commands: Vec<String>,
 }
 
 /// An editor that a shell waits for.
@@ -85,7 +87,7 @@ impl Sessions {
     pub fn add_edits(&mut self, edits: Vec<(u64, EditRequest)>, now: Instant) {
         for (asked, edit) in edits {
             if edit.waits {
-                let expires = Some(now + OPEN_TIMEOUT);
+                let expires = Some(now + USER_TIMEOUT);
                 self.editors.push(OpenEditor { asked, line: edit.session, expires });
             }
             // Only the newest request of a session can still be shown.
@@ -100,7 +102,7 @@ impl Sessions {
         match (editor, text) {
             (Some(editor), EDITOR_OPENED) => editor.expires = None,
             (Some(editor), EDITOR_CLOSED) => editor.expires = Some(now),
-            (None, EDITOR_OPENED | EDITOR_CLOSED) => {}
+            (None, EDITOR_CLOSED) => {}
             _ => return false,
         }
         true

@@ -23,6 +23,15 @@ pub(super) struct Questions {
 impl Workstation {
     /// Returns what a command of a session waits to read.
     pub fn question(&self, session: usize, in_stream: StreamQuestions<'_>) -> Option<Question> {
+        self.blocked_on(session, in_stream).filter(|question| !question.awaits_user)
+    }
+
+    /// Returns whether a command of a session waits for [`shell::terminal::USER_PRESENT`].
+    pub fn awaits_user(&self, session: usize, in_stream: StreamQuestions<'_>) -> bool {
+        self.blocked_on(session, in_stream).is_some_and(|question| question.awaits_user)
+    }
+
+    fn blocked_on(&self, session: usize, in_stream: StreamQuestions<'_>) -> Option<Question> {
         if self.sessions.lines.get(session)?.reads {
             return in_stream(*self.questions.streams.get(&session)?);
         }

@@ -11,17 +11,18 @@ use etcd::members::NoAnswer;
 use kubectl::kubeconfig::HOME;
 use kubectl::{Call, Home};
 use shell::files::{Root, Tree};
+use shell::process::Value;
 use shell::{Handle, Processes, Start, State, Terminal, compile};
 
 use super::commands::Running;
-use super::context::{EtcdResult, Watches};
+use super::context::EtcdResult;
 use super::downloads::Downloads;
 use super::editors::{EDITOR_CLOSED, EditRequest, OpenEditor};
 use super::output::end_session;
 use super::shells::StartRequest;
-use super::{FileWatch, kubeconfig, local_programs};
+use super::{FileWatch, local_programs};
 use crate::access::Timer;
-use crate::{ClusterAccess, Workstation, paste, programs};
+use crate::{ClusterAccess, Workstation, paste};
 
 /// A command line with this prefix is an [`apply`] of the rest. Logs and links contain such lines, so
 /// they must keep running without a shell and without the kubeconfig.
@@ -40,6 +41,10 @@ const ENVIRONMENT: [(&str, &str); 4] = [
     ("USER", "root"),
     ("TERM", "xterm-256color"),
 ];
+/// The `PS1` that every shell starts with. The host application draws its own prompt.
+const PROMPT: &str = "$ ";
+const PROMPT_NOTE: &str =
+    "PS1 has no effect here: the prompt always shows the context and namespace.\n";
 const CTRL_C: &str = "\x03";
 /// The exit codes of a shell after a syntax error, and after SIGINT.
 const SYNTAX_ERROR: i32 = 2;
@@ -85,7 +90,7 @@ pub(super) struct Directory {
 }
 
 impl Directory {
-    fn local(path: &str) -> Directory {
+    pub fn local(path: &str) -> Directory {
         Directory { path: path.into(), root: None }
     }
 }
@@ -176,20 +181,6 @@ pub fn interrupt(cluster: &mut dyn ClusterAccess, number: usize) {
         end_session(cluster, number, "^C\n", INTERRUPTED);
     }
     advance_sessions(cluster);
-}
-
-/// Returns the tab completions for a command line, which may send requests to the API server.
-pub fn complete(cluster: &mut dyn ClusterAccess, line: &str) -> kubectl::Completion {
-    let home = kubeconfig::prompt_home(cluster);
-    let now = cluster.now();
-
-    with_sessions(cluster, |sessions, cluster| {
-        let directory = Directory::local(sessions.working_directory());
-        let mut watches = Watches::default();
-        sessions.with_context(cluster, 0, &directory, &mut watches, EtcdResult::Not, |context| {
-            programs::complete(line, now, context, &home)
-        })
-    })
 }
 
 /// Resumes the sessions after the event queue was replaced, which has lost their timer.
@@ -288,6 +279,11 @@ impl Sessions {
         let in_use: Vec<u32> =
             self.processes.all().filter_map(|process| process.terminal).collect();
         self.processes.terminals.retain(|id, _| in_use.contains(id));
+
+        // A user's presence is reported at once, so earlier commands must not fall behind this one.
+        for terminal in in_use {
+            self.processes.stop_awaiting_user(terminal);
+        }
         self.processes.terminals.insert(number as u32, Terminal::new(true, true));
 
         let env = ENVIRONMENT.into_iter().map(|(name, value)| (name.into(), value.into()));
@@ -384,8 +380,15 @@ impl Sessions {
 
             if let Some(line) = self.lines.iter().rposition(|line| line.pid == Some(ended.pid)) {
                 self.lines[line].pid = None;
+                let prompt = ended.state.vars.get("PS1").map(|variable| &variable.value);
+                let sets_prompt = matches!(prompt, Some(Value::Text(text)) if text != PROMPT);
                 self.state = Some(ended.state);
-                end_session(cluster, line, "", ended.status);
+                end_session(
+                    cluster,
+                    line,
+                    if sets_prompt { PROMPT_NOTE } else { "" },
+                    ended.status,
+                );
             }
         }
     }
@@ -418,7 +421,7 @@ pub(super) fn shell_start(session: usize, script: Arc<shell::Script>) -> Start {
         env: Arc::default(),
         cwd: HOME.into(),
         streams: [0, 1, 2].map(|end| Handle::Terminal(session as u32, end)),
-        prompt: lit!("$ "),
+        prompt: PROMPT.into(),
         hostname: lit!("terminal"),
         state: None,
         root: None,

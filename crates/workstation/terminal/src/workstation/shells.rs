@@ -94,6 +94,10 @@ impl Host for Shells<'_> {
         programs::overrides_shell(name, self.cluster)
     }
 
+    fn program_names(&self) -> Vec<String> {
+        programs::names()
+    }
+
     fn command(&mut self, ask: &Ask<'_>, files: &mut Files<'_>) -> Option<ProgramAction> {
         let name = ask.words.first()?.rsplit('/').next().unwrap_or_default();
         let requests = &mut self.requests;

@@ -1,0 +1,86 @@
+//! Serves the prompts of running commands: completions, the history, and the report that a user is there.
+
+use cluster::Command as Input;
+use protocol::{Completion, Message, TerminalMessage};
+
+use super::CommandContext;
+use crate::run::{OutputTarget, Run};
+
+impl CommandContext<'_> {
+    /// Sends the tab completions for a line of a running command's shell.
+    pub(super) fn complete_input(&mut self, id: u32, command: u32, line: &str) {
+        let session = self.run.session_of(command);
+        let found = session.map(|session| self.run.cluster.complete_input(session, line));
+        let found = found.unwrap_or_default();
+        self.send_choices(id, found.from, found.choices);
+    }
+
+    /// Sends the history of a running command's shell, or with `None` the terminal's.
+    pub(super) fn send_history(&mut self, id: u32, command: Option<u32>) {
+        let session = command.and_then(|command| self.run.session_of(command));
+        if command.is_some() && session.is_none() {
+            return self.send_choices(id, 1, Vec::new());
+        }
+
+        let history = self.run.cluster.shell_history(session);
+        let lines = history.lines.iter().map(|line| (line.to_string(), String::new()));
+        self.send_choices(id, history.dropped + 1, lines.collect());
+    }
+
+    fn send_choices(&mut self, id: u32, from: usize, choices: Vec<(String, String)>) {
+        let choices = choices.into_iter().map(|(text, hint)| Completion { text, hint }).collect();
+        let from = from as u32;
+        self.out.push(Message::Terminal(TerminalMessage::Completions { id, from, choices }));
+    }
+
+    /// Lets the page's commands ask their questions.
+    pub(super) fn report_presence(&mut self) {
+        while let Some((id, input)) = self.run.presence_report() {
+            // Run simulator events with the same timestamp first, as a replay of the log will.
+            self.run.cluster.run_until(self.run.cluster.now());
+            let notices = self.workspace.hand_over_for_input(&input, self.run);
+            self.out.extend(notices.into_iter().map(|text| Message::Notice { text }));
+            self.change(input, Some(id));
+        }
+    }
+}
+
+impl Run {
+    /// Returns the ID of a command that waits to learn if a user is there, and the input that says so.
+    pub(super) fn presence_report(&self) -> Option<(u32, Input)> {
+        // A copy of the past is discarded, so its commands can't wait.
+        if self.suspended.is_some() {
+            return None;
+        }
+
+        self.running_commands.iter().find_map(|(session, target)| {
+            let OutputTarget::Line(id) = target else { return None };
+            Some((*id, self.cluster.presence_report(*session)?))
+        })
+    }
+
+    fn session_of(&self, command: u32) -> Option<usize> {
+        let mut commands = self.running_commands.iter();
+        commands
+            .find(|(_, target)| **target == OutputTarget::Line(command))
+            .map(|(session, _)| *session)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use protocol::{Command, TerminalCommand};
+
+    use crate::tests::page::running;
+
+    #[test]
+    fn a_question_is_asked_even_if_the_clock_jumps() {
+        let mut page = running();
+        page.run("touch a; sleep 1; rm -iv a");
+        page.tick(20_000.0);
+        page.until("the question", |page| page.terminal.ends_with("rm: remove 'a'? "));
+
+        page.send(Command::Terminal(TerminalCommand::Input { id: 1, text: "y\n".into() }));
+        page.until("the removal", |page| page.terminal.ends_with("removed 'a'\n"));
+    }
+}
