@@ -35,7 +35,7 @@ function solved(scope) {
 /** Solves the open step as its solution says. */
 async function solve(page) {
   await page.getByRole("button", { name: "Solution" }).click();
-  await page.locator(".lesson .run").last().click();
+  await page.locator(".solution .run").last().click();
   await solved(page);
 }
 

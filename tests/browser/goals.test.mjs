@@ -53,7 +53,7 @@ test("the lesson says how few commands a step needs", async () => {
   await type(page, "kubectl label service web seen=yes");
   await page.getByText("service/web labeled").waitFor();
   await page.getByRole("button", { name: "Solution" }).click();
-  await page.locator(".lesson .run").last().click();
+  await page.locator(".solution .run").last().click();
   await done(page);
   await page.getByText("Solved in 3 commands. The shortest solution takes 1.").waitFor();
 });

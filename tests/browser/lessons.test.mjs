@@ -49,7 +49,7 @@ async function openLesson(page, text) {
 /** Shows the solution of the current step and runs it. */
 async function solve(page) {
   await click(page, "Solution");
-  await page.locator(".lesson .run").last().click();
+  await page.locator(".solution .run").last().click();
 }
 
 test("an incident is repaired by keyboard", async () => assertQuiet(await repair("vanished", type)));

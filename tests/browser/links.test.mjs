@@ -43,7 +43,7 @@ async function askAndAnswer(use, fill) {
   const asked = helper.page.getByRole("region", { name: "Question", exact: true });
   await asked.getByText(QUESTION).waitFor();
   await use(button(helper.page, "Solution"));
-  await use(helper.page.getByRole("region", { name: "Learn" }).getByRole("button", { name: /^kubectl/ }).last());
+  await use(helper.page.locator(".solution").getByRole("button", { name: /^kubectl/ }).last());
   await advanceUntil(helper.page, helper.page.getByText("Done.", { exact: true }));
   await use(asked.getByRole("button", { name: "Answer" }));
   const bare = await linkOf(helper.page);

@@ -20,7 +20,7 @@ async function handIn(name) {
   await page.getByLabel("Name", { exact: true }).fill(name);
   await page.keyboard.press("Enter");
   await page.getByRole("button", { name: "Solution" }).click();
-  await page.locator(".lesson .run").last().click();
+  await page.locator(".solution .run").last().click();
   await advanceUntil(page, page.getByText("Done.", { exact: true }));
   await press(page, "Submit");
   const code = await page.locator("#hand-in").inputValue();

@@ -65,6 +65,9 @@ lesson-editor-different-lesson = Diese Datei beschreibt eine andere Lektion oder
 
 lesson-rebuilt = Eine frühere Änderung machte diesen Schritt unlösbar. Der Cluster wurde aus den Lösungen der Lektion neu aufgebaut.
 lesson-skipped-rebuilt = Schritt { $number } übersprungen. Der Cluster wurde aus den Lösungen der Lektion neu aufgebaut. Sie ersetzen deine bisherige Arbeit.
+solution-finish-edit = Wende die Datei dann im Editor an, oder speichere und beende Vim.
+solution-needs-kubectl-edit = Das Objekt ist nicht im Editor geöffnet, oder sein YAML ist ungültig. Führe zuerst den Befehl kubectl edit aus der Lösung aus.
+solution-file-differs = { $path } weicht von der angezeigten Fassung ab und wurde daher nicht geändert. Prüfe die aktualisierte Lösung und übernimm ihre Änderungen der Reihe nach.
 lesson-skipped-solved = Schritt { $number } übersprungen. Die Lösung der Lektion wurde auf den Cluster angewendet.
 lesson-skipped-replaced = Schritt { $number } übersprungen. Die Lösung der Lektion ersetzt deine Arbeit in diesem Schritt. Deine Objekte können daher verändert oder entfernt sein.
 notice-no-previous-decision = Der Verlauf enthält keine frühere Entscheidung dieser Komponente.

@@ -65,6 +65,9 @@ lesson-editor-different-lesson = This file describes a different lesson or clust
 
 lesson-rebuilt = An earlier change made this step unsolvable, so the cluster was rebuilt from the lesson's solutions.
 lesson-skipped-rebuilt = Skipped step { $number }. The cluster was rebuilt from the lesson's solutions, which replace all your work so far.
+solution-finish-edit = Then apply the file in the editor, or save and quit in Vim.
+solution-needs-kubectl-edit = The object isn't open in the editor, or its YAML is invalid. Run the solution's kubectl edit command first.
+solution-file-differs = { $path } differs from what the solution showed, so it wasn't changed. Check the updated solution, and make its changes in order.
 lesson-skipped-solved = Skipped step { $number }. The lesson's solution was applied to the cluster.
 lesson-skipped-replaced = Skipped step { $number }. The lesson's solution replaces your work in that step, so your objects may have changed or be gone.
 notice-no-previous-decision = This run's history has no earlier decision of this component.

@@ -107,7 +107,7 @@ pub fn text(page: &Page, bus: &Bus) -> Html {
             <Learn address={page.place.address.clone()} allowed={page.allowed()}
                 course={page.learn.course.clone()} class={page.learn.class.clone()}
                 lessons={page.learn.lessons.clone()} lesson={activity.lesson().cloned()}
-                selected={page.run.side.selected.clone()} editor_file={page.editor_file()}
+                selected={page.run.side.selected.clone()} editor_file={page.editor_file()} solution={page.run.solution.clone()}
                 submission={page.run.submission.clone()} is_viewing={page.visit.is_some()} />
         },
     });

@@ -41,7 +41,7 @@ impl Page {
             Message::Problems(problems) => self.run.side.set_problems(problems),
 
             Message::Terminal(message) => self.terminal_changed(message),
-            Message::Changed { line, number } => self.cluster_changed(line, number),
+            Message::Changed { line, number, at } => self.cluster_changed(line, number, at),
             Message::Asked { line, number } => {
                 self.offer_follow(line, FollowCommand::Request(number));
             }
@@ -65,6 +65,7 @@ impl Page {
                 self.mark_goals();
                 self.place.finish_opening();
             }
+            Message::Solution(solution) => self.run.solution = Some(Rc::new(solution)),
             Message::Scene(message) => self.scene_changed(message),
             Message::Course(course) => self.open_course(*course),
             Message::Tutorial(message) => self.tutorial_changed(message),

@@ -31,6 +31,8 @@ pub struct RunState {
     pub edited: Option<u32>,
     /// The conditions of the run's lesson.
     pub lesson_rules: LessonRules,
+    /// The solution that the learner last asked for.
+    pub solution: Option<Rc<protocol::Solution>>,
     /// The submission code, once the worker has created it.
     pub submission: Option<Rc<str>>,
     /// The actions of the opened link's author.

@@ -10,6 +10,7 @@ mod progress;
 pub mod prose;
 mod questions;
 mod reminder;
+mod solution;
 mod started;
 mod step_menu;
 mod tracks;
@@ -48,6 +49,8 @@ pub struct LearnProps {
     pub selected: Option<Key>,
     /// The file that the editor shows, if it's on screen.
     pub editor_file: Option<AttrValue>,
+    /// The solution that the learner last asked for, which may be that of an earlier step.
+    pub solution: Option<Rc<protocol::Solution>>,
     /// The submission code, once the worker has created it.
     pub submission: Option<Rc<str>>,
     /// Whether another user's lesson is being viewed.
@@ -82,7 +85,8 @@ pub fn Learn(props: &LearnProps) -> Html {
         }
         (Some(lesson), class) => html! {
             <Lesson key={format!("{}/{}", lesson.card.name, lesson.at)} lesson={lesson.clone()} next={next_lesson(props, &lesson.card)} allowed={props.allowed}
-                selected={props.selected.clone()} editor_file={props.editor_file.clone()} {class} submission={props.submission.clone()} is_viewing={props.is_viewing} onleave={turn} />
+                selected={props.selected.clone()} editor_file={props.editor_file.clone()} solution={props.solution.clone()}
+                {class} submission={props.submission.clone()} is_viewing={props.is_viewing} onleave={turn} />
         },
         // The worker hasn't sent the lessons yet.
         (None, _) if lessons.is_empty() => Html::default(),

@@ -65,6 +65,10 @@ pub enum FileCommand {
     OpenFolder(FolderFiles),
     /// Removes an opened folder, except for the files that commands have used.
     RemoveFolder(String),
+    /// Asks for the current lesson step's [`crate::Solution`].
+    ShowSolution,
+    /// Makes the edit with this index among the actions of the last [`crate::Solution`].
+    MakeChange(u32),
 }
 
 /// What the worker reports about the file tree.

@@ -96,6 +96,29 @@ impl Prediction {
     }
 }
 
+/// A step's solution, compared with the learner's files.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Solution {
+    /// The index of the step.
+    pub step: u32,
+    /// What to do, in order.
+    pub actions: Vec<SolutionAction>,
+}
+
+/// One part of a [`Solution`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum SolutionAction {
+    /// A command or a fault.
+    Perform(Remedy),
+    /// An edit, which [`crate::FileCommand::MakeChange`] makes.
+    Change {
+        /// The file, or the object that `kubectl edit` opens.
+        name: String,
+        /// The hunks of a unified diff. Empty if the edit has been made already.
+        diff: String,
+    },
+}
+
 /// One action in a step's solution.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Remedy {
@@ -135,7 +158,7 @@ pub struct StepState {
     pub predict: Option<Prediction>,
     /// The explanation, if the step can no longer be completed.
     pub failed: Option<Vec<TextNode>>,
-    /// The solution, shown on request.
+    /// The solution as the lesson file has it. The page shows a [`Solution`] instead.
     pub solution: Vec<Remedy>,
     /// The quiz, if any.
     pub quiz: Option<Quiz>,

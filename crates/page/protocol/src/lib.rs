@@ -30,6 +30,7 @@ mod item;
 mod lesson;
 mod message;
 pub mod model;
+pub mod output;
 mod problems;
 mod question;
 mod reader;
@@ -83,7 +84,7 @@ pub use item::{
 };
 pub use lesson::{
     CheckState, GoalMarker, LessonCard, LessonCommand, LessonState, Prediction, Quiz, Remedy,
-    StepState, StepTask, Wait, YamlToken,
+    Solution, SolutionAction, StepState, StepTask, Wait, YamlToken,
 };
 pub use message::{
     AppliedLine, Choice, ClockState, Download, Frame, LogLine, Message, Moment, Problem, Progress,

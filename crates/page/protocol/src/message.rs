@@ -232,6 +232,8 @@ pub enum Message {
         line: Option<u32>,
         /// The command number to pass to Follow.
         number: u32,
+        /// The time of the change.
+        at: Micros,
     },
     /// A terminal command sent a network request that Follow can step through.
     Asked {
@@ -285,6 +287,8 @@ pub enum Message {
     LinkSteps(Vec<crate::Milestone>),
     /// The current lesson, if any.
     Lesson(Option<Box<LessonState>>),
+    /// Answers [`crate::FileCommand::ShowSolution`].
+    Solution(crate::Solution),
     /// The next [`Message::Ready`] replaces the learner's commands with the lesson's solutions.
     Rebuilding,
     /// The next run belongs to a lesson or tutorial that the user has dropped, and gets its own address.

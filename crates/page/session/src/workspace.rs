@@ -24,6 +24,7 @@ mod private_files;
 #[cfg(test)]
 mod random_tests;
 mod reading;
+mod solution;
 #[cfg(test)]
 mod tests;
 mod tutorial;
@@ -67,6 +68,8 @@ pub(crate) struct Workspace {
     other_branches: BTreeMap<BranchId, EditorState>,
     /// The drafts that only another branch has. They outlive it, as copies.
     left_behind: BTreeMap<BranchId, Vec<FileDraft>>,
+    /// The solution that the page was last sent.
+    solution: Vec<solution::Action>,
     last_edit: u32,
     sent: view::Sent,
 }

@@ -16,7 +16,7 @@ use super::reminder::TaskReminder;
 use super::started::{self, Started};
 use super::step_menu::step_menu;
 use super::tracks::title_and_handler;
-use super::{assignment, checks, progress, prose, questions, tell};
+use super::{assignment, checks, progress, prose, questions, solution, tell};
 use crate::autosave;
 use crate::canvas::{focus, found};
 use crate::icon::{self, icon};
@@ -39,6 +39,8 @@ pub struct LessonProps {
     pub selected: Option<Key>,
     /// The file that the editor shows, if it's on screen.
     pub editor_file: Option<AttrValue>,
+    /// The solution that the learner last asked for, which may be that of an earlier step.
+    pub solution: Option<Rc<protocol::Solution>>,
     /// The class link that opened the lesson.
     pub class: Option<ClassLink>,
     /// The submission code, once the worker has created it.
@@ -64,7 +66,9 @@ pub fn Lesson(props: &LessonProps) -> Html {
     });
     let text_pane = use_node_ref();
     use_progress_reports(props);
-    use_scrolling(props, *shown, *shows_solution, *hints_left_when_asked);
+    let solution =
+        props.solution.as_deref().filter(|solution| *shows_solution && solution.step == lesson.at);
+    use_scrolling(props, *shown, solution.is_some(), *hints_left_when_asked);
 
     let Some(step) = lesson.steps.last() else { return Html::default() };
     let locks = props.class.as_ref().map(|link| link.locks).unwrap_or_default();
@@ -78,6 +82,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
         bus: &bus,
         shown,
         shows_solution,
+        solution,
         hints_left_when_asked,
     };
 
@@ -244,6 +249,8 @@ struct Panel<'a> {
     /// The index of the step whose text is on screen.
     shown: UseStateHandle<u32>,
     shows_solution: UseStateHandle<bool>,
+    /// The solution on screen, once the worker has sent it.
+    solution: Option<&'a protocol::Solution>,
     hints_left_when_asked: UseStateHandle<u32>,
 }
 
@@ -287,11 +294,8 @@ impl Panel<'_> {
                     <p class="hint failed" role="alert">{ prose::line(why) }</p>
                 }
                 <div class="hints" role="status">{ for hints }</div>
-                if *self.shows_solution {
-                    <div class="solution">
-                        <b>{ t!("web-lesson-solution") }</b>
-                        { for step.solution.iter().map(prose::solution) }
-                    </div>
+                if let Some(shown) = self.solution {
+                    { solution::solution(shown, bus) }
                 }
                 if let Some(quiz) = open_quiz(step) {
                     { questions::quiz(quiz, bus) }
@@ -315,14 +319,19 @@ impl Panel<'_> {
         }
 
         let shows_solution = self.shows_solution.clone();
-        let toggle = bus.send.reform(move |_: MouseEvent| {
-            shows_solution.set(!*shows_solution);
-            protocol::Command::Class(protocol::ClassCommand::SolutionShown)
+        let is_open = self.solution.is_some();
+        let send = bus.send.clone();
+        let toggle = Callback::from(move |_: MouseEvent| {
+            shows_solution.set(!is_open);
+            if !is_open {
+                send.emit(protocol::Command::Class(protocol::ClassCommand::SolutionShown));
+                send.emit(protocol::Command::Files(protocol::FileCommand::ShowSolution));
+            }
         });
         let buttons = html! {
             <>
                 if !self.locks.solution && !step.solution.is_empty() {
-                    <button type="button" onclick={toggle} aria-expanded={self.shows_solution.to_string()}>{ t!("web-lesson-solution") }</button>
+                    <button type="button" onclick={toggle} aria-expanded={is_open.to_string()}>{ t!("web-lesson-solution") }</button>
                 }
                 <button type="button" onclick={tell(bus, LessonCommand::Again)} title={t!("web-lesson-reset-hint")}>{ t!("web-lesson-reset") }</button>
                 // Skipping runs the solution, which the timeline would then show.

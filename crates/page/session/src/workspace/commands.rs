@@ -63,6 +63,13 @@ impl Host {
                 workspace.close(&path);
                 self.end_editor(command);
             }
+            FileCommand::ShowSolution => self.out.extend(workspace.show_solution(run)),
+            FileCommand::MakeChange(index) => {
+                if let Err(reason) = workspace.make_change(index as usize, run) {
+                    self.out.extend(workspace.show_solution(run));
+                    self.notice(&reason);
+                }
+            }
             FileCommand::OpenFolder(dropped) => self.open_folder(dropped, wall),
             FileCommand::RemoveFolder(name) => {
                 workspace.remove_folder(&name);
@@ -172,8 +179,10 @@ impl Workspace {
         }
 
         let vim = request.vim && (!is_kubectl_edit(name) || expects_vim(run));
-        let program = EditorProgram { vim, command };
-        self.programs.insert(name.clone(), program);
+        let rc = if vim == request.vim { self.read(&request.rc_name, run) } else { None };
+        let commands = request.commands.clone();
+        let program = EditorProgram { vim, command, rc: rc.unwrap_or_default(), commands };
+        self.programs.insert(name.clone(), program.clone());
         self.sent.is_outdated = true;
         program
     }

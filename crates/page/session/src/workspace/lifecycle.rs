@@ -237,17 +237,4 @@ impl Workspace {
             }
         }
     }
-
-    /// Gives a learner who skipped writing a manifest the solution's, for the steps that change it.
-    fn fill_in_skipped_manifest(&mut self, run: &Run) {
-        let lesson = run.branch_state.session.as_ref();
-        let Some((path, manifest)) = lesson.and_then(|lesson| lesson.skipped_manifest()) else {
-            return;
-        };
-
-        if self.read(path, run).is_none() {
-            self.edit(path, "", manifest.into(), run);
-            self.mark_edited(path, false);
-        }
-    }
 }
