@@ -110,11 +110,21 @@ fn row(item: &Rc<Item>, props: &TableProps) -> Html {
     }
 }
 
-/// Summarizes items with one sentence per kind, giving their count and statuses.
+/// Summarizes items with one sentence per kind, giving their count and statuses. An item whose kind
+/// has no name gets a sentence of its own.
 pub fn summary<'a>(items: impl Iterator<Item = &'a Rc<Item>>) -> String {
     let mut order: Vec<Kind> = Vec::new();
     let mut groups: BTreeMap<Kind, BTreeMap<String, usize>> = BTreeMap::new();
+    let mut others = Vec::new();
     for item in items.filter(|item| counts(item)) {
+        // "Object" wouldn't tell a listener what has the status.
+        if kind(item.kind) == kind(Kind::Object) {
+            let status = status(&item.state);
+            if !status.is_empty() {
+                others.push(format!("{}: {status}.", item.name));
+            }
+            continue;
+        }
         if !order.contains(&item.kind) {
             order.push(item.kind);
         }
@@ -136,7 +146,7 @@ pub fn summary<'a>(items: impl Iterator<Item = &'a Rc<Item>>) -> String {
         let colon = if words.is_empty() { "" } else { ": " };
         format!("{number}{colon}{}.", words.join(", "))
     });
-    sentences.filter(|sentence| !sentence.is_empty()).collect::<Vec<_>>().join(" ")
+    sentences.filter(|sentence| !sentence.is_empty()).chain(others).collect::<Vec<_>>().join(" ")
 }
 
 /// Returns whether the summary counts an item. Scheduling queues, iptables rules and placeholders
@@ -180,6 +190,14 @@ mod tests {
         check(
             &[("pod/a/p", Kind::Pod, ""), ("pod/a/q", Kind::Pod, "Pending")],
             "2 Pods: 1 Pending.",
+        );
+    }
+
+    #[test]
+    fn an_item_without_a_kind_is_called_by_its_name() {
+        check(
+            &[("shop.example", Kind::Object, "404"), ("tray", Kind::Object, "")],
+            "shop.example: 404.",
         );
     }
 

@@ -63,7 +63,8 @@ pub enum Shape {
     Knob(Box<Knob>),
 }
 
-/// Collects shapes in drawing order.
+/// Collects shapes in drawing order. A size that a tiny pane makes negative becomes zero, because
+/// SVG rejects it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Painter {
     /// The shapes drawn so far.
@@ -84,14 +85,14 @@ impl Painter {
             y,
             w: w.max(0.0),
             h: h.max(0.0),
-            r,
+            r: r.max(0.0),
             class: class.into(),
         });
     }
 
     /// Draws a circle.
     pub fn circle(&mut self, x: f64, y: f64, r: f64, class: impl Into<Class>) {
-        self.shapes.push(Shape::Circle { x, y, r, class: class.into() });
+        self.shapes.push(Shape::Circle { x, y, r: r.max(0.0), class: class.into() });
     }
 
     /// Draws a path.
@@ -177,6 +178,7 @@ impl Painter {
         (w, h): (f64, f64),
         class: impl Into<Class>,
     ) {
+        let (w, h) = (w.max(0.0), h.max(0.0));
         self.shapes.push(Shape::Glyph { name: name.into(), x, y, w, h, class: class.into() });
     }
 }

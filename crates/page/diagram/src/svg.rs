@@ -156,7 +156,7 @@ fn put_knob(out: &mut String, knob: &Knob) {
         _ => ("knob", "line-icon accent"),
     };
     let (x, y, r) = (knob.area.center_x(), knob.area.center_y(), knob.area.w / 2.0);
-    put(out, &Shape::Circle { x, y, r: r - 0.8, class: class.into() });
+    put(out, &Shape::Circle { x, y, r: (r - 0.8).max(0.0), class: class.into() });
 
     let Area { x, y, w, h } = knob.area.centered(r * 1.15, r * 1.15);
     put(out, &Shape::Glyph { name: knob.icon.into(), x, y, w, h, class: icon_class.into() });

@@ -16,7 +16,9 @@ use crate::text::width_of;
 const ROOMY_FROM_H: f64 = 320.0;
 /// Below this width, or from this height, controls that don't fit beside the name get rows below it.
 const WRAP_BELOW_W: f64 = 520.0;
-const WRAP_FROM_H: f64 = 400.0;
+/// An enlarged diagram has this height, so a larger pane never costs a control.
+const WRAP_FROM_H: f64 = 320.0;
+const TWO_ROWS_FROM_H: f64 = 400.0;
 
 const PADDING: f64 = 16.0;
 const CHEVRON_W: f64 = 22.0;
@@ -184,7 +186,7 @@ impl<'a> Header<'a> {
             }
             if can_wrap || self.fields.len() <= 1 {
                 let mut rows = wrap(&self.fields, inner_w);
-                rows.truncate(if area.h >= WRAP_FROM_H { 2 } else { 1 });
+                rows.truncate(if area.h >= TWO_ROWS_FROM_H { 2 } else { 1 });
                 return (WRAPPED, rows);
             }
             self.fields.pop();

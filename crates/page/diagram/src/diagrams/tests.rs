@@ -336,3 +336,31 @@ fn equal_items_give_equal_pictures() {
         assert_eq!(layout(view, &board(ops.clone()), size), layout(view, &board(ops), size));
     }
 }
+
+#[test]
+fn no_shape_has_a_negative_size() {
+    let mut scene = Scene::default();
+    scene.painter().circle(0.0, 0.0, -4.8, "dot");
+    scene.painter().rect(0.0, 0.0, -4.8, -4.8, -4.8, "box");
+    scene.painter().glyph_as("h-left", 0.0, 0.0, (-4.8, -4.8), "icon");
+    scene.close(Size { w: 340.0, h: TOP });
+
+    let picture = crate::svg(&scene, &Default::default(), "");
+    assert!(picture.contains(r#"r="0" class="dot""#) && !picture.contains(r#""-4.8""#));
+}
+
+#[test]
+fn a_wider_pane_keeps_the_last_control_of_a_header() {
+    let image = "registry.example/monitoring/zabbix-server-pgsql:ubuntu-7.0.16".into();
+    let rollout = protocol::model::deployment::Rollout { image, ..Default::default() };
+    let model = protocol::Model::Rollout(Box::new(rollout));
+    let subject = item("deployment/monitoring-zabbix-server-pgsql", Kind::Deployment, None);
+    let board = board(vec![up(Item { model, ..subject })]);
+
+    for w in (700..1400).step_by(25) {
+        let pane = Size { w: f64::from(w), h: 474.0 };
+        let (scene, _) =
+            crate::fill(&board, pane, 1.0, &|size| layout(View::Deployment, &board, size));
+        assert!(scene.texts().iter().any(|(text, _)| text == t!("deployment-label-probe")), "{w}");
+    }
+}

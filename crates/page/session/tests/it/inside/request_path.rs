@@ -1,7 +1,7 @@
 //! Checks the request path diagram against what clients print.
 
 use base::Rng;
-use diagram::Board;
+use diagram::{Board, Size};
 use protocol::model::inside::request_path::{Failure, Link, Part, Path, Role};
 use protocol::{Command, FollowCommand, HandleKind, Model, Subscription, View};
 
@@ -9,7 +9,7 @@ use super::kube_proxy::{WHOAMI, disturb, server_of};
 use super::{assert_fits, random_cluster, seeds};
 use crate::handles::Demo;
 use crate::page::Page;
-use crate::panes::PANES;
+use crate::panes::{PANES, Pane};
 
 const VIEW: View = View::RequestPath;
 const DENY_ALL: &str = "echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, \
@@ -65,6 +65,8 @@ fn check(demo: &mut Demo, command: &str, stops: &str, summary: &str) {
     assert_eq!(labels.join(", "), stops, "{}", board.answer.text);
     assert!(board.answer.text.contains(summary), "{}", board.answer.text);
     assert_fits(VIEW, board);
+    let above_terminal = Pane { name: "typing", size: Size { w: 918.0, h: 220.0 } };
+    assert_eq!(above_terminal.errors(VIEW, board), [""; 0]);
 }
 
 fn curl(url: &str) -> String {

@@ -56,7 +56,13 @@ struct Line {
 
 /// Returns a size that is high enough for the diagram. A lower pane scrolls.
 pub fn at_least(size: Size) -> Size {
-    Size { h: size.h.max(if size.w < 544.0 { 500.0 } else { 340.0 }), ..size }
+    // A path is a column, a row below its client, or a row beside it.
+    let height_min = match size.w {
+        ..544.0 => 500.0,
+        ..900.0 => 340.0,
+        _ => 268.0,
+    };
+    Size { h: size.h.max(height_min), ..size }
 }
 
 /// Returns the width beyond which a path would only get longer arrows.
