@@ -1,5 +1,6 @@
 //! The root component, which owns the page state and arranges the panes.
 
+mod keyboard;
 mod menus;
 mod panes;
 mod window;
@@ -14,17 +15,17 @@ use crate::connection::{use_bus, use_commands};
 use crate::deferred;
 use crate::navigation::{self, use_navigation};
 use crate::page::{
-    Action, BottomTab, Bus, Divider, LayoutAction, LayoutState, MobilePanel, Page, PanelLayout,
-    Phase, PlaceState, PresentState, Screen,
+    Action, BottomTab, Bus, LayoutAction, LayoutState, MobilePanel, Page, PanelLayout, Phase,
+    PlaceState, PresentState, Screen,
 };
 use crate::panel::announce::Announce;
-use crate::panel::command_bar::CommandBar;
+use crate::panel::command_bar::{CommandBar, shown_command};
 use crate::panel::crash::Crash;
 use crate::panel::faults;
 use crate::panel::inspector::GuideState;
 use crate::panel::mobile_tabs::mobile_tabs;
 use crate::panel::present::use_present_mode;
-use crate::panel::toast::{toasts, use_notice_expiry};
+use crate::panel::toast::{toasts, use_notice_expiry, use_toast_placement};
 use crate::panel::workbench::use_growth;
 use crate::presentation::Presentation;
 pub use menus::close_menus;
@@ -49,10 +50,12 @@ pub fn App() -> Html {
     window::use_global_handlers(&bus);
     window::use_theme();
     use_notice_expiry(&page, &bus);
+    use_toast_placement();
     use_present_mode(&page, &bus);
     use_course(&page, &bus);
     crate::saving::use_saving(&page, &bus);
-    let growth = use_growth(&page);
+    let growth = use_growth(&page, &bus);
+    let keyboard = keyboard::use_keyboard();
 
     let side = &page.run.side;
     let faults = faults::groups(
@@ -69,27 +72,29 @@ pub fn App() -> Html {
         "app",
         is_presenting.then_some("present"),
         page.run.time.story().is_some().then_some("follows"),
-        has_bar.then_some("talks")
+        has_bar.then_some("talks"),
+        keyboard.is_some().then_some("above-keyboard"),
     );
+    let style = page.layout.panels.style() + &keyboard.unwrap_or_default();
     let has_crashed = matches!(page.simulator.phase, Phase::Crashed(_) | Phase::Lost(_));
     let act = bus.act.clone();
 
     html! {
         <ContextProvider<Bus> context={bus.clone()}>
             { panes::exam_banner(&page) }
-            <div {class} hidden={has_crashed} data-show={page.view.row().name} style={page.layout.panels.style()}
+            <div {class} hidden={has_crashed} data-show={page.view.row().name} {style}
                 onkeydown={move |event| on_key(&event, &act)} onclick={menus::close_other_menus}>
                 { panes::header(&page, faults.clone()) }
                 { panes::top_row(&page, &bus) }
                 <main class={layout_classes(&page)} style={growth} data-maximized={page.maximized().map(|pane| pane.name())}
-                    data-front={page.front_pane().map(|pane| pane.name())}>
+                    data-front={page.front_pane().map(|pane| pane.name())} data-room={page.room_name()}>
                     { panes::text(&page, &bus) }
                     { panes::stage(&page, &bus) }
                     { toasts(&page, &bus) }
                     { mobile_tabs(&page, &bus) }
                     { panes::side(&page) }
                     if page.shows_command_bar() && !is_presenting {
-                        <CommandBar entry={page.terminal.tab().entries.last().cloned()} panels={page.layout.panels} />
+                        <CommandBar entry={shown_command(&page)} panels={page.layout.panels} />
                     }
                     { panes::bottom(&page, &bus) }
                 </main>
@@ -141,18 +146,14 @@ fn layout_classes(page: &Page) -> Classes {
             page.shown_author().map(|_| "tutorial author"),
             page.is_single_pane().then_some("single-pane"),
             page.shows(BottomTab::Diagram).then_some("shows-diagram"),
-            page.view.is_inside().then_some("shows-component"),
         )
     } else {
-        let has_chosen_height = page.layout.panels.sizes[Divider::BottomPanel as usize].is_some();
-        let fits_output = page.layout.bottom_tab == BottomTab::Terminal && !has_chosen_height;
         classes!(
-            page.layout.panels.bottom_collapsed.then_some("dock-folded"),
+            page.is_bottom_collapsed().then_some("dock-folded"),
             (page.layout.panels.inspector_collapsed
                 && !matches!(page.screen(), Screen::Lessons | Screen::Learn))
             .then_some("side-folded"),
             (!page.needs_side_panel()).then_some("side-closed"),
-            fits_output.then_some("fits-output"),
             (page.layout.bottom_tab == BottomTab::Editor).then_some("edits"),
             mobile_panel_class(page.layout.sheet),
         )

@@ -17,6 +17,7 @@ mod messages;
 mod notice;
 mod place;
 mod present;
+mod room;
 mod run;
 mod side;
 mod simulator;
@@ -53,6 +54,7 @@ pub use lecture::{Deck, LectureState, Move, Position, SceneRun, Slide};
 pub use notice::{Notice, ToastAction, ToastState};
 pub use place::{PlaceAction, PlaceState, Request, Screen};
 pub use present::{Overlay, PresentAction, PresentState};
+pub use room::{PaneUse, Room};
 pub use run::{OpeningState, RunState};
 pub use side::{Intent, SideAction, SideState, SideTab};
 pub use simulator::{Phase, SimulatorAction, SimulatorState};
@@ -173,6 +175,7 @@ impl Reducible for Page {
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
         let mut page = Rc::unwrap_or_clone(self);
         let screen = page.screen();
+        let had_tall_diagram = page.needs_tall_diagram();
 
         match action {
             Action::Worker(message) => page.receive(*message),
@@ -196,6 +199,7 @@ impl Reducible for Page {
         }
 
         page.follow_screen(screen);
+        page.fit_panes(had_tall_diagram);
         page.prepare_boards();
         Rc::new(page)
     }

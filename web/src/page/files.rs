@@ -66,9 +66,11 @@ impl Page {
     }
 
     fn show_files(&mut self, view: FileView) {
-        if !view.tabs.is_empty() {
+        // The files of an earlier step stay open, without bringing the editor back.
+        let was_open = |path: &str| self.editor.files.tabs.iter().any(|tab| tab.path == path);
+        if view.tabs.iter().any(|tab| !was_open(&tab.path)) {
             self.layout.has_editor = true;
-        } else if !self.editor.files.tabs.is_empty() {
+        } else if view.tabs.is_empty() && !self.editor.files.tabs.is_empty() {
             self.close_editor();
         }
 
@@ -144,6 +146,20 @@ mod tests {
         page.receive(view("draft"));
         page.open_run(None, None);
         assert_eq!(page.editor.files.file, None);
+    }
+
+    #[test]
+    fn the_file_of_an_earlier_step_stays_open_without_taking_room() {
+        let mut page = Page::default();
+        let first = *crate::page::test_support::lesson("storage");
+        page.set_lesson(Some(first.clone().into()));
+        page.receive(view("draft"));
+        assert!(page.layout.has_editor);
+
+        page.set_lesson(Some(protocol::LessonState { at: 1, ..first }.into()));
+        page.receive(view("draft"));
+        assert!(!page.layout.has_editor);
+        assert_eq!(page.editor.files.tabs.len(), 1);
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! The arrangement and sizes of the page's panels, which are saved between visits.
 
-use super::{Page, Screen};
+use super::{Page, PaneUse, Room, Screen};
 use crate::storage;
 
 /// The smallest window that shows several panes at once, in pixels.
@@ -27,6 +27,10 @@ pub struct LayoutState {
     pub sheet: MobilePanel,
     /// Which panels are collapsed.
     pub panels: PanelLayout,
+    /// What has more than its usual room.
+    pub room: Room,
+    /// Whether the right panel has stepped aside for two futures.
+    pub is_side_lent: bool,
     /// Whether the inspector was collapsed before a branch comparison hid it.
     pub inspector_was_collapsed: Option<bool>,
     /// The ID of the last command that ran without opening the terminal. Its output can still open it.
@@ -48,6 +52,8 @@ pub enum LayoutAction {
     Resized(WindowSize),
     /// Shows a pane, where a lesson has room for only one.
     Pane(Pane),
+    /// The user works in a pane.
+    Use(PaneUse),
     /// Returns a lesson to the Watch layout.
     CloseEditor,
     /// Opens or closes the object tree.
@@ -239,6 +245,8 @@ impl LayoutState {
             front: Pane::Text,
             sheet: MobilePanel::Why,
             panels,
+            room: Room::Shared,
+            is_side_lent: false,
             inspector_was_collapsed: None,
             background_command: None,
             outline: false,
@@ -254,7 +262,10 @@ impl LayoutState {
         self.panels.inspector_collapsed = true;
     }
 
+    /// Takes back the room of a compared branch or of two futures.
     pub(super) fn end_comparison(&mut self) {
+        self.room = Room::Shared;
+        self.is_side_lent = false;
         if self.bottom_tab == BottomTab::Differences {
             self.bottom_tab = BottomTab::Terminal;
         }
@@ -271,7 +282,11 @@ impl Page {
                 self.leave_scene_for(tab);
                 self.open_bottom_tab(tab);
             }
-            LayoutAction::MobilePanel(sheet) => self.show_mobile_panel(sheet),
+            LayoutAction::MobilePanel(sheet) => {
+                self.layout.room = Room::Shared;
+                self.show_mobile_panel(sheet);
+            }
+            LayoutAction::Use(input) => self.use_pane(input),
             LayoutAction::Panels(panels) => self.layout.panels = panels,
             LayoutAction::Resized(size) => self.layout.panels.window = size,
             LayoutAction::Pane(pane) => self.layout.front = pane,
@@ -299,7 +314,9 @@ impl Page {
 
     /// Returns whether the workbench has the Write layout, with an editor, and not the Watch layout.
     pub fn is_writing(&self) -> bool {
-        self.is_workbench() && (self.layout.has_editor || self.screen() == Screen::Play)
+        let has_editor = self.layout.has_editor || self.screen() == Screen::Play;
+        let has_room = self.layout.room != Room::Futures || self.is_single_pane();
+        self.is_workbench() && has_editor && has_room
     }
 
     /// Returns whether the workbench shows one pane at a time.
@@ -337,7 +354,7 @@ impl Page {
     /// Returns whether a tab's content is on screen.
     pub fn shows(&self, tab: BottomTab) -> bool {
         if !self.is_workbench() {
-            let is_collapsed = self.layout.panels.bottom_collapsed;
+            let is_collapsed = self.is_bottom_collapsed();
             return tab == if is_collapsed { BottomTab::Terminal } else { self.layout.bottom_tab };
         }
 
@@ -361,8 +378,14 @@ impl Page {
     /// Brings a tab on screen.
     pub(super) fn open_bottom_tab(&mut self, tab: BottomTab) {
         self.layout.has_editor |= tab == BottomTab::Editor;
+
+        let opens_panel = !self.is_workbench()
+            && !matches!(tab, BottomTab::Diagram | BottomTab::Problems | BottomTab::Inspector);
+        if self.layout.room == Room::Futures && (opens_panel || tab == BottomTab::Editor) {
+            self.layout.room = Room::Shared;
+        }
         if !self.is_workbench() {
-            if !matches!(tab, BottomTab::Diagram | BottomTab::Problems | BottomTab::Inspector) {
+            if opens_panel {
                 self.layout.bottom_tab = tab;
                 self.layout.sheet = MobilePanel::BottomTab;
                 self.layout.panels.bottom_collapsed = false;

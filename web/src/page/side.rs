@@ -45,10 +45,11 @@ pub struct SideState {
     pub written: Option<Rc<Written>>,
     /// The cluster's problems. Use [`Page::shown_problems`] for anything that the user didn't open.
     pub problems: Rc<ProblemList>,
-    /// The number of problems when the user closed the panel. It opens again for more.
-    pub dismissed_problems: u32,
-    /// The same for the simulator's assumptions, which must not go unnoticed either.
-    pub dismissed_assumptions: usize,
+    /// Whether the user closed the panel while there were problems. They don't open it again in this
+    /// run, and the diagram's toolbar counts them.
+    pub has_dismissed_problems: bool,
+    /// The same for the simulator's assumptions, the first of which must not go unnoticed.
+    pub has_dismissed_assumptions: bool,
     /// The tab that the user chose. Cleared when the selection changes.
     pub tab: Option<SideTab>,
     /// Whether the user has changed the cluster, which ends the introduction.
@@ -59,8 +60,6 @@ pub struct SideState {
 
 impl SideState {
     pub(super) fn set_problems(&mut self, problems: ProblemList) {
-        self.dismissed_problems = self.dismissed_problems.min(problems.total);
-        self.dismissed_assumptions = self.dismissed_assumptions.min(problems.assumptions.len());
         self.problems = Rc::new(problems);
     }
 
@@ -100,9 +99,11 @@ impl Page {
             }
             SideAction::Tab(tab) => self.open_side_tab(tab),
             SideAction::Close => {
+                let side = &mut self.run.side;
+                side.has_dismissed_problems |=
+                    side.problems.total > 0 || side.tab == Some(SideTab::Problems);
+                side.has_dismissed_assumptions |= !side.problems.assumptions.is_empty();
                 self.select(None);
-                self.run.side.dismissed_problems = self.run.side.problems.total;
-                self.run.side.dismissed_assumptions = self.run.side.problems.assumptions.len();
                 self.run.link_steps = Rc::default();
                 self.guide.is_active = false;
             }
@@ -135,6 +136,7 @@ impl Page {
             return;
         };
         self.layout.sheet = MobilePanel::Why;
+        self.layout.is_side_lent = false;
         // A selection must not hide the diagram in which the user is making it.
         if !self.shows(BottomTab::Diagram) || self.run.stage.resources.is_some() {
             self.reveal_inspector();
@@ -194,6 +196,7 @@ impl Page {
     /// Opens a tab of the right panel, and reveals the panel.
     pub(super) fn open_side_tab(&mut self, tab: SideTab) {
         self.run.side.tab = Some(tab);
+        self.layout.is_side_lent = false;
         (self.layout.panels.inspector_collapsed, self.layout.sheet) = (false, MobilePanel::Why);
         match tab {
             SideTab::Problems => self.open_bottom_tab(BottomTab::Problems),
@@ -219,11 +222,15 @@ impl Page {
 
     /// Returns whether the right panel has content that justifies opening it in Play mode.
     pub fn needs_side_panel(&self) -> bool {
+        if self.layout.is_side_lent {
+            return false;
+        }
+
         let side = &self.run.side;
         side.selected.is_some()
             || side.tab.is_some()
-            || self.shown_problems().total > side.dismissed_problems
-            || side.problems.assumptions.len() > side.dismissed_assumptions
+            || (self.shown_problems().total > 0 && !side.has_dismissed_problems)
+            || (!side.problems.assumptions.is_empty() && !side.has_dismissed_assumptions)
             || self.guide.is_active
             || !self.run.link_steps.is_empty()
     }
@@ -294,6 +301,19 @@ mod tests {
 
         page.apply_side(SideAction::Close);
         assert!(!page.needs_side_panel());
+    }
+
+    #[test]
+    fn a_closed_list_of_problems_stays_closed() {
+        let mut page = Page::default();
+        page.run.side.set_problems(ProblemList { total: 1, ..ProblemList::default() });
+        assert!(page.needs_side_panel());
+
+        page.apply_side(SideAction::Close);
+        for total in [0, 1, 2] {
+            page.run.side.set_problems(ProblemList { total, ..ProblemList::default() });
+            assert!(!page.needs_side_panel());
+        }
     }
 
     #[test]

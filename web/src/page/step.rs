@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use protocol::{LessonState, Subscription};
+use protocol::{LessonState, Subscription, TextNode};
 
-use super::{Activity, BottomTab, Page, Pane};
+use super::{Activity, BottomTab, Page, Pane, Room};
 
 impl Page {
     /// Stores the lesson's state, and shows what a new step is about.
@@ -27,8 +27,7 @@ impl Page {
             if previous.is_some() {
                 self.select(None);
                 self.leave_step();
-                // The worker keeps the learner's last file open.
-                self.layout.has_editor = !self.editor.files.tabs.is_empty();
+                self.layout.has_editor |= self.continues_with_file(&lesson);
             }
             self.open_step(lesson.file.is_some());
         }
@@ -44,9 +43,18 @@ impl Page {
         }
     }
 
+    /// Returns whether a new step names the file in front, or a command still waits for its editor.
+    fn continues_with_file(&self, lesson: &LessonState) -> bool {
+        let Some(file) = &self.editor.files.file else { return false };
+        let text = lesson.steps.last().map(|step| TextNode::plain_text(&step.text));
+        let is_awaited = file.program.as_ref().is_some_and(|program| program.command.is_some());
+        is_awaited || text.is_some_and(|text| text.contains(&file.path))
+    }
+
     /// Puts away the panes of a step or run that has ended.
     pub(super) fn leave_step(&mut self) {
         self.layout.has_opened_step = false;
+        self.layout.room = Room::Shared;
         if self.layout.view_tab == BottomTab::Inspector {
             self.layout.view_tab = BottomTab::Diagram;
         }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{FollowCommand, TerminalMessage};
+use protocol::{FollowCommand, Micros, TerminalMessage};
 
 use super::{BottomTab, MobilePanel, Notice, Page, WindowSize};
 use crate::notice_action::NoticeAction;
@@ -16,7 +16,7 @@ impl Page {
         let layout = &self.layout;
         let is_behind_sheet =
             layout.panels.window == WindowSize::Phone && layout.sheet != MobilePanel::BottomTab;
-        !self.is_workbench() && (layout.panels.bottom_collapsed || is_behind_sheet)
+        !self.is_workbench() && (self.is_bottom_collapsed() || is_behind_sheet)
     }
 
     pub(super) fn apply_terminal(&mut self, action: TerminalAction) {
@@ -88,11 +88,27 @@ impl Page {
     }
 
     /// Records a change to the cluster, for the Follow button of the command or the editor.
-    pub(super) fn cluster_changed(&mut self, command_id: Option<u32>, number: u32) {
+    pub(super) fn cluster_changed(&mut self, command_id: Option<u32>, number: u32, at: Micros) {
         self.run.side.has_acted = true;
         match command_id {
-            Some(id) => self.offer_follow(id, FollowCommand::Change(Some(number))),
+            Some(id) => {
+                self.offer_follow(id, FollowCommand::Change(Some(number)));
+                self.correct_time(id, at);
+            }
             None => self.run.edited = Some(number),
+        }
+    }
+
+    /// Gives a command that has just started its exact time. The page's clock lags behind, which
+    /// would put the command before the branch that undoes it.
+    fn correct_time(&mut self, command_id: u32, exact: Micros) {
+        let terminal = Rc::make_mut(&mut self.terminal);
+        let entries = &mut Rc::make_mut(&mut terminal.tabs[terminal.open]).entries;
+        let entry = entries.iter_mut().rfind(|entry| entry.id == command_id);
+        if let Some(entry) = entry.filter(|entry| entry.reads.is_none())
+            && let Some((_, time)) = &mut Rc::make_mut(entry).when
+        {
+            *time = exact;
         }
     }
 
@@ -165,6 +181,19 @@ mod tests {
                 run(page, "", Some(0));
             }
         });
+    }
+
+    #[test]
+    fn the_command_bar_drops_an_undone_command() {
+        let mut page = Page::default();
+        run(&mut page, "scaled\n", Some(0));
+        page.cluster_changed(Some(1), 1, 500);
+        assert!(crate::panel::command_bar::shown_command(&page).is_some());
+
+        let (name, milestones) = Default::default();
+        let undone = protocol::Branch { id: 1, name, from: Some((0, 499)), end: 500, milestones };
+        Rc::make_mut(&mut page.run.time.track).set(1, vec![undone]);
+        assert_eq!(crate::panel::command_bar::shown_command(&page), None);
     }
 
     #[test]

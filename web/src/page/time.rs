@@ -174,16 +174,20 @@ impl Page {
     /// Opens, updates or closes the second diagram.
     fn show_beside(&mut self, next: Beside) {
         if discriminant(&next) != discriminant(&self.run.time.beside) {
+            if self.run.time.is_split() {
+                self.layout.end_comparison();
+            }
             // Two futures keep their second diagram while a time before their fork is displayed.
             if self.run.time.compared().is_some() {
-                self.layout.end_comparison();
                 self.run.stage.beside = Rc::default();
             }
             if next != Beside::None {
                 self.run.stage.return_to_diagram();
             }
-            if matches!(next, Beside::Branch(_)) {
-                self.layout.begin_comparison();
+            match &next {
+                Beside::Branch(_) => self.layout.begin_comparison(),
+                Beside::Future(futures) if !futures.is_scripted => self.begin_futures(),
+                _ => {}
             }
         }
 

@@ -115,6 +115,9 @@ pub fn BottomPanel(props: &BottomPanelProps) -> Html {
                 { for [Divider::Text, Divider::Editor, Divider::Terminal].map(|divider| resize_handle(divider, panels, &bus)) }
             } else {
                 { resize_handle(Divider::BottomPanel, panels, &bus) }
+                if shown == BottomTab::Editor {
+                    { resize_handle(Divider::Editor, panels, &bus) }
+                }
             }
             <div class="bar">
                 <div class="tabs" role="group" aria-label={t!("web-panel-tabs")}>

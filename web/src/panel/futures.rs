@@ -22,8 +22,13 @@ pub fn on_click(bus: &Bus, command: FuturesCommand) -> Callback<MouseEvent> {
 
 /// Renders the button that forks the displayed moment.
 pub fn open_button(bus: &Bus) -> Html {
+    // The button's panel steps aside for the futures.
+    let onclick = on_click(bus, FuturesCommand::Open).reform(|event| {
+        crate::canvas::focus("#end-futures");
+        event
+    });
     html! {
-        <button type="button" class="button open-futures" title={t!("futures-open-hint")} onclick={on_click(bus, FuturesCommand::Open)}>
+        <button type="button" class="button open-futures" title={t!("futures-open-hint")} {onclick}>
             { t!("futures-open") }
         </button>
     }

@@ -2,11 +2,14 @@
 
 use gloo_timers::callback::Interval;
 use i18n::t;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::canvas::found;
 use crate::icon::{self, icon};
 use crate::page::{Action, Bus, Notice, Page, ToastAction};
+use crate::window_events::use_window_event;
 
 /// Renders the current notice, below any warnings about unsaved work.
 pub fn toasts(page: &Page, bus: &Bus) -> Html {
@@ -66,6 +69,28 @@ fn toast(notice: &Notice, dismiss: Action, bus: &Bus) -> Html {
             <button type="button" class="button icon" onclick={close} aria-label={t!("web-close")}>{ icon(icon::CLOSE) }</button>
         </div>
     }
+}
+
+/// Keeps the toasts between the header's buttons, which change with the screen and the language.
+#[hook]
+pub fn use_toast_placement() {
+    use_effect(|| place_toasts().unwrap_or_default());
+    use_window_event("resize", |_| place_toasts().unwrap_or_default());
+}
+
+/// Tells the style sheet how far the buttons reach from each end of the header, if there is a toast.
+fn place_toasts() -> Option<()> {
+    let toasts = found("main > .toasts").filter(|toasts| toasts.child_element_count() > 0)?;
+    let gap = found(".header > :is(.space, .breadcrumb)")?;
+    let bounds = gap.get_bounding_client_rect();
+
+    let buttons = gap.query_selector_all("button").ok()?;
+    let left = (0..buttons.length())
+        .filter_map(|index| buttons.get(index))
+        .map(|button| button.unchecked_into::<Element>().get_bounding_client_rect().right())
+        .fold(bounds.left(), f64::max);
+    let right = f64::from(gap.parent_element()?.client_width()) - bounds.right();
+    toasts.set_attribute("style", &format!("--header-buttons:{left}px {right}px")).ok()
 }
 
 /// Dismisses a notice at the end of its lifetime, unless it has the pointer or the focus, or the

@@ -1,16 +1,27 @@
-//! Lets the pane in use grow when its content doesn't fit. This module measures the content, and
-//! the style sheet limits the growth to what the diagram can spare.
+//! Reports which pane is in use, and measures content that doesn't fit. The style sheet limits a
+//! pane's growth to what the diagram can spare.
+//!
+//! Focus alone resizes nothing, because it moves while a mouse button is down.
 
 use web_sys::Element;
 use yew::prelude::*;
 
 use crate::canvas::found;
-use crate::page::Page;
+use crate::page::{Action, Bus, LayoutAction, Page, PaneUse};
 use crate::window_events::use_window_event;
+
+/// Matches while a command comes from the prompt or a lesson's text, and no click is under way.
+const CAN_GROW: &str = ".workbench:not(:active) :is(#dock-terminal:focus-within, .lesson:hover)";
+/// A prompt whose terminal could have more room. Keys in any other needn't render the page.
+const SMALL_PROMPT: &str = ":is([data-room=shared], [data-room=component], [data-room=futures]) .prompt :is(textarea, input)";
+/// The diagram's background and its tab. A click on an object or a handle may be the first of several.
+const BACKGROUND: &str = ".canvas, .canvas > svg, .dock > .bar .tab:not([aria-controls])";
+/// The places where a click leads to the prompt, and where no second click follows.
+const PROMPT: &str = ".shell, .prompt :is(textarea, input), [aria-controls=dock-terminal]";
 
 /// Returns the sizes that the terminal and the editor ask for, as CSS custom properties.
 #[hook]
-pub fn use_growth(page: &Page) -> String {
+pub fn use_growth(page: &Page, bus: &Bus) -> String {
     let output_height = use_state_eq(|| 0);
     let line_length = use_state_eq(|| 0);
     let reset = {
@@ -18,13 +29,25 @@ pub fn use_growth(page: &Page) -> String {
         move || sizes.iter().for_each(|size| size.set(0))
     };
 
-    let set_height = output_height.setter();
+    let height = output_height.clone();
     use_effect_with(page.terminal.clone(), move |_| {
-        if found(".workbench #dock-terminal:focus-within").is_some() {
+        if found(CAN_GROW).is_some() {
             let output = found(".shell.open > .scroll > :last-child");
-            set_height.set(output.map_or(0, |output| output.offset_height()));
+            height.set(output.map_or(0, |output| output.offset_height()).max(*height));
         }
     });
+
+    let report = bus.act.reform(|input| Action::Layout(LayoutAction::Use(input)));
+    let on_typing = {
+        let report = report.clone();
+        move |event: Event| {
+            if is_at(&event, SMALL_PROMPT) {
+                report.emit(PaneUse::Prompt);
+            }
+        }
+    };
+    use_window_event("keydown", on_typing.clone());
+    use_window_event("input", on_typing);
 
     let set_length = line_length.setter();
     use_window_event("keyup", move |event| {
@@ -39,8 +62,13 @@ pub fn use_growth(page: &Page) -> String {
     use_window_event("click", move |event| {
         if let Some(length) = longest_line(&event) {
             set_length.set(length);
-        } else if found(".stage:focus-within").is_some() {
+        } else if is_at(&event, BACKGROUND) {
             reset_on_click();
+            report.emit(PaneUse::Background);
+        } else if is_at(&event, PROMPT) {
+            report.emit(PaneUse::Prompt);
+        } else if is_at(&event, "button.clear") {
+            report.emit(PaneUse::Clear);
         }
     });
 
@@ -48,6 +76,10 @@ pub fn use_growth(page: &Page) -> String {
     use_effect_with(step, move |_| reset());
 
     format!("--output-height:{}px;--line-length:{};", *output_height, *line_length)
+}
+
+fn is_at(event: &Event, selector: &str) -> bool {
+    event.target_dyn_into::<Element>().is_some_and(|target| target.matches(selector) == Ok(true))
 }
 
 /// Returns the number of characters in the longest rendered line, if an event came from the editor

@@ -1,0 +1,140 @@
+// @ts-check
+// The sizes that the style sheet gives to the pane in use. The tests of page/room.rs check which pane that is.
+
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { advanceUntil } from "./clock.mjs";
+import { breakIt, more, settled } from "./hands.mjs";
+import { assertQuiet, baseUrl, close, newProfile, play, press, type } from "./harness.mjs";
+
+after(close);
+
+/** @typedef {import("playwright-core").Page} Page */
+
+const LAPTOP = { width: 1366, height: 650 };
+const PHONE = { width: 390, height: 664 };
+
+/** @param {Page} page @param {string} selector */
+const box = (page, selector) => page.locator(selector).first().evaluate((element) => element.getBoundingClientRect().toJSON());
+
+/**
+ * Checks how many lines of text an element shows, and that the diagram keeps its minimum height.
+ * @param {Page} page @param {string} selector @param {number} linesMin
+ */
+async function checkLines(page, selector, linesMin) {
+  await page.locator(selector).waitFor();
+  await settled(page);
+  const lines = await page.locator(selector).evaluate((element) => element.clientHeight / parseFloat(getComputedStyle(element).lineHeight));
+  assert.ok(lines >= linesMin, `${selector} has ${lines} lines`);
+  assert.ok((await box(page, ".canvas")).height >= 220);
+}
+
+/** Checks the terminal, Vim and a split terminal. @param {Page} page */
+async function checkPanes(page) {
+  await type(page, "seq 40");
+  await page.locator(".terminal pre", { hasText: "40" }).waitFor();
+  await checkLines(page, ".shell > .scroll", 12);
+
+  await type(page, "vim notes.txt");
+  await page.locator(".modeline", { hasText: "NORMAL" }).waitFor();
+  await checkLines(page, ".cm-scroller", 18);
+  await page.locator(".cm-content:focus").pressSequentially(":q\n");
+
+  await press(page, "Split terminal");
+  assert.equal((await box(page, ".shell + .shell")).top, (await box(page, ".shell")).top);
+  await press(page, "Split terminal");
+}
+
+/**
+ * Checks that no visible element that matches a selector is covered or scrolled away.
+ * @param {Page} page @param {string} selector
+ */
+async function checkInSight(page, selector) {
+  const elements = page.locator(selector).filter({ visible: true });
+  await elements.first().waitFor();
+  const covered = await elements.evaluateAll((all) =>
+    all.flatMap((element) => {
+      const { left, right, top, height } = element.getBoundingClientRect();
+      const isHit = [left + 4, right - 4].every((x) => element.contains(document.elementFromPoint(x, top + height / 2)));
+      return isHit ? [] : [element.textContent];
+    }),
+  );
+  assert.deepEqual(covered, []);
+}
+
+test("on a laptop", async (t) => {
+  const opened = await play("", LAPTOP);
+  const { page } = opened;
+
+  await t.test("Play has room for the terminal and Vim", () => checkPanes(page));
+
+  await t.test("a request's path, a failure's command and the buttons of New cluster need no scrolling", async () => {
+    await type(page, "kubectl exec deploy/client -- wget -qO- web");
+    await advanceUntil(page, page.getByRole("button", { name: "Show the path" }));
+    await press(page, "Show the path");
+    await page.locator(".canvas:not(.larger)", { hasText: "web.default.svc" }).waitFor();
+
+    await type(page, "kubectl set image deployment/web *=ngnix:1.27");
+    const failing = page.locator('[role=treeitem][data-key^="pod/"][aria-label*="ImagePull"]');
+    await advanceUntil(page, async () => (await failing.count()) > 0);
+    await failing.dispatchEvent("click");
+    await checkInSight(page, '.causes .said:has-text("kubectl set image")');
+
+    await more(page, "New cluster");
+    await checkInSight(page, ".form > .end button");
+    await page.keyboard.press("Escape");
+  });
+
+  await t.test("two futures get the stage, and a notice covers no button of the header", async () => {
+    await more(page, "History");
+    await press(page, "Compare two futures");
+    await breakIt(page, "Unplug the scheduler");
+    await page.locator(".toast").getByRole("button", { name: "Close" }).focus();
+    for (const size of [PHONE, { width: 683, height: 650 }, { width: 1024, height: 650 }, LAPTOP]) {
+      await page.setViewportSize(size);
+      await settled(page);
+      const { height } = await box(page, ".future .canvas");
+      assert.ok(height >= (size === PHONE ? 170 : 300), `${height} px at ${size.width}`);
+      await checkInSight(page, ".header :is(button, summary)");
+    }
+    await press(page, "Stop comparing");
+  });
+
+  await t.test("a lesson has room for the terminal and Vim, and a click on an object moves nothing", async () => {
+    await page.evaluate(() => (location.hash = "#lesson/probes"));
+    await page.locator(".lesson .prose").waitFor();
+    await checkPanes(page);
+
+    const before = await box(page, "#dock-terminal");
+    await page.locator('.canvas [data-key^="pod/"]').first().click();
+    await settled(page);
+    assert.deepEqual(await box(page, "#dock-terminal"), before);
+  });
+
+  await t.test("the Projector theme leaves room for a lesson's text", async () => {
+    await page.setViewportSize({ width: 1024, height: 600 });
+    await page.evaluate(() => (document.documentElement.dataset.theme = "projector"));
+    await page.locator(".reminder > button").waitFor();
+    assert.ok((await box(page, ".reminder > button")).top - (await box(page, ".lesson .prose")).top >= 180);
+  });
+
+  assertQuiet(opened);
+});
+
+test("on a phone, the prompt stays above the keyboard", async () => {
+  const page = await (await newProfile({ viewport: PHONE, hasTouch: true, isMobile: true })).newPage();
+  await page.goto(`${await baseUrl()}#lesson/self-heal`);
+  await page.locator(".lesson .prose").waitFor();
+  await type(page, "seq 40");
+  await page.locator(".terminal pre", { hasText: "40" }).waitFor();
+
+  // A headless browser has no keyboard to open, so report one as a phone does.
+  await page.evaluate(() => {
+    Object.defineProperty(visualViewport, "height", { value: 364 });
+    visualViewport?.dispatchEvent(new Event("resize"));
+  });
+  await settled(page);
+  assert.ok((await box(page, "#command")).bottom <= 364);
+  assert.ok((await box(page, ".shell > .scroll")).height >= 180);
+  await checkInSight(page, "#command");
+});
