@@ -91,7 +91,8 @@ fn file_tools_ask_in_every_shell_and_replay_the_same() {
             .sees("mv: overwrite 'c'? ")
             .types("y")
             .sees("\nc 2\n");
-        user.types("cat > e").types("typed").types("\u{4}").sees("");
+        user.types("cat > e").types("typed").sees("typed");
+        user.cluster.command(user.cluster.typed(user.session, "\u{4}"));
 
         let mut cluster = Cluster::new(user.cluster.config().clone());
         cluster.replay(user.cluster.log());
