@@ -73,9 +73,9 @@ function look() {
   for (const [i, a] of texts.entries()) {
     for (const b of texts.slice(i + 1)) {
       if (a.element.contains(b.element) || b.element.contains(a.element)) continue;
-      // A toast is opaque, and is meant to lie over the header.
+      // A toast is opaque, and is meant to lie over the header, or over a narrow window's timeline.
       const either = (selector) => a.element.closest(selector) !== b.element.closest(selector);
-      if (either(".toast") && either("header")) continue;
+      if (either(".toast") && either(innerWidth < 1000 ? "header, .timeline" : "header")) continue;
       const w = Math.min(a.own.right, b.own.right) - Math.max(a.own.left, b.own.left);
       const h = Math.min(a.own.bottom, b.own.bottom) - Math.max(a.own.top, b.own.top);
       if (w > 2 && h > 6) found.push(`overlap: ${a.words} | ${b.words}`);
