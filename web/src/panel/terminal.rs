@@ -28,13 +28,14 @@ use crate::roving_tabindex::move_focus;
 use hidden_input::{HiddenInput, use_kept_focus};
 use input::{Input, InputProps};
 use output::Rows;
-use prompt::{asks_for_command, split_prompt};
+use prompt::split_prompt;
 use redirect::use_redirected_typing;
 use screen::{BLOCK_ROWS, When};
 use table::TableFinder;
 
 pub use input::fill_prompt;
 pub use output::program_output;
+pub use prompt::asks_for_command;
 pub use protocol::output::Piece;
 pub use screen::{Activity, Choices, Entry, Screen, TerminalAction, transcript};
 
@@ -180,9 +181,7 @@ fn Shell(props: &ShellProps) -> Html {
     // A program's prompt moves from its output to the input row.
     let mut entries = tab.entries.clone();
     let reader = entries.iter_mut().rfind(|entry| entry.reads.is_some());
-    let reads_command = reader.as_ref().is_some_and(|entry| {
-        entry.reads == Some(protocol::Reads::Commands) && asks_for_command(entry)
-    });
+    let reads_command = reader.as_ref().is_some_and(|entry| asks_for_command(entry));
     let program_prompt = reader.and_then(|entry| {
         let (output, prompt) = split_prompt(entry)?;
         *entry = Rc::new(output);
