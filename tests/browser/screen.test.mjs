@@ -68,12 +68,12 @@ test("the first screen", async (t) => {
     await press(page, "Close right panel");
   });
 
-  await t.test("has a terminal that is as tall as its output, and closes to a bar that marks an error", async () => {
+  await t.test("has a terminal that keeps its height when it's cleared, and closes to a bar that marks an error", async () => {
     await openTab(page, "Terminal");
     await press(page, "Clear");
     await type(page, "kubectl get pod nobody");
     await page.locator(".terminal pre.failed").waitFor();
-    assert.ok((await height(page, ".dock")) < 140);
+    assert.ok((await height(page, ".dock")) >= 288);
 
     await press(page, "Collapse bottom panel");
     await page.locator(".command-bar samp.failed", { hasText: "not found" }).waitFor();

@@ -2,7 +2,6 @@
 //! the user chose overrides them. Nothing here is saved, or changes the saved layout.
 
 use super::{BottomTab, Divider, MobilePanel, Page};
-use crate::panel::command_bar::one_line;
 
 /// What has the room that the diagram and the terminal share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -11,8 +10,6 @@ pub enum Room {
     Shared,
     /// The terminal, which is in use.
     Terminal,
-    /// The diagram, until the cleared bottom panel has more than one short result to show.
-    Diagram,
     /// Two futures, for which the terminal and the editor step aside.
     Futures,
 }
@@ -22,8 +19,6 @@ pub enum Room {
 pub enum PaneUse {
     /// A key in the terminal, or a click that leads to its prompt.
     Prompt,
-    /// A click on the terminal's Clear button.
-    Clear,
     /// A click on the diagram's tab, or beside all its objects and handles.
     Background,
 }
@@ -39,7 +34,6 @@ impl Page {
             Room::Futures => "futures",
             _ if is_panel && (has_chosen_height || self.is_bottom_collapsed()) => "chosen",
             _ if is_panel && layout.bottom_tab == BottomTab::Editor => "editor",
-            Room::Diagram if is_panel && layout.bottom_tab == BottomTab::Terminal => "diagram",
             Room::Terminal => "terminal",
             _ if self.needs_tall_diagram() => "component",
             _ => "shared",
@@ -61,7 +55,6 @@ impl Page {
             PaneUse::Background if is_workbench || self.layout.room == Room::Terminal => {
                 Room::Shared
             }
-            PaneUse::Clear if !is_workbench => Room::Diagram,
             _ => return,
         };
     }
@@ -71,19 +64,10 @@ impl Page {
         self.view.is_inside() || self.run.time.story().is_some()
     }
 
-    /// Makes room for a tall diagram that has just opened, or for a cleared terminal's output.
+    /// Makes room for a tall diagram that has just opened.
     pub(super) fn fit_panes(&mut self, had_tall_diagram: bool) {
         if self.layout.room == Room::Terminal && self.needs_tall_diagram() && !had_tall_diagram {
             self.layout.room = Room::Shared;
-        }
-        if self.layout.room != Room::Diagram {
-            return;
-        }
-
-        let entries = &self.terminal.tab().entries;
-        let is_short = entries.len() <= 1 && entries.iter().all(|entry| one_line(entry).is_some());
-        if !is_short || self.terminal.beside.is_some() {
-            self.layout.room = Room::Terminal;
         }
     }
 
@@ -126,7 +110,6 @@ mod tests {
     fn the_terminal_keeps_the_room_until_a_click_on_the_background() {
         let mut page = workbench();
         page.use_pane(PaneUse::Prompt);
-        page.use_pane(PaneUse::Clear);
         page.select(Some("pod/default/web".into()));
         assert_eq!(page.room_name(), "terminal");
 
@@ -166,17 +149,6 @@ mod tests {
 
         page.layout.panels.sizes[Divider::BottomPanel as usize] = Some(150);
         assert_eq!(page.room_name(), "chosen");
-    }
-
-    #[test]
-    fn a_cleared_terminal_is_small_until_its_second_command() {
-        let mut page = with_tab(BottomTab::Terminal);
-        page.use_pane(PaneUse::Clear);
-        for (id, expected) in [(1, "diagram"), (2, "terminal")] {
-            page.apply_terminal(TerminalAction::Run { id, line: "true".into() });
-            page.fit_panes(false);
-            assert_eq!(page.room_name(), expected);
-        }
     }
 
     #[test]

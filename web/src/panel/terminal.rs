@@ -249,7 +249,7 @@ fn Shell(props: &ShellProps) -> Html {
                         <div class="terminal-tools">
                             if !tab.entries.is_empty() {
                                 <CopyOutput tab={tab.clone()} />
-                                <button type="button" class="clear" onclick={act(TerminalAction::Clear)}>{ t!("web-terminal-clear") }</button>
+                                <button type="button" onclick={act(TerminalAction::Clear)}>{ t!("web-terminal-clear") }</button>
                             }
                             <button type="button" class="button icon split" aria-label={t!("web-terminal-split")} title={t!("web-terminal-split")}
                                 aria-pressed={props.screen.beside.is_some().to_string()} onclick={act(TerminalAction::Split)}>{ icon(icon::SPLIT) }</button>

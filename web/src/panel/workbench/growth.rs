@@ -67,8 +67,6 @@ pub fn use_growth(page: &Page, bus: &Bus) -> String {
             report.emit(PaneUse::Background);
         } else if is_at(&event, PROMPT) {
             report.emit(PaneUse::Prompt);
-        } else if is_at(&event, "button.clear") {
-            report.emit(PaneUse::Clear);
         }
     });
 
