@@ -28,6 +28,8 @@ export { page } from "./pager.js";
 
 /** A larger file isn't even read. The worker has a lower limit for everything but run files. */
 const FILE_BYTES_MAX = 64 * 1024 * 1024;
+/** How much text stays visible around a change from outside the editor. */
+const CHANGE_MARGIN_PX = 100;
 
 /**
  * `ShownFile` and `FileView` in `crates/page/protocol/src/files.rs`, and `ScriptState` in `web/src/panel/editor.rs`.
@@ -200,7 +202,9 @@ export class Editor {
 
     // A question about a match would replace the wrong text.
     if (this.programs.commandLine.question?.choices) this.programs.commandLine.cancel();
-    this.view.dispatch({ changes, annotations: fromWorker.of(true) });
+    // Show what a command or a lesson's solution has changed, unless the user is working in the text.
+    const effects = this.view.hasFocus ? [] : EditorView.scrollIntoView(this.view.state.doc.lineAt(changes.from).from, { yMargin: CHANGE_MARGIN_PX });
+    this.view.dispatch({ changes, effects, annotations: fromWorker.of(true) });
   }
 
   /**
