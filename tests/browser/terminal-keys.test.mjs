@@ -56,7 +56,7 @@ test("with a keyboard", async (t) => {
   });
 
   await t.test("history expansion knows only this run, and leaves answers alone", async () => {
-    await keyboard.type("echo got !$\n!1 four\nhistory | tail -3\n");
+    await keyboard.type("echo got !$\n!1 four\n true\nhistory | tail -3\n");
     await printed(page, "2 echo got two-three 3 echo one two-three four");
     await keyboard.type("!export\n");
     await page.getByText("bash: !export: event not found").waitFor();
@@ -70,7 +70,10 @@ test("with a keyboard", async (t) => {
   await t.test("a shell in a Pod completes, expands, survives Ctrl-C and ends with Ctrl-D", async () => {
     await keyboard.type("kubectl exec -it deploy/web -- bash\n");
     await advanceUntil(page, page.locator(".prompt .program"));
+    await keyboard.type("echo 'unfinished\n");
+    await advanceUntil(page, page.locator(".prompt .program", { hasText: ">" }));
     await keyboard.press("Control+c");
+    await advanceUntil(page, page.locator(".prompt .program", { hasText: "#" }));
     await keyboard.type("ls /etc/resol");
     await keyboard.press("Tab");
     await promptHas(page, "ls /etc/resolv.conf ");
@@ -79,6 +82,13 @@ test("with a keyboard", async (t) => {
     await keyboard.type("cat !$\n");
     await printed(page, "nameserver");
     await keyboard.press("Control+d");
+    await advanceUntil(page, page.locator(".prompt .place"));
+  });
+
+  await t.test("after Stop has ended a session, the prompt takes commands again", async () => {
+    await keyboard.type("kubectl exec -it deploy/web -- sh\n");
+    await advanceUntil(page, page.locator(".prompt .program"));
+    await press(page, "Stop");
     await advanceUntil(page, page.locator(".prompt .place"));
   });
 

@@ -11,7 +11,8 @@ export const STEPS = [
   ["Alt+d Alt+Backspace Control+h", "echo one‸"],
   ["Control+y Alt+y", "echo oneone two-three‸"],
   ["Alt+w Control+z Control+a x Control+e", "xecho oneone two-three‸"],
-  ["Control+u Alt+. Alt+t", "three-two‸"],
+  ["Control+u", "‸"],
+  ["Control+c Alt+. Alt+t", "three-two‸"],
   ["Control+c Control+r t w o Escape", "echo one ‸two-three"],
   ["Control+c", "‸"],
 ];

@@ -23,7 +23,8 @@ pub use field::{Field, forward, key_press};
 pub use key_row::KeyRow;
 pub use type_ahead::use_type_ahead;
 
-const CTRL_C: &str = "\u{3}";
+/// Ctrl-U and Ctrl-C, which the simulator passes on to a shell in a container.
+const CANCEL_LINE: &str = "\u{15}\u{3}";
 const CTRL_D: &str = "\u{4}";
 
 thread_local! {
@@ -216,10 +217,12 @@ impl Prompt {
         self.outbox.take();
 
         match self.options.reader {
+            Reader::Workstation | Reader::Program(_) if had_text => {}
             // An interrupt would end the session.
-            Reader::Program(id) => self.tell(TerminalCommand::Input { id, text: CTRL_C.into() }),
+            Reader::Program(id) => {
+                self.tell(TerminalCommand::Input { id, text: CANCEL_LINE.into() })
+            }
             Reader::Question(id) => self.tell(TerminalCommand::Interrupt { id }),
-            Reader::Workstation if had_text => {}
             Reader::Workstation => {
                 for &id in self.options.running.iter() {
                     self.tell(TerminalCommand::Interrupt { id });
@@ -274,6 +277,8 @@ impl Prompt {
             (Some(id), _) => self.tell(TerminalCommand::Input { id, text: line + "\n" }),
             (None, "") => {}
             (None, "clear") => self.bus.act.emit(Action::Terminal(TerminalAction::Clear)),
+            // The space keeps the command out of `history`.
+            (None, command) if line.starts_with(' ') => self.bus.run.emit(format!(" {command}")),
             (None, command) => self.bus.run.emit(command.into()),
         }
     }

@@ -59,6 +59,10 @@ impl Question {
 /// Editors, password prompts and `rm -i` wait for it. Scripts never send it, and neither do the logs
 /// of the releases in which those commands didn't wait.
 pub const USER_PRESENT: &str = "\u{1}opened";
+/// Ctrl-U and Ctrl-C, which cancel the command being entered at a prompt, even in a container.
+///
+/// Ctrl-C alone ends an idle `kubectl exec`, and saved runs depend on that.
+pub const CANCEL_LINE: &str = "\x15\x03";
 /// How long a command waits for [`USER_PRESENT`].
 pub const USER_TIMEOUT: Duration = Duration::secs(2);
 

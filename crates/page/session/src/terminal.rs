@@ -33,6 +33,7 @@ pub(crate) fn input(command: &TerminalCommand) -> Option<Input> {
 pub(crate) fn printed(cluster: &Cluster, id: u32, output: &TerminalOutput) -> Message {
     let text = format!("{}{}", output.job_notice, output.text);
     let reads = match output.question {
+        _ if output.done.is_some() => None,
         Some(question) if question.is_hidden => Some(Reads::HiddenAnswer),
         Some(_) => Some(Reads::Answer),
         None => output.reads.then_some(Reads::Commands),

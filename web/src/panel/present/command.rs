@@ -18,7 +18,7 @@ use crate::panel::bookmarks;
 use crate::panel::command_bar::{one_line, shown_command};
 use crate::panel::follow::Follow;
 use crate::panel::futures;
-use crate::panel::terminal::{Activity, Entry, Piece, Screen};
+use crate::panel::terminal::{Activity, Entry, Piece, Screen, asks_for_command};
 use crate::prompt::{Prompt, PromptOptions, Reader, key_press, use_prompt};
 use crate::readline::History;
 
@@ -210,10 +210,10 @@ fn use_command_prompt(
     bus: &Bus,
 ) -> Rc<Prompt> {
     let tab = terminal.tab();
-    let reader = match tab.activity() {
-        Activity::Reading(id) => Reader::Program(id),
-        Activity::Asking(id) => Reader::Question(id),
-        _ => Reader::Workstation,
+    let reader = match tab.entries.iter().rfind(|entry| entry.reads.is_some()) {
+        Some(entry) if asks_for_command(entry) && !tab.hides_input() => Reader::Program(entry.id),
+        Some(entry) => Reader::Question(entry.id),
+        None => Reader::Workstation,
     };
 
     let last = tab.entries.last();

@@ -53,7 +53,7 @@ impl InputProps {
             let (sends, history) = (self.sends.clone(), history.clone());
             Callback::from(move |line: String| {
                 sends.emit(());
-                if !matches!(reader, Reader::Question(_)) {
+                if !matches!(reader, Reader::Question(_)) && !line.starts_with(' ') {
                     history.borrow_mut().push(line.trim());
                 }
                 if reader == Reader::Workstation {

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::report::ErrorKind;
-use crate::terminal::{IN_TIME, Question, USER_PRESENT};
+use crate::terminal::{CANCEL_LINE, IN_TIME, Question, USER_PRESENT};
 
 /// The exit status of a process that SIGPIPE killed.
 const BROKEN_PIPE_STATUS: i32 = 141;
@@ -23,7 +23,7 @@ impl Processes {
         if let Some(process) = foreground
             && let Wait::Host(command) = process.wait
             && process.program_id().is_none()
-            && !text.contains('\x03')
+            && (text == CANCEL_LINE || !text.contains('\x03'))
         {
             return world.host.input(command, text);
         }
