@@ -106,3 +106,8 @@ test("nano searches, replaces, cuts and pastes", () => {
     assert.equal(edit({ program: "nano", rc: "set tabsize 4\nset tabstospaces", text: "a.\nb\nA1\n", keys }).text, expected, keys);
   }
 });
+
+test("Vim's jumps stay with their file, and its registers go on to the next", () => {
+  edit({ text: `${"line\n".repeat(50)}last`, keys: "Gyy" });
+  assert.equal(edit({ text: "a\nb\nc", keys: "/b<CR>p<C-o>x" }).text, "\nb\nlast\nc");
+});

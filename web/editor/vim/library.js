@@ -24,6 +24,15 @@ const histories = { commands: [], patterns: [] };
 /** @param {Adapter} cm */
 const sessionOf = (cm) => /** @type {VimSession} */ (cm.cm6.state.facet(vimSession));
 
+/** Prepares the library for another file. All files share its jump list, whose positions could lie past this one's end. */
+export function resetLibrary() {
+  const previous = Vim.getVimGlobalState_();
+  Vim.resetVimGlobalState_();
+  const state = Vim.getVimGlobalState_();
+  Object.assign(state, previous, { jumpList: state.jumpList });
+  Vim.setOption("pcre", false);
+}
+
 /**
  * Sends the library's questions and messages to the mode line. Its own panel loses the focus inside a shadow DOM.
  * @param {VimSession} session
@@ -113,7 +122,6 @@ function linesOf(cm, ranges, isLinewise) {
 /** @type {(cm: Adapter, number: number) => import("@replit/codemirror-vim").Pos} */
 const firstNonBlank = (cm, number) => ({ line: number - 1, ch: leadingBlanks(cm.getLine(number - 1)).length });
 
-Vim.setOption("pcre", false);
 Vim.defineEx(TYPED_LINE, TYPED_LINE, (cm, { argString = "" }) => sessionOf(cm).run(argString));
 
 // The library looks up the commands in a mapping itself. It uses the name `move` for going to a line.

@@ -20,7 +20,7 @@ import { display, highlightMatches } from "./display.js";
 import { Unsupported, UnsupportedOption, VimError } from "./errors.js";
 import { execute } from "./ex.js";
 import { breakLine, deleteIndent, insertTab, leadingBlanks, removeUnusedIndent, typeOutdenting } from "./indent.js";
-import { connect, vimSession } from "./library.js";
+import { connect, resetLibrary, vimSession } from "./library.js";
 import { Mappings } from "./mappings.js";
 import { DEFAULTS } from "./options.js";
 import { fileTypeOf, Script } from "./script.js";
@@ -130,6 +130,7 @@ export class VimSession {
   /** Call whenever the editor has got the extension. The first call runs `~/.vimrc`. */
   attach() {
     const { cm, view } = this;
+    resetLibrary();
     connect(this);
     if (!connected.has(cm)) cm.on("vim-mode-change", () => VimSession.of(view)?.modeChanged());
     connected.add(cm);
