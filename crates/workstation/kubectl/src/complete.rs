@@ -149,6 +149,9 @@ fn choices(cx: &mut Cx<'_>, before: &[&str], last: &str) -> (usize, Choices) {
         "watch" | "xargs" | "sudo" | "time" => {
             match words.iter().position(|word| matches!(*word, "kubectl" | "k")) {
                 Some(at) => kubectl_choices(cx, &words[at + 1..], last),
+                None if words.iter().any(|word| word.starts_with(char::is_alphabetic)) => {
+                    (0, files(cx, last))
+                }
                 None => (0, plain("kubectl")),
             }
         }
@@ -347,12 +350,16 @@ fn containers(cx: &mut Cx<'_>, pod: &str) -> Choices {
 /// Completes a path within the directory that `typed` ends in.
 fn files(cx: &mut Cx<'_>, typed: &str) -> Choices {
     let (directory, start) = typed.split_at(typed.rfind('/').map_or(0, |at| at + 1));
-    let mut names = cx.server.folder(&format!("{directory}."));
+    let expanded = match directory.strip_prefix("~/") {
+        Some(rest) => format!("{}/{rest}", crate::kubeconfig::HOME),
+        None => directory.into(),
+    };
+    let mut names = cx.server.folder(&format!("{expanded}."));
     names.retain(|name| name.starts_with(start));
 
     let paths = names.into_iter().map(|name| {
         let path = format!("{directory}{name}");
-        let is_directory = !cx.server.folder(&path).is_empty();
+        let is_directory = !cx.server.folder(&format!("{expanded}{name}")).is_empty();
         (if is_directory { path + "/" } else { path }, String::new())
     });
     paths.collect()
@@ -365,7 +372,17 @@ fn values(cx: &mut Cx<'_>, flag: &str, words: &[&str], typed: &str) -> Choices {
         "container" | "target" => {
             words.first().map_or_else(Choices::new, |pod| containers(cx, pod))
         }
-        "filename" | "from-file" | "patch-file" => files(cx, typed),
+        "filename"
+        | "from-file"
+        | "from-env-file"
+        | "patch-file"
+        | "kustomize"
+        | "kubeconfig"
+        | "cert"
+        | "key"
+        | "client-certificate"
+        | "client-key"
+        | "certificate-authority" => files(cx, typed),
         "context" => {
             let contexts = cx.home.config.list("contexts").iter();
             contexts.map(|entry| (entry.text("name").to_string(), String::new())).collect()

@@ -187,6 +187,21 @@ fn every_shell_completes_and_has_its_own_history() {
 }
 
 #[test]
+fn the_terminal_completes_a_path_wherever_one_can_stand() {
+    let mut terminal = terminal();
+    terminal.run("touch tls.key");
+    for (line, expected) in [
+        ("cat ~/tls.k", "~/tls.key"),
+        ("sudo cat tls.k", "tls.key"),
+        ("kubectl create secret tls web --key tls.k", "tls.key"),
+        ("kubectl create secret tls web --key=tls.k", "tls.key"),
+    ] {
+        let choices = terminal.cluster.complete(line).choices;
+        assert_eq!(choices, [(expected.into(), String::new())], "{line}");
+    }
+}
+
+#[test]
 fn a_node_has_its_own_startup_files() {
     let mut terminal = terminal();
     terminal.run("echo \"alias kg='kubectl get'\" | ssh node-1 'cat >> ~/.bashrc'");
