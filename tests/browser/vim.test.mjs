@@ -75,14 +75,14 @@ test("an exam's habits work without waiting for the editor or the prompt", async
   const { page } = opened;
   /** @param {string} keys */
   const typeAhead = async (keys) => {
-    for (const key of keys) await page.keyboard.press(key === "\x1b" ? "Escape" : key);
+    for (const key of keys) await page.keyboard.press({ "\x1b": "Escape", "\t": "Tab" }[key] ?? key);
   };
   await type(page, "echo 'set sw=4 rnu' > ~/.vimrc; echo 'colorscheme desert' >> ~/.vimrc; echo set$?");
   await printed(page, "set0");
 
   await t.test("keys wait for the editor's script, and for the prompt after :wq", async () => {
     await run(page, "vim a.yaml");
-    await typeAhead("ia:\nb: 1\x1b:wq\ntr ' ' _ <a.yaml\n");
+    await typeAhead("ia:\nb: 1\x1b:wq\ntr ' ' _ < a.ya\t\n");
     await printed(page, "____b:_1");
   });
 

@@ -8,8 +8,9 @@
 const EDITOR_COMMAND = /(^|[;&|])\s*(sudo\s+|\w+=\S*\s+)*(n?vim?|view|nano|(k|kubectl)\s([^;&|\n]*\s)?edit)\s[^\n]*\n?$/;
 
 /**
- * What the keys wait for: a command that may open an editor, the editor of a file, or the command whose editor has exited.
- * @typedef {{phase: "command" | "editor" | "exit", command?: number, path?: string}} Wait
+ * What the keys wait for: a command that may open an editor, the editor of a file, the command whose editor has exited,
+ * or the completions for a Tab among them.
+ * @typedef {{phase: "command" | "editor" | "exit" | "completion", command?: number, path?: string}} Wait
  * @typedef {{init: KeyboardEventInit, text: string}} KeptKey
  */
 
@@ -54,12 +55,14 @@ export class TypeAhead {
     worker.postMessage = (/** @type {any} */ command) => {
       const { id, line, text = "" } = command.Terminal?.Run ?? command.Terminal?.Input ?? {};
       if (EDITOR_COMMAND.test(line ?? text) && isAtPrompt()) this.wait = { phase: "command", command: id };
+      if (this.isReplaying && (command.Terminal?.Complete ?? command.Terminal?.CompleteInput)) this.wait ??= { phase: "completion" };
       post(command);
     };
 
     worker.addEventListener("message", ({ data }) => {
       const { Edit: edit, Printed: printed } = data?.Terminal ?? {};
       if (data?.Ready) this.reset();
+      if (data?.Terminal?.Completions && this.wait?.phase === "completion") this.release();
       if (edit?.program && (this.awaitsFocus || this.wait || isAtPrompt())) {
         this.wait = { phase: "editor", command: edit.program.command, path: edit.name };
         this.awaitsFocus = false;
@@ -83,11 +86,11 @@ export class TypeAhead {
   }
 
   /**
-   * After an exit, text appears at the prompt at once. Only Enter waits, because the shell that gets the line isn't known yet.
+   * After an exit, text appears at the prompt at once. Only Enter and Tab wait, because their shell isn't known yet.
    * @param {string} [key]
    */
   mustWait(key) {
-    return this.awaitsFocus || (this.wait?.phase === "exit" ? key === "Enter" : Boolean(this.wait));
+    return this.awaitsFocus || (this.wait?.phase === "exit" ? key === "Enter" || key === "Tab" : Boolean(this.wait));
   }
 
   /** @param {KeyboardEvent} event */
