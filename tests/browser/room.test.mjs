@@ -111,6 +111,14 @@ test("on a laptop", async (t) => {
     assert.deepEqual(await box(page, "#dock-terminal"), before);
   });
 
+  await t.test("Ctrl-backtick moves between the prompt and the task", async () => {
+    await page.locator("#command").focus();
+    for (const target of [".lesson .prose", "#command"]) {
+      await page.keyboard.press("Control+`");
+      await page.locator(`${target}:focus`).waitFor();
+    }
+  });
+
   await t.test("the Projector theme leaves room for a lesson's text", async () => {
     await page.setViewportSize({ width: 1024, height: 600 });
     await page.evaluate(() => (document.documentElement.dataset.theme = "projector"));

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use protocol::View;
 use yew::prelude::*;
 
-use crate::canvas::focus;
+use crate::canvas::{focus, focus_now, found};
 use crate::connection::{use_bus, use_commands};
 use crate::deferred;
 use crate::navigation::{self, use_navigation};
@@ -114,8 +114,11 @@ fn on_key(event: &KeyboardEvent, act: &Callback<Action>) {
             event.prevent_default();
         }
     } else if event.ctrl_key() && event.key() == "`" {
-        act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Terminal)));
-        focus("#command");
+        // From the prompt, the same key leads back to the task.
+        if found("#command:focus").is_none() || !focus_now(".lesson .prose") {
+            act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Terminal)));
+            focus("#command");
+        }
         event.prevent_default();
     }
 }
