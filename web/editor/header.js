@@ -18,6 +18,8 @@ export class Header {
   menu = make("dialog", { className: "menu", tabIndex: -1 });
   /** What the header shows, as JSON. Redrawing it needlessly would swallow clicks. */
   drawn = "";
+  /** The tab of the file in front. @type {HTMLElement | undefined} */
+  front;
 
   /** @param {import("./editor.js").Editor} editor */
   constructor(editor) {
@@ -26,6 +28,8 @@ export class Header {
     this.exit = button("", () => editor.programs.finish());
     this.more = button("⋯", () => this.openMenu(), { className: "more", ariaHasPopup: "dialog" });
     this.dom = make("div", { className: "files" }, this.tabs, this.exit, this.apply, this.more, this.menu);
+    // The pane can get its size after the tabs are drawn.
+    new ResizeObserver(() => this.scrollToFront()).observe(this.tabs);
 
     // A click on the backdrop has the dialog as its target.
     this.menu.onclick = ({ target }) => target === this.menu && this.menu.close();
@@ -56,9 +60,13 @@ export class Header {
     const buttons = tabs.map((tab) => this.tab(tab));
     this.tabs.replaceChildren(...buttons);
 
-    const front = buttons.find((tab) => tab.ariaSelected === "true");
-    this.tabs.scrollLeft = (front?.offsetLeft ?? 0) - this.tabs.offsetLeft;
-    if (hadFocus) front?.focus();
+    this.front = buttons.find((tab) => tab.ariaSelected === "true");
+    this.scrollToFront();
+    if (hadFocus) this.front?.focus();
+  }
+
+  scrollToFront() {
+    this.tabs.scrollLeft = (this.front?.offsetLeft ?? 0) - this.tabs.offsetLeft;
   }
 
   /** @param {{path: string, is_edited: boolean}} tab */

@@ -218,7 +218,8 @@ impl Workspace {
         }
 
         self.discard(path, run);
-        if !is_in_home(path) {
+        // A manifest stays open for Apply, but a file such as `.vimrc` needs nothing more.
+        if !is_in_home(path) || path.starts_with('.') {
             self.close(path);
         }
     }
