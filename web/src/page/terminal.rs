@@ -78,7 +78,7 @@ impl Page {
     fn needs_terminal(&self, command_id: u32) -> bool {
         let entry = self.terminal.tab().entries.iter().rfind(|entry| entry.id == command_id);
         entry.is_some_and(|entry| {
-            let has_failed = entry.code.is_some_and(|code| code != 0);
+            let has_failed = entry.has_failed();
             // The diagram shows what an example's command created.
             if self.is_adding_example() {
                 return has_failed;

@@ -64,7 +64,7 @@ pub fn commands_elsewhere(page: &Page) -> usize {
 }
 
 fn last_command(entry: &Entry) -> Html {
-    let has_failed = entry.code.is_some_and(|code| code != 0);
+    let has_failed = entry.has_failed();
     let output = match one_line(entry) {
         Some(output) if output.is_empty() && entry.code.is_none() => {
             t!("web-terminal-running").into()

@@ -333,7 +333,7 @@ fn CommandOutput(props: &CommandOutputProps) -> Html {
     // has no reports, so only the text can tell.
     let first_text = entry.pieces().next().map(Piece::text);
     let is_diff = entry.code == Some(1) && first_text.is_some_and(|text| text.starts_with("diff "));
-    let has_failed = entry.code.is_some_and(|code| code != 0) && !is_diff;
+    let has_failed = entry.has_failed() && !is_diff;
 
     let mut tables = TableFinder::default();
     let mut has_table = false;

@@ -52,7 +52,7 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
     let inline = entry.and_then(inline_output);
     let block =
         entry.filter(|entry| inline.is_none() && props.skipped == 0 && *closed != Some(entry.id));
-    let failed = entry.and_then(|entry| entry.code).filter(|code| *code != 0).map(|_| "failed");
+    let failed = entry.filter(|entry| entry.has_failed()).map(|_| "failed");
 
     // The field keeps the focus after Enter, or a corrected command would act as shortcuts. It then
     // stays transparent until the next key, so that the output shows.

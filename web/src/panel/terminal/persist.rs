@@ -103,10 +103,10 @@ fn write(screen: &Screen) -> String {
 }
 
 fn command_record(entry: &Entry) -> String {
-    let letter = match entry.code {
-        _ if entry.echo => "#",
-        None | Some(0) => "$",
-        Some(_) => "!",
+    let letter = match (entry.echo, entry.has_failed()) {
+        (true, _) => "#",
+        (false, false) => "$",
+        (false, true) => "!",
     };
     match entry.when {
         Some((branch, at)) => record(&[letter, &entry.line, &branch.to_string(), &at.to_string()]),

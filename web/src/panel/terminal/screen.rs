@@ -456,6 +456,11 @@ impl Entry {
         self.print(&text, &mentions);
     }
 
+    /// Returns whether the command has ended with an error. Ctrl-C is the usual way to end a watch.
+    pub fn has_failed(&self) -> bool {
+        self.code.is_some_and(|code| code != 0 && code != INTERRUPTED)
+    }
+
     /// Returns the output so far.
     pub(super) fn pieces(&self) -> impl Iterator<Item = &Piece> {
         self.blocks.iter().flat_map(|block| &block.pieces)
@@ -593,6 +598,12 @@ mod tests {
         let mut expected = Entry::default();
         expected.print(&("äö\n".repeat(BLOCK_ROWS - 1) + "xö\n"), &[]);
         assert_eq!(redrawn.blocks, expected.blocks);
+    }
+
+    #[test]
+    fn an_interrupted_command_has_not_failed() {
+        let has_failed = |code| Entry { code: Some(code), ..Entry::default() }.has_failed();
+        assert_eq!([0, 1, INTERRUPTED].map(has_failed), [false, true, false]);
     }
 
     #[test]
