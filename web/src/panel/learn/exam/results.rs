@@ -11,6 +11,7 @@ use protocol::{
 use yew::prelude::*;
 
 use super::{button, saved};
+use crate::canvas::{focus, found};
 use crate::page::{Bus, Guest};
 use crate::panel::learn::prose;
 use crate::{autosave, student};
@@ -125,6 +126,12 @@ fn use_grading(props: &ResultsProps, bus: &Bus) -> Option<Rc<ExamResults>> {
                 runs: saved::final_runs(&exam),
                 student: student::name().unwrap_or_default(),
             })),
+        }
+    });
+    // The button that ended the exam has disappeared with the focus.
+    use_effect_with(results.is_some(), |has_results| {
+        if *has_results && found("body:not(:focus-within)").is_some() {
+            focus(".exam-results button");
         }
     });
     results
