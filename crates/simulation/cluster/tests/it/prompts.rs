@@ -211,7 +211,7 @@ fn a_node_has_its_own_startup_files() {
     user.completes("sudo systemc", "sudo systemctl");
 
     let edit = user.types("vim +3 -c 'set nu' a").cluster.take_edits().remove(0);
-    assert_eq!(edit.rc_name, "node-1:/root/.vimrc");
+    assert_eq!(edit.rc_name, format!("node-1:{}/.vimrc", kubectl::kubeconfig::HOME));
     assert_eq!(edit.commands, ["3", "set nu"]);
 }
 
