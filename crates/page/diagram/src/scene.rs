@@ -119,8 +119,13 @@ impl Eq for Scene {}
 /// Returns the cost of an offset for arrow-key navigation, with sideways distance counted twice.
 /// `None` if the offset is not in that direction.
 pub(crate) fn far((x, y): (f64, f64), dx: f64, dy: f64) -> Option<f64> {
+    /// More than any distance in a diagram.
+    const LAST_RESORT: f64 = 1e6;
+
     let (ahead, aside) = (x * dx + y * dy, (x * dy).abs() + (y * dx).abs());
-    (ahead > 1.0).then_some(ahead + 2.0 * aside)
+    // Items are wide, so the one above can be much closer than the next one in the row.
+    let leaves_row = dx != 0.0 && aside > ahead;
+    (ahead > 1.0).then_some(ahead + 2.0 * aside + if leaves_row { LAST_RESORT } else { 0.0 })
 }
 
 impl Figure {

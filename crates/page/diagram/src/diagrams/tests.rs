@@ -364,3 +364,9 @@ fn a_wider_pane_keeps_the_last_control_of_a_header() {
         assert!(scene.texts().iter().any(|(text, _)| text == t!("deployment-label-probe")), "{w}");
     }
 }
+
+#[test]
+fn the_left_arrow_prefers_the_same_row_to_a_closer_item_above() {
+    let cost = |offset| crate::scene::far(offset, -1.0, 0.0).unwrap();
+    assert!(cost((-177.0, 0.0)) < cost((-9.0, -80.0)));
+}
