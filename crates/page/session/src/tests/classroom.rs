@@ -129,6 +129,20 @@ fn grading_reports_each_students_progress() {
 }
 
 #[test]
+fn a_transcript_has_a_question_and_its_answer_but_nothing_between() {
+    let mut page = open_as_student("lesson/does-not-start", "Student 1");
+    page.run("touch a; rm -i a");
+    page.until("the question", |page| page.terminal.ends_with("? "));
+    page.send(Command::Terminal(protocol::TerminalCommand::Input { id: 1, text: "y\n".into() }));
+    page.until("the removal", |page| page.code == Some(0));
+
+    let report = grade(&submit(&mut page, "Student 1"));
+    let transcript = &report.all[0].transcript;
+    assert_eq!(transcript.len(), 2, "{transcript:?}");
+    assert!(transcript[0].output.contains("remove 'a'?"), "{transcript:?}");
+}
+
+#[test]
 fn submitting_right_after_the_last_step_counts_as_complete() {
     for wait in [0.0, 30.0, 60.0, 90.0] {
         let mut page = open_as_student("lesson/does-not-start", "Anna");

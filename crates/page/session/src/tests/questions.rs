@@ -36,6 +36,23 @@ fn solution(page: &Page) -> String {
 }
 
 #[test]
+fn a_history_command_that_an_earlier_release_lacked_is_no_difference() {
+    for (line, differences) in [("history", 0), ("true", 1)] {
+        let mut page = running();
+        page.finish(line);
+        page.send(Command::Time(TimeCommand::Keep));
+        let Ok(scenario::Fragment::Share(mut share)) = scenario::parse_fragment(&page.fragment)
+        else {
+            panic!("the run has no link");
+        };
+
+        share.trace = Some(0);
+        share.outcomes[0].status = Some(127);
+        assert_eq!(opened(&share.to_fragment()).differences.len(), differences, "{line}");
+    }
+}
+
+#[test]
 fn a_question_is_answered_and_the_asker_sees_the_cluster_with_and_without() {
     let mut helper = opened(&question());
     let question = helper.question.clone().unwrap();
