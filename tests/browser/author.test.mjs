@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
+import { replaceText } from "./editor-text.mjs";
 import { advance, advanceUntil } from "./clock.mjs";
 import { more, storedRun } from "./hands.mjs";
 import { assertQuiet, close, open, play, press, type, violations } from "./harness.mjs";
@@ -89,7 +90,7 @@ test("a recorded lesson is assigned, and grades four submissions correctly", asy
   await press(page, "Add step");
   await describeStep(page, 2, "Add a Service", "Write a Service `shop` for port 80.");
   await type(page, "nano svc.yaml");
-  await page.getByLabel("YAML", { exact: true }).fill(SERVICE);
+  await replaceText(page.getByLabel("YAML", { exact: true }), SERVICE);
   await type(page, "kubectl apply -f svc.yaml");
   await page.getByText("svc.yaml and 1 command").waitFor();
   assert.equal(await suggestion(page, "port named http").isChecked(), false);

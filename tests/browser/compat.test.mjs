@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
+import { replaceText } from "./editor-text.mjs";
 import { advanceUntil } from "./clock.mjs";
 import { assertQuiet, baseUrl, close, newProfile, open, openTab, press, type } from "./harness.mjs";
 
@@ -47,7 +48,7 @@ test("stored runs, editor files and exam progress still open", async () => {
   await page.getByRole("textbox", { name: "Rendered manifests" }).getByText("RED").waitFor();
 
   // The files now belong to the run, so the old copies don't come back.
-  await page.getByRole("textbox", { name: "values.yaml" }).fill("color: blue");
+  await replaceText(page.getByRole("textbox", { name: "values.yaml" }), "color: blue");
   await page.getByRole("textbox", { name: "Rendered manifests" }).getByText("BLUE").waitFor();
   await page.waitForFunction(() => Object.keys(localStorage).some((key) => key.endsWith("files-migrated")));
   await page.reload();

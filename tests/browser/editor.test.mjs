@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { replaceText } from "./editor-text.mjs";
 import { advance } from "./clock.mjs";
 import { assertQuiet, close, open, openTab, outline, play, press, type, violations, web } from "./harness.mjs";
 
@@ -70,7 +71,7 @@ test("a step's file is highlighted before any click, and a mistake is explained 
   await page.getByRole("tab", { name: "config.yaml", selected: true }).waitFor();
   await page.locator(".cm-line span", { hasText: "apiVersion" }).first().waitFor();
 
-  await page.getByLabel("YAML", { exact: true }).fill(POD.replace("spec:", "spec:\n  priority:0"));
+  await replaceText(page.getByLabel("YAML", { exact: true }), POD.replace("spec:", "spec:\n  priority:0"));
   await press(page, "Apply");
   await page.locator("#apply-result .problem", { hasText: /^Line 6: mapping values are not allowed/ }).waitFor();
   await page.locator(".cm-line.mistaken:has-text('priority:0') + .explanation").getByText("Add a space after the colon.").waitFor();

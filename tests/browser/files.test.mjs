@@ -4,6 +4,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { replaceText } from "./editor-text.mjs";
 import { advanceUntil } from "./clock.mjs";
 import { storedRuns } from "./hands.mjs";
 import { assertQuiet, baseUrl, close, editorText, open, openTab, play, press, type, violations } from "./harness.mjs";
@@ -37,7 +38,7 @@ test("a lesson's draft survives a reload, asks in a conflict, and stays out of o
   const { page } = opened;
   await type(page, "nano mine.txt");
   await front(page, "mine.txt");
-  await field(page).fill("mine\n");
+  await replaceText(field(page), "mine\n");
   await stored(page, "mine");
   await page.reload();
   await front(page, "mine.txt");
@@ -64,7 +65,7 @@ test("the first draft asks the browser for persistent storage", async () => {
   const { page } = await play("", { init });
   await showEditor(page);
   for (const text of ["first: draft", "second: draft"]) {
-    await field(page).fill(text);
+    await replaceText(field(page), text);
     await stored(page, text);
     assert.equal(await page.evaluate(() => globalThis.persistRequests), 1);
   }
@@ -78,7 +79,7 @@ test("a draft that can't be stored gets a warning", async () => {
   };
   const { page } = await play("", { init });
   await showEditor(page);
-  await field(page).fill("unsaved: draft");
+  await replaceText(field(page), "unsaved: draft");
   await page.locator(".toast").getByRole("button", { name: "Save as file" }).waitFor();
 });
 

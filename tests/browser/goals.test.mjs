@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { replaceText } from "./editor-text.mjs";
 import { advanceUntil } from "./clock.mjs";
 import { transitionsEnded } from "./hands.mjs";
 import { faults } from "./layout.mjs";
@@ -63,7 +64,7 @@ test("a lesson follows its file in the YAML editor, and is validated for a class
   const { page } = await play();
   await apply(page, lesson("Look around."));
   await page.locator(".lesson .prose").getByText("Look around.").waitFor();
-  await page.getByLabel("YAML", { exact: true }).filter({ hasText: "Look around." }).fill(lesson("List the files."));
+  await replaceText(page.getByLabel("YAML", { exact: true }).filter({ hasText: "Look around." }), lesson("List the files."));
   await page.locator(".lesson .prose").getByText("List the files.").waitFor();
 
   await press(page, "Share");

@@ -9,6 +9,7 @@ import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { createInterface } from "node:readline";
+import { replaceText } from "./editor-text.mjs";
 import { ENGINE_FLAGS, PERMISSIONS, findChromium } from "./chromium.mjs";
 import { WAIT_MS_MAX, advanceUntil, installClock } from "./clock.mjs";
 import { SharedTab } from "./shared-tab.mjs";
@@ -252,7 +253,7 @@ export async function editorText(page) {
 /** Replaces the text of the editor and applies it. */
 export async function apply(page, yaml) {
   if (!(await page.locator("#dock-editor").isVisible())) await openTab(page, "Editor");
-  await page.getByLabel("YAML", { exact: true }).fill(yaml);
+  await replaceText(page.getByLabel("YAML", { exact: true }), yaml);
   await press(page, "Apply");
 }
 

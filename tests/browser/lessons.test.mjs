@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { replaceText } from "./editor-text.mjs";
 import { advanceUntil } from "./clock.mjs";
 import { diagram, more, select, tabTo, transitionsEnded } from "./hands.mjs";
 import { lessonFile } from "./lesson-files.mjs";
@@ -49,6 +50,8 @@ async function openLesson(page, text) {
 /** Shows the solution of the current step and runs it. */
 async function solve(page) {
   await click(page, "Solution");
+  await page.locator(".solution").waitFor();
+  for (const change of await page.locator(".solution .change button").all()) await change.click();
   await page.locator(".solution .run").last().click();
 }
 
@@ -235,7 +238,7 @@ test("a manifest is shown in full, or in the editor with its callouts, and solve
   await block.waitFor({ state: "detached" });
   const text = await editorText(page);
   assert.doesNotMatch(text, /# \(\d\)/, "callouts aren't copied");
-  await page.getByLabel("YAML", { exact: true }).fill(text.replace("replicas: 5", "replicas: 2"));
+  await replaceText(page.getByLabel("YAML", { exact: true }), text.replace("replicas: 5", "replicas: 2"));
   await press(page, "Apply");
   await clickWhenSolved(page, "Next step");
   await page.getByRole("heading", { name: lessonFile("self-heal").steps[4].heading }).waitFor();

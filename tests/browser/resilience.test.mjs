@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { replaceText } from "./editor-text.mjs";
 import { diagram } from "./hands.mjs";
 import { assertQuiet, close, openTab, play, press, violations } from "./harness.mjs";
 
@@ -32,7 +33,7 @@ test("a finding has a fix that opens in the editor, and a link that replays it",
   const opened = await play();
   const { page } = opened;
   await openTab(page, "Editor");
-  await page.getByLabel("YAML", { exact: true }).fill(APP);
+  await replaceText(page.getByLabel("YAML", { exact: true }), APP);
   await diagram(page, "Resilience test");
   await page.getByLabel("Seeds (random timings)").fill("1");
   await press(page, "Test the file in the editor");

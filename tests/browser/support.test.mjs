@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { replaceText } from "./editor-text.mjs";
 import { storedRun } from "./hands.mjs";
 import { baseUrl, close, newProfile, openTab, play, press } from "./harness.mjs";
 
@@ -59,7 +60,7 @@ test("a draft opens no permission prompt in Firefox", async () => {
   };
   const { page } = await play("", { init });
   await openTab(page, "Editor");
-  await page.getByLabel("YAML", { exact: true }).fill("first: draft");
+  await replaceText(page.getByLabel("YAML", { exact: true }), "first: draft");
 
   await storedRun(page, ({ editor }) => editor?.drafts.some(({ text }) => text === "first: draft"));
   assert.equal(await page.evaluate("storagePrompts"), 0);
