@@ -307,11 +307,11 @@ const typeAhead = new TypeAhead();
 globalThis.orreryWorker = (aside) => {
   const { worker, attend } = (!aside && waiting) || start();
   watchForGoneFiles(worker, [FILES.worker.start, FILES.worker.script].map(here));
+  if (!aside) typeAhead.watch(worker);
   if (!aside && isFigure) rememberFigureRun(worker);
   if (!aside) [waiting, running] = [undefined, worker];
   if (!aside) figure.then((own) => own?.attend(worker));
   if (!aside) worker.addEventListener("message", paged);
-  if (!aside) typeAhead.watch(worker);
   worker.addEventListener("message", onFirstFrame);
   worker.addEventListener("message", cleared);
   worker.addEventListener("error", cleared);

@@ -51,12 +51,11 @@ export class TypeAhead {
    * @param {Worker} worker
    */
   watch(worker) {
-    const post = worker.postMessage.bind(worker);
-    worker.postMessage = (/** @type {any} */ command) => {
+    worker.postMessage = (/** @type {any} */ command, /** @type {any} */ options) => {
       const { id, line, text = "" } = command.Terminal?.Run ?? command.Terminal?.Input ?? {};
       if (EDITOR_COMMAND.test(line ?? text) && isAtPrompt()) this.wait = { phase: "command", command: id };
       if (this.isReplaying && (command.Terminal?.Complete ?? command.Terminal?.CompleteInput)) this.wait ??= { phase: "completion" };
-      post(command);
+      Worker.prototype.postMessage.call(worker, command, options);
     };
 
     worker.addEventListener("message", ({ data }) => {
