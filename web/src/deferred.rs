@@ -41,9 +41,15 @@ fn entry<T>(code: impl FnOnce() -> T) -> T {
 /// Calls `code` when the second module arrives, which must not have happened yet. Calls keep their
 /// order.
 pub fn when_loaded(code: impl FnOnce() + 'static) {
-    let listener = Closure::once_into_js(code);
+    let mut code = Some(code);
+    let call_once = move || {
+        if let Some(code) = code.take() {
+            code();
+        }
+    };
+    let listener = Closure::<dyn FnMut()>::new(call_once).into_js_value();
     if let Some(window) = web_sys::window() {
-        // Adding a window listener can't fail, and the event fires only once.
+        // Adding a window listener can't fail.
         let _ = window.add_event_listener_with_callback(LOADED_EVENT, listener.unchecked_ref());
     }
 }

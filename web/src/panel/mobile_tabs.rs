@@ -3,12 +3,27 @@
 use i18n::t;
 use yew::prelude::*;
 
+use crate::canvas::focus;
+use crate::deferred;
 use crate::page::{Action, Bus, LayoutAction, MobilePanel, Page, Pane, Screen};
 
 /// Renders the tabs. The style sheet hides them in a larger window.
 pub fn mobile_tabs(page: &Page, bus: &Bus) -> Html {
     let tab = |label: &'static str, is_open: bool, action: Action| {
-        let onclick = bus.act.reform(move |_: MouseEvent| action.clone());
+        let opens_terminal = matches!(
+            action,
+            Action::Layout(
+                LayoutAction::Pane(Pane::Terminal)
+                    | LayoutAction::MobilePanel(MobilePanel::BottomTab)
+            )
+        );
+        let onclick = bus.act.reform(move |_: MouseEvent| {
+            // A loaded terminal takes typing without the focus, which would open the keyboard.
+            if opens_terminal && !deferred::is_loaded() {
+                focus("#command");
+            }
+            action.clone()
+        });
         html! {
             <button type="button" class={classes!("tab", is_open.then_some("open"))} {onclick}
                 aria-pressed={is_open.to_string()}>{ label }</button>
