@@ -133,6 +133,7 @@ fn a_transcript_has_a_question_and_its_answer_but_nothing_between() {
     let mut page = open_as_student("lesson/does-not-start", "Student 1");
     page.run("touch a; rm -i a");
     page.until("the question", |page| page.terminal.ends_with("? "));
+    page.pass(500.0);
     page.send(Command::Terminal(protocol::TerminalCommand::Input { id: 1, text: "y\n".into() }));
     page.until("the removal", |page| page.code == Some(0));
 
