@@ -16,7 +16,7 @@ use std::rc::Rc;
 use protocol::Annotations;
 use protocol::output::{Color, Link, Piece, Style};
 
-use super::screen::{Entry, LINES_MAX, Screen, TerminalAction, When};
+use super::screen::{Entry, LINES_MAX, Screen, Tab, TerminalAction, When};
 use crate::{autosave, deferred, storage};
 
 const RECORD: char = Annotations::RECORD;
@@ -25,6 +25,9 @@ const FIELD: char = Annotations::FIELD;
 const BYTES_MAX: usize = 200_000;
 /// An upper bound on the tag, branch, time and separators in a command's record.
 const COMMAND_OVERHEAD_BYTES: usize = 35;
+/// An upper bound on the tag and separators in a piece's record.
+const PIECE_OVERHEAD_BYTES: usize = 6;
+const STYLE_BYTES_MAX: usize = "255,33554431,33554431".len();
 /// A damaged run file could have any number of tabs.
 const TABS_MAX: usize = 100;
 
@@ -46,7 +49,7 @@ impl Screen {
 
     /// Puts saved output before the commands that were entered while its run opened.
     pub fn restore(&mut self, text: &str) {
-        // After a lost worker, the screen still has the saved commands.
+        // If the worker crashed, the finished commands are on screen as well as in `text`.
         for tab in &mut self.tabs {
             Rc::make_mut(tab).entries.retain(|entry| entry.code.is_none());
         }
@@ -62,7 +65,7 @@ impl Screen {
         }
         self.act(TerminalAction::Open(typed_in.unwrap_or(saved.open)), When::default());
 
-        // Until the second module has loaded, the run's first prompt waits for it, and does this then.
+        // The emulator is in the second module. If that hasn't loaded yet, `hear` does this later.
         self.may_have_raw_output = true;
         deferred::run(|| self.interpret_restored());
     }
@@ -78,28 +81,40 @@ impl Screen {
 }
 
 fn write(screen: &Screen) -> String {
-    let tabs = screen.tabs.iter().map(|tab| {
-        let (mut room, mut records) = (BYTES_MAX / screen.tabs.len(), Vec::new());
-        let mut fits = |bytes: usize| {
-            room = room.saturating_sub(bytes);
-            room > 0
-        };
-        for entry in tab.entries.iter().rev() {
-            if !fits(command_bytes(entry)) {
+    let tabs = screen.tabs.iter().map(|tab| write_tab(tab, BYTES_MAX / screen.tabs.len()));
+    tabs.collect::<Vec<_>>().join(&record(&["t"])) + &record(&["o", &screen.open.to_string()])
+}
+
+/// Returns the newest commands and lines of a tab that fit in `room` bytes.
+fn write_tab(tab: &Tab, mut room: usize) -> String {
+    let mut commands = Vec::new();
+    for entry in tab.entries.iter().rev() {
+        if command_bytes(entry) > room {
+            break;
+        }
+        let bytes = entry_bytes(entry);
+        commands.push(command_record(entry) + &write_output(entry, bytes.saturating_sub(room)));
+        room = room.saturating_sub(bytes);
+    }
+    commands.into_iter().rev().collect()
+}
+
+/// Returns a command's output without its first lines, so that it's `surplus` bytes shorter or more.
+/// A cut within a line could separate a credential from the name that reveals it.
+fn write_output(entry: &Entry, mut surplus: usize) -> String {
+    let mut pieces = entry.pieces();
+    let mut records = String::new();
+    if surplus > 0 {
+        for piece in pieces.by_ref() {
+            if let Some((end, _)) = piece.text.match_indices('\n').find(|(at, _)| *at >= surplus) {
+                records = piece_record(piece, &piece.text[end + 1..]);
                 break;
             }
-            // A cut within a line could separate a credential from the name that reveals it.
-            for block in entry.blocks.iter().rev() {
-                if !fits(block.pieces.iter().map(piece_bytes).sum()) {
-                    break;
-                }
-                records.extend(block.pieces.iter().rev().map(|piece| with_fields(piece, record)));
-            }
-            records.push(command_record(entry));
+            surplus = surplus.saturating_sub(piece_bytes(piece));
         }
-        records.into_iter().rev().collect::<String>()
-    });
-    tabs.collect::<Vec<_>>().join(&record(&["t"])) + &record(&["o", &screen.open.to_string()])
+    }
+    records.extend(pieces.map(|piece| piece_record(piece, &piece.text)));
+    records
 }
 
 fn command_record(entry: &Entry) -> String {
@@ -114,12 +129,12 @@ fn command_record(entry: &Entry) -> String {
     }
 }
 
-/// Calls `visit` with the fields of a piece's record.
-fn with_fields<T>(piece: &Piece, visit: impl FnOnce(&[&str]) -> T) -> T {
+/// Returns the record of `text`, with the style and link of `piece`.
+fn piece_record(piece: &Piece, text: &str) -> String {
     let (key, field) = piece.link.as_ref().map_or(("", ""), |link| (&link.key, &link.field));
-    let fields = ["p", &piece.text, key, field, &write_style(piece.style)];
+    let fields = ["p", text, key, field, &write_style(piece.style)];
     let unused = fields.iter().rev().take_while(|field| field.is_empty()).count();
-    visit(&fields[..fields.len() - unused])
+    record(&fields[..fields.len() - unused])
 }
 
 fn read_piece(fields: &[&str]) -> Piece {
@@ -163,9 +178,11 @@ fn command_bytes(entry: &Entry) -> usize {
     entry.line.len() + COMMAND_OVERHEAD_BYTES
 }
 
+/// Returns an upper bound on the size of a piece's record, which is quicker than writing it.
 fn piece_bytes(piece: &Piece) -> usize {
-    // Each field ends with a separator.
-    with_fields(piece, |fields| fields.iter().map(|field| field.len() + 1).sum())
+    let link = piece.link.as_ref().map_or(0, |link| link.key.len() + link.field.len());
+    let style = if piece.style == Style::default() { 0 } else { STYLE_BYTES_MAX };
+    PIECE_OVERHEAD_BYTES + piece.text.len() + link + style
 }
 
 fn record(fields: &[&str]) -> String {
@@ -234,6 +251,16 @@ mod tests {
         assert!(text.len() < BYTES_MAX + 10);
         let shown = transcript(&read(&text).tab().entries);
         assert!(shown.starts_with("$ seq\na row\n") && shown.ends_with("last\n"));
+    }
+    #[test]
+    fn a_few_very_long_lines_are_cut_between_lines() {
+        let value = "ü".repeat(15_000);
+        let line = format!("p:TOKEN=:::1,1,|p:{value}\n|");
+        let text = write(&read(&kept(&format!("$:env|{}", line.repeat(20)))));
+
+        assert!(text.len() < BYTES_MAX);
+        let newest = format!("TOKEN={value}\n").repeat(6);
+        assert_eq!(transcript(&read(&text).tab().entries), format!("$ env\n{newest}"));
     }
     #[test]
     fn output_with_raw_sequences_opens_and_is_saved_with_styles() {
