@@ -9,6 +9,8 @@ use crate::page::{Action, Bus, Dialog, DialogAction, Guest};
 use crate::panel::gate;
 use crate::{autosave, navigation};
 
+const OUTPUT_FILE: &str = "orrery-terminal.txt";
+
 /// What the button of a notice does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NoticeAction {
@@ -18,6 +20,8 @@ pub enum NoticeAction {
     SaveFile,
     /// Downloads this terminal output as a file.
     SaveOutput(Rc<str>),
+    /// Downloads the terminal output of a run that is no longer open.
+    SaveEarlierOutput(Rc<str>),
     /// Opens the run at this address, or else at the current one, after a failed download.
     Retry(Option<String>),
     /// Opens the current URL from the start, ignoring saved work.
@@ -43,7 +47,9 @@ impl NoticeAction {
         match self {
             NoticeAction::To(_) => t!("web-notice-back"),
             NoticeAction::SaveFile => t!("web-share-save"),
-            NoticeAction::SaveOutput(_) => t!("web-clusters-download"),
+            NoticeAction::SaveOutput(_) | NoticeAction::SaveEarlierOutput(_) => {
+                t!("web-clusters-download")
+            }
             NoticeAction::Retry(_) => t!("web-crash-retry"),
             NoticeAction::Anew => t!("web-notice-reset"),
             NoticeAction::Report => t!("web-notice-report"),
@@ -65,8 +71,9 @@ impl NoticeAction {
             NoticeAction::SaveFile => bus.send.emit(Command::Link(LinkCommand::Save)),
             NoticeAction::SaveOutput(text) => {
                 let export = ExportKind::Transcript.of(&**text);
-                gate::download(&bus.send, export, "orrery-terminal.txt".into(), "text/plain");
+                gate::download(&bus.send, export, OUTPUT_FILE.into(), "text/plain");
             }
+            NoticeAction::SaveEarlierOutput(text) => gate::download_unchecked(text, OUTPUT_FILE),
             NoticeAction::Retry(run) => {
                 if let Some(run) = run {
                     navigation::push(&Address::of_run(run));

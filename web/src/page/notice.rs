@@ -16,7 +16,8 @@ const EXPIRING_LENGTH_MAX: usize = 200;
 pub struct ToastState {
     /// The current toast, such as the reason why a link was rejected.
     pub notice: Option<Notice>,
-    /// The warnings about work that could be lost. Each stays until the user closes it.
+    /// The warnings about work that could be lost. Each stays until the user closes it or it no
+    /// longer applies.
     pub warnings: Vec<Notice>,
 }
 
@@ -27,8 +28,8 @@ pub enum ToastAction {
     Show(Notice),
     /// Dismisses the notice.
     Dismiss,
-    /// Dismisses the warning with this text.
-    DismissWarning(String),
+    /// Dismisses a warning.
+    DismissWarning(Notice),
     /// Withdraws the warning that the browser's storage fails.
     Saved,
 }
@@ -38,9 +39,7 @@ impl ToastState {
         match action {
             ToastAction::Show(notice) => self.show(notice),
             ToastAction::Dismiss => self.notice = None,
-            ToastAction::DismissWarning(text) => {
-                self.warnings.retain(|warning| warning.text != text)
-            }
+            ToastAction::DismissWarning(warning) => self.warnings.retain(|shown| *shown != warning),
             ToastAction::Saved => self.warnings.retain(|warning| !warning.is_about_storage),
         }
     }
@@ -83,9 +82,20 @@ impl ToastState {
         self.notice.take_if(|notice| notice.undo.is_some());
     }
 
+    /// Keeps an unanswered offer of old output when its run is replaced, because it has the only copy.
+    pub(super) fn keep_output_offer(&mut self) {
+        for warning in &mut self.warnings {
+            if let Some(NoticeAction::SaveOutput(text)) = &warning.back {
+                let download = NoticeAction::SaveEarlierOutput(text.clone());
+                *warning = Notice::of(t!("web-notice-output-earlier")).with(download);
+            }
+        }
+    }
+
     /// Dismisses the toasts of a run that is being replaced.
     pub(super) fn leave_run(&mut self) {
-        self.warnings.clear();
+        self.warnings
+            .retain(|warning| matches!(warning.back, Some(NoticeAction::SaveEarlierOutput(_))));
         // Keep a notice that leads to a saved run when two clusters open in quick succession.
         self.notice.take_if(|notice| {
             !matches!(notice.back, Some(NoticeAction::To(_) | NoticeAction::Unclaimed(_)))
@@ -183,7 +193,7 @@ mod tests {
         ];
         let page = actions.into_iter().fold(Rc::new(Page::default()), Page::reduce);
 
-        let dismiss = Action::Toast(ToastAction::DismissWarning(warning.text.clone()));
+        let dismiss = Action::Toast(ToastAction::DismissWarning(warning.clone()));
         assert_eq!(page.toasts, ToastState { notice: None, warnings: vec![warning] });
         assert_eq!(page.reduce(dismiss).toasts.warnings, []);
     }

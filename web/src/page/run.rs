@@ -53,6 +53,7 @@ pub struct OpeningState {
 impl Page {
     /// Replaces the current run, and shows the new one's initial diagram if it has one.
     pub(super) fn open_run(&mut self, show: Option<Subscription>, scene: Option<SceneAddress>) {
+        self.toasts.keep_output_offer();
         if self.simulator.phase == Phase::Running {
             let link = if self.place.is_opening() { &self.place.address.run } else { "" };
             self.present.presentation = Rc::new(Presentation::of_link(link));

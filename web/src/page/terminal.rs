@@ -93,22 +93,9 @@ impl Page {
         match command_id {
             Some(id) => {
                 self.offer_follow(id, FollowCommand::Change(Some(number)));
-                self.correct_time(id, at);
+                Rc::make_mut(&mut self.terminal).correct_time(id, at);
             }
             None => self.run.edited = Some(number),
-        }
-    }
-
-    /// Gives a command that has just started its exact time. The page's clock lags behind, which
-    /// would put the command before the branch that undoes it.
-    fn correct_time(&mut self, command_id: u32, exact: Micros) {
-        let terminal = Rc::make_mut(&mut self.terminal);
-        let entries = &mut Rc::make_mut(&mut terminal.tabs[terminal.open]).entries;
-        let entry = entries.iter_mut().rfind(|entry| entry.id == command_id);
-        if let Some(entry) = entry.filter(|entry| entry.reads.is_none())
-            && let Some((_, time)) = &mut Rc::make_mut(entry).when
-        {
-            *time = exact;
         }
     }
 
@@ -181,6 +168,22 @@ mod tests {
                 run(page, "", Some(0));
             }
         });
+    }
+
+    #[test]
+    fn an_unanswered_offer_outlasts_its_run() {
+        let mut page = Page::default();
+        page.open_run(None, None);
+        for line in ["first\n", "second\n"] {
+            run(&mut page, &line.repeat(6_000), Some(0));
+            page.open_run(None, None);
+        }
+
+        // Answering one leaves the other, although they have the same wording.
+        page.toasts.apply(ToastAction::DismissWarning(page.toasts.warnings[1].clone()));
+        let output = format!("$ kubectl\n{}", "first\n".repeat(6_000));
+        let buttons: Vec<_> = page.toasts.warnings.into_iter().map(|offer| offer.back).collect();
+        assert_eq!(buttons, [Some(NoticeAction::SaveEarlierOutput(output.into()))]);
     }
 
     #[test]

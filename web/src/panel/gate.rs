@@ -80,6 +80,16 @@ pub fn download(send: &Callback<Command>, export: Export, name: String, media_ty
     });
 }
 
+/// Downloads plain text of a run that is no longer open, if the user agrees. The worker knows only
+/// the open run's credentials, so the dialog says that the text wasn't checked.
+pub fn download_unchecked(text: &Rc<str>, name: &'static str) {
+    crate::deferred::run(|| {
+        let text = Cleared(text.clone().into());
+        let save = move |()| drop(crate::canvas::save_text(name, "text/plain", &text));
+        dialog::ask(Review::default(), save.into());
+    });
+}
+
 /// The state of an export that a component displays.
 #[derive(Default)]
 pub struct Gate {

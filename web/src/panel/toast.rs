@@ -18,7 +18,7 @@ pub fn toasts(page: &Page, bus: &Bus) -> Html {
         Callback::from(move |_: MouseEvent| crate::autosave::open_new_run(&bus))
     };
     let warning = |warning: &Notice| {
-        toast(warning, Action::Toast(ToastAction::DismissWarning(warning.text.clone())), bus)
+        toast(warning, Action::Toast(ToastAction::DismissWarning(warning.clone())), bus)
     };
 
     html! {

@@ -221,11 +221,7 @@ impl Screen {
                     let entry = Rc::unwrap_or_clone(self.unanswered.remove(at));
                     self.push(Entry { when: None, ..entry });
                 }
-                for tab in &mut self.tabs {
-                    let Some(at) = tab.entries.iter().position(|entry| entry.id == id) else {
-                        continue;
-                    };
-                    let entry = Rc::make_mut(&mut Rc::make_mut(tab).entries[at]);
+                if let Some(entry) = self.entry_mut(id) {
                     if fresh {
                         entry.print(CLEAR_SCREEN, &[]);
                     }
@@ -263,13 +259,26 @@ impl Screen {
             _ => 0,
         };
 
-        for tab in &mut self.tabs {
-            let Some(at) = tab.entries.iter().position(|entry| entry.id == id) else { continue };
-            let entry = Rc::make_mut(&mut Rc::make_mut(tab).entries[at]);
-            if entry.follow.is_none_or(|old| rank(old) <= rank(what)) {
-                entry.follow = Some(what);
-            }
+        if let Some(entry) = self.entry_mut(id)
+            && entry.follow.is_none_or(|old| rank(old) <= rank(what))
+        {
+            entry.follow = Some(what);
         }
+    }
+
+    /// Gives a command that has just started its exact time. The page's clock lags behind, which
+    /// would put the command before the branch that undoes it.
+    pub fn correct_time(&mut self, id: u32, exact: Micros) {
+        if let Some(Entry { reads: None, when: Some((_, time)), .. }) = self.entry_mut(id) {
+            *time = exact;
+        }
+    }
+
+    fn entry_mut(&mut self, id: u32) -> Option<&mut Entry> {
+        self.tabs.iter_mut().find_map(|tab| {
+            let at = tab.entries.iter().rposition(|entry| entry.id == id)?;
+            Some(Rc::make_mut(&mut Rc::make_mut(tab).entries[at]))
+        })
     }
 
     /// Applies a user action.
