@@ -28,9 +28,11 @@ impl History {
         &self.lines
     }
 
-    /// Appends a command, removing any earlier duplicate.
+    /// Appends a command, removing any earlier duplicate. As in bash, a leading space keeps it out.
     pub fn push(&mut self, line: &str) {
-        if !line.is_empty() {
+        let is_private = line.starts_with(' ');
+        let line = line.trim();
+        if !is_private && !line.is_empty() {
             self.lines.retain(|known| known != line);
             self.lines.push(line.into());
             let surplus = self.lines.len().saturating_sub(LINES_MAX);

@@ -99,6 +99,7 @@ fn numbers_count_from_the_oldest_listed_command() {
 fn arrows_walk_the_history_and_return_to_what_was_typed() {
     let mut history = History::decode("a\u{1e}b");
     history.push("b");
+    history.push(" private");
     assert_eq!(history.encode(), "a\u{1e}b");
 
     let mut keys = String::from("dra");

@@ -231,7 +231,7 @@ fn use_command_prompt(
             match reader {
                 Reader::Workstation if line.trim().is_empty() => return,
                 Reader::Workstation => interrupt(&terminal, &bus),
-                Reader::Program(_) => history.borrow_mut().push(line.trim()),
+                Reader::Program(_) => history.borrow_mut().push(&line),
                 Reader::Question(_) => {}
             }
             has_run.set(true);

@@ -53,8 +53,8 @@ impl InputProps {
             let (sends, history) = (self.sends.clone(), history.clone());
             Callback::from(move |line: String| {
                 sends.emit(());
-                if !matches!(reader, Reader::Question(_)) && !line.starts_with(' ') {
-                    history.borrow_mut().push(line.trim());
+                if !matches!(reader, Reader::Question(_)) {
+                    history.borrow_mut().push(&line);
                 }
                 if reader == Reader::Workstation {
                     save_history(&history.borrow());
