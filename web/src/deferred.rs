@@ -41,16 +41,16 @@ fn entry<T>(code: impl FnOnce() -> T) -> T {
 /// Calls `code` when the second module arrives, which must not have happened yet. Calls keep their
 /// order.
 pub fn when_loaded(code: impl FnOnce() + 'static) {
-    let mut code = Some(code);
-    let call_once = move || {
-        if let Some(code) = code.take() {
-            code();
-        }
-    };
-    let listener = Closure::<dyn FnMut()>::new(call_once).into_js_value();
+    let listener = Closure::once_into_js(code);
+    let options = web_sys::AddEventListenerOptions::new();
+    options.set_once(true);
     if let Some(window) = web_sys::window() {
         // Adding a window listener can't fail.
-        let _ = window.add_event_listener_with_callback(LOADED_EVENT, listener.unchecked_ref());
+        let _ = window.add_event_listener_with_callback_and_add_event_listener_options(
+            LOADED_EVENT,
+            listener.unchecked_ref(),
+            &options,
+        );
     }
 }
 

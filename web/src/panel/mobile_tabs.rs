@@ -18,7 +18,8 @@ pub fn mobile_tabs(page: &Page, bus: &Bus) -> Html {
             )
         );
         let onclick = bus.act.reform(move |_: MouseEvent| {
-            // A loaded terminal takes typing without the focus, which would open the keyboard.
+            // While the terminal's code downloads, only this request for the focus keeps typed keys.
+            // Later it isn't needed, and would open the on-screen keyboard.
             if opens_terminal && !deferred::is_loaded() {
                 focus("#command");
             }
