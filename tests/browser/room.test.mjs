@@ -42,6 +42,10 @@ async function checkPanes(page) {
 
   await press(page, "Split terminal");
   assert.equal((await box(page, ".shell + .shell")).top, (await box(page, ".shell")).top);
+  await page.locator(".shell:first-child textarea").fill("seq 50");
+  await page.keyboard.press("Enter");
+  await checkLines(page, '.shell:first-child > .scroll:has(pre:has-text("50"))', 12);
+  await checkInSight(page, ".dock :is(.tab, .workbench-toggle, .terminal-controls button)");
   await press(page, "Split terminal");
 }
 
@@ -67,6 +71,14 @@ test("on a laptop", async (t) => {
   const { page } = opened;
 
   await t.test("Play has room for the terminal and Vim", () => checkPanes(page));
+
+  await t.test("at a phone's size, the nodes stay in sight above the terminal", async () => {
+    await page.setViewportSize(PHONE);
+    await settled(page);
+    assert.ok((await box(page, '.canvas [data-key="node/node-1"]')).bottom <= (await box(page, ".canvas")).bottom);
+    assert.ok((await box(page, ".shell > .scroll")).height >= 144);
+    await page.setViewportSize(LAPTOP);
+  });
 
   await t.test("a request's path, a failure's command and the buttons of New cluster need no scrolling", async () => {
     await type(page, "kubectl exec deploy/client -- wget -qO- web");
