@@ -114,6 +114,15 @@ test("an exam's habits work without waiting for the editor or the prompt", async
     await typeAhead("y\n");
     await printed(page, /%a:\s*% {4}b: 1/);
   });
+
+  await t.test(":! and :w FILE keep the focus and write nothing, and their advice works", async () => {
+    await run(page, "echo old > first; vim first");
+    await edit(page, "old", "ccnew\x1b:!touch second\n:w second\n:wq! second\nV!sort\n:%y\n");
+    await page.keyboard.press("Control+`");
+    await run(page, "test -e second || vim second; echo first: $(cat first) second: $(cat second)");
+    await typeAhead("p:wq\n");
+    await printed(page, /first: old second: new\s*$/);
+  });
   assertQuiet(opened);
 });
 

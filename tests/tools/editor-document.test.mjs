@@ -22,3 +22,7 @@ test("in Vim, the last line ending is hidden and kept", () => {
     assert.equal(textWithLastEnding(state, text), expected);
   }
 });
+
+test("in Vim, a second line ends as the only one did", () => {
+  assert.equal(textWithLastEnding(EditorState.create({ doc: "a\nb" }), "a\r\n"), "a\r\nb\r\n");
+});

@@ -30,8 +30,11 @@ test("Vim answers or explains, and leaves the text alone", () => {
     ":set ts=0": "E487: Argument must be positive: ts=0",
     ":set nu=1": "E474: Invalid argument: nu=1",
     ":set spell constructor": "editor-unsupported-option(spell constructor)",
-    ":w other.yaml": "editor-unsupported(:w other.yaml)",
-    ":%!sort": "editor-unsupported(:%!sort)",
+    ":w other.yaml": "editor-unsupported-write(:w other.yaml)",
+    ":%!sort": "editor-unsupported-shell(:%!sort)",
+    ":w !cat": "editor-unsupported-shell(:w !cat)",
+    "!!sort": "editor-unsupported-shell(:!!sort)",
+    "V!sort": "editor-unsupported-shell(:'<,'>!sort)",
     ":silent! split": "editor-unsupported(:split)",
     ":nmap jj x": "editor-unsupported(:map jj x)",
     ":1,9d": "E16: Invalid range",
@@ -46,6 +49,11 @@ test("Vim answers or explains, and leaves the text alone", () => {
     const { text, notice } = edit({ text: "aa", keys: `${keys}<CR>` });
     assert.deepEqual([text, notice], ["aa", expected], keys);
   }
+});
+
+test("Vim skips the commands after a failed :w", () => {
+  const { text, notice } = edit({ text: "a", keys: ":w|d<CR>", hasConflict: true });
+  assert.deepEqual([text, notice], ["a", "editor-choose-first()"]);
 });
 
 test("Vim changes no locked file", () => {
@@ -105,6 +113,11 @@ test("nano searches, replaces, cuts and pastes", () => {
   for (const [keys, expected] of Object.entries(results)) {
     assert.equal(edit({ program: "nano", rc: "set tabsize 4\nset tabstospaces", text: "a.\nb\nA1\n", keys }).text, expected, keys);
   }
+});
+
+test("nano keeps its cut buffer when another file comes to the front", () => {
+  edit({ program: "nano", text: "a\n", keys: "<C-k>" });
+  assert.equal(edit({ program: "nano", text: "b\n", keys: "<C-u>" }).text, "a\nb\n");
 });
 
 test("Vim's jumps stay with their file, and its registers go on to the next", () => {

@@ -27,14 +27,16 @@ function smallestChange(old, next) {
  * @param {import("@codemirror/state").EditorState} state
  * @param {string} original
  */
-export function textLike(state, original) {
+export function textLike(state, original, lineEnding = firstEnding(original)) {
   const change = smallestChange(state.toText(original).toString(), state.doc.toString());
   if (!change) return original;
 
-  const [lineEnding] = /\r\n?|\n/.exec(original) ?? ["\n"];
   const inserted = change.insert.replaceAll("\n", lineEnding);
   return original.slice(0, offsetIn(original, change.from)) + inserted + original.slice(offsetIn(original, change.to));
 }
+
+/** @param {string} text */
+const firstEnding = (text) => /\r\n?|\n/.exec(text)?.[0] ?? "\n";
 
 /**
  * Returns a file's text as Vim shows it: the last line ending starts no further line.
@@ -49,7 +51,7 @@ export const withoutLastEnding = (text) => text.replace(/\r?\n$/, "");
  */
 export function textWithLastEnding(state, original) {
   const shown = withoutLastEnding(original);
-  return state.doc.length === 0 ? "" : textLike(state, shown) + (original.slice(shown.length) || "\n");
+  return state.doc.length === 0 ? "" : textLike(state, shown, firstEnding(original)) + (original.slice(shown.length) || "\n");
 }
 
 /**

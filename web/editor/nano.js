@@ -17,11 +17,12 @@ const ALWAYS_ON = /^set (autoindent|constantshow|linenumbers|mouse|nowrap|smarth
 
 /** @type {string[]} */
 const searchHistory = [];
+/** All files share it, so that text that was cut survives a look at another tab. */
+let cutBuffer = "";
 
 export class Nano {
   isCaseSensitive = false;
   isRegExp = false;
-  cutBuffer = "";
   /** The state after the last cut. A cut that follows it directly adds to the buffer. @type {EditorState | undefined} */
   afterCut;
   /** Whether the last key was Ctrl-O. nano then confirms the file name, so its users press Enter next. */
@@ -74,7 +75,7 @@ export class Nano {
       "Ctrl-/ Ctrl-_ Alt-g": () => this.file.commandLine.ask({ label: "Enter line number, column number: ", accept: (answer) => this.goTo(answer) }),
       "Ctrl-k": () => this.cut({ keepsText: false }),
       "Alt-6": () => this.cut({ keepsText: true }),
-      "Ctrl-u": (view) => view.state.readOnly || view.dispatch(view.state.replaceSelection(this.cutBuffer), { scrollIntoView: true }),
+      "Ctrl-u": () => this.paste(),
       "Alt-}": indentMore,
       "Alt-{": indentLess,
       "Alt-u": undo,
@@ -95,7 +96,8 @@ export class Nano {
   /** Call once the editor has the extension. */
   attach() {
     this.file.notify(this.errors.join("\n"));
-    if (this.position) this.goTo(this.position);
+    // On a return from another tab, the cursor stays where the user left it.
+    if (this.position && this.view.state.selection.main.head === 0) this.goTo(this.position);
   }
 
   /** @param {KeyboardEvent} event */
@@ -127,9 +129,16 @@ export class Nano {
     if (from === to) return;
 
     const continues = this.afterCut?.doc === state.doc && this.afterCut.selection.eq(state.selection);
-    this.cutBuffer = (continues ? this.cutBuffer : "") + (main.empty ? `${line.text}\n` : state.sliceDoc(from, to));
+    cutBuffer = (continues ? cutBuffer : "") + (main.empty ? `${line.text}\n` : state.sliceDoc(from, to));
     this.view.dispatch(keepsText || state.readOnly ? { selection: { anchor: to } } : { changes: { from, to }, userEvent: "delete.cut" });
     this.afterCut = this.view.state;
+  }
+
+  /** Inserts the cut buffer at the cursor. Selected text stays. */
+  paste() {
+    const { readOnly, selection } = this.view.state;
+    const from = selection.main.head;
+    if (!readOnly) this.view.dispatch({ changes: { from, insert: cutBuffer }, selection: { anchor: from + cutBuffer.length }, scrollIntoView: true });
   }
 
   /** @param {string} position A line, and optionally a column. */

@@ -34,15 +34,16 @@ document.body.append(commandLine.dom);
 
 /**
  * Opens a text, presses keys and returns the result. Interface text appears as its ID and its values.
- * @param {{text: string, keys: string, program?: string, path?: string, rc?: string, commands?: string[], isLocked?: boolean}} session
+ * @param {{text: string, keys: string, program?: string, path?: string, rc?: string, commands?: string[], isLocked?: boolean,
+ *   hasConflict?: boolean}} session
  */
-export function edit({ text, keys, program = "vim", path = "file", rc = "", commands = [], isLocked = false }) {
+export function edit({ text, keys, program = "vim", path = "file", rc = "", commands = [], isLocked = false, hasConflict = false }) {
   let notice = "";
   /** @type {import("../../../web/editor/keys.js").FileCommands} */
   const file = {
     commandLine,
     isModified: () => view.state.doc.toString() !== text,
-    save: () => true,
+    save: () => !hasConflict,
     revert() {},
     exit() {},
     finish() {},

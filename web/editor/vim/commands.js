@@ -12,8 +12,7 @@ import { set } from "./options.js";
 /** @type {import("./ex.js").Command[]} */
 export const COMMANDS = [
   { names: "w[rite] wa[ll] up[date]", takes: "none", run: (session) => session.save() },
-  { names: "wq wqa[ll]", takes: "none", run: (session) => session.save() && session.exit() },
-  { names: "x[it] xa[ll] exi[t]", takes: "none", run: (session) => (!session.file.isModified() || session.save()) && session.exit() },
+  { names: "wq wqa[ll] x[it] xa[ll] exi[t]", takes: "none", run: saveAndExit },
   { names: "q[uit] qa[ll] quita[ll] e[dit]", takes: "none", run: abandon },
 
   { names: "s[ubstitute] &", range: "line", takes: "line", run: (session, call) => session.search.substitute(call) },
@@ -51,6 +50,12 @@ export function runInLibrary(session, { name, first, last, hasRange, isForced, t
   // The library would type the `!` of `:normal!`.
   const bang = isForced && name !== "normal" ? "!" : "";
   Vim.handleEx(session.cm, `${hasRange ? `${first},${last}` : ""}${name}${bang}${text && ` ${text}`}`);
+}
+
+/** @type {Run} */
+function saveAndExit(session, { name }) {
+  if (name.startsWith("wq") || session.file.isModified()) session.save();
+  session.exit();
 }
 
 /** @type {Run} */

@@ -57,12 +57,12 @@ function executeFirst(session, line, isInGlobal) {
   }
 
   const found = NAMES.find(({ name, shortest }) => name.startsWith(typedName) && typedName.startsWith(shortest));
-  if (!found) throw new Unsupported(`:${line}`);
+  if (!found) throw new Unsupported(`:${line}`, adviceFor(rest));
 
   const { command, name } = found;
   const [text, next] = splitArguments(tail, command);
   const hasRange = addresses.length > 0;
-  if ((hasRange && !command.range) || (text && command.takes === "none")) throw new Unsupported(`:${line}`);
+  if ((hasRange && !command.range) || (text && command.takes === "none")) throw new Unsupported(`:${line}`, adviceFor(rest));
 
   const lineCount = session.view.state.doc.lines;
   const defaultRange = command.range === "file" ? [1, lineCount] : [session.lineNumber];
@@ -74,6 +74,16 @@ function executeFirst(session, line, isInGlobal) {
   /** @type {unknown} */
   const unused = command.run(session, { name, first, last, hasRange, isForced: bang === "!", isInGlobal, text });
   return command.takes === "line" && typeof unused === "string" ? unused : next;
+}
+
+/**
+ * Returns the ID of the interface text that says what to do instead of an unsupported command, if there is one.
+ * @param {string} command The command without its range.
+ */
+function adviceFor(command) {
+  if (/^\s*(!|r(ead)?\s*!|w(rite)?\s+!|(sh|shell|ter|term|terminal)\b)/.test(command)) return "editor-unsupported-shell";
+  if (/^\s*(w|write|wq|x|xit|up|update|sav|save|saveas)\b/.test(command)) return "editor-unsupported-write";
+  return undefined;
 }
 
 /**

@@ -57,6 +57,8 @@ export class Mappings {
     Vim.mapclear();
     Vim.setOption("insertModeEscKeysTimeout", timeoutlen);
     Vim.noremap("&", ":s<CR>", "normal");
+    // The library ignores `!`, and would run the shell command after it as keys that change the text.
+    for (const mode of ["normal", "visual"]) Vim.noremap("!", ":!", mode);
     for (const key of "cs") Vim.mapCommand(key, "operator", "changeSelection", {}, { context: "visual" });
     if (!this.startsMapping(",")) Vim.mapCommand(",", "motion", "repeatLastCharacterSearch", { forward: false }, {});
     if (!this.startsMapping("<Space>")) Vim.noremap("<Space>", "l", ANY_MODE);

@@ -17,7 +17,7 @@ import { getCM, vim } from "@replit/codemirror-vim";
 import { completionListKeys } from "../keys.js";
 import { confirmedMatch } from "../replace.js";
 import { display, highlightMatches } from "./display.js";
-import { Unsupported, UnsupportedOption, VimError } from "./errors.js";
+import { Unsupported, VimError } from "./errors.js";
 import { execute } from "./ex.js";
 import { breakLine, deleteIndent, insertTab, leadingBlanks, removeUnusedIndent, typeOutdenting } from "./indent.js";
 import { connect, resetLibrary, vimSession } from "./library.js";
@@ -225,8 +225,7 @@ export class VimSession {
     } catch (error) {
       if (!(error instanceof VimError)) throw error;
 
-      const id = error instanceof UnsupportedOption ? "editor-unsupported-option" : "editor-unsupported";
-      output.push(this.script.origin + (error instanceof Unsupported ? this.file.message(id, { name: error.message }) : error.message));
+      output.push(this.script.origin + (error instanceof Unsupported ? this.file.message(error.textId, { name: error.message }) : error.message));
       return undefined;
     } finally {
       if (isOutermost) {
@@ -283,9 +282,10 @@ export class VimSession {
     this.cm.state.vim.lastMotion = null;
   }
 
+  /** Throws if the file has a conflict, so that the rest of `:w | q!` doesn't discard the text. */
   save() {
     this.script.fire("write", this.startup.path);
-    return this.file.save();
+    if (!this.file.save()) throw new VimError(this.file.message("editor-choose-first"));
   }
 
   exit() {
