@@ -123,6 +123,8 @@ pub struct Host<'a> {
     pub calls: &'a mut Vec<(u64, Call)>,
     /// The ID of the next network call.
     pub next_call: &'a mut u64,
+    /// See [`compat::Compat::early_shell`].
+    pub early_shell: bool,
     /// The sockets for pending replies and chunks.
     pub sockets: &'a mut Sockets,
     /// The limits on guest code. Its usage leaves out this container.
@@ -326,6 +328,7 @@ impl Container {
             streams: host.streams,
             outgoing: host.calls,
             next_call: host.next_call,
+            early_shell: host.early_shell,
             calls,
             planned,
             tool_calls,

@@ -113,6 +113,8 @@ pub struct ContainerHost<'a> {
     pub outgoing: &'a mut Vec<(u64, Call)>,
     /// The ID of the next network call.
     pub next_call: &'a mut u64,
+    /// See [`compat::Compat::early_shell`].
+    pub early_shell: bool,
     /// In-flight network calls. See [`ProcessTable::calls`].
     pub calls: &'a mut Vec<(u64, u64, Tool)>,
     /// The processes that run servers.
@@ -328,6 +330,10 @@ impl shell::Host for ContainerHost<'_> {
 
     fn provides(&self, name: &str, files: &Files<'_>) -> bool {
         self.image_context.has(name) || may_be_installed(name, files)
+    }
+
+    fn has_early_shell(&self) -> bool {
+        self.early_shell
     }
 
     fn program_names(&self) -> Vec<String> {

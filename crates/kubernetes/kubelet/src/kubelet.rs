@@ -192,9 +192,10 @@ impl Kubelet {
         &self.config
     }
 
-    /// Turns on behaviors of earlier releases, for the containers that start from now on.
+    /// Turns on behaviors of earlier releases, for all shells and the containers that start from now on.
     pub fn set_compat(&mut self, compat: Compat) {
         self.compat = compat;
+        self.machine.early_shell = compat.early_shell;
     }
 
     /// Returns whether a Pod has running containers and none of them serves the TCP port.

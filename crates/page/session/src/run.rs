@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use base::{BTreeMap, Duration, Instant, Str};
-use cluster::{Cluster, Entry, read_log};
+use cluster::{Cluster, Compat, Entry, read_log};
 use history::{BranchId, RunHistory};
 use i18n::t;
 use protocol::{Annotations, Key, LogLine, Message, Moment, Start, Subscription, View, ViewFrame};
@@ -286,11 +286,16 @@ impl Run {
         let (log, end) = share.run_within(max).map_err(|error| t!("open-link-error", error))?;
 
         let first_stop = log.first().map_or(end, |entry| entry.at.min(end));
+        let compat = scenario::legacy::lesson_compat(share);
         let mut run = match preloaded {
-            Some(run) if run.origin == share.origin && run.cluster.now() < first_stop => {
+            Some(run)
+                if run.origin == share.origin
+                    && run.cluster.config().compat == compat
+                    && run.cluster.now() < first_stop =>
+            {
                 Run { title: scenario.title.clone(), ..run }
             }
-            _ => Run::of(&scenario, share.origin.clone())?,
+            _ => Run::with_compat(&scenario, share.origin.clone(), compat)?,
         };
 
         run.opening_link = Some(Box::new(share.clone()));
@@ -321,7 +326,7 @@ impl Run {
 
         run.begin(scenario, step, Instant::START + share.opened.unwrap_or_default());
         if let Some(session) = &mut run.branch_state.session {
-            session.set_compat(scenario::legacy::lesson_compat(share));
+            session.set_compat(compat);
         }
         run.expect(PendingRestore { progress: share.standing.clone() });
         if !share.recording.is_empty() {
@@ -343,7 +348,12 @@ impl Run {
     }
 
     pub(crate) fn of(scenario: &Scenario, origin: Origin) -> Result<Run, StartError> {
+        Run::with_compat(scenario, origin, Compat::default())
+    }
+
+    fn with_compat(scenario: &Scenario, origin: Origin, compat: Compat) -> Result<Run, StartError> {
         let mut cluster = Cluster::new(scenario.config());
+        cluster.set_compat(compat);
         cluster
             .apply_start(&scenario.manifests)
             .map_err(|error| t!("open-manifests-error", error))?;

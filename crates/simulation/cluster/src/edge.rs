@@ -309,6 +309,13 @@ impl Cluster {
     pub fn command(&mut self, command: Command) {
         let number = self.inputs.record(self.now, command.clone());
         self.begin_outcome(number, &command);
+
+        let compat = self.config.compat;
+        let early_shell = self.log().len() <= compat.typed_commands;
+        if early_shell != compat.early_shell {
+            self.set_compat(crate::Compat { early_shell, ..compat });
+        }
+
         // A scenario's own commands stay out of the history, where they would give away an incident.
         if let Command::Terminal(line) = &command {
             self.workstation.add_to_history(line);

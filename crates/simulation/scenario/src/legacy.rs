@@ -15,6 +15,7 @@ pub const LENIENT_TOOLS: Compat = Compat {
     guessed_programs: false,
     early_grading: false,
     typed_commands: 0,
+    early_shell: false,
 };
 
 /// Also accepts the programs and image builds that earlier releases didn't run.
@@ -40,7 +41,7 @@ impl SubmissionFormat {
     }
 }
 
-/// Returns the behaviors with which a lesson's checks judge a saved or submitted run.
+/// Returns the behaviors with which a saved or submitted run is replayed, and judged by its lesson.
 ///
 /// A student can continue a run in a later release, so each command keeps the rules under which it
 /// was entered. A link without progress gets the current ones, unless it's from an early release.

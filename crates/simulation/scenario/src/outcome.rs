@@ -68,7 +68,8 @@ pub fn replay(
     seen: Option<Seen>,
     on_checkpoint: &mut dyn FnMut(Checkpoint),
 ) -> Result<Outcome, ApplyError> {
-    let (cluster, recorder) = HistoryRecorder::start(scenario)?;
+    let (mut cluster, recorder) = HistoryRecorder::start(scenario)?;
+    cluster.set_compat(replayer.compat);
     let progress = vec![Progress::default(); scenario.checks.len()];
     let mut playback = Playback { scenario, log, replayer, cluster, recorder, progress };
     let end = Instant::START + until;

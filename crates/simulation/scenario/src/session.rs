@@ -131,9 +131,10 @@ impl LessonSession {
 
     /// Applies the result of [`crate::legacy::lesson_compat`]. Call it before the first evaluation.
     pub fn set_compat(&mut self, compat: Compat) {
+        self.compat = compat;
+
         let mut checks = self.scenario.steps.iter().flat_map(|step| &step.checks);
         if compat.typed_commands > 0 && checks.any(Check::looks_at_commands) {
-            self.compat = compat;
             for check in Rc::make_mut(&mut self.scenario).step_checks_mut() {
                 check.set_typed_commands(compat.typed_commands);
             }

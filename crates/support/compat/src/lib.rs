@@ -16,7 +16,10 @@ pub struct Compat {
     /// Whether the grading rules of release 8ddf9770 apply: checks compare literally, inherited
     /// steps count, and an exam task stays solved.
     pub early_grading: bool,
-    /// The number of leading log entries for which a `ran` check compares the typed text, as releases
-    /// up to f14bd5c7 did, instead of the commands that ran.
+    /// The number of leading log entries that come from releases up to f14bd5c7. For those, a `ran`
+    /// check compares the typed text instead of the commands that ran.
     pub typed_commands: usize,
+    /// Whether shells behave as in those releases. The cluster keeps this on while its latest command
+    /// is one of the `typed_commands`.
+    pub early_shell: bool,
 }

@@ -174,10 +174,11 @@ impl Replay {
     /// Starts a replay from a prepared cluster. Returns `None` if the lesson has no steps.
     pub fn new(answer: Option<usize>, start: StartState, plan: Plan) -> Option<Replay> {
         let opens = Instant::START + start.lesson.opens;
-        let StartState { lesson, cluster, recorder } = start;
+        let StartState { lesson, mut cluster, recorder } = start;
         let mut session = LessonSession::start(lesson, opens)?;
         session.mark_skipped(&plan.skipped);
         session.set_compat(plan.compat);
+        cluster.set_compat(plan.compat);
         let revision = cluster.server().revision();
         let mut replay = Replay {
             transcript: None,
@@ -314,7 +315,8 @@ impl Replay {
 
     /// Turns on behaviors of earlier releases for the rest of the replay.
     pub fn set_compat(&mut self, compat: Compat) {
-        self.cluster.set_compat(compat);
+        let typed_commands = self.plan.compat.typed_commands;
+        self.cluster.set_compat(Compat { typed_commands, ..compat });
     }
 
     /// Adds a pause before each command, and lets the final step open as soon as the previous one

@@ -55,7 +55,9 @@ impl Processes {
 
         // Quoting bypasses an alias, as in `\rm`.
         let first_piece = simple.words.first().and_then(|word| word.first());
-        if !matches!(first_piece, Some(Piece::Text(text, true)) if !text.is_empty()) {
+        if world.host.has_early_shell() {
+            words = crate::alias::expand_first_alias(&process.aliases, words);
+        } else if !matches!(first_piece, Some(Piece::Text(text, true)) if !text.is_empty()) {
             words = crate::expand_aliases(&process.aliases, words);
         }
         let function = words.first().and_then(|name| process.functions.get(name.as_str()));

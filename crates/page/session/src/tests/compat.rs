@@ -1,5 +1,6 @@
 //! Opens the links and files that release 6a373d20 saved. See `tests/compat/README.md`.
 
+mod early_shell;
 pub(crate) mod f14bd5c7;
 pub(crate) mod f2b31c35;
 

@@ -101,12 +101,13 @@ pub fn open_session(cluster: &mut dyn ClusterAccess, text: &str) {
         return apply(cluster, manifests);
     }
 
+    let script = paste::script_with(text, cluster.compat());
     let now = cluster.now();
     let command = cluster.command_number();
     let sessions = &mut cluster.workstation_mut().sessions;
     let number = sessions.add_line(command);
 
-    match paste::script(text).and_then(|script| Ok(compile(&script)?)) {
+    match script.and_then(|script| Ok(compile(&script)?)) {
         Ok(script) => {
             sessions.start_shell(number, script, now);
             advance_sessions(cluster);

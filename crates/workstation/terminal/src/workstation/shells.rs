@@ -94,6 +94,10 @@ impl Host for Shells<'_> {
         programs::overrides_shell(name, self.cluster)
     }
 
+    fn has_early_shell(&self) -> bool {
+        self.cluster.compat().early_shell
+    }
+
     fn program_names(&self) -> Vec<String> {
         programs::names()
     }

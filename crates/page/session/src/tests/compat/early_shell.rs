@@ -1,0 +1,77 @@
+//! The commands of releases up to f14bd5c7 run in the shell of those releases.
+
+use base::{Duration, Instant};
+use cluster::{Command as Input, CommandOutcome, Entry, write_log};
+use grading::Submission;
+use protocol::{Command, Start, TimeCommand};
+use scenario::{LessonProgress, Origin, Replayer, Share};
+
+use crate::tests::classroom::{grade, submit};
+use crate::tests::page::Page;
+
+/// Command lines that now succeed, with their exit codes in f14bd5c7.
+const LINES: [(&str, i32); 8] = [
+    ("alias one=true two=one; two", 127),
+    ("alias seq=false; \\seq 1", 1),
+    ("echo 'touch seen' > ~/.bashrc; timeout -s KILL 1 bash; test -f seen", 1),
+    ("false\necho 'source <(kubectl completion bash)' > rc", 1),
+    ("history > lines && true", 127),
+    ("timeout 1 top -n1", 124),
+    ("touch a; yes | rm -i a", 2),
+    ("kubectl exec deploy/web -- sh -c 'touch /tmp/a; yes | rm -i /tmp/a'", 2),
+];
+
+fn saved_lesson() -> Share {
+    let entry = |((line, _), index): (&(&str, i32), i64)| Entry {
+        at: Instant::START + Duration::secs(60 + 2 * index),
+        command: Input::Terminal((*line).into()),
+    };
+    let log: Vec<Entry> = LINES.iter().zip(0..).map(entry).collect();
+    Share {
+        log: write_log(&log).into(),
+        moment: Some(Duration::secs(80)),
+        trace: Some(1),
+        outcomes: LINES.map(|(_, code)| CommandOutcome { status: Some(code), objects: 0 }).into(),
+        standing: Some(LessonProgress { typed_commands: usize::MAX, ..Default::default() }),
+        ..Share::new(Origin::Lesson("self-heal@4".into()))
+    }
+}
+
+#[track_caller]
+fn open(fragment: String) -> Page {
+    let mut page = Page::open(Start::Share(fragment));
+    page.finish("true");
+    assert_eq!(page.differences, [""; 0]);
+    page
+}
+
+#[test]
+fn a_continued_lesson_has_the_early_shell_only_for_its_early_commands() {
+    let mut page = open(saved_lesson().to_fragment());
+    for (line, _) in LINES {
+        page.finish(line);
+        assert_eq!(page.code, Some(0), "{line}");
+    }
+
+    page.send(Command::Time(TimeCommand::Keep));
+    open(page.fragment.clone());
+
+    let mut submission = Submission::read_all(&submit(&mut page, "Ann")).remove(0).unwrap();
+    (submission.build, submission.link) = ("0.9.0+old".into(), saved_lesson().to_fragment());
+    let notes = grade(&submission.to_code()).all[0].notes.join(" ");
+    assert!(!notes.contains("Command"), "{notes}");
+}
+
+#[test]
+fn the_command_line_replays_with_the_early_shell() {
+    let share = saved_lesson();
+    let (lesson, (log, _)) = (share.scenario().unwrap(), share.run().unwrap());
+    let seen = scenario::Report::of(&share, "old").unwrap().seen;
+
+    let mut differences = None;
+    scenario::replay(&lesson, &log, Replayer::new(&share), Duration::secs(80), seen, &mut |at| {
+        differences = Some(at.verification.differences)
+    })
+    .unwrap();
+    assert_eq!(differences, Some(Vec::new()));
+}
