@@ -23,8 +23,6 @@ pub use field::{Field, forward, key_press};
 pub use key_row::KeyRow;
 pub use type_ahead::use_type_ahead;
 
-/// Ctrl-U and Ctrl-C, which the simulator passes on to a shell in a container.
-const CANCEL_LINE: &str = "\u{15}\u{3}";
 const CTRL_D: &str = "\u{4}";
 
 thread_local! {
@@ -219,9 +217,7 @@ impl Prompt {
         match self.options.reader {
             Reader::Workstation | Reader::Program(_) if had_text => {}
             // An interrupt would end the session.
-            Reader::Program(id) => {
-                self.tell(TerminalCommand::Input { id, text: CANCEL_LINE.into() })
-            }
+            Reader::Program(id) => self.tell(TerminalCommand::CancelLine { id }),
             Reader::Question(id) => self.tell(TerminalCommand::Interrupt { id }),
             Reader::Workstation => {
                 for &id in self.options.running.iter() {

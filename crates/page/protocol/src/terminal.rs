@@ -26,6 +26,11 @@ pub enum TerminalCommand {
         /// The ID of the command.
         id: u32,
     },
+    /// Cancels the line that is being entered in a running command's shell, which stays open.
+    CancelLine {
+        /// The ID of the command.
+        id: u32,
+    },
     /// Ends the editor that a command waits for.
     CloseEditor {
         /// The ID of the command.

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 
 use api::KINDS;
 use api::object::{Key as ObjectKey, KindInfo};
-use cluster::{Cluster, Command as Input, EditRequest, TerminalOutput};
+use cluster::{CANCEL_LINE, Cluster, Command as Input, EditRequest, TerminalOutput};
 use protocol::output::{ESCAPE, chars_outside_sequences, plain_text};
-use protocol::{Completion, Key, Mention, Message, Reads, TerminalCommand, TerminalMessage};
+use protocol::{Key, Mention, Message, Reads, TerminalCommand, TerminalMessage};
 
 use crate::host::CommandContext;
 use crate::run::OutputTarget;
@@ -89,6 +89,9 @@ impl CommandContext<'_> {
             (_, TerminalCommand::Input { id, text }) => {
                 self.send_to_session(id, |cluster, session| cluster.typed(session, &text));
             }
+            (_, TerminalCommand::CancelLine { id }) => {
+                self.send_to_session(id, |cluster, session| cluster.typed(session, CANCEL_LINE));
+            }
             (_, TerminalCommand::CloseEditor { id }) => {
                 let text = cluster::EDITOR_CLOSED.into();
                 self.send_to_session(id, |_, session| Input::Input { session, text });
@@ -96,14 +99,7 @@ impl CommandContext<'_> {
             (_, TerminalCommand::Complete { id, line }) => {
                 let mut copy = self.workspace.for_completion(&line, self.run);
                 let found = copy.as_mut().unwrap_or(&mut self.run.cluster).complete(&line);
-                let choices = found.choices.into_iter();
-                let choices = choices.map(|(text, hint)| Completion { text, hint }).collect();
-                let from = found.from as u32;
-                self.out.push(Message::Terminal(TerminalMessage::Completions {
-                    id,
-                    from,
-                    choices,
-                }));
+                self.send_choices(id, found.from, found.choices);
             }
             _ => {}
         }
@@ -111,12 +107,7 @@ impl CommandContext<'_> {
 
     /// Sends an input to the shell session of terminal command `id`.
     fn send_to_session(&mut self, id: u32, command: impl FnOnce(&Cluster, usize) -> Input) {
-        let session = self
-            .run
-            .running_commands
-            .iter()
-            .find(|(_, running_commands)| **running_commands == OutputTarget::Line(id));
-        if let Some((&session, _)) = session {
+        if let Some(session) = self.run.session_of(id) {
             // A shell or a script that has waited for this input may go on to read files.
             let input = command(&self.run.cluster, session);
             let notices = self.workspace.hand_over_for_input(&input, self.run);

@@ -66,6 +66,7 @@ pub use outcomes::CommandOutcome;
 pub use platform::{Platform, Preset};
 pub use process::{Body, Pid, Process};
 pub use quorum::Later;
+pub use shell::terminal::CANCEL_LINE;
 pub use streams::{StreamId, refused_late};
 pub use terminal::invocation::{self, Invocation};
 pub use terminal::workstation::{

@@ -146,6 +146,7 @@ fn choices(cx: &mut Cx<'_>, before: &[&str], last: &str) -> (usize, Choices) {
     };
     match *program {
         "kubectl" | "k" => kubectl_choices(cx, words, last),
+        "ssh" if words.is_empty() => (0, names(cx, resource::known("nodes"), "")),
         "watch" | "xargs" | "sudo" | "time" => {
             match words.iter().position(|word| matches!(*word, "kubectl" | "k")) {
                 Some(at) => kubectl_choices(cx, &words[at + 1..], last),

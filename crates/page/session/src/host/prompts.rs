@@ -27,7 +27,8 @@ impl CommandContext<'_> {
         self.send_choices(id, history.dropped + 1, lines.collect());
     }
 
-    fn send_choices(&mut self, id: u32, from: usize, choices: Vec<(String, String)>) {
+    /// Answers request `id` with choices, each of which is a text and a hint.
+    pub(crate) fn send_choices(&mut self, id: u32, from: usize, choices: Vec<(String, String)>) {
         let choices = choices.into_iter().map(|(text, hint)| Completion { text, hint }).collect();
         let from = from as u32;
         self.out.push(Message::Terminal(TerminalMessage::Completions { id, from, choices }));
@@ -59,7 +60,8 @@ impl Run {
         })
     }
 
-    fn session_of(&self, command: u32) -> Option<usize> {
+    /// Returns the shell session of a running terminal command.
+    pub(crate) fn session_of(&self, command: u32) -> Option<usize> {
         let mut commands = self.running_commands.iter();
         commands
             .find(|(_, target)| **target == OutputTarget::Line(command))
@@ -72,6 +74,13 @@ mod tests {
     use protocol::{Command, TerminalCommand};
 
     use crate::tests::page::running;
+
+    #[test]
+    fn ssh_completes_the_names_of_nodes() {
+        let mut cluster = cluster::Cluster::new(cluster::Config { nodes: 1, ..Default::default() });
+        cluster.run_for(base::Duration::secs(10));
+        assert_eq!(cluster.complete("ssh no").choices[0].0, "node-1");
+    }
 
     #[test]
     fn a_question_is_asked_even_if_the_clock_jumps() {

@@ -136,3 +136,10 @@ fn standard_fault_commands_equal_the_older_ones() {
         assert_eq!(ScriptCommand::of(standard).unwrap(), ScriptCommand::of(older).unwrap());
     }
 }
+
+#[test]
+fn an_operator_ends_a_heredoc_delimiter() {
+    for line in ["cat <<EOF>file", "cat <<'EOF'>file", "cat <<-EOF|wc", "cat << EOF; ls"] {
+        assert_eq!(heredoc_delimiter(line).as_deref(), Some("EOF"), "{line}");
+    }
+}

@@ -10,9 +10,9 @@ use shell::tools::shell_quoted;
 use super::{Client, ParsedArgs};
 use crate::invocation::ProcessEnv;
 
-/// The variable with the answer. A client that has it doesn't ask.
+/// The environment variable with the answer. A client that has it doesn't ask.
 const ANSWER: &str = "__PASSWORD";
-/// The variable that makes a client log in without running its query.
+/// The environment variable that makes a client log in without running its query.
 const LOGIN_ONLY: &str = "__LOGIN_ONLY";
 
 /// When a client asks for a password.
