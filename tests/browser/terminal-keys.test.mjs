@@ -32,7 +32,8 @@ test("with a keyboard", async (t) => {
     await page.locator("#dock-terminal").evaluate((pane) => (pane.inert = true));
     await page.evaluate(() => (globalThis.orreryIsComplete = () => false));
     await press(page, "Type a command");
-    await keyboard.type(`${FIRST_COMMAND}\nls /`);
+    await keyboard.type(`${FIRST_COMMAND}\nls/`);
+    for (const key of ["ArrowLeft", " ", "ArrowRight", "Tab"]) await keyboard.press(key);
     await page.locator("#dock-terminal").evaluate((pane) => {
       pane.inert = false;
       globalThis.orreryIsComplete = () => true;

@@ -75,7 +75,7 @@ test("an exam's habits work without waiting for the editor or the prompt", async
   const { page } = opened;
   /** @param {string} keys */
   const typeAhead = async (keys) => {
-    for (const key of keys) await page.keyboard.press({ "\x1b": "Escape", "\t": "Tab" }[key] ?? key);
+    for (const key of keys) await page.keyboard.press({ "\x1b": "Escape", "\t": "Tab", "←": "ArrowLeft" }[key] ?? key);
   };
   await type(page, "echo 'set sw=4 rnu' > ~/.vimrc; echo 'colorscheme desert' >> ~/.vimrc; echo set$?");
   await printed(page, "set0");
@@ -88,7 +88,7 @@ test("an exam's habits work without waiting for the editor or the prompt", async
 
   await t.test("keys return to the prompt if no editor opens", async () => {
     await run(page, "vim a b");
-    await typeAhead("echo $((6*111))\n");
+    await typeAhead("echo $((6*11))←←1\n");
     await printed(page, "666");
   });
 

@@ -14,6 +14,18 @@ const EDITOR_COMMAND = /(^|[;&|])\s*(sudo\s+|\w+=\S*\s+)*(n?vim?|view|nano|(k|ku
  * @typedef {{init: KeyboardEventInit, text: string}} KeptKey
  */
 
+/**
+ * Deletes or moves the cursor, which the browser does only for a real key.
+ * @param {KeyboardEventInit} init
+ */
+function editWith({ key, ctrlKey, altKey, shiftKey }) {
+  const action = shiftKey ? "extend" : "move";
+  if (key === "Backspace") document.execCommand("delete");
+  if (key === "Delete") document.execCommand("forwardDelete");
+  if (key === "Home" || key === "End") getSelection()?.modify(action, key === "Home" ? "backward" : "forward", "lineboundary");
+  if (key === "ArrowLeft" || key === "ArrowRight") getSelection()?.modify(action, key === "ArrowLeft" ? "left" : "right", ctrlKey || altKey ? "word" : "character");
+}
+
 const isAtPrompt = () => Boolean(document.activeElement?.matches(".terminal textarea"));
 
 export class TypeAhead {
@@ -114,10 +126,13 @@ export class TypeAhead {
 
   /** @param {ClipboardEvent} event */
   keepPasted(event) {
-    const shortcut = this.keys.at(-1);
-    if (shortcut?.init.key?.toLowerCase() !== "v") return;
+    const last = this.keys.at(-1);
+    if (!last) return;
 
-    shortcut.text += event.clipboardData?.getData("text/plain") ?? "";
+    const text = event.clipboardData?.getData("text/plain") ?? "";
+    // The text belongs to its shortcut, which Vim may take for a command.
+    if (last.init.key?.toLowerCase() === "v" && !last.text) last.text = text;
+    else this.keys.push({ init: { key: "Paste" }, text });
     event.stopImmediatePropagation();
     event.preventDefault();
   }
@@ -131,7 +146,7 @@ export class TypeAhead {
       const target = document.activeElement?.shadowRoot?.activeElement ?? document.activeElement;
       const isUnhandled = target?.dispatchEvent(new KeyboardEvent("keydown", { ...init, bubbles: true, cancelable: true, composed: true }));
       if (isUnhandled && text) document.execCommand("insertText", false, text);
-      if (isUnhandled && init.key === "Backspace") document.execCommand("delete");
+      if (isUnhandled) editWith(init);
 
       // The key can open or exit an editor. It stays in the queue meanwhile, so that new keys don't overtake it.
       await new Promise((resolve) => setTimeout(resolve));

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use wasm_bindgen::prelude::*;
-use web_sys::{Element, HtmlDocument, HtmlTextAreaElement, KeyboardEvent};
+use web_sys::{Document, Element, HtmlDocument, HtmlTextAreaElement, KeyboardEvent};
 
 use crate::readline::{KeyPress, Line};
 
@@ -118,6 +118,8 @@ pub(super) fn simulate(key: &JsValue, field: &Element) {
 
     let name = event.key();
     let (command, text) = match name.as_str() {
+        "ArrowLeft" => return move_cursor("left", &document),
+        "ArrowRight" => return move_cursor("right", &document),
         "Backspace" => ("delete", ""),
         "Enter" => ("insertText", "\n"),
         text if text.chars().count() == 1 => ("insertText", text),
@@ -126,6 +128,13 @@ pub(super) fn simulate(key: &JsValue, field: &Element) {
     // Nothing else edits as a key does, with an `input` event. It throws only in an XML document.
     let document: HtmlDocument = document.unchecked_into();
     let _ = document.exec_command_with_show_ui_and_value(command, false, text);
+}
+
+fn move_cursor(direction: &str, document: &Document) {
+    if let Ok(Some(selection)) = document.get_selection() {
+        // Only an unknown argument makes this fail.
+        let _ = selection.modify("move", direction, "character");
+    }
 }
 
 fn dispatch(key: &JsValue, field: &Element) -> KeyboardEvent {

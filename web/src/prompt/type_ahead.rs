@@ -1,5 +1,6 @@
 //! Keeps what is typed between asking for a prompt and its appearance. On a first visit, the
-//! terminal's code can still be downloading.
+//! terminal's code can still be downloading. `web/loader/type-ahead.js` keeps the keys that wait for
+//! an editor.
 
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -26,7 +27,7 @@ pub fn use_type_ahead() {
                 && let Some(field) = found(prompt)
             {
                 forward(&event, &field);
-            } else if is_text(&event) {
+            } else if is_for_prompt(&event, !held.borrow().is_empty()) {
                 event.prevent_default();
                 event.stop_immediate_propagation();
                 held.borrow_mut().push(event);
@@ -43,8 +44,14 @@ pub fn use_type_ahead() {
     });
 }
 
-fn is_text(event: &KeyboardEvent) -> bool {
+fn is_for_prompt(event: &KeyboardEvent, has_typed: bool) -> bool {
     let key = event.key();
     let is_shortcut = event.meta_key() || (event.ctrl_key() && !event.alt_key());
-    !is_shortcut && (key.chars().count() == 1 || key == "Enter" || key == "Backspace")
+    match key.as_str() {
+        _ if is_shortcut => false,
+        // As at the prompt, Tab leaves only an empty line.
+        "Tab" => has_typed && !event.shift_key(),
+        "Enter" | "Backspace" => true,
+        _ => key.starts_with("Arrow") || key.chars().count() == 1,
+    }
 }
