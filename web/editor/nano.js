@@ -3,6 +3,7 @@
 //
 // Known deviations:
 // - Ctrl-A, Ctrl-C, Ctrl-V and Ctrl-Z keep their ordinary meanings, because lessons open files with nano.
+// - Ctrl-O saves at once, and can't change the file name.
 // - Shift and the arrow keys select text. There's no mark.
 // - `autoindent`, `linenumbers` and `tabstospaces` are always on, and `tabsize` starts at 2.
 // - Regular expressions are JavaScript's, which lack POSIX classes.
