@@ -114,6 +114,11 @@ mod tests {
     /// Runs a command that prints `text` and exits with `code`, or else waits for input.
     fn run(page: &mut Page, text: &str, code: Option<i32>) {
         page.apply_terminal(TerminalAction::Run { id: 1, line: "kubectl".into() });
+        print(page, text, code);
+    }
+
+    /// Continues the output of the latest command.
+    fn print(page: &mut Page, text: &str, code: Option<i32>) {
         page.terminal_changed(TerminalMessage::Printed {
             id: 1,
             text: text.into(),
@@ -134,7 +139,7 @@ mod tests {
     #[track_caller]
     fn check_offer(fill: impl Fn(&mut Page)) {
         let mut page = Page::default();
-        run(&mut page, "oldest\n", Some(0));
+        run(&mut page, "oldest\n", None);
         assert_eq!(page.toasts.warnings, []);
 
         // Neither an earlier nor a later warning takes the question's place.
@@ -158,7 +163,7 @@ mod tests {
 
     #[test]
     fn a_running_command_offers_its_lines_before_they_scroll_away() {
-        check_offer(|page| run(page, &"row\n".repeat(6_000), None));
+        check_offer(|page| print(page, &"row\n".repeat(6_000), None));
     }
 
     #[test]
