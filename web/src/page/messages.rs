@@ -35,6 +35,7 @@ impl Page {
             Message::Follow(story) => self.follow(story.map(Rc::from)),
             Message::WorkloadsCreated => self.show_new_workloads(),
             Message::Resources(table) => self.run.stage.table = Rc::new(*table),
+            Message::Manifest(_) => {}
             Message::Resilience(message) => self.resilience_changed(message),
 
             Message::Inspection(inspection) => self.set_inspection(*inspection),

@@ -143,6 +143,8 @@ pub enum Command {
     Find(String),
     /// Selects the rows of the Resources table to send. `None` closes the table.
     Resources(Option<crate::ResourceQuery>),
+    /// Says what the Manifest pane shows. `None` closes it.
+    Manifest(Option<crate::ManifestQuery>),
     /// Acts on the resilience test.
     Resilience(crate::ResilienceCommand),
     /// Acts on the tutorial.

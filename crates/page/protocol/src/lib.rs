@@ -19,6 +19,7 @@ mod editor;
 mod exam;
 mod example;
 mod export;
+mod field;
 mod files;
 mod follow;
 mod futures;
@@ -28,6 +29,7 @@ mod handle;
 mod inspect;
 mod item;
 mod lesson;
+mod manifest;
 mod message;
 pub mod model;
 pub mod output;
@@ -64,6 +66,7 @@ pub use exam::{
 };
 pub use example::Example;
 pub use export::{Export, ExportKind, LinkChoices, LinkContents, Review};
+pub use field::Field;
 pub use files::{
     Callout, EditorState, FileCommand, FileDraft, FileMessage, FileTab, FileView, FolderFiles,
     ShownFile, StoredFiles,
@@ -86,6 +89,7 @@ pub use lesson::{
     CheckState, GoalMarker, LessonCard, LessonCommand, LessonState, Prediction, Quiz, Remedy,
     Solution, SolutionAction, StepState, StepTask, Wait, YamlToken,
 };
+pub use manifest::{LineChange, Manifest, ManifestDocument, ManifestLine, ManifestQuery};
 pub use message::{
     AppliedLine, Choice, ClockState, Download, Frame, LogLine, Message, Moment, Problem, Progress,
     Reset, Speed, ViewFrame,

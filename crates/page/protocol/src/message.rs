@@ -218,6 +218,8 @@ pub enum Message {
     Problems(crate::ProblemList),
     /// The visible part of the Resources table. Sent whenever it changes.
     Resources(Box<crate::ResourceTable>),
+    /// The contents of the open Manifest pane. Sent whenever they change.
+    Manifest(Box<crate::Manifest>),
     /// The state or a result of the resilience test.
     Resilience(crate::ResilienceMessage),
     /// The state of the tutorial.
