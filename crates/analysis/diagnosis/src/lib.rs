@@ -40,7 +40,9 @@ pub use health::diagnose;
 pub use path::{Path, PathError, Step, names as item_names};
 pub use pod_status::pod_status;
 pub use risks::findings_and_risks;
+pub use rules::ingresses::{Backend, backends};
 pub use rules::requests::{Visit, of_visit};
+pub use rules::services::intended_workload;
 pub use scope::unchecked;
 pub use service_health::{ServiceFault, ServiceHealth};
 pub use wording::{

@@ -17,6 +17,7 @@ pub const CLASS_ANNOTATION: &str = "metadata.annotations[kubernetes.io/ingress.c
 
 /// A reference to a Service's port.
 pub struct Backend {
+    /// The Service.
     pub service: Key,
     /// The port's name or number.
     port: Str,

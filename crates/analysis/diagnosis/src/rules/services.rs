@@ -286,7 +286,7 @@ pub fn selects(service: &Service, labels: &Json) -> bool {
 /// Finds the one workload that a Service was evidently meant for: it has the Service's name, or it
 /// has no Service and its labels differ only by typing errors. Sharing some labels isn't enough,
 /// because all parts of an application do.
-fn intended_workload<'a>(
+pub fn intended_workload<'a>(
     cluster: &Cluster,
     service: &Service,
     candidates: &'a [Object],
