@@ -131,7 +131,7 @@ pub fn plain(key: &str, kind: Kind, label: &str) -> Item {
         parent: None,
         namespace: String::new(),
         name: label.into(),
-        label: label.into(),
+        label: if kind == Kind::Volume { volume_label(label) } else { label.into() },
         spoken: label.into(),
         state: state(StatusIcon::Plain, ""),
         rank: 0,
@@ -145,6 +145,13 @@ pub fn plain(key: &str, kind: Kind, label: &str) -> Item {
         handles: Vec::new(),
         is_deletable: false,
     }
+}
+
+/// Returns a volume's name without most of the UID that a provisioner gave it: `pvc-81d2…`.
+fn volume_label(name: &str) -> String {
+    const UID_LEN: usize = 36;
+    let uid = name.strip_prefix("pvc-").filter(|uid| uid.len() == UID_LEN);
+    uid.and_then(|uid| uid.get(..4)).map_or_else(|| name.into(), |start| format!("pvc-{start}…"))
 }
 
 /// Creates the basic item for an API object.

@@ -213,22 +213,9 @@ impl Replica<'_> {
             let parent = Some(item.key.clone());
             let volume = bound_volume(cx.world, claim).map(|volume| volume_item(cx, volume));
             items.push(item);
-            items.extend(volume.map(|volume| Item {
-                parent,
-                label: short_volume_name(&volume.name),
-                ..volume
-            }));
+            items.extend(volume.map(|volume| Item { parent, ..volume }));
         }
         items
-    }
-}
-
-/// Shortens the generated name of a dynamically provisioned PV: `pvc-81d2…`.
-fn short_volume_name(name: &str) -> String {
-    const UID_LEN: usize = 36;
-    match name.strip_prefix("pvc-").filter(|uid| uid.len() == UID_LEN) {
-        Some(uid) => format!("pvc-{}…", &uid[..4]),
-        None => name.into(),
     }
 }
 

@@ -112,7 +112,7 @@ fn row_item(server: &ApiServer, write: &WriteRecord, path: &str, row: Row) -> It
         name: path.into(),
         spoken: t!("etcd-key", path),
         model: model(Part::Key(row)),
-        ..plain(&format!("part/etcd#key-{path}"), Kind::Object, &shorten(&write.key.name))
+        ..plain(&format!("part/etcd#key-{path}"), Kind::Object, &write.key.name)
     };
 
     let object = key_of(write.kind, &write.key);
@@ -123,7 +123,7 @@ fn row_item(server: &ApiServer, write: &WriteRecord, path: &str, row: Row) -> It
     item
 }
 
-/// Shortens a text in the middle, because generated names differ at the end.
+/// Shortens a value for a cell in the middle, because generated names differ at the end.
 pub fn shorten(text: &str) -> String {
     const START: usize = 8;
     const END: usize = 5;

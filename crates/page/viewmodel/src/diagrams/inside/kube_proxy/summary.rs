@@ -9,7 +9,7 @@ use super::Shown;
 use super::connection::Connection;
 use super::drift::Drift;
 use crate::diagrams::inside::Inside;
-use crate::diagrams::inside::requests::items::{label_of, node_label};
+use crate::diagrams::inside::requests::items::node_label;
 use crate::diagrams::{marked, says};
 
 /// Returns the summary.
@@ -40,7 +40,7 @@ pub fn of(inside: &Inside<'_>, shown: &Shown<'_>, drift: &Drift) -> Answer {
 }
 
 fn service_name(shown: &Shown<'_>) -> String {
-    shown.service.as_ref().map(|key| label_of(&key.name)).unwrap_or_default()
+    shown.service.as_ref().map(|key| key.name.to_string()).unwrap_or_default()
 }
 
 fn of_failure(shown: &Shown<'_>, connection: &Connection<'_>, drift: &Drift) -> Option<String> {

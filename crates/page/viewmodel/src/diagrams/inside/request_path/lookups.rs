@@ -13,7 +13,7 @@ use protocol::{Item, Kind, StatusIcon};
 
 use super::service_state::{Emptiness, ServiceState};
 use super::walk::Walk;
-use crate::diagrams::inside::requests::items::{self, label_of, node_label};
+use crate::diagrams::inside::requests::items::{self, node_label};
 use crate::diagrams::inside::requests::legs::Leg;
 use crate::diagrams::is_system;
 use crate::diagrams::selection::{PodSelector, selector_handle};
@@ -45,7 +45,7 @@ impl<'a> Walk<'a> {
         let full_name = tried.last().filter(|_| used.is_some()).map(|(full, _)| full.as_str());
         let names = full_name.into_iter().chain([name.as_str()]);
         let mut questions: Vec<String> = names.map(|it| it.trim_end_matches('.').into()).collect();
-        questions.push(label_of(name));
+        questions.push(name.to_string());
 
         // For a client outside the cluster, the simulator doesn't tell its hosts file from public DNS.
         let is_outside = self.request.pod.is_none() && self.path.stops.is_empty();
@@ -74,7 +74,6 @@ impl<'a> Walk<'a> {
             return;
         }
 
-        let name = label_of(name);
         match server.filter(|_| tried.is_empty()) {
             Some(server) => {
                 self.fail_ahead(t!("path-cause-dns-unanswered", name));
@@ -91,8 +90,8 @@ impl<'a> Walk<'a> {
     pub fn look_up_route(&mut self, routing: &Routing, next: Option<Leg<'a>>) {
         let Routing { host, path, rule, backend, .. } = routing;
         let answer = match (backend, rule) {
-            (Some(backend), _) if backend.port.is_empty() => label_of(&backend.name),
-            (Some(backend), _) => format!("{}:{}", label_of(&backend.name), backend.port),
+            (Some(backend), _) if backend.port.is_empty() => backend.name.to_string(),
+            (Some(backend), _) => format!("{}:{}", backend.name, backend.port),
             (None, Some(_)) => t!("path-lookup-no-backend").into(),
             (None, None) => t!("path-lookup-no-rule").into(),
         };
@@ -116,7 +115,7 @@ impl<'a> Walk<'a> {
         match backend {
             Some(backend) => self.look_up_backend(backend, next),
             None if has_failed => {
-                let url = format!("{}{}", label_of(host), label_of(path));
+                let url = format!("{host}{path}");
                 self.fail_here(t!("path-cause-no-rule", url));
             }
             None => {}
@@ -133,7 +132,7 @@ impl<'a> Walk<'a> {
 
     fn look_up_backend(&mut self, backend: &ChosenBackend, next: Option<Leg<'a>>) {
         let key = Key::new(backend.namespace.clone(), backend.name.clone());
-        let (service, port) = (label_of(&backend.name), &backend.port);
+        let (service, port) = (&backend.name, &backend.port);
 
         if !backend.has_service {
             self.look_up_service(&key, t!("request-service-absent"), true);
@@ -171,7 +170,7 @@ impl<'a> Walk<'a> {
             self.changed_service = Some(key.clone());
         }
 
-        let service = label_of(&key.name);
+        let service = &key.name;
         let (cause, meant) = match state.emptiness() {
             Emptiness::NoMatch(meant) if has_others => {
                 (t!("path-cause-selector-of", service), meant)
@@ -223,7 +222,7 @@ impl<'a> Walk<'a> {
         match node {
             None => t!("path-cause-cluster-ip-outside").into(),
             Some(_) if self.state_of(key).lacks_port(to.port()) => {
-                t!("path-cause-no-port", service = label_of(&key.name), port = to.port())
+                t!("path-cause-no-port", service = key.name, port = to.port())
             }
             Some(node) => t!("path-cause-unmatched", node = node_label(node), address = to),
         }

@@ -7,7 +7,7 @@ use i18n::t;
 use protocol::model::inside::request_path::{Link, Lookup, Part, Path, Role, Source, Stop};
 use protocol::{HandleKind, Item, Kind, Model};
 
-use crate::diagrams::inside::requests::items::{self, Items, label_of};
+use crate::diagrams::inside::requests::items::{self, Items};
 use crate::diagrams::inside::requests::send::{Sender, Sending, TEMPORARY_POD, is_http, main_port};
 use crate::diagrams::inside::requests::{SCANNED_MAX, endpoints, is_ready, user_services};
 use crate::diagrams::inside::{Inside, Picture};
@@ -90,7 +90,7 @@ impl Suggestion<'_> {
         };
 
         let rule = self.ingress.as_ref().map(|key| {
-            let answer = format!("Service {}", label_of(&self.service.name));
+            let answer = format!("Service {}", self.service.name);
             lookup(items::named("ingress", Kind::Ingress, key), Source::Rule, "Ingress", answer)
         });
         let source = if rule.is_some() { Source::Backend } else { Source::Service };

@@ -7,7 +7,6 @@ use protocol::{Answer, StatusIcon};
 
 use super::walk::Walk;
 use crate::diagrams::inside::Inside;
-use crate::diagrams::inside::requests::items::label_of;
 use crate::diagrams::marked;
 
 /// The maximum number of characters of a summary that names both a cause and its effect.
@@ -16,7 +15,7 @@ const SENTENCE_MAX: usize = 80;
 /// Returns the summary.
 pub fn of(inside: &Inside<'_>, walk: &Walk<'_>) -> Answer {
     if let Some(service) = walk.changed_service.as_ref().filter(|_| inside.pinned.is_none()) {
-        let text = t!("path-summary-changed", service = label_of(&service.name));
+        let text = t!("path-summary-changed", service = service.name);
         return marked(StatusIcon::NotReady, text);
     }
 
@@ -28,7 +27,7 @@ pub fn of(inside: &Inside<'_>, walk: &Walk<'_>) -> Answer {
 
 fn of_success(walk: &Walk<'_>) -> String {
     let server = &walk.server;
-    let service = walk.service.as_ref().map(|key| label_of(&key.name));
+    let service = walk.service.as_ref().map(|key| key.name.to_string());
     let status = walk.request.trace.http().map(|response| response.status);
 
     match (status, service) {

@@ -10,7 +10,7 @@ use protocol::model::inside::request_path::{Failure, Link, Path, Role, Stop};
 use protocol::{Item, Kind, StatusIcon};
 
 use crate::diagrams::inside::Inside;
-use crate::diagrams::inside::requests::items::{self, Items, label_of, node_label};
+use crate::diagrams::inside::requests::items::{self, Items, node_label};
 use crate::diagrams::inside::requests::legs::{Dependency, Leg, dependencies, legs};
 use crate::diagrams::inside::requests::rules::PortRules;
 use crate::diagrams::inside::requests::{is_api_service, service_at};
@@ -258,8 +258,8 @@ impl<'a> Walk<'a> {
         let key =
             names.next().map(|(namespace, name)| Key::new(namespace, name)).unwrap_or_default();
         let address = match names.count() {
-            0 => label_of(&key.name),
-            others => format!("{} +{others}", label_of(&key.name)),
+            0 => key.name.to_string(),
+            others => format!("{} +{others}", key.name),
         };
 
         let node = if last.starts_with("egress") { self.node.clone() } else { place.node.clone() };
@@ -305,7 +305,7 @@ impl<'a> Walk<'a> {
                 let key = component_key("kube-apiserver", "");
                 return (plain(&key, Kind::ApiServer, t!("request-api-server")), Role::Station);
             }
-            Some((_, name)) => label_of(name),
+            Some((_, name)) => name.to_string(),
             None if is_on_node => t!("path-stop-host-network").into(),
             None if place.at.ip().is_loopback() => "localhost".into(),
             None => t!("path-stop-external").into(),
@@ -443,7 +443,7 @@ impl<'a> Walk<'a> {
         item.facts.push(call_fact(call));
 
         let key = self.add(Item { parent, ..item });
-        let address = label_of(call.address);
+        let address = call.address.to_owned();
         Stop { key, role, short_label: String::new(), address, node: None, link: Link::Unlabeled }
     }
 

@@ -13,10 +13,6 @@ use crate::diagrams::inside::Inside;
 use crate::item::{of_object, of_pod, plain, short_name, state};
 use crate::world::World;
 
-/// The maximum number of characters in a label.
-const LABEL_MAX: usize = 18;
-/// The number of characters that a shortened label keeps of its end.
-const LABEL_END: usize = 5;
 /// How long a deleted Pod is looked for among the remembered ones.
 const REMEMBERED: Duration = Duration::secs(600);
 
@@ -42,22 +38,10 @@ impl Items {
     }
 }
 
-/// Shortens a long name in the middle.
-pub fn label_of(name: &str) -> String {
-    let letters: Vec<char> = name.chars().collect();
-    if letters.len() <= LABEL_MAX {
-        return name.into();
-    }
-
-    let start = &letters[..LABEL_MAX - LABEL_END - 3];
-    start.iter().chain(&['…']).chain(&letters[letters.len() - LABEL_END..]).collect()
-}
-
 /// Creates the item for an object of any kind. `resource` is the first part of its key.
 pub fn named(resource: &str, kind: Kind, key: &Key) -> Item {
     Item {
         namespace: key.namespace.to_string(),
-        label: label_of(&key.name),
         spoken: format!("{resource} {key}"),
         ..plain(&format!("{resource}/{key}"), kind, &key.name)
     }
@@ -67,14 +51,13 @@ pub fn named(resource: &str, kind: Kind, key: &Key) -> Item {
 pub fn pod(inside: &Inside<'_>, key: &Key) -> Item {
     let world = inside.cx.world;
     if let Some(pod) = world.get::<Pod>(key) {
-        let item = of_pod(pod);
-        return Item { label: label_of(&item.label), ..item };
+        return of_pod(pod);
     }
 
     let mut deleted = world.memory.deleted_pods(inside.cx.now, REMEMBERED).map(|(pod, _)| pod);
     let remembered = deleted.find(|pod| Key::of(&pod.metadata) == *key);
     Item {
-        label: label_of(&remembered.map_or_else(|| key.name.to_string(), short_name)),
+        label: remembered.map_or_else(|| key.name.to_string(), short_name),
         state: state(StatusIcon::Plain, t!("object-status-deleted")),
         model: Model::DeletedPod,
         ..named("pod", Kind::Pod, key)
@@ -84,7 +67,7 @@ pub fn pod(inside: &Inside<'_>, key: &Key) -> Item {
 /// Creates the item for a Service.
 pub fn service(world: &World, key: &Key) -> Item {
     match world.get::<Service>(key) {
-        Some(service) => Item { label: label_of(&key.name), ..of_object(service, key) },
+        Some(service) => of_object(service, key),
         None => Item {
             state: state(StatusIcon::Off, t!("request-service-absent")),
             ..named("service", Kind::Service, key)
@@ -103,7 +86,7 @@ pub fn node(name: &str) -> Item {
 
 /// Returns a node's name without its domain.
 pub fn node_label(name: &str) -> String {
-    label_of(name.split('.').next().unwrap_or(name))
+    name.split('.').next().unwrap_or(name).into()
 }
 
 /// Returns whether a host of the network is a node. The user's own containers run on another.
