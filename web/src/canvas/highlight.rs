@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use diagram::style::T13;
 use diagram::{Scene, along, width_of};
 use protocol::{Stop, Tone};
 use yew::prelude::*;
@@ -70,7 +71,7 @@ fn marker(scene: &Scene, word: &str, (x, y): (f64, f64)) -> Html {
 
 /// Returns half the width of the label for `word`.
 pub fn half_width(word: &str) -> f64 {
-    width_of(word, "t13 b") / 2.0 + PAD
+    width_of(word, T13.bold()) / 2.0 + PAD
 }
 
 /// Clamps `x` so that a label of half-width `half` stays inside the diagram.

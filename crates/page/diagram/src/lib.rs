@@ -21,6 +21,8 @@ pub mod sample;
 mod scale;
 mod scene;
 mod shapes;
+mod size_class;
+pub mod style;
 mod svg;
 mod symptoms;
 mod text;
@@ -33,7 +35,9 @@ pub use diagrams::{cluster_layout, layout, legend, whole};
 pub use marks::{DEFS, glyph_of, mark_name};
 pub use painter::{Class, Painter, Run, Shape};
 pub use scale::{PROJECTED_SCALE, at_scale, fill, fill_half, scale_for};
-pub use scene::{Figure, Folding, Link, LinkTarget, Part, PlacedKnob, Scene, Size, Way, along};
+pub use scene::{
+    Figure, Folding, Link, LinkTarget, Part, PlacedKnob, Scene, ShownField, Size, Way, along,
+};
 pub use shapes::{Knob, pod_status};
 pub use svg::{STYLE, markup, svg};
 pub use symptoms::{explains_faults, symptoms_only};

@@ -2,10 +2,12 @@
 
 use std::borrow::Cow;
 
+use crate::scene::ShownField;
 use crate::shapes::Knob;
+use crate::style::{Anchor, TextStyle};
 use crate::text::width_of;
 
-/// An element's CSS classes from `web/styles/stage.css`, such as `t13 b q`.
+/// An element's CSS classes from `web/styles/stage.css`, such as `wire is-failed`.
 pub type Class = Cow<'static, str>;
 
 /// A run of uniformly styled text within a line.
@@ -13,8 +15,8 @@ pub type Class = Cow<'static, str>;
 pub struct Run {
     /// The text.
     pub text: String,
-    /// The CSS classes.
-    pub class: Class,
+    /// The style.
+    pub style: TextStyle,
     /// The horizontal gap after the previous run.
     pub gap: f64,
 }
@@ -42,8 +44,8 @@ pub enum Shape {
         d: String,
         class: Class,
     },
-    /// A line of text with its baseline at `y`. The class `m` centers it on `x`, and `e` ends it at
-    /// `x`.
+    /// A line of text with its baseline at `y`. The first run's style anchors it at `x`. `class`
+    /// only says when it is visible.
     Text {
         x: f64,
         y: f64,
@@ -69,6 +71,8 @@ pub enum Shape {
 pub struct Painter {
     /// The shapes drawn so far.
     pub shapes: Vec<Shape>,
+    /// The areas that show fields.
+    pub(crate) fields: Vec<ShownField>,
 }
 
 /// Formats a length for path data, with at most one decimal.
@@ -132,36 +136,27 @@ impl Painter {
     }
 
     /// Draws a line of text.
-    pub fn text(&mut self, x: f64, y: f64, text: impl Into<String>, class: impl Into<Class>) {
-        let run = Run { text: text.into(), class: Class::Borrowed(""), gap: 0.0 };
-        self.shapes.push(Shape::Text { x, y, class: class.into(), runs: vec![run] });
+    pub fn text(&mut self, x: f64, y: f64, text: impl Into<String>, style: TextStyle) {
+        self.runs(x, y, vec![Run { text: text.into(), style, gap: 0.0 }]);
     }
 
     /// Draws a line of text, shortened in the middle to fit width `w`.
-    pub fn fitted(&mut self, x: f64, y: f64, w: f64, text: &str, class: &'static str) {
-        self.text(x, y, crate::text::fit(text, w, class), class);
+    pub fn fitted(&mut self, x: f64, y: f64, w: f64, text: &str, style: TextStyle) {
+        self.text(x, y, crate::text::fit(text, w, style), style);
     }
 
     /// Draws differently styled runs of text in sequence, independent of font metrics.
-    pub fn words(&mut self, x: f64, y: f64, gap: f64, words: &[(&str, &'static str)]) {
-        self.words_as(x, y, gap, "", words);
-    }
-
-    /// Like [`Painter::words`], with a class for the whole line.
-    pub fn words_as(
-        &mut self,
-        x: f64,
-        y: f64,
-        gap: f64,
-        class: impl Into<Class>,
-        words: &[(&str, &'static str)],
-    ) {
-        let runs = words.iter().enumerate().map(|(i, (text, class))| Run {
-            text: (*text).into(),
-            class: Class::Borrowed(class),
+    pub fn words(&mut self, x: f64, y: f64, gap: f64, words: &[(&str, TextStyle)]) {
+        let runs = words.iter().enumerate().map(|(i, &(text, style))| Run {
+            text: text.into(),
+            style,
             gap: if i == 0 { 0.0 } else { gap },
         });
-        self.shapes.push(Shape::Text { x, y, class: class.into(), runs: runs.collect() });
+        self.runs(x, y, runs.collect());
+    }
+
+    fn runs(&mut self, x: f64, y: f64, runs: Vec<Run>) {
+        self.shapes.push(Shape::Text { x, y, class: Class::Borrowed(""), runs });
     }
 
     /// Draws a square symbol.
@@ -186,17 +181,16 @@ impl Painter {
 impl Shape {
     /// Returns a text's bounding box as left, top, right and bottom, or `None` for other shapes.
     pub fn text_box(&self) -> Option<[f64; 4]> {
-        let Shape::Text { x, y, class, runs } = self else { return None };
+        let Shape::Text { x, y, runs, .. } = self else { return None };
         let (mut w, mut high) = (0.0, 0.0_f64);
         for run in runs {
-            let both = format!("{class} {}", run.class);
-            w += run.gap + width_of(&run.text, &both);
-            high = high.max(crate::text::size_of(&both));
+            w += run.gap + width_of(&run.text, run.style);
+            high = high.max(run.style.size());
         }
-        let left = match class.split(' ').find(|word| matches!(*word, "m" | "e")) {
-            Some("m") => x - w / 2.0,
-            Some(_) => x - w,
-            None => *x,
+        let left = match runs.first()?.style.anchored_at() {
+            Anchor::Left => *x,
+            Anchor::Center => x - w / 2.0,
+            Anchor::Right => x - w,
         };
         Some([left, y - high * 0.74, left + w, y + high * 0.21])
     }
@@ -210,19 +204,19 @@ impl Shape {
     pub fn shorten(&mut self, left: f64, right: f64) {
         for _ in 0..4 {
             let Some([l, _, r, _]) = self.text_box() else { return };
-            let Shape::Text { class, runs, .. } = self else { return };
+            let Shape::Text { runs, .. } = self else { return };
             // Centered text shrinks on both sides.
-            let sides = if class.split(' ').any(|word| word == "m") { 2.0 } else { 1.0 };
+            let sides = if runs[0].style.anchored_at() == Anchor::Center { 2.0 } else { 1.0 };
             let excess = sides * (left - l).max(r - right);
             if excess <= 0.0 {
                 return;
             }
-            let wide = |run: &Run| width_of(&run.text, &format!("{class} {}", run.class));
+            let wide = |run: &Run| width_of(&run.text, run.style);
             let Some(run) = runs.iter_mut().max_by(|a, b| wide(a).total_cmp(&wide(b))) else {
                 return;
             };
             let room = (wide(run) - excess).max(0.0);
-            run.text = crate::text::fit(&run.text, room, &format!("{class} {}", run.class));
+            run.text = crate::text::fit(&run.text, room, run.style);
         }
     }
 }

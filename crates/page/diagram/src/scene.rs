@@ -1,6 +1,7 @@
 //! A laid-out diagram: figures for items, background shapes, and the routes between items.
 
 mod buttons;
+mod fields;
 mod links;
 mod measure;
 mod reveal;
@@ -16,6 +17,7 @@ use crate::area::Area;
 use crate::cells::Cells;
 use crate::diagrams::TOP;
 use crate::painter::{Class, Painter, Shape};
+pub use fields::ShownField;
 pub use links::{Link, LinkTarget};
 pub use measure::PlacedKnob;
 pub use routes::along;
@@ -168,6 +170,7 @@ impl Scene {
         self.flush();
         let mut painter = Painter::default();
         shapes(&mut painter);
+        self.place_fields(&item.key, (x, y), painter.fields);
         self.index.insert(Rc::from(item.key.as_str()), self.parts.len());
         let item = Some(item.clone());
         let class = class.into();

@@ -5,11 +5,12 @@ use std::fmt::Write as _;
 
 use protocol::{Answer, Effect};
 
-use crate::area::Area;
+use crate::area::{Area, Point};
 use crate::marks::{DEFS, mark_name};
-use crate::painter::{Shape, n};
+use crate::painter::{Run, Shape, n};
 use crate::scene::{Part, Scene};
 use crate::shapes::Knob;
+use crate::style::T20;
 
 /// The style sheets that a diagram needs outside the page.
 pub const STYLE: &str = concat!(
@@ -26,7 +27,7 @@ pub fn svg(scene: &Scene, answer: &Answer, style: &str) -> String {
     const LINE: f64 = 25.0;
     let name = mark_name(answer.mark);
     let left = if name == "plain" { 24.0 } else { 54.0 };
-    let lines = crate::text::lines(&answer.text, scene.w - left - 24.0, "t20 b", 4);
+    let lines = crate::text::lines(&answer.text, scene.w - left - 24.0, T20.bold(), 4);
     // A layout reserves one headline line. Further lines extend the image upward.
     let top = LINE * (1.0 - lines.len() as f64);
     let w = scene.w;
@@ -87,6 +88,22 @@ fn write(out: &mut String, what: std::fmt::Arguments<'_>) {
     out.write_fmt(what).expect("writing to a String cannot fail");
 }
 
+fn put_text(out: &mut String, (x, y): Point, class: &str, runs: &[Run]) {
+    write(out, format_args!("<text x=\"{}\" y=\"{}\" class=\"", n(x), n(y)));
+    let class = escaped(class);
+    if let [Run { text, style, .. }] = runs {
+        let space = if class.is_empty() { "" } else { " " };
+        write(out, format_args!("{style}{space}{class}\">{}", escaped(text)));
+    } else {
+        write(out, format_args!("{class}\">"));
+        for Run { text, style, gap } in runs {
+            let (gap, text) = (n(*gap), escaped(text));
+            write(out, format_args!("<tspan class=\"{style}\" dx=\"{gap}\">{text}</tspan>"));
+        }
+    }
+    out.push_str("</text>");
+}
+
 fn put(out: &mut String, shape: &Shape) {
     match shape {
         Shape::Rect { x, y, w, h, r, class } => write(
@@ -114,26 +131,7 @@ fn put(out: &mut String, shape: &Shape) {
         Shape::Path { d, class } => {
             write(out, format_args!("<path d=\"{}\" class=\"{}\"/>", escaped(d), escaped(class)));
         }
-        Shape::Text { x, y, class, runs } => {
-            write(
-                out,
-                format_args!("<text x=\"{}\" y=\"{}\" class=\"{}\">", n(*x), n(*y), escaped(class)),
-            );
-
-            for run in runs {
-                let class = escaped(&run.class);
-                let text = escaped(&run.text);
-                if class.is_empty() && run.gap == 0.0 {
-                    out.push_str(&text);
-                    continue;
-                }
-                write(
-                    out,
-                    format_args!("<tspan class=\"{class}\" dx=\"{}\">{text}</tspan>", n(run.gap)),
-                );
-            }
-            out.push_str("</text>");
-        }
+        Shape::Text { x, y, class, runs } => put_text(out, (*x, *y), class, runs),
         Shape::Glyph { name, x, y, w, h, class } => write(
             out,
             format_args!(
@@ -179,6 +177,7 @@ fn escaped(text: &str) -> String {
 mod tests {
     use super::*;
     use crate::Size;
+    use crate::style::T13;
     use protocol::StatusIcon;
 
     #[test]
@@ -206,7 +205,7 @@ mod tests {
     #[test]
     fn user_text_is_escaped() {
         let mut scene = Scene::default();
-        scene.painter().text(10.0, 20.0, "<script>alert(1)</script>\u{1}", "t13");
+        scene.painter().text(10.0, 20.0, "<script>alert(1)</script>\u{1}", T13);
         scene.close(Size { w: 900.0, h: 400.0 });
         let answer =
             Answer { mark: StatusIcon::Failed, text: "a \"b\" & <c>".into(), ..Answer::default() };

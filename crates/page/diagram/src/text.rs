@@ -1,5 +1,7 @@
 //! Estimates text widths, accurately enough to shorten text before it overflows.
 
+use crate::style::{T12, TextStyle};
+
 /// The widths of the characters from space to `~` in Inter, in thousandths of the font size. The
 /// fallback fonts are narrower, except for `1`, which has its width in Helvetica here.
 const WIDTHS: [u16; 95] = [
@@ -16,21 +18,14 @@ const BOLD: f64 = 1.045;
 /// The width of a monospace character, as a fraction of the font size.
 const MONO: f64 = 0.602;
 
-/// Returns the font size in pixels for these classes: 12 for `t12`, and 13 by default.
-pub fn size_of(class: &str) -> f64 {
-    let mut sizes = class.split(' ').filter_map(|word| word.strip_prefix('t')?.parse::<u32>().ok());
-    sizes.next_back().map_or(13.0, f64::from)
-}
-
-/// Returns a conservative estimate of a text's width with these classes.
-pub fn width_of(text: &str, class: &str) -> f64 {
-    let has = |word: &str| class.split(' ').any(|name| name == word);
-    let size = size_of(class);
-    if has("mono") {
+/// Returns a conservative estimate of a text's width.
+pub fn width_of(text: &str, style: TextStyle) -> f64 {
+    let size = style.size();
+    if style.is_mono() {
         return text.chars().map(|c| if c.is_ascii() { MONO } else { 1.0 }).sum::<f64>() * size;
     }
     let units: f64 = text.chars().map(|c| units_of(c) + TRACKING).sum();
-    units * size * if has("b") { BOLD } else { 1.0 }
+    units * size * if style.is_bold() { BOLD } else { 1.0 }
 }
 
 fn units_of(c: char) -> f64 {
@@ -44,38 +39,44 @@ fn units_of(c: char) -> f64 {
     }
 }
 
+/// Returns the first style in which a text fits on one line, or else the last.
+pub fn fitting_style(text: &str, width: f64, styles: &[TextStyle]) -> TextStyle {
+    let fitting = styles.iter().find(|style| width_of(text, **style) <= width);
+    fitting.or(styles.last()).copied().unwrap_or(T12)
+}
+
 /// Shortens a text in the middle to fit `width`. The end is kept because it distinguishes Pods.
-pub fn fit(text: &str, width: f64, class: &str) -> String {
-    if width_of(text, class) <= width {
+pub fn fit(text: &str, width: f64, style: TextStyle) -> String {
+    if width_of(text, style) <= width {
         return text.into();
     }
     let chars: Vec<char> = text.chars().collect();
     let tail = chars.len().saturating_sub(5);
     let end: String = chars[tail..].iter().collect();
-    let room = width - width_of("…", class) - width_of(&end, class);
+    let room = width - width_of("…", style) - width_of(&end, style);
     let mut start = String::new();
     let mut used = 0.0;
     for &c in &chars[..tail] {
-        used += width_of(c.encode_utf8(&mut [0; 4]), class);
+        used += width_of(c.encode_utf8(&mut [0; 4]), style);
         // A name that already has an ellipsis doesn't get a second one.
         if used > room || c == '…' {
             break;
         }
         start.push(c);
     }
-    if start.is_empty() { first_of(text, width, class) } else { format!("{start}…{end}") }
+    if start.is_empty() { first_of(text, width, style) } else { format!("{start}…{end}") }
 }
 
 /// Truncates a text at the end to fit `width`.
-pub fn begin(text: &str, width: f64, class: &str) -> String {
-    if width_of(text, class) <= width { text.into() } else { first_of(text, width, class) }
+pub fn begin(text: &str, width: f64, style: TextStyle) -> String {
+    if width_of(text, style) <= width { text.into() } else { first_of(text, width, style) }
 }
 
 /// Returns the longest prefix that fits `width` together with an ellipsis.
-fn first_of(text: &str, width: f64, class: &str) -> String {
-    let (mut out, mut used) = (String::new(), width_of("…", class));
+fn first_of(text: &str, width: f64, style: TextStyle) -> String {
+    let (mut out, mut used) = (String::new(), width_of("…", style));
     for c in text.chars() {
-        used += width_of(c.encode_utf8(&mut [0; 4]), class);
+        used += width_of(c.encode_utf8(&mut [0; 4]), style);
         if used > width {
             break;
         }
@@ -85,18 +86,18 @@ fn first_of(text: &str, width: f64, class: &str) -> String {
 }
 
 /// Wraps a text into at most `most` lines of `width`, shortening the last one if needed.
-pub fn lines(text: &str, width: f64, class: &str, most: usize) -> Vec<String> {
+pub fn lines(text: &str, width: f64, style: TextStyle, most: usize) -> Vec<String> {
     let mut lines = vec![String::new()];
     for word in text.split_whitespace() {
         let last = lines.last_mut().expect("lines is never empty");
         let longer = if last.is_empty() { word.to_owned() } else { format!("{last} {word}") };
-        if last.is_empty() || width_of(&longer, class) <= width || lines.len() == most {
+        if last.is_empty() || width_of(&longer, style) <= width || lines.len() == most {
             *lines.last_mut().expect("lines is never empty") = longer;
         } else {
             lines.push(word.into());
         }
     }
-    lines.iter().map(|line| fit(line, width, class)).collect()
+    lines.iter().map(|line| fit(line, width, style)).collect()
 }
 
 #[cfg(test)]
@@ -104,8 +105,8 @@ mod tests {
     use super::*;
 
     fn check(text: &str, width: f64, want: &str) {
-        assert_eq!(fit(text, width, "t12"), want);
-        assert!(width_of(want, "t12") <= width);
+        assert_eq!(fit(text, width, T12), want);
+        assert!(width_of(want, T12) <= width);
     }
 
     #[test]
@@ -122,8 +123,8 @@ mod tests {
     }
     #[test]
     fn the_beginning_of_a_workload_stays() {
-        assert_eq!(begin("metrics-server", 90.0, "t12"), "metrics-server");
-        assert_eq!(begin("ingress-nginx-controller", 94.0, "t12"), "ingress-nginx-…");
+        assert_eq!(begin("metrics-server", 90.0, T12), "metrics-server");
+        assert_eq!(begin("ingress-nginx-controller", 94.0, T12), "ingress-nginx-…");
     }
     #[test]
     fn a_tiny_width_keeps_what_fits() {
@@ -133,8 +134,8 @@ mod tests {
     }
     #[test]
     fn sentences_break_between_words() {
-        let all = lines("the disk is made where the pod will run", 104.0, "t12", 3);
+        let all = lines("the disk is made where the pod will run", 104.0, T12, 3);
         assert_eq!(all, ["the disk is made", "where the pod will", "run"]);
-        assert_eq!(lines("one two three four five six", 40.0, "t12", 1).len(), 1);
+        assert_eq!(lines("one two three four five six", 40.0, T12, 1).len(), 1);
     }
 }

@@ -5,6 +5,7 @@ use protocol::Model;
 use super::{MARGIN, TOP};
 use crate::board::Board;
 use crate::scene::{Scene, Size};
+use crate::style::{T13, T15};
 use crate::text::fit;
 
 const WIDTH_MAX: f64 = 360.0;
@@ -21,8 +22,13 @@ pub fn layout(board: &Board, size: Size) -> Option<Scene> {
     let mut scene = Scene::default();
     scene.item(item, [left, top, width, HEIGHT, RADIUS], "absent", |painter| {
         painter.rect(0.0, 0.0, width, HEIGHT, RADIUS, "outline-absent");
-        painter.text(width / 2.0, 32.0, fit(&item.label, width - MARGIN, "t15 b"), "t15 b m");
-        painter.text(width / 2.0, 52.0, item.state.word.as_str(), "t13 q m");
+        painter.text(
+            width / 2.0,
+            32.0,
+            fit(&item.label, width - MARGIN, T15.bold()),
+            T15.bold().centered(),
+        );
+        painter.text(width / 2.0, 52.0, item.state.word.as_str(), T13.quiet().centered());
     });
     scene.h = top + HEIGHT;
     Some(scene)

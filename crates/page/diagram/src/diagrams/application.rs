@@ -25,6 +25,7 @@ use protocol::{Item, Model};
 use super::TOP;
 use crate::board::Board;
 use crate::scene::{Figure, Scene, Size};
+use crate::style::{Ink, T12, T13};
 use crate::text::{lines, width_of};
 use bands::{BAND_GAP, BandPlans, Bands};
 use cards::CardView;
@@ -140,7 +141,7 @@ fn draw(board: &Board, size: Size, options: MapOptions<'_>, memory: &mut MapMemo
 
     let has_calls = cards.iter().any(|view| !view.card.calls.is_empty());
     let needs_note = workloads > 1 && !has_calls;
-    let note = if needs_note { lines(t!("map-no-calls"), room.w, "t12", 3) } else { Vec::new() };
+    let note = if needs_note { lines(t!("map-no-calls"), room.w, T12, 3) } else { Vec::new() };
     let note_h = NOTE_LINE * note.len() as f64 + if needs_note { MARGIN_Y } else { 0.0 };
 
     let is_same_room = memory.room.is_some_and(|old| {
@@ -168,7 +169,7 @@ fn draw(board: &Board, size: Size, options: MapOptions<'_>, memory: &mut MapMemo
 
     if note_h <= memory.note_h {
         for (row, line) in note.into_iter().enumerate() {
-            scene.painter().text(MARGIN_X, TOP + NOTE_LINE * (row + 1) as f64, line, "t12 q");
+            scene.painter().text(MARGIN_X, TOP + NOTE_LINE * (row + 1) as f64, line, T12.quiet());
         }
     }
     paint(&mut scene, board, &mut panels, options.selected, memory);
@@ -349,23 +350,23 @@ fn tray(scene: &mut Scene, board: &Board, namespace: &str, [x, y, w, h]: [f64; 4
     scene.item(item, [x, y, w, TRAY_HEADER - 4.0, 12.0], "map-header", |painter| {
         painter.rect(0.0, 0.0, w, TRAY_HEADER - 4.0, 12.0, "hit");
         painter.glyph("k-namespace", 12.0, 10.0, 16.0);
-        let name_w = width_of(&item.name, "t13 b").min(w - 72.0);
+        let name_w = width_of(&item.name, T13.bold()).min(w - 72.0);
         let (totals, problems) =
             (t!("map-tray-totals", workloads, pods), t!("map-tray-problems", failing));
-        let totals_end = 44.0 + name_w + width_of(&totals, "t12");
-        let problems_w = if failing > 0 { width_of(&problems, "t12 b") + 26.0 } else { 0.0 };
-        painter.fitted(34.0, 22.5, name_w + 1.0, &item.name, "t13 b");
+        let totals_end = 44.0 + name_w + width_of(&totals, T12);
+        let problems_w = if failing > 0 { width_of(&problems, T12.bold()) + 26.0 } else { 0.0 };
+        painter.fitted(34.0, 22.5, name_w + 1.0, &item.name, T13.bold());
         let right = if totals_end + problems_w + 12.0 <= w {
-            painter.text(44.0 + name_w, 22.5, totals, "t12 q");
+            painter.text(44.0 + name_w, 22.5, totals, T12.quiet());
             problems
         } else if failing > 0 {
             failing.to_string()
         } else {
-            return painter.text(w - 12.0, 22.5, workloads.to_string(), "t12 q e");
+            return painter.text(w - 12.0, 22.5, workloads.to_string(), T12.quiet().right());
         };
         if failing > 0 {
-            painter.glyph("m-crash", w - 30.0 - width_of(&right, "t12 b"), 11.0, 14.0);
-            painter.text(w - 12.0, 22.5, right, "t12 b e text-failed");
+            painter.glyph("m-crash", w - 30.0 - width_of(&right, T12.bold()), 11.0, 14.0);
+            painter.text(w - 12.0, 22.5, right, T12.bold().right().ink(Ink::Failed));
         }
     });
 }

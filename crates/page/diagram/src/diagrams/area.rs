@@ -1,18 +1,13 @@
-//! The space that a layout draws in, and the "+N more" buttons for what doesn't fit there.
+//! The space that a layout draws in, and the items that it draws there.
 
 use std::rc::Rc;
 
-use protocol::{Item, Kind, Listing, Model, Overflow};
+use protocol::{Item, Kind};
 
 use super::TOP;
-use super::fitting::hide;
 pub use crate::area::Area;
 use crate::board::Board;
 use crate::scene::{Scene, Size};
-use crate::text::width_of;
-
-/// The height of a row of "+N more" buttons, including the gap above it.
-pub const MORE_H: f64 = 28.0;
 
 /// Returns a copy of an item's model of one variant, or the default if it has another.
 macro_rules! model {
@@ -66,39 +61,6 @@ pub fn stand_in_for_hidden(scene: &mut Scene, board: &Board) {
     }
 }
 
-/// Returns the listing of a kind's objects that match a label selector.
-pub fn listing(kind: &str, namespace: &str, selector: &str) -> Listing {
-    let (kind, namespace, selector) = (kind.into(), namespace.into(), selector.into());
-    Listing { kind, namespace, selector, filter: String::new() }
-}
-
-/// Returns the worker's count of the objects of a kind that it didn't send. With a `parent`, only
-/// that item's are counted.
-pub fn unsent(board: &Board, parent: Option<&str>, listing: Listing) -> Overflow {
-    let mut all = Overflow { listing, ..Overflow::default() };
-    for more in board.children(parent, Kind::More) {
-        if let Model::Overflow(more) = &more.item.model
-            && more.listing.kind == all.listing.kind
-        {
-            all.hidden += more.hidden;
-            all.failing += more.failing;
-        }
-    }
-    all
-}
-
-/// Adds the `items` that the scene doesn't draw to the count of `unsent` objects.
-pub fn left_out(
-    scene: &Scene,
-    items: &mut dyn Iterator<Item = &Rc<Item>>,
-    mut unsent: Overflow,
-) -> Overflow {
-    for item in items.filter(|item| scene.figure(&item.key).is_none()) {
-        hide(&mut unsent, item);
-    }
-    unsent
-}
-
 /// Returns all items of a kind.
 pub fn of_kind(board: &Board, kind: Kind) -> impl Iterator<Item = &Rc<Item>> {
     board.items().filter(move |item| item.kind == kind)
@@ -111,21 +73,4 @@ pub fn children<'a>(
     kind: Kind,
 ) -> impl Iterator<Item = &'a Rc<Item>> {
     board.children(parent, kind).map(|seat| &seat.item)
-}
-
-/// Draws a "+N more" button below `y` for each count that isn't 0, each after its label. Returns
-/// the bottom y.
-pub fn more_row(scene: &mut Scene, area: Area, y: f64, counts: &[(&str, Overflow)]) -> f64 {
-    let shown = counts.iter().filter(|(_, count)| count.hidden > 0);
-    let (each, mut x) = (area.w / shown.clone().count().max(1) as f64, area.x);
-    for (label, count) in shown {
-        let label_w = if label.is_empty() { 0.0 } else { width_of(label, "t12") + 6.0 };
-        let w = (each - label_w - 8.0).min(if count.failing > 0 { 190.0 } else { 96.0 });
-        if !label.is_empty() {
-            scene.painter().text(x, y + 20.0, *label, "t12 q");
-        }
-        scene.more([x + label_w, y + 4.0, w, MORE_H - 4.0], count.clone());
-        x += label_w + w + 8.0;
-    }
-    if x > area.x { y + MORE_H } else { y }
 }

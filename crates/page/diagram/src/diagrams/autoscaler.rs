@@ -18,10 +18,9 @@ use crate::marks::glyph_of;
 use crate::painter::{Painter, n};
 use crate::scene::{Scene, Size};
 use crate::shapes::{Card, Control, Look, REGION_RADIUS};
-use crate::text::width_of;
+use crate::style::{Ink, T12, T13, T15, T18, T20, T28, TextStyle};
+use crate::text::{fitting_style, width_of};
 
-/// Below this width, the parts are stacked.
-const STACKED_BELOW_W: f64 = 500.0;
 /// From this width, or this height of the stacked parts, there is space for the workload.
 const WORKLOAD_FROM_W: f64 = 850.0;
 const WORKLOAD_FROM_H: f64 = 340.0;
@@ -44,7 +43,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 
     let card = header(hpa, &model, area).draw(&mut scene, board, area);
     let body = area.below(card.bottom() + GAP);
-    let is_stacked = area.w < STACKED_BELOW_W;
+    let is_stacked = area.is_narrow();
     let (calculation, mut chart) = match is_stacked {
         true => body.split_top(CALCULATION_H, GAP),
         false => body.at_least(CHART_H_MIN).split_left(CALCULATION_W, GAP),
@@ -106,14 +105,14 @@ fn draw_calculation(painter: &mut Painter, hpa: &Autoscaler, area: Area) {
         None => t!("hpa-label-no-desired").into(),
     };
     let lines = [
-        (hpa.formula.as_str(), "t13", "q"),
-        (desired.as_str(), "t18", "b"),
-        (hpa.adjustment.as_str(), "t13", "text-accent"),
+        (hpa.formula.as_str(), T13.quiet()),
+        (desired.as_str(), T18.bold()),
+        (hpa.adjustment.as_str(), T13.ink(Ink::Accent)),
     ];
     let rows = text.centered(text.w, TEXT_H).rows(&[1.0, 1.25, 1.0], 0.0);
-    for ((line, size, style), row) in lines.into_iter().zip(rows) {
-        let size = if width_of(line, &format!("{size} {style}")) <= row.w { size } else { "t12" };
-        painter.label((row.center_x(), row.center_y()), row.w, line, &format!("{size} {style} m"));
+    for ((line, style), row) in lines.into_iter().zip(rows) {
+        let style = fitting_style(line, row.w, &[style, style.sized(T12)]);
+        painter.label((row.center_x(), row.center_y()), row.w, line, style.centered());
     }
 }
 
@@ -150,11 +149,14 @@ fn draw_dial(painter: &mut Painter, hpa: &Autoscaler, area: Area) {
         painter.line(&[point(target, radius - 10.0), point(target, radius + 12.0)], "dial-target");
         words = t!("hpa-label-target", resource = hpa.resource, percent = target);
     }
-    painter.label((x, caption.center_y() + 2.0), area.w, &words, "t12 q m");
+    painter.label((x, caption.center_y() + 2.0), area.w, &words, T12.quiet().centered());
 
     let value = hpa.percent.map_or_else(|| "?".into(), |used| format!("{used}%"));
-    let fits = |class: &&str| width_of(&value, class) <= 2.0 * radius - 2.0 * STROKE;
-    let class = ["t28 b m", "t20 b m"].into_iter().find(fits).unwrap_or("t15 b m");
+    let fits = |class: &TextStyle| width_of(&value, *class) <= 2.0 * radius - 2.0 * STROKE;
+    let class = [T28.bold().centered(), T20.bold().centered()]
+        .into_iter()
+        .find(fits)
+        .unwrap_or(T15.bold().centered());
     painter.text(x, y - 2.0, value, class);
 }
 

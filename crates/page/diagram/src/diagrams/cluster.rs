@@ -14,9 +14,6 @@ use crate::board::Board;
 use crate::scene::{Scene, Size};
 use network::Network;
 
-/// Below this width, kubectl and the cloud provider are above the control plane instead of beside it.
-const NARROW_BELOW_W: f64 = 500.0;
-
 /// The heights of everything but the nodes, which get the rest.
 struct Dimensions {
     /// The height of the diagram from which these apply.
@@ -76,7 +73,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     // The summary has no footer here, so that a problem doesn't resize the whole cluster.
     let area = Area::inside_margins(size);
     let [.., lowest] = &DIMENSIONS;
-    let fitting = DIMENSIONS.iter().find(|it| it.from_h <= area.h && !is_narrow(area));
+    let fitting = DIMENSIONS.iter().find(|it| it.from_h <= area.h && !area.is_narrow());
     let dimensions = fitting.unwrap_or(lowest);
 
     let plane = plane::draw(&mut scene, board, api_server, area, dimensions);
@@ -91,10 +88,6 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     scene.h = network_area.bottom() + 4.0;
     super::area::stand_in_for_hidden(&mut scene, board);
     scene
-}
-
-fn is_narrow(area: Area) -> bool {
-    area.w < NARROW_BELOW_W
 }
 
 fn runs(item: &Item) -> bool {

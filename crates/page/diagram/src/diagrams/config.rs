@@ -11,15 +11,16 @@ use protocol::model::config::{ConfigSource, Delivery};
 use protocol::{Item, Kind, Model, Overflow, StatusIcon};
 
 use super::area::{children, model};
-use super::containers::fitting_class;
-use super::fitting::{Slots, cut, hide, more_w, slots};
+use super::fitting::{Slots, cut, slots};
+use super::overflow::{hide, more_w};
 use super::severity;
 use crate::area::{Area, count_fitting};
 use crate::board::Board;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::shapes::{Look, PANEL_RADIUS, PillStyle};
-use crate::text::width_of;
+use crate::style::{Ink, T12, T14, T15, T24};
+use crate::text::{fitting_style, width_of};
 
 /// Below this width, the diagram is stacked, unless it's also lower than `STACKED_FROM_H`.
 const STACKED_BELOW_W: f64 = 520.0;
@@ -117,8 +118,8 @@ fn draw_others(scene: &mut Scene, board: &Board, source: &ConfigSource, area: Ar
 
     let (row, rest) = area.split_bottom(OTHERS_H, 6.0);
     let label = t!("config-label-others");
-    let (caption, pods) = row.split_left(width_of(label, "t12") + 6.0, 6.0);
-    scene.painter().label((caption.x + 6.0, row.center_y()), caption.w, label, "t12 q");
+    let (caption, pods) = row.split_left(width_of(label, T12) + 6.0, 6.0);
+    scene.painter().label((caption.x + 6.0, row.center_y()), caption.w, label, T12.quiet());
 
     let w = others.len() as f64 * OTHER_W;
     if w <= pods.w && source.omitted_pods.hidden == 0 {
@@ -190,12 +191,9 @@ fn draw_across(painter: &mut Painter, plan: &Plan, keys: &[Placed<'_>], rows: &[
         } else if plan.has_captions {
             let caption = consumer::delivery_caption(delivery);
             let w = pod.x - kubelet.right() - 8.0;
-            let class = format!(
-                "{} {}",
-                fitting_class(caption, w, &["t14 b m", "t12 b m"]),
-                look.text_class()
-            );
-            painter.label_if_fits((x, y - 13.0), w, caption, &class);
+            let style = fitting_style(caption, w, &[T14.bold().centered(), T12.bold().centered()])
+                .ink(look.ink());
+            painter.label_if_fits((x, y - 13.0), w, caption, style);
         }
     }
 }
@@ -208,12 +206,12 @@ fn draw_down(painter: &mut Painter, plan: &Plan, is_used: bool) {
 
 fn draw_kubelet(painter: &mut Painter, area: Area) {
     painter.rounded(area, PANEL_RADIUS, "machine");
-    let class = fitting_class(
+    let style = fitting_style(
         "kubelet",
         area.w - 10.0,
-        &["t15 b m text-on-steel", "t12 b m text-on-steel"],
+        &[T15.bold().centered().ink(Ink::OnSteel), T12.bold().centered().ink(Ink::OnSteel)],
     );
-    painter.label((area.center_x(), area.center_y()), area.w, "kubelet", class);
+    painter.label((area.center_x(), area.center_y()), area.w, "kubelet", style);
 }
 
 /// Draws the time since the last edit, if there was one.
@@ -226,9 +224,9 @@ fn draw_clock(painter: &mut Painter, area: Area, time: &str) {
     let caption = t!("config-label-after-edit");
     let y = area.center_y();
     if area.h < CLOCK_H {
-        let (left, right) = area.inset(12.0).split_left(width_of(time, "t15 b"), 8.0);
-        painter.label((left.x, y), left.w, time, "t15 b text-time");
-        painter.label_if_fits((right.x, y), right.w, caption, "t12 text-on-time-quiet");
+        let (left, right) = area.inset(12.0).split_left(width_of(time, T15.bold()), 8.0);
+        painter.label((left.x, y), left.w, time, T15.bold().ink(Ink::OnTimeAccent));
+        painter.label_if_fits((right.x, y), right.w, caption, T12.ink(Ink::OnTimeQuiet));
     } else if area.w < 140.0 {
         painter.glyph_as(
             "h-clock",
@@ -237,11 +235,16 @@ fn draw_clock(painter: &mut Painter, area: Area, time: &str) {
             (18.0, 18.0),
             "line-icon on-time",
         );
-        painter.label((area.center_x(), y + 11.0), area.w, time, "t15 b m text-time");
+        painter.label(
+            (area.center_x(), y + 11.0),
+            area.w,
+            time,
+            T15.bold().centered().ink(Ink::OnTimeAccent),
+        );
     } else {
         let (icon, text) = area.inset(12.0).split_left(30.0, 9.0);
         painter.glyph_as("h-clock", icon.x, y - 15.0, (30.0, 30.0), "line-icon on-time");
-        painter.label((text.x, y - 8.0), text.w, time, "t24 text-time");
-        painter.label_if_fits((text.x, y + 15.0), text.w + 8.0, caption, "t12 text-on-time-quiet");
+        painter.label((text.x, y - 8.0), text.w, time, T24.ink(Ink::OnTimeAccent));
+        painter.label_if_fits((text.x, y + 15.0), text.w + 8.0, caption, T12.ink(Ink::OnTimeQuiet));
     }
 }

@@ -9,7 +9,8 @@ use crate::board::Board;
 use crate::painter::{Painter, Shape};
 use crate::scene::Scene;
 use crate::shapes::{CONTROL_H, Control, Look};
-use crate::text::width_of;
+use crate::style::{T12, T13, T15};
+use crate::text::{fitting_style, width_of};
 
 /// The width that the chevron takes after a name.
 pub const CHEVRON_W: f64 = 22.0;
@@ -22,12 +23,6 @@ pub fn restart_button(container: &Item) -> Control<'_> {
         label: t!("pod-label-restart"),
         handle: container.handle(HandleKind::Restart),
     }
-}
-
-/// Returns the first of `classes` at which a text fits, or else the last.
-pub fn fitting_class<'a>(text: &str, width: f64, classes: &[&'a str]) -> &'a str {
-    let fitting = classes.iter().find(|class| width_of(text, class) <= width);
-    fitting.or(classes.last()).copied().unwrap_or_default()
 }
 
 /// Returns a container's status, unless it's running and ready.
@@ -60,19 +55,22 @@ impl Painter {
     /// fits, and its Restart button.
     pub(super) fn container_row(&mut self, row: Area, container: &Item, caption: &str) {
         const ICON: f64 = 16.0;
-        let rest =
-            self.restart_at_end(row, container, ICON + 6.0 + width_of(&container.label, "t15 b"));
+        let rest = self.restart_at_end(
+            row,
+            container,
+            ICON + 6.0 + width_of(&container.label, T15.bold()),
+        );
         let (icon, text) = rest.split_left(ICON, 6.0);
         let y = row.center_y();
         self.mark(container.state.mark, icon.x, y - ICON / 2.0, ICON);
 
-        let class = fitting_class(&container.label, text.w, &["t15 b", "t13 b", "t12 b"]);
-        self.name((text.x, y), text.w, &container.label, class);
+        let style = fitting_style(&container.label, text.w, &[T15.bold(), T13.bold(), T12.bold()]);
+        self.name((text.x, y), text.w, &container.label, style);
 
-        let (_, after) = text.split_left(width_of(&container.label, class), 9.0);
+        let (_, after) = text.split_left(width_of(&container.label, style), 9.0);
         let note = Some(notable_status(container)).filter(|it| !it.is_empty()).unwrap_or(caption);
-        let class = format!("t12 {}", Look::of_problem(container.state.mark).text_class());
-        self.label_if_fits((after.x, y + 1.0), after.w, note, &class);
+        let style = T12.ink(Look::of_problem(container.state.mark).ink());
+        self.label_if_fits((after.x, y + 1.0), after.w, note, style);
     }
 }
 

@@ -10,21 +10,21 @@ use protocol::model::cronjob::{self as model, CronJob, Outcome};
 use protocol::model::job::{Job, Phase};
 use protocol::{HandleKind, Item, Kind, Listing, Model, StatusIcon};
 
-use super::area::{children, listing, model, unsent};
-use super::fitting::hide;
+use super::area::{children, model};
 use super::header::{Field, Header};
 use super::job::completions::Completions;
 use super::job::{look, progress_text};
+use super::overflow::{hide, listing, unsent};
 use crate::area::Area;
 use crate::board::Board;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::shapes::{Control, Heading, Look, REGION_RADIUS};
+use crate::style::{Ink, T12, T13, T15, T20, T28};
 use crate::text::{fit, width_of};
 use timeline::Timeline;
 
-/// Below this width, and from this height below the header, the runs are stacked.
-const STACKED_BELOW_W: f64 = 500.0;
+/// From this height below the header, the runs of a narrow diagram are stacked.
 const STACKED_FROM_H: f64 = 200.0;
 const GAP: f64 = 10.0;
 const PADDING: f64 = 9.0;
@@ -56,7 +56,7 @@ impl<'a> Run<'a> {
             (Some(_), true) => 100.0,
             (None, true) => 52.0,
             (Some(job), false) => {
-                let title_w = width_of(&progress_text(job), "t13 b") + 56.0;
+                let title_w = width_of(&progress_text(job), T13.bold()) + 56.0;
                 let pods_w = Completions::of(board, self.item, job).named_w();
                 (title_w.max(pods_w) + 2.0 * PADDING).min(body.w * 0.66)
             }
@@ -74,14 +74,18 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 
     let card = header(item, &cron, area).draw(&mut scene, board, area);
     let below = area.below(card.bottom() + 8.0);
-    let is_stacked = area.w < STACKED_BELOW_W && below.h >= STACKED_FROM_H;
+    let is_stacked = area.is_narrow() && below.h >= STACKED_FROM_H;
     let (timeline, body) = Timeline::split(below, is_stacked);
     let body = body.at_least(JOB_H_MIN);
 
     let all = runs(board, item);
     if all.is_empty() {
         scene.painter().region(below.at_least(JOB_H_MIN), Look::Absent);
-        scene.painter().paragraph(below.at_least(JOB_H_MIN), t!("cronjob-label-no-jobs"), "t15 q");
+        scene.painter().paragraph(
+            below.at_least(JOB_H_MIN),
+            t!("cronjob-label-no-jobs"),
+            T15.quiet(),
+        );
         return area.finish(scene, board, body.bottom());
     }
     let placed = place(board, &all, body, is_stacked);
@@ -221,8 +225,8 @@ fn draw_job(scene: &mut Scene, board: &Board, item: &Rc<Item>, job: &Job, area: 
 
         let caption_w = text.w - 32.0;
         let mut caption = format!("Job {}", item.name);
-        if width_of(&caption, "t12") > caption_w {
-            caption = fit(&item.name, caption_w, "t12");
+        if width_of(&caption, T12) > caption_w {
+            caption = fit(&item.name, caption_w, T12);
         }
         let heading = Heading { glyph: "k-job", caption: &caption, name: &progress_text(job) };
         painter.heading(text.centered(text.w, 36.0), heading);
@@ -235,14 +239,14 @@ fn draw_job(scene: &mut Scene, board: &Board, item: &Rc<Item>, job: &Job, area: 
 /// Draws the countdown to the next run.
 fn draw_upcoming(painter: &mut Painter, cron: &CronJob, area: Area) {
     let (caption, value, color) = match cron.is_suspended {
-        true => (t!("cronjob-label-no-jobs"), t!("cronjob-label-suspended"), "q"),
-        false => (t!("cronjob-label-next"), cron.countdown.as_str(), "time"),
+        true => (t!("cronjob-label-no-jobs"), t!("cronjob-label-suspended"), Ink::Quiet),
+        false => (t!("cronjob-label-next"), cron.countdown.as_str(), Ink::Time),
     };
     let text_w = area.w - 12.0;
-    let sizes = [("t28", 72.0), ("t20", 0.0), ("t15", 0.0)].into_iter();
+    let sizes = [(T28, 72.0), (T20, 0.0), (T15, 0.0)].into_iter();
     let mut fitting =
-        sizes.filter(|(size, h)| *h <= area.h && width_of(value, &format!("{size} b")) <= text_w);
-    let size = fitting.next().map_or("t12", |(size, _)| size);
+        sizes.filter(|(size, h)| *h <= area.h && width_of(value, size.bold()) <= text_w);
+    let size = fitting.next().map_or(T12, |(size, _)| size);
 
     let has_icon = area.h >= 130.0;
     let (x, y) = (area.center_x(), area.center_y() + if has_icon { 20.0 } else { 0.0 });
@@ -252,8 +256,8 @@ fn draw_upcoming(painter: &mut Painter, cron: &CronJob, area: Area) {
         painter.glyph_as("h-clock", x - 19.0, y - 72.0, (38.0, 38.0), "line-icon time-ink");
     }
     let pitch = if area.h >= 72.0 { 15.0 } else { 10.0 };
-    painter.label_if_fits((x, y - pitch - 1.0), text_w, caption, "t13 q m");
-    painter.label((x, y + pitch - 1.0), text_w, value, &format!("{size} b m {color}"));
+    painter.label_if_fits((x, y - pitch - 1.0), text_w, caption, T13.quiet().centered());
+    painter.label((x, y + pitch - 1.0), text_w, value, size.bold().centered().ink(color));
 }
 
 /// Draws why a scheduled time has no Job.
@@ -268,14 +272,14 @@ fn draw_no_job(painter: &mut Painter, item: &Item, area: Area) {
     if icon_h > 0.0 {
         painter.mark(state.mark, icon.center_x() - 13.0, icon.y, 26.0);
     }
-    let color = if state.mark == StatusIcon::Pending { "text-warning" } else { "" };
+    let color = if state.mark == StatusIcon::Pending { Ink::Warning } else { Ink::Normal };
     painter.label(
         (word.center_x(), word.center_y()),
         word.w,
         &state.word,
-        &format!("t15 b m {color}"),
+        T15.bold().centered().ink(color),
     );
-    if note_h >= 49.0 || width_of(&state.note, "t12") <= note.w {
-        painter.paragraph(note, &state.note, "t12 q");
+    if note_h >= 49.0 || width_of(&state.note, T12) <= note.w {
+        painter.paragraph(note, &state.note, T12.quiet());
     }
 }

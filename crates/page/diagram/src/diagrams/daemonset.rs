@@ -10,9 +10,10 @@ use i18n::t;
 use protocol::model::daemonset::{DaemonSet, Exclusion};
 use protocol::{HandleKind, Item, Kind, Overflow};
 
-use super::area::{MORE_H, children, listing, model, more_row, of_kind, unsent};
+use super::area::{children, model, of_kind};
 use super::fitting::{TileSpec, slots};
 use super::header::{Field, Header};
+use super::overflow::{MORE_H, listing, more_row, unsent};
 use super::severity;
 use crate::area::{Area, count_fitting};
 use crate::board::Board;

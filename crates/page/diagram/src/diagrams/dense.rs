@@ -15,8 +15,6 @@ use crate::board::Board;
 use crate::scene::{Scene, Size};
 use listed::LIST_H_MIN;
 
-/// Below this width, the listed nodes are below the grid instead of beside it.
-const STACKED_BELOW_W: f64 = 500.0;
 /// Below this height, the card is above the listed nodes, to leave the whole height to the grid.
 const WIDE_CARD_FROM_H: f64 = 400.0;
 /// The width from which the card has space for its status.
@@ -50,7 +48,7 @@ fn draw_header(scene: &mut Scene, board: &Board, area: Area) -> Area {
     if area.w >= STATUS_FROM_W {
         header.status = t!("grid-ready-count", ready);
     }
-    if area.w >= STACKED_BELOW_W {
+    if !area.is_narrow() {
         header.status = t!("workload-label-ready", ready, all);
     }
     area.below(header.draw(scene, board, area).bottom() + GAP)
@@ -58,7 +56,7 @@ fn draw_header(scene: &mut Scene, board: &Board, area: Area) -> Area {
 
 /// Returns the bottom edge.
 fn draw_grid_and_list(scene: &mut Scene, board: &Board, area: Area) -> f64 {
-    if area.w < STACKED_BELOW_W {
+    if area.is_narrow() {
         let body = draw_header(scene, board, area);
         let (_, above) = body.split_bottom(LIST_H_MIN, GAP);
         let panel = grid::draw(scene, &board.grid, above.at_least(GRID_H_MIN));

@@ -7,18 +7,18 @@ use i18n::t;
 use protocol::model::deployment::{Revision, Rollout};
 use protocol::{HandleKind, Item, Kind, Model, StatusIcon};
 
-use super::area::{MORE_H, children, left_out, listing, model, more_row, of_kind, unsent};
+use super::area::{children, model, of_kind};
 use super::header::{Field, Header};
+use super::overflow::{MORE_H, left_out, listing, more_row, unsent};
 use super::pods::PodGrid;
 use crate::area::{Area, count_fitting};
 use crate::board::Board;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::shapes::{CONTROL_H, Control, Heading, Look, REGION_RADIUS};
+use crate::style::{T12, T13, T14};
 use crate::text::width_of;
 
-/// Below this width, the ReplicaSets are stacked.
-const STACKED_BELOW_W: f64 = 500.0;
 /// The minimum size of a ReplicaSet with Pods.
 const SET_W_MIN: f64 = 220.0;
 const SET_H_MIN: f64 = 92.0;
@@ -55,7 +55,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let arrow_h = if area.bottom() - card.bottom() >= 250.0 { 48.0 } else { 28.0 };
     let mut body = area.below(card.bottom() + arrow_h).at_least(SET_H_MIN);
     let has_height = !is_rolling || body.h >= 2.0 * SET_H_MIN + GAP + MORE_H;
-    let is_stacked = area.w < STACKED_BELOW_W && has_height;
+    let is_stacked = area.is_narrow() && has_height;
     let all_sets = sets.len();
     keep_fitting(&mut sets, body, is_stacked);
 
@@ -219,12 +219,7 @@ fn draw_scaling(
     let x = area.x + 30.0;
     scene.painter().arrow(&[(x, card.bottom()), (x, area.y)], look);
     let at = (x + 13.0, (card.bottom() + area.y) / 2.0);
-    scene.painter().label_if_fits(
-        at,
-        area.w - 44.0,
-        &caption,
-        &format!("t14 b {}", look.text_class()),
-    );
+    scene.painter().label_if_fits(at, area.w - 44.0, &caption, T14.bold().ink(look.ink()));
 }
 
 fn draw_set(scene: &mut Scene, board: &Board, set: &ReplicaSet<'_>, area: Area, is_rolling: bool) {
@@ -289,8 +284,7 @@ fn draw_title(painter: &mut Painter, set: &ReplicaSet<'_>, row: Area, button: Op
         Some(format!("ReplicaSet · {images}")),
         Some(images.clone()),
     ];
-    let fitting =
-        captions.iter().flatten().find(|caption| width_of(caption, "t12") <= text.w - 38.0);
+    let fitting = captions.iter().flatten().find(|caption| width_of(caption, T12) <= text.w - 38.0);
     heading.caption = fitting.map_or(heading.caption, String::as_str);
     painter.heading(text.centered(text.w, 40.0), heading);
 }
@@ -302,7 +296,7 @@ fn draw_empty(painter: &mut Painter, set: &ReplicaSet<'_>, area: Area) {
     painter.control(button_area.centered(button.width(), CONTROL_H), &button);
 
     if text.h >= 36.0 {
-        painter.paragraph(text, t!("deployment-label-empty"), "t13 q");
+        painter.paragraph(text, t!("deployment-label-empty"), T13.quiet());
     }
 }
 

@@ -1,19 +1,13 @@
-//! Fits a list of items into the available space: chooses a grid, decides which items get a
-//! position, and counts the others.
+//! Fits a list of items into the available space: chooses a grid, and decides which items get a
+//! position.
 
 use std::rc::Rc;
 
-use i18n::t;
-use protocol::{Item, Kind, Listing, Model, Overflow};
+use protocol::{Item, Kind, Model};
 
 use super::severity;
 use crate::area::Area;
 use crate::board::Board;
-use crate::scene::Scene;
-use crate::text::width_of;
-
-/// The height of a row of "+N more" buttons, including the gap above it.
-pub const MORE_ROW: f64 = 30.0;
 
 /// Items by position. `None` is a free position.
 pub type Slots<'a> = Vec<Option<&'a Rc<Item>>>;
@@ -65,69 +59,6 @@ pub fn cut<'a>(
 ) -> Vec<&'a Rc<Item>> {
     promote(slots, most, priority);
     slots.split_off(most.min(slots.len())).into_iter().flatten().collect()
-}
-
-/// Counts an item that isn't drawn.
-pub fn hide(overflow: &mut Overflow, item: &Item) {
-    // A Pod without a status has been deleted, or is the outline of a lesson's goal.
-    if item.kind == Kind::Pod && item.state.mark == protocol::StatusIcon::Plain {
-        return;
-    }
-    overflow.hidden += 1;
-    overflow.failing += u32::from(severity(item) > 0);
-}
-
-/// Returns the entry for a kind, adding it if needed.
-pub fn of_kind<'a>(all: &'a mut Vec<Overflow>, kind: &str, namespace: &str) -> &'a mut Overflow {
-    let at = all.iter().position(|omission| omission.listing.kind == kind).unwrap_or_else(|| {
-        let listing =
-            Listing { kind: kind.into(), namespace: namespace.into(), ..Listing::default() };
-        all.push(Overflow { listing, ..Overflow::default() });
-        all.len() - 1
-    });
-    &mut all[at]
-}
-
-/// Returns the counts that the worker sent as the item `key`, with a listing of all objects of a
-/// kind that contain `filter`.
-pub fn unsent(board: &Board, key: &str, kind: &str, filter: &str) -> Overflow {
-    let listing = Listing { kind: kind.into(), filter: filter.into(), ..Listing::default() };
-    match board.item(key).map(|item| &item.model) {
-        Some(Model::Overflow(overflow)) => Overflow { listing, ..*overflow },
-        _ => Overflow { listing, ..Overflow::default() },
-    }
-}
-
-/// Returns the width of a "+N more" button with its full label.
-pub fn more_w(&Overflow { hidden, failing, .. }: &Overflow) -> f64 {
-    let label = match failing {
-        0 => t!("drawing-overflow", hidden),
-        _ => t!("drawing-overflow-failing", hidden, failing),
-    };
-    (width_of(&label, "t12 b") + 16.0).ceil()
-}
-
-/// Draws a "+N more" button for each kind that has hidden objects, after the name of the kind.
-/// Returns the bottom y.
-pub fn more_row(scene: &mut Scene, all: Vec<Overflow>, [left, right]: [f64; 2], y: f64) -> f64 {
-    let (mut x, mut bottom) = (right, y);
-    for overflow in all.into_iter().filter(|overflow| overflow.hidden > 0) {
-        let name = match overflow.listing.kind.as_str() {
-            "PersistentVolumeClaim" => "PVCs".to_owned(),
-            "Ingress" => "Ingresses".to_owned(),
-            kind if kind.ends_with("Policy") => format!("{}ies", kind.trim_end_matches('y')),
-            kind => format!("{kind}s"),
-        };
-        let name_w = width_of(&name, "t12") + 6.0;
-        let w = more_w(&overflow).min(right - left - name_w);
-        if x + name_w + w > right {
-            (x, bottom) = (left, bottom + MORE_ROW);
-        }
-        scene.painter().text(x, bottom - 8.0, name, "t12 q");
-        scene.more([x + name_w, bottom - 24.0, w, 24.0], overflow);
-        x += name_w + w + 14.0;
-    }
-    bottom
 }
 
 /// The requirements for a grid of equal tiles.

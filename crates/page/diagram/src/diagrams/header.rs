@@ -10,6 +10,7 @@ use crate::marks::glyph_of;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{CONTROL_H, Control, Heading, Look, PANEL_RADIUS};
+use crate::style::{T12, T15, T18, T20, TextStyle};
 use crate::text::width_of;
 
 /// From this height of a diagram, its header is large and has a progress bar.
@@ -29,7 +30,7 @@ const GAP_MAX: f64 = 32.0;
 const FIELD_H: f64 = CONTROL_H + 18.0;
 const FIELD_W_MAX: f64 = 250.0;
 const PROGRESS_W: f64 = 230.0;
-const LABEL: &str = "t12 q";
+const LABEL: TextStyle = T12.quiet();
 
 /// The contents of a header card.
 pub struct Header<'a> {
@@ -64,7 +65,7 @@ struct Arrangement {
     title_h: f64,
     /// The height of the icon, kind and name, which determines their size.
     heading_h: f64,
-    status_class: &'static str,
+    status_style: TextStyle,
     has_progress: bool,
     /// Whether labels are to the left of their controls instead of above them.
     has_inline_labels: bool,
@@ -73,19 +74,19 @@ struct Arrangement {
 const ROOMY: Arrangement = Arrangement {
     title_h: 88.0,
     heading_h: 52.0,
-    status_class: "t20 b",
+    status_style: T20.bold(),
     has_progress: true,
     has_inline_labels: false,
 };
 const LOW: Arrangement = Arrangement {
     title_h: 54.0,
     heading_h: 40.0,
-    status_class: "t18 b",
+    status_style: T18.bold(),
     has_progress: false,
     has_inline_labels: true,
 };
 const DENSE: Arrangement =
-    Arrangement { title_h: 68.0, status_class: "t15 b", has_inline_labels: false, ..LOW };
+    Arrangement { title_h: 68.0, status_style: T15.bold(), has_inline_labels: false, ..LOW };
 const WRAPPED: Arrangement = Arrangement { title_h: 54.0, ..DENSE };
 
 impl Field<'_> {
@@ -204,7 +205,7 @@ impl<'a> Header<'a> {
     }
 
     fn status_w(&self, arrangement: Arrangement) -> f64 {
-        let text_w = width_of(&self.status, arrangement.status_class);
+        let text_w = width_of(&self.status, arrangement.status_style);
         // Steps keep the controls in place while the numbers change.
         let stable_w = (text_w / 20.0).ceil() * 20.0;
         if !arrangement.has_progress {
@@ -241,24 +242,33 @@ impl<'a> Header<'a> {
     }
 
     fn draw_status(&self, painter: &mut Painter, area: Area, arrangement: Arrangement) {
-        let class = arrangement.status_class;
+        let style = arrangement.status_style;
         let y = area.center_y();
 
         if let Some((filled, total)) = self.progress.filter(|_| arrangement.has_progress) {
             painter.down(area.x, y - 28.0, y + 28.0, "divider");
             let (_, area) = area.split_left(PADDING, 0.0);
-            painter.label((area.x, y - 16.0), area.w, &self.status, class);
+            painter.label((area.x, y - 16.0), area.w, &self.status, style);
             painter.progress(Area { y: y + 4.0, h: 18.0, ..area }, filled, total);
 
-            let note_w = area.w - width_of(&self.status, class) - 8.0;
-            painter.label_if_fits((area.right(), y - 14.0), note_w, &self.note, "t12 q e");
+            let note_w = area.w - width_of(&self.status, style) - 8.0;
+            painter.label_if_fits(
+                (area.right(), y - 14.0),
+                note_w,
+                &self.note,
+                T12.quiet().right(),
+            );
             return;
         }
 
-        let has_note =
-            painter.label_if_fits((area.right(), y + 12.0), area.w, &self.note, "t12 q e");
+        let has_note = painter.label_if_fits(
+            (area.right(), y + 12.0),
+            area.w,
+            &self.note,
+            T12.quiet().right(),
+        );
         let y = if has_note { y - 7.0 } else { y };
-        painter.label((area.right(), y), area.w, &self.status, &format!("{class} e"));
+        painter.label((area.right(), y), area.w, &self.status, style.right());
     }
 }
 

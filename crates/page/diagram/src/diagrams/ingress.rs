@@ -12,13 +12,15 @@ use i18n::t;
 use protocol::model::ingress::Entrypoint;
 use protocol::{Item, Kind, Listing, Overflow};
 
-use super::area::{MORE_H, children, listing, model, more_row, unsent};
-use super::fitting::{Slots, cut, hide, priority, slots};
+use super::area::{children, model};
+use super::fitting::{Slots, cut, priority, slots};
+use super::overflow::{MORE_H, hide, listing, more_row, unsent};
 use super::subject::{client_card, first_fitting};
 use crate::area::{Area, Point};
 use crate::board::Board;
 use crate::scene::{Scene, Size};
 use crate::shapes::Look;
+use crate::style::T12;
 
 /// Below this width, the rows are below the Ingress.
 const STACKED_BELOW_W: f64 = 560.0;
@@ -120,7 +122,7 @@ fn draw_client(
         scene.painter().arrow(&route, Look::Ready);
     }
 
-    let host = first_fitting(&[&model.host, ""], places.client.w - 52.0, "t12");
+    let host = first_fitting(&[&model.host, ""], places.client.w - 52.0, T12);
     client_card(scene, client, places.client, host);
 }
 

@@ -24,9 +24,11 @@ use protocol::{Handle, HandleKind, Item, Model, View};
 use super::TOP;
 use super::area::{Area, stand_in_for_hidden};
 use crate::board::Board;
+use crate::painter::Shape;
 use crate::painter::n;
 use crate::scene::{LinkTarget, Scene, Size};
 use crate::shapes::small_button_width;
+use crate::style::{Ink, T12};
 
 /// The height of the strip and of the row of controls.
 const ROW_H: f64 = 26.0;
@@ -76,7 +78,7 @@ impl<'a> Frame<'a> {
             frame.draw_control_row(scene, row);
             strip
         } else {
-            let rest = frame.draw_plug(scene, strip, whole.w >= 800.0);
+            let rest = frame.draw_plug(scene, strip, whole.is_wide());
             let (steps, rest) = rest.split_right(2.0 * ROW_H + 4.0, GAP);
             draw_steps(scene, steps);
             rest
@@ -131,7 +133,7 @@ impl<'a> Frame<'a> {
                 (tag.x, tag.center_y()),
                 tag.w,
                 t!("inside-preview"),
-                "t12 b time",
+                T12.bold().ink(Ink::Time),
             );
             rest = line;
         }
@@ -142,10 +144,15 @@ impl<'a> Frame<'a> {
         let piped = self.model.command.rsplit_once(" | kubectl ");
         let short = piped.map_or(String::new(), |(_, words)| format!("$ kubectl {words}"));
         let at = (rest.x, rest.center_y());
+        let painter = scene.painter();
+        let is_drawn = painter.first_label(at, rest.w, &[&line, &short], T12.mono().ink(Ink::Time));
         // Present hides a command that has run, because its own command line shows it.
-        let class =
-            if self.model.is_preview { "t12 mono time" } else { "t12 mono time past-command" };
-        scene.painter().first_label(at, rest.w, &[&line, &short], class);
+        if is_drawn
+            && !self.model.is_preview
+            && let Some(Shape::Text { class, .. }) = painter.shapes.last_mut()
+        {
+            *class = "past-command".into();
+        }
     }
 
     /// Draws Unplug or Plug in at the right end of a row, and returns the rest of the row.

@@ -14,6 +14,7 @@ use crate::area::Area;
 use crate::board::Board;
 use crate::scene::{Scene, Size};
 use crate::shapes::{Control, Look};
+use crate::style::T14;
 use completions::Completions;
 
 const BODY_H_MIN: f64 = 48.0;
@@ -83,11 +84,11 @@ fn draw_pace(scene: &mut Scene, job: &Job, between: Area) {
     let arrow_look = if is_running { Look::Active } else { Look::Normal };
     painter.arrow(&[(x, between.y), (x, between.bottom())], arrow_look);
 
-    let class = format!("t14 b {}", look(job).text_class());
+    let style = T14.bold().ink(look(job).ink());
     painter.first_label(
         (x + 13.0, between.center_y()),
         between.w - 44.0,
         &[&with_mode, &pace],
-        &class,
+        style,
     );
 }

@@ -16,14 +16,11 @@ use crate::board::Board;
 use crate::marks::glyph_of;
 use crate::scene::{Scene, Size};
 use crate::shapes::{Heading, Look};
+use crate::style::{T13, T14, T20, T40, TextStyle};
 use crate::text::{fit, width_of};
 
 /// Below this width, the other Pods are below the region.
 const STACKED_BELOW_W: f64 = 400.0;
-/// From this width, the clients and endpoints are beside the Service.
-const FLANKED_FROM_W: f64 = 560.0;
-/// From this width, the endpoints are listed by name.
-const WIDE_FROM_W: f64 = 800.0;
 /// From this height, the cards are large.
 const ROOMY_FROM_H: f64 = 310.0;
 const PADDING: f64 = 16.0;
@@ -38,7 +35,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let area = Area::of(board, size);
 
     let is_stacked = area.w < STACKED_BELOW_W;
-    let is_roomy = area.h >= ROOMY_FROM_H && area.w >= FLANKED_FROM_W;
+    let is_roomy = area.h >= ROOMY_FROM_H && !area.is_compact();
     let card = draw_top(&mut scene, board, subject, &selection, area, is_roomy);
 
     let gap = if is_roomy { 40.0 } else { 24.0 };
@@ -97,14 +94,14 @@ fn draw_top(
 ) -> Area {
     let row = Area { h: if is_roomy { 80.0 } else { 52.0 }, ..area };
     let flanks = children(board, None, Kind::Client).next().zip(selection.endpoints);
-    let is_flanked = area.w >= FLANKED_FROM_W;
+    let is_flanked = !area.is_compact();
     let Some((clients, endpoints)) = flanks.filter(|_| is_flanked || area.h >= 440.0) else {
         let card = row.centered(CARD_W_MAX, row.h);
         draw_subject(scene, board, subject, selection, card);
         return card;
     };
 
-    let is_wide = area.w >= WIDE_FROM_W;
+    let is_wide = area.is_wide();
     let (clients_area, rest) =
         row.split_left(if is_flanked && !is_wide { 72.0 } else { 124.0 }, 0.0);
     let endpoints_w = if is_wide {
@@ -156,7 +153,7 @@ fn draw_subject(
     let (chip_area, rest) = inner.split_right(chip.width().min(chip_w_max), 8.0);
 
     let label = t!("labels-label-selector");
-    let label_w = width_of(label, "t14") + 8.0;
+    let label_w = width_of(label, T14) + 8.0;
     let has_label = rest.w - label_w >= heading_w;
     let title = Area { w: if has_label { rest.w - label_w } else { rest.w }, ..rest };
 
@@ -164,7 +161,7 @@ fn draw_subject(
         SubjectCard { item: subject, caption, look: Look::Normal, title, delete: None };
     subject_card.draw(scene, board, card, &|painter| {
         if has_label {
-            painter.label((rest.right(), rest.center_y()), label_w, label, "t14 q e");
+            painter.label((rest.right(), rest.center_y()), label_w, label, T14.quiet().right());
         }
         painter.control(chip_area, &chip);
     });
@@ -178,11 +175,11 @@ fn draw_endpoints(scene: &mut Scene, board: &Board, count: u32, area: Area) {
     painter.panel(area, if count == 0 { Look::Failed } else { Look::Normal });
 
     let (number, names) = area.inset(12.0).split_left(72.0, 6.0);
-    let (caption_y, number_y, class) =
-        if area.h >= 70.0 { (-21.0, 12.0, "t40 b") } else { (-13.0, 9.0, "t20 b") };
-    painter.label((number.x, area.center_y() + caption_y), number.w, "Endpoints", "t13 q");
-    let class = if count >= 100 { "t20 b" } else { class };
-    painter.label((number.x, area.center_y() + number_y), number.w, &count.to_string(), class);
+    let (caption_y, number_y, style) =
+        if area.h >= 70.0 { (-21.0, 12.0, T40.bold()) } else { (-13.0, 9.0, T20.bold()) };
+    painter.label((number.x, area.center_y() + caption_y), number.w, "Endpoints", T13.quiet());
+    let style = if count >= 100 { T20.bold() } else { style };
+    painter.label((number.x, area.center_y() + number_y), number.w, &count.to_string(), style);
     if names.w < 100.0 {
         return;
     }
@@ -197,23 +194,26 @@ fn draw_endpoints(scene: &mut Scene, board: &Board, count: u32, area: Area) {
 
     // If they don't all fit, the last line counts the rest.
     let named = if count as usize > free { free - 1 } else { count as usize };
-    let mut lines: Vec<(String, &str)> = pods(|backend| backend.routed)
+    let mut lines: Vec<(String, TextStyle)> = pods(|backend| backend.routed)
         .take(named)
-        .map(|pod| (pod.label.clone(), "t13 b e"))
+        .map(|pod| (pod.label.clone(), T13.bold().right()))
         .collect();
     if (1..count as usize).contains(&lines.len()) {
-        lines.push((t!("shared-label-more", count = count as usize - lines.len()), "t13 q e"));
+        lines.push((
+            t!("shared-label-more", count = count as usize - lines.len()),
+            T13.quiet().right(),
+        ));
     }
-    lines.extend(former.map(|pod| (pod.label.clone(), "t13 q e")));
+    lines.extend(former.map(|pod| (pod.label.clone(), T13.quiet().right())));
 
     let list = names.centered(names.w, lines.len() as f64 * LINE_H);
-    for (index, (text, class)) in lines.iter().enumerate() {
+    for (index, (text, style)) in lines.iter().enumerate() {
         let y = list.y + (index as f64 + 0.5) * LINE_H;
-        let text = fit(text, list.w, class);
-        painter.label((list.right(), y), list.w, &text, class);
+        let text = fit(text, list.w, *style);
+        painter.label((list.right(), y), list.w, &text, *style);
 
         if former.is_some() && index + 1 == lines.len() {
-            let left = list.right() - width_of(&text, class);
+            let left = list.right() - width_of(&text, *style);
             painter.line(&[(left - 2.0, y + 4.0), (list.right() + 3.0, y - 4.0)], "stem");
         }
     }
@@ -231,7 +231,12 @@ fn draw_cut_wire(scene: &mut Scene, plan: &Plan<'_>, card: Area) {
     let caption_y = pill.y - 14.0;
     let painter = scene.painter();
     let has_caption = pill.y - card.bottom() >= 48.0
-        && painter.label_if_fits((x, caption_y), pill.w, t!("labels-label-left"), "t14 b m");
+        && painter.label_if_fits(
+            (x, caption_y),
+            pill.w,
+            t!("labels-label-left"),
+            T14.bold().centered(),
+        );
 
     let end = if has_caption { caption_y - 16.0 } else { pill.y - 12.0 };
     painter.wire(&[(x, card.bottom() + 3.0), (x, end)], Look::Absent);

@@ -27,6 +27,7 @@ mod namespace;
 mod network_policy;
 mod node;
 mod node_resources;
+mod overflow;
 mod pod;
 mod pods;
 mod race;

@@ -12,13 +12,15 @@ use protocol::model::namespace::NamespaceContents;
 use protocol::{Handle, HandleKind, Item, Kind, Model, Overflow, StatusIcon, Step};
 
 use super::area::{children, model};
-use super::fitting::{Slots, cut, hide, more_row, of_kind};
+use super::fitting::{Slots, cut};
 use super::header::{Field, Header};
+use super::overflow::{count_of, hide, more_rows};
 use super::severity;
 use crate::area::{Area, count_fitting};
 use crate::board::Board;
 use crate::scene::{Scene, Size};
 use crate::shapes::{Control, Look};
+use crate::style::{T13, T15};
 use crate::text::width_of;
 use cards::{WORKLOAD_H_MIN, WORKLOAD_KINDS, WORKLOAD_W_MIN};
 use title::Title;
@@ -162,7 +164,7 @@ impl<'a> Objects<'a> {
             plan.hidden.extend_from_slice(also_hidden);
 
             let edges = [inner.x, inner.right()];
-            let needed_h = more_row(&mut Scene::default(), plan.hidden.clone(), edges, 0.0);
+            let needed_h = more_rows(&mut Scene::default(), plan.hidden.clone(), edges, 0.0);
             if needed_h <= buttons_h {
                 let bottom = plan.body.bottom() + buttons_h + PADDING;
                 return (region.at_least(bottom - region.y), plan);
@@ -213,7 +215,7 @@ impl<'a> Objects<'a> {
 
     fn place_tiles(&self, area: Area, hidden: &mut Vec<Overflow>) -> Vec<(&'a Rc<Item>, Area)> {
         let mut tiles = self.tiles.clone();
-        let widths = tiles.iter().flatten().map(|tile| width_of(&tile.label, "t13 b") + 40.0);
+        let widths = tiles.iter().flatten().map(|tile| width_of(&tile.label, T13.bold()) + 40.0);
         let w_min = widths.fold(TILE_W_MIN, f64::max).min(160.0);
         let columns = count_fitting(area.w, w_min, GAP).clamp(1, tiles.len().max(1));
         let rows = count_fitting(area.h, TILE_H, GAP).max(1);
@@ -288,7 +290,7 @@ impl<'a> Objects<'a> {
         }
 
         let unsent = model!(workload, WorkloadCard).omitted;
-        let pods = of_kind(hidden, "Pod", &self.namespace.name);
+        let pods = count_of(hidden, "Pod", &self.namespace.name);
         pods.hidden += unsent.hidden;
         pods.failing += unsent.failing;
     }
@@ -324,10 +326,10 @@ impl<'a> Objects<'a> {
         }
         if plan.workloads.is_empty() {
             scene.painter().inner_box(plan.body, Look::Absent);
-            scene.painter().paragraph(plan.body, t!("namespace-label-empty"), "t15 q");
+            scene.painter().paragraph(plan.body, t!("namespace-label-empty"), T15.quiet());
         }
 
-        more_row(scene, plan.hidden, [plan.body.x, plan.body.right()], plan.body.bottom());
+        more_rows(scene, plan.hidden, [plan.body.x, plan.body.right()], plan.body.bottom());
     }
 }
 
@@ -340,6 +342,6 @@ fn count_hidden(hidden: &mut Vec<Overflow>, item: &Item) {
         _ => "",
     };
     if !kind.is_empty() {
-        hide(of_kind(hidden, kind, &item.namespace), item);
+        hide(count_of(hidden, kind, &item.namespace), item);
     }
 }

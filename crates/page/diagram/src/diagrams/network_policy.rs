@@ -10,18 +10,18 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
-use super::area::{children, left_out, listing, model, of_kind, unsent};
+use super::area::{children, model, of_kind};
 use super::header::Header;
+use super::overflow::{left_out, listing, unsent};
 use crate::area::{Area, count_fitting};
 use crate::board::Board;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::shapes::{Card, Look, PANEL_RADIUS};
+use crate::style::{T12, T13, T14};
 use crate::text::lines;
 
-/// Below this width, the region is below the matrix.
-const STACKED_BELOW_W: f64 = 500.0;
-/// Below this height, it stays beside the matrix down to a smaller width.
+/// Below this height, the region stays beside the matrix down to a smaller width.
 const STACKED_FROM_H: f64 = 380.0;
 const BESIDE_W_MIN: f64 = 410.0;
 /// The minimum size of the region.
@@ -51,7 +51,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 
     let card = header(namespace).draw(&mut scene, board, area);
     let body = area.below(card.bottom() + 10.0);
-    let is_stacked = area.w < if area.h < STACKED_FROM_H { BESIDE_W_MIN } else { STACKED_BELOW_W };
+    let is_stacked = if area.h < STACKED_FROM_H { area.w < BESIDE_W_MIN } else { area.is_narrow() };
     let highlight = highlight(board);
     let is_empty = highlight.is_none() && board.root(Kind::Object).is_none();
     let (region, matrix) = match (is_stacked, is_empty) {
@@ -98,7 +98,7 @@ fn highlight(board: &Board) -> Option<Highlight<'_>> {
 /// Draws a region's title, and returns the space below it.
 fn draw_title(painter: &mut Painter, region: Area, title: &str) -> Area {
     let at = (region.x + 12.0, region.y + TITLE_H / 2.0 + 1.0);
-    painter.name(at, region.w - 24.0, title, "t14 b");
+    painter.name(at, region.w - 24.0, title, T14.bold());
     region.padded(GAP, GAP).below(region.y + TITLE_H)
 }
 
@@ -131,15 +131,15 @@ fn draw_checks(painter: &mut Painter, highlight: Highlight<'_>, region: Area) {
 fn draw_explained(painter: &mut Painter, area: Area, card: Card<'_>, explanation: &str) {
     let inner = area.padded(9.0, 3.0);
     let title_h = if area.h >= 72.0 { 34.0 } else { 22.0 };
-    let class = if area.h >= 90.0 { "t13 q" } else { "t12 q" };
+    let style = if area.h >= 90.0 { T13.quiet() } else { T12.quiet() };
     let most = (((inner.h - title_h) / LINE_H) as usize).max(1);
-    let lines = lines(explanation, inner.w, class, most);
+    let lines = lines(explanation, inner.w, style, most);
 
     let text_h = if explanation.is_empty() { 0.0 } else { lines.len() as f64 * LINE_H + 3.0 };
     let (title, text) = inner.centered(inner.w, title_h + text_h).split_top(title_h, 0.0);
     painter.card_contents(title, card);
     for (line, index) in lines.iter().zip(0..) {
-        painter.label((text.x, text.y + (f64::from(index) + 0.5) * LINE_H), text.w, line, class);
+        painter.label((text.x, text.y + (f64::from(index) + 0.5) * LINE_H), text.w, line, style);
     }
 }
 
@@ -148,7 +148,7 @@ fn draw_policies(scene: &mut Scene, board: &Board, namespace: &str, region: Area
     let area = draw_title(scene.painter(), region, "NetworkPolicies");
     let all: Vec<&Rc<Item>> = children(board, None, Kind::Object).collect();
     if all.is_empty() {
-        return scene.painter().paragraph(area, t!("network-policy-label-none"), "t14 q");
+        return scene.painter().paragraph(area, t!("network-policy-label-none"), T14.quiet());
     }
 
     let unsent = unsent(board, None, listing("NetworkPolicy", namespace, ""));

@@ -14,6 +14,7 @@ use crate::marks::mark_name;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{CONTROL_H, Control, Look, PillStyle, REGION_RADIUS, is_muted};
+use crate::style::{Anchor, Ink, T12, T13, T15};
 use crate::text::width_of;
 
 /// The height of a line with only the name and the status, in a node of usual and of minimum size.
@@ -101,7 +102,7 @@ impl NodeBox {
         let handle = node.handle(HandleKind::Cordon);
         let control = Control::Switch { is_on: is_cordoned(node), handle };
         let label = t!("node-label-cordon");
-        let field_w = width_of(label, "t12") + 6.0 + control.width();
+        let field_w = width_of(label, T12) + 6.0 + control.width();
 
         let row = base.inset(if base.w < 130.0 { 6.0 } else { 9.0 });
         let (field, text) = match self.switch {
@@ -118,7 +119,7 @@ impl NodeBox {
             _ => return draw_two_lines(painter, node, row),
         };
 
-        painter.label((field.x, field.center_y()), field.w, label, "t12 q");
+        painter.label((field.x, field.center_y()), field.w, label, T12.quiet());
         painter.control(field.split_right(control.width(), 0.0).0, &control);
         match self.switch {
             Switch::BesideName => draw_two_lines(painter, node, text),
@@ -145,17 +146,17 @@ pub fn glyph(node: &Item) -> String {
     }
 }
 
-/// Returns why a node takes no new Pods, if it doesn't, and the class that colors that text.
-pub fn problem(node: &Item) -> Option<(&str, &'static str)> {
+/// Returns why a node takes no new Pods, if it doesn't, and the color of that text.
+pub fn problem(node: &Item) -> Option<(&str, Ink)> {
     let text = match node.state.mark {
-        StatusIcon::Ready if is_cordoned(node) => return Some((CORDONED, "text-warning")),
-        StatusIcon::Creating => return Some(("NotReady", "text-creating")),
+        StatusIcon::Ready if is_cordoned(node) => return Some((CORDONED, Ink::Warning)),
+        StatusIcon::Creating => return Some(("NotReady", Ink::Creating)),
         _ if severity(node) == 0 => return None,
         _ if !node.state.note.is_empty() => &node.state.note,
         StatusIcon::Off => t!("grid-node-off"),
         _ => "NotReady",
     };
-    Some((text, "text-failed"))
+    Some((text, Ink::Failed))
 }
 
 fn is_cordoned(node: &Item) -> bool {
@@ -175,10 +176,10 @@ fn draw_line(painter: &mut Painter, node: &Item, area: Area) {
     let (icon, text) = area.split_left(ICON, 5.0);
     painter.glyph(glyph(node), icon.x, y - ICON / 2.0, ICON);
 
-    let class = if width_of(&node.label, "t13 b") <= text.w { "t13 b" } else { "t12 b" };
-    painter.name((text.x, y), text.w, &node.label, class);
-    let (_, rest) = text.split_left(width_of(&node.label, class), 8.0);
-    draw_status(painter, node, rest, Align::Right);
+    let style = if width_of(&node.label, T13.bold()) <= text.w { T13.bold() } else { T12.bold() };
+    painter.name((text.x, y), text.w, &node.label, style);
+    let (_, rest) = text.split_left(width_of(&node.label, style), 8.0);
+    draw_status(painter, node, rest, Anchor::Right);
 }
 
 /// Draws the name above the status, after the icon if there is space for it.
@@ -187,45 +188,40 @@ fn draw_two_lines(painter: &mut Painter, node: &Item, area: Area) {
 
     let y = area.center_y();
     let (icon, mut text) = area.split_left(ICON, 7.0);
-    let status_w = problem(node).map_or(0.0, |(text, _)| width_of(text, "t12"));
-    if width_of(&node.label, "t15 b").max(status_w) <= text.w {
+    let status_w = problem(node).map_or(0.0, |(text, _)| width_of(text, T12));
+    if width_of(&node.label, T15.bold()).max(status_w) <= text.w {
         painter.glyph(glyph(node), icon.x, y - ICON / 2.0, ICON);
     } else {
         text = area;
     }
 
-    let fitting = ["t15 b", "t13 b"].into_iter().find(|it| width_of(&node.label, it) <= text.w);
-    painter.name((text.x, y - 8.0), text.w, &node.label, fitting.unwrap_or("t12 b"));
-    draw_status(painter, node, text.centered(text.w, 14.0).moved(0.0, 9.0), Align::Left);
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Align {
-    Left,
-    Right,
+    let fitting =
+        [T15.bold(), T13.bold()].into_iter().find(|it| width_of(&node.label, *it) <= text.w);
+    painter.name((text.x, y - 8.0), text.w, &node.label, fitting.unwrap_or(T12.bold()));
+    draw_status(painter, node, text.centered(text.w, 14.0).moved(0.0, 9.0), Anchor::Left);
 }
 
 /// Draws a node's problem, or else how much it runs, if that fits.
-fn draw_status(painter: &mut Painter, node: &Item, area: Area, align: Align) {
+fn draw_status(painter: &mut Painter, node: &Item, area: Area, anchor: Anchor) {
     let (text, color) = match (problem(node), &node.model) {
         (Some(problem), _) => problem,
-        (None, Model::ClusterNode(model)) => return draw_gauges(painter, model, area, align),
-        (None, Model::ListedNode(model)) => (model.pod_count.as_str(), "q"),
+        (None, Model::ClusterNode(model)) => return draw_gauges(painter, model, area, anchor),
+        (None, Model::ListedNode(model)) => (model.pod_count.as_str(), Ink::Quiet),
         _ => return,
     };
 
-    let (x, anchor) = if align == Align::Left { (area.x, "") } else { (area.right(), "e") };
-    let class = format!("t12 {color} {anchor}");
+    let x = if anchor == Anchor::Left { area.x } else { area.right() };
+    let style = T12.ink(color).anchor(anchor);
     let at = (x, area.center_y());
-    if !painter.label_if_fits(at, area.w, text, &class) && look(node) == Look::Failed {
+    if !painter.label_if_fits(at, area.w, text, style) && look(node) == Look::Failed {
         let short = node.state.word.strip_suffix(CORDONED).unwrap_or(&node.state.word);
         let short = if node.state.mark == StatusIcon::Off { t!("plane-off") } else { short };
-        painter.label_if_fits(at, area.w, short.trim_end_matches(','), &class);
+        painter.label_if_fits(at, area.w, short.trim_end_matches(','), style);
     }
 }
 
 /// Draws the shares of CPU and memory that are requested, as far as they fit.
-fn draw_gauges(painter: &mut Painter, node: &ClusterNode, area: Area, align: Align) {
+fn draw_gauges(painter: &mut Painter, node: &ClusterNode, area: Area, anchor: Anchor) {
     const LABEL_W: f64 = 31.0;
     const BAR_W: (f64, f64) = (18.0, 44.0);
     const GAP: f64 = 6.0;
@@ -234,11 +230,11 @@ fn draw_gauges(painter: &mut Painter, node: &ClusterNode, area: Area, align: Ali
     let count = crate::area::count_fitting(area.w, LABEL_W + BAR_W.0, GAP).min(gauges.len());
     let w = area.w.min(count as f64 * (LABEL_W + BAR_W.1 + GAP) - GAP);
     let (row, _) =
-        if align == Align::Left { area.split_left(w, 0.0) } else { area.split_right(w, 0.0) };
+        if anchor == Anchor::Left { area.split_left(w, 0.0) } else { area.split_right(w, 0.0) };
 
     for ((label, percent), area) in gauges.into_iter().zip(row.columns(&[1.0; 2][..count], GAP)) {
         let (_, bar) = area.centered(area.w, 6.0).split_left(LABEL_W, 0.0);
-        painter.label((area.x, area.center_y()), LABEL_W, label, "t12 q");
+        painter.label((area.x, area.center_y()), LABEL_W, label, T12.quiet());
         painter.rounded(bar, 3.0, "well");
         painter.rounded(Area { w: bar.w * f64::from(percent) / 100.0, ..bar }, 3.0, "fill-bar");
     }

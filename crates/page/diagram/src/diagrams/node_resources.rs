@@ -17,6 +17,7 @@ use crate::area::Area;
 use crate::board::Board;
 use crate::scene::{Scene, Size};
 use crate::shapes::{Control, Look, PillStyle};
+use crate::style::{Ink, T13, TextStyle};
 use crate::text::width_of;
 use bars::{Bar, CAPTION_H, resources_of};
 
@@ -26,10 +27,6 @@ const GAP: f64 = 8.0;
 const BAR_H: (f64, f64) = (24.0, 64.0);
 /// The minimum height of the node's region.
 const REGION_H_MIN: f64 = 2.0 * (CAPTION_H + BAR_H.0 + GAP) + 2.0 * PADDING + 24.0;
-/// Below this width, the pending Pod is below the node instead of beside it.
-const STACKED_BELOW_W: f64 = 500.0;
-/// From this width, the first caption has space for the legend.
-const LEGEND_FROM_W: f64 = 560.0;
 const PENDING_H: f64 = 50.0;
 
 /// Lays out the Node resources diagram.
@@ -51,7 +48,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     for bar in &bars {
         bar.draw(scene.painter(), &pods);
     }
-    if region.w >= LEGEND_FROM_W {
+    if !region.is_compact() {
         let first = bars[0].area;
         bars::draw_legend(
             scene.painter(),
@@ -92,7 +89,7 @@ fn divide(body: Area, has_pending: bool) -> (Area, Area) {
         return (body.at_least(REGION_H_MIN), Area::default());
     }
 
-    if body.w < STACKED_BELOW_W {
+    if body.is_narrow() {
         let body = body.at_least(REGION_H_MIN + GAP + PENDING_H);
         let (below, above) = body.split_bottom(PENDING_H, GAP);
         return (above.split_right(32.0, 0.0).1, below.split_right(260.0, 0.0).0);
@@ -153,7 +150,7 @@ fn requests_text(pod: &Item) -> String {
 
 /// Draws the pending Pod's request in the bar of the resource that is short, and an arrow from its pill.
 fn draw_shortage(scene: &mut Scene, pod: &Rc<Item>, bars: &[Bar<'_>; 2], region: Area, pill: Area) {
-    const CLASS: &str = "t13 b text-failed";
+    const STYLE: TextStyle = T13.bold().ink(Ink::Failed);
 
     let Some(resources) = resources_of(pod) else { return };
     let Some((index, shortfall)) = &resources.shortage else { return };
@@ -166,13 +163,13 @@ fn draw_shortage(scene: &mut Scene, pod: &Rc<Item>, bars: &[Bar<'_>; 2], region:
     painter.arrow(&[(x, pill.center_y()), (x, block.bottom())], Look::Failed);
 
     let above = (wall + 8.0, block.y - CAPTION_H + 8.0);
-    if !painter.label_if_fits(above, right - above.0, shortfall, CLASS) {
-        let w = width_of(shortfall, CLASS);
+    if !painter.label_if_fits(above, right - above.0, shortfall, STYLE) {
+        let w = width_of(shortfall, STYLE);
         painter.label_if_fits(
             (pill.x - w - 8.0, pill.center_y()),
             pill.x - region.x - 8.0,
             shortfall,
-            CLASS,
+            STYLE,
         );
     }
 }

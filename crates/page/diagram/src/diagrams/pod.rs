@@ -11,8 +11,9 @@ use protocol::model::pod::{ContainerRole, PodDetail};
 use protocol::{Item, Kind, StatusIcon};
 
 use self::history::Lane;
-use super::area::{children, left_out, model};
-use super::containers::{fitting_class, notable_status, restart_button};
+use super::area::{children, model};
+use super::containers::{notable_status, restart_button};
+use super::overflow::left_out;
 use super::severity;
 use crate::area::{Area, count_fitting};
 use crate::board::Board;
@@ -20,7 +21,8 @@ use crate::marks::glyph_of;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::shapes::{CONTROL_H, Heading, Look, PillStyle};
-use crate::text::width_of;
+use crate::style::{T12, T13, T15, T18, T20, T24, T28};
+use crate::text::{fitting_style, width_of};
 
 /// Below this width, the time panel is below the Pod. If the height is low too, it's left out.
 const STACKED_BELOW_W: f64 = 520.0;
@@ -98,7 +100,7 @@ fn draw_contents<'a>(
 
     let gap = (body.w * 0.055).clamp(10.0, 32.0);
     let side_w = (body.w * 0.2).max(66.0);
-    let (address, rest) = body.split_left(side_w.max(width_of(&detail.ip, "t12 b") + 8.0), gap);
+    let (address, rest) = body.split_left(side_w.max(width_of(&detail.ip, T12.bold()) + 8.0), gap);
     let (shelf, column) = match volumes.is_empty() && detail.omitted.hidden == 0 {
         true => (Area::default(), rest),
         false => rest.split_right(side_w, gap + 4.0),
@@ -175,11 +177,23 @@ fn draw_side_heading(painter: &mut Painter, area: Area, heading: Heading<'_>) {
     if icon_h > 0.0 {
         painter.icon((x, top.y + icon / 2.0), icon, heading.glyph);
     }
-    let class = fitting_class(heading.caption, text.w - 16.0, &["t13 q m", "t12 q m"]);
-    painter.label_if_fits((x, text.y + 9.0), text.w, heading.caption, class);
-    let class =
-        fitting_class(heading.name, text.w - 10.0, &["t18 b m", "t15 b m", "t13 b m", "t12 b m"]);
-    painter.name((x, text.y + 27.0), text.w, heading.name, class);
+    let style = fitting_style(
+        heading.caption,
+        text.w - 16.0,
+        &[T13.quiet().centered(), T12.quiet().centered()],
+    );
+    painter.label_if_fits((x, text.y + 9.0), text.w, heading.caption, style);
+    let style = fitting_style(
+        heading.name,
+        text.w - 10.0,
+        &[
+            T18.bold().centered(),
+            T15.bold().centered(),
+            T13.bold().centered(),
+            T12.bold().centered(),
+        ],
+    );
+    painter.name((x, text.y + 27.0), text.w, heading.name, style);
 }
 
 /// Draws as many volumes as fit, and counts the rest. Returns the sides of their cylinders.
@@ -285,7 +299,7 @@ fn draw_with_role(
         ContainerRole::Init => container.state.word.as_str(),
         _ => notable_status(container),
     };
-    let class = format!("t13 {}", Look::of_problem(container.state.mark).text_class());
+    let style = T13.ink(Look::of_problem(container.state.mark).ink());
     let captions = match status {
         "" => vec![role.to_owned(), short_role.to_owned()],
         _ => vec![
@@ -295,17 +309,20 @@ fn draw_with_role(
         ],
     };
     let at = (caption.x, caption.center_y() + 2.0);
-    if !captions.iter().any(|text| painter.label_if_fits(at, caption.w, text, &class)) {
-        painter.label_if_fits(at, caption.w, status, &class.replace("t13", "t12"));
+    if !captions.iter().any(|text| painter.label_if_fits(at, caption.w, text, style)) {
+        painter.label_if_fits(at, caption.w, status, style.sized(T12));
     }
 
     let rest =
-        painter.restart_at_end(row, container, ICON + 6.0 + width_of(&container.label, "t18 b"));
+        painter.restart_at_end(row, container, ICON + 6.0 + width_of(&container.label, T18.bold()));
     let (icon, text) = rest.split_left(ICON, 5.0);
     painter.mark(container.state.mark, icon.x, row.center_y() - ICON / 2.0, ICON);
-    let class =
-        fitting_class(&container.label, text.w, &["t20 b", "t18 b", "t15 b", "t13 b", "t12 b"]);
-    painter.name((text.x, row.center_y()), text.w, &container.label, class);
+    let style = fitting_style(
+        &container.label,
+        text.w,
+        &[T20.bold(), T18.bold(), T15.bold(), T13.bold(), T12.bold()],
+    );
+    painter.name((text.x, row.center_y()), text.w, &container.label, style);
 }
 
 /// Draws a container that has the Pod nearly to itself, centered and with its image.
@@ -318,23 +335,32 @@ fn draw_tall(painter: &mut Painter, area: Area, container: &Item, roles: [&str; 
     let lines = text.rows(&[1.0, 1.7, 1.0, 1.0], 0.0);
     let middle = |line: usize| (area.center_x(), lines[line].center_y());
 
-    let _ = roles.iter().any(|role| painter.label_if_fits(middle(0), area.w, role, "t13 q m"));
+    let _ = roles
+        .iter()
+        .any(|role| painter.label_if_fits(middle(0), area.w, role, T13.quiet().centered()));
 
     let name_w = area.w - ICON - 6.0;
-    let class =
-        fitting_class(&container.label, name_w, &["t28 b", "t24 b", "t18 b", "t15 b", "t13 b"]);
-    let title = lines[1].centered(ICON + 6.0 + width_of(&container.label, class), ICON);
+    let style = fitting_style(
+        &container.label,
+        name_w,
+        &[T28.bold(), T24.bold(), T18.bold(), T15.bold(), T13.bold()],
+    );
+    let title = lines[1].centered(ICON + 6.0 + width_of(&container.label, style), ICON);
     painter.mark(container.state.mark, title.x, title.y, ICON);
-    painter.name((title.x + ICON + 6.0, title.center_y()), name_w, &container.label, class);
+    painter.name((title.x + ICON + 6.0, title.center_y()), name_w, &container.label, style);
 
     let image = image.rsplit('/').next().unwrap_or(image);
     painter.name(
         middle(2),
         area.w,
         image,
-        fitting_class(image, area.w, &["t13 mono q m", "t12 mono q m"]),
+        fitting_style(
+            image,
+            area.w,
+            &[T13.mono().quiet().centered(), T12.mono().quiet().centered()],
+        ),
     );
-    let class = format!("t13 m {}", Look::of_problem(container.state.mark).text_class());
-    painter.label(middle(3), area.w, &container.state.word, &class);
+    let style = T13.centered().ink(Look::of_problem(container.state.mark).ink());
+    painter.label(middle(3), area.w, &container.state.word, style);
     painter.control(button_area.centered(button.width(), button_h).moved(0.0, 4.0), &button);
 }

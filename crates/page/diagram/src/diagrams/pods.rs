@@ -9,7 +9,8 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::{Item, Kind, Model, Overflow};
 
-use super::fitting::{Slots, cut, hide, more_w, priority, promote, slots};
+use super::fitting::{Slots, cut, priority, promote, slots};
+use super::overflow::{hide, listing, more_w, unsent};
 use super::severity;
 use crate::area::{Area, Point, count_fitting};
 use crate::board::Board;
@@ -90,10 +91,10 @@ impl Cells {
 impl<'a> PodGrid<'a> {
     /// Creates the grid of an item's Pods, with the count of those that the worker didn't send.
     pub fn of_children(board: &'a Board, parent: &Item, selector: &str) -> PodGrid<'a> {
-        let listing = super::area::listing("Pod", &parent.namespace, selector);
+        let listing = listing("Pod", &parent.namespace, selector);
         PodGrid {
             slots: slots(board, Some(&parent.key), &[Kind::Pod]),
-            unsent: super::area::unsent(board, Some(&parent.key), listing),
+            unsent: unsent(board, Some(&parent.key), listing),
             ..PodGrid::default()
         }
     }

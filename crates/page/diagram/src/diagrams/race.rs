@@ -16,6 +16,7 @@ use crate::board::Board;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::shapes::{Card, Look, PillStyle};
+use crate::style::{Ink, T12, T14, TextStyle};
 use crate::text::width_of;
 
 /// The height of the axis at the top of the panel.
@@ -72,7 +73,12 @@ impl Lanes {
         }
         for (at, after) in axis.steps(56.0) {
             let label = format!("{} s", after / 1e6);
-            painter.label((axis.x(at), panel.y + 13.0), 56.0, &label, "t12 m text-time");
+            painter.label(
+                (axis.x(at), panel.y + 13.0),
+                56.0,
+                &label,
+                T12.centered().ink(Ink::OnTimeAccent),
+            );
         }
         Lanes { names, panel, axis, pitch }
     }
@@ -107,12 +113,12 @@ impl Lanes {
         painter.rounded(area, 0.0, &format!("time-shade {}", look.class()));
     }
 
-    /// Returns the classes of the text beside an event.
-    fn text_class(&self) -> &'static str {
+    /// Returns the style of the text beside an event.
+    fn text_style(&self) -> TextStyle {
         if self.pitch >= 30.0 && self.panel.w >= 400.0 {
-            "t14 text-on-time"
+            T14.ink(Ink::OnTime)
         } else {
-            "t12 text-on-time"
+            T12.ink(Ink::OnTime)
         }
     }
 
@@ -125,11 +131,11 @@ impl Lanes {
         right: f64,
         texts: &[&str],
     ) -> Option<f64> {
-        let class = self.text_class();
+        let style = self.text_style();
         let text = texts
             .iter()
-            .find(|text| painter.label_if_fits((left, y), right - left, text, class))?;
-        Some(left + width_of(text, class))
+            .find(|text| painter.label_if_fits((left, y), right - left, text, style))?;
+        Some(left + width_of(text, style))
     }
 
     fn name_area(&self, lane: usize) -> Area {

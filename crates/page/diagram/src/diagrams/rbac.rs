@@ -8,14 +8,16 @@ use protocol::model::rbac::{Access, AccessTable, Grant};
 use protocol::{Handle, HandleKind, Item, Kind, Model, Overflow};
 
 use super::area::{children, model};
-use super::fitting::{Slots, cut, hide, more_row, of_kind};
+use super::fitting::{Slots, cut};
 use super::header::{Field, Header};
+use super::overflow::{count_of, hide, more_rows};
 use super::severity;
 use crate::area::{Area, count_fitting};
 use crate::board::Board;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::shapes::{Card, Control, Look, PANEL_RADIUS, REGION_RADIUS};
+use crate::style::{Ink, T12, T13, T14, TextStyle};
 use crate::text::width_of;
 
 const GAP: f64 = 6.0;
@@ -53,7 +55,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let body = area.below(card.bottom() + 10.0);
     let mut hidden = table.omitted.clone();
     let names = shown_namespaces(&table, body);
-    of_kind(&mut hidden, "Namespace", "").hidden += (table.namespaces.len() - names.len()) as u32;
+    count_of(&mut hidden, "Namespace", "").hidden += (table.namespaces.len() - names.len()) as u32;
 
     let (rows, body, hidden) = fit_rows(board, &table, body, hidden);
     let columns = Columns::of(&names, body);
@@ -67,7 +69,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         draw_binding(&mut scene, row, Area { y, h, ..columns.bindings });
     }
 
-    let bottom = more_row(&mut scene, hidden, [area.x, area.right()], body.bottom());
+    let bottom = more_rows(&mut scene, hidden, [area.x, area.right()], body.bottom());
     area.finish(scene, board, bottom)
 }
 
@@ -113,10 +115,11 @@ fn fit_rows<'a>(
         let mut hidden = hidden.clone();
         for row in cut(&mut rows, count_fitting(area.h - TITLE_H - GAP, ROW_H_MIN, GAP), &priority)
         {
-            hide(of_kind(&mut hidden, binding_kind(row), ""), row);
+            hide(count_of(&mut hidden, binding_kind(row), ""), row);
         }
 
-        let needed_h = more_row(&mut Scene::default(), hidden.clone(), [area.x, area.right()], 0.0);
+        let needed_h =
+            more_rows(&mut Scene::default(), hidden.clone(), [area.x, area.right()], 0.0);
         if needed_h <= buttons_h {
             return (rows.into_iter().flatten().collect(), area, hidden);
         }
@@ -131,7 +134,7 @@ fn binding_kind(row: &Item) -> &'static str {
 impl<'a> Columns<'a> {
     fn of(names: &[&'a str], body: Area) -> Columns<'a> {
         let count = names.len() + 1;
-        let share = if body.w >= 800.0 && count <= 6 { 0.5 } else { 1.0 - BINDINGS_SHARE };
+        let share = if body.is_wide() && count <= 6 { 0.5 } else { 1.0 - BINDINGS_SHARE };
         let (all, bindings) =
             body.split_right((body.w * share).min(count as f64 * COLUMN_W_MAX), GAP + 2.0);
 
@@ -144,22 +147,27 @@ impl<'a> Columns<'a> {
     }
 
     fn draw(&self, painter: &mut Painter, table: &AccessTable) {
-        let title = |painter: &mut Painter, area: Area, text: &str, class: &str| {
-            let size = if area.w >= 76.0 { "t14" } else { "t12" };
+        let title = |painter: &mut Painter, area: Area, text: &str, style: TextStyle| {
+            let size = if area.w >= 76.0 { T14 } else { T12 };
             let at = (area.center_x(), area.y + TITLE_H / 2.0 + 1.0);
-            painter.name(at, area.w - 6.0, text, &format!("{size} {class} m"));
+            painter.name(at, area.w - 6.0, text, style.sized(size).centered());
         };
 
         for (name, area) in &self.namespaces {
             let is_denied = table.denied.as_ref().is_some_and(|(_, denied)| denied == name);
             painter.region(*area, Look::Normal);
-            title(painter, *area, name, if is_denied { "b text-failed" } else { "b" });
+            title(
+                painter,
+                *area,
+                name,
+                if is_denied { T13.bold().ink(Ink::Failed) } else { T13.bold() },
+            );
         }
         painter.rounded(self.cluster, REGION_RADIUS, "divider");
-        title(painter, self.cluster, t!("rbac-label-cluster"), "q");
+        title(painter, self.cluster, t!("rbac-label-cluster"), T13.quiet());
 
         let at = (self.bindings.x + 12.0, self.bindings.y + TITLE_H / 2.0 + 1.0);
-        painter.label_if_fits(at, self.bindings.w - 12.0, t!("rbac-label-bindings"), "t13 q");
+        painter.label_if_fits(at, self.bindings.w - 12.0, t!("rbac-label-bindings"), T13.quiet());
     }
 }
 
@@ -183,7 +191,7 @@ fn draw_binding(scene: &mut Scene, row: &Rc<Item>, area: Area) {
 
         // The role goes after the subject if it fits there, and otherwise above it.
         let both = format!("{} → {}", grant.subject, grant.role);
-        let has_both = area.w >= 200.0 && width_of(&both, "t13 b") + 56.0 <= inner.w;
+        let has_both = area.w >= 200.0 && width_of(&both, T13.bold()) + 56.0 <= inner.w;
         let name = if has_both { &both } else { &grant.subject };
         let caption = match () {
             () if severity(row) > 0 => &grant.verbs,
@@ -203,7 +211,7 @@ fn draw_chain(painter: &mut Painter, row: &Item, grant: &Grant, subject: Card<'_
 
     let (arrow, y) = (parts[1], area.center_y());
     let at = (arrow.center_x() - 4.0, y - 6.0);
-    let has_name = painter.label_if_fits(at, arrow.w - 8.0, &row.label, "t12 q m");
+    let has_name = painter.label_if_fits(at, arrow.w - 8.0, &row.label, T12.quiet().centered());
     let y = if has_name { y + 7.0 } else { y };
     painter.arrow(&[(arrow.x, y), (arrow.right(), y)], look);
 
@@ -259,10 +267,12 @@ fn draw_level(painter: &mut Painter, access: Option<Access>, area: Area, scope: 
 
     // Without "may", the box would look like a button that deletes.
     let (x, y) = (area.center_x(), area.center_y());
-    painter.label((x, y - 8.0), area.w, t!("rbac-label-may"), "t12 q m");
+    painter.label((x, y - 8.0), area.w, t!("rbac-label-may"), T12.quiet().centered());
     let mut texts = [&scoped, &level].into_iter();
-    if !texts.any(|text| painter.label_if_fits((x, y + 6.5), area.w - 10.0, text, "t14 b m")) {
-        painter.label((x, y + 6.5), area.w - 2.0, &level, "t12 b m");
+    if !texts
+        .any(|text| painter.label_if_fits((x, y + 6.5), area.w - 10.0, text, T14.bold().centered()))
+    {
+        painter.label((x, y + 6.5), area.w - 2.0, &level, T12.bold().centered());
     }
 }
 

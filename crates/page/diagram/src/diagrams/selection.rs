@@ -11,14 +11,16 @@ use base::BTreeMap;
 use i18n::t;
 use protocol::{Item, Kind, Model, StatusIcon};
 
-use super::area::{listing, model, unsent};
+use super::area::model;
 use super::fitting::slots;
+use super::overflow::{listing, unsent};
 use super::pods::PodGrid;
 use super::subject::first_fitting;
 use crate::area::Area;
 use crate::board::Board;
 use crate::scene::{Folding, Scene};
 use crate::shapes::{Look, PillStyle, pill_width};
+use crate::style::{Ink, T12, T13, T14, T15, T18};
 use crate::text::width_of;
 pub use chips::{ChipStyle, selector_chip};
 pub use plan::{Group, Plan, Split};
@@ -56,21 +58,22 @@ impl<'a> Selected<'a> {
             .painter()
             .region(plan.matching.area, if is_empty { Look::Absent } else { Look::Selected });
         if is_empty {
-            let class = if plan.matching.area.h >= 100.0 { "t15 b q" } else { "t13 b q" };
+            let style =
+                if plan.matching.area.h >= 100.0 { T15.bold().quiet() } else { T13.bold().quiet() };
             scene.painter().paragraph(
                 plan.matching.area.padded(14.0, 10.0),
                 self.empty_text,
-                class,
+                style,
             );
         } else {
             let captions: Vec<&str> = self.captions.iter().map(String::as_str).collect();
-            draw_caption(scene, plan.matching.caption, &captions, "text-accent");
+            draw_caption(scene, plan.matching.caption, &captions, Ink::Accent);
         }
         wires::draw(scene, self, &plan, source);
 
         self.draw_group(scene, &plan.matching);
         if let Some(others) = &plan.others {
-            draw_caption(scene, others.caption, &[&self.others_caption], "q");
+            draw_caption(scene, others.caption, &[&self.others_caption], Ink::Quiet);
             self.draw_group(scene, others);
         }
         plan
@@ -135,10 +138,10 @@ impl<'a> Selected<'a> {
     /// Returns what a ready Pod says in place of its status. Empty if there is nothing to add.
     fn detail(&self, pod: &Item, pill: Area, chips: ChipStyle) -> String {
         let backend = model!(pod, Backend);
-        let frame_w = pill_width(pod, pill.h) - width_of(&pod.label, "t15 b");
-        let class = if pill.h >= 68.0 { "t14" } else { "t12" };
+        let frame_w = pill_width(pod, pill.h) - width_of(&pod.label, T15.bold());
+        let style = if pill.h >= 68.0 { T14 } else { T12 };
         let choose =
-            |texts: &[&str]| first_fitting(texts, pill.w - frame_w.max(68.0), class).to_owned();
+            |texts: &[&str]| first_fitting(texts, pill.w - frame_w.max(68.0), style).to_owned();
 
         if backend.is_closed {
             return choose(&[t!("service-label-refused"), t!("service-label-refused-short")]);
@@ -184,13 +187,14 @@ impl<'a> Selected<'a> {
 }
 
 /// Draws the first caption that fits, centered.
-fn draw_caption(scene: &mut Scene, area: Area, captions: &[&str], color: &str) {
-    let sizes = if area.h >= 28.0 { ["t18", "t14", "t12"] } else { ["t14", "t13", "t12"] };
+fn draw_caption(scene: &mut Scene, area: Area, captions: &[&str], color: Ink) {
+    let sizes = if area.h >= 28.0 { [T18, T14, T12] } else { [T14, T13, T12] };
     let at = (area.center_x(), area.center_y());
 
     for caption in captions {
         for size in sizes {
-            if scene.painter().label_if_fits(at, area.w, caption, &format!("{size} b m {color}")) {
+            if scene.painter().label_if_fits(at, area.w, caption, size.bold().centered().ink(color))
+            {
                 return;
             }
         }

@@ -10,7 +10,8 @@ use i18n::t;
 use protocol::model::service::Service;
 use protocol::{Item, Kind, Model, Overflow};
 
-use super::area::{children, listing, model};
+use super::area::{children, model};
+use super::overflow::listing;
 use super::selection::{ChipStyle, Plan, Selected, Source, Split};
 use super::severity;
 use super::subject::client_card;
@@ -18,13 +19,11 @@ use crate::area::{Area, Point, count_fitting};
 use crate::board::Board;
 use crate::scene::{Scene, Size};
 use crate::shapes::{Heading, Look, PillStyle};
+use crate::style::T13;
 use card::Card;
 
-/// Below this width, the clients aren't beside the Service.
-const STACKED_BELOW_W: f64 = 560.0;
 /// A narrow pane that is lower than this leaves the clients out instead of stacking.
 const STACKED_FROM_H: f64 = 290.0;
-const WIDE_FROM_W: f64 = 800.0;
 const NOTE_H: f64 = 20.0;
 /// The width at which a client has space for a second line.
 const CLIENT_W: f64 = 144.0;
@@ -44,11 +43,11 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 
     let pinned =
         children(board, None, Kind::Client).find(|it| model!(it, ServiceClient).keep_alive);
-    let note_h = pinned.map_or(0.0, |_| if area.w < WIDE_FROM_W { 2.0 * NOTE_H } else { NOTE_H });
+    let note_h = pinned.map_or(0.0, |_| if !area.is_wide() { 2.0 * NOTE_H } else { NOTE_H });
     let body = Area { h: area.h - note_h, ..area };
 
     let card = Card::new(service, &model);
-    let is_stacked = area.w < STACKED_BELOW_W && (area.h >= STACKED_FROM_H || area.w < 400.0);
+    let is_stacked = area.is_compact() && (area.h >= STACKED_FROM_H || area.w < 400.0);
     let (clients, source, pods) =
         if is_stacked { stack(&card, body) } else { line_up(&card, body) };
     let (Source::Above(card_area) | Source::Left(card_area)) = source;
@@ -67,18 +66,20 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let bottom = pods.bottom().max(card_area.bottom());
     if let Some(client) = pinned {
         let note = t!("service-label-keep-alive", name = client.label);
-        scene.painter().paragraph(Area { y: bottom + 4.0, h: note_h, ..area }, &note, "t13 q");
+        scene.painter().paragraph(Area { y: bottom + 4.0, h: note_h, ..area }, &note, T13.quiet());
     }
     area.finish(scene, board, bottom + note_h)
 }
 
 /// Returns the places of the clients, the card and the Pods, from left to right.
 fn line_up(card: &Card<'_>, area: Area) -> (Option<Area>, Source, Area) {
-    let is_wide = area.w >= WIDE_FROM_W;
-    let (clients, rest) = match area.w {
-        WIDE_FROM_W.. => area.split_left(CLIENT_W, 36.0),
-        STACKED_BELOW_W.. => area.split_left(122.0, 24.0),
-        _ => area.split_left(0.0, 0.0),
+    let is_wide = area.is_wide();
+    let (clients, rest) = if is_wide {
+        area.split_left(CLIENT_W, 36.0)
+    } else if area.is_compact() {
+        area.split_left(0.0, 0.0)
+    } else {
+        area.split_left(122.0, 24.0)
     };
 
     let card_w = if is_wide { card.preferred_w() } else { 204.0 };
@@ -137,7 +138,7 @@ fn draw_clients(scene: &mut Scene, board: &Board, service: &Item, area: Area, so
         let model = model!(service, Service);
         let has_cluster_ip = model.has_endpoints && model.address != "None";
         let text = if has_cluster_ip { t!("service-label-no-client") } else { "Clients" };
-        scene.painter().paragraph(cell.padded(8.0, 4.0), text, "t13 q");
+        scene.painter().paragraph(cell.padded(8.0, 4.0), text, T13.quiet());
         return;
     }
 
@@ -240,5 +241,5 @@ fn draw_alias(scene: &mut Scene, model: &Service, area: Area, source: Source) {
         name,
         Heading { glyph: "", caption: "externalName", name: &model.address },
     );
-    painter.paragraph(text, t!("service-label-alias"), "t13 q");
+    painter.paragraph(text, t!("service-label-alias"), T13.quiet());
 }

@@ -10,15 +10,17 @@ use i18n::t;
 use protocol::model::statefulset::{Kept, StatefulSet};
 use protocol::{HandleKind, Item, Kind, Model};
 
-use super::area::{MORE_H, children, left_out, listing, model, more_row, unsent};
+use super::area::{children, model};
 use super::fitting::TileSpec;
 use super::header::{Field, Header};
+use super::overflow::{MORE_H, left_out, listing, more_row, unsent};
 use super::pods::PodGrid;
 use crate::area::Area;
 use crate::board::Board;
 use crate::goals::is_outline;
 use crate::scene::{Folding, Scene, Size};
 use crate::shapes::{Control, Look};
+use crate::style::{T12, T15};
 use crate::text::width_of;
 use column::{Column, Detail};
 
@@ -65,7 +67,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let ordinals = ordinals(board, set, &model);
     if ordinals.is_empty() {
         scene.painter().region(body, Look::Absent);
-        scene.painter().paragraph(body, t!("statefulset-label-empty"), "t15 q");
+        scene.painter().paragraph(body, t!("statefulset-label-empty"), T15.quiet());
         return area.finish(scene, board, body.bottom());
     }
 
@@ -201,7 +203,7 @@ fn draw_order(
     };
 
     // In a narrow column, the arrow moves left to make space for its caption.
-    let caption_w = width_of(&caption, "t12 b") + 9.0;
+    let caption_w = width_of(&caption, T12.bold()) + 9.0;
     let fits_beside = pill.w >= 120.0 && pill.center_x() + caption_w <= between.right() + GAP;
     let x = if fits_beside { pill.center_x() } else { pill.x + 20.0 };
     let arrow_look = match ordinal.pod {
@@ -212,9 +214,9 @@ fn draw_order(
     let painter = scene.painter();
     painter.arrow(&[(x, between.y), (x, pill.y)], arrow_look);
 
-    let class = format!("t12 b {}", look.text_class());
+    let style = T12.bold().ink(look.ink());
     let at = (x + 9.0, between.center_y());
-    painter.label_if_fits(at, between.right() + GAP - at.0, &caption, &class);
+    painter.label_if_fits(at, between.right() + GAP - at.0, &caption, style);
 }
 
 fn draw_pods_only(

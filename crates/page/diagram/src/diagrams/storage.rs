@@ -14,11 +14,12 @@ use protocol::model::storage::Chain;
 use protocol::{HandleKind, Item, Kind, Model, StatusIcon};
 
 use super::area::{children, model};
-use super::fitting::more_w;
+use super::overflow::more_w;
 use crate::area::{Area, Point};
 use crate::board::Board;
 use crate::scene::{Scene, Size};
 use crate::shapes::{CONTROL_H, Control, Look, PillStyle, pill_width};
+use crate::style::{Ink, T14};
 
 /// Below this width, the chain has two rows.
 const TWO_ROWS_BELOW_W: f64 = 540.0;
@@ -156,7 +157,7 @@ fn draw_pods(scene: &mut Scene, board: &Board, chain: &Chain, places: &Places, i
                 at,
                 pill.right() - at.0,
                 t!("storage-label-replaced"),
-                "t14 b text-accent",
+                T14.bold().ink(Ink::Accent),
             );
         }
     }

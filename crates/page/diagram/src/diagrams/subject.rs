@@ -10,6 +10,7 @@ use crate::marks::glyph_of;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Heading, Look, PANEL_RADIUS};
+use crate::style::{T12, T13, T15, TextStyle};
 use crate::text::width_of;
 
 /// The width of the chevron that opens the choice of subjects.
@@ -79,7 +80,7 @@ pub fn client_card(scene: &mut Scene, client: &Rc<Item>, area: Area, caption: &s
     const ICON_W: f64 = 52.0;
     let heading = Heading { glyph: "k-client", caption, name: &client.label };
     let is_stacked = (area.h >= 64.0 && caption.is_empty())
-        || area.w < ICON_W + width_of(&client.label, "t13 b");
+        || area.w < ICON_W + width_of(&client.label, T13.bold());
 
     scene.cover([area.x, area.y, area.w, area.h]);
     scene.object(client, area, PANEL_RADIUS, &mut |painter, card| {
@@ -98,13 +99,17 @@ pub fn client_card(scene: &mut Scene, client: &Rc<Item>, area: Area, caption: &s
             painter.icon((icon.center_x(), icon.center_y()), icon.h.min(32.0), heading.glyph);
         }
 
-        let class = if width_of(heading.name, "t15 b") <= name.w { "t15 b m" } else { "t12 b m" };
-        painter.name((name.center_x(), name.center_y()), name.w, heading.name, class);
+        let style = if width_of(heading.name, T15.bold()) <= name.w {
+            T15.bold().centered()
+        } else {
+            T12.bold().centered()
+        };
+        painter.name((name.center_x(), name.center_y()), name.w, heading.name, style);
     });
 }
 
 /// Returns the first of the texts that fits a width, or else the last.
-pub fn first_fitting<'a>(texts: &[&'a str], width: f64, class: &str) -> &'a str {
-    let fitting = texts.iter().find(|text| width_of(text, class) <= width);
+pub fn first_fitting<'a>(texts: &[&'a str], width: f64, style: TextStyle) -> &'a str {
+    let fitting = texts.iter().find(|text| width_of(text, style) <= width);
     fitting.or(texts.last()).copied().unwrap_or_default()
 }

@@ -6,6 +6,7 @@ use protocol::Overflow;
 
 use super::{Figure, Folding, Part, Scene};
 use crate::painter::{Class, Painter};
+use crate::style::{Ink, T12, T13};
 use crate::text::width_of;
 
 impl Scene {
@@ -18,8 +19,8 @@ impl Scene {
         painter.text(
             w / 2.0,
             18.5,
-            crate::text::fit(label, w - 12.0, "t13 b"),
-            "t13 b m text-accent",
+            crate::text::fit(label, w - 12.0, T13.bold()),
+            T13.bold().centered().ink(Ink::Accent),
         );
         let (run, class) = (Some(line.to_owned()), Class::Borrowed("press"));
         let figure = Figure {
@@ -50,16 +51,19 @@ impl Scene {
         }
 
         self.flush();
-        let (label, class) = match failing {
-            0 => (i18n::t!("drawing-overflow", hidden), "t12 b m text-accent"),
-            _ => (i18n::t!("drawing-overflow-failing", hidden, failing), "t12 b m text-failed"),
+        let (label, style) = match failing {
+            0 => (i18n::t!("drawing-overflow", hidden), T12.bold().centered().ink(Ink::Accent)),
+            _ => (
+                i18n::t!("drawing-overflow-failing", hidden, failing),
+                T12.bold().centered().ink(Ink::Failed),
+            ),
         };
         let mut painter = Painter::default();
         painter.rect(0.0, 0.0, w, h, 8.0, "act");
         // A narrow button keeps the number, and its color still shows that objects are failing.
         let labels = [label, i18n::t!("drawing-overflow", hidden), format!("+{hidden}")];
-        let label = labels.iter().find(|label| width_of(label, class) <= w - 8.0);
-        painter.fitted(w / 2.0, h / 2.0 + 4.0, w - 4.0, label.unwrap_or(&labels[2]), class);
+        let label = labels.iter().find(|label| width_of(label, style) <= w - 8.0);
+        painter.fitted(w / 2.0, h / 2.0 + 4.0, w - 4.0, label.unwrap_or(&labels[2]), style);
         let (overflow, class, shapes) = (Some(overflow), Class::Borrowed("press"), painter.shapes);
         let figure = Figure { item: None, run: None, overflow, x, y, w, h, r: 8.0, class, shapes };
         self.parts.push(Part::Figure(Rc::new(figure)));
@@ -69,9 +73,9 @@ impl Scene {
     pub fn link(&mut self, right: f64, base: f64, label: &str, line: &str) {
         const H: f64 = 24.0;
         self.flush();
-        let (mut painter, w) = (Painter::default(), width_of(label, "t12 b") + 16.0);
+        let (mut painter, w) = (Painter::default(), width_of(label, T12.bold()) + 16.0);
         painter.rect(0.0, 0.0, w, H, 4.0, "hit");
-        painter.text(w - 8.0, 16.5, label, "t12 b e text-accent");
+        painter.text(w - 8.0, 16.5, label, T12.bold().right().ink(Ink::Accent));
         let (run, class) = (Some(line.to_owned()), Class::Borrowed("press"));
         let (x, y) = (right + 8.0 - w, base - 16.5);
         let figure = Figure {
@@ -93,7 +97,7 @@ impl Scene {
     /// at `y`.
     pub fn help(&mut self, answer: &protocol::Answer, mut x: f64, y: f64) {
         for help in answer.help.iter().rev() {
-            let w = width_of(&help.label, "t13 b") + 28.0;
+            let w = width_of(&help.label, T13.bold()) + 28.0;
             x -= w;
             self.act(x, y - 28.0, w, &help.label, &help.line);
             x -= 12.0;
@@ -102,7 +106,7 @@ impl Scene {
 
     /// Returns the total width of the buttons for a summary's suggested commands.
     pub fn help_w(answer: &protocol::Answer) -> f64 {
-        answer.help.iter().map(|help| width_of(&help.label, "t13 b") + 40.0).sum()
+        answer.help.iter().map(|help| width_of(&help.label, T13.bold()) + 40.0).sum()
     }
 
     /// Draws a summary's explanation and buttons from `y` down, between `left` and `right`. They
@@ -117,18 +121,18 @@ impl Scene {
         const ROW: f64 = 36.0;
         let (w, buttons) = (right - left, Scene::help_w(answer));
         let mut x = left;
-        if buttons > 0.0 && !answer.why.is_empty() && width_of(&answer.why, "t13") + buttons <= w {
-            self.painter.text(left, y + 18.5, answer.why.as_str(), "t13");
-            x += width_of(&answer.why, "t13") + 12.0;
+        if buttons > 0.0 && !answer.why.is_empty() && width_of(&answer.why, T13) + buttons <= w {
+            self.painter.text(left, y + 18.5, answer.why.as_str(), T13);
+            x += width_of(&answer.why, T13) + 12.0;
         } else if !answer.why.is_empty() {
-            for line in crate::text::lines(&answer.why, w, "t13", 3) {
-                self.painter.text(left, y + 13.0, line, "t13");
+            for line in crate::text::lines(&answer.why, w, T13, 3) {
+                self.painter.text(left, y + 13.0, line, T13);
                 y += LINE;
             }
             y += 6.0;
         }
         for help in &answer.help {
-            let button_w = (width_of(&help.label, "t13 b") + 28.0).min(w);
+            let button_w = (width_of(&help.label, T13.bold()) + 28.0).min(w);
             if x > left && x + button_w > right {
                 (x, y) = (left, y + ROW);
             }

@@ -4,7 +4,6 @@ use super::{Part, Scene};
 use crate::area::Area;
 use crate::painter::Shape;
 use crate::shapes::Knob;
-use crate::text::size_of;
 
 /// A handle at its position in a scene.
 #[derive(Clone, Debug, PartialEq)]
@@ -47,12 +46,10 @@ impl Scene {
     /// Returns the font size of the smallest text.
     pub fn smallest_text(&self) -> f64 {
         let runs = self.shapes().flat_map(|(_, _, shape)| match shape {
-            Shape::Text { class, runs, .. } => {
-                runs.iter().map(|run| size_of(&format!("{class} {}", run.class))).collect()
-            }
-            _ => Vec::new(),
+            Shape::Text { runs, .. } => runs.as_slice(),
+            _ => &[],
         });
-        runs.fold(f64::INFINITY, f64::min)
+        runs.map(|run| run.style.size()).fold(f64::INFINITY, f64::min)
     }
 
     /// Returns the bounding box of the items and boxes, or `None` if there are none. Buttons and

@@ -6,6 +6,7 @@ use base::BTreeMap;
 use protocol::{Kind, Pulse, Tone};
 
 use super::{Figure, Scene};
+use crate::style::{Ink, T12};
 use crate::text::width_of;
 
 impl Scene {
@@ -84,10 +85,10 @@ impl Scene {
         }
 
         for (x, y, word, line) in write_markers {
-            let half = width_of(word, "t12 b") / 2.0 + 8.0;
+            let half = width_of(word, T12.bold()) / 2.0 + 8.0;
             scene.painter.across(line, x, y, "lit");
             scene.painter.rect(x - half, y - 11.0, 2.0 * half, 22.0, 4.0, "write-label");
-            scene.painter.text(x, y + 4.5, word, "t12 b m write-label-text");
+            scene.painter.text(x, y + 4.5, word, T12.bold().centered().ink(Ink::OnWrite));
         }
         scene.flush();
         scene
@@ -125,7 +126,7 @@ impl Scene {
         let mut found: Vec<(f64, f64, &str, f64)> = Vec::new();
         for pulse in pulses.iter().filter(|pulse| !pulse.word.is_empty()) {
             let Some((line, y)) = along(&self.route(&pulse.path[..2]), 0.5) else { continue };
-            let half = |word: &str| width_of(word, "t12 b") / 2.0 + 12.0;
+            let half = |word: &str| width_of(word, T12.bold()) / 2.0 + 12.0;
             let half_w = half(&pulse.word);
             let x = self.beside(line, half_w);
             let covers = |(other_x, other_y, word, _): &(f64, f64, &str, f64)| {

@@ -128,6 +128,7 @@ mod tests {
     use super::*;
     use crate::sample::item;
     use crate::scene::Size;
+    use crate::style::T12;
     use protocol::Kind;
 
     const SIZE: Size = Size { w: 200.0, h: 100.0 };
@@ -146,8 +147,8 @@ mod tests {
     #[test]
     fn the_longer_of_two_overlapping_texts_is_shortened() {
         let mut scene = Scene::default();
-        scene.painter().text(0.0, 20.0, "a name that is much too long for it", "t12");
-        scene.painter().text(200.0, 20.0, "3 pods", "t12 e");
+        scene.painter().text(0.0, 20.0, "a name that is much too long for it", T12);
+        scene.painter().text(200.0, 20.0, "3 pods", T12.right());
         scene.h = SIZE.h;
         scene.close(SIZE);
         assert_eq!(scene.faults(), [""; 0]);
@@ -159,7 +160,7 @@ mod tests {
         let mut scene = Scene::default();
         let pod = Rc::new(item("pod/a", Kind::Pod, None));
         scene.item(&pod, [10.0, 10.0, 60.0, 20.0, 4.0], "capsule", |painter| {
-            painter.text(30.0, 14.0, "wider than its capsule", "t12 m");
+            painter.text(30.0, 14.0, "wider than its capsule", T12.centered());
         });
         scene.h = SIZE.h;
         scene.close(SIZE);

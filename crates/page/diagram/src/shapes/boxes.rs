@@ -4,6 +4,7 @@ use protocol::StatusIcon;
 
 use crate::area::Area;
 use crate::painter::{Painter, n};
+use crate::style::{Ink, T12, T13};
 
 /// The corner radius of a panel.
 pub const PANEL_RADIUS: f64 = 11.0;
@@ -56,14 +57,14 @@ impl Look {
         }
     }
 
-    /// Returns the CSS class of a caption about the shape.
-    pub fn text_class(self) -> &'static str {
+    /// Returns the color of a caption about the shape.
+    pub fn ink(self) -> Ink {
         match self {
-            Look::Normal | Look::Absent => "q",
-            Look::Active | Look::Selected => "text-accent",
-            Look::Ready => "text-ready",
-            Look::Warning => "text-warning",
-            Look::Failed | Look::Lost => "text-failed",
+            Look::Normal | Look::Absent => Ink::Quiet,
+            Look::Active | Look::Selected => Ink::Accent,
+            Look::Ready => Ink::Ready,
+            Look::Warning => Ink::Warning,
+            Look::Failed | Look::Lost => Ink::Failed,
         }
     }
 }
@@ -146,8 +147,8 @@ impl Painter {
     pub fn placeholder(&mut self, area: Area, caption: &str) {
         self.rounded(area, area.h / 2.0, "shape-panel is-absent");
 
-        let class = if area.h >= 50.0 { "t13 q m" } else { "t12 q m" };
-        self.label_if_fits((area.center_x(), area.center_y()), area.w - 16.0, caption, class);
+        let style = if area.h >= 50.0 { T13.quiet().centered() } else { T12.quiet().centered() };
+        self.label_if_fits((area.center_x(), area.center_y()), area.w - 16.0, caption, style);
     }
 
     /// Draws a row of `total` segments, of which the first `filled` are green. Many segments merge

@@ -5,7 +5,8 @@ use protocol::Handle;
 use super::Look;
 use crate::area::Area;
 use crate::painter::Painter;
-use crate::text::{size_of, width_of};
+use crate::style::{T12, T13, T15, T18, TextStyle};
+use crate::text::width_of;
 
 /// What a small box says about its object.
 #[derive(Clone, Copy, Debug, Default)]
@@ -28,14 +29,14 @@ const KNOB_RADIUS: f64 = 12.0;
 const GAP: f64 = 7.0;
 
 impl Card<'_> {
-    /// Returns the classes of the name and the size of the icon: the largest at which the name fits.
-    fn size(&self, area: Area) -> (&'static str, f64) {
+    /// Returns the style of the name and the size of the icon: the largest at which the name fits.
+    fn size(&self, area: Area) -> (TextStyle, f64) {
         let icon = |size: f64| if self.glyph.is_empty() { -GAP } else { size };
-        let sizes = [(44.0, "t18 b", 26.0), (TWO_LINES_H, "t15 b", 20.0)];
-        let fitting = sizes.into_iter().find(|(height, class, size)| {
-            *height <= area.h && icon(*size) + GAP + width_of(self.name, class) <= area.w
+        let sizes = [(44.0, T18.bold(), 26.0), (TWO_LINES_H, T15.bold(), 20.0)];
+        let fitting = sizes.into_iter().find(|(height, style, size)| {
+            *height <= area.h && icon(*size) + GAP + width_of(self.name, *style) <= area.w
         });
-        fitting.map_or(("t13 b", icon(16.0)), |(_, class, size)| (class, icon(size)))
+        fitting.map_or((T13.bold(), icon(16.0)), |(_, style, size)| (style, icon(size)))
     }
 }
 
@@ -44,15 +45,15 @@ impl Painter {
     pub fn card_contents(&mut self, area: Area, card: Card<'_>) {
         let knob_w = 2.0 * KNOB_RADIUS + GAP;
         let reserved_w = if card.handle.is_some() { knob_w } else { 0.0 };
-        let (class, icon) = card.size(Area { w: area.w - reserved_w, ..area });
+        let (style, icon) = card.size(Area { w: area.w - reserved_w, ..area });
         let (icon_area, mut text) = area.split_left(icon, GAP);
         if !card.glyph.is_empty() {
             self.icon((icon_area.center_x(), area.center_y()), icon, card.glyph);
         }
 
         let has_two_lines = area.h >= TWO_LINES_H;
-        let name_w = width_of(card.name, class);
-        let shortest_w = card.captions.last().map_or(0.0, |caption| width_of(caption, "t12"));
+        let name_w = width_of(card.name, style);
+        let shortest_w = card.captions.last().map_or(0.0, |caption| width_of(caption, T12));
         if card.handle.is_some() && has_two_lines && name_w.max(shortest_w) + knob_w <= text.w {
             self.knob((area.right() - KNOB_RADIUS, area.center_y()), KNOB_RADIUS, card.handle);
             text.w -= knob_w;
@@ -60,21 +61,21 @@ impl Painter {
 
         let caption_w = if has_two_lines { text.w } else { text.w - name_w - GAP };
         let is_problem = matches!(card.look, Look::Failed | Look::Warning);
-        let fitting = card.captions.iter().find(|caption| width_of(caption, "t12") <= caption_w);
+        let fitting = card.captions.iter().find(|caption| width_of(caption, T12) <= caption_w);
         let caption = fitting.or(card.captions.last().filter(|_| is_problem && caption_w >= 60.0));
-        let caption_class = format!("t12 {}", card.look.text_class());
+        let caption_style = T12.ink(card.look.ink());
 
         let y = area.center_y();
         match caption.filter(|caption| !caption.is_empty()) {
             Some(caption) if has_two_lines => {
-                self.label((text.x, y - size_of(class) * 0.56), caption_w, caption, &caption_class);
-                self.name((text.x, y + 7.0), text.w, card.name, class);
+                self.label((text.x, y - style.size() * 0.56), caption_w, caption, caption_style);
+                self.name((text.x, y + 7.0), text.w, card.name, style);
             }
             Some(caption) => {
-                self.name((text.x, y), text.w, card.name, class);
-                self.label((text.x + name_w + GAP, y), caption_w, caption, &caption_class);
+                self.name((text.x, y), text.w, card.name, style);
+                self.label((text.x + name_w + GAP, y), caption_w, caption, caption_style);
             }
-            None => self.name((text.x, y), text.w, card.name, class),
+            None => self.name((text.x, y), text.w, card.name, style),
         }
     }
 }

@@ -10,6 +10,7 @@ use protocol::{Effect, Handle, HandleKind, Item, Step};
 
 use crate::area::{Area, Point};
 use crate::painter::{Painter, Shape};
+use crate::style::{Ink, T12, T13, T14, T15, T18, TextStyle};
 use crate::text::width_of;
 
 /// The height of every control.
@@ -23,12 +24,12 @@ const KNOB_W: f64 = CONTROL_H;
 const PADDING: f64 = 11.0;
 const RADIUS: f64 = 8.0;
 
-const VALUE: &str = "t18 b m";
-const CHIP: &str = "t14 mono";
-const BUTTON: &str = "t14 b text-accent";
-const SMALL_BUTTON: &str = "t12 b text-accent";
-const CAPTION: &str = "t15 b";
-const SWITCH: &str = "t14 b m";
+const VALUE: TextStyle = T18.bold().centered();
+const CHIP: TextStyle = T14.mono();
+const BUTTON: TextStyle = T14.bold().ink(Ink::Accent);
+const SMALL_BUTTON: TextStyle = T12.bold().ink(Ink::Accent);
+const CAPTION: TextStyle = T15.bold();
+const SWITCH: TextStyle = T14.bold().centered();
 
 /// A drawn handle. The page puts a button over it.
 #[derive(Clone, Debug, PartialEq)]
@@ -75,13 +76,13 @@ pub enum ChipFill {
 }
 
 impl ChipFill {
-    /// Returns the CSS classes of the background and of the text.
-    fn classes(self) -> (&'static str, &'static str) {
+    /// Returns the CSS classes of the background, and the style of the text.
+    fn classes(self) -> (&'static str, TextStyle) {
         match self {
-            ChipFill::Plain => ("control", ""),
-            ChipFill::Solid => ("control solid", "b text-on-accent"),
-            ChipFill::Empty => ("control unset", "q"),
-            ChipFill::Failed => ("control wrong", "b text-failed"),
+            ChipFill::Plain => ("control", T13),
+            ChipFill::Solid => ("control solid", T13.bold().ink(Ink::OnAccent)),
+            ChipFill::Empty => ("control unset", T13.quiet()),
+            ChipFill::Failed => ("control wrong", T13.bold().ink(Ink::Failed)),
         }
     }
 }
@@ -153,17 +154,12 @@ impl Painter {
     }
 
     fn chip_control(&mut self, area: Area, text: &str, fill: ChipFill, handle: Option<&Handle>) {
-        let (body_class, text_class) = fill.classes();
+        let (body_class, text_style) = fill.classes();
         self.rounded(area, RADIUS, body_class);
 
         let text_w = area.w - PADDING - if handle.is_some() { KNOB_W + 2.0 } else { PADDING };
-        let font = if width_of(text, CHIP) <= text_w { CHIP } else { "t12 mono" };
-        self.name(
-            (area.x + PADDING, area.center_y()),
-            text_w,
-            text,
-            &format!("{font} {text_class}"),
-        );
+        let font = if width_of(text, CHIP) <= text_w { CHIP } else { T12.mono() };
+        self.name((area.x + PADDING, area.center_y()), text_w, text, text_style.sized(font).mono());
 
         self.chip_knob(area, text, handle.map(|it| knob(right_knob(area), KNOB_RADIUS, it)));
     }
@@ -217,12 +213,12 @@ impl Painter {
     /// Draws a chip that fills an area lower than a control, with small text and a small knob.
     pub fn small_chip(&mut self, area: Area, text: &str, fill: ChipFill, handle: Option<&Handle>) {
         const PADDING: f64 = 7.0;
-        let (body_class, text_class) = fill.classes();
+        let (body_class, text_style) = fill.classes();
         self.rounded(area, RADIUS - 1.0, body_class);
 
         let (knob_area, rest) = area.split_right(handle.map_or(PADDING, |_| area.h), 0.0);
-        let class = format!("t12 mono {text_class}");
-        self.name((area.x + PADDING, area.center_y()), rest.w - PADDING, text, &class);
+        let style = text_style.sized(T12).mono();
+        self.name((area.x + PADDING, area.center_y()), rest.w - PADDING, text, style);
 
         let center = (knob_area.center_x(), area.center_y());
         self.chip_knob(area, text, handle.map(|handle| knob(center, area.h / 2.0 - 3.0, handle)));
@@ -245,20 +241,14 @@ impl Painter {
         // The word takes the side that the knob has left.
         let knob_w = if handle.is_some() { KNOB_W - 6.0 } else { 0.0 };
         let (center, word_area, word, color) = match is_on {
-            true => (
-                right_knob(area),
-                area.split_right(knob_w, 0.0).1,
-                t!("control-on"),
-                "text-on-accent",
-            ),
-            false => (left_knob(area), area.split_left(knob_w, 0.0).1, t!("control-off"), "q"),
+            true => {
+                (right_knob(area), area.split_right(knob_w, 0.0).1, t!("control-on"), Ink::OnAccent)
+            }
+            false => {
+                (left_knob(area), area.split_left(knob_w, 0.0).1, t!("control-off"), Ink::Quiet)
+            }
         };
-        self.label(
-            (word_area.center_x(), area.center_y()),
-            area.w,
-            word,
-            &format!("{SWITCH} {color}"),
-        );
+        self.label((word_area.center_x(), area.center_y()), area.w, word, SWITCH.ink(color));
 
         let Some(handle) = handle else { return };
         let icon = if is_on { "h-on" } else { "h-off" };
@@ -272,10 +262,13 @@ impl Painter {
         let label_w = area.w - PADDING - KNOB_W - 2.0;
         if width_of(label, BUTTON) <= label_w {
             let is_disabled = matches!(handle.effect, Effect::Disabled(_));
-            let (body_class, class) =
-                if is_disabled { ("control disabled", "t14 b q") } else { ("control", BUTTON) };
+            let (body_class, style) = if is_disabled {
+                ("control disabled", T14.bold().quiet())
+            } else {
+                ("control", BUTTON)
+            };
             self.rounded(area, RADIUS, body_class);
-            self.label((area.x + PADDING, area.center_y()), label_w, label, class);
+            self.label((area.x + PADDING, area.center_y()), label_w, label, style);
             knob.body = Some(area);
         }
         self.shapes.push(Shape::Knob(Box::new(knob)));

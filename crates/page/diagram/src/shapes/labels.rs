@@ -2,7 +2,8 @@
 
 use crate::area::{Area, Point};
 use crate::painter::Painter;
-use crate::text::{begin, fit, lines, size_of, width_of};
+use crate::style::{T12, T13, T15, T18, T24, TextStyle};
+use crate::text::{begin, fit, lines, width_of};
 
 /// The icon, kind and name of an object.
 #[derive(Clone, Copy, Debug)]
@@ -19,16 +20,16 @@ pub struct Heading<'a> {
 struct HeadingSize {
     height: f64,
     icon: f64,
-    caption: &'static str,
-    name: &'static str,
+    caption: TextStyle,
+    name: TextStyle,
 }
 
 /// The sizes of headings, largest first.
 const HEADING_SIZES: [HeadingSize; 4] = [
-    HeadingSize { height: 52.0, icon: 36.0, caption: "t13 q", name: "t24 b" },
-    HeadingSize { height: 38.0, icon: 28.0, caption: "t12 q", name: "t18 b" },
-    HeadingSize { height: 32.0, icon: 22.0, caption: "t12 q", name: "t15 b" },
-    HeadingSize { height: 0.0, icon: 18.0, caption: "t12 q", name: "t13 b" },
+    HeadingSize { height: 52.0, icon: 36.0, caption: T13.quiet(), name: T24.bold() },
+    HeadingSize { height: 38.0, icon: 28.0, caption: T12.quiet(), name: T18.bold() },
+    HeadingSize { height: 32.0, icon: 22.0, caption: T12.quiet(), name: T15.bold() },
+    HeadingSize { height: 0.0, icon: 18.0, caption: T12.quiet(), name: T13.bold() },
 ];
 /// The gap between a heading's icon and its text.
 const ICON_GAP: f64 = 9.0;
@@ -56,41 +57,40 @@ impl Heading<'_> {
 
 impl Painter {
     /// Draws a line of text with its vertical middle at the point, cut at the end to fit `width`.
-    /// The class `m` centers it on the point, and `e` ends it there.
-    pub fn label(&mut self, (x, y): Point, width: f64, text: &str, class: &str) {
-        let baseline = y + size_of(class) * 0.36;
-        self.text(x, baseline, begin(text, width + 0.01, class), class.to_owned());
+    pub fn label(&mut self, (x, y): Point, width: f64, text: &str, style: TextStyle) {
+        let baseline = y + style.size() * 0.36;
+        self.text(x, baseline, begin(text, width + 0.01, style), style);
     }
 
     /// Like [`Painter::label`], for a name: it's shortened in the middle.
-    pub fn name(&mut self, at: Point, width: f64, name: &str, class: &str) {
-        self.label(at, width, &fit(name, width + 0.01, class), class);
+    pub fn name(&mut self, at: Point, width: f64, name: &str, style: TextStyle) {
+        self.label(at, width, &fit(name, width + 0.01, style), style);
     }
 
     /// Like [`Painter::label`], for a caption that is left out rather than cut. Returns whether it
     /// was drawn.
-    pub fn label_if_fits(&mut self, at: Point, width: f64, text: &str, class: &str) -> bool {
-        let fits = !text.is_empty() && width_of(text, class) <= width + 0.01;
+    pub fn label_if_fits(&mut self, at: Point, width: f64, text: &str, style: TextStyle) -> bool {
+        let fits = !text.is_empty() && width_of(text, style) <= width + 0.01;
         if fits {
-            self.label(at, width, text, class);
+            self.label(at, width, text, style);
         }
         fits
     }
 
     /// Draws the first of several texts that fits. Returns whether there was one.
-    pub fn first_label(&mut self, at: Point, width: f64, texts: &[&str], class: &str) -> bool {
-        texts.iter().any(|text| self.label_if_fits(at, width, text, class))
+    pub fn first_label(&mut self, at: Point, width: f64, texts: &[&str], style: TextStyle) -> bool {
+        texts.iter().any(|text| self.label_if_fits(at, width, text, style))
     }
 
-    /// Draws text in as many lines as it needs, centered in an area. `class` has no alignment.
-    pub fn paragraph(&mut self, area: Area, text: &str, class: &str) {
-        let pitch = size_of(class) * 1.35;
-        let lines = lines(text, area.w, class, ((area.h / pitch) as usize).max(1));
+    /// Draws text in as many lines as it needs, centered in an area.
+    pub fn paragraph(&mut self, area: Area, text: &str, style: TextStyle) {
+        let pitch = style.size() * 1.35;
+        let lines = lines(text, area.w, style, ((area.h / pitch) as usize).max(1));
 
         let first_y = area.center_y() - pitch * (lines.len() - 1) as f64 / 2.0;
         for (index, line) in lines.iter().enumerate() {
             let at = (area.center_x(), first_y + index as f64 * pitch);
-            self.label(at, area.w, line, &format!("{class} m"));
+            self.label(at, area.w, line, style.centered());
         }
     }
 
@@ -106,12 +106,12 @@ impl Painter {
         let (icon, text) = area.split_left(size.icon, ICON_GAP);
         self.icon((icon.center_x(), icon.center_y()), size.icon, heading.glyph);
 
-        let name_h = size_of(size.name);
+        let name_h = size.name.size();
         let caption_at = (text.x, text.center_y() - name_h * 0.6);
         let has_caption =
             area.h >= 30.0 && self.label_if_fits(caption_at, text.w, heading.caption, size.caption);
 
-        let name_y = text.center_y() + if has_caption { size_of(size.caption) * 0.62 } else { 0.0 };
+        let name_y = text.center_y() + if has_caption { size.caption.size() * 0.62 } else { 0.0 };
         self.name((text.x, name_y), text.w, heading.name, size.name);
         let name_w = width_of(heading.name, size.name).min(text.w);
         Area { x: text.x, y: name_y - name_h * 0.6, w: name_w, h: name_h * 1.2 }
@@ -129,7 +129,7 @@ impl Painter {
         let has_caption =
             !heading.caption.is_empty() && width_of(heading.caption, size.caption) <= area.w;
         let caption_h = if has_caption { CAPTION_H } else { 0.0 };
-        let text_h = caption_h + size_of(size.name) * 1.25;
+        let text_h = caption_h + size.name.size() * 1.25;
         let icon = (area.h - text_h - ICON_GAP).min(40.0);
         let icon_h = if icon >= 18.0 && !heading.glyph.is_empty() { icon + ICON_GAP } else { 0.0 };
 
@@ -140,9 +140,9 @@ impl Painter {
             self.icon((x, icon_area.y + icon / 2.0), icon, heading.glyph);
         }
         if has_caption {
-            let class = format!("{} m", size.caption);
-            self.label((x, caption.center_y()), area.w, heading.caption, &class);
+            let style = size.caption.centered();
+            self.label((x, caption.center_y()), area.w, heading.caption, style);
         }
-        self.name((x, name.center_y()), area.w, heading.name, &format!("{} m", size.name));
+        self.name((x, name.center_y()), area.w, heading.name, size.name.centered());
     }
 }

@@ -10,7 +10,8 @@ use super::Look;
 use crate::area::{Area, Point};
 use crate::painter::Painter;
 use crate::scene::{Folding, Scene};
-use crate::text::{size_of, width_of};
+use crate::style::{Ink, T12, T13, T14, T15, T18, TextStyle};
+use crate::text::width_of;
 
 /// What a pill shows besides the Pod's name and icon.
 #[derive(Clone, Copy, Debug, Default)]
@@ -29,9 +30,9 @@ struct PillSize {
     /// The space before the icon.
     padding: f64,
     icon: f64,
-    name: &'static str,
-    /// The classes of the second line. Empty if there is none.
-    status: &'static str,
+    name: TextStyle,
+    /// The style of the second line, if there is one.
+    status: Option<TextStyle>,
     knob_radius: f64,
 }
 
@@ -41,27 +42,34 @@ const SIZES: [PillSize; 4] = [
         height: 68.0,
         padding: 17.0,
         icon: 24.0,
-        name: "t18 b",
-        status: "t14",
+        name: T18.bold(),
+        status: Some(T14),
         knob_radius: 16.0,
     },
     PillSize {
         height: 48.0,
         padding: 13.0,
         icon: 21.0,
-        name: "t15 b",
-        status: "t12",
+        name: T15.bold(),
+        status: Some(T12),
         knob_radius: 14.0,
     },
     PillSize {
         height: 36.0,
         padding: 9.0,
         icon: 16.0,
-        name: "t13 b",
-        status: "t12",
+        name: T13.bold(),
+        status: Some(T12),
         knob_radius: 12.0,
     },
-    PillSize { height: 0.0, padding: 6.0, icon: 14.0, name: "t12 b", status: "", knob_radius: 0.0 },
+    PillSize {
+        height: 0.0,
+        padding: 6.0,
+        icon: 14.0,
+        name: T12.bold(),
+        status: None,
+        knob_radius: 0.0,
+    },
 ];
 /// The gap on each side of the text.
 const TEXT_GAP: f64 = 6.0;
@@ -195,34 +203,34 @@ impl Painter {
 
         let x = area.x + size.padding + size.icon + TEXT_GAP;
         let text_w = area.w - size.frame_w(handle.is_some());
-        let name_class = format!("{} {}", size.name, if is_leaving(pod) { "q" } else { "" });
-        if size.status.is_empty() {
+        let name_style = size.name.ink(if is_leaving(pod) { Ink::Quiet } else { Ink::Normal });
+        let Some(status_style) = size.status else {
             // The rounded end needs more space than a name leaves free.
             let width = text_w - 2.0;
             let Some((name, status)) = failure_line(pod, width, size.name) else {
-                return self.name((x, y), text_w, &pod.label, &name_class);
+                return self.name((x, y), text_w, &pod.label, name_style);
             };
-            let class = format!("t12 e {}", Look::Failed.text_class());
-            self.name((x, y), width_of(&name, size.name), &name, &name_class);
-            return self.label((x + width, y), width_of(status, "t12"), status, &class);
-        }
-        self.name((x, y - size_of(size.status) * 0.64), text_w, &pod.label, &name_class);
+            let class = T12.right().ink(Ink::Failed);
+            self.name((x, y), width_of(&name, size.name), &name, name_style);
+            return self.label((x + width, y), width_of(status, T12), status, class);
+        };
+        self.name((x, y - status_style.size() * 0.64), text_w, &pod.label, name_style);
 
         let color = match (style.look.filter(|_| style.detail.is_some()), pod.state.mark) {
-            (Some(look @ (Look::Failed | Look::Warning)), _) => look.text_class(),
-            (_, StatusIcon::Creating) => "text-creating",
-            (_, mark) => Look::of_problem(mark).text_class(),
+            (Some(look @ (Look::Failed | Look::Warning)), _) => look.ink(),
+            (_, StatusIcon::Creating) => Ink::Creating,
+            (_, mark) => Look::of_problem(mark).ink(),
         };
-        let class = format!("{} {color}", size.status);
+        let class = status_style.ink(color);
         let mut statuses = style.detail.into_iter().chain([pod_status(pod)]);
-        let status = statuses.find(|status| width_of(status, &class) <= text_w);
-        let at = (x, y + size_of(size.name) * 0.6);
-        self.label(at, text_w, status.unwrap_or_else(|| short_status(pod)), &class);
+        let status = statuses.find(|status| width_of(status, class) <= text_w);
+        let at = (x, y + size.name.size() * 0.6);
+        self.label(at, text_w, status.unwrap_or_else(|| short_status(pod)), class);
     }
 }
 
 /// Returns the name and the status of a failing Pod, shortened so that they share one line.
-fn failure_line<'a>(pod: &'a Item, width: f64, name_class: &str) -> Option<(String, &'a str)> {
+fn failure_line<'a>(pod: &'a Item, width: f64, name_style: TextStyle) -> Option<(String, &'a str)> {
     if Look::of_problem(pod.state.mark) != Look::Failed || pod.state.word.is_empty() {
         return None;
     }
@@ -234,7 +242,7 @@ fn failure_line<'a>(pod: &'a Item, width: f64, name_class: &str) -> Option<(Stri
         .into_iter()
         .flat_map(|status| names.into_iter().flatten().map(move |name| (name, status)));
     let fits = |(name, status): &(&str, &str)| {
-        width_of(name, name_class) + TEXT_GAP + width_of(status, "t12") <= width
+        width_of(name, name_style) + TEXT_GAP + width_of(status, T12) <= width
     };
     lines.find(fits).map(|(name, status)| (name.to_owned(), status))
 }
@@ -263,7 +271,7 @@ mod tests {
         pod.state.word = "ImagePullBackOff".into();
         pod.state.mark = StatusIcon::Failed;
         let line = |width| {
-            failure_line(&pod, width, "t12 b").map(|(name, status)| format!("{name} {status}"))
+            failure_line(&pod, width, T12.bold()).map(|(name, status)| format!("{name} {status}"))
         };
 
         assert_eq!(line(200.0).unwrap(), "web-…4rzjf ImagePullBackOff");

@@ -1,11 +1,12 @@
 //! The shapes inside an opened component, which is dark in every theme.
 //!
-//! Text on it takes `text-on-steel`, `text-on-steel-quiet` or [`Steel::text_class`]. Text on a light
+//! Text on it takes `text-on-steel`, `text-on-steel-quiet` or [`Steel::ink`]. Text on a light
 //! fill takes `text-on-lamp`. Objects are ordinary panels and Pods.
 
 use super::PANEL_RADIUS;
 use crate::area::{Area, Point};
 use crate::painter::{Painter, n};
+use crate::style::{Ink, T12, T14};
 
 /// The corner radius of an opened component.
 const COMPONENT_RADIUS: f64 = 13.0;
@@ -51,14 +52,14 @@ impl Steel {
         }
     }
 
-    /// Returns the classes of text in this color.
-    pub fn text_class(self) -> &'static str {
+    /// Returns the matching color for text.
+    pub fn ink(self) -> Ink {
         match self {
-            Steel::Idle => "text-on-steel-quiet",
-            Steel::Active => "steel-text steel-active",
-            Steel::Passed => "steel-text steel-passed",
-            Steel::Failed => "steel-text steel-failed",
-            Steel::Working => "steel-text steel-working",
+            Steel::Idle => Ink::OnSteelQuiet,
+            Steel::Active => Ink::SteelActive,
+            Steel::Passed => Ink::SteelPassed,
+            Steel::Failed => Ink::SteelFailed,
+            Steel::Working => Ink::SteelWorking,
         }
     }
 }
@@ -121,8 +122,12 @@ impl Painter {
             "machine",
         );
 
-        let class = if title_h >= 26.0 { "t14 b text-on-steel" } else { "t12 b text-on-steel" };
-        self.label((area.x + 12.0, area.y + title_h / 2.0), area.w - 20.0, title, class);
+        let style = if title_h >= 26.0 {
+            T14.bold().ink(Ink::OnSteel)
+        } else {
+            T12.bold().ink(Ink::OnSteel)
+        };
+        self.label((area.x + 12.0, area.y + title_h / 2.0), area.w - 20.0, title, style);
         area.below(area.y + title_h).padded(8.0, 8.0)
     }
 }

@@ -3,10 +3,11 @@
 use super::{Look, REGION_RADIUS};
 use crate::area::Area;
 use crate::painter::Painter;
+use crate::style::{Ink, T12, T14};
 
 impl Painter {
-    /// Draws a dark panel. Its text has the classes `text-on-time`, `text-on-time-quiet` and
-    /// `text-time`.
+    /// Draws a dark panel. Its text has the inks `OnTime`, `OnTimeQuiet` and
+    /// `OnTimeAccent`.
     pub fn time_panel(&mut self, area: Area) {
         self.rounded(area, REGION_RADIUS.min(area.h / 4.0), "time-panel");
     }
@@ -22,10 +23,11 @@ impl Painter {
     pub fn time_bar(&mut self, area: Area, captions: &[&str], look: Look) {
         self.rounded(area, 8.0_f64.min(area.w / 2.0), &format!("time-bar {}", look.class()));
 
-        let class = if area.h >= 34.0 { "t14 b text-on-time" } else { "t12 b text-on-time" };
+        let style =
+            if area.h >= 34.0 { T14.bold().ink(Ink::OnTime) } else { T12.bold().ink(Ink::OnTime) };
         let at = (area.x + 10.0, area.center_y());
         for caption in captions {
-            if area.h >= 16.0 && self.label_if_fits(at, area.w - 18.0, caption, class) {
+            if area.h >= 16.0 && self.label_if_fits(at, area.w - 18.0, caption, style) {
                 break;
             }
         }

@@ -14,6 +14,7 @@ use crate::board::Board;
 use crate::marks::{glyph_of, mark_name};
 use crate::painter::{Painter, n};
 use crate::scene::Scene;
+use crate::style::{Ink, T12, T13, TextStyle};
 use crate::text::{fit, width_of};
 
 /// The height of a band or chip row, and of a line of text.
@@ -27,8 +28,8 @@ const ROWS_MAX: usize = 3;
 /// The most Pods that a detailed card names.
 const NAMED_MAX: usize = 4;
 const PADDING: f64 = 10.0;
-const NAME: &str = "t13 b map-name";
-const SMALL_NAME: &str = "t12 b map-name";
+const NAME: TextStyle = T13.bold();
+const SMALL_NAME: TextStyle = T12.bold();
 
 /// A card with its children, each kind with the most severe first.
 pub struct CardView<'a> {
@@ -90,11 +91,11 @@ impl<'a> CardView<'a> {
         parts.max().unwrap_or(0).max(u8::from(self.card.is_failing()))
     }
 
-    /// Returns the text and class of the line that names the card's problem.
-    fn problem(&self, level: Level) -> Option<(&'a str, &'static str)> {
+    /// Returns the text and style of the line that names the card's problem.
+    fn problem(&self, level: Level) -> Option<(&'a str, TextStyle)> {
         let problem = self.card.problem.as_ref()?;
         let is_compact = level == Level::Compact;
-        let class = match problem.source {
+        let style = match problem.source {
             ProblemSource::Callee if is_compact => return None,
             // The band or the Pods' icons already say it.
             ProblemSource::Service if !is_compact && !self.services.is_empty() => return None,
@@ -104,13 +105,13 @@ impl<'a> CardView<'a> {
                 if self.card.role == Role::Workload {
                     return None;
                 }
-                "t12 b text-warning"
+                T12.bold().ink(Ink::Warning)
             }
-            ProblemSource::Callee => "t12 text-failed",
-            _ if self.severity() == 2 => "t12 b text-failed",
-            _ => "t12 b text-warning",
+            ProblemSource::Callee => T12.ink(Ink::Failed),
+            _ if self.severity() == 2 => T12.bold().ink(Ink::Failed),
+            _ => T12.bold().ink(Ink::Warning),
         };
-        Some((&problem.text, class))
+        Some((&problem.text, style))
     }
 
     pub fn glyph(&self) -> &'static str {
@@ -176,7 +177,7 @@ pub fn measure(body: Body<'_>, here: &str, level: Level) -> (f64, f64, f64) {
     let view = match body {
         Body::Lane => return (0.0, 2.0, 1.0),
         Body::Pill { namespace, name, .. } => {
-            let w = width_of(&pill_label(namespace, name, here), "t12") + 40.0;
+            let w = width_of(&pill_label(namespace, name, here), T12) + 40.0;
             return (w.min(w_max).ceil(), PILL_H, PILL_H / 2.0);
         }
         Body::Card(view) => view,
@@ -194,9 +195,9 @@ pub fn measure(body: Body<'_>, here: &str, level: Level) -> (f64, f64, f64) {
             )
         }
         Role::Workload => {
-            let chips = view.chips.iter().map(|chip| width_of(&chip.name, "t12") + 48.0);
+            let chips = view.chips.iter().map(|chip| width_of(&chip.name, T12) + 48.0);
             let bands = view.services.iter().map(|service| {
-                width_of(view.band_name(service), "t12") + width_of(&port(service), "t12") + 46.0
+                width_of(view.band_name(service), T12) + width_of(&port(service), T12) + 46.0
             });
             let w = chips.chain(bands).fold(width_of(name, NAME) + 42.0, f64::max);
 
@@ -207,11 +208,11 @@ pub fn measure(body: Body<'_>, here: &str, level: Level) -> (f64, f64, f64) {
             let anchor = if top > 0.0 { top + 13.0 } else { 24.0 };
             (w, top + 48.0 + pods_h + LINE * problem_lines + chips_h, anchor)
         }
-        Role::Missing => (width_of(name, "t12") + 22.0, 42.0, 21.0),
+        Role::Missing => (width_of(name, T12) + 22.0, 42.0, 21.0),
         Role::Entry | Role::Service => {
             let kind_w =
-                if view.card.role == Role::Entry { width_of(&view.card.kind, "t12") } else { 0.0 };
-            let lines = view.card.lines.iter().map(|line| width_of(line, "t12") + 28.0);
+                if view.card.role == Role::Entry { width_of(&view.card.kind, T12) } else { 0.0 };
+            let lines = view.card.lines.iter().map(|line| width_of(line, T12) + 28.0);
             let w = lines.fold(kind_w + width_of(name, SMALL_NAME) + 48.0, f64::max);
             let h = 28.0 + 17.0 * view.card.lines.len() as f64;
             (w, h + 17.0 * problem_lines, (h / 2.0).floor())
@@ -247,8 +248,11 @@ pub fn draw(scene: &mut Scene, node: &Node<'_>, here: &str, level: Level) {
 }
 
 fn pill(painter: &mut Painter, label: &str, is_failing: bool, [x, y, w]: [f64; 3]) {
-    let (frame, text) =
-        if is_failing { ("map-pill failing", "t12 text-failed") } else { ("map-pill", "t12 q") };
+    let (frame, text) = if is_failing {
+        ("map-pill failing", T12.ink(Ink::Failed))
+    } else {
+        ("map-pill", T12.quiet())
+    };
     painter.rect(x, y, w, PILL_H, PILL_H / 2.0, frame);
     painter.fitted(x + 10.0, y + 16.0, w - 32.0, label, text);
     painter.path(format!("M{} {}l6-6m-5 0h5v5", n(x + w - 18.0), n(y + 15.0)), "map-icon");
@@ -264,14 +268,14 @@ pub fn frame(painter: &mut Painter, view: &CardView<'_>, w: f64, h: f64, radius:
 }
 
 fn missing(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4]) {
-    let (outline, class) = match view.severity() {
-        0 => ("map-pill", "t12 q"),
-        _ => ("map-pill failing", "t12 b text-failed"),
+    let (outline, style) = match view.severity() {
+        0 => ("map-pill", T12.quiet()),
+        _ => ("map-pill failing", T12.bold().ink(Ink::Failed)),
     };
     scene.item(view.item, [x, y, w, h, 8.0], "map-node", |painter| {
         painter.rect(0.0, 0.0, w, h, 8.0, outline);
-        painter.fitted(PADDING, 17.0, w - 2.0 * PADDING, &view.item.name, "t12");
-        painter.fitted(PADDING, 34.0, w - 2.0 * PADDING, &view.item.state.word, class);
+        painter.fitted(PADDING, 17.0, w - 2.0 * PADDING, &view.item.name, T12);
+        painter.fitted(PADDING, 34.0, w - 2.0 * PADDING, &view.item.state.word, style);
     });
 }
 
@@ -282,16 +286,16 @@ fn entry(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4], level: 
     scene.item(view.item, [x, y, w, h, radius], "map-node", |painter| {
         frame(painter, view, w, h, radius);
         let kind = if is_entry { view.card.kind.as_str() } else { "" };
-        let kind_w = if is_entry { width_of(kind, "t12") + 4.0 } else { 0.0 };
+        let kind_w = if is_entry { width_of(kind, T12) + 4.0 } else { 0.0 };
         let name = fit(&view.item.name, w - 40.0 - kind_w, SMALL_NAME);
         let left = ((w - 20.0 - kind_w - width_of(&name, SMALL_NAME)) / 2.0).floor();
         painter.glyph(view.glyph(), left, 7.0, 14.0);
-        let words = [(kind, "t12 q"), (name.as_str(), SMALL_NAME)];
+        let words = [(kind, T12.quiet()), (name.as_str(), SMALL_NAME)];
         painter.words(left + 20.0, 18.5, 4.0, &words[usize::from(!is_entry)..]);
-        let lines = view.card.lines.iter().map(|line| (line.as_str(), "t12 q"));
-        for (row, (line, class)) in lines.chain(view.problem(level)).enumerate() {
-            let text = fit(line, w - 16.0, class);
-            painter.text(w / 2.0, 35.5 + 17.0 * row as f64, text, format!("{class} m"));
+        let lines = view.card.lines.iter().map(|line| (line.as_str(), T12.quiet()));
+        for (row, (line, style)) in lines.chain(view.problem(level)).enumerate() {
+            let text = fit(line, w - 16.0, style);
+            painter.text(w / 2.0, 35.5 + 17.0 * row as f64, text, style.centered());
         }
     });
 }
@@ -302,23 +306,25 @@ fn workload(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4], leve
     let inner = w - 2.0 * PADDING;
     let chips_top = h - 3.0 - BAND * view.chips.len().min(ROWS_MAX) as f64;
     let readiness = view.readiness(false);
-    let dots_w = inner - width_of(&readiness, "t12") - 4.0;
+    let dots_w = inner - width_of(&readiness, T12) - 4.0;
 
     scene.item(view.item, [x, y, w, h, 8.0], "map-node", |painter| {
         frame(painter, view, w, h, 8.0);
         painter.glyph(view.glyph(), PADDING, top + 6.0, 16.0);
         painter.fitted(PADDING + 22.0, top + 18.5, inner - 20.0, &view.item.name, NAME);
-        let class = match view.card.readiness {
-            Readiness::Ready(0) => ["t12 e q", "t12 e text-warning", "t12 e text-failed"]
-                [usize::from(severity(view.item))],
-            _ => "t12 e q",
+        let style = match view.card.readiness {
+            Readiness::Ready(0) => {
+                [T12.right().quiet(), T12.right().ink(Ink::Warning), T12.right().ink(Ink::Failed)]
+                    [usize::from(severity(view.item))]
+            }
+            _ => T12.right().quiet(),
         };
-        painter.text(w - PADDING, top + 38.0, readiness, class);
+        painter.text(w - PADDING, top + 38.0, readiness, style);
         if level == Level::Detailed {
-            painter.fitted(PADDING, top + 38.0, dots_w, &view.card.kind, "t12 q");
+            painter.fitted(PADDING, top + 38.0, dots_w, &view.card.kind, T12.quiet());
         }
-        if let Some((text, class)) = view.problem(level) {
-            painter.fitted(PADDING, chips_top - 6.0, inner, text, class);
+        if let Some((text, style)) = view.problem(level) {
+            painter.fitted(PADDING, chips_top - 6.0, inner, text, style);
         }
     });
 
@@ -362,10 +368,10 @@ fn more(scene: &mut Scene, view: &CardView<'_>, all: &[&Rc<Item>], [x, y, w]: [f
 
 fn band(scene: &mut Scene, view: &CardView<'_>, service: &Rc<Item>, at: [f64; 3], is_first: bool) {
     let [x, y, w] = at;
-    let (fill, class, text) = match severity(service) {
-        2 => ("map-band failing", "t12 b text-on-fill", service.state.word.as_str()),
-        1 => ("map-band warning", "t12 b text-warning", service.state.word.as_str()),
-        _ => ("map-band", "t12 q", view.band_name(service)),
+    let (fill, style, text) = match severity(service) {
+        2 => ("map-band failing", T12.bold().ink(Ink::OnFill), service.state.word.as_str()),
+        1 => ("map-band warning", T12.bold().ink(Ink::Warning), service.state.word.as_str()),
+        _ => ("map-band", T12.quiet(), view.band_name(service)),
     };
     scene.item(service, [x, y, w, BAND, 6.0], fill, |painter| {
         let (r, right) = (if is_first { 7 } else { 0 }, n(w - 0.5));
@@ -376,28 +382,28 @@ fn band(scene: &mut Scene, view: &CardView<'_>, service: &Rc<Item>, at: [f64; 3]
         painter.path("M10 7h13v3h-2v6h-1.5v-6h-6v6H12v-6h-2z", "map-gate");
         // A problem matters more than the port.
         let (port, mut room) = (port(service), w - 36.0);
-        let port_w = width_of(&port, class) + 6.0;
-        if severity(service) == 0 || width_of(text, class) + port_w <= room {
-            painter.text(w - PADDING, 15.5, port, format!("{class} e"));
+        let port_w = width_of(&port, style) + 6.0;
+        if severity(service) == 0 || width_of(text, style) + port_w <= room {
+            painter.text(w - PADDING, 15.5, port, style.right());
             room -= port_w;
         }
-        painter.fitted(29.0, 15.5, room, text, class);
+        painter.fitted(29.0, 15.5, room, text, style);
     });
 }
 
 fn chip(scene: &mut Scene, item: &Rc<Item>, [x, y, room]: [f64; 3]) {
-    let (outline, class) = match item.state.mark {
-        StatusIcon::Failed => ("map-chip failing", "t12 text-failed"),
-        StatusIcon::Pending => ("map-chip warning", "t12 text-warning"),
-        StatusIcon::Off => ("map-chip absent", "t12 q strike"),
-        _ => ("map-chip", "t12 q"),
+    let (outline, style) = match item.state.mark {
+        StatusIcon::Failed => ("map-chip failing", T12.ink(Ink::Failed)),
+        StatusIcon::Pending => ("map-chip warning", T12.ink(Ink::Warning)),
+        StatusIcon::Off => ("map-chip absent", T12.quiet().struck()),
+        _ => ("map-chip", T12.quiet()),
     };
-    let name = fit(&item.name, room - 26.0, class);
-    let w = (width_of(&name, class) + 26.0).ceil();
+    let name = fit(&item.name, room - 26.0, style);
+    let w = (width_of(&name, style) + 26.0).ceil();
     scene.item(item, [x, y, w, 18.0, 4.0], "map-part", |painter| {
         painter.rect(0.0, 0.0, w, 18.0, 4.0, outline);
         painter.glyph(chip_glyph(item), 4.0, 3.0, 12.0);
-        painter.text(20.0, 13.0, name, class);
+        painter.text(20.0, 13.0, name, style);
     });
 }
 
@@ -424,9 +430,9 @@ fn named_pods(scene: &mut Scene, view: &CardView<'_>, [x, y, w]: [f64; 3]) {
             |painter| {
                 painter.rect(0.0, 0.0, w + 6.0, LINE, 4.0, "hit");
                 painter.glyph(format!("m-{}", mark_name(pod.state.mark)), 3.0, 3.0, 14.0);
-                let node = fit(node, w * 0.35, "t12");
-                painter.fitted(23.0, 14.0, w - 28.0 - width_of(&node, "t12"), &pod.label, "t12");
-                painter.text(w + 3.0, 14.0, node, "t12 e q");
+                let node = fit(node, w * 0.35, T12);
+                painter.fitted(23.0, 14.0, w - 28.0 - width_of(&node, T12), &pod.label, T12);
+                painter.text(w + 3.0, 14.0, node, T12.right().quiet());
             },
         );
     }
@@ -472,7 +478,7 @@ fn compact(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4]) {
     const DOTS_MAX: usize = 5;
     let icons = chip_icons(view);
     let port = view.services.first().map(|service| port(service)).unwrap_or_default();
-    let port_w = if view.services.is_empty() { 0.0 } else { width_of(&port, "t12").ceil() + 6.0 };
+    let port_w = if view.services.is_empty() { 0.0 } else { width_of(&port, T12).ceil() + 6.0 };
     let dots_w = match view.pod_count() {
         count @ 0..=DOTS_MAX => 12.0 * count as f64,
         _ => 24.0,
@@ -499,11 +505,11 @@ fn compact(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4]) {
                 34.0,
                 w - left - 5.0 - port_w - below_w,
                 &view.readiness(true),
-                "t12 q",
+                T12.quiet(),
             );
         }
-        if let Some((text, class)) = view.problem(Level::Compact) {
-            painter.fitted(8.0, 52.0, w - 14.0, text, class);
+        if let Some((text, style)) = view.problem(Level::Compact) {
+            painter.fitted(8.0, 52.0, w - 14.0, text, style);
         }
     });
 
@@ -519,7 +525,7 @@ fn compact(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4]) {
         let bounds = [x + w - 5.0 - port_w, y + 22.0, port_w, 16.0, 4.0];
         scene.item(service, bounds, "map-part", |painter| {
             painter.rect(0.0, 0.0, port_w, 16.0, 4.0, "hit");
-            painter.text(port_w - 3.0, 12.0, port, "t12 e q");
+            painter.text(port_w - 3.0, 12.0, port, T12.right().quiet());
         });
     }
 

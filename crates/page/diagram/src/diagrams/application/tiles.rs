@@ -9,6 +9,7 @@ use crate::board::Board;
 use crate::diagrams::TOP;
 use crate::marks::mark_name;
 use crate::scene::{Scene, Size};
+use crate::style::{Ink, T12};
 use crate::text::width_of;
 
 const PITCH: f64 = 16.0;
@@ -94,8 +95,14 @@ fn problem(scene: &mut Scene, view: &CardView<'_>, [x, y, w]: [f64; 3]) {
     scene.item(view.item, [x, y, w, 40.0, 8.0], "map-node", |painter| {
         cards::frame(painter, view, w, 40.0, 8.0);
         painter.glyph(view.glyph(), 8.0, 4.0, 14.0);
-        painter.fitted(27.0, 15.5, w - 35.0, &view.item.name, "t12 b");
-        painter.fitted(8.0, 33.0, w - 22.0 - width_of(&readiness, "t12"), cause, "t12 text-failed");
-        painter.text(w - 8.0, 33.0, readiness, "t12 e q");
+        painter.fitted(27.0, 15.5, w - 35.0, &view.item.name, T12.bold());
+        painter.fitted(
+            8.0,
+            33.0,
+            w - 22.0 - width_of(&readiness, T12),
+            cause,
+            T12.ink(Ink::Failed),
+        );
+        painter.text(w - 8.0, 33.0, readiness, T12.right().quiet());
     });
 }

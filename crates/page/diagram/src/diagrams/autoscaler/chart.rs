@@ -13,13 +13,14 @@ use crate::diagrams::area::{children, model};
 use crate::diagrams::axis::Axis;
 use crate::painter::{Painter, n};
 use crate::scene::Scene;
+use crate::style::{Ink, T12, T13, TextStyle};
 use crate::text::width_of;
 
 /// The space around the plot: for the legend, the replica counts and the times.
 const LEGEND_H: f64 = 32.0;
 const COUNTS_W: f64 = 54.0;
 const TIMES_H: f64 = 28.0;
-const QUIET: &str = "t12 text-on-time-quiet";
+const QUIET: TextStyle = T12.ink(Ink::OnTimeQuiet);
 
 /// Maps times and replica counts to the plot.
 struct Chart<'a> {
@@ -71,8 +72,8 @@ fn draw_legend(painter: &mut Painter, area: Area) {
         [("time-curve", t!("hpa-label-running")), ("time-curve needed", t!("hpa-label-needed"))]
     {
         painter.across(x, x + 20.0, y, class);
-        painter.label((x + 27.0, y), area.right() - x - 27.0, word, "t13 b text-on-time");
-        x += width_of(word, "t13 b") + 45.0;
+        painter.label((x + 27.0, y), area.right() - x - 27.0, word, T13.bold().ink(Ink::OnTime));
+        x += width_of(word, T13.bold()) + 45.0;
     }
 }
 
@@ -93,7 +94,12 @@ impl Chart<'_> {
         let is_below = self.plot.bottom() - self.y(self.hpa.min) >= 18.0;
         let at =
             (window.center_x(), if is_below { window.bottom() - 10.0 } else { window.y + 9.0 });
-        painter.label_if_fits(at, window.w - 4.0, t!("hpa-label-window"), "t12 m text-time");
+        painter.label_if_fits(
+            at,
+            window.w - 4.0,
+            t!("hpa-label-window"),
+            T12.centered().ink(Ink::OnTimeAccent),
+        );
     }
 
     /// Draws the lines of the limits and of the current count, each with its number if it has space.
@@ -113,7 +119,7 @@ impl Chart<'_> {
                 painter.across(self.plot.x, self.plot.right(), y, "time-limit");
             }
             let text = format!("{prefix}{count}");
-            painter.label((self.plot.x - 7.0, y), COUNTS_W - 8.0, &text, &format!("{QUIET} e"));
+            painter.label((self.plot.x - 7.0, y), COUNTS_W - 8.0, &text, QUIET.right());
         }
     }
 
@@ -121,7 +127,12 @@ impl Chart<'_> {
         let now = self.axis.x(self.axis.now);
         let y = self.plot.bottom() + TIMES_H / 2.0 + 2.0;
         painter.time_axis([self.plot.x, self.plot.right()], now, self.plot.bottom());
-        painter.label((now, y), 44.0, t!("shared-label-now"), "t12 b m text-time");
+        painter.label(
+            (now, y),
+            44.0,
+            t!("shared-label-now"),
+            T12.bold().centered().ink(Ink::OnTimeAccent),
+        );
 
         for (at, ago) in self.axis.ago(76.0) {
             let (x, seconds) = (self.axis.x(at), (ago / 1e6) as u64);
@@ -129,7 +140,7 @@ impl Chart<'_> {
                 0 => t!("hpa-label-minutes-ago", count = seconds / 60),
                 _ => t!("hpa-label-seconds-ago", count = seconds),
             };
-            painter.label((x, y), 76.0, &text, "t12 m text-time");
+            painter.label((x, y), 76.0, &text, T12.centered().ink(Ink::OnTimeAccent));
         }
     }
 

@@ -10,11 +10,12 @@ use super::runs;
 use crate::area::Area;
 use crate::painter::Painter;
 use crate::scene::Scene;
+use crate::style::{Ink, T12, T13, T15, TextStyle};
 use crate::text::{lines, width_of};
 
 pub const RADIUS: f64 = 8.0;
-const NAME: &str = "t13 b";
-const SHORT_NAME: &str = "t12 b";
+const NAME: TextStyle = T13.bold();
+const SHORT_NAME: TextStyle = T12.bold();
 /// From this height, a box has space for a caption below the name.
 const CAPTION_FROM_H: f64 = 32.0;
 
@@ -31,7 +32,7 @@ pub enum Naming {
 pub fn width(item: &Item, naming: Naming) -> f64 {
     match naming {
         Naming::Full if is_etcd_member(item) => 68.0,
-        Naming::Full => width_of(&item.label, NAME).max(width_of(role(item), "t12")) + 20.0,
+        Naming::Full => width_of(&item.label, NAME).max(width_of(role(item), T12)) + 20.0,
         Naming::Short if is_etcd_member(item) => 30.0,
         Naming::Short => {
             let name = short_name(item);
@@ -48,7 +49,7 @@ pub fn draw(scene: &mut Scene, item: &Rc<Item>, area: Area, naming: Naming) {
         let [name_color, caption_color] = draw_box(painter, item, area);
         let (x, y, text_w) = (area.center_x(), area.center_y(), area.w - 4.0);
 
-        let (name, class) = match naming {
+        let (name, style) = match naming {
             Naming::Full => (item.label.clone(), NAME),
             Naming::Short
                 if width_of(&item.label, SHORT_NAME) <= text_w && is_etcd_member(item) =>
@@ -57,11 +58,11 @@ pub fn draw(scene: &mut Scene, item: &Rc<Item>, area: Area, naming: Naming) {
             }
             Naming::Short => (short_name(item), SHORT_NAME),
         };
-        let class = format!("{class} m {name_color}");
-        let name = lines(&name, text_w, &class, 2);
+        let style = style.centered().ink(name_color);
+        let name = lines(&name, text_w, style, 2);
         if let [first, second] = name.as_slice() {
-            painter.label((x, y - 7.0), text_w, first, &class);
-            return painter.label((x, y + 6.5), text_w, second, &class);
+            painter.label((x, y - 7.0), text_w, first, style);
+            return painter.label((x, y + 6.5), text_w, second, style);
         }
 
         let offset = (area.h * 0.2).clamp(7.0, 9.0);
@@ -71,10 +72,10 @@ pub fn draw(scene: &mut Scene, item: &Rc<Item>, area: Area, naming: Naming) {
             Naming::Short if !is_etcd_member(item) => "",
             _ => role(item),
         };
-        let caption_class = format!("t12 m {caption_color}");
+        let caption_style = T12.centered().ink(caption_color);
         let has_caption = area.h >= CAPTION_FROM_H
-            && painter.label_if_fits((x, y + offset), text_w - 4.0, caption, &caption_class);
-        painter.label((x, if has_caption { y - offset } else { y }), text_w, &name[0], &class);
+            && painter.label_if_fits((x, y + offset), text_w - 4.0, caption, caption_style);
+        painter.label((x, if has_caption { y - offset } else { y }), text_w, &name[0], style);
     });
 }
 
@@ -85,29 +86,29 @@ pub fn draw_api_server(scene: &mut Scene, item: &Rc<Item>, area: Area) {
     scene.item(item, [area.x, area.y, area.w, area.h, RADIUS], "part", |painter| {
         let area = area.local();
         let [name_color, caption_color] = draw_box(painter, item, area);
-        let class = if area.h >= 28.0 { "t15 b" } else { NAME };
+        let style = if area.h >= 28.0 { T15.bold() } else { NAME };
         let caption = if runs(item) { role(item) } else { t!("plane-unplugged") };
 
-        let name_w = width_of(&item.label, class);
-        let both_w = name_w + GAP + width_of(caption, "t12");
+        let name_w = width_of(&item.label, style);
+        let both_w = name_w + GAP + width_of(caption, T12);
         let text =
             area.centered(if both_w + 2.0 * GAP <= area.w { both_w } else { name_w }, area.h);
         let (name, rest) = text.split_left(name_w, GAP);
         let y = area.center_y();
-        painter.label((name.x, y), name.w, &item.label, &format!("{class} {name_color}"));
-        painter.label_if_fits((rest.x, y + 0.5), rest.w, caption, &format!("t12 {caption_color}"));
+        painter.label((name.x, y), name.w, &item.label, style.ink(name_color));
+        painter.label_if_fits((rest.x, y + 0.5), rest.w, caption, T12.ink(caption_color));
     });
 }
 
-/// Draws the box, and returns the classes that color its name and its caption.
-fn draw_box(painter: &mut Painter, item: &Item, area: Area) -> [&'static str; 2] {
+/// Draws the box, and returns the colors of its name and its caption.
+fn draw_box(painter: &mut Painter, item: &Item, area: Area) -> [Ink; 2] {
     if !runs(item) {
         painter.rounded(area, RADIUS, "machine off");
-        return ["", "text-failed"];
+        return [Ink::Normal, Ink::Failed];
     }
 
     painter.rounded(area, RADIUS, if is_leader(item) { "machine leader" } else { "machine" });
-    ["text-on-steel", "text-on-steel-quiet"]
+    [Ink::OnSteel, Ink::OnSteelQuiet]
 }
 
 /// Returns whether an etcd member is the Raft leader.

@@ -5,15 +5,17 @@ use std::rc::Rc;
 
 use protocol::{EXTERNAL_CLIENT, Item, Kind, Model, StatusIcon};
 
+use super::Dimensions;
 use super::nodes::Nodes;
-use super::{Dimensions, is_narrow};
 use crate::area::{Area, Point, count_fitting};
 use crate::board::Board;
-use crate::diagrams::fitting::{cut, hide, priority, slots, unsent};
+use crate::diagrams::fitting::{cut, priority, slots};
+use crate::diagrams::overflow::{counted_by, hide};
 use crate::diagrams::severity;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::Look;
+use crate::style::{Ink, T12, T13, TextStyle};
 use crate::text::width_of;
 
 /// The minimum width of a Service in a narrow and in a wide pane, and its maximum width.
@@ -48,9 +50,9 @@ impl<'a> Network<'a> {
     /// Plans one row of Services, or more if the diagram's area has height to spare.
     pub fn plan(board: &'a Board, area: Area, dimensions: &'a Dimensions) -> Network<'a> {
         let clients = board.item(EXTERNAL_CLIENT);
-        let clients_w = clients.map_or(0.0, |_| if is_narrow(area) { 76.0 } else { 170.0 });
+        let clients_w = clients.map_or(0.0, |_| if area.is_narrow() { 76.0 } else { 170.0 });
 
-        let service_w = if is_narrow(area) { SERVICE_W_NARROW } else { SERVICE_W_MIN };
+        let service_w = if area.is_narrow() { SERVICE_W_NARROW } else { SERVICE_W_MIN };
         let count = board.capacity(None, Kind::Service).max(1);
         let columns = count_fitting(area.w - clients_w, service_w, GAP).max(2).min(count);
         let rows_max = 1 + ((area.h - 420.0) / 140.0) as usize;
@@ -122,7 +124,7 @@ impl<'a> Network<'a> {
     ) -> Vec<f64> {
         let positions = self.columns * self.rows;
         let mut services = slots(self.board, None, &[Kind::Service]);
-        let mut more = unsent(self.board, "omitted/services", "Service", "");
+        let mut more = counted_by(self.board, "omitted/services", "Service", "");
 
         let is_crowded = more.hidden > 0 || services.iter().flatten().count() > positions;
         let hidden = cut(&mut services, positions - usize::from(is_crowded), &priority);
@@ -196,12 +198,11 @@ fn connect(
 
 /// Draws the external clients, with their request rate if that fits.
 fn draw_clients(scene: &mut Scene, item: &Rc<Item>, area: Area) {
-    let color = match item.state.mark {
-        StatusIcon::Failed => "b text-failed",
-        StatusIcon::Ready => "b text-ready",
-        _ => "q",
+    let style = match item.state.mark {
+        StatusIcon::Failed => T12.bold().ink(Ink::Failed),
+        StatusIcon::Ready => T12.bold().ink(Ink::Ready),
+        _ => T12.quiet(),
     };
-    let class = format!("t12 {color}");
 
     scene.item(item, [area.x, area.y, area.w, area.h, 6.0], "client", |painter| {
         let area = area.local();
@@ -210,9 +211,9 @@ fn draw_clients(scene: &mut Scene, item: &Rc<Item>, area: Area) {
         painter.rounded(area, 6.0, "hit");
         painter.icon((icon.center_x(), y), 24.0, "k-client");
 
-        match painter.label_if_fits((text.x, y + 7.5), text.w, &item.state.word, &class) {
-            true => painter.label((text.x, y - 7.0), text.w, &item.label, "t13 b"),
-            false => painter.label((text.x, y), text.w, &item.label, &class),
+        match painter.label_if_fits((text.x, y + 7.5), text.w, &item.state.word, style) {
+            true => painter.label((text.x, y - 7.0), text.w, &item.label, T13.bold()),
+            false => painter.label((text.x, y), text.w, &item.label, style),
         }
     });
 }
@@ -220,7 +221,7 @@ fn draw_clients(scene: &mut Scene, item: &Rc<Item>, area: Area) {
 /// Draws a Service's name, and its problem or else its address.
 fn draw_service(painter: &mut Painter, service: &Item, card: Area) {
     const ICON: f64 = 16.0;
-    const NAME: &str = "t13 b";
+    const NAME: TextStyle = T13.bold();
 
     let has_problem = severity(service) > 0;
     painter.raised(card, SERVICE_RADIUS, if has_problem { Look::Failed } else { Look::Normal });
@@ -229,27 +230,27 @@ fn draw_service(painter: &mut Painter, service: &Item, card: Area) {
     let name_w = width_of(&service.label, NAME);
     let (icon, mut text) = card.inset(8.0).split_left(ICON, 6.0);
     let problem = &service.state.word;
-    let is_two_lines = has_problem && name_w + 8.0 + width_of(problem, "t12") > text.w;
-    if width_of(&service.label, "t12 b") <= text.w && !is_two_lines {
+    let is_two_lines = has_problem && name_w + 8.0 + width_of(problem, T12) > text.w;
+    if width_of(&service.label, T12.bold()) <= text.w && !is_two_lines {
         painter.icon((icon.center_x(), y), ICON, "k-service");
     } else {
         text = card.inset(6.0);
     }
 
     if is_two_lines {
-        painter.name((text.x, y - 6.5), text.w, &service.label, "t12 b");
-        return painter.label((text.x, y + 6.0), text.w, problem, "t12 text-failed");
+        painter.name((text.x, y - 6.5), text.w, &service.label, T12.bold());
+        return painter.label((text.x, y + 6.0), text.w, problem, T12.ink(Ink::Failed));
     }
 
     painter.name(
         (text.x, y),
         text.w,
         &service.label,
-        if name_w <= text.w { NAME } else { "t12 b" },
+        if name_w <= text.w { NAME } else { T12.bold() },
     );
-    let (detail, class) = match &service.model {
-        Model::ClusterService(model) if !has_problem => (&model.address, "t12 q e"),
-        _ => (problem, "t12 text-failed e"),
+    let (detail, style) = match &service.model {
+        Model::ClusterService(model) if !has_problem => (&model.address, T12.quiet().right()),
+        _ => (problem, T12.ink(Ink::Failed).right()),
     };
-    painter.label_if_fits((text.right(), y), text.w - name_w - 8.0, detail, class);
+    painter.label_if_fits((text.right(), y), text.w - name_w - 8.0, detail, style);
 }

@@ -6,14 +6,13 @@ use protocol::{Item, Kind, Overflow};
 
 use super::component::{self, Naming};
 use super::plane::Plane;
-use super::{is_connected, is_narrow, runs, wire_class};
+use super::{is_connected, runs, wire_class};
 use crate::area::{Area, Point};
 use crate::board::Board;
 use crate::diagrams::area::children;
-use crate::diagrams::fitting::{
-    MORE_ROW, Slots, TileSpec, Tiles, cut, hide, more_row, slots, unsent,
-};
+use crate::diagrams::fitting::{Slots, TileSpec, Tiles, cut, slots};
 use crate::diagrams::node::{self, NodeBox};
+use crate::diagrams::overflow::{MORE_H, counted_by, hide, more_rows};
 use crate::diagrams::pods::{PillDemand, PodGrid};
 use crate::diagrams::severity;
 use crate::scene::Scene;
@@ -57,12 +56,12 @@ enum Components {
 pub fn draw<'a>(scene: &mut Scene, board: &'a Board, plane: &Plane<'_>, area: Area) -> Nodes<'a> {
     let mut nodes = slots(board, None, &[Kind::Node]);
     let mut hidden = [("omitted/nodes", "Node"), ("omitted/pods", "Pod")]
-        .map(|(key, kind)| unsent(board, key, kind, ""));
+        .map(|(key, kind)| counted_by(board, key, kind, ""));
     let has_hidden = hidden.iter().any(|overflow| overflow.hidden > 0);
 
     let count = nodes.len().max(1);
     let is_stacked =
-        is_narrow(area) && !has_hidden && count > 1 && count as f64 * (STACKED_H + GAP) <= area.h;
+        area.is_narrow() && !has_hidden && count > 1 && count as f64 * (STACKED_H + GAP) <= area.h;
     let (grid_area, tiles) = match is_stacked {
         true => stack(area, count),
         false => (area, choose_tiles(area, count, has_hidden)),
@@ -93,7 +92,7 @@ pub fn draw<'a>(scene: &mut Scene, board: &'a Board, plane: &Plane<'_>, area: Ar
         boxes.push((&***node, tile));
     }
 
-    let bottom = more_row(scene, hidden.into(), [area.x, area.right()], area.y + tiles.height());
+    let bottom = more_rows(scene, hidden.into(), [area.x, area.right()], area.y + tiles.height());
     Nodes { boxes, is_stacked, bottom: bottom.max(area.bottom()) }
 }
 
@@ -120,7 +119,7 @@ fn choose_tiles(area: Area, count: usize, has_hidden: bool) -> Tiles {
     let candidates = [fit(DETAILED, GAP, area.h), fit(SMALLEST, 6.0, area.h)];
     let holds_all =
         |tiles: &Tiles| !has_hidden && tiles.positions() >= count && tiles.height() <= area.h;
-    candidates.into_iter().find(holds_all).unwrap_or_else(|| fit(SMALLEST, 6.0, area.h - MORE_ROW))
+    candidates.into_iter().find(holds_all).unwrap_or_else(|| fit(SMALLEST, 6.0, area.h - MORE_H))
 }
 
 /// Shortens `nodes` to the positions that there are, and counts the others and their Pods in `hidden`.
@@ -151,7 +150,7 @@ fn drop_least_important(
 
 /// Returns the Pods on a node that the worker didn't send.
 fn unsent_pods(board: &Board, node: &Item) -> Overflow {
-    unsent(board, &format!("more/{}", node.name), "Pod", &node.name)
+    counted_by(board, &format!("more/{}", node.name), "Pod", &node.name)
 }
 
 fn components_of<'a>(board: &'a Board, node: &'a Item) -> impl Iterator<Item = &'a Rc<Item>> {

@@ -6,13 +6,14 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::{Item, Kind, StatusIcon};
 
-use super::{is_narrow, runs};
+use super::runs;
 use crate::area::{Area, Point};
 use crate::board::Board;
 use crate::diagrams::area::children;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Look, PANEL_RADIUS, REGION_RADIUS};
+use crate::style::{Ink, T12, T13, TextStyle};
 use crate::text::width_of;
 
 const KUBECTL: &str = "client/kubectl";
@@ -35,7 +36,7 @@ impl Places {
     pub fn around(board: &Board, area: Area, height: f64) -> Places {
         let has_provider = board.root(Kind::Provider).is_some();
 
-        if is_narrow(area) {
+        if area.is_narrow() {
             let (above, rest) = area.split_top(if has_provider { 46.0 } else { 22.0 }, 6.0);
             let (kubectl, provider) = above.split_left(84.0, 8.0);
             return Places {
@@ -81,13 +82,23 @@ pub fn draw_kubectl(
         painter.rounded(area, 6.0, "hit");
         if places.is_stacked {
             painter.icon((12.0, area.center_y()), 22.0, "k-client");
-            return painter.label((27.0, area.center_y()), area.w - 27.0, &kubectl.label, "t13 b");
+            return painter.label(
+                (27.0, area.center_y()),
+                area.w - 27.0,
+                &kubectl.label,
+                T13.bold(),
+            );
         }
 
         let (name, above) = area.split_bottom(20.0, 0.0);
         let size = (above.h - 2.0).min(34.0);
         painter.icon((area.center_x(), name.y - size / 2.0), size, "k-client");
-        painter.label((area.center_x(), name.center_y()), area.w, &kubectl.label, "t13 b m");
+        painter.label(
+            (area.center_x(), name.center_y()),
+            area.w,
+            &kubectl.label,
+            T13.bold().centered(),
+        );
     });
 }
 
@@ -107,12 +118,12 @@ pub fn draw_provider(scene: &mut Scene, board: &Board, places: &Places) -> Optio
 
         let (title, rest) = divide(area);
         let caption = match runs(provider) {
-            true => (t!("plane-provider-role"), "t12 q"),
-            false => (t!("plane-unplugged"), "t12 text-failed"),
+            true => (t!("plane-provider-role"), T12.quiet()),
+            false => (t!("plane-unplugged"), T12.ink(Ink::Failed)),
         };
         draw_title(painter, title, "k-cloud", &provider.label, caption);
         if balancers.is_empty() {
-            painter.paragraph(rest, t!("plane-no-load-balancer"), "t12 q");
+            painter.paragraph(rest, t!("plane-no-load-balancer"), T12.quiet());
         }
     });
     draw_cloud_arrow(scene, board, provider, places);
@@ -128,7 +139,7 @@ pub fn draw_provider(scene: &mut Scene, board: &Board, places: &Places) -> Optio
             0 => shown.label.clone(),
             others => format!("{} +{others}", shown.label),
         };
-        let caption = (t!("plane-load-balancer"), "t12 q");
+        let caption = (t!("plane-load-balancer"), T12.quiet());
         draw_title(painter, card.inset(4.0), "k-load-balancer", &name, caption);
     });
 
@@ -150,24 +161,24 @@ fn draw_cloud_arrow(scene: &mut Scene, board: &Board, provider: &Item, places: &
     scene.route_only(&manager.key, &provider.key, &points);
 }
 
-/// Draws a name below a caption with its classes, after an icon if there is space for one.
+/// Draws a name below a caption with its style, after an icon if there is space for one.
 fn draw_title(
     painter: &mut Painter,
     area: Area,
     glyph: &'static str,
     name: &str,
-    (caption, class): (&str, &str),
+    (caption, style): (&str, TextStyle),
 ) {
     const ICON: f64 = 24.0;
 
     let y = area.center_y();
     let (icon, mut text) = area.split_left(ICON + 6.0, 4.0);
-    if width_of(caption, class) <= text.w {
+    if width_of(caption, style) <= text.w {
         painter.icon((icon.center_x(), y), ICON, glyph);
     } else {
         text = area.inset(3.0);
     }
 
-    let has_caption = painter.label_if_fits((text.x, y - 7.5), text.w, caption, class);
-    painter.name((text.x, if has_caption { y + 7.0 } else { y }), text.w, name, "t13 b");
+    let has_caption = painter.label_if_fits((text.x, y - 7.5), text.w, caption, style);
+    painter.name((text.x, if has_caption { y + 7.0 } else { y }), text.w, name, T13.bold());
 }

@@ -8,16 +8,18 @@ use protocol::model::cluster::CONTROL_PLANE;
 use protocol::{Item, Kind};
 
 use super::component::{self, Naming};
-use super::{Dimensions, is_connected, is_narrow, outside, runs};
+use super::{Dimensions, is_connected, outside, runs};
 use crate::area::{Area, Point};
 use crate::board::Board;
 use crate::diagrams::area::children;
-use crate::diagrams::fitting::{slots, unsent};
+use crate::diagrams::fitting::slots;
 use crate::diagrams::node;
+use crate::diagrams::overflow::counted_by;
 use crate::diagrams::pods::PodGrid;
 use crate::painter::{Painter, n};
 use crate::scene::Scene;
 use crate::shapes::{Look, PillStyle};
+use crate::style::{Ink, T12, T13};
 use crate::text::width_of;
 
 /// The key that write pulses target, regardless of the number of etcd members.
@@ -51,7 +53,7 @@ pub fn draw<'a>(
     dimensions: &Dimensions,
 ) -> Plane<'a> {
     let Dimensions { padding, component_h, wire_h, api_server_h, .. } = *dimensions;
-    let title_h = if is_narrow(area) { TITLE_H } else { 0.0 };
+    let title_h = if area.is_narrow() { TITLE_H } else { 0.0 };
     let height = 2.0 * padding + title_h + component_h + wire_h + api_server_h;
     let places = outside::Places::around(board, area, height);
 
@@ -63,11 +65,11 @@ pub fn draw<'a>(
     let (bar, above) = inner.split_bottom(api_server_h, wire_h);
     component::draw_api_server(scene, api_server, bar);
 
-    let (title, row) = match is_narrow(area) {
+    let (title, row) = match area.is_narrow() {
         // kubectl's wire passes on the left.
         true => above.split_left(12.0, 0.0).1.split_top(TITLE_H, 0.0),
         // A managed control plane has no node to name, so its title may give way.
-        false if nodes.is_empty() && above.w < 560.0 => above.split_left(0.0, 0.0),
+        false if nodes.is_empty() && above.is_compact() => above.split_left(0.0, 0.0),
         false => above.split_left(TITLE_W, 4.0),
     };
     draw_title(scene, board, &nodes, title);
@@ -84,7 +86,7 @@ fn draw_title(scene: &mut Scene, board: &Board, nodes: &[&Rc<Item>], area: Area)
 
     if let ([only], 1) = (nodes, board.capacity(Some(CONTROL_PLANE), Kind::Node)) {
         let status = node::problem(only);
-        let caption = status.unwrap_or(("Node", "q"));
+        let caption = status.unwrap_or(("Node", Ink::Quiet));
         return scene.item(only, [area.x, area.y, area.w, area.h, 6.0], "node", |painter| {
             draw_caption(painter, area.local(), &only.label, caption, node::glyph(only));
         });
@@ -99,7 +101,7 @@ fn draw_title(scene: &mut Scene, board: &Board, nodes: &[&Rc<Item>], area: Area)
         false => area.split_left(TITLE_W, 4.0),
     };
     scene.item(plane, [name.x, name.y, name.w, name.h, 6.0], "node", |painter| {
-        draw_caption(painter, name.local(), &plane.label, (caption, "q"), "k-part".into());
+        draw_caption(painter, name.local(), &plane.label, (caption, Ink::Quiet), "k-part".into());
     });
 
     let pitch = (icons.w / nodes.len() as f64).min(ICON + 6.0);
@@ -118,7 +120,7 @@ fn draw_caption(
     painter: &mut Painter,
     area: Area,
     name: &str,
-    (caption, color): (&str, &str),
+    (caption, color): (&str, Ink),
     glyph: String,
 ) {
     let size = (area.h - 4.0).min(22.0);
@@ -127,19 +129,19 @@ fn draw_caption(
     painter.rounded(area, 6.0, "hit");
     painter.glyph(glyph, icon.right() - size, y - size / 2.0, size);
 
-    let class = format!("t12 {color}");
+    let style = T12.ink(color);
     if area.h > TITLE_H + 6.0 && !caption.is_empty() {
-        let has_caption = painter.label_if_fits((text.x, y - 8.0), text.w, caption, &class);
+        let has_caption = painter.label_if_fits((text.x, y - 8.0), text.w, caption, style);
         return painter.name(
             (text.x, if has_caption { y + 7.0 } else { y }),
             text.w,
             name,
-            "t13 b",
+            T13.bold(),
         );
     }
-    let (_, beside) = text.split_left(width_of(name, "t13 b"), 8.0);
-    painter.name((text.x, y), text.w, name, "t13 b");
-    painter.label_if_fits((beside.x, y), beside.w, caption, &class);
+    let (_, beside) = text.split_left(width_of(name, T13.bold()), 8.0);
+    painter.name((text.x, y), text.w, name, T13.bold());
+    painter.label_if_fits((beside.x, y), beside.w, caption, style);
 }
 
 /// Draws the components in a row, each with a wire down to the API server.
@@ -153,7 +155,7 @@ fn draw_components(
     let components: Vec<&Rc<Item>> =
         ORDER.iter().flat_map(|kind| children(board, None, *kind)).collect();
     let queue = board.root(Kind::Waiting).map(|slot| &slot.item);
-    let gap = if is_narrow(row) { 4.0 } else { dimensions.padding };
+    let gap = if row.is_narrow() { 4.0 } else { dimensions.padding };
 
     let widths = |naming| components.iter().map(move |item| component::width(item, naming));
     let spare_w = |naming| row.w + gap - widths(naming).map(|w| w + gap).sum::<f64>();
@@ -216,14 +218,19 @@ fn draw_plug(painter: &mut Painter, x: f64, top: f64, socket: f64) {
 /// Draws the unscheduled Pods beside the scheduler.
 fn draw_queue(scene: &mut Scene, board: &Board, queue: &Rc<Item>, area: Area) {
     let slots = slots(board, Some(&queue.key), &[Kind::Pod]);
-    let unsent = unsent(board, "more/", "Pod", "Pending");
+    let unsent = counted_by(board, "more/", "Pod", "Pending");
 
     scene.item(queue, [area.x, area.y, area.w, area.h, component::RADIUS], "lane", |painter| {
         let area = area.local();
         painter.rounded(area, component::RADIUS, "hit");
         if unsent.hidden == 0 && slots.iter().all(Option::is_none) {
             let center = (area.center_x(), area.center_y());
-            painter.label_if_fits(center, area.w - 8.0, t!("plane-none-pending"), "t12 q m");
+            painter.label_if_fits(
+                center,
+                area.w - 8.0,
+                t!("plane-none-pending"),
+                T12.quiet().centered(),
+            );
         }
     });
 

@@ -10,13 +10,14 @@ use protocol::{Item, Kind, StatusIcon};
 use super::Placed;
 use crate::area::Area;
 use crate::board::Board;
-use crate::diagrams::area::{children, left_out, model};
-use crate::diagrams::containers::fitting_class;
+use crate::diagrams::area::{children, model};
+use crate::diagrams::overflow::left_out;
 use crate::diagrams::severity;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Look, PillStyle};
-use crate::text::width_of;
+use crate::style::{Ink, T12, T13, T14, T15, T20, T24, TextStyle};
+use crate::text::{fitting_style, width_of};
 
 const GAP: f64 = 4.0;
 const ROW_H_MIN: f64 = 34.0;
@@ -158,26 +159,29 @@ fn draw_row(painter: &mut Painter, area: Area, row: &Item, names_delivery: bool)
     let offset = if is_roomy { 11.0 } else { 7.5 };
     let (top, bottom) = (area.center_y() - offset, area.center_y() + offset);
 
-    let name_classes: &[&str] = if is_roomy {
-        &["t15 mono b", "t13 mono b", "t12 mono b"]
+    let name_styles: &[TextStyle] = if is_roomy {
+        &[T15.mono().bold(), T13.mono().bold(), T12.mono().bold()]
     } else {
-        &["t13 mono b", "t12 mono b"]
+        &[T13.mono().bold(), T12.mono().bold()]
     };
-    let value_w = width_of(&model.value, "t13 b").min(text.w * 0.45);
-    let name_class = fitting_class(&row.label, text.w - value_w - 10.0, name_classes);
-    let name_w = width_of(&row.label, name_class).min(text.w - value_w - 10.0);
-    painter.name((text.x, top), name_w, &row.label, name_class);
+    let value_w = width_of(&model.value, T13.bold()).min(text.w * 0.45);
+    let name_style = fitting_style(&row.label, text.w - value_w - 10.0, name_styles);
+    let name_w = width_of(&row.label, name_style).min(text.w - value_w - 10.0);
+    painter.name((text.x, top), name_w, &row.label, name_style);
 
-    let color = if look == Look::Normal { "" } else { look.text_class() };
+    let color = if look == Look::Normal { Ink::Normal } else { look.ink() };
     let value_w = text.w - name_w - 10.0;
-    let value_classes: &[&str] =
-        if is_roomy { &["t20 b e", "t15 b e", "t13 b e"] } else { &["t15 b e", "t13 b e"] };
-    let class = format!("{} {color}", fitting_class(&model.value, value_w, value_classes));
-    painter.label((text.right(), top), value_w, &model.value, &class);
+    let value_styles: &[TextStyle] = if is_roomy {
+        &[T20.bold().right(), T15.bold().right(), T13.bold().right()]
+    } else {
+        &[T15.bold().right(), T13.bold().right()]
+    };
+    let style = fitting_style(&model.value, value_w, value_styles).ink(color);
+    painter.label((text.right(), top), value_w, &model.value, style);
 
-    let status_class = format!("t12 e {}", look.text_class());
-    let status_w = width_of(&row.state.word, &status_class).min(text.w);
-    painter.label((text.right(), bottom + 0.5), status_w, &row.state.word, &status_class);
+    let status_style = T12.right().ink(look.ink());
+    let status_w = width_of(&row.state.word, status_style).min(text.w);
+    painter.label((text.right(), bottom + 0.5), status_w, &row.state.word, status_style);
 
     let kind = if model.delivery == Delivery::Variable {
         t!("config-label-env")
@@ -188,7 +192,7 @@ fn draw_row(painter: &mut Painter, area: Area, row: &Item, names_delivery: bool)
     let captions =
         if names_delivery { [&format!("{kind} · {delivery}"), delivery] } else { [kind, ""] };
     let _ = captions.iter().any(|it| {
-        painter.label_if_fits((text.x, bottom + 0.5), text.w - status_w - 8.0, it, "t12 q")
+        painter.label_if_fits((text.x, bottom + 0.5), text.w - status_w - 8.0, it, T12.quiet())
     });
 }
 
@@ -198,9 +202,12 @@ fn draw_icon(painter: &mut Painter, area: Area, delivery: Delivery) -> Area {
     let (icon, text) = area.inset(size / 2.0).split_left(size, size / 3.0);
     let center = (icon.center_x(), icon.center_y());
     match delivery {
-        Delivery::Variable => {
-            painter.label(center, size, "$", if size > 16.0 { "t24 mono m" } else { "t15 mono m" })
-        }
+        Delivery::Variable => painter.label(
+            center,
+            size,
+            "$",
+            if size > 16.0 { T24.mono().centered() } else { T15.mono().centered() },
+        ),
         _ => painter.icon(center, size, "k-file"),
     }
     text
@@ -210,7 +217,7 @@ fn draw_icon(painter: &mut Painter, area: Area, delivery: Delivery) -> Area {
 pub fn draw_placeholder<'a>(painter: &mut Painter, area: Area) -> Vec<Placed<'a>> {
     painter.raised(area, 26.0, Look::Absent);
     let (title, rest) = area.padded(14.0, 12.0).centered(area.w, 230.0).split_top(30.0, 6.0);
-    painter.paragraph(title, t!("config-label-no-pod"), "t15 b q");
+    painter.paragraph(title, t!("config-label-no-pod"), T15.bold().quiet());
 
     let ways = [
         (Delivery::File, t!("config-label-file"), t!("config-label-file-detail")),
@@ -219,8 +226,8 @@ pub fn draw_placeholder<'a>(painter: &mut Painter, area: Area) -> Vec<Placed<'a>
     for ((delivery, kind, detail), row) in ways.into_iter().zip(rest.rows(&[1.0, 1.0], 8.0)) {
         painter.inner_box(row, Look::Absent);
         let text = draw_icon(painter, row, delivery);
-        painter.label((text.x, row.center_y() - 8.0), text.w, kind, "t14 b q");
-        painter.label_if_fits((text.x, row.center_y() + 9.0), text.w, detail, "t12 q");
+        painter.label((text.x, row.center_y() - 8.0), text.w, kind, T14.bold().quiet());
+        painter.label_if_fits((text.x, row.center_y() + 9.0), text.w, detail, T12.quiet());
     }
     Vec::new()
 }

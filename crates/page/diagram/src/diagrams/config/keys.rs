@@ -16,6 +16,7 @@ use crate::marks::glyph_of;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{CONTROL_H, ChipFill, Control, Heading, Look, PANEL_RADIUS};
+use crate::style::{T12, T13, T15, TextStyle};
 use crate::text::width_of;
 
 const PADDING: f64 = 12.0;
@@ -31,7 +32,7 @@ const LINE_H: f64 = 15.0;
 const COUNT_H: f64 = 24.0;
 /// The height of the note that a Secret isn't encrypted.
 const NOTE_H: f64 = 36.0;
-const CODE: &str = "t12 mono";
+const CODE: TextStyle = T12.mono();
 
 /// Returns the height at which the card shows every key with a chip.
 pub fn preferred_h(keys: &[&Rc<Item>]) -> f64 {
@@ -71,14 +72,14 @@ pub fn draw<'a>(
         painter.across(title.x, title.right(), title.bottom(), "divider");
 
         if source.is_missing {
-            painter.paragraph(rest, &head.state.word, "t15 b q");
+            painter.paragraph(rest, &head.state.word, T15.bold().quiet());
         } else if keys.is_empty() {
-            painter.paragraph(rest, t!("config-label-no-keys"), "t13 q");
+            painter.paragraph(rest, t!("config-label-no-keys"), T13.quiet());
         } else if has_note {
             painter.paragraph(
                 rest.split_bottom(NOTE_H + 8.0, 0.0).0,
                 t!("config-label-secret-note"),
-                "t12 q",
+                T12.quiet(),
             );
         }
     });
@@ -140,8 +141,8 @@ fn draw_key(painter: &mut Painter, area: Area, key: &Item, is_only: bool) -> Are
         painter.inner_box(area, if model.is_changed { Look::Selected } else { Look::Normal });
         let (knob, text) = area.split_right(if handle.is_some() { 32.0 } else { 6.0 }, 0.0);
         let (x, y, w) = (text.x + 8.0, text.center_y(), text.w - 8.0);
-        painter.name((x, y - 7.5), w, &key.label, "t12 mono q");
-        painter.label((x, y + 7.5), w, &model.value, "t12 mono b");
+        painter.name((x, y - 7.5), w, &key.label, T12.mono().quiet());
+        painter.label((x, y + 7.5), w, &model.value, T12.mono().bold());
         painter.knob((knob.center_x() - 1.0, y), 12.0, handle);
         return area;
     }
@@ -157,7 +158,7 @@ fn draw_key(painter: &mut Painter, area: Area, key: &Item, is_only: bool) -> Are
 
     let (title, value) = content.split_top(NAME_H, 0.0);
     let y = title.center_y() - 1.0;
-    painter.name((title.x + 2.0, y), title.w - 4.0, &key.label, "t13 mono q");
+    painter.name((title.x + 2.0, y), title.w - 4.0, &key.label, T13.mono().quiet());
     let note = match model.was.as_str() {
         "" if has_lines => model.value.clone(),
         "" => String::new(),
@@ -165,9 +166,9 @@ fn draw_key(painter: &mut Painter, area: Area, key: &Item, is_only: bool) -> Are
     };
     painter.label_if_fits(
         (title.right() - 2.0, y),
-        title.w - width_of(&key.label, "t13 mono") - 14.0,
+        title.w - width_of(&key.label, T13.mono()) - 14.0,
         &note,
-        "t12 q e",
+        T12.quiet().right(),
     );
 
     if has_lines {

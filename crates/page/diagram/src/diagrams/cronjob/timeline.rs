@@ -10,9 +10,10 @@ use crate::area::{Area, Point};
 use crate::diagrams::job;
 use crate::scene::Scene;
 use crate::shapes::Look;
+use crate::style::{Ink, T12, T14, TextStyle};
 use crate::text::width_of;
 
-const LABEL: &str = "t14 b m";
+const LABEL: TextStyle = T14.bold().centered();
 /// The distance from the axis line to the panel edge that faces the regions.
 const RAIL_INSET: f64 = 11.0;
 const END_INSET: f64 = 14.0;
@@ -70,7 +71,12 @@ impl Timeline {
             (tick - now).abs() >= self.half_length(&self.label(*run)) + self.half_length(label)
         };
         if runs.iter().zip(&ticks).all(is_clear) && now >= start + self.half_length(label) {
-            scene.painter().label(self.label_at(now), 60.0, label, "t12 m text-on-time-quiet");
+            scene.painter().label(
+                self.label_at(now),
+                60.0,
+                label,
+                T12.centered().ink(Ink::OnTimeQuiet),
+            );
         }
 
         // Old Jobs are no reason to draw everything else smaller.
@@ -92,11 +98,11 @@ impl Timeline {
     fn draw_tick(&self, scene: &mut Scene, run: Run<'_>, area: Area, tick: f64) {
         let painter = scene.painter();
         let (line, color) = match run.is_upcoming() {
-            true => ("time-future", "text-on-time-quiet"),
-            false => ("time-past", "text-time"),
+            true => ("time-future", Ink::OnTimeQuiet),
+            false => ("time-past", Ink::OnTimeAccent),
         };
         painter.line(&[self.on_rail(tick, -4.0), self.on_rail(tick, 4.0)], line);
-        painter.label(self.label_at(tick), f64::MAX, &self.label(run), &format!("{LABEL} {color}"));
+        painter.label(self.label_at(tick), f64::MAX, &self.label(run), LABEL.ink(color));
 
         let region = if self.is_vertical { (area.x, tick) } else { (tick, area.y) };
         let points = [self.on_rail(tick, RAIL_INSET + 1.0), region];

@@ -16,6 +16,7 @@ use crate::goals::is_outline;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{CONTROL_H, ChipFill, Control, Look, PillStyle, REGION_RADIUS, pill_width};
+use crate::style::{T12, T13, T14, T15, T18};
 use crate::text::width_of;
 
 /// From this height, a node's labels have their own row.
@@ -166,14 +167,17 @@ impl<'a> Node<'a> {
         painter.placeholder(pill, "");
 
         let (x, mut y) = (pill.center_x(), pill.center_y());
-        let is_large = pill.h >= 60.0 && width_of(reason, "t14") <= pill.w - 28.0;
-        let (title_class, class, offset) =
-            if is_large { ("t18 b m", "t14 q m", 10.5) } else { ("t13 b m", "t12 q m", 8.0) };
+        let is_large = pill.h >= 60.0 && width_of(reason, T14) <= pill.w - 28.0;
+        let (title_style, style, offset) = if is_large {
+            (T18.bold().centered(), T14.quiet().centered(), 10.5)
+        } else {
+            (T13.bold().centered(), T12.quiet().centered(), 8.0)
+        };
         if pill.h >= LOW_PILL_H {
-            painter.label((x, y - offset), pill.w, t!("daemonset-label-no-pod"), title_class);
+            painter.label((x, y - offset), pill.w, t!("daemonset-label-no-pod"), title_style);
             y += offset;
         }
-        painter.first_label((x, y), pill.w - 14.0, &[reason, short], class);
+        painter.first_label((x, y), pill.w - 14.0, &[reason, short], style);
     }
 
     /// Stacks the other Pods on the base, and counts those for which there is no space.
@@ -203,7 +207,7 @@ impl<'a> Node<'a> {
                 count => t!("shared-label-more", count),
             };
             let at = (rest.center_x(), rest.bottom() - COUNT_H / 2.0);
-            scene.painter().label_if_fits(at, area.w, &text, "t12 q m");
+            scene.painter().label_if_fits(at, area.w, &text, T12.quiet().centered());
         }
     }
 
@@ -217,7 +221,7 @@ impl<'a> Node<'a> {
             draw_chips(painter, chip_row, &chips);
             if chips.is_empty() { inner } else { name_row.moved(0.0, 2.0) }
         } else {
-            let spare_w = inner.w - width_of(&self.item.label, "t13 b") - 2.0 * GAP;
+            let spare_w = inner.w - width_of(&self.item.label, T13.bold()) - 2.0 * GAP;
             chips.retain(|chip| base.h > CONTROL_H && chip.width() <= spare_w);
             let (chip_row, name_row) =
                 inner.split_right(chips.first().map_or(0.0, Control::width), 0.0);
@@ -239,16 +243,16 @@ impl<'a> Node<'a> {
         };
 
         let mut y = row.center_y();
-        let class = format!("t12 m {}", look.text_class());
+        let style = T12.centered().ink(look.ink());
         let has_caption = row.h >= 30.0
-            && painter.label_if_fits((row.center_x(), y + 5.0), row.w, caption, &class);
+            && painter.label_if_fits((row.center_x(), y + 5.0), row.w, caption, style);
         if has_caption {
             y -= 9.0;
         }
 
-        let is_large = !has_caption && row.h >= 30.0 && width_of(label, "t15 b") + 26.0 <= row.w;
-        let (class, icon) = if is_large { ("t15 b", 20.0) } else { ("t13 b", 14.0) };
-        let name_w = width_of(label, class);
+        let is_large = !has_caption && row.h >= 30.0 && width_of(label, T15.bold()) + 26.0 <= row.w;
+        let (style, icon) = if is_large { (T15.bold(), 20.0) } else { (T13.bold(), 14.0) };
+        let name_w = width_of(label, style);
         let has_icon = state.mark != StatusIcon::Ready || name_w + icon + 12.0 <= row.w;
         let icon_w = if has_icon { icon + 6.0 } else { 0.0 };
 
@@ -258,7 +262,7 @@ impl<'a> Node<'a> {
             StatusIcon::Ready => painter.icon((line.x + icon / 2.0, y), icon, "k-node"),
             mark => painter.mark(mark, line.x, y - icon / 2.0, icon),
         }
-        painter.name((line.x + icon_w, y), line.w - icon_w, label, class);
+        painter.name((line.x + icon_w, y), line.w - icon_w, label, style);
     }
 
     /// Returns a chip for each label, and one that adds any label if the node has that handle.

@@ -3,17 +3,18 @@
 use crate::area::Area;
 use crate::painter::Painter;
 use crate::shapes::Look;
-use crate::text::{size_of, width_of};
+use crate::style::{Ink, T12, T14, T15, T18, T20, T24, TextStyle};
+use crate::text::width_of;
 
 const PADDING: f64 = 6.0;
 const CAPTION_H: f64 = 18.0;
-/// The classes of the taint, largest first.
-const CLASSES: [&str; 5] = ["t24 b", "t20 b", "t18 b", "t15 b", "t12 b"];
+/// The styles of the taint, largest first.
+const CLASSES: [TextStyle; 5] = [T24.bold(), T20.bold(), T18.bold(), T15.bold(), T12.bold()];
 
 /// A taint, set in the largest type that fits.
 pub struct Sign<'a> {
     lines: Vec<&'a str>,
-    class: &'static str,
+    style: TextStyle,
     has_caption: bool,
 }
 
@@ -23,21 +24,21 @@ impl<'a> Sign<'a> {
     pub fn fitting(taint: &'a str, space: Area) -> Option<Sign<'a>> {
         let (pair, effect) = taint.split_at(taint.rfind(':').map_or(0, |colon| colon + 1));
         let sign =
-            |lines: &[&'a str], class| Sign { lines: lines.to_vec(), class, has_caption: false };
+            |lines: &[&'a str], style| Sign { lines: lines.to_vec(), style, has_caption: false };
         let is_whole = |sign: &Sign<'_>| {
-            sign.lines.iter().all(|line| width_of(line, sign.class) <= space.w - 2.0 * PADDING)
+            sign.lines.iter().all(|line| width_of(line, sign.style) <= space.w - 2.0 * PADDING)
         };
 
         let all = CLASSES
             .into_iter()
-            .flat_map(|class| [sign(&[taint], class), sign(&[pair, effect], class)]);
-        let shortened = [sign(&[pair, effect], "t12 b"), sign(&[effect], "t12 b")];
+            .flat_map(|style| [sign(&[taint], style), sign(&[pair, effect], style)]);
+        let shortened = [sign(&[pair, effect], T12.bold()), sign(&[effect], T12.bold())];
         let sign = all.filter(is_whole).chain(shortened).find(|sign| sign.height() <= space.h)?;
         Some(Sign { has_caption: sign.height() + CAPTION_H <= space.h, ..sign })
     }
 
     pub fn height(&self) -> f64 {
-        self.caption_h() + self.lines.len() as f64 * size_of(self.class) * 1.3 + 2.0 * PADDING
+        self.caption_h() + self.lines.len() as f64 * self.style.size() * 1.3 + 2.0 * PADDING
     }
 
     fn caption_h(&self) -> f64 {
@@ -54,11 +55,11 @@ impl<'a> Sign<'a> {
                 (x, caption.center_y()),
                 caption.w,
                 i18n::t!("daemonset-label-taint"),
-                "t14 b m text-warning",
+                T14.bold().centered().ink(Ink::Warning),
             );
         }
         for (line, row) in self.lines.iter().zip(text.rows(&vec![1.0; self.lines.len()], 0.0)) {
-            painter.name((x, row.center_y()), row.w, line, &format!("{} m", self.class));
+            painter.name((x, row.center_y()), row.w, line, self.style.centered());
         }
     }
 }

@@ -11,6 +11,7 @@ use crate::diagrams::fitting::{TileSpec, slots};
 use crate::diagrams::node::{self, NodeBox};
 use crate::diagrams::pods::{PillDemand, PodGrid};
 use crate::scene::Scene;
+use crate::style::{Ink, T13};
 
 const NODES: TileSpec =
     TileSpec { least: (104.0, 54.0), aspect: 1.25, gap: 8.0, always: usize::MAX };
@@ -44,7 +45,12 @@ pub fn draw_node(
     let (line, below) = pods_area.split_top(EVICTION_H, 2.0);
     let center = (line.center_x(), line.center_y());
     if below.h >= 24.0
-        && scene.painter().label_if_fits(center, line.w, &listed.eviction, "t13 b m time")
+        && scene.painter().label_if_fits(
+            center,
+            line.w,
+            &listed.eviction,
+            T13.bold().centered().ink(Ink::Time),
+        )
     {
         pods_area = below;
     }

@@ -10,6 +10,7 @@ use crate::cells::Cells;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::Look;
+use crate::style::{Ink, T12, T13};
 use crate::text::width_of;
 
 /// The candidate numbers of cells per block row.
@@ -183,7 +184,7 @@ fn paint(scene: &mut Scene, cells: &Cells) {
             y - 6.0,
             wide + GAP - 4.0,
             &block.name,
-            if has_failures { "t12 b text-failed" } else { "t12 q" },
+            if has_failures { T12.bold().ink(Ink::Failed) } else { T12.quiet() },
         );
         if has_failures {
             let high = block.keys.len().div_ceil(cells.across) as f64 * pitch;
@@ -203,9 +204,9 @@ fn paint(scene: &mut Scene, cells: &Cells) {
     for cell in cells.all().filter(|_| pitch >= NAMED) {
         let is_pale =
             matches!(fill(cell.shade, &grid.shades[cell.shade]), "cell-ready" | "step1" | "step2");
-        let class = if is_pale { "t12 m" } else { "t12 b m text-on-fill" };
+        let style = if is_pale { T12.centered() } else { T12.bold().centered().ink(Ink::OnFill) };
         let half = f64::from(side) / 2.0;
-        painter.fitted(cell.x + half, cell.y + half + 4.5, 2.0 * half - 4.0, cell.name(), class);
+        painter.fitted(cell.x + half, cell.y + half + 4.5, 2.0 * half - 4.0, cell.name(), style);
     }
 }
 
@@ -223,13 +224,13 @@ fn draw_legend(painter: &mut Painter, grid: &Grid, area: Area) -> f64 {
 
     for (index, shade) in grid.shades.iter().enumerate().filter(|(_, shade)| shade.number > 0) {
         let number = shade.number.to_string();
-        let (x, y) = advance(width_of(&number, "t13 b") + width_of(&shade.word, "t13") + 20.0);
+        let (x, y) = advance(width_of(&number, T13.bold()) + width_of(&shade.word, T13) + 20.0);
         painter.rect(x, y - 5.0, 10.0, 10.0, 2.0, fill(index, shade));
-        painter.words(x + 15.0, y + 4.5, 5.0, &[(&number, "t13 b"), (&shade.word, "t13")]);
+        painter.words(x + 15.0, y + 4.5, 5.0, &[(&number, T13.bold()), (&shade.word, T13)]);
     }
 
-    let (x, y) = advance(width_of(&grid.note, "t12"));
-    painter.label((x, y), area.w, &grid.note, "t12 q");
+    let (x, y) = advance(width_of(&grid.note, T12));
+    painter.label((x, y), area.w, &grid.note, T12.quiet());
     y + LEGEND_LINE_H / 2.0 - area.y
 }
 

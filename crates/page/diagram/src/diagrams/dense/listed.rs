@@ -8,11 +8,12 @@ use protocol::{Item, Kind};
 use crate::area::{Area, count_fitting};
 use crate::board::Board;
 use crate::diagrams::area::children;
-use crate::diagrams::fitting::unsent;
 use crate::diagrams::node;
+use crate::diagrams::overflow::counted_by;
 use crate::diagrams::pods::PillDemand;
 use crate::scene::Scene;
 use crate::shapes::Look;
+use crate::style::{T12, T13};
 use crate::text::width_of;
 
 /// The height that the first node keeps, however many others are listed.
@@ -29,7 +30,7 @@ pub fn draw(scene: &mut Scene, board: &Board, area: Area) {
     let Some((first, others)) = nodes.split_first() else { return draw_hint(scene, area) };
 
     // If not all nodes fit, the last row counts the rest. They are listed because they are down.
-    let mut more = unsent(board, "omitted/nodes", "Node", "");
+    let mut more = counted_by(board, "omitted/nodes", "Node", "");
     let rows_max = count_fitting(area.h - FIRST_H_MIN - GAP, ROW_H, GAP).max(1);
     let fits_all = more.hidden == 0 && others.len() <= rows_max;
     let shown = &others[..others.len().min(rows_max - usize::from(!fits_all))];
@@ -57,11 +58,11 @@ fn draw_row(scene: &mut Scene, node: &Rc<Item>, area: Area) {
         let y = row.center_y();
         painter.raised(row, RADIUS, Look::Normal);
         painter.glyph(node::glyph(node), icon.x, y - ICON / 2.0, ICON);
-        painter.name((text.x, y), text.w, &node.label, "t13 b");
+        painter.name((text.x, y), text.w, &node.label, T13.bold());
 
         let (status, color) = node::problem(node).unwrap_or_default();
-        let status_w = text.w - width_of(&node.label, "t13 b") - 8.0;
-        painter.label_if_fits((text.right(), y), status_w, status, &format!("t12 e {color}"));
+        let status_w = text.w - width_of(&node.label, T13.bold()) - 8.0;
+        painter.label_if_fits((text.right(), y), status_w, status, T12.right().ink(color));
     });
 }
 
@@ -70,6 +71,6 @@ fn draw_hint(scene: &mut Scene, area: Area) {
     let (title, hint) = area.inset(10.0).centered(area.w, 60.0).split_top(22.0, 0.0);
     let painter = scene.painter();
     painter.region(area, Look::Absent);
-    painter.paragraph(title, t!("grid-all-up"), "t13 b");
-    painter.paragraph(hint, t!("grid-hint"), "t12 q");
+    painter.paragraph(title, t!("grid-all-up"), T13.bold());
+    painter.paragraph(hint, t!("grid-hint"), T12.quiet());
 }

@@ -8,13 +8,15 @@ use protocol::{Item, Kind};
 
 use crate::area::Area;
 use crate::board::Board;
-use crate::diagrams::area::{MORE_H, children, listing, unsent};
-use crate::diagrams::fitting::{cut, hide, priority, slots};
+use crate::diagrams::area::children;
+use crate::diagrams::fitting::{cut, priority, slots};
+use crate::diagrams::overflow::{MORE_H, hide, listing, unsent};
 use crate::diagrams::severity;
 use crate::diagrams::subject::{SubjectCard, first_fitting};
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::Look;
+use crate::style::{Ink, T12, T13};
 use crate::text::width_of;
 
 const PADDING: f64 = 10.0;
@@ -59,17 +61,21 @@ pub fn draw(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, model: &Entryp
         let rest = Area { h: STATUS_H, ..certificates };
         if model.controller.is_empty() {
             let fault = if has_certificates { status } else { status.union(rest) };
-            return painter.paragraph(fault, &fault_text(board, model), "t12 b text-failed");
+            return painter.paragraph(
+                fault,
+                &fault_text(board, model),
+                T12.bold().ink(Ink::Failed),
+            );
         }
 
-        painter.name((status.x, status.center_y()), status.w, &model.address, "t13 mono");
+        painter.name((status.x, status.center_y()), status.w, &model.address, T13.mono());
         if !has_certificates {
             let text = if model.is_gateway {
                 t!("ingress-label-no-listener")
             } else {
                 t!("ingress-label-no-tls")
             };
-            painter.label_if_fits((rest.x, rest.center_y() - 2.0), rest.w, text, "t12 q");
+            painter.label_if_fits((rest.x, rest.center_y() - 2.0), rest.w, text, T12.quiet());
         }
     });
 
@@ -119,20 +125,20 @@ fn draw_certificate(painter: &mut Painter, secret: &Item, area: Area) {
     }
 
     let status = secret.state.word.as_str();
-    let class = format!("t12 {}", look.text_class());
+    let style = T12.ink(look.ink());
     let y = text.center_y();
     if area.h >= 34.0 {
-        painter.name((text.x, y - 7.5), text.w, &secret.label, "t12 b");
+        painter.name((text.x, y - 7.5), text.w, &secret.label, T12.bold());
         painter.label(
             (text.x, y + 7.5),
             text.w,
-            first_fitting(&[status, "TLS"], text.w, "t12"),
-            &class,
+            first_fitting(&[status, "TLS"], text.w, T12),
+            style,
         );
         return;
     }
 
-    let status_w = width_of(status, "t12").min(text.w * 0.55);
-    painter.name((text.x, y), text.w - status_w - 8.0, &secret.label, "t12 b");
-    painter.label((text.right(), y), status_w, status, &format!("{class} e"));
+    let status_w = width_of(status, T12).min(text.w * 0.55);
+    painter.name((text.x, y), text.w - status_w - 8.0, &secret.label, T12.bold());
+    painter.label((text.right(), y), status_w, status, style.right());
 }

@@ -9,12 +9,14 @@ use protocol::{Handle, HandleKind, Item, Kind};
 use crate::area::{Area, Point};
 use crate::board::Board;
 use crate::diagrams::area::{children, model};
-use crate::diagrams::fitting::{cut, hide, priority};
+use crate::diagrams::fitting::{cut, priority};
+use crate::diagrams::overflow::hide;
 use crate::diagrams::pods::PodGrid;
 use crate::diagrams::subject::first_fitting;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Look, PANEL_RADIUS, PillStyle};
+use crate::style::{Ink, T12, T13, T15, T18, T20, TextStyle};
 use crate::text::width_of;
 
 const CARD_H_MAX: f64 = 68.0;
@@ -85,7 +87,7 @@ pub fn draw(scene: &mut Scene, board: &Board, rule: &Rc<Item>, area: Area) {
         } else {
             area.w - 4.0
         };
-        scene.painter().label_if_fits(at, width, &rule.state.note, "t12 text-failed");
+        scene.painter().label_if_fits(at, width, &rule.state.note, T12.ink(Ink::Failed));
     }
 
     let Some(service) = children(board, Some(&rule.key), Kind::Service).next() else { return };
@@ -131,7 +133,7 @@ fn draw_status(
     [from, to]: [Point; 2],
     card_h: f64,
 ) {
-    let color = if route.fails_at.is_some() { "text-failed" } else { "text-ready" };
+    let color = if route.fails_at.is_some() { Ink::Failed } else { Ink::Ready };
     let is_large = card_h >= 48.0 && to.0 - from.0 >= 50.0;
     let rise = match (card_h >= TWO_LINES_FROM_H, wire_look(route, Hop::Service)) {
         // In a low row, the status takes the place of the wire and its cross.
@@ -143,8 +145,8 @@ fn draw_status(
     };
 
     let at = ((from.0 + to.0) / 2.0 - 1.0, from.1 - rise);
-    let class = format!("{} b m {color}", if is_large { "t18" } else { "t13" });
-    let is_drawn = painter.label_if_fits(at, to.0 - from.0 - 4.0, &rule.state.word, &class);
+    let style = (if is_large { T18 } else { T13 }).bold().centered().ink(color);
+    let is_drawn = painter.label_if_fits(at, to.0 - from.0 - 4.0, &rule.state.word, style);
     if !is_drawn && rise == 0.0 {
         painter.failure(at);
     }
@@ -201,8 +203,8 @@ impl Card<'_> {
                 inner.split_right(self.handle.map_or(0.0, |_| 2.0 * radius), 0.0);
             painter.knob((knob.center_x() + 2.0, knob.center_y()), radius, self.handle);
 
-            let caption_w = self.captions.last().map_or(0.0, |it| width_of(it, "t12"));
-            if !self.is_path && text.w - 30.0 >= width_of(self.name, "t15 b").max(caption_w) {
+            let caption_w = self.captions.last().map_or(0.0, |it| width_of(it, T12));
+            if !self.is_path && text.w - 30.0 >= width_of(self.name, T15.bold()).max(caption_w) {
                 let icon;
                 (icon, text) = text.split_left(22.0, 8.0);
                 painter.icon((icon.center_x(), icon.center_y()), icon.w, "k-service");
@@ -212,30 +214,25 @@ impl Card<'_> {
     }
 
     fn draw_text(&self, painter: &mut Painter, area: Area) {
-        let font = if self.is_path { "b mono" } else { "b" };
-        let sizes: &[&str] = match area.h {
-            52.0.. => &["t20", "t18", "t15", "t13"],
-            TWO_LINES_FROM_H.. => &["t15", "t13"],
-            _ => &["t13"],
+        let font = if self.is_path { T12.bold().mono() } else { T12.bold() };
+        let sizes: &[TextStyle] = match area.h {
+            52.0.. => &[T20, T18, T15, T13],
+            TWO_LINES_FROM_H.. => &[T15, T13],
+            _ => &[T13],
         };
-        let mut classes = sizes.iter().map(|size| format!("{size} {font}"));
-        let class = classes.find(|class| width_of(self.name, class) <= area.w);
-        let class = class.unwrap_or_else(|| format!("t12 {font}"));
+        let mut styles = sizes.iter().map(|size| font.sized(*size));
+        let style = styles.find(|style| width_of(self.name, *style) <= area.w);
+        let style = style.unwrap_or(font);
 
         let y = area.center_y();
         if area.h < TWO_LINES_FROM_H {
-            return painter.name((area.x, y), area.w, self.name, &class);
+            return painter.name((area.x, y), area.w, self.name, style);
         }
 
         let (above, below) = if area.h >= 52.0 { (12.0, 8.5) } else { (8.5, 7.5) };
-        let caption = first_fitting(self.captions, area.w, "t12");
-        painter.name(
-            (area.x, y - above),
-            area.w,
-            caption,
-            &format!("t12 {}", self.caption_look.text_class()),
-        );
-        painter.name((area.x, y + below), area.w, self.name, &class);
+        let caption = first_fitting(self.captions, area.w, T12);
+        painter.name((area.x, y - above), area.w, caption, T12.ink(self.caption_look.ink()));
+        painter.name((area.x, y + below), area.w, self.name, style);
     }
 }
 
@@ -251,9 +248,14 @@ fn draw_pods(
     let mut grid = PodGrid::of_children(board, service, &route.selector);
     if grid.slots.iter().all(Option::is_none) {
         let area = area.centered(area.w, CARD_H_MAX);
-        let text = first_fitting(&[t!("service-label-no-endpoints"), "0"], area.w - 8.0, "t12");
+        let text = first_fitting(&[t!("service-label-no-endpoints"), "0"], area.w - 8.0, T12);
         scene.painter().region(area, Look::Absent);
-        return scene.painter().label((area.center_x(), area.center_y()), area.w, text, "t12 q m");
+        return scene.painter().label(
+            (area.center_x(), area.center_y()),
+            area.w,
+            text,
+            T12.quiet().centered(),
+        );
     }
 
     grid.pill_h_max = Some(46.0);
@@ -302,8 +304,9 @@ fn draw_dots(scene: &mut Scene, mut grid: PodGrid<'_>, area: Area) {
 /// Draws the response to requests that match no rule.
 pub fn draw_fallback(scene: &mut Scene, item: &Rc<Item>, area: Area) {
     let state = &item.state;
-    let words = [(item.label.as_str(), "t12 q"), (&state.word, "t13 b"), (&state.note, "t12 q")];
-    let text_w: f64 = words.iter().map(|(text, class)| width_of(text, class) + 8.0).sum();
+    let words =
+        [(item.label.as_str(), T12.quiet()), (&state.word, T13.bold()), (&state.note, T12.quiet())];
+    let text_w: f64 = words.iter().map(|(text, style)| width_of(text, *style) + 8.0).sum();
 
     let area = Area { w: area.w.min(text_w + 8.0), ..area };
     scene.object(item, area, 9.0, &mut |painter, area| {

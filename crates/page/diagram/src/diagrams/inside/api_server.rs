@@ -19,10 +19,9 @@ use super::Frame;
 use crate::area::{Area, Point};
 use crate::board::Board;
 use crate::scene::{Scene, Size};
-use crate::shapes::{Look, Steel};
+use crate::shapes::Look;
+use crate::style::Ink;
 
-/// The least width at which the sender and etcd are beside the stages.
-const WIDE_FROM: f64 = 800.0;
 /// The height of a row of neighbors, in a smaller pane.
 const ROW_H: f64 = 38.0;
 const STATUS_W: f64 = 104.0;
@@ -104,7 +103,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let frame = Frame::new(&mut scene, View::ApiServer, board, size);
 
     match Parts::of(board) {
-        Some(parts) if frame.body.w >= WIDE_FROM => draw_wide(&mut scene, &frame, &parts),
+        Some(parts) if frame.body.is_wide() => draw_wide(&mut scene, &frame, &parts),
         Some(parts) if frame.is_narrow() => draw_narrow(&mut scene, &frame, &parts),
         Some(parts) => draw_compact(&mut scene, &frame, &parts),
         None => scene.painter().component_body(frame.body, frame.is_running),
@@ -227,11 +226,11 @@ fn draw_write(scene: &mut Scene, parts: &Parts<'_>, from: Point, to: Point) {
     }
 }
 
-/// Returns the sentence for stages without a request, and its classes.
-fn idle_text(frame: &Frame<'_>, parts: &Parts<'_>) -> (&'static str, &'static str) {
+/// Returns the sentence for stages without a request, and its color.
+fn idle_text(frame: &Frame<'_>, parts: &Parts<'_>) -> (&'static str, Ink) {
     match (frame.is_running, Look::of_problem(parts.store.state.mark)) {
-        (false, _) => (t!("drawing-apiserver-refused"), "text-failed"),
-        (true, Look::Failed) => (t!("drawing-apiserver-waiting"), Steel::Failed.text_class()),
-        (true, _) => (t!("drawing-apiserver-idle"), Steel::Idle.text_class()),
+        (false, _) => (t!("drawing-apiserver-refused"), Ink::Failed),
+        (true, Look::Failed) => (t!("drawing-apiserver-waiting"), Ink::SteelFailed),
+        (true, _) => (t!("drawing-apiserver-idle"), Ink::OnSteelQuiet),
     }
 }

@@ -18,6 +18,7 @@ use crate::area::Area;
 use crate::board::Board;
 use crate::diagrams::area::of_kind;
 use crate::scene::{LinkTarget, Scene, Size};
+use crate::style::{Ink, T14, T15};
 use crate::text::width_of;
 
 const PADDING: f64 = 8.0;
@@ -86,7 +87,7 @@ fn parts(board: &Board) -> impl Iterator<Item = (&Rc<Item>, &Part)> {
 
 impl Plan {
     fn wide(body: Area) -> Plan {
-        let is_roomy = body.w >= 800.0;
+        let is_roomy = body.is_wide();
         let weights =
             if is_roomy { [24.0, 8.0, 20.0, 8.0, 40.0] } else { [27.5, 8.6, 21.2, 8.6, 34.1] };
         let columns = body.columns(&weights, 0.0);
@@ -157,13 +158,13 @@ fn draw_without_provider(scene: &mut Scene, board: &Board, area: Area) {
         painter.rounded(local, 24.0, "provider-region");
         let (icon, text) = rest.moved(-area.x, -area.y).split_top(60.0, 0.0);
         painter.icon((icon.center_x(), icon.center_y()), icon.h, "k-cloud");
-        painter.paragraph(text, t!("provider-missing"), "t15");
+        painter.paragraph(text, t!("provider-missing"), T15);
     });
 
     let label = t!("provider-new-cluster");
-    let button = button.centered(width_of(label, "t14 b") + 28.0, button.h);
+    let button = button.centered(width_of(label, T14.bold()) + 28.0, button.h);
     scene.painter().rounded(button, 8.0, "control solid");
     let center = (button.center_x(), button.center_y());
-    scene.painter().label(center, button.w, label, "t14 b m text-on-accent");
+    scene.painter().label(center, button.w, label, T14.bold().centered().ink(Ink::OnAccent));
     scene.lead(button, label, LinkTarget::NewCluster);
 }

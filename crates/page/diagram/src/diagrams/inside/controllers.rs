@@ -13,16 +13,15 @@ use protocol::model::inside::controllers::{Part, Stage};
 use protocol::{Item, Model, StatusIcon, View};
 
 use super::Frame;
-use super::managers::{draw_api_server, font_for, tall_enough};
+use super::managers::{draw_api_server, tall_enough};
 use crate::area::{Area, Point};
 use crate::board::Board;
 use crate::painter::{Painter, n};
 use crate::scene::{Scene, Size};
 use crate::shapes::{Look, Steel};
-use crate::text::width_of;
+use crate::style::{Ink, T12, T13, T15, T18, TextStyle};
+use crate::text::{fitting_style, width_of};
 
-/// The least width at which the controllers are listed beside the loop instead of above it.
-const LIST_BESIDE_FROM: f64 = 800.0;
 const PADDING: f64 = 8.0;
 const STAGE_RADIUS: f64 = 12.0;
 
@@ -81,7 +80,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     }
 
     let mode = mode_of(board);
-    let well = match frame.body.w >= LIST_BESIDE_FROM {
+    let well = match frame.body.is_wide() {
         true => list::draw_column(&mut scene, board, inside, frame.is_running),
         false => list::draw_row(&mut scene, board, inside, frame.is_running),
     };
@@ -133,7 +132,7 @@ fn divide(frame: &Frame<'_>) -> (Area, Area) {
     let (api_server, component) = if frame.is_narrow() {
         // The watch runs up the right edge.
         Area { w: body.w - 14.0, ..body }.split_bottom(body.h * 0.385, 22.0)
-    } else if body.w >= LIST_BESIDE_FROM {
+    } else if body.is_wide() {
         body.split_right(body.w * 0.295, 38.0)
     } else {
         body.split_right(body.w * 0.37, 26.0)
@@ -243,33 +242,32 @@ fn draw_head(painter: &mut Painter, (x, y): Point, (dx, dy): Point, class: &str)
 
 fn draw_stage(painter: &mut Painter, area: Area, item: &Item, stage: Stage, mode: Mode) {
     let (fill, name_color, note_color) = match (mode, stage, item.state.mark) {
-        (Mode::Stopped, ..) => ("shape-panel is-absent", "q", "q"),
-        (_, _, StatusIcon::Failed) => ("steel-fill steel-failed", "text-on-lamp", "b text-on-lamp"),
-        (Mode::Decided, Stage::Act, _) => {
-            ("steel-fill steel-active", "text-on-lamp", "b text-on-lamp")
-        }
-        _ => ("steel-part", "text-on-steel", "text-on-steel-quiet"),
+        (Mode::Stopped, ..) => ("shape-panel is-absent", Ink::Quiet, Ink::Quiet),
+        (_, _, StatusIcon::Failed) => ("steel-fill steel-failed", Ink::OnLamp, Ink::OnLamp),
+        (Mode::Decided, Stage::Act, _) => ("steel-fill steel-active", Ink::OnLamp, Ink::OnLamp),
+        _ => ("steel-part", Ink::OnSteel, Ink::OnSteelQuiet),
     };
     painter.rounded(area, STAGE_RADIUS, fill);
 
     let (x, y, width) = (area.center_x(), area.center_y(), area.w - 8.0);
-    let fonts: &[&str] = if area.h >= 48.0 { &["t18 b", "t15 b"] } else { &["t15 b"] };
-    let name_class = format!("{} m {name_color}", font_for(&item.label, width, fonts));
+    let fonts: &[TextStyle] =
+        if area.h >= 48.0 { &[T18.bold(), T15.bold()] } else { &[T15.bold()] };
+    let name_style = fitting_style(&item.label, width, fonts).centered().ink(name_color);
     let (word, shorter) = (&item.state.word, &item.state.note);
     if word.is_empty() {
-        return painter.label((x, y), width, &item.label, &name_class);
+        return painter.label((x, y), width, &item.label, name_style);
     }
-    painter.label((x, y - area.h * 0.18), width, &item.label, &name_class);
+    painter.label((x, y - area.h * 0.18), width, &item.label, name_style);
 
-    let size = font_for(word, width - 8.0, &["t13 b", "t12"]).trim_end_matches(" b");
-    let class = format!("{size} m {note_color}");
-    let note = if width_of(word, &class) > width && !shorter.is_empty() { shorter } else { word };
-    painter.name((x, y + area.h * 0.22), width, note, &class);
+    let size = fitting_style(word, width - 8.0, &[T13.bold(), T12]);
+    let style = size.bold_if(note_color == Ink::OnLamp).centered().ink(note_color);
+    let note = if width_of(word, style) > width && !shorter.is_empty() { shorter } else { word };
+    painter.name((x, y + area.h * 0.22), width, note, style);
 }
 
 fn draw_stopped(painter: &mut Painter, area: Area, frame: &Frame<'_>) {
     let (text, button) = area.centered(area.w, 62.0).split_top(26.0, 4.0);
-    painter.paragraph(text, t!("loop-stopped"), "t15 b text-failed");
+    painter.paragraph(text, t!("loop-stopped"), T15.bold().ink(Ink::Failed));
     painter.centered_button(button, t!("inside-plug"), frame.plug_handle());
 }
 

@@ -13,12 +13,13 @@ use protocol::{HandleKind, Item, Model, StatusIcon, View};
 
 use self::grid::Grid;
 use super::Frame;
-use super::wrapped::{draw_lines, height_of, largest, wrap};
+use super::wrapped::{draw_lines, height_of, wrap};
 use crate::area::Area;
 use crate::board::Board;
 use crate::scene::{Scene, Size};
 use crate::shapes::{ChipFill, Look, Steel};
-use crate::text::width_of;
+use crate::style::{Ink, T12, T13, T15, T18};
+use crate::text::{fitting_style, width_of};
 
 const BAR_H: f64 = 32.0;
 /// The space between etcd and the API server, which the watch events cross.
@@ -150,15 +151,16 @@ fn draw_write_panel(scene: &mut Scene, parts: &Parts<'_>, panel: Area) -> Option
         false => inside.split_bottom(inside.h * 0.42, 0.0),
     };
 
-    let size = largest(&revision.author, author.w, &["t18 b", "t15 b", "t13 b"]);
-    let mut lines = wrap(t!("drawing-etcd-written-by"), author.w, "t12 m text-on-steel-quiet", 1);
-    lines.extend(wrap(&revision.author, author.w, &format!("{size} m text-on-steel"), 3));
+    let size = fitting_style(&revision.author, author.w, &[T18.bold(), T15.bold(), T13.bold()]);
+    let mut lines =
+        wrap(t!("drawing-etcd-written-by"), author.w, T12.centered().ink(Ink::OnSteelQuiet), 1);
+    lines.extend(wrap(&revision.author, author.w, size.centered().ink(Ink::OnSteel), 3));
     scene.painter().at_step(WRITE_STEP, |painter| draw_lines(painter, author, &lines));
 
     let caption = value.captions.first()?;
-    let size = largest(caption, change.w - 10.0, &["t15 b", "t13 b"]);
-    let new_lines = wrap(caption, change.w - 10.0, &format!("{size} m text-on-lamp"), 2);
-    let old_lines = wrap(&value.replaced, change.w, "t13 m text-on-steel-quiet", 2);
+    let size = fitting_style(caption, change.w - 10.0, &[T15.bold(), T13.bold()]);
+    let new_lines = wrap(caption, change.w - 10.0, size.centered().ink(Ink::OnLamp), 2);
+    let old_lines = wrap(&value.replaced, change.w, T13.centered().ink(Ink::OnSteelQuiet), 2);
     let arrow_h = if old_lines.is_empty() { 0.0 } else { 22.0 };
 
     let card_h = height_of(&new_lines) + 16.0;
@@ -189,7 +191,7 @@ fn draw_write_wire(scene: &mut Scene, x: f64, [start, edge, end]: [f64; 3]) {
             (x + 9.0, (start + edge) / 2.0),
             62.0,
             t!("drawing-etcd-write"),
-            "t12 b text-accent",
+            T12.bold().ink(Ink::Accent),
         );
     });
 }
@@ -197,15 +199,15 @@ fn draw_write_wire(scene: &mut Scene, x: f64, [start, edge, end]: [f64; 3]) {
 /// Draws the API server as a bar. Returns where its title ends.
 fn draw_api_server(scene: &mut Scene, item: &Rc<Item>, bar: Area, title: Area) -> f64 {
     let is_running = item.state.mark != StatusIcon::Off;
-    let class = if is_running { "t13 b text-on-steel" } else { "t13 b text-failed" };
+    let style = if is_running { T13.bold().ink(Ink::OnSteel) } else { T13.bold().ink(Ink::Failed) };
     let text = format!("{} {}", item.label, item.state.word);
-    let text = if width_of(&text, class) <= title.w - 10.0 { text.trim_end() } else { &item.label };
+    let text = if width_of(&text, style) <= title.w - 10.0 { text.trim_end() } else { &item.label };
 
     scene.object(item, bar, 13.0, &mut |painter, area| {
         painter.component_body(area, is_running);
-        painter.label((12.0, title.center_y() - bar.y), title.w - 10.0, text, class);
+        painter.label((12.0, title.center_y() - bar.y), title.w - 10.0, text, style);
     });
-    bar.x + 12.0 + width_of(text, class)
+    bar.x + 12.0 + width_of(text, style)
 }
 
 /// Draws each watch event below its column, and its resource within `labels` as far as those fit.
@@ -216,13 +218,13 @@ fn draw_watches(scene: &mut Scene, parts: &Parts<'_>, grid: &Grid, labels: Area)
     let mut taken: Vec<Area> = Vec::new();
     for (item, column) in watches {
         let is_shown = parts.is_shown(column);
-        let (look, class) = match is_shown {
-            true => (Look::Active, format!("t12 b m {}", Steel::Active.text_class())),
-            false => (Look::Normal, format!("t12 m {}", Steel::Idle.text_class())),
+        let (look, style) = match is_shown {
+            true => (Look::Active, T12.bold().centered().ink(Ink::SteelActive)),
+            false => (Look::Normal, T12.centered().ink(Ink::OnSteelQuiet)),
         };
         let x = grid.column(column).center_x();
 
-        let w = width_of(&item.label, &class) + 8.0;
+        let w = width_of(&item.label, style) + 8.0;
         let label = Area { x: (x - w / 2.0).min(labels.right() - w), w, ..labels };
         let has_label = labels.contains(label) && taken.iter().all(|other| !other.overlaps(label));
         taken.extend(has_label.then_some(label));
@@ -234,7 +236,7 @@ fn draw_watches(scene: &mut Scene, parts: &Parts<'_>, grid: &Grid, labels: Area)
                 painter.circle(9.0, 9.5, 4.6, format!("watch-event {}", look.class()));
             });
             if has_label {
-                scene.painter().label((label.center_x(), label.center_y()), w, &item.label, &class);
+                scene.painter().label((label.center_x(), label.center_y()), w, &item.label, style);
             }
         };
         if is_shown { scene.at_step(WATCH_STEP, draw) } else { draw(scene) }
@@ -242,7 +244,7 @@ fn draw_watches(scene: &mut Scene, parts: &Parts<'_>, grid: &Grid, labels: Area)
 
     if let Some(first) = parts.watches.iter().map(|(_, column)| *column).min() {
         let at = (grid.column(first).center_x() - 14.0, labels.y - WATCH_H / 2.0);
-        scene.painter().label(at, 100.0, t!("drawing-etcd-watches"), "t12 q e");
+        scene.painter().label(at, 100.0, t!("drawing-etcd-watches"), T12.quiet().right());
     }
 }
 
@@ -255,7 +257,7 @@ fn draw_writer(scene: &mut Scene, board: &Board, space: Area) {
         return;
     };
 
-    let width = |text: &str| width_of(text, "t12 mono") + CHIP_FRAME_W;
+    let width = |text: &str| width_of(text, T12.mono()) + CHIP_FRAME_W;
     let Some(text) = forms.iter().find(|text| width(text) <= space.w) else { return };
     let (area, _) = space.split_right(width(text).max(space.w.min(120.0)), 0.0);
     scene.object(item, area, 7.0, &mut |painter, area| {

@@ -19,6 +19,7 @@ use crate::area::Area;
 use crate::board::Board;
 use crate::scene::{Scene, Size};
 use crate::shapes::{Look, PillStyle, REGION_RADIUS, small_button_width};
+use crate::style::T12;
 use crate::text::width_of;
 use plan::Plan;
 use rules::Rules;
@@ -60,10 +61,10 @@ fn parts(board: &Board) -> impl Iterator<Item = (&Rc<Item>, &Part)> {
 /// Draws a node's name at the left of an area.
 fn draw_node_name(scene: &mut Scene, board: &Board, key: &str, area: Area) {
     let Some(node) = board.item(key) else { return };
-    let area = Area { w: area.w.min(width_of(&node.label, "t12 b") + 8.0), ..area };
+    let area = Area { w: area.w.min(width_of(&node.label, T12.bold()) + 8.0), ..area };
     scene.object(node, area, 6.0, &mut |painter, area| {
         painter.rounded(area, 6.0, "hit");
-        painter.name((4.0, area.center_y()), area.w - 4.0, &node.label, "t12 b q");
+        painter.name((4.0, area.center_y()), area.w - 4.0, &node.label, T12.bold().quiet());
     });
 }
 
@@ -77,14 +78,14 @@ fn draw_client(scene: &mut Scene, board: &Board, kernel: &Kernel, plan: &Plan, p
 
     if client.kind == Kind::Pod {
         // Which of a workload's Pods is the client matters less than the workload.
-        let is_too_long = width_of(&client.label, "t12 b") > pill.w - pill_frame_w(pill.h);
+        let is_too_long = width_of(&client.label, T12.bold()) > pill.w - pill_frame_w(pill.h);
         let workload = client.label.split_once("-…").filter(|_| is_too_long).map(|(name, _)| name);
         draw_pod(scene, client, workload.unwrap_or(&client.label), pill, PillStyle::default());
     } else {
         let look = if client.state.mark == StatusIcon::Off { Look::Absent } else { Look::Normal };
         scene.object(client, pill, 9.0, &mut |painter, area| {
             painter.raised(area, 9.0, look);
-            painter.wrapped_label(area.inset(4.0), &client.label, "t12 b");
+            painter.wrapped_label(area.inset(4.0), &client.label, T12.bold());
         });
     }
 

@@ -18,6 +18,7 @@ use crate::board::Board;
 use crate::diagrams::area::children;
 use crate::scene::{Scene, Size};
 use crate::shapes::{Control, Look};
+use crate::style::{Ink, T12, T13, T14, T15, T18};
 use crate::text::width_of;
 use columns::Column;
 
@@ -90,7 +91,7 @@ impl<'a> Drawing<'a> {
         let mut parts = children(board, Some(&item.key), Kind::Object);
         let probes = parts.find(|item| matches!(part_of(item), Some(Part::Probes { .. })));
 
-        let is_roomy = body.w >= 800.0 && body.h >= 230.0;
+        let is_roomy = body.is_roomy();
         let (first, second) = (opened(true), opened(false));
         Some(Drawing { board, item, kubelet, first, second, probes, is_roomy })
     }
@@ -186,18 +187,23 @@ impl<'a> Drawing<'a> {
         scene.object(self.item, area, 13.0, &mut |painter, local| {
             painter.component_body(local, is_running);
 
-            let (y, size) = if self.is_roomy { (19.0, "t18") } else { (14.0, "t14") };
+            let (y, size) = if self.is_roomy { (19.0, T18) } else { (14.0, T14) };
             let (ink, quiet) = match is_running {
-                true => ("text-on-steel", "text-on-steel-quiet"),
-                false => ("", "b text-failed"),
+                true => (Ink::OnSteel, Ink::OnSteelQuiet),
+                false => (Ink::Normal, Ink::Failed),
             };
-            let class = format!("{size} b {ink}");
+            let style = size.bold().ink(ink);
             let width = if is_running { title_w } else { local.w } - 24.0;
-            painter.label((13.0, y), width, &self.item.label, &class);
+            painter.label((13.0, y), width, &self.item.label, style);
 
-            let name_w = width_of(&self.item.label, &class) + 6.0;
+            let name_w = width_of(&self.item.label, style) + 6.0;
             let word = &self.item.state.word;
-            painter.name((13.0 + name_w, y), width - name_w, word, &format!("{size} {quiet}"));
+            painter.name(
+                (13.0 + name_w, y),
+                width - name_w,
+                word,
+                size.bold_if(!is_running).ink(quiet),
+            );
         });
 
         if !is_running {
@@ -216,8 +222,8 @@ impl<'a> Drawing<'a> {
         if area.h >= 34.0 {
             scene.painter().control(button, &plug);
         }
-        let class = if self.is_roomy { "t15 q" } else { "t12 q" };
-        scene.painter().paragraph(text, &self.item.state.note, class);
+        let style = if self.is_roomy { T15.quiet() } else { T12.quiet() };
+        scene.painter().paragraph(text, &self.item.state.note, style);
     }
 
     /// Names the node left of the first arrow, if there is space. The strip names it too.
@@ -226,7 +232,12 @@ impl<'a> Drawing<'a> {
         let right = columns.first().map_or(area.right(), |column| column.area.center_x());
         let at = (area.x + 2.0, area.center_y());
         if area.h >= 16.0 {
-            scene.painter().label_if_fits(at, right - at.0 - 6.0, &self.kubelet.node, "t13 b q");
+            scene.painter().label_if_fits(
+                at,
+                right - at.0 - 6.0,
+                &self.kubelet.node,
+                T13.bold().quiet(),
+            );
         }
     }
 

@@ -12,7 +12,8 @@ use crate::diagrams::area::of_kind;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::shapes::small_button_width;
-use crate::text::width_of;
+use crate::style::{T12, T13, T14, T15, TextStyle};
+use crate::text::{fitting_style, width_of};
 
 /// The height of the API server's title.
 pub const TITLE_H: f64 = 26.0;
@@ -22,12 +23,6 @@ pub fn tall_enough(board: &Board, size: Size) -> Size {
     let area = Area::of(board, size);
     let height_min = if area.w < WIDE_FROM { 536.0 } else { 280.0 };
     Size { h: size.h + (height_min - area.h).max(0.0), ..size }
-}
-
-/// Returns the first of several classes in which a text fits, or else the last.
-pub fn font_for(text: &str, width: f64, classes: &[&'static str]) -> &'static str {
-    let fitting = classes.iter().find(|class| width_of(text, class) <= width);
-    fitting.or(classes.last()).copied().unwrap_or_default()
 }
 
 /// Returns items in the order of their ranks, the highest first.
@@ -46,7 +41,7 @@ pub fn draw_api_server(scene: &mut Scene, board: &Board, area: Area) -> Area {
         };
         // The stopped title is longer, and only the lower bar has a font that is small enough.
         let title_h =
-            if width_of(&title, "t14 b") > area.w - 20.0 { TITLE_H - 1.0 } else { TITLE_H };
+            if width_of(&title, T14.bold()) > area.w - 20.0 { TITLE_H - 1.0 } else { TITLE_H };
         scene.object(item, area, 12.0, &mut |painter, area| {
             inner = painter.titled_frame(area, &title, title_h);
         });
@@ -58,15 +53,20 @@ impl Painter {
     /// Draws a quiet word and a bold name on one line. The word is left out if both don't fit.
     pub(super) fn kind_and_name(&mut self, (x, y): Point, width: f64, kind: &str, name: &str) {
         const GAP: f64 = 5.0;
-        let name_x = |size: &str| width_of(kind, size) + GAP;
-        let fits = |size: &&str| name_x(size) + width_of(name, &format!("{size} b")) <= width;
+        let name_x = |size: TextStyle| width_of(kind, size) + GAP;
+        let fits = |size: &TextStyle| name_x(*size) + width_of(name, size.bold()) <= width;
 
-        match ["t15", "t14", "t13", "t12"].into_iter().find(fits) {
+        match [T15, T14, T13, T12].into_iter().find(fits) {
             Some(size) => {
-                self.label((x, y), width, kind, &format!("{size} q"));
-                self.label((x + name_x(size), y), width, name, &format!("{size} b"));
+                self.label((x, y), width, kind, size.quiet());
+                self.label((x + name_x(size), y), width, name, size.bold());
             }
-            None => self.name((x, y), width, name, font_for(name, width, &["t13 b", "t12 b"])),
+            None => self.name(
+                (x, y),
+                width,
+                name,
+                fitting_style(name, width, &[T13.bold(), T12.bold()]),
+            ),
         }
     }
 

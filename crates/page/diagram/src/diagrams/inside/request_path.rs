@@ -18,6 +18,7 @@ use crate::area::{Area, Point};
 use crate::board::Board;
 use crate::scene::{Scene, Size};
 use crate::shapes::Look;
+use crate::style::T12;
 use crate::text::width_of;
 use arrange::Plan;
 
@@ -88,14 +89,14 @@ fn with_last_success(request: Request<'_>, body: Area) -> Option<[(Request<'_>, 
 fn draw_legend(scene: &mut Scene, row: Area) {
     const ARROW_W: f64 = 30.0;
     let (lookup, request) = (t!("drawing-path-legend-lookup"), t!("drawing-path-legend-request"));
-    let (second, rest) = row.split_right(ARROW_W + 8.0 + width_of(request, "t12"), 18.0);
-    let (first, _) = rest.split_right(ARROW_W + 8.0 + width_of(lookup, "t12"), 0.0);
+    let (second, rest) = row.split_right(ARROW_W + 8.0 + width_of(request, T12), 18.0);
+    let (first, _) = rest.split_right(ARROW_W + 8.0 + width_of(lookup, T12), 0.0);
 
     let (painter, y) = (scene.painter(), row.center_y() + 2.0);
     painter.pointed(&[(first.x, y), (first.x + ARROW_W, y)], 8.0, "looks-up");
     painter.request_arrow(&[(second.x, y), (second.x + ARROW_W, y)], Look::Normal);
     for (area, label) in [(first, lookup), (second, request)] {
-        painter.label((area.x + ARROW_W + 6.0, y), area.w, label, "t12 q");
+        painter.label((area.x + ARROW_W + 6.0, y), area.w, label, T12.quiet());
     }
 }
 

@@ -8,7 +8,8 @@ use crate::area::{Area, Point};
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Look, PillStyle};
-use crate::text::{size_of, width_of};
+use crate::style::{T12, T13, TextStyle};
+use crate::text::width_of;
 
 /// The number of characters at the end of a Pod's name that tell it from its siblings.
 const SUFFIX_LEN: usize = 5;
@@ -20,28 +21,22 @@ impl Painter {
     }
 
     /// Centers a label in an area. One that is too wide breaks at a space, or before its port.
-    pub(super) fn wrapped_label(&mut self, area: Area, text: &str, class: &str) {
-        let class = format!("{class} m");
+    pub(super) fn wrapped_label(&mut self, area: Area, text: &str, style: TextStyle) {
+        let style = style.centered();
         let (x, y) = (area.center_x(), area.center_y());
-        let fits = |line: &str| width_of(line, &class) <= area.w;
+        let fits = |line: &str| width_of(line, style) <= area.w;
         let at_space = text.rsplit_once(' ').filter(|(first, second)| fits(first) && fits(second));
         let at_port = text.rfind(':').map(|at| text.split_at(at));
 
         match at_space.or(at_port).filter(|_| !fits(text)) {
             Some((first, second)) => {
-                let offset = size_of(&class) * 0.58;
-                self.name((x, y - offset), area.w, first, &class);
-                self.name((x, y + offset), area.w, second, &class);
+                let offset = style.size() * 0.58;
+                self.name((x, y - offset), area.w, first, style);
+                self.name((x, y + offset), area.w, second, style);
             }
-            None => self.name((x, y), area.w, text, &class),
+            None => self.name((x, y), area.w, text, style),
         }
     }
-}
-
-/// Returns the first class with which a text fits a width, or else the last.
-pub fn fitting_class<'a>(text: &str, width: f64, classes: &[&'a str]) -> &'a str {
-    let fitting = classes.iter().find(|class| width_of(text, class) <= width);
-    fitting.or(classes.last()).copied().unwrap_or_default()
 }
 
 /// Returns the width of a pill without a knob, apart from its text.
@@ -63,8 +58,8 @@ pub fn draw_pod(scene: &mut Scene, pod: &Rc<Item>, label: &str, area: Area, styl
 
 /// Shortens the first part of a Pod's name, so that it keeps the form `web-…x7k2p`.
 fn shortened(label: &str, width: f64, pill_h: f64) -> String {
-    let class = if pill_h >= 36.0 { "t13 b" } else { "t12 b" };
-    if width_of(label, class) <= width {
+    let style = if pill_h >= 36.0 { T13.bold() } else { T12.bold() };
+    if width_of(label, style) <= width {
         return label.into();
     }
 
@@ -78,5 +73,5 @@ fn shortened(label: &str, width: f64, pill_h: f64) -> String {
         format!("{}-…{suffix}", start.trim_end_matches('-'))
     };
     let mut forms = (1..=start.len().min(24)).rev().map(with_start);
-    forms.find(|form| width_of(form, class) <= width).unwrap_or(suffix.clone())
+    forms.find(|form| width_of(form, style) <= width).unwrap_or(suffix.clone())
 }

@@ -18,6 +18,7 @@ use crate::diagrams::area::children;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::shapes::{Badge, Steel};
+use crate::style::{Ink, T12, T13, T14, T18, TextStyle};
 use crate::text::width_of;
 
 /// The space between the component's edge and its stages.
@@ -84,7 +85,7 @@ impl<'a> Drawing<'a> {
         base::sort::by_key(&mut lanes, |(item, _)| item.rank);
 
         let pod = children(board, None, Kind::Pod).next();
-        let is_roomy = body.w >= 800.0 && body.h >= 230.0;
+        let is_roomy = body.is_roomy();
         Some(Drawing { board, queue, cycle, pod, lanes, is_roomy })
     }
 
@@ -101,18 +102,23 @@ impl<'a> Drawing<'a> {
 
     /// Draws a stage's title at the top left of its area. Returns the x where it ends.
     fn title(&self, painter: &mut Painter, area: Area, title: &str) -> f64 {
-        let (y, class) = match self.is_roomy {
-            true => (17.0, "t18 b text-on-steel"),
-            false => (14.0, "t14 b text-on-steel"),
+        let (y, style) = match self.is_roomy {
+            true => (17.0, T18.bold().ink(Ink::OnSteel)),
+            false => (14.0, T14.bold().ink(Ink::OnSteel)),
         };
-        painter.label((area.x, area.y + y), area.w, title, class);
-        area.x + width_of(title, class)
+        painter.label((area.x, area.y + y), area.w, title, style);
+        area.x + width_of(title, style)
     }
 
     /// Draws the caption below a stage's title, if there is space for captions.
     fn caption(&self, painter: &mut Painter, area: Area, text: &str) {
         if self.is_roomy {
-            painter.label_if_fits((area.x, area.y + 39.0), area.w, text, "t12 text-on-steel-quiet");
+            painter.label_if_fits(
+                (area.x, area.y + 39.0),
+                area.w,
+                text,
+                T12.ink(Ink::OnSteelQuiet),
+            );
         }
     }
 
@@ -152,12 +158,14 @@ impl<'a> Drawing<'a> {
     fn bind_w(&self) -> f64 {
         let pod = self.pod.map_or("", |pod| &pod.label);
         let (names_w, limits) = match self.is_roomy {
-            true => {
-                (width_of(pod, "t13 b").max(width_of(&self.cycle.node, "t13 b")), (112.0, 170.0))
-            }
-            false => {
-                (width_of(pod, "t12 b").max(width_of(&self.cycle.node, "t12 b")), (68.0, 104.0))
-            }
+            true => (
+                width_of(pod, T13.bold()).max(width_of(&self.cycle.node, T13.bold())),
+                (112.0, 170.0),
+            ),
+            false => (
+                width_of(pod, T12.bold()).max(width_of(&self.cycle.node, T12.bold())),
+                (68.0, 104.0),
+            ),
         };
         (names_w + if self.is_roomy { 32.0 } else { 20.0 }).clamp(limits.0, limits.1)
     }
@@ -205,9 +213,9 @@ impl<'a> Drawing<'a> {
                     painter.line(&[way[0], (x, y)], "wire is-absent steel-idle");
                     painter.badge((x, y), 14.0, Badge::Refused);
 
-                    let class = format!("t12 b {}", Steel::Failed.text_class());
+                    let style = T12.bold().ink(Ink::SteelFailed);
                     let text = inside.below((y + 18.0).max(inside.bottom() - 52.0));
-                    return painter.paragraph(text, t!("scheduler-label-requeued"), &class);
+                    return painter.paragraph(text, t!("scheduler-label-requeued"), style);
                 }
                 _ => painter.pointed(&way, 10.0, "is-absent steel-idle"),
             }
@@ -220,7 +228,12 @@ impl<'a> Drawing<'a> {
         scene.object(item, well, WELL_RADIUS, &mut |painter, local| {
             painter.steel_well(local);
             let (title, rest) = local.inset(9.0).split_left(44.0, 0.0);
-            painter.label((title.x, title.center_y()), title.w, &item.label, "t14 b text-on-steel");
+            painter.label(
+                (title.x, title.center_y()),
+                title.w,
+                &item.label,
+                T14.bold().ink(Ink::OnSteel),
+            );
             if self.cycle.outcome == Outcome::None {
                 return;
             }
@@ -236,9 +249,9 @@ impl<'a> Drawing<'a> {
                     Outcome::Bound => painter.steel_arrow(&way, Steel::Active),
                     Outcome::Requeued if self.cycle.node.is_empty() => {
                         painter.badge((pill.right() + 18.0, y), 11.0, Badge::Refused);
-                        let class = format!("t12 b {}", Steel::Failed.text_class());
+                        let style = T12.bold().ink(Ink::SteelFailed);
                         let text = t!("scheduler-label-requeued");
-                        return painter.label((node.x, y), node.w, text, &class);
+                        return painter.label((node.x, y), node.w, text, style);
                     }
                     _ => painter.pointed(&way, 10.0, "is-absent steel-idle"),
                 }
@@ -247,8 +260,8 @@ impl<'a> Drawing<'a> {
         });
     }
 
-    fn name_class(&self) -> &'static str {
-        if self.is_roomy { "t13 b m" } else { "t12 b m" }
+    fn name_style(&self) -> TextStyle {
+        if self.is_roomy { T13.bold().centered() } else { T12.bold().centered() }
     }
 
     fn draw_bound_pod(&self, painter: &mut Painter, pill: Area) {
@@ -258,7 +271,7 @@ impl<'a> Drawing<'a> {
             (pill.center_x(), pill.center_y()),
             pill.w - 10.0,
             &pod.label,
-            self.name_class(),
+            self.name_style(),
         );
     }
 
@@ -266,15 +279,15 @@ impl<'a> Drawing<'a> {
     fn draw_node(&self, painter: &mut Painter, area: Area) {
         let is_bound = self.cycle.outcome == Outcome::Bound;
         let (fill, ink) = match is_bound {
-            true => ("steel-fill steel-active", "text-on-lamp"),
-            false => ("steel-waiting", "text-on-steel"),
+            true => ("steel-fill steel-active", Ink::OnLamp),
+            false => ("steel-waiting", Ink::OnSteel),
         };
         painter.rounded(area, WELL_RADIUS - 1.0, fill);
 
         let name = &self.cycle.node;
-        let is_large = self.is_roomy && width_of(name, "t18 b") <= area.w - 12.0;
-        let class = format!("{} {ink}", if is_large { "t18 b m" } else { self.name_class() });
-        painter.name((area.center_x(), area.center_y()), area.w - 8.0, name, &class);
+        let is_large = self.is_roomy && width_of(name, T18.bold()) <= area.w - 12.0;
+        let style = (if is_large { T18.bold().centered() } else { self.name_style() }).ink(ink);
+        painter.name((area.center_x(), area.center_y()), area.w - 8.0, name, style);
     }
 
     fn is_only_feasible(&self, lane: &Lane) -> bool {

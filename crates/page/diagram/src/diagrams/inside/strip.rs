@@ -6,10 +6,11 @@ use protocol::model::inside::{Component, Frame};
 
 use crate::area::Area;
 use crate::scene::{LinkTarget, Scene};
+use crate::style::{Ink, T12, T13, TextStyle};
 use crate::text::width_of;
 
-const CLASS: &str = "t12";
-const OPEN_CLASS: &str = "t12 b";
+const STYLE: TextStyle = T12;
+const OPEN_CLASS: TextStyle = T12.bold();
 const GAP: f64 = 4.0;
 /// The padding inside the box of a node or the control plane.
 const TRAY_PADDING: f64 = 3.0;
@@ -81,14 +82,14 @@ pub fn draw(scene: &mut Scene, row: Area, open: View, frame: &Frame) -> Option<A
 
 /// Draws the link to the Cluster diagram, and returns the rest of the row.
 fn draw_back_link(scene: &mut Scene, row: Area) -> Area {
-    const CLASS: &str = "t13 b text-accent";
+    const STYLE: TextStyle = T13.bold().ink(Ink::Accent);
     const ICON: f64 = 13.0;
     let label = View::Cluster.row().title.text();
-    let (link, rest) = row.split_left(ICON + 2.0 + width_of(label, CLASS) + 4.0, GAP);
+    let (link, rest) = row.split_left(ICON + 2.0 + width_of(label, STYLE) + 4.0, GAP);
 
     let top = link.center_y() - ICON / 2.0;
     scene.painter().glyph_as("h-left", link.x, top, (ICON, ICON), "line-icon accent heavy");
-    scene.painter().label((link.x + ICON + 2.0, link.center_y()), link.w, label, CLASS);
+    scene.painter().label((link.x + ICON + 2.0, link.center_y()), link.w, label, STYLE);
     scene.lead(link, t!("inside-back"), LinkTarget::Diagram(View::Cluster, None));
     rest
 }
@@ -173,7 +174,7 @@ impl Tray {
     fn title_width(&self) -> f64 {
         match self.title.as_str() {
             "" => 0.0,
-            title => width_of(title, CLASS).min(NODE_NAME_W_MAX) + 10.0,
+            title => width_of(title, STYLE).min(NODE_NAME_W_MAX) + 10.0,
         }
     }
 
@@ -187,7 +188,7 @@ impl Tray {
         scene.painter().rounded(area, 8.0, "fill-tray");
         if let Some((label, target)) = &self.link {
             let center = (area.center_x(), area.center_y());
-            scene.painter().name(center, area.w - 10.0, &self.title, "t12 q m");
+            scene.painter().name(center, area.w - 10.0, &self.title, T12.quiet().centered());
             scene.lead(area, label, target.clone());
             return None;
         }
@@ -199,7 +200,7 @@ impl Tray {
                 (title.x + 4.0, title.center_y()),
                 title.w - 10.0,
                 &self.title,
-                "t12 q",
+                T12.quiet(),
             );
         }
 
@@ -217,10 +218,10 @@ impl Tray {
 fn draw_chip(scene: &mut Scene, area: Area, chip: &Chip, node: &str) {
     let Component { view, is_running } = chip.component;
     let (fill, text) = match (chip.is_open, is_running) {
-        (true, true) => ("strip-chip open", "t12 b m text-on-accent"),
-        (true, false) => ("strip-chip stopped", "t12 b m text-failed"),
-        (false, true) => ("strip-chip", "t12 m"),
-        (false, false) => ("strip-chip stopped", "t12 m text-failed"),
+        (true, true) => ("strip-chip open", T12.bold().centered().ink(Ink::OnAccent)),
+        (true, false) => ("strip-chip stopped", T12.bold().centered().ink(Ink::Failed)),
+        (false, true) => ("strip-chip", T12.centered()),
+        (false, false) => ("strip-chip stopped", T12.centered().ink(Ink::Failed)),
     };
     scene.painter().rounded(area, 6.0, fill);
     scene.painter().label((area.center_x(), area.center_y()), area.w, chip.label, text);

@@ -2,14 +2,15 @@
 
 use crate::area::Area;
 use crate::painter::Painter;
-use crate::text::{fit, size_of, width_of};
+use crate::style::{Anchor, TextStyle};
+use crate::text::{fit, width_of};
 
-/// A line of text with its classes.
-pub type Line = (String, String);
+/// A line of text with its style.
+pub type Line = (String, TextStyle);
 
 /// Breaks a text into at most `lines_max` lines: between words, or else between the parts of a name.
-pub fn wrap(text: &str, width: f64, class: &str, lines_max: usize) -> Vec<Line> {
-    let fits = |text: &str| width_of(text.trim_end(), class) <= width + 0.01;
+pub fn wrap(text: &str, width: f64, style: TextStyle, lines_max: usize) -> Vec<Line> {
+    let fits = |text: &str| width_of(text.trim_end(), style) <= width + 0.01;
     let words = text.split_inclusive(' ');
     let pieces = words.flat_map(|word| if fits(word) { vec![word] } else { parts_of(word) });
 
@@ -21,7 +22,7 @@ pub fn wrap(text: &str, width: f64, class: &str, lines_max: usize) -> Vec<Line> 
             _ => lines.push(piece.into()),
         }
     }
-    lines.iter().map(|line| (fit(line.trim_end(), width + 0.01, class), class.into())).collect()
+    lines.iter().map(|line| (fit(line.trim_end(), width + 0.01, style), style)).collect()
 }
 
 /// Splits a name after its punctuation and before its capitals.
@@ -39,28 +40,22 @@ fn parts_of(name: &str) -> Vec<&str> {
     parts
 }
 
-/// Returns the first class in which a text fits on one line, or else the last.
-pub fn largest<'a>(text: &str, width: f64, classes: &[&'a str]) -> &'a str {
-    let fitting = classes.iter().find(|class| width_of(text, class) <= width);
-    fitting.or(classes.last()).copied().unwrap_or_default()
-}
-
 /// Returns the height of some lines.
 pub fn height_of(lines: &[Line]) -> f64 {
-    lines.iter().map(|(_, class)| pitch(class)).sum()
+    lines.iter().map(|(_, class)| pitch(*class)).sum()
 }
 
-/// Draws lines in the vertical middle of an area. Those with the class `m` are centered in it.
+/// Draws lines in the vertical middle of an area. Centered lines are centered in it.
 pub fn draw_lines(painter: &mut Painter, area: Area, lines: &[Line]) {
     let mut y = area.center_y() - height_of(lines) / 2.0;
-    for (text, class) in lines {
-        let is_centered = class.split(' ').any(|name| name == "m");
+    for (text, style) in lines {
+        let is_centered = style.anchored_at() == Anchor::Center;
         let x = if is_centered { area.center_x() } else { area.x };
-        painter.label((x, y + pitch(class) / 2.0), area.w, text, class);
-        y += pitch(class);
+        painter.label((x, y + pitch(*style) / 2.0), area.w, text, *style);
+        y += pitch(*style);
     }
 }
 
-fn pitch(class: &str) -> f64 {
-    size_of(class) + 3.5
+fn pitch(style: TextStyle) -> f64 {
+    style.size() + 3.5
 }

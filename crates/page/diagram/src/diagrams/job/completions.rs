@@ -9,12 +9,14 @@ use protocol::{Item, Kind, Model, Overflow, StatusIcon};
 
 use crate::area::{Area, count_fitting};
 use crate::board::Board;
-use crate::diagrams::area::{children, listing, model, unsent};
-use crate::diagrams::fitting::{TileSpec, hide};
+use crate::diagrams::area::{children, model};
+use crate::diagrams::fitting::TileSpec;
+use crate::diagrams::overflow::{hide, listing, unsent};
 use crate::diagrams::pods::PodGrid;
 use crate::goals::is_outline;
 use crate::scene::{Folding, Scene};
 use crate::shapes::{Look, PillStyle, pill_width};
+use crate::style::{Ink, T12, T13, T14, T15};
 use crate::text::width_of;
 
 /// A range of pill heights.
@@ -171,7 +173,7 @@ impl<'a> Completions<'a> {
                 (next.center_x(), next.center_y()),
                 next.w,
                 &retry,
-                "t15 b m time",
+                T15.bold().centered().ink(Ink::Time),
             );
         }
     }
@@ -233,12 +235,12 @@ impl<'a> Completions<'a> {
             Phase::Complete | Phase::Failed => t!("job-label-not-run"),
         };
         let indexed = t!("job-label-index", index = completion.rank, status);
-        let shows_index = self.job.is_indexed && width_of(&indexed, "t13") <= area.w - 16.0;
+        let shows_index = self.job.is_indexed && width_of(&indexed, T13) <= area.w - 16.0;
 
         scene.object(completion, area, area.h / 2.0, &mut |painter, area| {
             let caption = if shows_index { &indexed } else { status };
             painter.placeholder(area, caption);
-            if is_done && width_of(caption, "t13") + 64.0 <= area.w {
+            if is_done && width_of(caption, T13) + 64.0 <= area.w {
                 painter.mark(StatusIcon::Succeeded, 12.0, area.center_y() - 8.0, 16.0);
             }
         });
@@ -277,14 +279,14 @@ impl<'a> Completions<'a> {
             retries = t!("job-label-per-index", retries);
         }
 
-        let size = if row.w >= 400.0 { "t14" } else { "t12" };
-        let color = if job.phase == Phase::Failed { "text-failed" } else { "q" };
+        let size = if row.w >= 400.0 { T14 } else { T12 };
+        let color = if job.phase == Phase::Failed { Ink::Failed } else { Ink::Quiet };
         let center = (row.center_x(), row.center_y());
         scene.painter().first_label(
             center,
             row.w,
             &[&retries, &failures],
-            &format!("{size} {color} m"),
+            size.ink(color).centered(),
         );
     }
 }
@@ -293,5 +295,10 @@ impl<'a> Completions<'a> {
 fn draw_arrow(scene: &mut Scene, area: Area, waited: &str) {
     let (painter, y) = (scene.painter(), area.center_y());
     painter.pointed(&[(area.x + 4.0, y), (area.right() - 2.0, y)], 8.0, Look::Normal.class());
-    painter.label_if_fits((area.center_x(), y - 14.0), area.w - 6.0, waited, "t12 b m time");
+    painter.label_if_fits(
+        (area.center_x(), y - 14.0),
+        area.w - 6.0,
+        waited,
+        T12.bold().centered().ink(Ink::Time),
+    );
 }

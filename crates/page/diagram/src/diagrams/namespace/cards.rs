@@ -16,6 +16,7 @@ use crate::marks::glyph_of;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Card, Look, PANEL_RADIUS, PillStyle, pill_width, pod_status, short_status};
+use crate::style::{Ink, T12, T13};
 use crate::text::width_of;
 
 /// The minimum size of a workload with its Service.
@@ -111,7 +112,7 @@ fn draw_pods(scene: &mut Scene, board: &Board, workload: &Item, area: Area) {
     if slots.iter().all(Option::is_none) && card.rejected == 0 {
         let count = t!("namespace-label-pods", count = card.omitted.hidden);
         if is_elsewhere || card.omitted.hidden == 0 {
-            return scene.painter().paragraph(area, &count, "t13 q");
+            return scene.painter().paragraph(area, &count, T13.quiet());
         }
     }
 
@@ -147,12 +148,13 @@ fn draw_rejected(painter: &mut Painter, area: Area, count: u32, names_quota: boo
 
     // The API server's error says this in any language.
     let cause = "exceeded quota";
-    let has_cause = names_quota && area.h >= 36.0 && width_of(cause, "t12") <= text.w;
+    let has_cause = names_quota && area.h >= 36.0 && width_of(cause, T12) <= text.w;
     let y = text.center_y() - if has_cause { 7.5 } else { 0.0 };
-    let class = if area.h >= 36.0 { "t13 b text-failed" } else { "t12 b text-failed" };
-    painter.label((text.x, y), text.w, &t!("namespace-label-rejected", count), class);
+    let style =
+        if area.h >= 36.0 { T13.bold().ink(Ink::Failed) } else { T12.bold().ink(Ink::Failed) };
+    painter.label((text.x, y), text.w, &t!("namespace-label-rejected", count), style);
     if has_cause {
-        painter.label((text.x, y + 15.5), text.w, cause, "t12 text-failed");
+        painter.label((text.x, y + 15.5), text.w, cause, T12.ink(Ink::Failed));
     }
 }
 

@@ -11,11 +11,13 @@ use super::{GAP, Objects, PADDING, TILE_H, count_hidden};
 use crate::area::{Area, count_fitting};
 use crate::board::Board;
 use crate::diagrams::area::{children, model};
-use crate::diagrams::fitting::{Slots, cut, hide, of_kind};
+use crate::diagrams::fitting::{Slots, cut};
+use crate::diagrams::overflow::{count_of, hide};
 use crate::diagrams::severity;
 use crate::marks::glyph_of;
 use crate::scene::Scene;
 use crate::shapes::{Look, REGION_RADIUS};
+use crate::style::T12;
 
 const BUTTON_H: f64 = 24.0;
 /// The width of the button beside the namespaces, when those are in a row.
@@ -96,7 +98,7 @@ pub fn draw(
     let all = children(board, None, Kind::Namespace);
     let mut others: Vec<&Rc<Item>> = all.filter(|it| matches!(it.model, Model::Tile(_))).collect();
     base::sort::by_key(&mut others, |other| std::cmp::Reverse(other.rank));
-    let mut hidden = of_kind(&mut contents.omitted.clone(), "Namespace", "").clone();
+    let mut hidden = count_of(&mut contents.omitted.clone(), "Namespace", "").clone();
 
     let open_h = if area.h >= 300.0 { area.h * 0.7 } else { area.h - BUTTON_H - GAP };
     if is_open && !cluster_scoped.is_stacked && open_h >= OPEN_H_MIN {
@@ -191,14 +193,14 @@ fn draw_cluster_scoped(
     let (section, above) = area.split_bottom(TITLE_H + h, 2.0);
     let (title, list) = section.split_top(TITLE_H, 0.0);
     let at = (title.x + 4.0, title.center_y());
-    scene.painter().label(at, title.w, t!("namespace-label-cluster-scoped"), "t12 b q");
+    scene.painter().label(at, title.w, t!("namespace-label-cluster-scoped"), T12.bold().quiet());
 
     for (object, row) in objects.iter().zip(list.rows(&vec![1.0; objects.len()], GAP)) {
         cards::draw_tile(scene, object, row);
     }
     for ((kind, count), row) in counts.iter().zip(list.rows(&vec![1.0; counts.len()], 0.0)) {
         scene.painter().icon((row.x + 12.0, row.center_y()), 15.0, glyph_of(*kind));
-        scene.painter().label((row.x + 26.0, row.center_y()), row.w - 26.0, count, "t12");
+        scene.painter().label((row.x + 26.0, row.center_y()), row.w - 26.0, count, T12);
     }
     above
 }

@@ -3,10 +3,11 @@
 use crate::area::Area;
 use crate::painter::Painter;
 use crate::shapes::{Card, Look};
+use crate::style::{T12, T15, T28, TextStyle};
 use crate::text::width_of;
 
 const GLYPH: &str = "k-namespace";
-const LARGE_NAME: &str = "t28 b";
+const LARGE_NAME: TextStyle = T28.bold();
 const LARGE_ICON: f64 = 28.0;
 const GAP: f64 = 10.0;
 /// The most width that the text takes from the tiles beside it.
@@ -25,12 +26,12 @@ pub struct Title<'a> {
 impl Title<'_> {
     /// Returns the width to reserve for the title.
     pub fn width(&self) -> f64 {
-        let caption_w = self.captions.first().map_or(0.0, |caption| width_of(caption, "t12"));
+        let caption_w = self.captions.first().map_or(0.0, |caption| width_of(caption, T12));
         if self.is_large {
             let text_w = width_of(self.name, LARGE_NAME) + GAP + caption_w;
             return text_w.min(TEXT_W_MAX) + LARGE_ICON + 2.0 * GAP;
         }
-        caption_w.max(width_of(self.name, "t15 b")).min(TEXT_W_MAX) + 36.0
+        caption_w.max(width_of(self.name, T15.bold())).min(TEXT_W_MAX) + 36.0
     }
 
     pub fn draw(&self, painter: &mut Painter, area: Area) {
@@ -47,7 +48,7 @@ impl Title<'_> {
         painter.name((text.x, y - 1.0), text.w, name, LARGE_NAME);
 
         let (_, after) = text.split_left(name_w, GAP);
-        let class = format!("t12 {}", look.text_class());
-        painter.first_label((after.x, y + 4.5), after.w, captions, &class);
+        let style = T12.ink(look.ink());
+        painter.first_label((after.x, y + 4.5), after.w, captions, style);
     }
 }

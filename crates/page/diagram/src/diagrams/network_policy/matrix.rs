@@ -9,12 +9,14 @@ use protocol::{Item, Kind, StatusIcon};
 use super::Highlight;
 use crate::area::Area;
 use crate::board::Board;
-use crate::diagrams::area::{children, left_out, listing, model, of_kind, unsent};
+use crate::diagrams::area::{children, model, of_kind};
 use crate::diagrams::fitting::{Slots, cut, slots};
+use crate::diagrams::overflow::{left_out, listing, unsent};
 use crate::diagrams::severity;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Card, Look, PillStyle};
+use crate::style::{Ink, T12, T13, T14};
 use crate::text::width_of;
 
 /// The minimum distance between columns, and the minimum and maximum between rows.
@@ -60,7 +62,7 @@ pub fn draw(
     let unsent = unsent(board, None, listing("Pod", namespace, ""));
     let mut groups = slots(board, None, &[Kind::Pod]);
     let widest =
-        groups.iter().flatten().map(|group| width_of(&group.label, "t13 b")).fold(0.0, f64::max);
+        groups.iter().flatten().map(|group| width_of(&group.label, T13.bold())).fold(0.0, f64::max);
     let sources_w =
         (widest + 64.0).max(area.w * 0.2).clamp(92.0, (area.w * 0.34).clamp(92.0, 220.0));
 
@@ -92,7 +94,7 @@ pub fn draw(
             at,
             corner.w - 16.0,
             t!("network-policy-label-axes"),
-            "t12 q",
+            T12.quiet(),
         );
     }
     scene.more([corner.x, corner.y, corner.w - 8.0, corner.h], hidden);
@@ -105,7 +107,7 @@ impl Matrix {
         let (sources, cells) = area.split_left(sources_w, GAP + 2.0);
         let pitch_x = (cells.w + GAP) / columns.len() as f64;
 
-        let widths = columns.iter().flatten().map(|column| width_of(&column.label, "t12 b"));
+        let widths = columns.iter().flatten().map(|column| width_of(&column.label, T12.bold()));
         let widest = widths.fold(0.0, f64::max);
         let naming = match () {
             () if widest <= pitch_x - GAP => Naming::Level,
@@ -132,12 +134,12 @@ impl Matrix {
         highlighted: Option<&Rc<Item>>,
     ) {
         let y = self.cells.y - 11.0;
-        let fits_large = |item: &&Rc<Item>| width_of(&item.label, "t14 b") <= self.pitch_x - GAP;
-        let size = if columns.iter().flatten().all(fits_large) { "t14" } else { "t12" };
+        let fits_large = |item: &&Rc<Item>| width_of(&item.label, T14.bold()) <= self.pitch_x - GAP;
+        let size = if columns.iter().flatten().all(fits_large) { T14 } else { T12 };
         for (column, item) in columns.iter().enumerate() {
             let Some(item) = item else { continue };
-            let color = if highlighted == Some(item) { "text-failed" } else { "" };
-            let class = format!("{size} b m {color}");
+            let color = if highlighted == Some(item) { Ink::Failed } else { Ink::Normal };
+            let style = size.bold().centered().ink(color);
 
             let cell = self.cell(column, 0);
             let is_raised = self.naming == Naming::Staggered && column % 2 == 0;
@@ -150,19 +152,19 @@ impl Matrix {
                             (area.center_x(), area.center_y()),
                             area.w,
                             &item.label,
-                            &class,
+                            style,
                         );
                     });
                 }
                 (Kind::Client, Naming::Numbered) => scene.painter().icon(at, 14.0, "k-client"),
                 (_, Naming::Numbered) => {
                     let number = column + rows - columns.len();
-                    scene.painter().label(at, cell.w, &number.to_string(), &class);
+                    scene.painter().label(at, cell.w, &number.to_string(), style);
                 }
                 _ => {
                     // The last name may reach into the gap after the matrix, but no further.
                     let room = 2.0 * (self.cells.right() + 10.0 - at.0).min(self.pitch_x - GAP);
-                    scene.painter().name(at, room, &item.label, &class);
+                    scene.painter().name(at, room, &item.label, style);
                 }
             }
         }
@@ -176,7 +178,7 @@ impl Matrix {
             (number, area) = area.split_left(NUMBER_W, 0.0);
             if row > 0 {
                 let at = (number.right() - 4.0, number.center_y());
-                scene.painter().label(at, NUMBER_W, &row.to_string(), "t12 q e");
+                scene.painter().label(at, NUMBER_W, &row.to_string(), T12.quiet().right());
             }
         }
 
@@ -249,7 +251,8 @@ fn draw_connection(painter: &mut Painter, connection: &Item, area: Area) {
     let (x, mut y) = (sign.center_x(), sign.center_y());
     if look == Look::Warning && sign.h >= 36.0 {
         let caption = t!("network-policy-label-ports", ports);
-        y -= if painter.label_if_fits((x, y + 9.0), sign.w - 2.0, &caption, "t12 q m") {
+        y -= if painter.label_if_fits((x, y + 9.0), sign.w - 2.0, &caption, T12.quiet().centered())
+        {
             7.0
         } else {
             0.0
@@ -257,7 +260,7 @@ fn draw_connection(painter: &mut Painter, connection: &Item, area: Area) {
     }
     let half = (sign.w * 0.3).clamp(7.0, 15.0);
     match look {
-        Look::Absent => painter.label((x, y), sign.w, "?", "t14 b q m"),
+        Look::Absent => painter.label((x, y), sign.w, "?", T14.bold().quiet().centered()),
         _ if is_open && look != Look::Failed => {
             painter.arrow(&[(x - half, y), (x + half, y)], look)
         }

@@ -12,6 +12,7 @@ use crate::area::Area;
 use crate::diagrams::fitting::Slots;
 use crate::painter::Painter;
 use crate::shapes::{Look, is_muted};
+use crate::style::{Ink, T12, T13, T14, TextStyle};
 use crate::text::width_of;
 
 /// The height of the caption above a bar, including the line for limits.
@@ -83,7 +84,12 @@ impl Bar<'_> {
         let text = t!("node-resources-label-requests", amount = demand.text);
         let center = ((x + wall) / 2.0, block.center_y());
         for text in [&text, &demand.text] {
-            if painter.label_if_fits(center, wall - x - 8.0, text, "t12 b m text-failed") {
+            if painter.label_if_fits(
+                center,
+                wall - x - 8.0,
+                text,
+                T12.bold().centered().ink(Ink::Failed),
+            ) {
                 break;
             }
         }
@@ -98,17 +104,17 @@ impl Bar<'_> {
 
     /// Draws the resource's name and amounts, and at the right end what is free.
     fn draw_caption(&self, painter: &mut Painter) {
-        const CLASS: &str = "t14 b";
+        const STYLE: TextStyle = T14.bold();
 
         let y = self.area.y - CAPTION_H + 8.0;
         let name = if self.index == 0 { "CPU" } else { t!("node-resources-label-memory") };
         let free = t!("node-resources-label-amount-free", amount = self.capacity.free);
-        let (_, rest) = self.area.split_left(width_of(name, CLASS), 8.0);
-        let (_, middle) = rest.split_right(width_of(&free, CLASS), 8.0);
+        let (_, rest) = self.area.split_left(width_of(name, STYLE), 8.0);
+        let (_, middle) = rest.split_right(width_of(&free, STYLE), 8.0);
 
-        painter.label((self.area.x, y), self.area.w, name, CLASS);
-        painter.label_if_fits((middle.x, y + 0.5), middle.w, &self.capacity.caption, "t12 q");
-        painter.label((rest.right(), y), rest.w, &free, &format!("{CLASS} e"));
+        painter.label((self.area.x, y), self.area.w, name, STYLE);
+        painter.label_if_fits((middle.x, y + 0.5), middle.w, &self.capacity.caption, T12.quiet());
+        painter.label((rest.right(), y), rest.w, &free, STYLE.right());
     }
 
     fn draw_block(&self, painter: &mut Painter, pod: &Item, resources: &PodResources, block: Area) {
@@ -120,11 +126,16 @@ impl Bar<'_> {
         let is_tall = block.h >= 40.0;
         let inner = block.padded(8.0_f64.min(block.w / 6.0), if is_tall { 6.0 } else { 3.0 });
         let (usage, text) = inner.split_bottom(if is_tall { 6.0 } else { 3.0 }, 1.0);
-        let name_class = if is_muted(pod) { "t12 q" } else { "t13 b" };
+        let name_style = if is_muted(pod) { T12.quiet() } else { T13.bold() };
         let at = (text.x, text.center_y());
-        if painter.label_if_fits(at, text.w, &resources.workload, name_class) {
-            let amount_w = text.w - width_of(&resources.workload, name_class) - 6.0;
-            painter.label_if_fits((text.right(), at.1), amount_w, &demand.text, "t12 q e");
+        if painter.label_if_fits(at, text.w, &resources.workload, name_style) {
+            let amount_w = text.w - width_of(&resources.workload, name_style) - 6.0;
+            painter.label_if_fits(
+                (text.right(), at.1),
+                amount_w,
+                &demand.text,
+                T12.quiet().right(),
+            );
         }
 
         let used_w = usage.w * (demand.used as f64 / demand.request as f64).min(1.0);
@@ -145,12 +156,12 @@ pub fn draw_legend(painter: &mut Painter, area: Area) {
 
     let y = area.center_y();
     let (usage, limit) = (t!("node-resources-label-in-use"), t!("node-resources-label-limit"));
-    let usage_w = SAMPLE_W + 6.0 + width_of(usage, "t12");
+    let usage_w = SAMPLE_W + 6.0 + width_of(usage, T12);
     let (first, second) = area.centered(2.0 * usage_w + 14.0, area.h).split_left(usage_w, 14.0);
 
     painter.rect(first.x, y - 3.0, SAMPLE_W, 6.0, 3.0, "fill-bar");
     painter.across(second.x, second.x + SAMPLE_W, y, "edge limit");
     for (area, label) in [(first, usage), (second, limit)] {
-        painter.label((area.x + SAMPLE_W + 6.0, y), area.w, label, "t12 q");
+        painter.label((area.x + SAMPLE_W + 6.0, y), area.w, label, T12.quiet());
     }
 }

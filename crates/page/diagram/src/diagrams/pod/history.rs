@@ -11,6 +11,7 @@ use crate::diagrams::axis::Axis;
 use crate::diagrams::severity;
 use crate::painter::Painter;
 use crate::shapes::Look;
+use crate::style::{Ink, T12, T13, T14, TextStyle};
 use crate::text::width_of;
 
 const BAR_H_MAX: f64 = 42.0;
@@ -19,7 +20,7 @@ const MARKS_H: f64 = 9.0;
 const LINE_H: f64 = 16.0;
 /// The height of the axis with its labels, in a panel below the Pod.
 const AXIS_H: f64 = 42.0;
-const QUIET: &str = "t12 text-on-time-quiet";
+const QUIET: TextStyle = T12.ink(Ink::OnTimeQuiet);
 
 /// A container and the height in which its history is drawn.
 pub struct Lane<'a> {
@@ -112,9 +113,9 @@ fn draw_axis(painter: &mut Painter, panel: Area, head_h: f64, detail: &PodDetail
     painter.down(now, y, panel.bottom() - 12.0, "wire on-time");
     painter.time_axis([axis.from.1, axis.to.1], now, y);
     let now_label = t!("shared-label-now");
-    let now_w = width_of(now_label, "t13 b");
+    let now_w = width_of(now_label, T13.bold());
     let now_x = (now - now_w / 2.0).clamp(axis.from.1, panel.right() - 6.0 - now_w);
-    painter.label((now_x, label_y), now_w, now_label, "t13 b text-time");
+    painter.label((now_x, label_y), now_w, now_label, T13.bold().ink(Ink::OnTimeAccent));
 
     let created = detail.created as f64;
     let age = Axis {
@@ -124,9 +125,9 @@ fn draw_axis(painter: &mut Painter, panel: Area, head_h: f64, detail: &PodDetail
     };
     for tick in age.ticks(62.0) {
         let text = age_text((tick / 1e6).round() as u64, age.to.0 / 1e6);
-        let w = width_of(&text, "t13");
+        let w = width_of(&text, T13);
         let x = (age.x(tick) - w / 2.0).max(axis.from.1);
-        painter.label_if_fits((x, label_y), now_x - 8.0 - x, &text, "t13 text-time");
+        painter.label_if_fits((x, label_y), now_x - 8.0 - x, &text, T13.ink(Ink::OnTimeAccent));
     }
     Some(axis)
 }
@@ -178,23 +179,13 @@ fn draw_lane(painter: &mut Painter, axis: &Axis, lane: &Lane<'_>) {
 /// Draws the first caption that fits a bar. A failed run without one gets a cross.
 fn draw_caption(painter: &mut Painter, bar: Area, captions: [&str; 2], look: Look) {
     const CROSS: f64 = 14.0;
-    let color = if look == Look::Absent { "text-on-time-quiet" } else { "b text-on-time" };
+    let style =
+        if look == Look::Absent { T14.ink(Ink::OnTimeQuiet) } else { T14.bold().ink(Ink::OnTime) };
     let y = bar.center_y();
 
     let mut draw = |caption: &str| {
-        bar.h >= 34.0
-            && painter.label_if_fits(
-                (bar.x + 10.0, y),
-                bar.w - 18.0,
-                caption,
-                &format!("t14 {color}"),
-            )
-            || painter.label_if_fits(
-                (bar.x + 6.0, y),
-                bar.w - 10.0,
-                caption,
-                &format!("t12 {color}"),
-            )
+        bar.h >= 34.0 && painter.label_if_fits((bar.x + 10.0, y), bar.w - 18.0, caption, style)
+            || painter.label_if_fits((bar.x + 6.0, y), bar.w - 10.0, caption, style.sized(T12))
     };
     if bar.h >= LINE_H
         && !captions.into_iter().any(&mut draw)
@@ -250,7 +241,7 @@ fn draw_order(painter: &mut Painter, axis: &Axis, first: &Lane<'_>, next: &Lane<
                 (x + 10.0, y),
                 space,
                 t!("pod-label-finish-first"),
-                "t14 text-on-time-quiet",
+                T14.ink(Ink::OnTimeQuiet),
             );
         }
         ContainerRole::Sidecar if first.failures_h() == 0.0 => {

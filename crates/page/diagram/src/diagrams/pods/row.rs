@@ -6,7 +6,8 @@ use protocol::Item;
 
 use super::{BUTTON_H, DOT_PITCHES, Placement, PodGrid, dot_positions};
 use crate::area::Area;
-use crate::diagrams::fitting::{cut, hide, priority, promote};
+use crate::diagrams::fitting::{cut, priority, promote};
+use crate::diagrams::overflow::hide;
 
 const PITCH: f64 = DOT_PITCHES[3];
 const DOT_SIZE: f64 = 14.0;

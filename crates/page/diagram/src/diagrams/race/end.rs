@@ -16,6 +16,7 @@ use crate::diagrams::header::Header;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Card, Look};
+use crate::style::{Ink, T12};
 use crate::text::{lines, width_of};
 
 /// The lanes from the top. Those of kube-proxy follow, and then the requests.
@@ -91,12 +92,12 @@ fn draw_preview(painter: &mut Painter, lanes: &Lanes) {
     for (lane, (name, action)) in steps.into_iter().enumerate() {
         draw_name(painter, lanes.name_area(lane), Card { name, ..Card::default() }, Look::Absent);
 
-        let class = format!("{}-quiet", lanes.text_class());
+        let style = lanes.text_style().ink(Ink::OnTimeQuiet);
         painter.label_if_fits(
             (lanes.left(), lanes.y(lane)),
             lanes.right() - lanes.left(),
             action,
-            &class,
+            style,
         );
     }
 }
@@ -228,13 +229,13 @@ fn draw_bars(painter: &mut Painter, lanes: &Lanes, lane: usize, item: &Item, cro
         let bar = lanes.bar(lane, (from, to - 2.0));
         painter.time_bar(bar, &[], look);
 
-        let class = format!("b {}", lanes.text_class());
-        let text_end = from + 14.0 + width_of(&span.word, &class);
+        let style = lanes.text_style().bold();
+        let text_end = from + 14.0 + width_of(&span.word, style);
         let crossing = crossings.iter().rfind(|x| (from..text_end.min(to)).contains(x));
         let left = crossing.unwrap_or(&from) + 8.0;
         let at = (left, bar.center_y());
         let mut texts = forms(&span.word).into_iter();
-        let is_named = texts.any(|text| painter.label_if_fits(at, to - left - 5.0, text, &class));
+        let is_named = texts.any(|text| painter.label_if_fits(at, to - left - 5.0, text, style));
         if !is_named && look == Look::Failed {
             lanes.caption(painter, (bar.right() + 8.0, at.1), lanes.right(), &forms(&span.word));
         }
@@ -268,11 +269,11 @@ fn draw_events(
 
         if arrow_end.is_some() {
             lanes.caption(painter, (from + 12.0, y - 10.0), right, &texts);
-        } else if let [first, second] = &lines(&span.word, right - left, "t12", 3)[..]
+        } else if let [first, second] = &lines(&span.word, right - left, T12, 3)[..]
             && lanes.pitch >= 40.0
         {
-            painter.label((left, y - 7.5), right - left, first, "t12 text-on-time");
-            painter.label((left, y + 7.5), right - left, second, "t12 text-on-time");
+            painter.label((left, y - 7.5), right - left, first, T12.ink(Ink::OnTime));
+            painter.label((left, y + 7.5), right - left, second, T12.ink(Ink::OnTime));
         }
     }
 }

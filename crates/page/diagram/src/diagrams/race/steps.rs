@@ -83,7 +83,7 @@ fn draw_cause(scene: &mut Scene, lanes: &Lanes, cause: (usize, &Item), step: (us
 /// the marks, except in the first lane.
 fn draw_marks(painter: &mut Painter, lanes: &Lanes, lane: usize, item: &Item) {
     let y = lanes.y(lane);
-    let bar_class = format!("b {}", lanes.text_class());
+    let bar_style = lanes.text_style().bold();
     let mut extent = (lanes.right(), f64::MIN);
     let mut outside = "";
 
@@ -102,7 +102,7 @@ fn draw_marks(painter: &mut Painter, lanes: &Lanes, lane: usize, item: &Item) {
         }
 
         let is_named =
-            painter.label_if_fits((from + 8.0, y), to - from - 14.0, &span.word, &bar_class);
+            painter.label_if_fits((from + 8.0, y), to - from - 14.0, &span.word, bar_style);
         if !is_named && outside.is_empty() && lane > 0 {
             outside = &span.word;
         }
@@ -110,13 +110,13 @@ fn draw_marks(painter: &mut Painter, lanes: &Lanes, lane: usize, item: &Item) {
     }
 
     // If the caption is too long, only the duration after its colon is kept.
-    let class = lanes.text_class();
+    let style = lanes.text_style();
     let (before, after) = (extent.0 - lanes.left() - 10.0, lanes.right() - extent.1);
     let room = before.max(after);
     let duration = outside.rsplit(": ").next().unwrap_or_default();
-    let text = if width_of(outside, class) <= room { outside } else { duration };
-    match after >= before.min(width_of(text, class)) {
-        true => painter.label((extent.1 + 11.0, y), after, text, class),
-        false => painter.label((extent.0 - 20.0, y), before, text, &format!("{class} e")),
+    let text = if width_of(outside, style) <= room { outside } else { duration };
+    match after >= before.min(width_of(text, style)) {
+        true => painter.label((extent.1 + 11.0, y), after, text, style),
+        false => painter.label((extent.0 - 20.0, y), before, text, style.right()),
     }
 }

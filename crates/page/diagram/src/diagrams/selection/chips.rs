@@ -11,6 +11,7 @@ use crate::board::Board;
 use crate::diagrams::area::{children, model};
 use crate::scene::Scene;
 use crate::shapes::{CONTROL_H, ChipFill, Control};
+use crate::style::{T12, T14};
 use crate::text::width_of;
 
 /// The height of a small chip.
@@ -68,8 +69,8 @@ impl ChipStyle {
     /// Returns the width of a chip. Its knob always counts, so that a lesson's layout is the same.
     fn chip_w(self, text: &str) -> f64 {
         match self {
-            ChipStyle::Below(_) | ChipStyle::Beside => width_of(text, "t14 mono") + 52.0,
-            _ => width_of(text, "t12 mono") + SMALL_H + 9.0,
+            ChipStyle::Below(_) | ChipStyle::Beside => width_of(text, T14.mono()) + 52.0,
+            _ => width_of(text, T12.mono()) + SMALL_H + 9.0,
         }
     }
 }
@@ -168,7 +169,7 @@ pub fn selector_chip<'a>(subject: &'a Item, selector: &str, width: f64) -> Contr
         return Control::Chip { text, fill: ChipFill::Empty, handle };
     }
 
-    let text = if width_of(selector, "t12 mono") + 50.0 <= width {
+    let text = if width_of(selector, T12.mono()) + 50.0 <= width {
         selector.to_owned()
     } else {
         selector.split(',').map(without_prefix).collect::<Vec<_>>().join(",")

@@ -14,6 +14,7 @@ use crate::diagrams::selection::{draw_wire, wire_look};
 use crate::marks::glyph_of;
 use crate::scene::{Scene, Size};
 use crate::shapes::{Heading, Look, PANEL_RADIUS, PillStyle, pill_width, pod_status};
+use crate::style::{Ink, T12, T13, T15};
 use crate::text::width_of;
 
 const MARGIN_X: f64 = 10.0;
@@ -129,10 +130,10 @@ fn draw_wires(
         if let Some(look) = wire_look(&backend, board.hides_causes) {
             draw_wire(scene, &route, look);
         } else if pod.state.mark != StatusIcon::Terminating {
-            let class = format!("t12 b e {}", Look::Warning.text_class());
+            let style = T12.bold().right().ink(Ink::Warning);
             let at = (cell.x - 8.0, cell.center_y());
             let text = t!("service-label-not-routed");
-            scene.painter().label_if_fits(at, at.0 - card.right(), text, &class);
+            scene.painter().label_if_fits(at, at.0 - card.right(), text, style);
         }
     }
 }
@@ -163,9 +164,9 @@ fn draw_pod(scene: &mut Scene, pod: &Rc<Item>, cell: Area) {
     let status = problem.unwrap_or(pod_status(pod));
 
     let tagged = format!("{} · {status}", backend.image_tag);
-    let name_class = if cell.h >= LARGE_NAME_FROM_H { "t15 b" } else { "t13 b" };
-    let text_w = cell.w - pill_width(pod, cell.h) + width_of(&pod.label, name_class);
-    let has_tag = !backend.image_tag.is_empty() && width_of(&tagged, "t12") <= text_w;
+    let name_style = if cell.h >= LARGE_NAME_FROM_H { T15.bold() } else { T13.bold() };
+    let text_w = cell.w - pill_width(pod, cell.h) + width_of(&pod.label, name_style);
+    let has_tag = !backend.image_tag.is_empty() && width_of(&tagged, T12) <= text_w;
 
     let style = PillStyle {
         look: problem.map(|_| Look::Failed),

@@ -13,6 +13,7 @@ use crate::diagrams::subject::{SubjectCard, first_fitting};
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{CONTROL_H, ChipFill, Control, Look};
+use crate::style::{T12, T13, T15, T18, T20, TextStyle};
 use crate::text::width_of;
 
 const PADDING: f64 = 12.0;
@@ -25,7 +26,7 @@ const STRETCH_MAX: f64 = 1.5;
 /// The gaps between a label and its value, and between two rows that share a line.
 const LABEL_GAP: f64 = 6.0;
 const PAIR_GAP: f64 = 16.0;
-const LABEL: &str = "t13 q";
+const LABEL: TextStyle = T13.quiet();
 const PORTS_MAX: usize = 4;
 
 /// The contents of the card.
@@ -78,7 +79,7 @@ impl<'a> Card<'a> {
         let is_wrong = self.model.ports.iter().any(|port| port.is_wrong);
         let card = SubjectCard {
             item: self.item,
-            caption: first_fitting(&[&kind, &self.model.type_], title.w - 74.0, "t13"),
+            caption: first_fitting(&[&kind, &self.model.type_], title.w - 74.0, T13),
             look: if is_wrong { Look::Failed } else { Look::Normal },
             title: title.centered(title.w, if title.h >= 62.0 { 52.0 } else { 38.0 }),
             delete: self.item.delete_handle(),
@@ -195,7 +196,7 @@ fn first_and_count(values: &[String]) -> Option<String> {
 /// Shortens a hostname that is too long. Its end names the provider, and its start is generated.
 fn keep_domain(host: &str, width: f64) -> String {
     const START: usize = 4;
-    let fits = |text: &str| width_of(text, "t12 mono") <= width;
+    let fits = |text: &str| width_of(text, T12.mono()) <= width;
     if fits(host) {
         return host.into();
     }
@@ -225,8 +226,8 @@ impl Row<'_> {
 
     fn width(&self, label: Option<&String>) -> f64 {
         let value_w = match &self.value {
-            Value::Address(text) => width_of(text, "t15 b mono"),
-            Value::Text(text) => width_of(text, "t13 mono"),
+            Value::Address(text) => width_of(text, T15.bold().mono()),
+            Value::Text(text) => width_of(text, T13.mono()),
             Value::Control(control) => control.width(),
         };
         label.map_or(0.0, |label| width_of(label, LABEL)) + LABEL_GAP + value_w
@@ -242,11 +243,17 @@ impl Row<'_> {
         let label = first_fitting(&labels, area.w - self.width(None), LABEL);
         let value_w = area.w - width_of(label, LABEL) - LABEL_GAP;
 
-        let (text, classes): (&str, &[&str]) = match &self.value {
-            Value::Address(text) => {
-                (text, &["t20 b mono e", "t18 b mono e", "t15 b mono e", "t13 b mono e"])
-            }
-            Value::Text(text) => (text, &["t13 mono e", "t12 mono e"]),
+        let (text, styles): (&str, &[TextStyle]) = match &self.value {
+            Value::Address(text) => (
+                text,
+                &[
+                    T20.bold().mono().right(),
+                    T18.bold().mono().right(),
+                    T15.bold().mono().right(),
+                    T13.bold().mono().right(),
+                ],
+            ),
+            Value::Text(text) => (text, &[T13.mono().right(), T12.mono().right()]),
             Value::Control(control) => {
                 // A long selector takes its label's place. A port number always stays.
                 let has_label = self.labels.len() > 1 || control.width() * 0.9 <= value_w;
@@ -258,14 +265,14 @@ impl Row<'_> {
             }
         };
 
-        let class = classes.iter().find(|class| width_of(text, class) <= value_w);
+        let style = styles.iter().find(|style| width_of(text, **style) <= value_w);
         painter.label(at, area.w, label, LABEL);
         if !text.is_empty() {
             painter.name(
                 (area.right(), at.1),
                 value_w,
                 &keep_domain(text, value_w),
-                class.unwrap_or(&"t12 mono e"),
+                style.copied().unwrap_or(T12.mono().right()),
             );
         }
     }

@@ -12,6 +12,7 @@ use crate::board::Board;
 use crate::diagrams::area::children;
 use crate::scene::Scene;
 use crate::shapes::{Heading, Look, PANEL_RADIUS, PillStyle, pill_width};
+use crate::style::{Ink, T12, T13, T14};
 use crate::text::width_of;
 
 const PILL_W_MAX: f64 = 280.0;
@@ -124,7 +125,7 @@ impl Column<'_> {
             None if ordinal.is_desired => t!("drawing-pod-not-created").to_owned(),
             None => t!("statefulset-label-removed", name = self.pod_name()),
         };
-        let fits = width_of(&caption, "t13") <= pill.w - 16.0;
+        let fits = width_of(&caption, T13) <= pill.w - 16.0;
         scene.painter().placeholder(pill, &if fits { caption } else { self.pod_name() });
     }
 
@@ -187,7 +188,12 @@ impl Column<'_> {
                 let painter = scene.painter();
                 painter.panel(*area, Look::Absent);
                 let center = (area.center_x(), area.center_y());
-                painter.label_if_fits(center, area.w, t!("statefulset-label-no-claim"), "t12 q m");
+                painter.label_if_fits(
+                    center,
+                    area.w,
+                    t!("statefulset-label-no-claim"),
+                    T12.quiet().centered(),
+                );
                 continue;
             };
 
@@ -216,9 +222,9 @@ impl Column<'_> {
             _ => return,
         };
         // These widths break the text into two even lines.
-        let (w, size) = if area.w >= 92.0 { (92.0, "t14") } else { (area.w.min(78.0), "t12") };
+        let (w, size) = if area.w >= 92.0 { (92.0, T14) } else { (area.w.min(78.0), T12) };
         if area.w >= 66.0 && area.h >= 50.0 {
-            scene.painter().paragraph(Area { w, ..area }, text, &format!("{size} b text-accent"));
+            scene.painter().paragraph(Area { w, ..area }, text, size.bold().ink(Ink::Accent));
         }
     }
 
@@ -237,7 +243,7 @@ impl Column<'_> {
                 text.padded(0.0, 1.0).centered(text.w, if area.h >= 56.0 { 40.0 } else { 36.0 });
             let caption = match is_retained {
                 true => t!("statefulset-label-retained"),
-                false if width_of("PersistentVolumeClaim", "t12") <= text.w - 38.0 => {
+                false if width_of("PersistentVolumeClaim", T12) <= text.w - 38.0 => {
                     "PersistentVolumeClaim"
                 }
                 false => "PVC",
@@ -263,15 +269,15 @@ impl Column<'_> {
             let side = painter.cylinder(area, Look::Absent);
 
             let look = Look::of_problem(claim.state.mark);
-            let class = format!("t12 b {}", look.text_class());
-            return painter.paragraph(side.inset(4.0), &claim.state.word, &class);
+            let style = T12.bold().ink(look.ink());
+            return painter.paragraph(side.inset(4.0), &claim.state.word, style);
         };
 
         scene.painter().wire(&wire, self.storage_look());
         scene.object(volume, area, PANEL_RADIUS, &mut |painter, area| {
             let side = painter.cylinder(area, self.storage_look()).inset(4.0);
             let caption = match side.h >= 36.0 {
-                true if width_of("PersistentVolume", "t12") <= side.w => "PersistentVolume",
+                true if width_of("PersistentVolume", T12) <= side.w => "PersistentVolume",
                 true => "PV",
                 false => "",
             };

@@ -9,11 +9,12 @@ use protocol::{HandleKind, Item, Model, StatusIcon};
 use crate::area::{Area, count_fitting};
 use crate::board::Board;
 use crate::diagrams::area::model;
-use crate::diagrams::containers::{CHEVRON_W, fitting_class};
+use crate::diagrams::containers::CHEVRON_W;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{CONTROL_H, Control, Heading, KNOB_RADIUS, Look, PANEL_RADIUS, REGION_RADIUS};
-use crate::text::width_of;
+use crate::style::{Ink, T12, T13, T14, T15, T20, T24};
+use crate::text::{fitting_style, width_of};
 
 const PADDING: f64 = 8.0;
 const LINE_H: f64 = 19.0;
@@ -60,14 +61,19 @@ impl Contents<'_> {
 
         let x = area.center_x();
         if has_purpose {
-            painter.label_if_fits((x, lines.y + LINE_H / 2.0), area.w, self.purpose, "t13 q m");
+            painter.label_if_fits(
+                (x, lines.y + LINE_H / 2.0),
+                area.w,
+                self.purpose,
+                T13.quiet().centered(),
+            );
         }
         if has_details {
-            let class = format!("t12 m {}", self.look.text_class());
+            let style = T12.centered().ink(self.look.ink());
             let at = (x, lines.bottom() - LINE_H / 2.0);
             let mut texts =
                 (1..=self.details.len()).rev().map(|count| self.details[..count].join(" · "));
-            let _ = texts.any(|text| painter.label_if_fits(at, area.w, &text, &class));
+            let _ = texts.any(|text| painter.label_if_fits(at, area.w, &text, style));
         }
         control
     }
@@ -75,7 +81,7 @@ impl Contents<'_> {
     /// Returns the part of the heading's area that leaves space for a chevron after the name.
     fn name_space(&self, area: Area) -> Area {
         let needs_margin =
-            self.has_choices && width_of(self.name, "t24 b") + 2.0 * CHEVRON_W > area.w;
+            self.has_choices && width_of(self.name, T24.bold()) + 2.0 * CHEVRON_W > area.w;
         if needs_margin { area.inset(CHEVRON_W - 6.0) } else { area }
     }
 
@@ -84,7 +90,7 @@ impl Contents<'_> {
         let [kind, abbreviation] = self.kinds;
         let is_beside_knob = !self.glyph.is_empty() && area.h < HEADING_H_NAME + 20.0;
         let knobs_w = if is_beside_knob { 4.0 * KNOB_RADIUS + 8.0 } else { 0.0 };
-        let fits = width_of(kind, "t13") + knobs_w <= self.name_space(area).w;
+        let fits = width_of(kind, T13) + knobs_w <= self.name_space(area).w;
         Heading {
             glyph: self.glyph,
             caption: if fits { kind } else { abbreviation },
@@ -189,7 +195,7 @@ pub fn draw_volume(
     };
     let retain =
         Control::Switch { is_on: chain.is_retained, handle: volume.handle(HandleKind::Retain) };
-    let label_w = width_of("Retain", "t13 b") + 8.0;
+    let label_w = width_of("Retain", T13.bold()) + 8.0;
     let is_inline = label_w + retain.width() + PADDING <= area.w;
 
     let name = short_name(&volume.label);
@@ -217,8 +223,10 @@ pub fn draw_volume(
             control.centered(retain.width() + if is_inline { label_w } else { 0.0 }, control.h);
         let (switch, _) = row.split_right(retain.width(), 0.0);
         match is_inline {
-            true => painter.label((row.x, row.center_y()), label_w, "Retain", "t13 b"),
-            false => painter.label((row.center_x(), row.y + 7.0), row.w, "Retain", "t12 b m"),
+            true => painter.label((row.x, row.center_y()), label_w, "Retain", T13.bold()),
+            false => {
+                painter.label((row.center_x(), row.y + 7.0), row.w, "Retain", T12.bold().centered())
+            }
         }
         painter.control(switch.split_bottom(CONTROL_H, 0.0).0, &retain);
 
@@ -240,7 +248,7 @@ pub fn draw_reclaimed_volume(scene: &mut Scene, volume: &Rc<Item>, area: Area) {
             side.centered(side.w, HEADING_H_NAME + LOSS_H).split_bottom(LOSS_H, 0.0);
 
         let kind = "PersistentVolume";
-        let caption = if width_of(kind, "t13") <= heading.w { kind } else { "PV" };
+        let caption = if width_of(kind, T13) <= heading.w { kind } else { "PV" };
         painter.stacked_heading(heading, Heading { glyph: "", caption, name: &name });
         draw_loss(painter, status, &volume.state.word);
     });
@@ -258,9 +266,9 @@ pub fn draw_lost_disk(painter: &mut Painter, area: Area) {
 
 /// Draws a line in the failure color, as large as it fits.
 fn draw_loss(painter: &mut Painter, area: Area, text: &str) {
-    let size = fitting_class(text, area.w, &["t24 b", "t20 b", "t15 b", "t12 b"]);
+    let size = fitting_style(text, area.w, &[T24.bold(), T20.bold(), T15.bold(), T12.bold()]);
     let at = (area.center_x(), area.center_y());
-    painter.label(at, area.w, text, &format!("{size} m text-failed"));
+    painter.label(at, area.w, text, size.centered().ink(Ink::Failed));
 }
 
 /// Shortens the generated name of a provisioned volume: `pvc-81d2…`.
@@ -278,20 +286,21 @@ pub fn short_name(name: &str) -> String {
 fn draw_note(painter: &mut Painter, area: Area, title: &str, detail: &str, look: Look) {
     const PITCH: f64 = 17.0;
     let area = area.inset((area.w * 0.08).min(14.0));
-    let lines = crate::text::lines(detail, area.w, "t12", usize::MAX);
+    let lines = crate::text::lines(detail, area.w, T12, usize::MAX);
     let is_whole = !detail.is_empty() && lines.iter().all(|line| !line.contains('…'));
     let detail_h = lines.len() as f64 * PITCH;
     let detail_h = if is_whole && detail_h + 24.0 <= area.h { detail_h } else { 0.0 };
 
     let (top, below) = area.centered(area.w, 24.0 + detail_h).split_top(24.0, 0.0);
-    let class = format!(
-        "{} {}",
-        fitting_class(title, area.w, &["t15 b m", "t13 b m", "t12 b m"]),
-        look.text_class()
-    );
-    painter.label((top.center_x(), top.center_y()), area.w, title, &class);
+    let style = fitting_style(
+        title,
+        area.w,
+        &[T15.bold().centered(), T13.bold().centered(), T12.bold().centered()],
+    )
+    .ink(look.ink());
+    painter.label((top.center_x(), top.center_y()), area.w, title, style);
     if detail_h > 0.0 {
-        painter.paragraph(below, detail, "t12 q");
+        painter.paragraph(below, detail, T12.quiet());
     }
 }
 
@@ -324,9 +333,9 @@ pub fn draw_disk(
         let base_h = (local.h * 0.22).clamp(28.0, 50.0);
         painter.region_with_base(local, base_h, Look::Normal);
         let (base, above) = local.split_bottom(base_h, 0.0);
-        let class = if base_h >= 40.0 { "t20 b" } else { "t15 b" };
-        painter.label((14.0, base.center_y()), base.w - 20.0, &disk.label, class);
-        if base.w >= width_of(&disk.label, class) + 80.0 {
+        let style = if base_h >= 40.0 { T20.bold() } else { T15.bold() };
+        painter.label((14.0, base.center_y()), base.w - 20.0, &disk.label, style);
+        if base.w >= width_of(&disk.label, style) + 80.0 {
             for slit in 0..4 {
                 let x = base.right() - 16.0 - f64::from(slit) * 11.0;
                 painter.wire(
@@ -341,8 +350,8 @@ pub fn draw_disk(
             if local.h < 170.0 { 7.0 } else { 13.0 },
         );
         match chain.files.as_deref() {
-            None => painter.paragraph(space, t!("storage-label-files-unknown"), "t12 q"),
-            Some([]) => painter.paragraph(space, t!("storage-label-no-files"), "t13 q"),
+            None => painter.paragraph(space, t!("storage-label-files-unknown"), T12.quiet()),
+            Some([]) => painter.paragraph(space, t!("storage-label-no-files"), T13.quiet()),
             Some(files) => draw_files(painter, space, files, chain.file_count as usize, note),
         }
     });
@@ -353,12 +362,16 @@ fn draw_files(painter: &mut Painter, area: Area, files: &[DiskFile], total: usiz
     let has_note = !note.is_empty() && area.h >= FILE_H_MIN + 2.0 * LINE_H;
     let (note_area, area) = area.split_bottom(if has_note { LINE_H } else { 0.0 }, 0.0);
     if has_note {
-        let class = fitting_class(note, area.w, &["t14 b m text-ready", "t12 b m text-ready"]);
+        let style = fitting_style(
+            note,
+            area.w,
+            &[T14.bold().centered().ink(Ink::Ready), T12.bold().centered().ink(Ink::Ready)],
+        );
         painter.label_if_fits(
             (area.center_x(), note_area.center_y() + 4.0),
             area.w + 8.0,
             note,
-            class,
+            style,
         );
     }
 
@@ -383,12 +396,12 @@ fn draw_files(painter: &mut Painter, area: Area, files: &[DiskFile], total: usiz
             painter.icon((text.x + 9.0, row.center_y()), 17.0, "k-file");
             (_, text) = text.split_left(18.0, 6.0);
         }
-        let class = fitting_class(&file.name, text.w, &["t14 mono b", "t12 mono b"]);
-        painter.name((text.x, row.center_y()), text.w, &file.name, class);
+        let style = fitting_style(&file.name, text.w, &[T14.mono().bold(), T12.mono().bold()]);
+        painter.name((text.x, row.center_y()), text.w, &file.name, style);
     }
 
     if total > shown.len() {
         let text = t!("shared-label-more", count = total - shown.len());
-        painter.label((area.center_x(), rest.y + 6.0), area.w, &text, "t12 q m");
+        painter.label((area.center_x(), rest.y + 6.0), area.w, &text, T12.quiet().centered());
     }
 }

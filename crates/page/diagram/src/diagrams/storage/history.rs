@@ -8,13 +8,14 @@ use crate::area::Area;
 use crate::diagrams::axis::Axis;
 use crate::painter::Painter;
 use crate::shapes::Look;
+use crate::style::{Ink, T13, TextStyle};
 use crate::text::width_of;
 
 /// The range of the panel's height.
 pub const H_MIN: f64 = 70.0;
 pub const H_MAX: f64 = 94.0;
 
-const LABEL: &str = "t13 text-on-time-quiet";
+const LABEL: TextStyle = T13.ink(Ink::OnTimeQuiet);
 /// The space at the end of a deleted Pod's bar, for the icon.
 const DELETED_W: f64 = 26.0;
 
@@ -26,7 +27,7 @@ pub fn draw(painter: &mut Painter, panel: Area, chain: &Chain) {
     let now_label = t!("shared-label-now");
     let left =
         panel.x + 26.0 + labels.iter().map(|label| width_of(label, LABEL)).fold(0.0, f64::max);
-    let right = panel.right() - 12.0 - width_of(now_label, "t13 b");
+    let right = panel.right() - 12.0 - width_of(now_label, T13.bold());
     let Some(axis) = Axis::over(chain.window, left, right) else { return };
 
     let (rail, lanes) = panel.padded(0.0, 8.0).split_bottom(10.0, 3.0);
@@ -77,6 +78,6 @@ pub fn draw(painter: &mut Painter, panel: Area, chain: &Chain) {
         (now + 8.0, lanes[1].center_y()),
         panel.right() - now,
         now_label,
-        "t13 b text-time",
+        T13.bold().ink(Ink::OnTimeAccent),
     );
 }

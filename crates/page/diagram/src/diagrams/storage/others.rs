@@ -10,13 +10,14 @@ use protocol::{Item, Kind, Overflow, StatusIcon};
 use super::cards::short_name;
 use crate::area::Area;
 use crate::board::Board;
-use crate::diagrams::area::{children, listing, unsent};
-use crate::diagrams::fitting::{hide, more_w};
+use crate::diagrams::area::children;
+use crate::diagrams::overflow::{hide, listing, more_w, unsent};
 use crate::diagrams::severity;
 use crate::marks::glyph_of;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::Look;
+use crate::style::{T12, TextStyle};
 use crate::text::width_of;
 
 /// The height of the row.
@@ -24,7 +25,7 @@ pub const ROW_H: f64 = 28.0;
 
 const GAP: f64 = 6.0;
 const CHIP_W_MAX: f64 = 260.0;
-const NAME: &str = "t12 b";
+const NAME: TextStyle = T12.bold();
 /// The kinds in the row, with their names in the API.
 const KINDS: [(Kind, &str); 3] = [
     (Kind::Claim, "PersistentVolumeClaim"),
@@ -103,7 +104,7 @@ impl<'a> Others<'a> {
 
         for (label, count) in self.labeled_counts() {
             let w = more_w(count) * (1.0 - excess / buttons_w);
-            scene.painter().label((x + 4.0, area.center_y()), label_w(label), label, "t12 q");
+            scene.painter().label((x + 4.0, area.center_y()), label_w(label), label, T12.quiet());
             let button = Area { x: x + label_w(label), w, ..area.centered(area.w, 24.0) };
             scene.count_context(button, count.clone());
             x = button.right() + GAP;
@@ -118,7 +119,7 @@ fn need(item: &Item) -> u8 {
 }
 
 fn label_w(label: &str) -> f64 {
-    width_of(label, "t12") + 10.0
+    width_of(label, T12) + 10.0
 }
 
 /// Returns the text after a chip's name: the status, or the kind of a StorageClass.
@@ -127,8 +128,7 @@ fn caption(item: &Item) -> &str {
 }
 
 fn chip_w(item: &Item) -> f64 {
-    (44.0 + width_of(&short_name(&item.label), NAME) + width_of(caption(item), "t12"))
-        .min(CHIP_W_MAX)
+    (44.0 + width_of(&short_name(&item.label), NAME) + width_of(caption(item), T12)).min(CHIP_W_MAX)
 }
 
 fn draw_chip(painter: &mut Painter, area: Area, item: &Item) {
@@ -139,7 +139,7 @@ fn draw_chip(painter: &mut Painter, area: Area, item: &Item) {
     let (icon, text) = area.inset(8.0).split_left(16.0, 5.0);
     painter.icon((icon.center_x(), y), 16.0, glyph_of(item.kind));
 
-    let (status, name) = text.split_right(width_of(caption(item), "t12").min(text.w * 0.7), 6.0);
+    let (status, name) = text.split_right(width_of(caption(item), T12).min(text.w * 0.7), 6.0);
     painter.name((name.x, y), name.w, &short_name(&item.label), NAME);
-    painter.label((status.x, y), status.w, caption(item), &format!("t12 {}", look.text_class()));
+    painter.label((status.x, y), status.w, caption(item), T12.ink(look.ink()));
 }

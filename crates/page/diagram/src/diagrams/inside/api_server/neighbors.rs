@@ -7,11 +7,12 @@ use protocol::{HandleKind, Item, Kind};
 
 use super::{Parts, RESPONSE_STEP, STORE_STEP, Sent, WATCH_STEP};
 use crate::area::{Area, Point, count_fitting};
-use crate::diagrams::inside::wrapped::{draw_lines, height_of, largest, wrap};
+use crate::diagrams::inside::wrapped::{draw_lines, height_of, wrap};
 use crate::painter::{Painter, n};
 use crate::scene::Scene;
-use crate::shapes::{Look, PillStyle, Steel, pill_width};
-use crate::text::width_of;
+use crate::shapes::{Look, PillStyle, pill_width};
+use crate::style::{Ink, T12, T13, T14, T15, T18};
+use crate::text::{fitting_style, width_of};
 
 const WATCHERS_TITLE_H: f64 = 20.0;
 const WATCHER_H_MIN: f64 = 21.0;
@@ -28,14 +29,14 @@ pub fn draw_sender(scene: &mut Scene, sender: &Rc<Item>, area: Area) {
         let (knob, mut text) = area.inset(4.0).split_right(handle.map_or(0.0, |_| 22.0), 0.0);
         painter.knob((knob.center_x(), knob.center_y()), 11.0, handle);
 
-        let has_icon = width_of(&sender.label, "t13 b") + ICON_W + 6.0 <= text.w;
+        let has_icon = width_of(&sender.label, T13.bold()) + ICON_W + 6.0 <= text.w;
         if has_icon {
             draw_user(painter, (text.x + ICON_W / 2.0, text.center_y()));
         }
         text = text.split_left(if has_icon { ICON_W } else { 0.0 }, 3.0).1;
 
-        let class = largest(&sender.label, text.w, &["t15 b", "t13 b", "t12 b"]);
-        draw_lines(painter, text, &wrap(&sender.label, text.w, class, 2));
+        let style = fitting_style(&sender.label, text.w, &[T15.bold(), T13.bold(), T12.bold()]);
+        draw_lines(painter, text, &wrap(&sender.label, text.w, style, 2));
     });
 }
 
@@ -64,7 +65,7 @@ pub(super) fn draw_object(scene: &mut Scene, parts: &Parts<'_>, area: Area) {
     let Some((object, request)) = parts.object.zip(parts.request) else { return };
     let action = request.model.action.as_str();
     let fits_pill =
-        pill_width(object, area.h) - KNOB_W <= area.w && width_of(action, "t12") + 44.0 <= area.w;
+        pill_width(object, area.h) - KNOB_W <= area.w && width_of(action, T12) + 44.0 <= area.w;
 
     scene.at_step(0, |scene| {
         if object.kind == Kind::Pod && fits_pill {
@@ -76,11 +77,12 @@ pub(super) fn draw_object(scene: &mut Scene, parts: &Parts<'_>, area: Area) {
         scene.object(object, area, 11.0, &mut |painter, area| {
             painter.panel(area, Look::Active);
             let (x, y, w) = (area.center_x(), area.center_y(), area.w - 8.0);
-            let class = largest(&object.label, w, &["t14 b m", "t12 b m"]);
+            let class =
+                fitting_style(&object.label, w, &[T14.bold().centered(), T12.bold().centered()]);
             painter.name((x, y - 8.0), w, &object.label, class);
 
             let verb = action.split(' ').next().unwrap_or_default();
-            painter.first_label((x, y + 8.5), w, &[action, verb], "t12 q m");
+            painter.first_label((x, y + 8.5), w, &[action, verb], T12.quiet().centered());
         });
     });
 }
@@ -97,9 +99,9 @@ fn draw_tag(scene: &mut Scene, request: Sent<'_>, area: Area) {
 
     scene.object(request.item, area, 6.0, &mut |painter, area| {
         painter.rounded(area, 6.0, fill);
-        let size = largest(status, area.w - 8.0, &["t14 b", "t12 b"]);
-        let class = format!("{size} m text-on-fill");
-        painter.label((area.center_x(), area.center_y()), area.w, status, &class);
+        let size = fitting_style(status, area.w - 8.0, &[T14.bold(), T12.bold()]);
+        let style = size.centered().ink(Ink::OnFill);
+        painter.label((area.center_x(), area.center_y()), area.w, status, style);
     });
 }
 
@@ -109,8 +111,8 @@ pub(super) fn draw_rejected_sender(scene: &mut Scene, rejection: Sent<'_>, side:
     draw_tag(scene, rejection, tag);
 
     let user = &rejection.model.user;
-    let mut lines = wrap(t!("drawing-apiserver-last-rejection"), side.w, "t12 q", 1);
-    lines.extend(wrap(user, side.w, largest(user, side.w, &["t14 b", "t12 b"]), 2));
+    let mut lines = wrap(t!("drawing-apiserver-last-rejection"), side.w, T12.quiet(), 1);
+    lines.extend(wrap(user, side.w, fitting_style(user, side.w, &[T14.bold(), T12.bold()]), 2));
     let h = height_of(&lines);
     draw_lines(scene.painter(), Area { y: tag.y - h - 3.0, h, ..side }, &lines);
 }
@@ -119,15 +121,15 @@ pub(super) fn draw_rejected_sender(scene: &mut Scene, rejection: Sent<'_>, side:
 pub(super) fn draw_store(scene: &mut Scene, parts: &Parts<'_>, area: Area) {
     let has_quorum = Look::of_problem(parts.store.state.mark) == Look::Normal;
     let (note, note_color) = match has_quorum {
-        true => (parts.written_key(), Steel::Active.text_class()),
-        false => (parts.store.state.word.as_str(), "text-failed"),
+        true => (parts.written_key(), Ink::SteelActive),
+        false => (parts.store.state.word.as_str(), Ink::Failed),
     };
-    let color = if has_quorum { "text-on-steel" } else { "" };
+    let color = if has_quorum { Ink::OnSteel } else { Ink::Normal };
 
     scene.object(parts.store, area, 13.0, &mut |painter, area| {
         painter.component_body(area, has_quorum);
         let note_lines =
-            |w: f64, lines_max| wrap(note, w, &format!("t12 b m {note_color}"), lines_max);
+            |w: f64, lines_max| wrap(note, w, T12.bold().centered().ink(note_color), lines_max);
 
         if area.h < 70.0 {
             let (title, rest) = area.split_left(if area.w < 140.0 { area.w } else { 54.0 }, 0.0);
@@ -135,7 +137,7 @@ pub(super) fn draw_store(scene: &mut Scene, parts: &Parts<'_>, area: Area) {
                 (title.center_x(), title.center_y()),
                 title.w,
                 "etcd",
-                &format!("t14 b m {color}"),
+                T14.bold().centered().ink(color),
             );
             let lines = note_lines(rest.w - 8.0, usize::MAX);
             if rest.w > 0.0 && lines.len() <= 2 {
@@ -149,7 +151,7 @@ pub(super) fn draw_store(scene: &mut Scene, parts: &Parts<'_>, area: Area) {
             (title.center_x(), title.center_y()),
             title.w,
             "etcd",
-            &format!("t18 b m {color}"),
+            T18.bold().centered().ink(color),
         );
         let lines = note_lines(rest.w, 4);
         let (key, middle) = rest.split_bottom(height_of(&lines).max(16.0) + 4.0, 0.0);
@@ -186,7 +188,7 @@ pub(super) fn draw_watchers(scene: &mut Scene, parts: &Parts<'_>, area: Area, so
         (title.x + 2.0, title.center_y()),
         title.w,
         t!("drawing-apiserver-watchers"),
-        "t12 b q",
+        T12.bold().quiet(),
     );
 
     // A watcher without an event has a second line.
@@ -218,7 +220,7 @@ pub(super) fn draw_watchers(scene: &mut Scene, parts: &Parts<'_>, area: Area, so
         }
         if let Some(row) = rows.get(watchers.len()) {
             let more = t!("drawing-apiserver-more", count = hidden);
-            scene.painter().label((row.x + 8.0, row.center_y()), row.w - 8.0, &more, "t12 q");
+            scene.painter().label((row.x + 8.0, row.center_y()), row.w - 8.0, &more, T12.quiet());
         }
     });
 }
@@ -227,16 +229,18 @@ fn draw_watcher(painter: &mut Painter, item: &Item, count: u32, area: Area) {
     if count == 0 {
         painter.rounded(area, 8.0, "shape-panel is-absent");
         let text = area.inset(8.0);
-        let lines =
-            [wrap(&item.label, text.w, "t12 b q", 1), wrap(&item.state.word, text.w, "t12 q", 1)];
+        let lines = [
+            wrap(&item.label, text.w, T12.bold().quiet(), 1),
+            wrap(&item.state.word, text.w, T12.quiet(), 1),
+        ];
         return draw_lines(painter, text, &lines.concat());
     }
 
     painter.rounded(area, 8.0, "machine");
     painter.circle(14.0, area.center_y(), 4.5, "steel-line steel-active");
     let name = if count > 1 { format!("{count} × {}", item.label) } else { item.label.clone() };
-    let size = largest(&name, area.w - 30.0, &["t13 b", "t12 b"]);
-    painter.label((26.0, area.center_y()), area.w - 28.0, &name, &format!("{size} text-on-steel"));
+    let size = fitting_style(&name, area.w - 30.0, &[T13.bold(), T12.bold()]);
+    painter.label((26.0, area.center_y()), area.w - 28.0, &name, size.ink(Ink::OnSteel));
 }
 
 /// Draws the number of components that were sent an event, with a wire from `source_y` above.
@@ -255,7 +259,7 @@ pub(super) fn draw_watcher_count(scene: &mut Scene, parts: &Parts<'_>, area: Are
             (area.center_x(), area.center_y()),
             area.w,
             &text,
-            "t12 b m text-on-steel",
+            T12.bold().centered().ink(Ink::OnSteel),
         );
     });
 }

@@ -9,11 +9,12 @@ use protocol::model::inside::api_server::{Finding, Outcome, Part, STAGES};
 use super::{Parts, Sent, WATCH_STEP, idle_text, neighbors, part_of};
 use crate::area::{Area, Point};
 use crate::diagrams::inside::Frame;
-use crate::diagrams::inside::wrapped::{Line, draw_lines, height_of, largest, wrap};
+use crate::diagrams::inside::wrapped::{Line, draw_lines, height_of, wrap};
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Badge, Steel, small_button_width};
-use crate::text::width_of;
+use crate::style::{Anchor, Ink, T12, T13, T14, T15, TextStyle};
+use crate::text::{fitting_style, width_of};
 
 /// The stages' shares of the width, by the length of what they usually find.
 const WIDTHS: [f64; 6] = [1.19, 1.04, 1.38, 0.82, 1.11, 0.73];
@@ -160,7 +161,7 @@ impl Course {
             let place = self.places[stage].local();
             scene.object(item, self.places[stage].whole, 8.0, &mut |painter, _| {
                 let is_reached = *outcome != Outcome::NotReached;
-                let color = if is_reached { "text-on-steel" } else { Steel::Idle.text_class() };
+                let color = if is_reached { Ink::OnSteel } else { Ink::OnSteelQuiet };
                 self.draw_title(painter, item, place.title, color);
 
                 painter.at_step(stage + 1, |painter| {
@@ -186,10 +187,10 @@ impl Course {
             scene.object(item, whole, 8.0, &mut |painter, _| {
                 let (x, y) = place.badge;
                 if frame.is_running {
-                    self.draw_title(painter, item, place.title, "text-on-steel");
+                    self.draw_title(painter, item, place.title, Ink::OnSteel);
                     painter.badge(place.badge, self.radius, Badge::Waiting);
                 } else {
-                    self.draw_title(painter, item, place.title, "q");
+                    self.draw_title(painter, item, place.title, Ink::Quiet);
                     painter.circle(x, y, self.radius - 1.0, "shape-panel is-absent");
                 }
             });
@@ -202,22 +203,23 @@ impl Course {
         }
         let (text, button) = space.centered(space.w - 24.0, 100.0).split_top(62.0, 4.0);
         let (sentence, color) = idle_text(frame, parts);
-        scene.painter().paragraph(text, sentence, &format!("t15 b {color}"));
+        scene.painter().paragraph(text, sentence, T15.bold().ink(color));
 
         let label = t!("inside-plug");
         let button = button.centered(small_button_width(label, 30.0), 30.0);
         scene.painter().small_button(button, label, frame.plug_handle());
     }
 
-    fn draw_title(&self, painter: &mut Painter, item: &Rc<Item>, area: Area, color: &str) {
+    fn draw_title(&self, painter: &mut Painter, item: &Rc<Item>, area: Area, color: Ink) {
         let longest_word = item.label.split(' ').max_by_key(|word| word.len()).unwrap_or_default();
         let size = match self.places[0].title.w >= 112.0 {
-            true => largest(longest_word, area.w, &["t14 b", "t13 b"]),
-            false => "t12 b",
+            true => fitting_style(longest_word, area.w, &[T14.bold(), T13.bold()]),
+            false => T12.bold(),
         };
-        let class = format!("{size} {color} {}", if self.is_vertical { "" } else { "m" });
+        let style =
+            size.ink(color).anchor(if self.is_vertical { Anchor::Left } else { Anchor::Center });
         let words = item.label.splitn(if area.h >= 30.0 { 2 } else { 1 }, ' ');
-        let lines: Vec<Line> = words.map(|word| (word.into(), class.clone())).collect();
+        let lines: Vec<Line> = words.map(|word| (word.into(), style.clone())).collect();
         draw_lines(painter, area, &lines);
     }
 
@@ -235,7 +237,7 @@ impl Course {
                 wrap(
                     &finding.caption,
                     space.w - 2.0 * padding,
-                    "t12 m text-on-steel-quiet",
+                    T12.centered().ink(Ink::OnSteelQuiet),
                     lines_max,
                 )
             }
@@ -266,8 +268,12 @@ impl Course {
         }
 
         let (x, y) = (cache.center_x(), cache.center_y());
-        let lines =
-            wrap(t!("drawing-apiserver-watch-cache"), cache.w - 16.0, "t12 b m text-on-steel", 2);
+        let lines = wrap(
+            t!("drawing-apiserver-watch-cache"),
+            cache.w - 16.0,
+            T12.bold().centered().ink(Ink::OnSteel),
+            2,
+        );
         scene.painter().at_step(WATCH_STEP, |painter| {
             painter.pointed(&[(x, top), (x, cache.y)], 9.0, Steel::Active.class());
             painter.line(
@@ -289,12 +295,12 @@ impl Course {
         }
 
         let text = self.band.inset(10.0);
-        let lines_of = |words: &str, size: &str, lines_max: usize| {
-            wrap(words, text.w, &format!("{size} m {}", Steel::Failed.text_class()), lines_max)
+        let lines_of = |words: &str, size: TextStyle, lines_max: usize| {
+            wrap(words, text.w, size.centered().ink(Ink::SteelFailed), lines_max)
         };
-        let mut whole = ["t14", "t12"].into_iter().map(|size| lines_of(message, size, usize::MAX));
+        let mut whole = [T14, T12].into_iter().map(|size| lines_of(message, size, usize::MAX));
         let fitting = whole.find(|lines| height_of(lines) <= text.h);
-        let lines = fitting.unwrap_or_else(|| lines_of(&request.model.reason, "t14", 2));
+        let lines = fitting.unwrap_or_else(|| lines_of(&request.model.reason, T14, 2));
 
         scene.painter().at_step(stage + 2, |painter| {
             painter.steel_well(self.band);
@@ -339,8 +345,8 @@ impl Course {
 
     /// Draws a reason after its cross, or else above the line and right of `free_from`.
     fn draw_reason(&self, painter: &mut Painter, reason: &str, (x, y): Point, free_from: f64) {
-        let class = format!("t13 b {}", Steel::Failed.text_class());
-        let w = width_of(reason, &class) + 16.0;
+        let style = T13.bold().ink(Ink::SteelFailed);
+        let w = width_of(reason, style) + 16.0;
 
         let well = match x + 12.0 + w <= self.band.right() {
             true => Area { x, y: y - 12.0, w: w + 12.0, h: 24.0 },
@@ -348,20 +354,20 @@ impl Course {
         };
         if well.x >= free_from || well.center_y() == y {
             painter.steel_well(well);
-            painter.label((well.right() - w + 8.0, well.center_y()), w, reason, &class);
+            painter.label((well.right() - w + 8.0, well.center_y()), w, reason, style);
         }
     }
 
     /// Names the last rejection above its line. Returns where the text ends.
     fn draw_rejection_caption(&self, scene: &mut Scene, rejection: Sent<'_>) -> f64 {
-        const CLASS: &str = "t12 text-on-steel-quiet";
+        const STYLE: TextStyle = T12.ink(Ink::OnSteelQuiet);
         let caption = rejection_caption(rejection);
-        let w = (width_of(&caption, CLASS) + 12.0).min(self.band.w);
+        let w = (width_of(&caption, STYLE) + 12.0).min(self.band.w);
 
         let area = Area { y: self.band.y + 1.0, w, h: 18.0, ..self.band };
         scene.object(rejection.item, area, 8.0, &mut |painter, area| {
             painter.steel_well(area);
-            painter.label((6.0, area.center_y()), w - 12.0, &caption, CLASS);
+            painter.label((6.0, area.center_y()), w - 12.0, &caption, STYLE);
         });
         area.right() + 4.0
     }
@@ -370,13 +376,8 @@ impl Course {
         // The request's own line passes on the left.
         let (_, area) = self.band.split_left(30.0, 0.0);
         let mut lines =
-            wrap(&rejection_caption(rejection), area.w - 16.0, "t12 text-on-steel-quiet", 1);
-        lines.extend(wrap(
-            reason,
-            area.w - 16.0,
-            &format!("t12 b {}", Steel::Failed.text_class()),
-            2,
-        ));
+            wrap(&rejection_caption(rejection), area.w - 16.0, T12.ink(Ink::OnSteelQuiet), 1);
+        lines.extend(wrap(reason, area.w - 16.0, T12.bold().ink(Ink::SteelFailed), 2));
 
         scene.object(rejection.item, area, 8.0, &mut |painter, area| {
             painter.steel_well(area);
@@ -413,12 +414,12 @@ fn rejection_caption(rejection: Sent<'_>) -> String {
 
 /// Returns a finding's caption and value. The caption is left out if both don't fit.
 fn finding_lines(finding: &Finding, outcome: Outcome, space: Area) -> Vec<Line> {
-    let color = if outcome == Outcome::Rejected { "text-failed" } else { "" };
-    let size = largest(&finding.value, space.w - 4.0, &["t14 b", "t13 b", "t12 b"]);
+    let color = if outcome == Outcome::Rejected { Ink::Failed } else { Ink::Normal };
+    let size = fitting_style(&finding.value, space.w - 4.0, &[T14.bold(), T13.bold(), T12.bold()]);
     let lines_max = ((space.h / CHANGE_H) as usize).clamp(1, 3);
 
-    let value = wrap(&finding.value, space.w, &format!("{size} m {color}"), lines_max);
-    let both = [wrap(&finding.caption, space.w, "t12 m q", 2), value.clone()].concat();
+    let value = wrap(&finding.value, space.w, size.centered().ink(color), lines_max);
+    let both = [wrap(&finding.caption, space.w, T12.centered().quiet(), 2), value.clone()].concat();
     if height_of(&both) <= space.h { both } else { value }
 }
 
@@ -429,10 +430,10 @@ fn change_lines(changes: &[String], space: Area) -> Vec<Line> {
 
     let mut lines = Vec::new();
     for (index, change) in changes.iter().enumerate() {
-        let wrapped = wrap(change, space.w, "t12 b text-accent", 2);
+        let wrapped = wrap(change, space.w, T12.bold().ink(Ink::Accent), 2);
         let left = changes.len() - index;
         if lines.len() + wrapped.len() + usize::from(left > 1) > lines_max {
-            lines.push((t!("drawing-apiserver-more", count = left), "t12 q".into()));
+            lines.push((t!("drawing-apiserver-more", count = left), T12.quiet().into()));
             break;
         }
         lines.extend(wrapped);

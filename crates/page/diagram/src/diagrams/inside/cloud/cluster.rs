@@ -7,11 +7,11 @@ use protocol::{HandleKind, Item, StatusIcon};
 use super::{Frame, Plan, Rows, TITLE_H, parts, step};
 use crate::area::Area;
 use crate::board::Board;
-use crate::diagrams::inside::managers::font_for;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{ChipFill, Look, PANEL_RADIUS};
-use crate::text::width_of;
+use crate::style::{Ink, T12, T13, T14, T15, T18, T20, T24, TextStyle};
+use crate::text::{fitting_style, width_of};
 
 impl Rows {
     pub(super) fn of(&self, role: Role) -> Area {
@@ -67,8 +67,8 @@ fn draw_service(painter: &mut Painter, area: Area, item: &Item, service: &Servic
         if !has_fields {
             return row;
         }
-        let (name, value) = row.split_left(width_of(field, "t12"), 8.0);
-        painter.label((name.x, name.center_y()), name.w, field, "t12 q");
+        let (name, value) = row.split_left(width_of(field, T12), 8.0);
+        painter.label((name.x, name.center_y()), name.w, field, T12.quiet());
         if field == t!("provider-type") { value } else { row.split_left(62.0, 0.0).1 }
     };
     let type_ = value_of(rows[1], t!("provider-type"));
@@ -81,26 +81,26 @@ fn draw_service(painter: &mut Painter, area: Area, item: &Item, service: &Servic
         (cluster_ip.x, cluster_ip.center_y()),
         cluster_ip.w,
         &service.cluster_ip,
-        "t12",
+        T12,
     );
 
-    let class = match item.state.mark {
-        StatusIcon::Ready => "t12 b text-accent",
-        StatusIcon::Pending => "t12 b text-warning",
-        _ => "t12 q",
+    let style = match item.state.mark {
+        StatusIcon::Ready => T12.bold().ink(Ink::Accent),
+        StatusIcon::Pending => T12.bold().ink(Ink::Warning),
+        _ => T12.quiet(),
     };
-    let address = short_address(&service.external, external.w, class);
-    painter.name((external.x, external.center_y()), external.w, &address, class);
+    let address = short_address(&service.external, external.w, style);
+    painter.name((external.x, external.center_y()), external.w, &address, style);
 }
 
 /// Leaves out the generated part of a hostname that doesn't fit: `a1-…amazonaws.com`.
-fn short_address(address: &str, width: f64, class: &str) -> String {
+fn short_address(address: &str, width: f64, style: TextStyle) -> String {
     let domain = address.rmatch_indices('.').nth(1).map(|(dot, _)| &address[dot + 1..]);
-    match domain.filter(|_| width_of(address, class) > width) {
+    match domain.filter(|_| width_of(address, style) > width) {
         Some(domain) => {
             let short = |kept: usize| format!("{}-…{domain}", address.get(..kept).unwrap_or(""));
             let mut forms = [6, 4, 2].into_iter().map(short);
-            forms.find(|form| width_of(form, class) <= width).unwrap_or_else(|| short(1))
+            forms.find(|form| width_of(form, style) <= width).unwrap_or_else(|| short(1))
         }
         None => address.into(),
     }
@@ -110,16 +110,17 @@ fn draw_no_service(painter: &mut Painter, area: Area, item: &Item) {
     let handle = item.handles.first();
     let (button, text) =
         area.centered(area.w, 70.0).split_bottom(handle.map_or(0.0, |_| 32.0), 0.0);
-    painter.paragraph(text, &item.label, "t13 q");
+    painter.paragraph(text, &item.label, T13.quiet());
     painter.centered_button(button.inset(-5.0), handle.map_or("", |handle| &handle.label), handle);
 }
 
 /// Draws a name, with a note below it if one fits.
 fn draw_summary(painter: &mut Painter, area: Area, item: &Item) {
     let notes = [item.state.note.as_str(), &item.state.word];
-    let has_note = painter.first_label((area.x, area.center_y() + 9.0), area.w, &notes, "t12 q");
+    let has_note =
+        painter.first_label((area.x, area.center_y() + 9.0), area.w, &notes, T12.quiet());
     let y = area.center_y() - if has_note { 8.0 } else { 0.0 };
-    painter.label((area.x, y), area.w, &item.label, "t14 b");
+    painter.label((area.x, y), area.w, &item.label, T14.bold());
 }
 
 /// Draws the component with its controllers.
@@ -128,17 +129,18 @@ pub fn draw_component(scene: &mut Scene, board: &Board, plan: &Plan, frame: &Fra
     for (item, _) in parts(board).filter(|(_, part)| **part == Part::Component) {
         scene.object(item, plan.component, 13.0, &mut |painter, area| {
             painter.component_body(area, is_running);
-            let color = if is_running { "text-on-steel" } else { "text-failed" };
-            let class =
-                format!("{} m {color}", font_for(&item.label, area.w - 8.0, &["t13 b", "t12 b"]));
+            let color = if is_running { Ink::OnSteel } else { Ink::Failed };
+            let style = fitting_style(&item.label, area.w - 8.0, &[T13.bold(), T12.bold()])
+                .centered()
+                .ink(color);
             let (x, y) = (area.center_x(), TITLE_H / 2.0 + 4.0);
-            if plan.is_stacked || painter.label_if_fits((x, y), area.w - 8.0, &item.label, &class) {
+            if plan.is_stacked || painter.label_if_fits((x, y), area.w - 8.0, &item.label, style) {
                 return;
             }
 
             let (start, end) = item.label.split_at(item.label.rfind('-').map_or(0, |at| at + 1));
-            painter.label_if_fits((x, y - 6.0), area.w - 8.0, start, &class);
-            painter.label_if_fits((x, y + 7.0), area.w - 8.0, end, &class);
+            painter.label_if_fits((x, y - 6.0), area.w - 8.0, start, style);
+            painter.label_if_fits((x, y + 7.0), area.w - 8.0, end, style);
         });
     }
 
@@ -157,14 +159,10 @@ pub fn draw_component(scene: &mut Scene, board: &Board, plan: &Plan, frame: &Fra
     }
 
     if !parts(board).any(|(_, part)| *part == Part::RouteTable) {
-        let color = if is_running { "text-on-steel-quiet" } else { "q" };
+        let color = if is_running { Ink::OnSteelQuiet } else { Ink::Quiet };
         let area = plan.controllers.route;
         scene.painter().rounded(area, PANEL_RADIUS, "outline-absent");
-        scene.painter().paragraph(
-            area.inset(4.0),
-            t!("provider-no-routes"),
-            &format!("t12 {color}"),
-        );
+        scene.painter().paragraph(area.inset(4.0), t!("provider-no-routes"), T12.ink(color));
     }
 }
 
@@ -176,31 +174,31 @@ fn draw_controller(
     frame: &Frame<'_>,
 ) {
     let (fill, color) = match controller.progress {
-        Progress::Done => ("steel-fill steel-active", "text-on-lamp"),
-        Progress::Failed => ("steel-fill steel-failed", "text-on-lamp"),
-        Progress::Idle if frame.is_running => ("steel-part", "text-on-steel"),
-        Progress::Idle => ("shape-panel is-absent", "q"),
+        Progress::Done => ("steel-fill steel-active", Ink::OnLamp),
+        Progress::Failed => ("steel-fill steel-failed", Ink::OnLamp),
+        Progress::Idle if frame.is_running => ("steel-part", Ink::OnSteel),
+        Progress::Idle => ("shape-panel is-absent", Ink::Quiet),
     };
     painter.rounded(area, PANEL_RADIUS, fill);
 
     let width = area.w - 4.0;
     let is_service = controller.role == Role::Service;
-    let fonts = ["t18 b", "t15 b", "t14 b", "t13 b", "t12 b"];
-    let name_font = font_for(&item.label, width - 20.0, &fonts[usize::from(!is_service)..]);
+    let fonts = [T18.bold(), T15.bold(), T14.bold(), T13.bold(), T12.bold()];
+    let name_font = fitting_style(&item.label, width - 20.0, &fonts[usize::from(!is_service)..]);
 
     let mut lines = vec![(item.label.clone(), name_font)];
     let word = &item.state.word;
-    let word_font = font_for(word, width - 12.0, &["t14", "t12"]);
+    let word_font = fitting_style(word, width - 12.0, &[T14, T12]);
     if !word.is_empty() && width_of(word, word_font) <= width {
-        lines.push((word.clone(), if area.h < 100.0 { "t12" } else { word_font }));
+        lines.push((word.clone(), if area.h < 100.0 { T12 } else { word_font }));
     }
     if let Some((port, node_port)) = controller.ports {
         let text = format!("{port} → {node_port}");
-        let fonts = ["t24 b", "t20 b", "t18 b", "t15 b", "t12 b"];
-        let font = font_for(&text, width - 8.0, &fonts[usize::from(area.h < 100.0)..]);
+        let fonts = [T24.bold(), T20.bold(), T18.bold(), T15.bold(), T12.bold()];
+        let font = fitting_style(&text, width - 8.0, &fonts[usize::from(area.h < 100.0)..]);
         lines.push((text, font));
     }
-    lines.extend(controller.nodes.map(|count| (t!("provider-on-nodes", count), "t13")));
+    lines.extend(controller.nodes.map(|count| (t!("provider-on-nodes", count), T13)));
 
     let is_unplugged = is_service && controller.progress == Progress::Idle;
     let plug = frame.plug_handle().filter(|_| is_unplugged);
@@ -208,7 +206,7 @@ fn draw_controller(
         area.padded(0.0, 3.0).split_bottom(plug.map_or(0.0, |_| area.h * 0.55), 0.0);
     let text = text.centered(text.w, lines.len() as f64 * if is_service { 30.0 } else { 20.0 });
     for ((line, font), row) in lines.iter().zip(text.rows(&vec![1.0; lines.len()], 0.0)) {
-        painter.label((row.center_x(), row.center_y()), width, line, &format!("{font} m {color}"));
+        painter.label((row.center_x(), row.center_y()), width, line, font.centered().ink(color));
     }
     painter.centered_button(Area { h: button.h * 0.7, ..button }, t!("inside-plug"), plug);
 }

@@ -10,6 +10,7 @@ use crate::area::{Area, Point};
 use crate::board::Board;
 use crate::scene::Scene;
 use crate::shapes::Look;
+use crate::style::{Anchor, T12};
 use crate::text::width_of;
 
 const LABEL_H: f64 = 18.0;
@@ -93,11 +94,12 @@ fn draw_message(scene: &mut Scene, item: &Rc<Item>, number: u8, lane: Lane, look
 
     let is_vertical = from.0 == to.0;
     let numbered = format!("{number}. {}", item.label);
-    let class = format!("t12 b {} {}", look.text_class(), if is_vertical { "" } else { "m" });
-    if is_vertical || width_of(&numbered, &class) <= label.w - 4.0 {
+    let style =
+        T12.bold().ink(look.ink()).anchor(if is_vertical { Anchor::Left } else { Anchor::Center });
+    if is_vertical || width_of(&numbered, style) <= label.w - 4.0 {
         return scene.object(item, label, 4.0, &mut |painter, area| {
             let x = if is_vertical { area.x } else { area.center_x() };
-            painter.label((x, area.center_y()), area.w, &numbered, &class);
+            painter.label((x, area.center_y()), area.w, &numbered, style);
         });
     }
 
@@ -105,8 +107,8 @@ fn draw_message(scene: &mut Scene, item: &Rc<Item>, number: u8, lane: Lane, look
     let y = if number <= 2 { label.y - LINE_H } else { label.y };
     scene.object(item, Area { y, h: LABEL_H + LINE_H, ..label }, 4.0, &mut |painter, area| {
         let (x, y) = (area.center_x(), LABEL_H / 2.0);
-        painter.label((x, y), area.w, &format!("{number}."), &class);
-        painter.label_if_fits((x, y + LINE_H), area.w, &item.label, &class);
+        painter.label((x, y), area.w, &format!("{number}."), style);
+        painter.label_if_fits((x, y + LINE_H), area.w, &item.label, style);
     });
 }
 

@@ -9,11 +9,12 @@ use protocol::{HandleKind, Item, StatusIcon};
 use super::{Plan, TITLE_H, parts, step};
 use crate::area::Area;
 use crate::board::Board;
-use crate::diagrams::inside::managers::{font_for, ranked};
+use crate::diagrams::inside::managers::ranked;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Look, PANEL_RADIUS, small_button_width};
-use crate::text::width_of;
+use crate::style::{Ink, T12, T13, T14, T15, T18, T20};
+use crate::text::{fitting_style, width_of};
 
 const REGION_RADIUS: f64 = 20.0;
 /// The least width of a VM. If there are too many for that, they are counted by zone.
@@ -56,7 +57,7 @@ pub fn draw(scene: &mut Scene, board: &Board, provider: &Rc<Item>, plan: &Plan) 
 }
 
 fn draw_title(painter: &mut Painter, mut row: Area, provider: &Item) {
-    let name_w = width_of(&provider.label, "t14 b");
+    let name_w = width_of(&provider.label, T14.bold());
     if let Some(handle) = provider.handles.first() {
         let is_cut = handle.kind == HandleKind::Plug;
         let short = if is_cut { t!("provider-reconnect") } else { t!("provider-cut") };
@@ -72,14 +73,17 @@ fn draw_title(painter: &mut Painter, mut row: Area, provider: &Item) {
     let (icon, text) = row.split_left(23.0, 6.0);
     let y = row.center_y();
     painter.icon((icon.center_x(), y), icon.w, "k-cloud");
-    painter.label((text.x, y), text.w, &provider.label, "t14 b");
+    painter.label((text.x, y), text.w, &provider.label, T14.bold());
 
     let (_, rest) = text.split_left(name_w, 6.0);
     match provider.state.mark {
-        StatusIcon::Off => {
-            painter.label_if_fits((rest.x, y), rest.w, &provider.state.word, "t12 b text-failed")
-        }
-        _ => painter.label_if_fits((rest.x, y), rest.w, t!("provider-role"), "t13 q"),
+        StatusIcon::Off => painter.label_if_fits(
+            (rest.x, y),
+            rest.w,
+            &provider.state.word,
+            T12.bold().ink(Ink::Failed),
+        ),
+        _ => painter.label_if_fits((rest.x, y), rest.w, t!("provider-role"), T13.quiet()),
     };
 }
 
@@ -100,24 +104,30 @@ fn draw_balancer(painter: &mut Painter, area: Area, item: &Item, balancer: &Bala
 
     let rows = text.rows(&[2.4, 1.0, 1.8], 0.0);
     let (title, y) = (rows[0], rows[0].center_y());
-    let fonts = ["t20 b", "t18 b", "t15 b", "t13 b", "t12 b"];
-    let font = font_for(&item.label, title.w * 0.68, &fonts[if title.h < 26.0 { 2 } else { 0 }..]);
+    let fonts = [T20.bold(), T18.bold(), T15.bold(), T13.bold(), T12.bold()];
+    let font =
+        fitting_style(&item.label, title.w * 0.68, &fonts[if title.h < 26.0 { 2 } else { 0 }..]);
     painter.name((title.x, y), title.w, &item.label, font);
     if let Some((port, _)) = balancer.ports {
         let free_w = title.w - width_of(&item.label, font) - 6.0;
-        painter.label_if_fits((title.right(), y), free_w, &t!("provider-port", port), "t12 q e");
+        painter.label_if_fits(
+            (title.right(), y),
+            free_w,
+            &t!("provider-port", port),
+            T12.quiet().right(),
+        );
     }
 
     painter.progress(rows[1].centered(rows[1].w, 8.0), balancer.in_use, balancer.targets);
-    let class = format!("t12 b {}", look.text_class());
-    painter.label((rows[2].x, rows[2].center_y() + 1.0), rows[2].w, &item.state.word, &class);
+    let style = T12.bold().ink(look.ink());
+    painter.label((rows[2].x, rows[2].center_y() + 1.0), rows[2].w, &item.state.word, style);
 }
 
 fn draw_no_balancer(painter: &mut Painter, area: Area, item: &Item) {
     let error = &item.state.note;
     let (class, text, font) = match error.is_empty() {
-        true => ("shape-panel is-absent", &item.state.word, "t14 q"),
-        false => ("shape-panel is-absent is-rejected", error, "t12 text-failed"),
+        true => ("shape-panel is-absent", &item.state.word, T14.quiet()),
+        false => ("shape-panel is-absent is-rejected", error, T12.ink(Ink::Failed)),
     };
     painter.rounded(area, 13.0, class);
     painter.paragraph(area.padded(8.0, 3.0), text, font);
@@ -127,7 +137,7 @@ fn draw_route_table(painter: &mut Painter, area: Area, item: &Item) {
     painter.raised(area, 8.0, Look::Normal);
     let both = format!("{}: {}", item.label, item.state.word);
     let center = (area.center_x(), area.center_y());
-    painter.first_label(center, area.w - 12.0, &[&both, &item.label], "t12 q m");
+    painter.first_label(center, area.w - 12.0, &[&both, &item.label], T12.quiet().centered());
 }
 
 /// Draws the VMs or their zones in a row, each with the wire from the load balancer.
@@ -204,12 +214,12 @@ fn targets_for(board: &Board, width: f64, gap: f64) -> (Vec<(&Rc<Item>, Targets)
 
 fn draw_port(painter: &mut Painter, area: Area, port: u16, look: Look) {
     let long = t!("provider-port", port);
-    let text = if width_of(&long, "t12 b") + 20.0 <= area.w { long } else { port.to_string() };
-    let tag = Area { h: PORT_H, ..area }.centered(width_of(&text, "t12 b") + 12.0, PORT_H);
+    let text = if width_of(&long, T12.bold()) + 20.0 <= area.w { long } else { port.to_string() };
+    let tag = Area { h: PORT_H, ..area }.centered(width_of(&text, T12.bold()) + 12.0, PORT_H);
 
     painter.rounded(tag, 6.0, &format!("shape-panel {}", look.class()));
-    let class = format!("t12 b m {}", look.text_class());
-    painter.label_if_fits((tag.center_x(), tag.center_y()), tag.w, &text, &class);
+    let style = T12.bold().centered().ink(look.ink());
+    painter.label_if_fits((tag.center_x(), tag.center_y()), tag.w, &text, style);
 }
 
 fn draw_machine(painter: &mut Painter, area: Area, item: &Item, is_on: bool) {
@@ -220,8 +230,8 @@ fn draw_machine(painter: &mut Painter, area: Area, item: &Item, is_on: bool) {
         false => area.inset(5.0).split_right(SWITCH_W, 2.0),
     };
 
-    let font = font_for(&item.label, name.w - 6.0, &["t15 b", "t13 b", "t12 b"]);
-    painter.name((name.center_x(), name.center_y()), name.w, &item.label, &format!("{font} m"));
+    let font = fitting_style(&item.label, name.w - 6.0, &[T15.bold(), T13.bold(), T12.bold()]);
+    painter.name((name.center_x(), name.center_y()), name.w, &item.label, font.centered());
     painter.small_switch(
         switch.centered(SWITCH_W, SWITCH_H),
         is_on,
@@ -236,21 +246,21 @@ fn draw_zone(painter: &mut Painter, area: Area, item: &Item, counts: Targets) {
     let off = t!("provider-off", count = counts.off);
 
     let is_complete = counts.in_use == counts.targets;
-    let color = if is_complete { "text-ready" } else { "text-warning" };
-    let mut lines = vec![([item.label.as_str(), suffix], "t12 b m".to_owned())];
+    let color = if is_complete { Ink::Ready } else { Ink::Warning };
+    let mut lines = vec![([item.label.as_str(), suffix], T12.bold().centered().to_owned())];
     lines.push(match counts.targets {
-        0 => ([item.state.word.as_str(), ""], "t12 q m".into()),
+        0 => ([item.state.word.as_str(), ""], T12.quiet().centered().into()),
         _ => (
             [&ratio, ""],
-            format!("{} m {color}", font_for(&ratio, area.w - 4.0, &["t15 b", "t12 b"])),
+            fitting_style(&ratio, area.w - 4.0, &[T15.bold(), T12.bold()]).centered().ink(color),
         ),
     });
     if counts.off > 0 && area.h >= 42.0 {
-        lines.push(([&off, ""], "t12 m text-failed".into()));
+        lines.push(([&off, ""], T12.centered().ink(Ink::Failed).into()));
     }
 
     let rows = area.centered(area.w, 19.0 * lines.len() as f64).rows(&vec![1.0; lines.len()], 0.0);
-    for ((texts, class), row) in lines.iter().zip(rows) {
-        painter.first_label((row.center_x(), row.center_y()), row.w, texts, class);
+    for ((texts, style), row) in lines.iter().zip(rows) {
+        painter.first_label((row.center_x(), row.center_y()), row.w, texts, *style);
     }
 }

@@ -7,11 +7,10 @@ use protocol::model::inside::controllers::{Comparison, Part};
 use super::{Mode, parts, reveal, step};
 use crate::area::Area;
 use crate::board::Board;
-use crate::diagrams::inside::managers::font_for;
 use crate::painter::{Painter, n};
 use crate::scene::Scene;
-use crate::shapes::Steel;
-use crate::text::width_of;
+use crate::style::{Ink, T12, T13, T14, T15, T18, T20, T28, T40, TextStyle};
+use crate::text::{fitting_style, width_of};
 
 /// Up to this number, each object is a pill. Larger numbers are bars.
 const PILLS_MAX: u32 = 8;
@@ -92,7 +91,7 @@ fn draw_values(painter: &mut Painter, area: Area, item: &Item, comparison: &Comp
             let handle = item.handles.first();
             let button_h = if handle.is_some() { 32.0 } else { 0.0 };
             let (button, text) = area.centered(area.w, 44.0 + button_h).split_bottom(button_h, 0.0);
-            painter.paragraph(text, &item.state.word, "t14 text-on-steel");
+            painter.paragraph(text, &item.state.word, T14.ink(Ink::OnSteel));
             painter.centered_button(button, handle.map_or("", |handle| &handle.label), handle);
         }
     }
@@ -101,28 +100,31 @@ fn draw_values(painter: &mut Painter, area: Area, item: &Item, comparison: &Comp
 /// Draws the unit, and the name and value of each row. Returns the space that is left in the rows.
 fn draw_rows(painter: &mut Painter, area: Area, unit: &str, rows: [Row<'_>; 2]) -> [Area; 2] {
     let (caption, area) = area.split_top(15.0, 0.0);
-    let unit_class = format!("t12 e {}", Steel::Idle.text_class());
-    painter.label((caption.right(), caption.center_y() + 1.0), caption.w, unit, &unit_class);
+    let unit_style = T12.right().ink(Ink::OnSteelQuiet);
+    painter.label((caption.right(), caption.center_y() + 1.0), caption.w, unit, unit_style);
 
     let places = area.rows(&[1.0, 1.0], 0.0);
-    let widest = |class: &str, text: for<'r> fn(&'r Row<'_>) -> &'r str| {
-        rows.iter().map(|row| width_of(text(row), class)).fold(0.0, f64::max)
+    let widest = |style: TextStyle, text: for<'r> fn(&'r Row<'_>) -> &'r str| {
+        rows.iter().map(|row| width_of(text(row), style)).fold(0.0, f64::max)
     };
-    let name_font = if area.w >= 340.0 { "t15 b" } else { "t13 b" };
+    let name_font = if area.w >= 340.0 { T15.bold() } else { T13.bold() };
     let name_w = widest(name_font, |row| row.name) + area.w * 0.04;
-    let fonts: &[&str] =
-        if places[0].h >= 42.0 { &["t40 b", "t28 b", "t20 b"] } else { &["t28 b", "t20 b"] };
+    let fonts: &[TextStyle] = if places[0].h >= 42.0 {
+        &[T40.bold(), T28.bold(), T20.bold()]
+    } else {
+        &[T28.bold(), T20.bold()]
+    };
     let longest = rows.iter().map(|row| &row.value).max_by_key(|value| value.len());
-    let value_font = font_for(longest.map_or("", |value| value), area.w * 0.36, fonts);
+    let value_font = fitting_style(longest.map_or("", |value| value), area.w * 0.36, fonts);
     let value_w = widest(value_font, |row| &row.value);
 
     [0, 1].map(|index| {
         let y = places[index].center_y();
         let (name, rest) = places[index].split_left(name_w, 0.0);
         let (value, track) = rest.split_left(value_w, area.w * 0.05);
-        painter.label((name.x, y), name.w, rows[index].name, &format!("{name_font} text-on-steel"));
-        let class = format!("{value_font} m text-on-steel");
-        painter.label((value.center_x(), y), value.w, &rows[index].value, &class);
+        painter.label((name.x, y), name.w, rows[index].name, name_font.ink(Ink::OnSteel));
+        let style = value_font.centered().ink(Ink::OnSteel);
+        painter.label((value.center_x(), y), value.w, &rows[index].value, style);
         track.centered(track.w, (track.h - 10.0).min(32.0))
     })
 }
@@ -141,8 +143,8 @@ fn draw_pills(painter: &mut Painter, tracks: [Area; 2], desired: u32, current: u
     let after = current.saturating_add_signed(change);
     for (pill, index) in found.into_iter().zip(0..current.max(after)) {
         let (fill, sign, color) = match (index >= current, index >= after) {
-            (true, _) => ("count-added", "+1", Steel::Active.text_class()),
-            (_, true) => ("steel-fill steel-failed", "−1", "text-on-lamp"),
+            (true, _) => ("count-added", "+1", Ink::SteelActive),
+            (_, true) => ("steel-fill steel-failed", "−1", Ink::OnLamp),
             _ => {
                 painter.rounded(pill, pill.h / 2.0, "count-found");
                 painter.circle(pill.x + pill.h / 2.0, pill.center_y(), pill.h * 0.19, "count-dot");
@@ -151,9 +153,9 @@ fn draw_pills(painter: &mut Painter, tracks: [Area; 2], desired: u32, current: u
         };
         painter.at_step(step::ACT, |painter| {
             painter.rounded(pill, pill.h / 2.0, fill);
-            let class = format!("{} b m {color}", if pill.w >= 44.0 { "t18" } else { "t13" });
+            let style = (if pill.w >= 44.0 { T18 } else { T13 }).bold().centered().ink(color);
             let at = (pill.center_x(), pill.center_y());
-            painter.first_label(at, pill.w - 6.0, &[sign, sign.trim_end_matches('1')], &class);
+            painter.first_label(at, pill.w - 6.0, &[sign, sign.trim_end_matches('1')], style);
         });
     }
 }
@@ -167,13 +169,13 @@ fn draw_bars(painter: &mut Painter, tracks: [Area; 2], desired: u32, current: u3
 
     let (fill, sign, color) = match change {
         0 => return,
-        1.. => ("count-added", '+', Steel::Active.text_class()),
-        _ => ("steel-fill steel-failed", '−', "text-on-lamp"),
+        1.. => ("count-added", '+', Ink::SteelActive),
+        _ => ("steel-fill steel-failed", '−', Ink::OnLamp),
     };
     painter.at_step(step::ACT, |painter| {
         let bar = draw_bar(painter, found, current.min(after), current.max(after), longest, fill);
-        let (text, class) = (format!("{sign}{}", change.abs()), format!("t14 b m {color}"));
-        painter.label_if_fits((bar.center_x(), bar.center_y()), bar.w - 4.0, &text, &class);
+        let (text, style) = (format!("{sign}{}", change.abs()), T14.bold().centered().ink(color));
+        painter.label_if_fits((bar.center_x(), bar.center_y()), bar.w - 4.0, &text, style);
     });
 }
 

@@ -9,10 +9,11 @@ use protocol::{Item, View};
 use super::parts;
 use crate::area::{Area, count_fitting};
 use crate::board::Board;
-use crate::diagrams::inside::managers::{font_for, ranked};
+use crate::diagrams::inside::managers::ranked;
 use crate::scene::{LinkTarget, Scene};
-use crate::shapes::{Badge, Steel};
-use crate::text::width_of;
+use crate::shapes::Badge;
+use crate::style::{Ink, T12, T13, T15, T18, TextStyle};
+use crate::text::{fitting_style, width_of};
 
 const ROW_H: f64 = 24.0;
 const COLUMN_W: f64 = 152.0;
@@ -32,12 +33,12 @@ pub fn draw_column(scene: &mut Scene, board: &Board, area: Area, is_running: boo
     let (column, well) = area.split_left(COLUMN_W, 0.0);
     let (title, rest) = column.split_top(ROW_H - 2.0, 0.0);
     let (link, rest) = rest.split_bottom(ROW_H, 0.0);
-    let class = format!("t12 b {}", quiet(is_running));
+    let style = T12.bold().ink(quiet(is_running));
     scene.painter().label(
         (title.x + 6.0, title.center_y()),
         title.w,
         t!("loop-controllers"),
-        &class,
+        style,
     );
 
     let entries = choose(board, count_fitting(rest.h - 8.0, ROW_H, 0.0) as f64, |_| 1.0);
@@ -59,7 +60,7 @@ pub fn draw_column(scene: &mut Scene, board: &Board, area: Area, is_running: boo
 pub fn draw_row(scene: &mut Scene, board: &Board, area: Area, is_running: bool) -> Area {
     let (row, well) = area.split_top(ROW_H, 0.0);
     let label = t!("loop-all-short");
-    let (link, mut rest) = row.split_right(width_of(label, "t13 b") + 24.0, 4.0);
+    let (link, mut rest) = row.split_right(width_of(label, T13.bold()) + 24.0, 4.0);
 
     let mut tabs = Vec::new();
     for entry in choose(board, rest.w, Entry::tab_width) {
@@ -89,7 +90,7 @@ pub fn draw_directory(
 ) {
     let entries = entries(board);
     let first = if first < entries.len() { first } else { 0 };
-    let widest = entries.iter().map(|it| width_of(&it.item.label, "t12 b")).fold(0.0, f64::max);
+    let widest = entries.iter().map(|it| width_of(&it.item.label, T12.bold())).fold(0.0, f64::max);
     let columns = count_fitting(area.w, widest + LAMP_W + 4.0, 0.0).max(1);
     let rows = count_fitting(area.h, ROW_H, 0.0).min(entries.len().div_ceil(columns)).max(2);
 
@@ -150,13 +151,13 @@ fn draw_well(scene: &mut Scene, well: Area, tab: Option<Area>) {
 
 fn draw_link(scene: &mut Scene, area: Area, label: &str, first: usize, is_running: bool) {
     let (color, icon) = match is_running {
-        true => (Steel::Active.text_class(), "line-icon on-steel"),
-        false => ("text-accent", "line-icon accent"),
+        true => (Ink::SteelActive, "line-icon on-steel"),
+        false => (Ink::Accent, "line-icon accent"),
     };
-    let class = format!("{} {color}", font_for(label, area.w - 16.0, &["t13 b", "t12 b"]));
-    scene.painter().label((area.x, area.center_y()), area.w, label, &class);
+    let style = fitting_style(label, area.w - 16.0, &[T13.bold(), T12.bold()]).ink(color);
+    scene.painter().label((area.x, area.center_y()), area.w, label, style);
 
-    let icon_x = area.x + width_of(label, &class) + 3.0;
+    let icon_x = area.x + width_of(label, style) + 3.0;
     if icon_x + 12.0 <= area.right() {
         scene.painter().glyph_as("h-right", icon_x, area.center_y() - 6.0, (12.0, 12.0), icon);
     }
@@ -165,26 +166,28 @@ fn draw_link(scene: &mut Scene, area: Area, label: &str, first: usize, is_runnin
     scene.lead(area, name, LinkTarget::Diagram(View::Controllers, focus));
 }
 
-fn quiet(is_running: bool) -> &'static str {
-    if is_running { "text-on-steel-quiet" } else { "q" }
+fn quiet(is_running: bool) -> Ink {
+    if is_running { Ink::OnSteelQuiet } else { Ink::Quiet }
 }
 
 impl Entry<'_> {
     fn tab_width(&self) -> f64 {
-        LAMP_W + width_of(&self.item.label, if self.is_open { "t13 b" } else { "t12 b" }) + 8.0
+        LAMP_W
+            + width_of(&self.item.label, if self.is_open { T13.bold() } else { T12.bold() })
+            + 8.0
     }
 
     fn draw(&self, scene: &mut Scene, area: Area, is_running: bool) {
         let label = &self.item.label;
         let width = area.w - LAMP_W - 3.0;
-        let bright = if is_running { "text-on-steel" } else { "" };
-        let (fonts, color): (&[&str], _) = match (self.is_open, self.has_written) {
-            (true, _) => (&["t18 b", "t15 b", "t13 b", "t12 b"], bright),
-            (false, true) => (&["t13 b", "t12 b"], bright),
-            (false, false) => (&["t13", "t12"], quiet(is_running)),
+        let bright = if is_running { Ink::OnSteel } else { Ink::Normal };
+        let (fonts, color): (&[TextStyle], _) = match (self.is_open, self.has_written) {
+            (true, _) => (&[T18.bold(), T15.bold(), T13.bold(), T12.bold()], bright),
+            (false, true) => (&[T13.bold(), T12.bold()], bright),
+            (false, false) => (&[T13, T12], quiet(is_running)),
         };
         let fonts = if self.is_open && area.h < 30.0 { &fonts[1..] } else { fonts };
-        let class = format!("{} {color}", font_for(label, width - 4.0, fonts));
+        let class = fitting_style(label, width - 4.0, fonts).ink(color);
 
         scene.object(self.item, area, 8.0, &mut |painter, area| {
             let (x, y) = (14.0, area.center_y());
@@ -193,7 +196,7 @@ impl Entry<'_> {
                 (false, true) => painter.badge((x, y), 7.0, Badge::Passed),
                 (false, false) => painter.circle(x, y, 3.5, "steel-fill steel-idle"),
             }
-            painter.name((LAMP_W, y), width, label, &class);
+            painter.name((LAMP_W, y), width, label, class);
         });
 
         let target = LinkTarget::Diagram(View::Controllers, Some(self.item.key.clone()));

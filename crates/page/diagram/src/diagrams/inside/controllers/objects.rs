@@ -14,6 +14,7 @@ use crate::diagrams::inside::managers::ranked;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Look, PANEL_RADIUS, PillStyle};
+use crate::style::{Ink, T12, T13, T20, TextStyle};
 use crate::text::width_of;
 
 const GAP: f64 = 5.0;
@@ -48,7 +49,7 @@ pub fn draw(scene: &mut Scene, board: &Board, area: Area, is_narrow: bool) -> En
     let chain = [with_role(Role::Owner), with_role(Role::Subject)].concat();
     let dependents = with_role(Role::Dependent);
     if chain.is_empty() && dependents.is_empty() {
-        scene.painter().paragraph(area, t!("loop-no-objects"), "t13 q");
+        scene.painter().paragraph(area, t!("loop-no-objects"), T13.quiet());
     }
 
     let is_split = is_narrow && !chain.is_empty() && !dependents.is_empty();
@@ -114,27 +115,27 @@ fn draw_card(painter: &mut Painter, area: Area, (item, object): Drawn<'_>, notes
 
     if !notes.is_empty() {
         let (line, below) = rest.split_top(NOTE_H, 0.0);
-        draw_note(painter, line.moved(0.0, -1.0), notes, "t12 b text-accent");
+        draw_note(painter, line.moved(0.0, -1.0), notes, T12.bold().ink(Ink::Accent));
         rest = below;
     }
 
     let Some(replicas) = object.replicas else { return };
     let (count, y) = (replicas.to_string(), rest.center_y());
-    let (field, rest) = rest.split_left(width_of("replicas", "t12"), 6.0);
-    let (value, slider) = rest.split_right(width_of(&count, "t20 b").max(16.0), 6.0);
-    painter.label((field.x, y), field.w, "replicas", "t12 q");
+    let (field, rest) = rest.split_left(width_of("replicas", T12), 6.0);
+    let (value, slider) = rest.split_right(width_of(&count, T20.bold()).max(16.0), 6.0);
+    painter.label((field.x, y), field.w, "replicas", T12.quiet());
     match item.handle(HandleKind::Amount) {
-        None => painter.label((slider.x + 2.0, y), value.w, &count, "t20 b"),
+        None => painter.label((slider.x + 2.0, y), value.w, &count, T20.bold()),
         handle => {
             painter.slider(slider.centered(slider.w, SLIDER_H - 2.0), handle);
-            painter.label((value.right(), y), value.w, &count, "t20 b e");
+            painter.label((value.right(), y), value.w, &count, T20.bold().right());
         }
     }
 }
 
-fn draw_note(painter: &mut Painter, line: Area, notes: &[String], class: &str) {
+fn draw_note(painter: &mut Painter, line: Area, notes: &[String], style: TextStyle) {
     let notes: Vec<&str> = notes.iter().map(String::as_str).collect();
-    painter.first_label((line.x, line.center_y()), line.w, &notes, class);
+    painter.first_label((line.x, line.center_y()), line.w, &notes, style);
 }
 
 /// Joins the subject to the objects below it.
@@ -156,7 +157,7 @@ fn draw_bracket(painter: &mut Painter, subject: Area, below: Area, dependents: &
 /// Draws as many objects as fit, the written ones nearest to Act. Returns their places, from the bottom up.
 fn draw_dependents(scene: &mut Scene, board: &Board, all: &[Drawn<'_>], area: Area) -> Vec<Area> {
     let are_pods = all.iter().all(|(item, _)| item.kind == Kind::Pod);
-    let widest = all.iter().map(|(item, _)| width_of(&item.label, "t12 b")).fold(0.0, f64::max);
+    let widest = all.iter().map(|(item, _)| width_of(&item.label, T12.bold())).fold(0.0, f64::max);
     let columns = if are_pods {
         count_fitting(area.w, widest + 37.0, GAP).clamp(1, all.len().min(2))
     } else {
@@ -172,7 +173,12 @@ fn draw_dependents(scene: &mut Scene, board: &Board, all: &[Drawn<'_>], area: Ar
     if is_partial {
         let counted = t!("loop-more-objects", count = all.len() - shown.len());
         let text = if unsent.is_empty() { &counted } else { unsent };
-        scene.painter().label((caption.center_x(), caption.y + 9.0), caption.w, text, "t12 q m");
+        scene.painter().label(
+            (caption.center_x(), caption.y + 9.0),
+            caption.w,
+            text,
+            T12.quiet().centered(),
+        );
     }
 
     let rows = shown.len().div_ceil(columns);
@@ -211,8 +217,12 @@ fn draw_dependent(scene: &mut Scene, (item, object): Drawn<'_>, area: Area) {
             area.inset(10.0).centered(area.w, 18.0 + note_h).split_bottom(note_h, 0.0);
         painter.kind_and_name((name.x, name.center_y()), name.w, &object.kind, &item.label);
         if note_h > 0.0 {
-            let weight = if object.write.is_some() { "b" } else { "" };
-            draw_note(painter, note, &object.notes, &format!("t12 {weight} {}", look.text_class()));
+            draw_note(
+                painter,
+                note,
+                &object.notes,
+                T12.bold_if(object.write.is_some()).ink(look.ink()),
+            );
         }
     });
 }

@@ -9,10 +9,10 @@ use protocol::model::inside::etcd::{KEY_SPACE, Revision, Row, Value};
 use super::{COMMIT_STEP, Parts};
 use crate::area::Area;
 use crate::board::Board;
-use crate::diagrams::inside::wrapped::largest;
 use crate::painter::{Painter, n};
 use crate::scene::Scene;
-use crate::text::width_of;
+use crate::style::{Ink, T12, T13, T15, T18, T20, TextStyle};
+use crate::text::{fitting_style, width_of};
 
 const COLUMNS: usize = 5;
 /// The width of the bars before the first column.
@@ -96,16 +96,20 @@ impl Grid {
 
     fn draw_prefix(&self, scene: &mut Scene, item: &Rc<Item>) {
         let space = Area { w: self.columns[0].x - self.header.x, ..self.header };
-        let size = largest(&item.label, space.w - 6.0, &["t18 b", "t15 b", "t13 b", "t12 b"]);
-        let class = format!("{size} text-on-steel");
-        let area = Area { w: (width_of(&item.label, &class) + 6.0).min(space.w), ..space };
+        let size = fitting_style(
+            &item.label,
+            space.w - 6.0,
+            &[T18.bold(), T15.bold(), T13.bold(), T12.bold()],
+        );
+        let style = size.ink(Ink::OnSteel);
+        let area = Area { w: (width_of(&item.label, style) + 6.0).min(space.w), ..space };
 
         // The end of a long prefix names the resource.
         let resource = item.label.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
         scene.object(item, area, 6.0, &mut |painter, area| {
             let at = (4.0, area.center_y());
-            if !painter.label_if_fits(at, area.w - 4.0, &item.label, &class) {
-                painter.name(at, area.w - 4.0, &format!("{resource}/"), &class);
+            if !painter.label_if_fits(at, area.w - 4.0, &item.label, style) {
+                painter.name(at, area.w - 4.0, &format!("{resource}/"), style);
             }
         });
 
@@ -114,7 +118,7 @@ impl Grid {
             at,
             free_w,
             t!("drawing-etcd-revision"),
-            "t12 e text-on-steel-quiet",
+            T12.right().ink(Ink::OnSteelQuiet),
         );
     }
 
@@ -135,13 +139,13 @@ impl Grid {
             scene.painter().path(format!("M{x} {y}l4-14m0 14l4-14"), "key-tree");
         }
 
-        let (sizes, color): (&[&str], _) = match revision.is_shown {
-            true => (&["t20 b", "t18 b", "t15 b", "t13 b", "t12 b"], "text-on-steel"),
-            false => (&["t15", "t13", "t12"], "text-on-steel-quiet"),
+        let (sizes, color): (&[TextStyle], _) = match revision.is_shown {
+            true => (&[T20.bold(), T18.bold(), T15.bold(), T13.bold(), T12.bold()], Ink::OnSteel),
+            false => (&[T15, T13, T12], Ink::OnSteelQuiet),
         };
-        let class = format!("{} m {color}", largest(&item.label, header.w - 12.0, sizes));
+        let style = fitting_style(&item.label, header.w - 12.0, sizes).centered().ink(color);
         scene.object(item, header, 8.0, &mut |painter, area| {
-            painter.label((area.center_x(), area.center_y()), area.w, &item.label, &class);
+            painter.label((area.center_x(), area.center_y()), area.w, &item.label, style);
         });
     }
 
@@ -156,16 +160,19 @@ impl Grid {
         }
 
         let folders: Vec<&str> = row.folders.iter().map(String::as_str).collect();
-        let sizes: &[&str] =
-            if area.h >= 36.0 { &["t15 b", "t13 b", "t12 b"] } else { &["t13 b", "t12 b"] };
-        let class = format!("{} text-on-steel", largest(&item.label, area.w - 4.0, sizes));
+        let sizes: &[TextStyle] = if area.h >= 36.0 {
+            &[T15.bold(), T13.bold(), T12.bold()]
+        } else {
+            &[T13.bold(), T12.bold()]
+        };
+        let style = fitting_style(&item.label, area.w - 4.0, sizes).ink(Ink::OnSteel);
         let offset = (area.h * 0.2).clamp(6.5, 8.5);
 
         scene.object(item, area, 6.0, &mut |painter, area| {
             let (y, w) = (area.center_y(), area.w - 2.0);
             let has_folder = area.h >= 27.0
-                && painter.first_label((2.0, y - offset), w, &folders, "t12 text-on-steel-quiet");
-            painter.name((2.0, if has_folder { y + offset } else { y }), w, &item.label, &class);
+                && painter.first_label((2.0, y - offset), w, &folders, T12.ink(Ink::OnSteelQuiet));
+            painter.name((2.0, if has_folder { y + offset } else { y }), w, &item.label, style);
         });
     }
 
@@ -199,7 +206,7 @@ impl Grid {
         let last = self.column(value.column + value.span.max(1) - 1);
         let captions: Vec<&str> = value.captions.iter().map(String::as_str).collect();
 
-        let size = if first.w >= 72.0 { "t13 b" } else { "t12 b" };
+        let size = if first.w >= 72.0 { T13.bold() } else { T12.bold() };
         let fitting = |w: f64| captions.iter().position(|caption| width_of(caption, size) <= w);
 
         // The dot is on the revision's line, if an earlier version leads up to it and the caption fits.
@@ -236,30 +243,25 @@ impl Grid {
                         (area.center_x(), y),
                         area.w,
                         captions[index],
-                        &format!("{size} m text-on-lamp"),
+                        size.centered().ink(Ink::OnLamp),
                     );
                 }
                 _ => {
-                    painter.circle(9.0, y, 4.0, "text-on-lamp");
+                    painter.circle(9.0, y, 4.0, Ink::OnLamp.class());
                     let caption = on_bar.map(|index| captions[index]);
                     painter.first_label(
                         (DOT_W, y),
                         area.w,
                         caption.as_slice(),
-                        &format!("{size} text-on-lamp"),
+                        size.ink(Ink::OnLamp),
                     );
                 }
             }
         });
 
         if let Some(index) = before.filter(|_| without_dot.is_none()) {
-            let class = format!("{size} e text-on-steel");
-            scene.painter().label(
-                (first.x - 5.0, bar.center_y()),
-                first.x,
-                captions[index],
-                &class,
-            );
+            let style = size.right().ink(Ink::OnSteel);
+            scene.painter().label((first.x - 5.0, bar.center_y()), first.x, captions[index], style);
         }
     }
 }

@@ -8,10 +8,12 @@ use protocol::{Effect, Fault, HandleKind, Item};
 
 use super::{APPEND_STEP, COMMIT_STEP, Parts, STORED_STEP, WRITE_STEP, part_of};
 use crate::area::{Area, Point};
-use crate::diagrams::inside::wrapped::{draw_lines, height_of, largest, wrap};
+use crate::diagrams::inside::wrapped::{draw_lines, height_of, wrap};
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Badge, Steel};
+use crate::style::{Ink, T12, T13, T14, T15, T20, T24};
+use crate::text::fitting_style;
 
 /// The height of a member's role.
 const ROLE_H: f64 = 17.0;
@@ -138,13 +140,13 @@ fn draw_link(painter: &mut Painter, from: End, to: End, member: Member, is_commi
     let has_answer = member.has_stored;
     let aside = if has_answer { 7.0 } else { 0.0 };
     let label = |painter: &mut Painter, aside: f64, text: &str, color: Steel| {
-        let class = format!("t12 b m {}", color.text_class());
+        let style = T12.bold().centered().ink(color.ink());
         if dy.abs() < 1.0 {
             painter.label_if_fits(
                 point((start + end) / 2.0, aside),
                 end - start - 14.0,
                 text,
-                &class,
+                style,
             );
         }
     };
@@ -186,10 +188,11 @@ fn draw_entry(painter: &mut Painter, (x, bottom): Point, top: f64, has_quorum: b
 
 fn draw_count(scene: &mut Scene, quorum: &Rc<Item>, area: Area, is_met: bool) {
     let color = if is_met { Steel::Passed } else { Steel::Failed };
-    let size = largest(&quorum.label, area.w, &["t24 b", "t20 b", "t15 b", "t13 b"]);
-    let mut lines = wrap(&quorum.label, area.w, &format!("{size} {}", color.text_class()), 1);
-    let size = largest(&quorum.state.word, area.w, &["t14", "t12"]);
-    lines.extend(wrap(&quorum.state.word, area.w, &format!("{size} text-on-steel"), 2));
+    let size =
+        fitting_style(&quorum.label, area.w, &[T24.bold(), T20.bold(), T15.bold(), T13.bold()]);
+    let mut lines = wrap(&quorum.label, area.w, size.ink(color.ink()), 1);
+    let size = fitting_style(&quorum.state.word, area.w, &[T14, T12]);
+    lines.extend(wrap(&quorum.state.word, area.w, size.ink(Ink::OnSteel), 2));
 
     let (area, _) = area.split_bottom(height_of(&lines), 0.0);
     scene.at_step(COMMIT_STEP, |scene| {
@@ -219,8 +222,12 @@ fn draw_circle(
     let (x, y) = (rest.center_x(), rest.center_y());
     painter.circle(x, y, radius - 1.0, outline_of(member));
 
-    let class = if radius >= 34.0 { "t14 b m text-on-steel" } else { "t12 b m text-on-steel" };
-    painter.label((x, y - radius * 0.32), 2.0 * radius - 8.0, &item.label, class);
+    let style = if radius >= 34.0 {
+        T14.bold().centered().ink(Ink::OnSteel)
+    } else {
+        T12.bold().centered().ink(Ink::OnSteel)
+    };
+    painter.label((x, y - radius * 0.32), 2.0 * radius - 8.0, &item.label, style);
     draw_switch(painter, item, member, (x, y + radius * 0.32));
     if member.has_stored {
         let at = (x + radius * 0.78, y - radius * 0.68);
@@ -228,25 +235,20 @@ fn draw_circle(
     }
 
     let color = match (member.is_running, member.is_partitioned) {
-        (false, _) => Steel::Failed.text_class(),
-        (true, true) => Steel::Working.text_class(),
-        (true, false) => "text-on-steel",
+        (false, _) => Ink::SteelFailed,
+        (true, true) => Ink::SteelWorking,
+        (true, false) => Ink::OnSteel,
     };
-    let class = format!("t12 m {color} {}", if member.is_leader { "b" } else { "" });
+    let style = T12.centered().ink(color).bold_if(member.is_leader);
     let short_role = if member.is_leader { t!("drawing-etcd-leader") } else { "" };
-    painter.first_label(
-        (x, role.center_y() - 1.0),
-        area.w,
-        &[&item.state.word, short_role],
-        &class,
-    );
+    painter.first_label((x, role.center_y() - 1.0), area.w, &[&item.state.word, short_role], style);
 }
 
 fn draw_row(painter: &mut Painter, item: &Item, member: Member, area: Area) {
     painter.rounded(area, area.h / 2.0, &outline_of(member));
 
     let y = area.center_y();
-    painter.label((21.0, y), area.w - SWITCH_W - 25.0, &item.label, "t12 b text-on-steel");
+    painter.label((21.0, y), area.w - SWITCH_W - 25.0, &item.label, T12.bold().ink(Ink::OnSteel));
     draw_switch(painter, item, member, (area.right() - SWITCH_W / 2.0 - 3.0, y));
     if member.has_stored {
         painter.at_step(STORED_STEP, |painter| painter.badge((11.0, y), 7.5, Badge::Passed));

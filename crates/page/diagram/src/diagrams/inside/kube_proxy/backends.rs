@@ -12,6 +12,7 @@ use crate::board::Board;
 use crate::diagrams::inside::requests::draw_pod;
 use crate::scene::Scene;
 use crate::shapes::{ChipFill, Look, PillStyle, REGION_RADIUS};
+use crate::style::{Ink, T12, T13};
 use crate::text::width_of;
 
 /// The number of places in the column.
@@ -73,7 +74,7 @@ pub fn draw_trays<'a>(
                     (name.x + 4.0, name.center_y()),
                     name.w - 4.0,
                     label,
-                    "t12 b q",
+                    T12.bold().quiet(),
                 );
             }
         }
@@ -120,9 +121,10 @@ fn draw_backend(scene: &mut Scene, board: &Board, slot: &Slot<'_>, look: Option<
         painter.raised(area, area.h / 2.0, look);
 
         let (x, y, width) = (area.center_x(), area.center_y(), area.w - 16.0);
-        let class = if is_absent { "t13 b m text-failed" } else { "t13 b m" };
+        let class =
+            if is_absent { T13.bold().centered().ink(Ink::Failed) } else { T13.bold().centered() };
         painter.name((x, y - 7.5), width, &item.label, class);
-        painter.name((x, y + 8.0), width, &backend.ip, "t12 q m");
+        painter.name((x, y + 8.0), width, &backend.ip, T12.quiet().centered());
     });
 }
 
@@ -138,7 +140,7 @@ fn draw_label(scene: &mut Scene, board: &Board, slot: &Slot<'_>) {
         return;
     }
 
-    let chip_w = |text: &str| width_of(text, "t12 mono") + 9.0 + handle.map_or(7.0, |_| CHIP_H);
+    let chip_w = |text: &str| width_of(text, T12.mono()) + 9.0 + handle.map_or(7.0, |_| CHIP_H);
     let without_prefix = backend.label.rsplit('/').next().unwrap_or_default();
     let value = backend.label.find('=').map_or("", |at| &backend.label[at..]);
     let forms = [backend.label.as_str(), without_prefix, value];

@@ -10,11 +10,11 @@ use super::backends::Slot;
 use super::plan::Plan;
 use crate::area::{Area, Point};
 use crate::board::Board;
-use crate::diagrams::inside::requests::fitting_class;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Look, PANEL_RADIUS};
-use crate::text::width_of;
+use crate::style::{Anchor, Ink, T12, T13, T14, T15, T18};
+use crate::text::{fitting_style, width_of};
 
 /// The steps of the motion. Each rule that is tried takes one, from `STEP_PICK` on.
 const STEP_PACKET: usize = 1;
@@ -85,7 +85,8 @@ impl<'a> Rules<'a> {
         let is_roomy = self.plan.is_roomy;
         let pick_h =
             (area.h / ROWS as f64 - 14.0).clamp(30.0, 42.0).min(if is_roomy { 42.0 } else { 34.0 });
-        let widths = self.kernel.branches.iter().map(|it| width_of(&self.odds(it), "t12 b") + 8.0);
+        let widths =
+            self.kernel.branches.iter().map(|it| width_of(&self.odds(it), T12.bold()) + 8.0);
         let pick_w = widths.fold(pick_h, f64::max);
 
         let row = |row: Area| {
@@ -156,16 +157,18 @@ impl<'a> Rules<'a> {
     fn draw_title(&self, painter: &mut Painter) {
         let (header, y) = (self.header, self.header.center_y() + 1.0);
         let title = t!("drawing-proxy-kernel");
-        painter.label((header.x + 2.0, y), header.w, title, "t13 b");
+        painter.label((header.x + 2.0, y), header.w, title, T13.bold());
 
-        let (_, rest) = header.split_left(width_of(title, "t13 b") + 2.0, 7.0);
+        let (_, rest) = header.split_left(width_of(title, T13.bold()) + 2.0, 7.0);
         match self.share_shown() {
-            Some(share) => painter.label_if_fits((rest.right(), y), rest.w, &share, "t12 b q e"),
+            Some(share) => {
+                painter.label_if_fits((rest.right(), y), rest.w, &share, T12.bold().quiet().right())
+            }
             None => painter.label_if_fits(
                 (rest.x, y),
                 rest.w,
                 t!("drawing-proxy-carries"),
-                "t12 text-ready",
+                T12.ink(Ink::Ready),
             ),
         };
     }
@@ -174,9 +177,14 @@ impl<'a> Rules<'a> {
         let (header, row) = (self.header, self.rows[0]);
         let has_verbs = header.h >= 40.0;
         let mut heading = |x: f64, chain: &str, verb: &str| {
-            painter.label((x, header.y + 14.0), 190.0, chain, "t12 b m text-accent");
+            painter.label(
+                (x, header.y + 14.0),
+                190.0,
+                chain,
+                T12.bold().centered().ink(Ink::Accent),
+            );
             if has_verbs && !chain.is_empty() {
-                painter.label((x, header.y + 30.0), 130.0, verb, "t12 m q");
+                painter.label((x, header.y + 30.0), 130.0, verb, T12.centered().quiet());
             }
         };
 
@@ -198,14 +206,14 @@ impl<'a> Rules<'a> {
         }
 
         let (x, width) = (header.right(), 150.0);
-        let class = if has_verbs { "t18 b e" } else { "t15 b e" };
-        painter.label((x, header.y + 15.0), width, t!("drawing-proxy-kernel"), class);
+        let style = if has_verbs { T18.bold().right() } else { T15.bold().right() };
+        painter.label((x, header.y + 15.0), width, t!("drawing-proxy-kernel"), style);
         if has_verbs {
             painter.label_if_fits(
                 (x, header.y + 33.0),
                 width,
                 t!("drawing-proxy-carries"),
-                "t12 b e text-ready",
+                T12.bold().right().ink(Ink::Ready),
             );
         }
     }
@@ -234,12 +242,16 @@ impl<'a> Rules<'a> {
 
         let Some(packet) = &self.kernel.packet else {
             painter.rounded(area, RULE_RADIUS, "shape-panel is-absent");
-            return painter.wrapped_label(area.inset(4.0), t!("drawing-proxy-no-packet"), "t12 q");
+            return painter.wrapped_label(
+                area.inset(4.0),
+                t!("drawing-proxy-no-packet"),
+                T12.quiet(),
+            );
         };
         painter.at_step(STEP_PACKET, |painter| {
-            let text = draw_envelope(painter, area, width_of(&packet.to, "t12 b"));
-            let class = fitting_class(&packet.to, text.w, &["t14 b", "t13 b", "t12 b"]);
-            painter.wrapped_label(text, &packet.to, &format!("{class} text-on-fill"));
+            let text = draw_envelope(painter, area, width_of(&packet.to, T12.bold()));
+            let style = fitting_style(&packet.to, text.w, &[T14.bold(), T13.bold(), T12.bold()]);
+            painter.wrapped_label(text, &packet.to, style.ink(Ink::OnFill));
         });
     }
 
@@ -247,13 +259,13 @@ impl<'a> Rules<'a> {
         let Some(entry) = self.board.item(&self.kernel.entry) else { return };
         let has_packet = self.kernel.packet.is_some();
         let mut draw = |painter: &mut Painter, area: Area| {
-            let (class, text_class) = match self.kernel.action {
-                Action::None => ("shape-panel is-absent", "t12 b q"),
-                _ if has_packet => ("iptables-rule is-selected", "t12 b"),
-                _ => ("iptables-rule", "t12"),
+            let (class, text_style) = match self.kernel.action {
+                Action::None => ("shape-panel is-absent", T12.bold().quiet()),
+                _ if has_packet => ("iptables-rule is-selected", T12.bold()),
+                _ => ("iptables-rule", T12),
             };
             painter.rounded(area, RULE_RADIUS, class);
-            painter.wrapped_label(area.inset(3.0), &entry.label, text_class);
+            painter.wrapped_label(area.inset(3.0), &entry.label, text_style);
         };
 
         match self.step(STEP_MATCH) {
@@ -288,7 +300,7 @@ impl<'a> Rules<'a> {
                     at,
                     rewrite.x - self.entry.right(),
                     t!("drawing-proxy-untried"),
-                    "t12 m q",
+                    T12.centered().quiet(),
                 );
             }
             return;
@@ -303,13 +315,17 @@ impl<'a> Rules<'a> {
             }
             (Some(above), Some(step)) => painter.at_step(step, |painter| {
                 painter.line(&[(x, above.bottom()), (x, pick.y)], "wire carries flush is-ready");
-                let (x, class) = if self.plan.is_stacked { (x + 9.0, "") } else { (x - 12.0, "e") };
+                let (x, anchor) = if self.plan.is_stacked {
+                    (x + 9.0, Anchor::Left)
+                } else {
+                    (x - 12.0, Anchor::Right)
+                };
                 let at = (x, (above.bottom() + pick.y) / 2.0 - 1.0);
                 painter.label(
                     at,
                     30.0,
                     t!("drawing-proxy-no"),
-                    &format!("t12 b text-ready {class}"),
+                    T12.bold().ink(Ink::Ready).anchor(anchor),
                 );
             }),
         }
@@ -320,42 +336,43 @@ impl<'a> Rules<'a> {
         if is_taken {
             let at = ((pick.right() + rewrite.x) / 2.0 - 2.0, y - 16.0);
             painter.at_step(STEP_REWRITE, |painter| {
-                painter.label(at, 30.0, t!("drawing-proxy-yes"), "t12 b m text-ready");
+                painter.label(
+                    at,
+                    30.0,
+                    t!("drawing-proxy-yes"),
+                    T12.bold().centered().ink(Ink::Ready),
+                );
             });
         }
 
         let odds = self.odds(branch);
-        let size = fitting_class(&odds, pick.w - 8.0, &["t18 b", "t15 b", "t13 b", "t12 b"]);
-        let draw = |painter: &mut Painter, class: &str, color: &str| {
+        let size =
+            fitting_style(&odds, pick.w - 8.0, &[T18.bold(), T15.bold(), T13.bold(), T12.bold()]);
+        let draw = |painter: &mut Painter, class: &str, color: Ink| {
             painter.rounded(pick, pick.h / 2.0, class);
-            painter.label((x, y), pick.w, &odds, &format!("{size} m {color}"));
+            painter.label((x, y), pick.w, &odds, size.centered().ink(color));
         };
         match step {
-            Some(step) => {
-                painter.at_step(step, |painter| draw(painter, "iptables-rule is-selected", ""))
-            }
-            None => draw(painter, "iptables-rule", "q"),
+            Some(step) => painter
+                .at_step(step, |painter| draw(painter, "iptables-rule is-selected", Ink::Normal)),
+            None => draw(painter, "iptables-rule", Ink::Quiet),
         }
     }
 
     fn draw_rewrite(&self, scene: &mut Scene, row: Row, branch: &Branch) {
         let Some(rule) = self.board.item(&branch.key) else { return };
         let is_taken = branch.has_matched == Some(true);
-        let (class, color) = match (branch.is_stale, is_taken) {
-            (true, _) => ("iptables-rule is-failed", "b text-failed"),
-            (false, true) if row.packet.is_none() => ("fill-ready", "b text-on-fill"),
-            (false, true) => ("iptables-rule is-selected", "b"),
-            (false, false) => ("iptables-rule", "q"),
+        let (class, style) = match (branch.is_stale, is_taken) {
+            (true, _) => ("iptables-rule is-failed", T12.bold().ink(Ink::Failed)),
+            (false, true) if row.packet.is_none() => ("fill-ready", T12.bold().ink(Ink::OnFill)),
+            (false, true) => ("iptables-rule is-selected", T12.bold()),
+            (false, false) => ("iptables-rule", T12.quiet()),
         };
 
         let verb = if branch.is_stale { t!("drawing-proxy-stale") } else { "DNAT" };
         let mut draw = |painter: &mut Painter, area: Area| {
             painter.rounded(area, RULE_RADIUS, class);
-            painter.wrapped_label(
-                area.inset(2.0),
-                &format!("{verb} {}", rule.label),
-                &format!("t12 {color}"),
-            );
+            painter.wrapped_label(area.inset(2.0), &format!("{verb} {}", rule.label), style);
         };
         if !is_taken {
             return scene.object(rule, row.rewrite, RULE_RADIUS, &mut draw);
@@ -365,13 +382,18 @@ impl<'a> Rules<'a> {
 
         let (Some(area), Some(packet)) = (row.packet, &self.kernel.packet) else { return };
         scene.painter().at_step(STEP_LEAVE, |painter| {
-            let text_w = width_of(&packet.to, "t12").max(width_of(&rule.label, "t12 b"));
+            let text_w = width_of(&packet.to, T12).max(width_of(&rule.label, T12.bold()));
             let text = draw_envelope(painter, area, text_w);
-            let class = fitting_class(&rule.label, text.w, &["t14 b", "t13 b", "t12 b"]);
+            let class = fitting_style(&rule.label, text.w, &[T14.bold(), T13.bold(), T12.bold()]);
 
             let (x, y) = (text.center_x(), text.center_y());
-            painter.name((x, y - 9.0), text.w, &packet.to, "t12 m strike text-on-fill");
-            painter.name((x, y + 8.0), text.w, &rule.label, &format!("{class} m text-on-fill"));
+            painter.name(
+                (x, y - 9.0),
+                text.w,
+                &packet.to,
+                T12.centered().struck().ink(Ink::OnFill),
+            );
+            painter.name((x, y + 8.0), text.w, &rule.label, class.centered().ink(Ink::OnFill));
         });
     }
 
@@ -403,8 +425,13 @@ impl<'a> Rules<'a> {
         let draw = |painter: &mut Painter| {
             painter.rounded(area, RULE_RADIUS, "iptables-rule is-failed");
             let (x, y) = (area.center_x(), area.center_y());
-            painter.label((x, y - 8.0), area.w, target, "t15 b m text-failed");
-            painter.label_if_fits((x, y + 10.0), area.w - 2.0, reason, "t12 m text-failed");
+            painter.label((x, y - 8.0), area.w, target, T15.bold().centered().ink(Ink::Failed));
+            painter.label_if_fits(
+                (x, y + 10.0),
+                area.w - 2.0,
+                reason,
+                T12.centered().ink(Ink::Failed),
+            );
         };
         match self.step(STEP_PICK + 1) {
             Some(step) => painter.at_step(step, |painter| {
@@ -422,7 +449,7 @@ impl<'a> Rules<'a> {
         painter.at_step(STEP_PICK + 1, |painter| {
             let (cross, text) = end.split_left(22.0, 2.0);
             painter.failure((cross.center_x(), end.center_y()));
-            painter.paragraph(text, t!("drawing-proxy-lost"), "t12 b text-failed");
+            painter.paragraph(text, t!("drawing-proxy-lost"), T12.bold().ink(Ink::Failed));
         });
     }
 }

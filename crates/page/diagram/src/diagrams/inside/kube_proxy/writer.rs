@@ -11,11 +11,11 @@ use super::plan::Plan;
 use crate::area::Area;
 use crate::board::Board;
 use crate::diagrams::inside::Frame;
-use crate::diagrams::inside::requests::fitting_class;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Look, PANEL_RADIUS, small_button_width};
-use crate::text::width_of;
+use crate::style::{Ink, T12, T13, T14, T15, T18, T20, TextStyle};
+use crate::text::{fitting_style, width_of};
 
 /// The distance between the listed addresses.
 const ADDRESS_PITCH: f64 = 15.0;
@@ -37,7 +37,12 @@ pub fn draw(scene: &mut Scene, board: &Board, frame: &Frame<'_>, plan: &Plan) {
 
     if !plan.is_stacked {
         let at = ((plan.service.right() + plan.slice.x) / 2.0, plan.service.center_y());
-        scene.painter().label(at, 14.0, "+", if plan.is_roomy { "t20 q m" } else { "t14 q m" });
+        scene.painter().label(
+            at,
+            14.0,
+            "+",
+            if plan.is_roomy { T20.quiet().centered() } else { T14.quiet().centered() },
+        );
     }
 }
 
@@ -56,24 +61,27 @@ fn draw_service(scene: &mut Scene, service: &Rc<Item>, address: &str, area: Area
 
         painter.icon((text.x + 8.0, first), 16.0, "k-service");
         let (_, title) = text.split_left(16.0, 5.0);
-        let kind_w = width_of("Service", "t13") + 5.0;
-        let has_kind = kind_w + width_of(&service.label, "t13 b") <= title.w;
+        let kind_w = width_of("Service", T13) + 5.0;
+        let has_kind = kind_w + width_of(&service.label, T13.bold()) <= title.w;
         let name_x = if has_kind { title.x + kind_w } else { title.x };
         if has_kind {
-            painter.label((title.x, first), title.w, "Service", "t13 q");
+            painter.label((title.x, first), title.w, "Service", T13.quiet());
         }
-        let class = fitting_class(&service.label, title.right() - name_x, &["t13 b", "t12 b"]);
-        painter.name((name_x, first), title.right() - name_x, &service.label, class);
+        let style =
+            fitting_style(&service.label, title.right() - name_x, &[T13.bold(), T12.bold()]);
+        painter.name((name_x, first), title.right() - name_x, &service.label, style);
 
-        let (line, classes): (&str, &[&str]) = match (is_absent, address) {
-            (true, _) => (&service.state.word, &["t12 q"]),
-            (false, "") => ("clusterIP: None", &["t12 q"]),
-            (false, _) if area.h >= 50.0 => (address, &["t18 b", "t15 b", "t13 b", "t12 b", "t12"]),
-            (false, _) => (address, &["t13 b", "t12 b"]),
+        let (line, styles): (&str, &[TextStyle]) = match (is_absent, address) {
+            (true, _) => (&service.state.word, &[T12.quiet()]),
+            (false, "") => ("clusterIP: None", &[T12.quiet()]),
+            (false, _) if area.h >= 50.0 => {
+                (address, &[T18.bold(), T15.bold(), T13.bold(), T12.bold(), T12])
+            }
+            (false, _) => (address, &[T13.bold(), T12.bold()]),
         };
-        let class = fitting_class(line, text.w, classes);
+        let style = fitting_style(line, text.w, styles);
         let host = line.rsplit_once(':').map_or(line, |(host, _)| host);
-        painter.first_label((text.x, second), text.w, &[line, host], class);
+        painter.first_label((text.x, second), text.w, &[line, host], style);
     });
 }
 
@@ -83,18 +91,18 @@ fn draw_slice(scene: &mut Scene, item: &Rc<Item>, slice: &Slice, area: Area) {
         let (first, second) = lines_of(area);
         let text = area.inset(if area.w >= 160.0 { 11.0 } else { 7.0 });
 
-        let widths = slice.addresses.iter().map(|address| width_of(address, "t12 b") + 13.0);
+        let widths = slice.addresses.iter().map(|address| width_of(address, T12.bold()) + 13.0);
         let list_w = widths.fold(0.0, f64::max);
         let has_list = area.h >= 50.0 && text.w - list_w >= 106.0;
         let text_w = if has_list { text.w - list_w } else { text.w };
 
-        painter.label((text.x, first), text_w, "EndpointSlice", "t13 q");
-        let (status, class) = match slice.unwritten {
-            0 if slice.ready == 0 => (item.state.word.clone(), "t13 b text-warning"),
-            0 => (item.state.word.clone(), "t13 b"),
-            count => (t!("drawing-proxy-unwritten", count), "t12 b text-failed"),
+        painter.label((text.x, first), text_w, "EndpointSlice", T13.quiet());
+        let (status, style) = match slice.unwritten {
+            0 if slice.ready == 0 => (item.state.word.clone(), T13.bold().ink(Ink::Warning)),
+            0 => (item.state.word.clone(), T13.bold()),
+            count => (t!("drawing-proxy-unwritten", count), T12.bold().ink(Ink::Failed)),
         };
-        painter.label((text.x, second), text_w, &status, class);
+        painter.label((text.x, second), text_w, &status, style);
         if !has_list {
             return;
         }
@@ -103,9 +111,10 @@ fn draw_slice(scene: &mut Scene, item: &Rc<Item>, slice: &Slice, area: Area) {
         let top = area.center_y() - ADDRESS_PITCH * (slice.addresses.len() as f64 - 1.0) / 2.0;
         for (address, index) in slice.addresses.iter().zip(0..) {
             let y = top + f64::from(index) * ADDRESS_PITCH;
-            let class = if index < slice.unwritten { "t12 b text-failed" } else { "t12 b" };
+            let style =
+                if index < slice.unwritten { T12.bold().ink(Ink::Failed) } else { T12.bold() };
             painter.circle(x + 4.0, y, 4.0, "fill-ready");
-            painter.label((x + 13.0, y), list_w, address, class);
+            painter.label((x + 13.0, y), list_w, address, style);
         }
     });
 }
@@ -124,15 +133,17 @@ fn draw_proxy(scene: &mut Scene, proxy: &Rc<Item>, frame: &Frame<'_>, area: Area
         };
         painter.small_button(button.centered(button_w, 26.0), label, plug);
 
-        let (color, note, note_class) = match is_running {
-            true => ("text-on-steel", t!("drawing-proxy-role"), "t12 m text-on-steel-quiet"),
-            false => ("", proxy.state.word.as_str(), "t12 b m text-failed"),
+        let (color, note, note_style) = match is_running {
+            true => (Ink::OnSteel, t!("drawing-proxy-role"), T12.centered().ink(Ink::OnSteelQuiet)),
+            false => {
+                (Ink::Normal, proxy.state.word.as_str(), T12.bold().centered().ink(Ink::Failed))
+            }
         };
         let (x, y) = (text.center_x(), area.center_y());
-        let has_note = painter.label_if_fits((x, y + 11.0), text.w, note, note_class);
-        let size = fitting_class("kube-proxy", text.w, &["t18 b", "t15 b", "t13 b"]);
+        let has_note = painter.label_if_fits((x, y + 11.0), text.w, note, note_style);
+        let size = fitting_style("kube-proxy", text.w, &[T18.bold(), T15.bold(), T13.bold()]);
         let title_y = if has_note { y - 8.0 } else { y };
-        painter.label((x, title_y), text.w, "kube-proxy", &format!("{size} m {color}"));
+        painter.label((x, title_y), text.w, "kube-proxy", size.centered().ink(color));
     });
 }
 
@@ -151,7 +162,7 @@ fn draw_watch(painter: &mut Painter, plan: &Plan, is_watching: bool) {
             (x + 1.0, y - 17.0),
             to - from,
             t!("drawing-proxy-watch"),
-            "t12 b m text-accent",
+            T12.bold().centered().ink(Ink::Accent),
         );
     }
 }
@@ -165,9 +176,14 @@ fn draw_write(painter: &mut Painter, plan: &Plan, is_running: bool) {
     if is_running {
         let labels = [t!("drawing-proxy-writes"), t!("drawing-proxy-writes-short")];
         painter.arrow(&wire, Look::Active);
-        painter.first_label(at, width, &labels, "t12 b text-accent");
+        painter.first_label(at, width, &labels, T12.bold().ink(Ink::Accent));
     } else {
         painter.pointed(&wire, 8.0, "unused is-absent");
-        painter.label_if_fits(at, width, t!("drawing-proxy-no-updates"), "t12 b text-failed");
+        painter.label_if_fits(
+            at,
+            width,
+            t!("drawing-proxy-no-updates"),
+            T12.bold().ink(Ink::Failed),
+        );
     }
 }

@@ -8,10 +8,12 @@ use protocol::{Item, Kind, Listing, Overflow, StatusIcon};
 
 use super::{Drawing, STEP_STATUS, part_of};
 use crate::area::{Area, Point, count_fitting};
-use crate::diagrams::area::{children, left_out, listing};
+use crate::diagrams::area::children;
+use crate::diagrams::overflow::{left_out, listing};
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Look, PANEL_RADIUS, PillStyle, short_status};
+use crate::style::{Ink, T12, T13, T15};
 use crate::text::width_of;
 
 const CAPTION_H: f64 = 22.0;
@@ -118,7 +120,7 @@ pub fn draw_column(scene: &mut Scene, drawing: &Drawing<'_>, area: Area, kubelet
             (middle - 3.0, watch_y - 14.0),
             gap - 8.0,
             "watch",
-            "t12 b m text-accent",
+            T12.bold().centered().ink(Ink::Accent),
         );
     }
 }
@@ -149,10 +151,10 @@ fn draw_assigned(scene: &mut Scene, drawing: &Drawing<'_>, item: &Rc<Item>, card
         painter.panel(local, Look::Normal);
         let width = local.w - 12.0 - if has_more { MORE_W } else { 0.0 };
         let texts = [&*item.label, t!("kubelet-label-assigned"), "Pods"];
-        painter.first_label((8.0, CAPTION_H / 2.0 + 1.0), width, &texts, "t12 q");
+        painter.first_label((8.0, CAPTION_H / 2.0 + 1.0), width, &texts, T12.quiet());
         if pods.is_empty() && list.h >= 16.0 {
             let at = (local.center_x(), CAPTION_H + list.h / 2.0 - 2.0);
-            painter.label(at, local.w, &item.state.word, "t13 b m q");
+            painter.label(at, local.w, &item.state.word, T13.bold().centered().quiet());
         }
     });
 
@@ -174,12 +176,17 @@ fn draw_assigned(scene: &mut Scene, drawing: &Drawing<'_>, item: &Rc<Item>, card
 
 /// Draws a Pod's pill, without its icon if the name needs the space.
 fn draw_pill(scene: &mut Scene, pod: &Rc<Item>, area: Area, look: Option<Look>) {
-    if width_of(&pod.label, "t12 b") + 37.0 <= area.w {
+    if width_of(&pod.label, T12.bold()) + 37.0 <= area.w {
         return scene.pod(pod, area, PillStyle { look, is_background: true, detail: None });
     }
     scene.object(pod, area, area.h / 2.0, &mut |painter, local| {
         painter.raised(local, local.h / 2.0, look.unwrap_or(Look::of_problem(pod.state.mark)));
-        painter.name((local.center_x(), local.center_y()), local.w - 8.0, &pod.label, "t12 b m");
+        painter.name(
+            (local.center_x(), local.center_y()),
+            local.w - 8.0,
+            &pod.label,
+            T12.bold().centered(),
+        );
     });
 }
 
@@ -187,27 +194,28 @@ fn draw_pill(scene: &mut Scene, pod: &Rc<Item>, area: Area, look: Option<Look>) 
 fn draw_card(painter: &mut Painter, card: Area, captions: &[&str]) -> Area {
     painter.panel(card, Look::Normal);
     let rows = card.inset(8.0).centered(card.w, (card.h - 4.0).min(42.0)).rows(&[1.0, 1.15], 0.0);
-    painter.first_label((rows[0].x, rows[0].center_y()), rows[0].w + 4.0, captions, "t12 q");
+    painter.first_label((rows[0].x, rows[0].center_y()), rows[0].w + 4.0, captions, T12.quiet());
     Area { w: rows[1].w + 4.0, ..rows[1] }
 }
 
 /// Draws the first text that fits, as large as possible.
-fn draw_value(painter: &mut Painter, row: Area, texts: &[&str], color: &str) {
+fn draw_value(painter: &mut Painter, row: Area, texts: &[&str], color: Ink) {
     let at = (row.x, row.center_y());
     let fits = texts.iter().any(|text| {
-        let mut classes = ["t15 b", "t13 b", "t12 b"].iter().map(|size| format!("{size} {color}"));
-        classes.any(|class| painter.label_if_fits(at, row.w, text, &class))
+        let mut styles =
+            [T15.bold(), T13.bold(), T12.bold()].into_iter().map(|size| size.ink(color));
+        styles.any(|style| painter.label_if_fits(at, row.w, text, style))
     });
     if let Some(text) = texts.last().filter(|_| !fits) {
-        painter.label(at, row.w, text, &format!("t12 {color}"));
+        painter.label(at, row.w, text, T12.ink(color));
     }
 }
 
 fn draw_status(scene: &mut Scene, item: &Rc<Item>, card: Area) {
     let color = match item.state.mark {
-        StatusIcon::Ready => "text-ready",
-        StatusIcon::Creating => "text-creating",
-        mark => Look::of_problem(mark).text_class(),
+        StatusIcon::Ready => Ink::Ready,
+        StatusIcon::Creating => Ink::Creating,
+        mark => Look::of_problem(mark).ink(),
     };
     scene.object(item, card, PANEL_RADIUS, &mut |painter, local| {
         let row = draw_card(painter, local, &[&item.label, t!("kubelet-label-status")]);
@@ -230,12 +238,12 @@ fn draw_lease(scene: &mut Scene, item: &Rc<Item>, card: Area) {
         let row = draw_card(painter, local, &[&item.label, t!("kubelet-label-heartbeat")]);
         let (word, note) = (&item.state.word, &item.state.note);
         if !note.is_empty() {
-            return draw_value(painter, row, &[&format!("{word}: {note}"), note], "text-failed");
+            return draw_value(painter, row, &[&format!("{word}: {note}"), note], Ink::Failed);
         }
 
         let (icon, text) = row.split_left(18.0, 5.0);
         let class = if is_overdue { "line-icon quiet" } else { "line-icon heartbeat" };
         painter.glyph_as("h-heartbeat", icon.x, icon.center_y() - 9.0, (18.0, 18.0), class);
-        draw_value(painter, text, &[word], if is_overdue { "text-failed" } else { "" });
+        draw_value(painter, text, &[word], if is_overdue { Ink::Failed } else { Ink::Normal });
     });
 }

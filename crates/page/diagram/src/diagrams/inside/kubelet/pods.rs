@@ -12,6 +12,7 @@ use crate::diagrams::area::children;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Look, short_status, small_button_width};
+use crate::style::{Ink, T12, T13, T15};
 use crate::text::width_of;
 
 const CONTAINER_W_MAX: f64 = 150.0;
@@ -91,9 +92,9 @@ fn draw_caption(painter: &mut Painter, item: &Item, pod: &OpenPod, area: Area) {
     let short = format!("{name}: {}", t!("kubelet-label-running-short", running, containers));
 
     let at = (area.center_x(), area.center_y() + 1.0);
-    let class = if area.w >= 170.0 { "t13 m q" } else { "t12 m q" };
-    if !painter.first_label(at, area.w, &[&long, &format!("Pod {short}"), &short], class) {
-        painter.name(at, area.w, name, class);
+    let style = if area.w >= 170.0 { T13.centered().quiet() } else { T12.centered().quiet() };
+    if !painter.first_label(at, area.w, &[&long, &format!("Pod {short}"), &short], style) {
+        painter.name(at, area.w, name, style);
     }
 }
 
@@ -123,7 +124,12 @@ fn draw_column(
             };
             scene.painter().inner_box(area, look);
             let at = (area.center_x(), area.center_y());
-            scene.painter().label(at, area.w, &format!("+{}", column.folded), "t15 b m q");
+            scene.painter().label(
+                at,
+                area.w,
+                &format!("+{}", column.folded),
+                T15.bold().centered().quiet(),
+            );
         }
     }
 }
@@ -155,27 +161,28 @@ fn draw_resource(
                 painter.cylinder(icon.inset(2.0), look);
             } else if icon_h >= 18.0 {
                 painter.inner_box(icon, look);
-                let class = if icon_h >= 30.0 { "t15 b m" } else { "t12 b m" };
-                painter.label((icon.center_x(), icon.center_y()), icon.w, "IP", class);
+                let style =
+                    if icon_h >= 30.0 { T15.bold().centered() } else { T12.bold().centered() };
+                painter.label((icon.center_x(), icon.center_y()), icon.w, "IP", style);
             }
 
             let at = (label.center_x(), label.center_y());
-            let color = if look == Look::Absent { "q" } else { "" };
-            let sizes = if drawing.is_roomy { &["t13 b", "t12"][..] } else { &["t12 b", "t12"] };
-            let mut classes = sizes.iter().map(|size| format!("{size} m {color}"));
-            classes.any(|class| painter.label_if_fits(at, label.w, &item.label, &class));
+            let color = if look == Look::Absent { Ink::Quiet } else { Ink::Normal };
+            let sizes = if drawing.is_roomy { &[T13.bold(), T12][..] } else { &[T12.bold(), T12] };
+            let mut styles = sizes.iter().map(|size| size.centered().ink(color));
+            styles.any(|style| painter.label_if_fits(at, label.w, &item.label, style));
         },
     );
 }
 
 fn draw_container(scene: &mut Scene, drawing: &Drawing<'_>, item: &Rc<Item>, area: Area) {
     let (look, color) = match item.state.mark {
-        StatusIcon::Ready => (Look::Ready, "text-ready"),
-        StatusIcon::NotReady | StatusIcon::Terminating => (Look::Warning, "text-warning"),
-        StatusIcon::Failed => (Look::Failed, "text-failed"),
-        StatusIcon::Succeeded => (Look::Normal, "q"),
-        StatusIcon::Off => (Look::Absent, "q"),
-        _ => (Look::Absent, "text-creating"),
+        StatusIcon::Ready => (Look::Ready, Ink::Ready),
+        StatusIcon::NotReady | StatusIcon::Terminating => (Look::Warning, Ink::Warning),
+        StatusIcon::Failed => (Look::Failed, Ink::Failed),
+        StatusIcon::Succeeded => (Look::Normal, Ink::Quiet),
+        StatusIcon::Off => (Look::Absent, Ink::Quiet),
+        _ => (Look::Absent, Ink::Creating),
     };
 
     scene.object(item, area, 9.0, &mut |painter, local| {
@@ -199,25 +206,31 @@ fn draw_container_text(
     drawing: &Drawing<'_>,
     item: &Item,
     area: Area,
-    color: &str,
+    color: Ink,
 ) {
     let has_note = !item.state.note.is_empty() && area.h >= 50.0;
     let rows = if has_note { &[1.15, 1.0, 1.0][..] } else { &[1.15, 1.0] };
     let rows = area.centered(area.w, 19.0 * rows.len() as f64).rows(rows, 0.0);
     let at = |row: usize| (area.center_x(), rows[row].center_y());
 
-    let is_large = drawing.is_roomy && width_of(&item.label, "t15 b") <= area.w - 4.0;
-    painter.name(at(0), area.w, &item.label, if is_large { "t15 b m" } else { "t12 b m" });
+    let is_large = drawing.is_roomy && width_of(&item.label, T15.bold()) <= area.w - 4.0;
+    painter.name(
+        at(0),
+        area.w,
+        &item.label,
+        if is_large { T15.bold().centered() } else { T12.bold().centered() },
+    );
 
     let has_both = !has_note && !item.state.note.is_empty();
     let both =
         if has_both { format!("{}, {}", item.state.word, item.state.note) } else { String::new() };
     let words = [&both, &*item.state.word, short_status(item)];
-    let mut classes = ["t12 b m", "t12 m"].iter().map(|size| format!("{size} {color}"));
-    if !classes.any(|class| painter.first_label(at(1), area.w, &words, &class)) {
+    let mut styles =
+        [T12.bold().centered(), T12.centered()].into_iter().map(|size| size.ink(color));
+    if !styles.any(|style| painter.first_label(at(1), area.w, &words, style)) {
         painter.mark(item.state.mark, at(1).0 - 7.0, at(1).1 - 7.0, 14.0);
     }
     if has_note {
-        painter.label_if_fits(at(2), area.w, &item.state.note, "t12 m q");
+        painter.label_if_fits(at(2), area.w, &item.state.note, T12.centered().quiet());
     }
 }

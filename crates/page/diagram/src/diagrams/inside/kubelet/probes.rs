@@ -12,6 +12,7 @@ use crate::diagrams::area::children;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Badge, Look};
+use crate::style::{Ink, T12, T13, T15, TextStyle};
 use crate::text::width_of;
 
 fn probes<'a>(drawing: &Drawing<'a>) -> Vec<(&'a Rc<Item>, &'a Probe)> {
@@ -35,25 +36,25 @@ pub fn draw_panel(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) {
     scene.object(panel, area, 9.0, &mut |painter, local| {
         painter.steel_well(local);
         let at = (padding, 3.0 + title.h / 2.0);
-        let mut sizes = ["t15", "t12"].iter().skip(usize::from(!drawing.is_roomy));
-        let class = |size| format!("{size} text-on-steel-quiet");
-        if !sizes.any(|size| painter.label_if_fits(at, title.w, &panel.label, &class(size))) {
-            painter.label(at, title.w, t!("kubelet-label-probes"), &class(&"t12"));
+        let mut sizes = [T15, T12].iter().skip(usize::from(!drawing.is_roomy));
+        let style = |size: &TextStyle| size.ink(Ink::OnSteelQuiet);
+        if !sizes.any(|size| painter.label_if_fits(at, title.w, &panel.label, style(size))) {
+            painter.label(at, title.w, t!("kubelet-label-probes"), style(&T12));
         }
 
         let at = (local.center_x(), list.center_y() - area.y);
-        painter.label_if_fits(at, list.w, &panel.state.word, "t13 m text-on-steel");
+        painter.label_if_fits(at, list.w, &panel.state.word, T13.centered().ink(Ink::OnSteel));
     });
 
     let probes = probes(drawing);
     let list = list.centered(list.w, 34.0 * probes.len() as f64);
-    let (class, radius) = if drawing.is_roomy { ("t13", 8.0) } else { ("t12", 6.0) };
-    let class = format!("{class} text-on-steel");
-    let name_w = width_of("readiness", &class) + 2.0;
+    let (style, radius) = if drawing.is_roomy { (T13, 8.0) } else { (T12, 6.0) };
+    let style = style.ink(Ink::OnSteel);
+    let name_w = width_of("readiness", style) + 2.0;
 
     for ((item, probe), row) in probes.iter().zip(list.rows(&vec![1.0; probes.len()], 0.0)) {
         scene.object(item, row, 6.0, &mut |painter, local| {
-            painter.label((0.0, local.center_y()), name_w, &item.label, &class);
+            painter.label((0.0, local.center_y()), name_w, &item.label, style);
             draw_results(painter, probe, local.split_left(name_w, 0.0).1, radius);
         });
     }
@@ -100,9 +101,9 @@ pub fn draw_arrows(painter: &mut Painter, drawing: &Drawing<'_>, gap: Area, end:
             (down - 7.0, y),
             down - 7.0 - gap.x,
             &[&probe.action, method],
-            "t12 e q",
+            T12.right().quiet(),
         );
-        let class = format!("t12 b {}", look.text_class());
-        painter.label_if_fits((up + 7.0, y), gap.right() - up - 5.0, &item.state.word, &class);
+        let style = T12.bold().ink(look.ink());
+        painter.label_if_fits((up + 7.0, y), gap.right() - up - 5.0, &item.state.word, style);
     }
 }

@@ -10,6 +10,7 @@ use crate::area::{Area, Point};
 use crate::painter::{Painter, n};
 use crate::scene::Scene;
 use crate::shapes::{Badge, Steel};
+use crate::style::{Ink, T12, T14, T15};
 use crate::text::width_of;
 
 /// A step or an image pull on the line.
@@ -118,18 +119,18 @@ fn draw_ring(painter: &mut Painter, (x, y): Point, radius: f64, percent: Option<
 /// Draws a step's title, as an item that reaches up to `top`.
 fn draw_title(scene: &mut Scene, drawing: &Drawing<'_>, column: &Column<'_>, area: Area, top: f64) {
     let is_reached = !matches!(column.step.progress, Progress::Waiting | Progress::Ended);
-    let color = if is_reached { "text-on-steel" } else { "text-on-steel-quiet" };
-    let class = format!("{} b m {color}", if drawing.is_roomy { "t15" } else { "t12" });
+    let color = if is_reached { Ink::OnSteel } else { Ink::OnSteelQuiet };
+    let style = (if drawing.is_roomy { T15 } else { T12 }).bold().centered().ink(color);
     let y = area.center_y() - 2.0;
 
     let Some(item) = column.item else {
         let text = t!("kubelet-label-more", count = column.folded);
-        return scene.painter().label((area.center_x(), y), area.w, &text, &class);
+        return scene.painter().label((area.center_x(), y), area.w, &text, style);
     };
     let figure = Area { h: area.bottom() - 1.0 - top, y: top, ..area };
     scene.object(item, figure, 8.0, &mut |painter, local| {
         painter.rounded(local, 8.0, "hit");
-        painter.label((local.center_x(), y - top), local.w, &item.label, &class);
+        painter.label((local.center_x(), y - top), local.w, &item.label, style);
     });
 }
 
@@ -151,12 +152,12 @@ fn draw_words(
         && matches!(stop.progress, Progress::Working(_) | Progress::Failed)
     {
         let color = if stop.progress == Progress::Failed { Steel::Failed } else { Steel::Working };
-        let size = if drawing.is_roomy { "t14" } else { "t12" };
-        let class = format!("{size} b m {}", color.text_class());
+        let size = if drawing.is_roomy { T14 } else { T12 };
+        let style = size.bold().centered().ink(color.ink());
 
-        let w = width_of(&item.state.word, &class).min(row.w);
+        let w = width_of(&item.state.word, style).min(row.w);
         let x = stop.x.max(row.x + w / 2.0).min(row.right() - w / 2.0);
-        painter.at_step(STEP_CURRENT, |it| it.label((x, y), w, &item.state.word, &class));
+        painter.at_step(STEP_CURRENT, |it| it.label((x, y), w, &item.state.word, style));
         taken = Area { x: x - w / 2.0, w, ..row };
     }
 
@@ -166,8 +167,8 @@ fn draw_words(
     for stop in stops.iter().filter(|stop| stop.is_pull && stop.progress == Progress::Done) {
         let area = Area { x: stop.x - 24.0, w: 48.0, ..row };
         if !area.overlaps(taken) {
-            let class = "t12 m text-on-steel-quiet";
-            painter.label((stop.x, y + 3.0), area.w, t!("kubelet-label-image"), class);
+            let style = T12.centered().ink(Ink::OnSteelQuiet);
+            painter.label((stop.x, y + 3.0), area.w, t!("kubelet-label-image"), style);
         }
     }
 }

@@ -6,11 +6,11 @@ use protocol::{HandleKind, Kind};
 use super::Request;
 use super::arrange::Plan;
 use crate::area::Area;
-use crate::diagrams::inside::requests::fitting_class;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{ChipFill, Look, PANEL_RADIUS, small_button_width};
-use crate::text::width_of;
+use crate::style::{Ink, T12, T13, T14, T15, T20, T24, T28, T40};
+use crate::text::{fitting_style, width_of};
 
 const PADDING: f64 = 8.0;
 const ROW_H: f64 = 26.0;
@@ -28,7 +28,7 @@ pub fn card_width(request: Request<'_>, row_w: f64) -> f64 {
 }
 
 fn chip_width(url: &str) -> f64 {
-    width_of(url, "t12 mono") + CHIP_FRAME_W
+    width_of(url, T12.mono()) + CHIP_FRAME_W
 }
 
 /// Draws the client as a card or as a bar.
@@ -67,7 +67,7 @@ pub fn draw(scene: &mut Scene, request: Request<'_>, plan: &Plan) {
         }
     });
 
-    let color = look.text_class();
+    let color = look.ink();
     request.reveal(scene, STEP_RESPONSE, |scene| match plan.has_card {
         true => draw_large_result(scene.painter(), request, result, color),
         false => draw_result_line(scene.painter(), request, result, color),
@@ -88,23 +88,23 @@ fn draw_title(painter: &mut Painter, request: Request<'_>, mut area: Area) {
             (area.x + 2.0, y),
             area.w,
             t!("drawing-path-last-success"),
-            "t13 b q",
+            T13.bold().quiet(),
         );
     }
 
     let label = &request.client.label;
     let glyph = if request.client.kind == Kind::Pod { "k-pod" } else { "k-client" };
     let (icon, beside_icon) = area.split_left(18.0, 5.0);
-    let has_icon = width_of(label, "t12 b") <= beside_icon.w;
+    let has_icon = width_of(label, T12.bold()) <= beside_icon.w;
     if has_icon {
         painter.icon((icon.center_x(), y), 17.0, glyph);
     }
     let text = if has_icon { beside_icon } else { area };
-    let class = fitting_class(label, text.w, &["t14 b", "t13 b", "t12 b"]);
-    painter.name((text.x, y), text.w, label, class);
+    let style = fitting_style(label, text.w, &[T14.bold(), T13.bold(), T12.bold()]);
+    painter.name((text.x, y), text.w, label, style);
 
-    let (_, rest) = text.split_left(width_of(label, class), 5.0);
-    painter.label_if_fits((rest.x, y + 0.5), rest.w, &request.path.node, "t12 q");
+    let (_, rest) = text.split_left(width_of(label, style), 5.0);
+    painter.label_if_fits((rest.x, y + 0.5), rest.w, &request.path.node, T12.quiet());
 }
 
 fn draw_url(painter: &mut Painter, request: Request<'_>, area: Area) {
@@ -121,57 +121,57 @@ fn draw_send(painter: &mut Painter, request: Request<'_>, area: Area) {
     painter.small_button(button, label, request.client.handle(HandleKind::Send));
 }
 
-fn draw_large_result(painter: &mut Painter, request: Request<'_>, area: Area, color: &str) {
+fn draw_large_result(painter: &mut Painter, request: Request<'_>, area: Area, color: Ink) {
     let result = &request.path.result;
     let Some(status) = request.path.status else {
         let words = result.split(' ');
         let longest = words.max_by_key(|word| word.len()).unwrap_or_default();
-        let size = fitting_class(
+        let size = fitting_style(
             longest,
             area.w,
-            if area.h >= 70.0 { &["t20 b", "t15 b"] } else { &["t15 b"] },
+            &[if area.h >= 70.0 { T20.bold() } else { T15.bold() }, T15.bold()],
         );
         if !result.is_empty() {
-            painter.paragraph(area, result, &format!("{size} {color}"));
+            painter.paragraph(area, result, size.ink(color));
         }
         return;
     };
 
-    let (size, number_h) = if area.h >= 70.0 { ("t40", 46.0) } else { ("t28", 32.0) };
+    let (size, number_h) = if area.h >= 70.0 { (T40, 46.0) } else { (T28, 32.0) };
     let (number, reason) = area.centered(area.w, number_h + 20.0).split_top(number_h, 0.0);
     let x = area.center_x();
     painter.label(
         (x, number.center_y()),
         area.w,
         &status.to_string(),
-        &format!("{size} b m {color}"),
+        size.bold().centered().ink(color),
     );
 
-    let size = fitting_class(result, area.w, &["t14 b", "t12 b"]);
-    painter.label_if_fits((x, reason.center_y()), area.w, result, &format!("{size} m {color}"));
+    let size = fitting_style(result, area.w, &[T14.bold(), T12.bold()]);
+    painter.label_if_fits((x, reason.center_y()), area.w, result, size.centered().ink(color));
 }
 
-fn draw_result_line(painter: &mut Painter, request: Request<'_>, area: Area, color: &str) {
+fn draw_result_line(painter: &mut Painter, request: Request<'_>, area: Area, color: Ink) {
     let (result, y) = (&request.path.result, area.center_y());
     let Some(status) = request.path.status.map(|status| status.to_string()) else {
-        let size = fitting_class(result, area.w, &["t15 b", "t13 b", "t12 b"]);
-        painter.label_if_fits(
-            (area.right() - 2.0, y),
-            area.w,
-            result,
-            &format!("{size} e {color}"),
-        );
+        let size = fitting_style(result, area.w, &[T15.bold(), T13.bold(), T12.bold()]);
+        painter.label_if_fits((area.right() - 2.0, y), area.w, result, size.right().ink(color));
         return;
     };
 
-    let status_w = width_of(&status, "t24 b");
-    let class = format!("t12 b e {color}");
+    let status_w = width_of(&status, T24.bold());
+    let style = T12.bold().right().ink(color);
     let has_reason = painter.label_if_fits(
         (area.right() - 2.0, y + 1.0),
         area.w - status_w - 8.0,
         result,
-        &class,
+        style,
     );
-    let reason_w = if has_reason { width_of(result, &class) + 6.0 } else { 0.0 };
-    painter.label((area.right() - 2.0 - reason_w, y), area.w, &status, &format!("t24 b e {color}"));
+    let reason_w = if has_reason { width_of(result, style) + 6.0 } else { 0.0 };
+    painter.label(
+        (area.right() - 2.0 - reason_w, y),
+        area.w,
+        &status,
+        T24.bold().right().ink(color),
+    );
 }

@@ -8,11 +8,11 @@ use protocol::{HandleKind, Item};
 use super::arrange::Plan;
 use super::{Request, horizontal_wire, vertical_wire};
 use crate::area::{Area, Point};
-use crate::diagrams::inside::requests::fitting_class;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{ChipFill, Look, PANEL_RADIUS};
-use crate::text::width_of;
+use crate::style::{Ink, T12, T13, T14, T15};
+use crate::text::{fitting_style, width_of};
 
 /// The height of a card with three lines. A lower one has two.
 pub const TALL_H: f64 = 72.0;
@@ -36,14 +36,14 @@ pub fn tall_height(lookup: &Lookup) -> f64 {
 /// Returns the width that a card needs.
 pub fn width(request: Request<'_>, lookup: &Lookup, is_tall: bool) -> f64 {
     let caption_w =
-        if lookup.caption.is_empty() { 0.0 } else { width_of(&lookup.caption, "t13") + 5.0 };
-    let title_w = ICON_W + caption_w + width_of(request.label(&lookup.key), "t13 b");
-    let answer_w = width_of(&lookup.answer, "t12 b");
+        if lookup.caption.is_empty() { 0.0 } else { width_of(&lookup.caption, T13) + 5.0 };
+    let title_w = ICON_W + caption_w + width_of(request.label(&lookup.key), T13.bold());
+    let answer_w = width_of(&lookup.answer, T12.bold());
 
     // A long question is left out, unless it's the only thing to see.
     let is_alone = request.path.lookups.len() == 1 || request.path.stops.len() <= 2;
     let most = if is_alone { 1.5 * OPTIONAL_W_MAX } else { OPTIONAL_W_MAX };
-    let mut questions = lookup.questions.iter().map(|question| width_of(question, "t12"));
+    let mut questions = lookup.questions.iter().map(|question| width_of(question, T12));
     let question_w = questions.find(|width| *width <= most).unwrap_or(0.0);
     let chip_w = if lookup.selector.is_empty() {
         0.0
@@ -54,7 +54,7 @@ pub fn width(request: Request<'_>, lookup: &Lookup, is_tall: bool) -> f64 {
     let text_w = match (is_tall, lookup.questions.is_empty()) {
         (true, true) => title_w.max(answer_w).max(chip_w),
         (true, false) => {
-            let tried_w = lookup.tried.iter().map(|name| width_of(name, "t12")).fold(0.0, f64::max);
+            let tried_w = lookup.tried.iter().map(|name| width_of(name, T12)).fold(0.0, f64::max);
             title_w.max(question_w).max(answer_w + ARROW_W).max(tried_w.min(320.0))
         }
         (false, true) => title_w.max(answer_w) + chip_w + 8.0,
@@ -64,7 +64,7 @@ pub fn width(request: Request<'_>, lookup: &Lookup, is_tall: bool) -> f64 {
 }
 
 fn chip_width(selector: &str) -> f64 {
-    width_of(selector, "t12 mono") + CHIP_H + 9.0
+    width_of(selector, T12.mono()) + CHIP_H + 9.0
 }
 
 /// Draws the lookups that have a place.
@@ -118,7 +118,7 @@ fn draw_card(painter: &mut Painter, item: &Rc<Item>, lookup: &Lookup, area: Area
     }
 
     let text = area.inset(PADDING);
-    let color = if lookup.has_failed { "text-failed" } else { "" };
+    let color = if lookup.has_failed { Ink::Failed } else { Ink::Normal };
     if area.h < TALL_H {
         return draw_low_card(painter, item, lookup, text, color);
     }
@@ -142,13 +142,13 @@ fn draw_card(painter: &mut Painter, item: &Rc<Item>, lookup: &Lookup, area: Area
         lookup.tried.iter().zip(middle.rows(&vec![1.0; lines.min(lookup.tried.len()).max(1)], 0.0))
     {
         let names = [name.as_str(), lookup.questions.last().map_or("", String::as_str)];
-        painter.first_label((row.x, row.center_y() + 1.0), row.w, &names, "t12");
+        painter.first_label((row.x, row.center_y() + 1.0), row.w, &names, T12);
     }
     draw_result(painter, lookup, last, color);
 }
 
 /// Draws a card of two lines, with the selector at its right.
-fn draw_low_card(painter: &mut Painter, item: &Rc<Item>, lookup: &Lookup, area: Area, color: &str) {
+fn draw_low_card(painter: &mut Painter, item: &Rc<Item>, lookup: &Lookup, area: Area, color: Ink) {
     let chip_w = if lookup.selector.is_empty() {
         0.0
     } else {
@@ -161,7 +161,7 @@ fn draw_low_card(painter: &mut Painter, item: &Rc<Item>, lookup: &Lookup, area: 
     draw_title(painter, item, lookup, lines[0]);
 
     let line = lines[1];
-    let free_w = line.w - ARROW_W - width_of(&lookup.answer, "t12 b");
+    let free_w = line.w - ARROW_W - width_of(&lookup.answer, T12.bold());
     match draw_question(painter, lookup, (line.x, line.center_y()), free_w) {
         Some(question_w) => draw_result(painter, lookup, line.split_left(question_w, 4.0).1, color),
         None => draw_answer(painter, lookup, line, color),
@@ -177,36 +177,35 @@ fn draw_title(painter: &mut Painter, item: &Item, lookup: &Lookup, area: Area) {
     }
 
     let (_, mut text) = area.split_left(ICON_W, 0.0);
-    let (caption_class, class) =
-        if area.h > 24.0 { ("t15 q", "t15 b") } else { ("t13 q", "t13 b") };
-    let caption_w = width_of(&lookup.caption, caption_class) + 5.0;
-    let free_w = text.w - 5.0 - width_of(&item.label, class);
-    if painter.label_if_fits((text.x, y), free_w, &lookup.caption, caption_class) {
+    let (caption_style, style) =
+        if area.h > 24.0 { (T15.quiet(), T15.bold()) } else { (T13.quiet(), T13.bold()) };
+    let caption_w = width_of(&lookup.caption, caption_style) + 5.0;
+    let free_w = text.w - 5.0 - width_of(&item.label, style);
+    if painter.label_if_fits((text.x, y), free_w, &lookup.caption, caption_style) {
         text = text.split_left(caption_w, 0.0).1;
     }
-    painter.name((text.x, y), text.w, &item.label, class);
+    painter.name((text.x, y), text.w, &item.label, style);
 }
 
 /// Draws the longest form of the question that fits, and returns its width.
 fn draw_question(painter: &mut Painter, lookup: &Lookup, at: Point, width: f64) -> Option<f64> {
-    let question =
-        lookup.questions.iter().find(|it| painter.label_if_fits(at, width, it, "t12"))?;
-    Some(width_of(question, "t12"))
+    let question = lookup.questions.iter().find(|it| painter.label_if_fits(at, width, it, T12))?;
+    Some(width_of(question, T12))
 }
 
 /// Draws an arrow and the answer.
-fn draw_result(painter: &mut Painter, lookup: &Lookup, line: Area, color: &str) {
+fn draw_result(painter: &mut Painter, lookup: &Lookup, line: Area, color: Ink) {
     let y = line.center_y();
     let (arrow, text) = line.split_left(ARROW_W - 9.0, 5.0);
     painter.pointed(&[(arrow.x + 1.0, y), (arrow.right(), y)], 6.0, "maps-to");
     draw_answer(painter, lookup, text, color);
 }
 
-fn draw_answer(painter: &mut Painter, lookup: &Lookup, line: Area, color: &str) {
-    let classes = ["t15 b", "t14 b", "t13 b", "t12 b"];
-    let classes = if line.h >= 23.5 { &classes } else { &classes[2..] };
-    let class = fitting_class(&lookup.answer, line.w, classes);
-    painter.name((line.x, line.center_y()), line.w, &lookup.answer, &format!("{class} {color}"));
+fn draw_answer(painter: &mut Painter, lookup: &Lookup, line: Area, color: Ink) {
+    let styles = [T15.bold(), T14.bold(), T13.bold(), T12.bold()];
+    let styles = if line.h >= 23.5 { &styles } else { &styles[2..] };
+    let style = fitting_style(&lookup.answer, line.w, styles);
+    painter.name((line.x, line.center_y()), line.w, &lookup.answer, style.ink(color));
 }
 
 /// Draws a Service's selector. A long one leaves only the field's name, to hold the handle.

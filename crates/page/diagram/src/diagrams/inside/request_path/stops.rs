@@ -7,11 +7,12 @@ use protocol::model::inside::request_path::{Failure, Link, Role, Stop};
 use super::arrange::{Density, Plan, TRAY_NAME_H, TRAY_PADDING};
 use super::{Request, horizontal_wire};
 use crate::area::{Area, Point, count_fitting};
-use crate::diagrams::inside::requests::{draw_pod, fitting_class, pill_frame_w};
+use crate::diagrams::inside::requests::{draw_pod, pill_frame_w};
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Look, PillStyle, REGION_RADIUS};
-use crate::text::width_of;
+use crate::style::{Ink, T12, T13, T14, T15, TextStyle};
+use crate::text::{fitting_style, width_of};
 
 /// The width of the box that counts folded stops.
 pub const FOLDED_W: f64 = 76.0;
@@ -24,11 +25,11 @@ const CALL_GAP: f64 = 6.0;
 /// Returns the width that a stop needs.
 pub fn width(request: Request<'_>, stop: &Stop, density: Density) -> f64 {
     let (title, address, frame_w) = match (stop.role, density) {
-        (Role::Pod, Density::Large) => ("t15 b", "t12", pill_frame_w(48.0)),
-        (Role::Pod, _) => ("t13 b", "t12", pill_frame_w(36.0)),
-        (_, Density::Large) => ("t14 b", "t13 b", 18.0),
-        (_, Density::Small) => ("t13 b", "t12 b", 16.0),
-        (_, Density::Tight) => ("t12 b", "t12 b", 10.0),
+        (Role::Pod, Density::Large) => (T15.bold(), T12, pill_frame_w(48.0)),
+        (Role::Pod, _) => (T13.bold(), T12, pill_frame_w(36.0)),
+        (_, Density::Large) => (T14.bold(), T13.bold(), 18.0),
+        (_, Density::Small) => (T13.bold(), T12.bold(), 16.0),
+        (_, Density::Tight) => (T12.bold(), T12.bold(), 10.0),
     };
     let text_w =
         width_of(label(request, stop, density), title).max(width_of(&stop.address, address));
@@ -64,7 +65,12 @@ pub fn draw_trays(scene: &mut Scene, request: Request<'_>, plan: &Plan) {
 
         scene.object(node, tray, REGION_RADIUS, &mut |painter, area| {
             painter.rounded(area, REGION_RADIUS - 2.0, "fill-tray");
-            painter.name((area.w - 12.0, above / 2.0), area.w - 16.0, &node.label, "t12 b q e");
+            painter.name(
+                (area.w - 12.0, above / 2.0),
+                area.w - 16.0,
+                &node.label,
+                T12.bold().quiet().right(),
+            );
         });
     }
 }
@@ -80,7 +86,11 @@ pub fn draw(scene: &mut Scene, request: Request<'_>, plan: &Plan) {
             let painter = scene.painter();
             painter.request_arrow(&wire(plan, previous, area), traveled(request));
             painter.rounded(area, RADIUS, "shape-panel is-group");
-            painter.wrapped_label(area.inset(3.0), &t!("drawing-path-hops", count), "t12 b q");
+            painter.wrapped_label(
+                area.inset(3.0),
+                &t!("drawing-path-hops", count),
+                T12.bold().quiet(),
+            );
         });
         previous = area;
     }
@@ -163,11 +173,11 @@ fn draw_stop(
     }
 
     let (title_color, address_color) = match (look, item.state.mark) {
-        (Look::Failed, _) => ("", "text-failed"),
-        (Look::Absent, StatusIcon::Failed) => ("text-warning", "q"),
-        (Look::Absent, _) => ("q", "q"),
-        (_, StatusIcon::NotReady) => ("", "text-warning"),
-        _ => ("", traveled(request).text_class()),
+        (Look::Failed, _) => (Ink::Normal, Ink::Failed),
+        (Look::Absent, StatusIcon::Failed) => (Ink::Warning, Ink::Quiet),
+        (Look::Absent, _) => (Ink::Quiet, Ink::Quiet),
+        (_, StatusIcon::NotReady) => (Ink::Normal, Ink::Warning),
+        _ => (Ink::Normal, traveled(request).ink()),
     };
     let radius = if stop.role == Role::Absent { area.h / 2.0 } else { RADIUS };
     scene.object(item, area, radius, &mut |painter, area| {
@@ -176,17 +186,20 @@ fn draw_stop(
         let is_large = area.h >= 48.0;
         let (x, y, width) = (area.center_x(), area.center_y(), area.w - 8.0);
         let offset = if stop.address.is_empty() { 0.0 } else { (area.h * 0.18).max(8.0) };
-        let titles: &[&str] =
-            if is_large { &["t15 b", "t14 b", "t13 b", "t12 b"] } else { &["t13 b", "t12 b"] };
-        let class = fitting_class(label, width, titles);
-        painter.name((x, y - offset), width, label, &format!("{class} m {title_color}"));
+        let titles: &[TextStyle] = if is_large {
+            &[T15.bold(), T14.bold(), T13.bold(), T12.bold()]
+        } else {
+            &[T13.bold(), T12.bold()]
+        };
+        let style = fitting_style(label, width, titles);
+        painter.name((x, y - offset), width, label, style.centered().ink(title_color));
 
-        let class = fitting_class(
+        let style = fitting_style(
             &stop.address,
             width,
-            if is_large { &["t13 b", "t12 b"] } else { &["t12 b"] },
+            &[if is_large { T13.bold() } else { T12.bold() }, T12.bold()],
         );
-        painter.name((x, y + offset), width, &stop.address, &format!("{class} m {address_color}"));
+        painter.name((x, y + offset), width, &stop.address, style.centered().ink(address_color));
     });
 }
 
@@ -221,20 +234,15 @@ fn draw_arrow(painter: &mut Painter, request: Request<'_>, index: usize, wire: &
             painter.glyph_as("h-lock", x - 8.0, y - 8.0, (16.0, 16.0), class);
         }
         Link::Http if is_first_plain && is_vertical => {
-            painter.label(
-                (x - 6.0, y + 2.0),
-                40.0,
-                "HTTP",
-                &format!("t12 b {}", look.text_class()),
-            );
+            painter.label((x - 6.0, y + 2.0), 40.0, "HTTP", T12.bold().ink(look.ink()));
         }
         Link::Http if is_first_plain => {
-            let class = format!("t12 b m {}", look.text_class());
+            let class = T12.bold().centered().ink(look.ink());
             painter.label_if_fits(
                 (middle.0, y),
                 end.0 - start.0 - 2.0 * TRAY_PADDING,
                 "HTTP",
-                &class,
+                class,
             );
         }
         _ => {}
@@ -275,6 +283,6 @@ fn draw_calls(scene: &mut Scene, request: Request<'_>, server: Area, column: Are
 
     if shown < calls.len() {
         let more = t!("drawing-path-more-calls", count = calls.len() - shown);
-        scene.painter().wrapped_label(place(shown), &more, "t12 b q");
+        scene.painter().wrapped_label(place(shown), &more, T12.bold().quiet());
     }
 }

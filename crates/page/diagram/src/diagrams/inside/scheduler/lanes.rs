@@ -11,8 +11,9 @@ use super::{Drawing, STEP_FILTER, STEP_NODES, STEP_SCORE, WELL_RADIUS};
 use crate::area::{Area, Point};
 use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::shapes::{Badge, Steel};
-use crate::text::{lines, size_of, width_of};
+use crate::shapes::Badge;
+use crate::style::{Ink, T12, T13, T14, T15, T18, TextStyle};
+use crate::text::{lines, width_of};
 
 const LANE_H_MAX: f64 = 56.0;
 /// The share of a node's bar that stands for its allocatable amount. The rest shows an excess.
@@ -44,7 +45,7 @@ pub fn draw(
     if drawing.lanes.is_empty() {
         let note = drawing.board.item(NODES).map_or("", |item| &item.state.note);
         let text = Area { x: stages.score.x, w: stages.score.w, ..body };
-        scene.painter().paragraph(text.inset(6.0), note, "t14 text-on-steel-quiet");
+        scene.painter().paragraph(text.inset(6.0), note, T14.ink(Ink::OnSteelQuiet));
     }
 
     let mut winner = None;
@@ -92,16 +93,16 @@ fn rows(area: Area, count: usize) -> Vec<Area> {
 
 impl Stages {
     fn new(drawing: &Drawing<'_>, area: Area) -> Stages {
-        let (class, padding, limits) = match drawing.is_roomy {
-            true => ("t15 b", 24.0, (156.0, 210.0)),
-            false => ("t12 b", 16.0, (98.0, (area.w * 0.34).max(98.0))),
+        let (style, padding, limits) = match drawing.is_roomy {
+            true => (T15.bold(), 24.0, (156.0, 210.0)),
+            false => (T12.bold(), 16.0, (98.0, (area.w * 0.34).max(98.0))),
         };
-        let names = drawing.lanes.iter().map(|(item, _)| width_of(&item.label, class));
+        let names = drawing.lanes.iter().map(|(item, _)| width_of(&item.label, style));
         let nodes_w = (names.fold(0.0, f64::max) + padding).clamp(limits.0, limits.1);
         let (nodes, rest) = area.split_left(nodes_w, if drawing.is_roomy { 10.0 } else { 6.0 });
 
         let gate_w = |caption: &String| match drawing.is_roomy {
-            true => (width_of(caption, "t12") + 10.0).max(44.0),
+            true => (width_of(caption, T12) + 10.0).max(44.0),
             false => 24.0,
         };
         let widths: Vec<f64> = drawing.cycle.filters.iter().map(gate_w).collect();
@@ -144,7 +145,7 @@ impl Stages {
                             at,
                             gate.w - 2.0,
                             caption,
-                            "t12 m text-on-steel-quiet",
+                            T12.centered().ink(Ink::OnSteelQuiet),
                         );
                     }
                 }
@@ -214,16 +215,17 @@ fn draw_node(scene: &mut Scene, item: &Rc<Item>, lane: &Lane, card: Area) {
         }
 
         let inside = local.inset(if card.w >= 150.0 { 11.0 } else { 8.0 });
-        let fits = |class: &&str| width_of(&item.label, class) <= inside.w;
-        let sizes = if card.h >= 44.0 { &["t15 b", "t13 b"][..] } else { &["t13 b"] };
-        let class = sizes.iter().copied().find(|it| card.w >= 150.0 && fits(it)).unwrap_or("t12 b");
+        let fits = |class: &TextStyle| width_of(&item.label, *class) <= inside.w;
+        let sizes = if card.h >= 44.0 { &[T15.bold(), T13.bold()][..] } else { &[T13.bold()] };
+        let class =
+            sizes.iter().copied().find(|it| card.w >= 150.0 && fits(it)).unwrap_or(T12.bold());
 
         let Some(load) = lane.load.filter(|_| card.h >= 25.0) else {
             return painter.name((inside.x, inside.center_y()), inside.w, &item.label, class);
         };
         let bar_h = (card.h * 0.25).clamp(5.0, 13.0);
-        let margin = (card.h - size_of(class) - bar_h) / 3.0;
-        painter.name((inside.x, margin + size_of(class) / 2.0), inside.w, &item.label, class);
+        let margin = (card.h - class.size() - bar_h) / 3.0;
+        painter.name((inside.x, margin + class.size() / 2.0), inside.w, &item.label, class);
         let bar = Area { y: card.h - margin - bar_h, h: bar_h, ..inside };
         draw_load(painter, bar, load, lane);
     });
@@ -254,39 +256,40 @@ fn draw_load(painter: &mut Painter, area: Area, load: Load, lane: &Lane) {
 /// Draws why a node was rejected, with the details beside or below that if they fit.
 fn draw_reason(painter: &mut Painter, drawing: &Drawing<'_>, item: &Item, area: Area) {
     let (reason, note) = (&item.state.word, &item.state.note);
-    let sizes = if drawing.is_roomy { &["t18 b", "t15 b", "t13 b"][..] } else { &["t14 b"] };
-    let fits = |class: &&str| width_of(reason, class) <= area.w && size_of(class) <= area.h;
-    let color = Steel::Failed.text_class();
+    let sizes =
+        if drawing.is_roomy { &[T18.bold(), T15.bold(), T13.bold()][..] } else { &[T14.bold()] };
+    let fits = |class: &TextStyle| width_of(reason, *class) <= area.w && class.size() <= area.h;
+    let color = Ink::SteelFailed;
 
     let Some(size) = sizes.iter().copied().find(fits) else {
-        let lines = lines(reason, area.w, "t12 b", ((area.h + 2.0) / 13.0).max(1.0) as usize);
+        let lines = lines(reason, area.w, T12.bold(), ((area.h + 2.0) / 13.0).max(1.0) as usize);
         for (index, line) in lines.iter().enumerate() {
             let y = area.center_y() + 13.0 * (index as f64 - (lines.len() - 1) as f64 / 2.0);
-            painter.label((area.x, y), area.w, line, &format!("t12 b {color}"));
+            painter.label((area.x, y), area.w, line, T12.bold().ink(color));
         }
         return;
     };
 
-    const NOTE: &str = "t12 text-on-steel-quiet";
+    const NOTE: TextStyle = T12.ink(Ink::OnSteelQuiet);
     let beside = area.split_left(width_of(reason, size), 10.0).1;
     let is_beside = painter.label_if_fits((beside.x, area.center_y() + 1.0), beside.w, note, NOTE);
     let is_below = !is_beside
-        && area.h >= size_of(size) + 16.0
+        && area.h >= size.size() + 16.0
         && painter.label_if_fits((area.x, area.center_y() + 10.0), area.w, note, NOTE);
 
     let y = area.center_y() - if is_below { 7.0 } else { 0.0 };
-    painter.label((area.x, y), area.w, reason, &format!("{size} {color}"));
+    painter.label((area.x, y), area.w, reason, size.ink(color));
 }
 
 /// Says that the only feasible node needs no score. Returns the x where that ends.
 fn draw_unscored(painter: &mut Painter, area: Area) -> f64 {
-    const CLASS: &str = "t13 text-on-steel";
+    const STYLE: TextStyle = T13.ink(Ink::OnSteel);
     let long = t!("scheduler-label-no-scoring");
-    let fits = width_of(long, CLASS) + 20.0 <= area.w;
+    let fits = width_of(long, STYLE) + 20.0 <= area.w;
     let text = if fits { long } else { t!("scheduler-label-no-scoring-short") };
 
     painter.at_step(STEP_SCORE, |painter| {
-        painter.label((area.x + 3.0, area.center_y()), area.w - 3.0, text, CLASS);
+        painter.label((area.x + 3.0, area.center_y()), area.w - 3.0, text, STYLE);
     });
-    (area.x + width_of(text, CLASS) + 12.0).min(area.right())
+    (area.x + width_of(text, STYLE) + 12.0).min(area.right())
 }

@@ -11,7 +11,8 @@ use crate::area::{Area, count_fitting};
 use crate::painter::{Painter, n};
 use crate::scene::Scene;
 use crate::shapes::{Look, PillStyle};
-use crate::text::{size_of, width_of};
+use crate::style::{Ink, T12, T13, T14, T15, T18, T24, TextStyle};
+use crate::text::width_of;
 
 /// The height of the slider's knob.
 const KNOB_H: f64 = 24.0;
@@ -65,7 +66,7 @@ pub fn draw_row(scene: &mut Scene, drawing: &Drawing<'_>, well: Area) {
         drawing.title(painter, Area { w: 50.0, ..local.inset(9.0) }, &drawing.queue.label);
         if is_tall && (drawing.cycle.waiting > 0 || drawing.cycle.outcome == Outcome::Requeued) {
             let at = (local.right() - 9.0, 14.0);
-            painter.label(at, 200.0, &drawing.queue.state.word, "t12 e text-on-steel-quiet");
+            painter.label(at, 200.0, &drawing.queue.state.word, T12.right().ink(Ink::OnSteelQuiet));
         }
     });
 
@@ -100,7 +101,7 @@ pub fn draw_slider(painter: &mut Painter, drawing: &Drawing<'_>, area: Area, is_
         let title = t!("scheduler-label-try");
         let texts = [&*format!("{title}: {value}"), title];
         let at = (area.center_x(), area.y + 13.0);
-        painter.first_label(at, area.w - 10.0, &texts, "t12 b m text-accent");
+        painter.first_label(at, area.w - 10.0, &texts, T12.bold().centered().ink(Ink::Accent));
     }
     let (track, _) =
         area.padded(if area.w >= 120.0 { 9.0 } else { 5.0 }, 6.0).split_bottom(KNOB_H, 0.0);
@@ -127,15 +128,17 @@ fn draw_card(
 fn draw_card_text(painter: &mut Painter, drawing: &Drawing<'_>, pod: &Item, area: Area) {
     let cycle = drawing.cycle;
     // A long request wraps, and takes the line of the other one.
-    let wrapped =
-        cycle.request.rsplit_once(' ').filter(|_| width_of(&cycle.request, "t14 b") > area.w - 6.0);
+    let wrapped = cycle
+        .request
+        .rsplit_once(' ')
+        .filter(|_| width_of(&cycle.request, T14.bold()) > area.w - 6.0);
     let (request, below) = wrapped.unwrap_or((&cycle.request, &cycle.other_request));
-    let below = if wrapped.is_none() && width_of(below, "t12") > area.w { "" } else { below };
+    let below = if wrapped.is_none() && width_of(below, T12) > area.w { "" } else { below };
 
-    let lines: Vec<(&str, &[&str], f64)> = vec![
-        (&pod.label, &["t18 b", "t15 b", "t13 b", "t12 b"], 1.2),
-        (request, &["t24 b", "t18 b", "t14 b", "t12 b"], 1.3),
-        (below, &["t12"], 0.9),
+    let lines: [(&str, &[TextStyle], f64); 3] = [
+        (&pod.label, &[T18.bold(), T15.bold(), T13.bold(), T12.bold()], 1.2),
+        (request, &[T24.bold(), T18.bold(), T14.bold(), T12.bold()], 1.3),
+        (below, &[T12], 0.9),
     ];
     let lines = lines.into_iter().filter(|(text, ..)| !text.is_empty());
     let lines: Vec<_> = lines.take(count_fitting(area.h, 18.0, 0.0).max(1)).collect();
@@ -144,8 +147,8 @@ fn draw_card_text(painter: &mut Painter, drawing: &Drawing<'_>, pod: &Item, area
     for (index, (row, (text, classes, _))) in area.rows(&weights, 0.0).iter().zip(lines).enumerate()
     {
         let icon_w = if index == 0 { 20.0 } else { 0.0 };
-        let fits = |class: &&str| {
-            width_of(text, class) + icon_w <= row.w - 6.0 && size_of(class) <= row.h * 0.85
+        let fits = |class: &TextStyle| {
+            width_of(text, *class) + icon_w <= row.w - 6.0 && class.size() <= row.h * 0.85
         };
         let fitting = classes.iter().copied().find(fits);
         let class = fitting.unwrap_or(classes[classes.len() - 1]);
@@ -157,8 +160,8 @@ fn draw_card_text(painter: &mut Painter, drawing: &Drawing<'_>, pod: &Item, area
             let left = x - width_of(text, class) / 2.0 - icon_w;
             painter.mark(pod.state.mark, left, row.center_y() - 7.5, 15.0);
         }
-        let color = ["", "text-accent", "q"][index];
-        painter.name((x, row.center_y()), row.w, text, &format!("{class} m {color}"));
+        let color = [Ink::Normal, Ink::Accent, Ink::Quiet][index];
+        painter.name((x, row.center_y()), row.w, text, class.centered().ink(color));
     }
 }
 
@@ -171,7 +174,12 @@ fn draw_waiting(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) {
     if waiting == 0 || capacity == 0 {
         if area.h >= 16.0 && drawing.cycle.outcome != Outcome::None {
             let at = (area.x + 3.0, area.y + if drawing.is_roomy { 3.0 } else { 6.0 });
-            scene.painter().label(at, area.w, &drawing.queue.state.word, "t12 text-on-steel-quiet");
+            scene.painter().label(
+                at,
+                area.w,
+                &drawing.queue.state.word,
+                T12.ink(Ink::OnSteelQuiet),
+            );
         }
         return;
     }
@@ -181,7 +189,7 @@ fn draw_waiting(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) {
     scene.painter().path(triangle, "steel-fill steel-idle");
 
     let mut pods = drawing.waiting();
-    pods.retain(|pod| width_of(&pod.label, "t12 b") + 38.0 <= list.w);
+    pods.retain(|pod| width_of(&pod.label, T12.bold()) + 38.0 <= list.w);
     let has_rest = waiting > pods.len().min(capacity);
     pods.truncate(capacity - usize::from(has_rest));
 
@@ -201,6 +209,11 @@ fn draw_waiting(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) {
             named => t!("scheduler-label-more", count = waiting - named),
         };
         scene.painter().raised(pill, PILL_H / 2.0, Look::Normal);
-        scene.painter().label((pill.center_x(), pill.center_y()), pill.w - 8.0, &text, "t12 b m q");
+        scene.painter().label(
+            (pill.center_x(), pill.center_y()),
+            pill.w - 8.0,
+            &text,
+            T12.bold().centered().quiet(),
+        );
     }
 }

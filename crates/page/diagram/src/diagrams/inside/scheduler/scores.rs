@@ -5,10 +5,11 @@ use protocol::model::inside::scheduler::{Lane, Score, Scorer, Verdict};
 use super::{Drawing, STEP_SCORE, STEP_TOTAL};
 use crate::area::Area;
 use crate::painter::{Painter, n};
+use crate::style::{Ink, T12, T13, T15, T20, TextStyle};
 use crate::text::width_of;
 
-/// The classes that color the segments, from the last one back.
-const COLORS: [&str; 4] = ["steel-working", "steel-pale", "steel-passed", "steel-active"];
+/// The colors of the segments, from the last one back.
+const COLORS: [Ink; 4] = [Ink::SteelWorking, Ink::SteelPale, Ink::SteelPassed, Ink::SteelActive];
 const GAP: f64 = 1.5;
 
 /// The scale that all bars share.
@@ -46,7 +47,7 @@ impl<'a> Bars<'a> {
         Bars { scorers, equal_w, unit, is_roomy }
     }
 
-    fn color(&self, index: usize) -> &'static str {
+    fn color(&self, index: usize) -> Ink {
         COLORS[(self.scorers.len() - 1 - index) % COLORS.len()]
     }
 
@@ -67,25 +68,25 @@ impl<'a> Bars<'a> {
                     painter.rounded(
                         segment,
                         2.5,
-                        &format!("steel-fill grows {}", self.color(index)),
+                        &format!("steel-fill grows {}", self.color(index).class()),
                     );
-                    let size = if self.is_roomy && segment.w >= 24.0 { "t15" } else { "t12" };
-                    draw_score(painter, segment, *score, &format!("{size} b m text-on-lamp"));
+                    let size = if self.is_roomy && segment.w >= 24.0 { T15 } else { T12 };
+                    draw_score(painter, segment, *score, size.bold().centered().ink(Ink::OnLamp));
                 });
             }
         }
 
-        let class = match (lane.verdict == Verdict::Chosen, self.is_roomy && row.h >= 24.0) {
-            (true, true) => "t20 b text-on-steel",
-            (true, false) => "t15 b text-on-steel",
-            (false, true) => "t20 text-on-steel-quiet",
-            (false, false) => "t15 text-on-steel-quiet",
+        let style = match (lane.verdict == Verdict::Chosen, self.is_roomy && row.h >= 24.0) {
+            (true, true) => T20.bold().ink(Ink::OnSteel),
+            (true, false) => T15.bold().ink(Ink::OnSteel),
+            (false, true) => T20.ink(Ink::OnSteelQuiet),
+            (false, false) => T15.ink(Ink::OnSteelQuiet),
         };
         let total = lane.total.unwrap_or(0).to_string();
         painter.at_step(STEP_TOTAL, |painter| {
-            painter.label((x + 4.0, row.center_y()), f64::MAX, &total, class);
+            painter.label((x + 4.0, row.center_y()), f64::MAX, &total, style);
         });
-        x + width_of(&total, class) + 10.0
+        x + width_of(&total, style) + 10.0
     }
 
     /// Draws a segment with a break in it, because it's shorter than its score.
@@ -97,24 +98,28 @@ impl<'a> Bars<'a> {
         painter.path(zigzag, "score-break");
 
         let text = area.split_left(x - area.x + 2.0, 0.0).1;
-        let class = if self.is_roomy { "t13 m text-on-steel" } else { "t12 m text-on-steel" };
-        draw_score(painter, text, score, class);
+        let style = if self.is_roomy {
+            T13.centered().ink(Ink::OnSteel)
+        } else {
+            T12.centered().ink(Ink::OnSteel)
+        };
+        draw_score(painter, text, score, style);
     }
 }
 
 /// Writes a score with its weight, or else their product, or else nothing.
-fn draw_score(painter: &mut Painter, area: Area, score: Score, class: &str) {
+fn draw_score(painter: &mut Painter, area: Area, score: Score, style: TextStyle) {
     let product = (score.value * score.weight).to_string();
     let factors = format!("{} × {}", score.value, score.weight);
     let texts = if score.weight > 1 { [&*factors, &product] } else { [&*product, ""] };
-    painter.first_label((area.center_x(), area.center_y()), area.w + 1.0, &texts, class);
+    painter.first_label((area.center_x(), area.center_y()), area.w + 1.0, &texts, style);
 }
 
 /// Names the segments in their colors. If even the short names don't fit, the first are left out.
 pub fn draw_legend(painter: &mut Painter, bars: &Bars<'_>, area: Area) {
     const SPACING: f64 = 10.0;
     let row_w = |names: &[&str]| {
-        names.iter().map(|name| width_of(name, "t12 b") + SPACING).sum::<f64>() - SPACING
+        names.iter().map(|name| width_of(name, T12.bold()) + SPACING).sum::<f64>() - SPACING
     };
 
     let mut names: Vec<&str> = bars.scorers.iter().map(|scorer| scorer.name.as_str()).collect();
@@ -125,11 +130,11 @@ pub fn draw_legend(painter: &mut Painter, bars: &Bars<'_>, area: Area) {
 
     let mut x = area.x;
     for (index, name) in names.iter().enumerate().skip(first.unwrap_or(names.len())) {
-        let class = match bars.scorers[index].is_equal {
-            true => "t12 text-on-steel-quiet".into(),
-            false => format!("t12 b steel-text {}", bars.color(index)),
+        let style = match bars.scorers[index].is_equal {
+            true => T12.ink(Ink::OnSteelQuiet),
+            false => T12.bold().ink(bars.color(index)),
         };
-        painter.label((x, area.center_y()), area.w, name, &class);
-        x += width_of(name, "t12 b") + SPACING;
+        painter.label((x, area.center_y()), area.w, name, style);
+        x += width_of(name, T12.bold()) + SPACING;
     }
 }

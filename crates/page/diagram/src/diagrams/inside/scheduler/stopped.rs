@@ -7,6 +7,7 @@ use super::{Drawing, Frame};
 use crate::area::{Area, count_fitting};
 use crate::scene::Scene;
 use crate::shapes::{Control, Look, PillStyle, REGION_RADIUS, pill_width};
+use crate::style::{Ink, T13, T14, T15, T18};
 
 const PILL_H: f64 = 38.0;
 const GAP: f64 = 7.0;
@@ -26,10 +27,10 @@ pub fn draw(scene: &mut Scene, drawing: &Drawing<'_>, frame: &Frame<'_>) {
     let (button, effect) = rest.split_bottom(40.0, 6.0);
 
     let painter = scene.painter();
-    let size = if title.w >= 260.0 { "t18" } else { "t14" };
-    painter.paragraph(title, t!("scheduler-label-stopped"), &format!("{size} b text-failed"));
+    let size = if title.w >= 260.0 { T18 } else { T14 };
+    painter.paragraph(title, t!("scheduler-label-stopped"), size.bold().ink(Ink::Failed));
     if has_effect {
-        painter.paragraph(effect, t!("scheduler-label-stopped-effect"), "t13 q");
+        painter.paragraph(effect, t!("scheduler-label-stopped-effect"), T13.quiet());
     }
     let plug = Control::Button { label: t!("inside-plug"), handle: frame.plug_handle() };
     painter.control(button.centered(plug.width(), button.h), &plug);
@@ -39,7 +40,12 @@ fn draw_pending(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) {
     let count = drawing.cycle.waiting as usize;
     scene.object(drawing.queue, area, REGION_RADIUS, &mut |painter, local| {
         painter.region(local, Look::Normal);
-        painter.label((12.0, 18.0), local.w - 24.0, &t!("scheduler-label-pending", count), "t15 b");
+        painter.label(
+            (12.0, 18.0),
+            local.w - 24.0,
+            &t!("scheduler-label-pending", count),
+            T15.bold(),
+        );
     });
 
     let mut list = area.below(area.y + 26.0).padded(10.0, 8.0);
