@@ -81,10 +81,16 @@ impl BranchState {
         let now = cluster.now();
         let actions =
             self.actions.iter().filter(|action| action.number as usize <= cluster.log().len());
+        let copy = |session: &LessonSession| {
+            let mut session = session.clone();
+            session.set_compat(cluster.config().compat);
+            session
+        };
+        let lessons = self.lessons.iter().filter(|(at, _)| *at <= now);
         BranchState {
             history: self.history.until(now),
-            session: self.session.as_ref().and(self.lesson(now)).cloned(),
-            lessons: self.lessons.iter().filter(|(at, _)| *at <= now).cloned().collect(),
+            session: self.session.as_ref().and(self.lesson(now)).map(copy),
+            lessons: lessons.map(|(at, session)| (*at, copy(session))).collect(),
             actions: actions.cloned().collect(),
             ..BranchState::default()
         }
@@ -201,11 +207,19 @@ impl Run {
     /// Starts a new live branch from the displayed point in the history of branch `of`. Returns the
     /// IDs of the terminal commands that remain on the previous branch.
     pub fn fork(&mut self, of: BranchId, name: &str) -> Vec<u32> {
+        let Some(suspended) = self.suspended.take() else { return Vec::new() };
+
+        // New commands may take the log positions of an earlier release's, but not their behavior.
+        let mut compat = self.cluster.config().compat;
+        if compat.typed_commands > self.cluster.log().len() {
+            compat.typed_commands = self.cluster.log().len();
+            self.cluster.set_compat(compat);
+        }
+
         let branch_state = self
             .branch_state(of)
             .map(|branch_state| branch_state.until(&self.cluster))
             .unwrap_or_default();
-        let Some(suspended) = self.suspended.take() else { return Vec::new() };
         let left = self.past.live();
         self.past.fork(&suspended.cluster, of, &self.cluster, name);
         let before = std::mem::replace(&mut self.branch_state, branch_state);

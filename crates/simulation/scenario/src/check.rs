@@ -101,8 +101,6 @@ pub enum Goal {
         words: Str,
         /// Whether the command must have exited with code 0.
         succeeded: bool,
-        /// See [`compat::Compat::typed_commands`].
-        typed_commands: usize,
     },
     /// A shell script exits with code 0. It runs on a copy of the cluster.
     Script {

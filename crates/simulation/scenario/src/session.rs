@@ -18,7 +18,7 @@ use compat::Compat;
 use protocol::{Callout, Key, LessonCard, LessonState, StepState};
 
 use crate::catalog;
-use crate::check::{Check, Mismatch};
+use crate::check::Mismatch;
 use crate::file::{Scenario, TimelineEvent};
 use crate::world::World;
 use display::StepDisplay;
@@ -129,16 +129,9 @@ impl LessonSession {
         self.inherited = steps;
     }
 
-    /// Applies the result of [`crate::legacy::lesson_compat`]. Call it before the first evaluation.
+    /// Sets the cluster's [`Compat`], which the saved progress has to include.
     pub fn set_compat(&mut self, compat: Compat) {
         self.compat = compat;
-
-        let mut checks = self.scenario.steps.iter().flat_map(|step| &step.checks);
-        if compat.typed_commands > 0 && checks.any(Check::looks_at_commands) {
-            for check in Rc::make_mut(&mut self.scenario).step_checks_mut() {
-                check.set_typed_commands(compat.typed_commands);
-            }
-        }
     }
 
     /// Returns the lesson.
@@ -161,7 +154,6 @@ impl LessonSession {
         self.steps = opened.collect();
         self.at = self.at.min(last);
         self.scenario = scenario;
-        self.set_compat(self.compat);
         self.displays = Rc::default();
         true
     }

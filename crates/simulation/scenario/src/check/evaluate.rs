@@ -88,9 +88,9 @@ impl Goal {
             Goal::Request { url, from, host, times, status, distinct_pods } => {
                 return request(world, Ask { from, url, host }, *times, *status, *distinct_pods);
             }
-            Goal::Ran { words, succeeded, typed_commands } => {
+            Goal::Ran { words, succeeded } => {
                 let pattern = CommandPattern::new(words, *succeeded);
-                let has_run = |cluster| pattern.has_run(cluster, opened, *typed_commands);
+                let has_run = |cluster| pattern.has_run(cluster, opened);
                 (!world.cluster().is_some_and(has_run)).then(|| {
                     Failure::new(words.to_string(), t!("check-no-command").into())
                         .saying(t!("check-not-run").into())

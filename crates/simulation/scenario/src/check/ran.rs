@@ -5,8 +5,6 @@ use base::path::base_name;
 use cluster::invocation::{kind_named, outline};
 use cluster::{Cluster, Command, Invocation, InvocationRecord};
 
-use super::{Check, Goal};
-
 /// The programs whose arguments are only text.
 const PRINTERS: [&str; 2] = ["echo", "printf"];
 /// The programs besides kubectl whose arguments can be a command for a container.
@@ -26,9 +24,10 @@ impl<'a> CommandPattern<'a> {
         CommandPattern { text, wanted: Invocation::parse(&words), must_succeed }
     }
 
-    /// Returns whether any input at or after `since` ran the command. For the first `typed_commands`
-    /// entries of the log, only the typed text counts.
-    pub fn has_run(&self, cluster: &Cluster, since: Instant, typed_commands: usize) -> bool {
+    /// Returns whether any input at or after `since` ran the command. For the entries that
+    /// [`compat::Compat::typed_commands`] covers, only the typed text counts.
+    pub fn has_run(&self, cluster: &Cluster, since: Instant) -> bool {
+        let typed_commands = cluster.config().compat.typed_commands;
         let log = cluster.log();
         let first = log.partition_point(|entry| entry.at < since);
 
@@ -135,26 +134,6 @@ impl<'a> CommandPattern<'a> {
 
     fn is_spelled_in(&self, script: &str) -> bool {
         script.lines().any(|line| has_prefixes(line.split_whitespace(), &self.wanted.words))
-    }
-}
-
-impl Check {
-    /// Returns whether this is a `ran` check, or contains one.
-    pub(crate) fn looks_at_commands(&self) -> bool {
-        self.goals().into_iter().any(|goal| matches!(goal, Goal::Ran { .. }))
-    }
-
-    /// Applies [`compat::Compat::typed_commands`].
-    pub(crate) fn set_typed_commands(&mut self, count: usize) {
-        match &mut self.goal {
-            Goal::Ran { typed_commands, .. } => *typed_commands = count,
-            Goal::All(checks) | Goal::Any(checks) => {
-                for check in checks {
-                    check.set_typed_commands(count);
-                }
-            }
-            _ => {}
-        }
     }
 }
 

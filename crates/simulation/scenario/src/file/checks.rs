@@ -38,7 +38,7 @@ impl Scenario {
     }
 
     /// Returns the checks of all steps, with the conditions of their hints and failures.
-    pub(crate) fn step_checks_mut(&mut self) -> impl Iterator<Item = &mut Check> {
+    fn step_checks_mut(&mut self) -> impl Iterator<Item = &mut Check> {
         self.steps.iter_mut().flat_map(|step| {
             let hints = step.hints.iter_mut().filter_map(|hint| hint.when.as_mut());
             let failed = step.failed.as_mut().map(|failed| &mut failed.when);
@@ -77,7 +77,7 @@ pub(crate) fn check(fields: Fields<'_>) -> Option<Check> {
     if succeeded && !fields.has("ran") {
         fields.report_error("succeeded", "\"succeeded\" needs \"ran\"");
     }
-    let ran = fields.text("ran").map(|words| Goal::Ran { words, succeeded, typed_commands: 0 });
+    let ran = fields.text("ran").map(|words| Goal::Ran { words, succeeded });
     let output = pattern(&fields, "output");
     if output.is_some() && !fields.has("script") {
         fields.report_error("output", "\"output\" needs a \"script\"");

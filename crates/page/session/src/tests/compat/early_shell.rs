@@ -63,6 +63,18 @@ fn a_continued_lesson_has_the_early_shell_only_for_its_early_commands() {
 }
 
 #[test]
+fn a_command_after_a_rewind_gets_the_current_shell() {
+    let mut page = open(saved_lesson().to_fragment());
+    page.send(Command::Time(TimeCommand::Go { branch: None, at: 63_000_000 }));
+    page.pass(500.0);
+    page.finish("touch a; yes | rm -i a");
+    assert_eq!(page.code, Some(0));
+
+    page.send(Command::Time(TimeCommand::Keep));
+    open(page.fragment.clone());
+}
+
+#[test]
 fn the_command_line_replays_with_the_early_shell() {
     let share = saved_lesson();
     let (lesson, (log, _)) = (share.scenario().unwrap(), share.run().unwrap());
