@@ -65,7 +65,7 @@ fn type_button() -> Html {
 
     html! {
         <button type="button" class="button scene-type" aria-label={label} onclick={|_| focus("#present-command")}>
-            { icon(icon::PROMPT) }<span>{ label }</span>
+            { icon(icon::PROMPT) }<span class="scene-type-label">{ label }</span>
         </button>
     }
 }

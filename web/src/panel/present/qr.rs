@@ -31,7 +31,7 @@ pub fn corner(page: &Page, bus: &Bus) -> Html {
     html! {
         <button type="button" class="audience" title={t!("present-enlarge")}
             onclick={on_click(bus, PresentAction::Overlay(Some(Overlay::SceneCode)))}>
-            <span>{ t!("present-open-scene") }<b>{ without_scheme(&link) }</b></span>
+            <span class="audience-text">{ t!("present-open-scene") }<b>{ without_scheme(&link) }</b></span>
             <Code link={Cleared::without_run(link.clone())} modules_max={CORNER_MODULES_MAX} />
         </button>
     }
