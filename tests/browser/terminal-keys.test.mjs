@@ -32,8 +32,13 @@ test("with a keyboard", async (t) => {
     await page.locator("#dock-terminal").evaluate((pane) => (pane.inert = true));
     await page.evaluate(() => (globalThis.orreryIsComplete = () => false));
     await press(page, "Type a command");
-    await keyboard.type(`${FIRST_COMMAND}\nls/`);
-    for (const key of ["ArrowLeft", " ", "ArrowRight", "Tab"]) await keyboard.press(key);
+    await keyboard.type(`${FIRST_COMMAND}\nxl`);
+    await page.evaluate(() => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData("text/plain", "s/");
+      document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+    });
+    for (const key of ["Home", "Delete", "End", "ArrowLeft", " ", "ArrowRight", "Tab"]) await keyboard.press(key);
     await page.locator("#dock-terminal").evaluate((pane) => {
       pane.inert = false;
       globalThis.orreryIsComplete = () => true;

@@ -18,7 +18,7 @@ const ALWAYS_ON = /^set (autoindent|constantshow|linenumbers|mouse|nowrap|smarth
 
 /** @type {string[]} */
 const searchHistory = [];
-/** All files share it, so that text that was cut survives a look at another tab. */
+/** The text that was last cut. All files share it, so it is kept when the user switches tabs. */
 let cutBuffer = "";
 
 export class Nano {

@@ -11,14 +11,22 @@ const EDITOR_COMMAND = /(^|[;&|])\s*(sudo\s+|\w+=\S*\s+)*(n?vim?|view|nano|(k|ku
  * What the keys wait for: a command that may open an editor, the editor of a file, the command whose editor has exited,
  * or the completions for a Tab among them.
  * @typedef {{phase: "command" | "editor" | "exit" | "completion", command?: number, path?: string}} Wait
- * @typedef {{init: KeyboardEventInit, text: string}} KeptKey
+ * @typedef {{init: KeyboardEventInit, pasted?: string}} KeptKey
  */
 
+/** @param {string} text */
+const insertText = (text) => document.execCommand("insertText", false, text);
+
 /**
- * Deletes or moves the cursor, which the browser does only for a real key.
+ * Performs a key's default action in the focused field, because the browser skips it for a synthetic event.
  * @param {KeyboardEventInit} init
  */
-function editWith({ key, ctrlKey, altKey, shiftKey }) {
+function applyKey({ key = "", ctrlKey, altKey, shiftKey, metaKey }) {
+  // Windows reports AltGr, which types characters, as Ctrl-Alt.
+  const isShortcut = metaKey || (ctrlKey && !altKey);
+  if (!isShortcut && [...key].length === 1) insertText(key);
+  if (!isShortcut && key === "Enter") insertText("\n");
+
   const action = shiftKey ? "extend" : "move";
   if (key === "Backspace") document.execCommand("delete");
   if (key === "Delete") document.execCommand("forwardDelete");
@@ -26,7 +34,13 @@ function editWith({ key, ctrlKey, altKey, shiftKey }) {
   if (key === "ArrowLeft" || key === "ArrowRight") getSelection()?.modify(action, key === "ArrowLeft" ? "left" : "right", ctrlKey || altKey ? "word" : "character");
 }
 
+// The page uses these for the keys that it holds back itself, and for the key row on a phone.
+Object.assign(globalThis, { orreryApplyKey: applyKey, orreryInsertText: insertText });
+
 const isAtPrompt = () => Boolean(document.activeElement?.matches(".terminal textarea"));
+
+/** @param {KeyboardEventInit} init */
+const isPasteShortcut = ({ key, ctrlKey, metaKey }) => (ctrlKey || metaKey) && key?.toLowerCase() === "v";
 
 export class TypeAhead {
   /** @type {Wait | undefined} */
@@ -114,12 +128,10 @@ export class TypeAhead {
     // As in a terminal, Ctrl-C discards what was typed ahead.
     if (ctrlKey && key === "c") return this.reset();
 
-    const isPaste = (ctrlKey || metaKey) && key.toLowerCase() === "v";
+    const isPaste = isPasteShortcut(event);
     if (event.isComposing || (metaKey && !isPaste) || !/^(.|Enter|Escape|Tab|Backspace|Delete|Home|End|Arrow.*)$/u.test(key)) return;
 
-    // Windows reports AltGr, which types characters, as Ctrl-Alt.
-    const isText = [...key].length === 1 && !isPaste && (!ctrlKey || altKey);
-    this.keys.push({ init: { key, code, keyCode, ctrlKey, altKey, shiftKey, metaKey }, text: isText ? key : "" });
+    this.keys.push({ init: { key, code, keyCode, ctrlKey, altKey, shiftKey, metaKey } });
     event.stopImmediatePropagation();
     if (!isPaste) event.preventDefault();
   }
@@ -129,10 +141,10 @@ export class TypeAhead {
     const last = this.keys.at(-1);
     if (!last) return;
 
-    const text = event.clipboardData?.getData("text/plain") ?? "";
+    const pasted = event.clipboardData?.getData("text/plain") ?? "";
     // The text belongs to its shortcut, which Vim may take for a command.
-    if (last.init.key?.toLowerCase() === "v" && !last.text) last.text = text;
-    else this.keys.push({ init: { key: "Paste" }, text });
+    if (isPasteShortcut(last.init) && !last.pasted) last.pasted = pasted;
+    else this.keys.push({ init: { key: "Paste" }, pasted });
     event.stopImmediatePropagation();
     event.preventDefault();
   }
@@ -142,11 +154,11 @@ export class TypeAhead {
 
     this.isReplaying = true;
     while (this.keys.length > 0 && !this.mustWait(this.keys[0].init.key)) {
-      const [{ init, text }] = this.keys;
+      const [{ init, pasted }] = this.keys;
       const target = document.activeElement?.shadowRoot?.activeElement ?? document.activeElement;
       const isUnhandled = target?.dispatchEvent(new KeyboardEvent("keydown", { ...init, bubbles: true, cancelable: true, composed: true }));
-      if (isUnhandled && text) document.execCommand("insertText", false, text);
-      if (isUnhandled) editWith(init);
+      if (isUnhandled && pasted) insertText(pasted);
+      else if (isUnhandled) applyKey(init);
 
       // The key can open or exit an editor. It stays in the queue meanwhile, so that new keys don't overtake it.
       await new Promise((resolve) => setTimeout(resolve));

@@ -145,7 +145,7 @@ fn data_transfer(event: &Event, name: &str) -> Option<JsValue> {
 }
 
 /// Returns the plain text in the event's `DataTransfer` property called `name`.
-fn text_of(event: &Event, name: &str) -> Option<String> {
+pub fn text_of(event: &Event, name: &str) -> Option<String> {
     let data = data_transfer(event, name)?;
     let get: Function = Reflect::get(&data, &"getData".into()).ok()?.dyn_into().ok()?;
     get.call1(&data, &"text/plain".into()).ok()?.as_string()

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use wasm_bindgen::prelude::*;
-use web_sys::{Document, Element, HtmlDocument, HtmlTextAreaElement, KeyboardEvent};
+use web_sys::{Element, HtmlTextAreaElement, KeyboardEvent};
 
 use crate::readline::{KeyPress, Line};
 
@@ -18,6 +18,14 @@ extern "C" {
     /// Unlike the constructor of `web_sys`, this one also takes another event as its options.
     #[wasm_bindgen(constructor, js_class = "KeyboardEvent")]
     fn new(name: &str, options: &JsValue) -> KeyEvent;
+
+    /// Does what the browser would for a real key press. Defined by `web/loader/type-ahead.js`.
+    #[wasm_bindgen(js_name = orreryApplyKey)]
+    fn apply_key(event: &KeyboardEvent);
+
+    /// Inserts text at the cursor, with an `input` event. Defined there too.
+    #[wasm_bindgen(js_name = orreryInsertText)]
+    pub(super) fn insert_text(text: &str);
 }
 
 /// A `textarea` or an `input`, which have the same properties for their text and selection.
@@ -111,29 +119,8 @@ pub fn forward(event: &KeyboardEvent, field: &Element) {
 /// Presses a key in `field`, which has the focus. `key` is an event, or the options for one.
 pub(super) fn simulate(key: &JsValue, field: &Element) {
     let event = dispatch(key, field);
-    let Some(document) = field.owner_document() else { return };
-    if event.default_prevented() || (event.ctrl_key() && !event.alt_key()) {
-        return;
-    }
-
-    let name = event.key();
-    let (command, text) = match name.as_str() {
-        "ArrowLeft" => return move_cursor("left", &document),
-        "ArrowRight" => return move_cursor("right", &document),
-        "Backspace" => ("delete", ""),
-        "Enter" => ("insertText", "\n"),
-        text if text.chars().count() == 1 => ("insertText", text),
-        _ => return,
-    };
-    // Nothing else edits as a key does, with an `input` event. It throws only in an XML document.
-    let document: HtmlDocument = document.unchecked_into();
-    let _ = document.exec_command_with_show_ui_and_value(command, false, text);
-}
-
-fn move_cursor(direction: &str, document: &Document) {
-    if let Ok(Some(selection)) = document.get_selection() {
-        // Only an unknown argument makes this fail.
-        let _ = selection.modify("move", direction, "character");
+    if !event.default_prevented() {
+        apply_key(&event);
     }
 }
 

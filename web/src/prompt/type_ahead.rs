@@ -6,21 +6,27 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::field::{forward, simulate};
+use super::field::{forward, insert_text, simulate};
 use crate::canvas::{awaited_focus, focus_now, found};
-use crate::deferred;
+use crate::import::text_of;
+use crate::keys::is_typing;
 use crate::window_events::{use_window_capture, use_window_event};
 
 const PROMPTS: [&str; 2] = ["#command", "#present-command"];
 
+enum HeldInput {
+    Key(KeyboardEvent),
+    Pasted(String),
+}
+
 /// Holds keys back while the focus is on its way to a prompt, and presses them when it arrives.
 #[hook]
 pub fn use_type_ahead() {
-    let held = use_mut_ref(Vec::<KeyboardEvent>::new);
+    let held = use_mut_ref(Vec::new);
     {
         let held = held.clone();
         use_window_capture("keydown", move |event| {
-            let Some(prompt) = awaited_focus().filter(|it| PROMPTS.contains(it)) else { return };
+            let Some(prompt) = awaited_prompt() else { return };
             let Ok(event) = event.dyn_into::<KeyboardEvent>() else { return };
 
             if focus_now(prompt)
@@ -30,18 +36,39 @@ pub fn use_type_ahead() {
             } else if is_for_prompt(&event, !held.borrow().is_empty()) {
                 event.prevent_default();
                 event.stop_immediate_propagation();
-                held.borrow_mut().push(event);
+                held.borrow_mut().push(HeldInput::Key(event));
+            }
+        });
+    }
+    {
+        let held = held.clone();
+        use_window_capture("paste", move |event| {
+            if awaited_prompt().is_some()
+                && !is_typing(&event)
+                && let Some(text) = text_of(&event, "clipboardData")
+            {
+                event.stop_immediate_propagation();
+                held.borrow_mut().push(HeldInput::Pasted(text));
             }
         });
     }
 
     use_window_event("focusin", move |event| {
-        let keys = held.take();
+        let inputs = held.take();
         let target: Element = event.target_unchecked_into();
         if PROMPTS.iter().any(|prompt| target.matches(prompt).unwrap_or(false)) {
-            deferred::run(|| keys.iter().for_each(|key| simulate(key, &target)));
+            for input in inputs {
+                match input {
+                    HeldInput::Key(key) => simulate(&key, &target),
+                    HeldInput::Pasted(text) => insert_text(&text),
+                }
+            }
         }
     });
+}
+
+fn awaited_prompt() -> Option<&'static str> {
+    awaited_focus().filter(|selector| PROMPTS.contains(selector))
 }
 
 fn is_for_prompt(event: &KeyboardEvent, has_typed: bool) -> bool {
@@ -49,9 +76,9 @@ fn is_for_prompt(event: &KeyboardEvent, has_typed: bool) -> bool {
     let is_shortcut = event.meta_key() || (event.ctrl_key() && !event.alt_key());
     match key.as_str() {
         _ if is_shortcut => false,
-        // As at the prompt, Tab leaves only an empty line.
+        // As at the prompt, Tab completes what was typed, and moves the focus if the line is empty.
         "Tab" => has_typed && !event.shift_key(),
-        "Enter" | "Backspace" => true,
+        "Enter" | "Backspace" | "Delete" | "Home" | "End" => true,
         _ => key.starts_with("Arrow") || key.chars().count() == 1,
     }
 }

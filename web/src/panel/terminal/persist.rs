@@ -99,8 +99,8 @@ fn write_tab(tab: &Tab, mut room: usize) -> String {
     commands.into_iter().rev().collect()
 }
 
-/// Returns a command's output without its first lines, so that it's `surplus` bytes shorter or more.
-/// A cut within a line could separate a credential from the name that reveals it.
+/// Returns a command's output with at least `surplus` bytes removed from its start. It removes whole
+/// lines, because a cut within a line could separate a credential from the name that reveals it.
 fn write_output(entry: &Entry, mut surplus: usize) -> String {
     let mut pieces = entry.pieces();
     let mut records = String::new();
