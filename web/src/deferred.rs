@@ -5,13 +5,11 @@
 //! [`Bus`](crate::page::Bus) render again when the module arrives.
 
 use i18n::t;
+use protocol::first_screen::in_second_module;
 use wasm_bindgen::prelude::{Closure, JsCast, wasm_bindgen};
 use yew::prelude::*;
 
 use crate::window_events::use_window_event_while;
-
-#[path = "../../crates/dev/wasm-split/src/marker.rs"]
-mod marker;
 
 const LOADED_EVENT: &str = "orrery-complete";
 
@@ -29,13 +27,7 @@ pub fn is_loaded() -> bool {
 
 /// Calls `code` if the second module has loaded.
 pub fn run<T>(code: impl FnOnce() -> T) -> Option<T> {
-    is_loaded().then(|| entry(code))
-}
-
-#[inline(never)]
-fn entry<T>(code: impl FnOnce() -> T) -> T {
-    std::hint::black_box(marker::ENTRY_MARKER);
-    code()
+    is_loaded().then(|| in_second_module(code))
 }
 
 /// Calls `code` when the second module arrives, which must not have happened yet. Calls keep their

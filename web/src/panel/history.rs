@@ -146,7 +146,7 @@ pub fn Branches(props: &BranchesProps) -> Html {
                 { track.branches.len() }
             </summary>
             <div class="popup up">
-                { branch_list(track, props.look.unwrap_or(track.runs), &bus) }
+                { crate::deferred::panel(|| branch_list(track, props.look.unwrap_or(track.runs), &bus)) }
                 if !crate::query::is_figure() {
                     { open_button(&bus) }
                 }

@@ -85,7 +85,8 @@ fn bindgen(file: &Path, dir: &Path) -> Result<()> {
 /// Compresses a wasm module's streams. Nothing in them is aligned, so the model uses no position bits.
 fn lzma(content: &[u8], preset_dict: Option<Vec<u8>>) -> Result<Vec<u8>> {
     let mut options = LzmaOptions::with_preset(6);
-    (options.lc, options.lp, options.pb, options.nice_len) = (4, 0, 0, 273);
+    (options.lc, options.lp, options.pb) = (4, 0, 0);
+    options.nice_len = LzmaOptions::NICE_LEN_MAX;
     (options.dict_size, options.preset_dict) = (16 << 20, preset_dict);
 
     // The library writes no header for a file with a preset dictionary.

@@ -200,6 +200,7 @@ pub struct Item {
     /// Edges to other items.
     pub edges: Vec<Edge>,
     /// The data that only one diagram needs.
+    #[serde(deserialize_with = "crate::first_screen::deserialize_model")]
     pub model: Model,
     /// The controls that change the object, apart from Delete.
     pub handles: Vec<Handle>,

@@ -21,6 +21,7 @@ mod example;
 mod export;
 mod field;
 mod files;
+pub mod first_screen;
 mod follow;
 mod futures;
 mod grades;
