@@ -99,6 +99,12 @@ impl Options {
             }
         }
 
+        let skips_all = options.only.iter().all(|step| options.skip.contains(step));
+        ensure!(
+            options.only.is_empty() || !skips_all,
+            "--skip names every step that --only selects"
+        );
+
         if is_changed {
             prerequisites::check(&[Need::Git])?;
             if options.suite == Suite::Short {
