@@ -50,6 +50,7 @@ cluster-view-succeeded-rate = Anfragen/s erfolgreich
 cluster-view-failed-rate = Anfragen/s scheitern
 cluster-view-component-on-node = { $component } auf { $name }
 cluster-view-node-down = { $name } ist ausgefallen.
+cluster-view-node-unnoticed = { $name } hat keinen Strom. Seine letzte Meldung, Ready, gilt noch { $time }.
 cluster-view-node-down-evicted = { $name } ist ausgefallen: Seine Pods werden verdrängt.
 cluster-view-node-down-evicting = { $name } ist ausgefallen: Seine Pods werden in { $time } verdrängt.
 cluster-view-nodes-down = { $name } und weitere Nodes sind ausgefallen.
@@ -169,10 +170,7 @@ grid-in-one-group = { $bad ->
     [one] { $summary }, in { $group }.
    *[other] { $summary }, alle in { $group }.
 }
-grid-evicted = werden verdrängt
-grid-evicted-in = verdrängt in { $time }
 grid-not-ready-for = NotReady seit { $minutes } min
-grid-powered-off = ausgeschaltet
 grid-cell-nodes = { $each ->
     [one] Jede Zelle steht für einen Node.
    *[other] Jede Zelle steht für { $each } Nodes.
@@ -217,3 +215,11 @@ absent-missing = Existiert nicht
 absent-missing-summary = { $object } existiert nicht.
 absent-deleted = Gelöscht
 absent-deleted-summary = { $object } wurde gelöscht.
+
+lost-node-summary = { $node } hat keinen Strom. Der Status seiner Pods ist nur die letzte Meldung.
+lost-node-last-report = letzte Meldung
+lost-node-no-power = Kein Strom
+lost-node-not-ready-in = NotReady in { $time }
+lost-node-not-ready-after = NotReady nach { $time }
+lost-node-evicted-in = Eviction in { $time }
+lost-node-evicted-after = Eviction { $time } später

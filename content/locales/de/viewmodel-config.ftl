@@ -38,6 +38,10 @@ config-view-stale-pods = { $name } wurde geändert: { $count ->
 config-view-partly-stale = { $name } wurde geändert: Synchronisierte Dateien folgen bald. Der Rest braucht einen Neustart.
 config-view-restart = Pods neu starten
 config-view-unused = Kein Pod nutzt { $kind } { $name }.
+config-view-referenced = { $users ->
+    [one] 1 Pod verweist
+   *[other] { $users } Pods verweisen
+} auf { $name }.
 config-view-in-use = { $users ->
     [one] 1 Pod nutzt
    *[other] { $users } Pods nutzen
@@ -128,7 +132,6 @@ node-resources-view-requests-count = Der Scheduler zählt Requests, nicht die Nu
 ## rbac
 
 rbac-view-none = Der Cluster hat nur seine eingebauten Role Bindings ({ $count }).
-rbac-view-grant = ann in default edit geben
 rbac-view-denied-one = { $who } darf { $what } in { $space } nicht { $verb ->
     [delete] löschen
     [write] ändern
@@ -148,23 +151,13 @@ rbac-view-denied-many = { $who } darf { $what } in { $space } nicht { $verb ->
    *[other] nutzen
 }, nur in { $count } anderen Namespaces.
 rbac-view-missing-role = { $who } ist an die Rolle „{ $role }“ gebunden, die es nicht gibt.
-rbac-view-allowed-everywhere = { $who } darf in allen Namespaces Ressourcen { $verb ->
-    [delete] löschen
-    [write] ändern
-    [read] lesen
-   *[other] nutzen
-}.
-rbac-view-allowed = { $who } darf in { $space } Ressourcen { $verb ->
-    [delete] löschen
-    [write] ändern
-    [read] lesen
-   *[other] nutzen
-}.
+rbac-view-empty-role = { $who } ist an die Rolle „{ $role }“ gebunden, die keine Regeln hat.
+rbac-view-allowed-everywhere = { $who } darf „{ $request }“ im ganzen Cluster.
+rbac-view-allowed = { $who } darf „{ $request }“ in { $space }.
 rbac-view-verbs = Verben
 rbac-view-scope = gilt
 rbac-view-cluster-scoped = clusterweite Ressourcen
 rbac-view-denied-request = abgelehnte Anfrage
-rbac-view-request-allowed = { $verb }, { $scope }
 rbac-view-request-missing = jede Anfrage als { $role }
 rbac-view-bind = { $who } in { $space } an { $role } binden
 rbac-view-role-elsewhere = Eine Role gilt nur in ihrem Namespace, und in { $space } gibt es keine Role { $role }.
@@ -191,6 +184,8 @@ storage-view-provisioning = wird erstellt
 storage-view-in-use = ein Pod verwendet ihn noch
 storage-view-disk = Datenträger
 storage-view-files = Dateien
+storage-view-files-on = Dateien auf { $node }
+storage-view-left-behind = Die Dateien von { $name } blieben auf { $node }: Jeder Node hat seinen hostPath.
 storage-view-missing-claim = { $workload } startet nicht: Der PVC { $name } existiert nicht.
 storage-view-terminating = Der PVC { $name } bleibt Terminating, bis kein Pod ihn mehr verwendet.
 storage-view-reclaimed = Mit dem PVC { $name } wurden auch sein Volume und seine Dateien gelöscht.

@@ -50,6 +50,7 @@ cluster-view-succeeded-rate = req/s succeeding
 cluster-view-failed-rate = req/s failing
 cluster-view-component-on-node = { $component } on { $name }
 cluster-view-node-down = { $name } is down.
+cluster-view-node-unnoticed = { $name } has no power. Its last report, Ready, stands for another { $time }.
 cluster-view-node-down-evicted = { $name } is down: its Pods are being evicted.
 cluster-view-node-down-evicting = { $name } is down: its Pods will be evicted in { $time }.
 cluster-view-nodes-down = { $name } and other nodes are down.
@@ -169,10 +170,7 @@ grid-in-one-group = { $bad ->
     [one] { $summary }, in { $group }.
    *[other] { $summary }, all in { $group }.
 }
-grid-evicted = being evicted
-grid-evicted-in = evicted in { $time }
 grid-not-ready-for = NotReady for { $minutes } min
-grid-powered-off = powered off
 grid-cell-nodes = { $each ->
     [one] Each cell is a node.
    *[other] Each cell is { $each } nodes.
@@ -217,3 +215,13 @@ absent-missing = Doesn't exist
 absent-missing-summary = { $object } doesn't exist.
 absent-deleted = Deleted
 absent-deleted-summary = { $object } was deleted.
+
+## A node that has stopped reporting.
+
+lost-node-summary = { $node } has no power, so the status of its Pods is only their last report.
+lost-node-last-report = last report
+lost-node-no-power = No power
+lost-node-not-ready-in = NotReady in { $time }
+lost-node-not-ready-after = NotReady after { $time }
+lost-node-evicted-in = Eviction in { $time }
+lost-node-evicted-after = Eviction { $time } later

@@ -38,6 +38,10 @@ config-view-stale-pods = { $name } changed: { $count ->
 config-view-partly-stale = { $name } changed: synced files follow soon. The rest needs a restart.
 config-view-restart = Restart the Pods
 config-view-unused = No Pod uses the { $kind } { $name }.
+config-view-referenced = { $users ->
+    [one] 1 Pod refers
+   *[other] { $users } Pods refer
+} to { $name }.
 config-view-in-use = { $users ->
     [one] 1 Pod uses
    *[other] { $users } Pods use
@@ -131,18 +135,17 @@ node-resources-view-requests-count = The scheduler counts requests, not actual u
 ## rbac
 
 rbac-view-none = The cluster has only its built-in role bindings ({ $count }).
-rbac-view-grant = Grant ann edit in default
 rbac-view-denied-one = { $who } can't { $verb } { $what } in { $space }: the binding to "{ $role }" applies only in { $one }.
 rbac-view-denied-two = { $who } can't { $verb } { $what } in { $space }, only in { $one } and { $other }.
 rbac-view-denied-many = { $who } can't { $verb } { $what } in { $space }, only in { $count } other namespaces.
 rbac-view-missing-role = { $who } is bound to the role "{ $role }", which doesn't exist.
-rbac-view-allowed-everywhere = { $who } has { $verb } access in all namespaces.
-rbac-view-allowed = { $who } has { $verb } access in { $space }.
+rbac-view-empty-role = { $who } is bound to the role "{ $role }", which has no rules.
+rbac-view-allowed-everywhere = { $who } can { $request } in the whole cluster.
+rbac-view-allowed = { $who } can { $request } in { $space }.
 rbac-view-verbs = verbs
 rbac-view-scope = applies
 rbac-view-cluster-scoped = cluster-scoped resources
 rbac-view-denied-request = denied request
-rbac-view-request-allowed = { $verb }, { $scope }
 rbac-view-request-missing = any request as { $role }
 rbac-view-bind = Bind { $who } to { $role } in { $space }
 rbac-view-role-elsewhere = A Role applies only in its own namespace, and { $space } has no Role { $role }.
@@ -169,6 +172,8 @@ storage-view-provisioning = provisioning
 storage-view-in-use = a Pod still uses it
 storage-view-disk = Disk
 storage-view-files = files
+storage-view-files-on = files on { $node }
+storage-view-left-behind = The files of { $name } stayed on { $node }: each node has its own hostPath.
 storage-view-missing-claim = { $workload } can't start: the PVC { $name } doesn't exist.
 storage-view-terminating = The PVC { $name } stays Terminating until no Pod uses it.
 storage-view-reclaimed = Deleting the PVC { $name } also deleted its volume and its files.

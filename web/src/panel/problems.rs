@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{ClusterProblem, Key, ProblemList, StatusIcon, View};
+use protocol::{ClusterProblem, Impact, Key, ProblemList, StatusIcon, View};
 use yew::prelude::*;
 
 use crate::page::{Action, Bus, Diagnosis, Intent, SideAction, StageAction};
@@ -24,18 +24,20 @@ pub struct ProblemsProps {
 #[component]
 pub fn Problems(props: &ProblemsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let ProblemList { total, problems, withheld, .. } = &*props.list;
+    let ProblemList { total, problems, withheld, unsettled, .. } = &*props.list;
     let more = total - problems.len() as u32;
     html! {
         <div class="problems" tabindex="0" role="region" aria-label={t!("web-problems")}>
             if props.diagnosis.is_off() {
                 <p class="quiet">{ props.diagnosis.off_text() }</p>
-            } else if *total == 0 && *withheld > 0 {
-                <h2 class="all-clear">{ t!("web-problems-none-in-step") }</h2>
-            } else if *total == 0 {
+            } else if !unsettled.is_empty() {
+                <h2 class="all-clear"><Symbol mark={StatusIcon::Creating} />{ t!("web-problems-unsettled") }</h2>
+                <p class="quiet">{ t!("web-problems-unsettled-note") }</p>
+                <ul class="impacts">{ for unsettled.iter().map(|symptom| impact(symptom, &bus)) }</ul>
+            } else if props.list.is_all_clear() {
                 <h2 class="all-clear"><Symbol mark={StatusIcon::Ready} />{ t!("web-problems-none") }</h2>
                 <p class="quiet">{ t!("web-problems-none-note") }</p>
-            } else {
+            } else if *total > 0 {
                 <ul>{ for problems.iter().map(|problem| card(problem, props.now_s, &bus)) }</ul>
                 if more > 0 {
                     <p class="quiet">{ t!("web-problems-more", more) }</p>
@@ -56,15 +58,16 @@ pub fn action_button(class: &'static str, label: &str, action: Action, bus: &Bus
     html! { <button type="button" {class} onclick={bus.act.reform(move |_| action.clone())}>{ label }</button> }
 }
 
+/// Renders a button that opens an object in the inspector.
+fn open(class: &'static str, label: &str, key: &Key, bus: &Bus) -> Html {
+    action_button(class, label, Action::Side(SideAction::Open(key.clone(), Intent::Inspect)), bus)
+}
+
+fn impact(impact: &Impact, bus: &Bus) -> Html {
+    html! { <li>{ open("link", &impact.text, &impact.key, bus) }</li> }
+}
+
 fn card(problem: &ClusterProblem, now_s: u64, bus: &Bus) -> Html {
-    let open = |class, label: &str, key: &Key| {
-        action_button(
-            class,
-            label,
-            Action::Side(SideAction::Open(key.clone(), Intent::Inspect)),
-            bus,
-        )
-    };
     let ClusterProblem { key, evidence, view, more_impacts: more, .. } = problem;
     // Every card has the same buttons, so their accessible names include the object.
     let next = |class: &'static str, label: &str, action: Action| {
@@ -100,13 +103,13 @@ fn card(problem: &ClusterProblem, now_s: u64, bus: &Bus) -> Html {
                 <Symbol mark={problem.mark} /><h2>{ &problem.title }</h2>
             </div>
             <div class="origin">
-                { open("link object", &problem.object, key) }
+                { open("link object", &problem.object, key, bus) }
                 <span class="note quiet">{ age(now_s.saturating_sub(problem.since / 1_000_000)) }</span>
             </div>
             <p>{ &problem.cause }</p>
             if !problem.impacts.is_empty() {
                 <ul class="impacts">
-                    { for impacts.map(|impact| html! { <li>{ open("link", &impact.text, &impact.key) }</li> }) }
+                    { for impacts.map(|it| impact(it, bus)) }
                     if *more > 0 {
                         <li class="quiet">{ t!("web-problems-more-impacts", more) }</li>
                     }

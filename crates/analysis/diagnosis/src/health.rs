@@ -10,7 +10,7 @@ use i18n::t;
 use crate::lookup::{self, instant, is_settled, items, list, node_fault, number, stopped, text};
 use crate::rules::containers::ContainerRef;
 use crate::rules::requests::{Client, read_trace};
-use crate::rules::{autoscalers, origins, services};
+use crate::rules::{autoscalers, origins, services, storage};
 use crate::scope::Scope;
 use crate::wording::label;
 use crate::{Cause, FieldRef, Finding, chain, findings_and_risks};
@@ -103,6 +103,7 @@ fn symptom(cluster: &Cluster, object: &Object) -> Option<Finding> {
         .find_map(|component| stopped(cluster, place.clone(), component))
         .or_else(|| recorded(&|it| cluster.contested_field(it)))
         .or_else(|| scope.members(object).find_map(|member| of_status(cluster, member)))
+        .or_else(|| storage::left_behind(cluster, object))
         .or_else(|| of_requests(cluster, object, &scope))
         .or_else(|| {
             let mut needed = scope.entries.iter().filter(|it| cluster.needs_service(it));

@@ -2,13 +2,16 @@
 
 use std::sync::Arc;
 
-use api::core::v1::{PersistentVolume, Pod};
+use api::core::v1::{self, PersistentVolume, Pod};
+use api::{Kind as _, Object};
 use base::{Duration, Instant, Rng, Str};
 use cluster::Cluster;
 use runtime::container::Host;
 use runtime::machine::HOST;
 use runtime::{Container, ExecIo, Machine, Sandbox};
 use shell::files::{self, Mount, Node, Tree};
+
+use crate::lookup::{instant, list};
 
 /// The command that asks a container's main process to stop.
 pub const STOP_COMMAND: [&str; 3] = ["sh", "-c", "kill 1"];
@@ -37,6 +40,15 @@ pub struct DiskEntry {
     pub is_directory: bool,
     /// The modification time.
     pub modified: Instant,
+}
+
+/// The files of a `hostPath` volume on a node where none of its Pods runs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LeftBehind {
+    /// The node that has them.
+    pub node: Str,
+    /// The entries of the volume's directory there.
+    pub entries: Vec<DiskEntry>,
 }
 
 impl<'a> RunningContainer<'a> {
@@ -173,6 +185,45 @@ pub fn files_on(
     let directory = directory.trim_matches('/');
     let tree = cluster.kubelet(node)?.runtime().disk(HOST)?;
     tree.contains_key(directory).then(|| entries(tree, &format!("{directory}/")))
+}
+
+/// Returns the files that a volume's Pods can't see. Without node affinity, a `hostPath` volume is
+/// a separate directory on each node, and nothing keeps its Pods where their files are.
+pub fn files_left_behind(cluster: &Cluster, volume: &PersistentVolume) -> Option<LeftBehind> {
+    let host_path = volume.spec.host_path.as_ref()?;
+    let claim = volume.spec.claim_ref.as_ref()?;
+    if volume.spec.node_affinity.is_some() || volume.status.phase != "Bound" {
+        return None;
+    }
+
+    let mounts_claim = |pod: &&Pod| {
+        let mut claims =
+            pod.spec.volumes.iter().filter_map(|it| it.persistent_volume_claim.as_ref());
+        !pod.spec.node_name.is_empty()
+            && pod.metadata.deletion_timestamp.is_none()
+            && claims.any(|it| it.claim_name == claim.name)
+    };
+    let pods = list(cluster, Pod::INFO, &claim.namespace);
+    let users: Vec<&Pod> = pods.iter().filter_map(Object::get).filter(mounts_claim).collect();
+
+    // If several volumes name the directory, its files may be another one's.
+    let volumes = list(cluster, PersistentVolume::INFO, "");
+    let paths =
+        volumes.iter().filter_map(|it| it.get::<PersistentVolume>()?.spec.host_path.as_ref());
+    if users.is_empty() || paths.filter(|other| other.path == host_path.path).count() > 1 {
+        return None;
+    }
+
+    let created = instant(volume.metadata.creation_timestamp);
+    for node in list(cluster, v1::Node::INFO, "").iter().map(Object::name) {
+        let mut entries = files_on(cluster, volume, node).unwrap_or_default();
+        // Older files belong to the node itself.
+        entries.retain(|entry| entry.modified > created);
+        if !entries.is_empty() && users.iter().all(|pod| pod.spec.node_name != *node) {
+            return Some(LeftBehind { node: node.clone(), entries });
+        }
+    }
+    None
 }
 
 fn entries(tree: &Tree, prefix: &str) -> Vec<DiskEntry> {

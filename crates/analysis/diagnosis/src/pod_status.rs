@@ -19,12 +19,20 @@ fn pod_mark(pod: &Pod, word: &str) -> StatusIcon {
         ("Succeeded", _) => StatusIcon::Succeeded,
         ("Failed", _) => StatusIcon::Failed,
         ("Unknown", _) => StatusIcon::Unknown,
+        _ if word == "Completed" && has_finished(pod) => StatusIcon::Succeeded,
         _ if word == "Completed" || is_trouble(word) => StatusIcon::CrashLoop,
         ("Running", _) if is_ready(pod) => StatusIcon::Ready,
         ("Running", _) => StatusIcon::NotReady,
         _ if pod.spec.node_name.is_empty() => StatusIcon::Pending,
         _ => StatusIcon::Creating,
     }
+}
+
+/// Returns whether all containers have succeeded for good. The phase follows a moment later.
+fn has_finished(pod: &Pod) -> bool {
+    let mut states = pod.status.container_statuses.iter().map(|status| &status.state);
+    pod.spec.restart_policy != "Always"
+        && states.all(|state| state.terminated.as_ref().is_some_and(|run| run.exit_code == 0))
 }
 
 /// Returns whether a container's status is an error rather than a normal startup phase.

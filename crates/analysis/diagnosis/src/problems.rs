@@ -46,6 +46,9 @@ pub struct Watchlist {
 pub struct Report {
     /// The problems, in the order in which they were found.
     pub problems: Vec<Problem>,
+    /// The objects that don't work yet but may only need time, each with its symptom. The cluster
+    /// is healthy only if there are none of these either.
+    pub unsettled: Vec<(Object, String)>,
     /// The cost of the scan, roughly in objects visited.
     pub visits: usize,
 }
@@ -112,6 +115,7 @@ pub enum Symptom {
     MissingReference,
     ServiceDeleted,
     RequestsFail,
+    FilesLeftBehind,
 }
 
 /// Scans a cluster.
@@ -128,8 +132,9 @@ pub fn scan(cluster: &Cluster, watchlist: &Watchlist) -> Report {
     calls::scan(&mut scan, &watchlist.calls, &watchlist.unexposed);
     infrastructure::deletions(&mut scan, &watchlist.deleting);
     network::unexplained_requests(&mut scan);
+    infrastructure::files_left_behind(&mut scan);
 
-    Report { problems: scan.problems, visits: scan.visits }
+    Report { problems: scan.problems, unsettled: scan.unsettled, visits: scan.visits }
 }
 
 impl Watchlist {

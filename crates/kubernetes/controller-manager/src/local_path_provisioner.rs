@@ -6,7 +6,7 @@
 //! Known deviations:
 //! - It runs in the controller manager and creates no helper Pods. Creating a directory takes 2 s.
 //! - Without a selected node, the volume goes on the first node by name.
-//! - Deleting a volume leaves its directory on the node.
+//! - The cluster removes a deleted volume's directory, even while its node is down.
 
 use std::sync::Arc;
 
@@ -29,6 +29,8 @@ pub const MINIKUBE: &str = "k8s.io/minikube-hostpath";
 pub const DOCKER_DESKTOP: &str = "docker.io/hostpath";
 
 const PATH: &str = "/var/local-path-provisioner";
+/// The annotation that names the node with a volume's directory.
+const SELECTED_NODE: &str = "local.path.provisioner/selected-node";
 /// How long it takes to create or delete a directory.
 const OPERATION_DURATION: Duration = Duration::secs(2);
 
@@ -127,6 +129,14 @@ impl LocalPathProvisioner {
     }
 }
 
+/// Returns the node and the directory that go with a deleted volume, if this provisioner reclaims it.
+pub fn reclaimed_directory(volume: &PersistentVolume) -> Option<(&str, &str)> {
+    let node = volume.metadata.annotations.text(SELECTED_NODE)?;
+    let path = volume.spec.host_path.as_ref()?.path.as_str();
+    let is_ours = [NAME, MINIKUBE, DOCKER_DESKTOP].iter().any(|name| is_reclaimable(volume, name));
+    (is_ours && path.starts_with(PATH)).then_some((node, path))
+}
+
 fn volume(
     provision_request: &ProvisionRequest<'_>,
     node: &Str,
@@ -136,7 +146,7 @@ fn volume(
     let mut volume = provision_request.volume(&name.into());
     let path = format!("{PATH}/{}_{}_{}", volume.metadata.name, meta.namespace, meta.name);
     let annotations = &mut Arc::make_mut(&mut volume.metadata).annotations;
-    annotations.insert("local.path.provisioner/selected-node", node.clone());
+    annotations.insert(SELECTED_NODE, node.clone());
 
     // The directory exists on one node only, so the volume's Pods must run there.
     let rule = NodeSelectorRequirement {

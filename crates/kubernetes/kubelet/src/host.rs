@@ -105,6 +105,19 @@ impl Kubelet {
         self.machine.insert_disk(HOST.into(), tree);
     }
 
+    /// Removes a directory with its contents from the node's filesystem.
+    pub fn remove_host_directory(&mut self, directory: &str) {
+        let directory = directory.trim_matches('/');
+        let Some(tree) = self.machine.disk(HOST).filter(|tree| tree.contains_key(directory)) else {
+            return;
+        };
+
+        let prefix = format!("{directory}/");
+        let mut tree = Tree::clone(tree);
+        tree.retain(|path, _| path.as_str() != directory && !path.starts_with(&prefix));
+        self.machine.insert_disk(HOST.into(), Arc::new(tree));
+    }
+
     /// Replaces the configuration. Call this before the kubelet starts.
     pub fn set_config(&mut self, config: NodeConfig) {
         self.config = Arc::new(config);

@@ -15,6 +15,8 @@ pub struct ProblemList {
     pub problems: Vec<ClusterProblem>,
     /// The number of further problems, which a later step of the lesson asks the learner to find.
     pub withheld: u32,
+    /// While there is no problem, the first objects that don't work yet but may only need time.
+    pub unsettled: Vec<Impact>,
     /// The first of the simulator's assumptions.
     pub assumptions: Vec<crate::AssumptionNote>,
     /// The number of further assumptions.
@@ -22,6 +24,11 @@ pub struct ProblemList {
 }
 
 impl ProblemList {
+    /// Returns whether nothing is wrong, hidden or still starting.
+    pub fn is_all_clear(&self) -> bool {
+        self.total == 0 && self.withheld == 0 && self.unsettled.is_empty()
+    }
+
     /// Returns the number of problems that a diagram shows.
     pub fn count(&self, view: View) -> u32 {
         self.by_view.iter().find(|(of, _)| *of == view).map_or(0, |(_, count)| *count)

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use api::coordination::v1::Lease;
 use api::core::v1::{Event, PersistentVolume, PersistentVolumeClaim, Pod};
 use api::evidence::Topic;
 use api::object::Key;
@@ -331,6 +332,26 @@ impl Facts for ClusterFacts<'_> {
 
     fn files_on(&self, volume: &PersistentVolume, node: &str) -> Option<Vec<inside::DiskEntry>> {
         inside::files_on(self.1, volume, node)
+    }
+
+    fn files_left_behind(&self, volume: &PersistentVolume) -> Option<inside::LeftBehind> {
+        inside::files_left_behind(self.1, volume)
+    }
+
+    fn lease_renewed(&self, node: &str) -> Option<Instant> {
+        let lease = self.1.server().get(Lease::INFO, "kube-node-lease", node)?;
+        Some(lease.get::<Lease>()?.spec.renew_time?.instant())
+    }
+
+    fn written_by_user(&self, object: &api::Object) -> Option<Instant> {
+        let key = Key::of(object.meta());
+        let logged = 1..=self.1.log().len() as u32;
+        let write = self.1.server().writes().take(LOOK_BACK).find(|write| {
+            matches!(write.cause.trigger, Trigger::Command(number) if logged.contains(&number))
+                && write.kind == object.info()
+                && write.key == key
+        });
+        write.map(|write| write.time)
     }
 
     fn is_closed(&self, pod: &Pod, port: u16) -> bool {

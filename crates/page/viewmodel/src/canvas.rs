@@ -69,6 +69,11 @@ impl Canvas {
         self.items.keys()
     }
 
+    /// Returns all items.
+    pub fn items(&self) -> impl Iterator<Item = &Item> {
+        self.items.values()
+    }
+
     /// Removes an item.
     pub fn remove(&mut self, key: &str) {
         if let Some((key, old)) = self.items.remove_entry(key) {

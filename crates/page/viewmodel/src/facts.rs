@@ -5,7 +5,7 @@ use std::ops::Range;
 use api::core::v1::{PersistentVolume, Pod};
 use api::object::{Key, KindInfo};
 use base::{BTreeMap, Instant};
-use diagnosis::inside::{DiskEntry, RunningContainer};
+use diagnosis::inside::{DiskEntry, LeftBehind, RunningContainer};
 use diagnosis::problems::{Problem, Report, Watchlist};
 use network::{Call, Certificate, IpAddr, SocketAddr, Trace};
 use protocol::{Answer, Help, Verdict};
@@ -135,6 +135,21 @@ pub trait Facts {
     /// Returns the entries of a volume's top directory, or `None` if they are unknown. `node` is the
     /// node to look on if the volume is a directory of its host.
     fn files_on(&self, _volume: &PersistentVolume, _node: &str) -> Option<Vec<DiskEntry>> {
+        None
+    }
+
+    /// Returns the files of a volume that are on another node than its Pods.
+    fn files_left_behind(&self, _volume: &PersistentVolume) -> Option<LeftBehind> {
+        None
+    }
+
+    /// Returns when a node last renewed its Lease.
+    fn lease_renewed(&self, _node: &str) -> Option<Instant> {
+        None
+    }
+
+    /// Returns when one of the user's commands, as opposed to the scenario's, last wrote an object.
+    fn written_by_user(&self, _object: &api::Object) -> Option<Instant> {
         None
     }
 

@@ -15,7 +15,7 @@ use i18n::t;
 use protocol::{Answer, ClusterProblem, Impact, ProblemList, StatusIcon, View};
 
 use crate::changes::micros;
-use crate::diagrams::{DependencyTracker, DiagramContext, Subject};
+use crate::diagrams::{DependencyTracker, DiagramContext, Subject, marked};
 use crate::item::{component_key, key_of};
 use crate::unexposed;
 use crate::world::{ChangedObject, World};
@@ -53,6 +53,8 @@ pub struct Problems {
     known: BTreeMap<String, Known>,
     /// The objects whose problems are only counted.
     withheld: Vec<protocol::Key>,
+    /// For each problem of those objects, by its ID and title, whether the learner caused it.
+    is_learners: BTreeMap<String, bool>,
     list: ProblemList,
     worst: Option<Answer>,
     is_unsent: bool,
@@ -98,7 +100,8 @@ impl Problems {
         });
     }
 
-    /// Keeps the problems of these objects out of the list, the badges and the status line.
+    /// Keeps the problems of these objects out of the list, the badges and the status line, unless the
+    /// learner caused them.
     pub fn withhold(&mut self, objects: &[protocol::Key]) {
         if self.withheld != objects {
             self.withheld = objects.to_vec();
@@ -121,6 +124,15 @@ impl Problems {
         &self.worst
     }
 
+    /// Returns the status line for what is wrong without being listed as a problem.
+    pub fn caveat(&self) -> Option<Answer> {
+        match (self.list.unsettled.first(), self.list.withheld) {
+            (Some(symptom), _) => Some(marked(StatusIcon::Creating, format!("{}.", symptom.text))),
+            (None, 0) => None,
+            (None, count) => Some(marked(StatusIcon::NotReady, t!("problem-withheld", count))),
+        }
+    }
+
     /// Scans the cluster if a scan is due.
     pub fn refresh(&mut self, cx: &DiagramContext<'_>) {
         let is_due = !self.is_current || cx.now.since(self.scanned) >= SCAN_EVERY;
@@ -130,10 +142,10 @@ impl Problems {
         self.is_current = true;
         self.scanned = cx.now;
 
-        let Report { mut problems, mut visits } = self.scan(cx);
+        let Report { mut problems, unsettled, mut visits } = self.scan(cx);
         let found = problems.len() as u32;
         if !self.withheld.is_empty() {
-            problems.retain(|problem| !self.withheld.contains(&target_key(&problem.target)));
+            problems.retain(|problem| !self.withholds(cx, problem));
         }
         let total = problems.len() as u32;
         let mut by_view: BTreeMap<View, u32> = BTreeMap::new();
@@ -156,10 +168,33 @@ impl Problems {
         let (assumptions, more_assumptions) = assumptions::notes(cx.facts);
         let by_view = by_view.into_iter().collect();
         let withheld = found - total;
-        let list =
-            ProblemList { total, by_view, problems, withheld, assumptions, more_assumptions };
+        let unsettled =
+            if total == 0 { unsettled.iter().map(impact).collect() } else { Vec::new() };
+        let list = ProblemList {
+            total,
+            by_view,
+            problems,
+            withheld,
+            unsettled,
+            assumptions,
+            more_assumptions,
+        };
         self.is_unsent |= list != self.list;
         self.list = list;
+    }
+
+    /// Returns whether a problem is one that a later step asks the learner to find. That is decided
+    /// when it first appears, so that a harmless edit doesn't give it away.
+    fn withholds(&mut self, cx: &DiagramContext<'_>, problem: &Problem) -> bool {
+        let follows_edit = || {
+            let Target::Object(object) = &problem.target else { return false };
+            // The timestamps of objects have whole seconds.
+            cx.facts
+                .written_by_user(object)
+                .is_some_and(|at| at < problem.since + Duration::secs(1))
+        };
+        self.withheld.contains(&target_key(&problem.target))
+            && !*self.is_learners.entry(problem.id() + &problem.title).or_insert_with(follows_edit)
     }
 
     fn scan(&mut self, cx: &DiagramContext<'_>) -> Report {
@@ -228,9 +263,7 @@ impl Problems {
             view: view(&problem),
             evidence: problem.evidence.as_ref().map(object_key),
             since: micros(known.map_or(problem.since, |known| known.since)),
-            impacts: impacts
-                .map(|(object, text)| Impact { text: text.clone(), key: object_key(object) })
-                .collect(),
+            impacts: impacts.map(impact).collect(),
             more_impacts: problem.impacts.len().saturating_sub(IMPACTS_MAX) as u32,
             cause: problem.cause.or(known.map(|known| known.cause.clone())).unwrap_or_default(),
             mark: problem.mark,
@@ -238,6 +271,10 @@ impl Problems {
             id,
         }
     }
+}
+
+fn impact((object, text): &(Object, String)) -> Impact {
+    Impact { text: text.clone(), key: object_key(object) }
 }
 
 fn object_key(object: &Object) -> protocol::Key {

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use api::object::Key;
 use base::{BTreeMap, Duration, Instant};
-use network::{HopKind, IpAddr, Trace};
+use network::{HopKind, IpAddr, Outcome, Trace};
 
 /// How long a request is counted.
 const WINDOW: Duration = Duration::secs(30);
@@ -18,12 +18,28 @@ pub struct ServiceRequests(BTreeMap<Key, Requests>);
 /// The recent requests to one Service.
 #[derive(Clone, Debug, Default)]
 pub struct Requests {
-    /// The number of requests per endpoint, for each bucket by its start time.
-    buckets: VecDeque<(Instant, BTreeMap<IpAddr, u32>)>,
+    /// The requests per endpoint, for each bucket by its start time.
+    buckets: VecDeque<(Instant, BTreeMap<IpAddr, Received>)>,
     /// The endpoint that received the latest request.
     pub latest: Option<IpAddr>,
     /// The address that each client last requested, and when.
     targets: BTreeMap<Key, (String, Instant)>,
+}
+
+/// The requests that one endpoint received.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Received {
+    pub count: u32,
+    /// The number that got no response.
+    pub failed: u32,
+    /// Whether the last one got none.
+    pub is_failing: bool,
+}
+
+impl Received {
+    fn then(self, later: Received) -> Received {
+        Received { count: self.count + later.count, failed: self.failed + later.failed, ..later }
+    }
 }
 
 impl ServiceRequests {
@@ -36,7 +52,9 @@ impl ServiceRequests {
         }
         requests.latest = trace.place.as_ref().map(|place| place.at.ip());
         if let Some((ip, (_, counts))) = requests.latest.zip(requests.buckets.back_mut()) {
-            *counts.entry(ip).or_default() += 1;
+            let is_failing = !matches!(trace.outcome, Outcome::Answered(_));
+            let received = counts.entry(ip).or_default();
+            *received = received.then(Received { count: 1, failed: is_failing.into(), is_failing });
         }
         if requests.targets.get(from).is_none_or(|(_, at)| now.since(*at) >= BUCKET) {
             requests.targets.insert(from.clone(), (target(trace), now));
@@ -61,9 +79,10 @@ impl ServiceRequests {
 }
 
 impl Requests {
-    /// Returns the number of requests that an endpoint received.
-    pub fn count(&self, endpoint: IpAddr) -> u32 {
-        self.buckets.iter().filter_map(|(_, counts)| counts.get(&endpoint)).sum()
+    /// Returns the requests that an endpoint received.
+    pub fn received(&self, endpoint: IpAddr) -> Received {
+        let buckets = self.buckets.iter().filter_map(|(_, counts)| counts.get(&endpoint));
+        buckets.copied().fold(Received::default(), Received::then)
     }
 
     /// Returns the address that a client requested.

@@ -54,7 +54,8 @@ pub fn node_state(node: &Node, powered: bool) -> State {
     };
     let cordoned = if node.spec.unschedulable { ",SchedulingDisabled" } else { "" };
     let mark = if powered { mark } else { StatusIcon::Off };
-    State { mark, word: format!("{word}{cordoned}"), note: String::new() }
+    let note = if !powered && word == "Ready" { t!("lost-node-last-report") } else { "" };
+    State { mark, word: format!("{word}{cordoned}"), note: note.into() }
 }
 
 /// Returns whether a node with this status is down, as opposed to ready or still joining.

@@ -14,6 +14,7 @@ use crate::absence::Absence;
 use crate::activity_log::ActivityLog;
 use crate::canvas::Canvas;
 use crate::diagrams::inside::{Cursor, DecisionSource};
+use crate::diagrams::lost_node::mark_last_reports;
 use crate::diagrams::{
     CLIENTS, Diagram, DiagramContext, Entry, Subject, client_key, entry, is_referenced,
     is_sent_from_outside, request_pulse, settings_shown,
@@ -425,6 +426,11 @@ impl Views {
             self.world.worst_problem = self.problems.worst().clone();
             self.refresh(View::Cluster);
         }
+        let caveat = self.problems.caveat();
+        if caveat != self.world.caveat {
+            self.world.caveat = caveat;
+            self.refresh(View::Cluster);
+        }
 
         let choices_changed = std::mem::take(&mut self.choices_changed);
         let mut frames = Vec::new();
@@ -457,6 +463,10 @@ impl Views {
                     None => open.diagram.draw(&cx, &mut open.canvas),
                 };
 
+                // A component's diagram shows what that component knows.
+                if !view.is_inside() {
+                    mark_last_reports(&self.world, &mut open.canvas, &mut summary);
+                }
                 summary.text = with_short_names(&summary.text);
                 summary.example = examples::offer(view, &self.world).map(Box::new);
                 if open.answer.as_ref() != Some(&summary) {

@@ -21,6 +21,8 @@ pub struct World {
     pub memory: Memory,
     /// The status line for the most serious entry of the Problems list, if there is one.
     pub worst_problem: Option<protocol::Answer>,
+    /// What else keeps the cluster from being called healthy.
+    pub caveat: Option<protocol::Answer>,
     objects: BTreeMap<&'static str, BTreeMap<Key, Object>>,
     /// The objects that each controller owns, by the owner's kind and key.
     owned: HashMap<(&'static str, Key), BTreeSet<(&'static str, Key)>>,

@@ -3,7 +3,9 @@
 
 use api::Kind as _;
 use api::core::v1::{PersistentVolume, ServiceAccount};
+use api::wire::{Change, WatchEvent};
 use client::Input;
+use controller_manager::local_path_provisioner::reclaimed_directory;
 use network::Segment;
 use runtime::Machine;
 use shell::report::ErrorReport;
@@ -110,6 +112,19 @@ impl Cluster {
         let prefix = format!("{directory}/");
         let files = shell::files::below(tree, &prefix).filter(|(_, node)| node.text().is_some());
         tree.contains_key(directory).then(|| files.map(|(_, file)| file.size()).sum())
+    }
+
+    /// Removes the directory of a volume that the local provisioner has deleted, as its helper Pod would.
+    pub(crate) fn remove_reclaimed_files(&mut self, event: &WatchEvent) {
+        // The commands of earlier releases could still read those files.
+        if event.change != Change::Deleted || self.config.compat.early_shell {
+            return;
+        }
+        if let Some((node, directory)) = event.object.get().and_then(reclaimed_directory)
+            && let Some(pid) = self.nodes.pid(node)
+        {
+            self.processes.with_kubelet(pid, |kubelet| kubelet.remove_host_directory(directory));
+        }
     }
 
     /// Syncs a node's disks with the cluster's, and supplies the ServiceAccount UIDs that it needs.

@@ -414,7 +414,10 @@ impl Cluster {
     pub(crate) fn pump(&mut self) {
         for (watch, event) in self.server.take_events() {
             match self.watches.route(watch) {
-                Some(Route::Process(pid, watch_index)) => self.post(pid, watch_index, event),
+                Some(Route::Process(pid, watch_index)) => {
+                    self.remove_reclaimed_files(&event);
+                    self.post(pid, watch_index, event);
+                }
                 Some(Route::External) => self.watches.buffer(watch, event),
                 Some(Route::Pod(exchange)) => self.send_watch_event(exchange, &event),
                 None => {}

@@ -13,7 +13,7 @@ use super::scan::{SETTLES_IN, Scan};
 use super::{Problem, Symptom, Target};
 use crate::NodeFault;
 use crate::lookup::{faults, instant, is_joining, list, node_fault};
-use crate::rules::storage::SELECTED_NODE;
+use crate::rules::storage::{self, SELECTED_NODE};
 
 /// How long provisioning a volume may take.
 const PROVISIONS_IN: Duration = Duration::secs(30);
@@ -125,14 +125,31 @@ pub fn claims(scan: &mut Scan<'_>) {
                     let waits_for_pod = class.volume_binding_mode.as_deref()
                         == Some("WaitForFirstConsumer")
                         && !claim.metadata.annotations.contains_key(SELECTED_NODE);
-                    !waits_for_pod && scan.has_lasted(written, PROVISIONS_IN)
+                    if waits_for_pod {
+                        continue;
+                    }
+                    scan.has_lasted(written, PROVISIONS_IN)
                 }
                 None => scan.has_lasted(created, SETTLES_IN),
             };
             if is_overdue {
                 let problem = Problem::new(object, Symptom::Unbound, "Pending", created);
                 scan.report(problem.marked(StatusIcon::Pending));
+            } else {
+                scan.note_unsettled(object, "Pending");
             }
+        }
+    }
+}
+
+/// Reports PVCs whose files are on another node than their Pods. That keeps no Pod from starting.
+pub fn files_left_behind(scan: &mut Scan<'_>) {
+    let cluster = scan.cluster;
+    for object in &scan.each::<PersistentVolumeClaim>() {
+        if let Some(finding) = storage::left_behind(cluster, object) {
+            let title = t!("problem-left-behind");
+            let problem = Problem::new(object, Symptom::FilesLeftBehind, title, cluster.now());
+            scan.report(problem.marked(StatusIcon::NotReady).found(cluster, finding));
         }
     }
 }

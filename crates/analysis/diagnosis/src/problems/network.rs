@@ -90,7 +90,9 @@ fn service(scan: &mut Scan<'_>, object: &Object, slices: &[Object]) {
                 return;
             }
             // The Pods are starting.
-            Some(None) if is_empty => return,
+            Some(None) if is_empty => {
+                return scan.note_unsettled(object, t!("problem-no-endpoints"));
+            }
             _ => {}
         }
     }
@@ -114,6 +116,8 @@ fn service(scan: &mut Scan<'_>, object: &Object, slices: &[Object]) {
         let summary = Some(fault.summary(object.name()));
         let problem = Problem::new(object, Symptom::NoTraffic, title, since);
         scan.report(Problem { summary, is_outage: true, ..problem });
+    } else {
+        scan.note_unsettled(object, if is_empty { title } else { t!("problem-refused") });
     }
 }
 
@@ -148,9 +152,7 @@ fn too_wide(scan: &mut Scan<'_>, object: &Object, health: &ServiceHealth) {
 fn router(scan: &mut Scan<'_>, object: &Object) {
     let cluster = scan.cluster;
     let since = scan.written(object.meta());
-    if !scan.has_lasted(instant(object.meta().creation_timestamp), SETTLES_IN) {
-        return;
-    }
+    let is_new = !scan.has_lasted(instant(object.meta().creation_timestamp), SETTLES_IN);
 
     let document = object.to_json();
     let backends = ingresses::backends(object, &document);
@@ -189,6 +191,9 @@ fn router(scan: &mut Scan<'_>, object: &Object) {
             }
             _ => (Symptom::Unserved, finding.observation.reason.as_str(), StatusIcon::CrashLoop),
         };
+        if is_new {
+            return scan.note_unsettled(object, title);
+        }
         let problem = Problem::new(object, symptom, title, since).marked(mark);
         scan.report(problem.found(cluster, finding));
     }

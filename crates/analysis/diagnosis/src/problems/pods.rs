@@ -179,7 +179,10 @@ pub fn scan(scan: &mut Scan<'_>, suspects: &BTreeSet<Key>) {
     }
 
     for ((cause, owner), (workload, count)) in groups {
-        let Some(cause) = cause else { continue };
+        let Some(cause) = cause else {
+            scan.note_unsettled(&workload, t!("problem-not-ready"));
+            continue;
+        };
         let is_own =
             matches!(&scan.problems[cause].target, Target::Object(it) if subject(it) == owner);
         let object = Target::Object(workload.clone()).label();

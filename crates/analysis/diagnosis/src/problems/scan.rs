@@ -7,6 +7,7 @@ use api::object::Key;
 use api::{Kind, Object};
 use base::{BTreeMap, BTreeSet, Duration, Instant, Str};
 use cluster::Cluster;
+use i18n::t;
 use protocol::StatusIcon;
 
 use super::{Problem, Symptom, Target};
@@ -15,6 +16,8 @@ use crate::{Finding, explain};
 
 /// How long controllers get to react to a change before its effect counts as a problem.
 pub const SETTLES_IN: Duration = Duration::secs(3);
+/// The maximum number of unsettled objects that are named.
+const UNSETTLED_MAX: usize = 12;
 
 /// The index of a problem in [`Scan::problems`].
 pub type ProblemId = usize;
@@ -25,6 +28,7 @@ pub type Subject = (&'static str, Key);
 pub struct Scan<'a> {
     pub cluster: &'a Cluster,
     pub problems: Vec<Problem>,
+    pub unsettled: Vec<(Object, String)>,
     /// The first problem of each object.
     pub causes: BTreeMap<Subject, ProblemId>,
     /// By namespace, the Pods and Pod templates that a Service may be waiting for.
@@ -83,6 +87,7 @@ impl<'a> Scan<'a> {
         Scan {
             cluster,
             problems: Vec::new(),
+            unsettled: Vec::new(),
             causes: BTreeMap::new(),
             backends: BTreeMap::new(),
             replacing: BTreeSet::new(),
@@ -118,6 +123,15 @@ impl<'a> Scan<'a> {
         self.causes.entry(subject).or_insert(id);
         self.visits += 4;
         id
+    }
+
+    /// Records the symptom of an object that hasn't been failing for long enough to be a problem.
+    pub fn note_unsettled(&mut self, object: &Object, symptom: &str) {
+        let is_same = |(known, _): &(Object, String)| known.meta().uid == object.meta().uid;
+        if self.unsettled.len() < UNSETTLED_MAX && !self.unsettled.iter().any(is_same) {
+            let label = Target::Object(object.clone()).label();
+            self.unsettled.push((object.clone(), t!("problem-unsettled", label, symptom)));
+        }
     }
 
     /// Records that a problem affects an object, unless that is already known.

@@ -83,6 +83,9 @@ fn template(
     if ready < wanted {
         let meta = template.metadata.clone().into();
         let backend = Backend { meta, cause: scan.cause_of(object) };
+        if backend.cause.is_none() {
+            scan.note_unsettled(object, t!("problem-not-ready"));
+        }
         scan.backends.entry(object.namespace().clone()).or_default().push(backend);
     }
     if ready > 0 {

@@ -1,4 +1,5 @@
-//! Findings about PersistentVolumeClaims and PersistentVolumes that aren't bound.
+//! Findings about PersistentVolumeClaims and PersistentVolumes that aren't bound, or whose files
+//! are out of reach.
 
 use api::core::v1::{PersistentVolume, PersistentVolumeClaim, Pod};
 use api::evidence::Topic;
@@ -6,6 +7,7 @@ use api::{Kind as _, Object};
 use cluster::Cluster;
 use i18n::t;
 
+use crate::inside::{LeftBehind, files_left_behind};
 use crate::lookup::{latest, list, warning};
 use crate::{Cause, FieldRef, Finding};
 
@@ -42,6 +44,17 @@ pub fn of(cluster: &Cluster, object: &Object) -> Option<Finding> {
         }
         _ => pending(cluster, object, claim),
     }
+}
+
+/// Returns a finding if a PVC has files on a node where none of its Pods runs.
+pub fn left_behind(cluster: &Cluster, object: &Object) -> Option<Finding> {
+    let name = &object.get::<PersistentVolumeClaim>()?.spec.volume_name;
+    let volume = cluster.server().get(PersistentVolume::INFO, "", name)?;
+    let LeftBehind { node, .. } = files_left_behind(cluster, volume.get()?)?;
+
+    let cause = Cause::Described(t!("why-storage-left-behind", volume = name, node));
+    let finding = Finding::about(cluster, object, "Orrery", "FilesLeftBehind", cause);
+    Some(Finding { inputs: vec![FieldRef::of(&volume, "spec.hostPath")], ..finding })
 }
 
 fn pending(cluster: &Cluster, object: &Object, claim: &PersistentVolumeClaim) -> Option<Finding> {

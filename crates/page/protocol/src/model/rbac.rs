@@ -56,6 +56,8 @@ pub struct Grant {
     pub scope: String,
     /// The access to namespaced objects, or `None` if the role doesn't exist.
     pub access: Option<Access>,
+    /// The resources that this access is limited to, such as `pods +2`.
+    pub resources: String,
     /// The access to cluster-scoped objects.
     pub cluster_access: Option<Access>,
 }

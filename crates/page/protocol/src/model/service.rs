@@ -59,6 +59,10 @@ pub struct Backend {
     pub has_left: bool,
     /// The number of requests that it received recently.
     pub requests: u32,
+    /// The number of those that got no response. Clients see this, so it's never concealed.
+    pub failed: u32,
+    /// Whether the last of those requests got no response.
+    pub is_failing: bool,
     /// Whether it received the latest request.
     pub latest: bool,
 }

@@ -30,12 +30,25 @@ pub struct Chain {
     pub files: Option<Vec<DiskFile>>,
     /// The number of all those entries.
     pub file_count: u32,
+    /// The files that the Pod can't see, because they are on another node.
+    pub left_behind: Option<LeftBehind>,
     /// The time axis.
     pub window: Window,
     /// When the Pods existed, oldest first and without overlaps.
     pub pod_spans: Vec<TimeRange>,
     /// Since when the volume has existed.
     pub data_span: Option<TimeRange>,
+}
+
+/// The files of a `hostPath` volume on a node where none of its Pods runs.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LeftBehind {
+    /// The node that has them.
+    pub node: String,
+    /// The newest of them.
+    pub files: Vec<DiskFile>,
+    /// The number of all of them.
+    pub file_count: u32,
 }
 
 /// A file or directory on a disk.

@@ -16,6 +16,7 @@ use protocol::{Answer, Count, Edge, Item, Kind, Model, StatusIcon};
 
 use super::bounded::{has_problem, overflow_item};
 use super::config::spoken;
+use super::lost_node::Timers;
 use super::service_health;
 use super::{Diagram, DiagramContext, marked, says};
 use crate::canvas::Canvas;
@@ -84,6 +85,10 @@ struct NodePods {
 }
 
 impl NodePods {
+    fn keys(&self) -> impl Iterator<Item = &Key> {
+        self.shown.iter().chain(&self.hidden)
+    }
+
     fn is_empty(&self) -> bool {
         self.shown.len() + self.hidden.len() == 0
     }
@@ -159,19 +164,23 @@ impl Diagram for Cluster {
             self.dirty_nodes.extend(self.nodes.iter().chain(&self.control_plane_nodes).cloned());
             // `machines` lists only nodes with a fault.
             self.dirty_nodes.extend(world.infra.machines.keys().cloned());
+            self.dirty_pods.extend(self.by_node.values().flat_map(|pods| &pods.shown).cloned());
         }
+        // The timers of a lost node run without a change to any object.
+        self.dirty_nodes
+            .extend(world.infra.machines.keys().filter(|name| self.nodes.contains(*name)).cloned());
 
         // Update nodes before Pods, because Pods on hidden nodes are only counted. New nodes take
         // their slots in this order.
         let mut nodes: Vec<Str> = std::mem::take(&mut self.dirty_nodes).into_iter().collect();
         base::sort::by(&mut nodes, |a, b| counted(a, b));
         for name in nodes {
-            self.update_node(world, &name, canvas);
+            self.update_node(cx, &name, canvas);
         }
 
         let mut by_node = BTreeSet::from([Str::new()]);
         for key in std::mem::take(&mut self.dirty_pods) {
-            self.update_pod(world, &key, &mut by_node, canvas);
+            self.update_pod(cx, &key, &mut by_node, canvas);
         }
         for name in &by_node {
             self.settle(world, name, canvas);
@@ -180,7 +189,7 @@ impl Diagram for Cluster {
         // A node's gauges depend on its Pods' requests.
         self.dirty_nodes.extend(by_node.into_iter().filter(|name| !name.is_empty()));
         for name in std::mem::take(&mut self.dirty_nodes) {
-            self.update_node(world, &name, canvas);
+            self.update_node(cx, &name, canvas);
         }
         self.count_hidden_nodes(world, canvas);
 
@@ -196,7 +205,8 @@ impl Diagram for Cluster {
 }
 
 impl Cluster {
-    fn update_node(&mut self, world: &World, name: &Str, canvas: &mut Canvas) {
+    fn update_node(&mut self, cx: &DiagramContext<'_>, name: &Str, canvas: &mut Canvas) {
+        let world = cx.world;
         let key = format!("node/{name}");
         let node = world.get::<Node>(&Key::new("", name.clone()));
         self.control_plane_nodes.remove(name);
@@ -245,7 +255,7 @@ impl Cluster {
             .each_ref()
             .map(|gauge| gauge.value.saturating_mul(100).div_ceil(gauge.max.max(1)).min(100) as u8);
         let is_cordoned = node.spec.unschedulable;
-        canvas.put(Item {
+        let mut item = Item {
             model: Model::ClusterNode(ClusterNode { cpu_percent, memory_percent, is_cordoned }),
             handles: vec![handles::cordon(node)],
             spoken: name.to_string(),
@@ -254,7 +264,12 @@ impl Cluster {
             edges: vec![joined],
             gauges: gauges.into(),
             ..of_object(node, &Key::new("", name.clone()))
-        });
+        };
+        if is_down(&item.state) {
+            self.timers(cx, node).add_to(&mut item, cx.now);
+        }
+        canvas.put(item);
+
         let mut parts = vec![("kubelet", Kind::Kubelet, machine.kubelet)];
         parts.extend(machine.kube_proxy.map(|runs| ("kube-proxy", Kind::KubeProxy, runs)));
         for (part, kind, runs) in parts {
@@ -265,6 +280,21 @@ impl Cluster {
                 ..plain(&component_key(part, name), kind, part)
             });
         }
+    }
+
+    fn timers(&self, cx: &DiagramContext<'_>, node: &Node) -> Timers {
+        let pods = self.by_node.get(&node.metadata.name).into_iter();
+        Timers::of(cx, node, &mut pods.flat_map(NodePods::keys))
+    }
+
+    /// Counts the Pods that are Running on a node with power.
+    fn running_pods(&self, world: &World) -> usize {
+        let is_running = |(_, word): &Status| word == "Running";
+        let unpowered = world.infra.machines.iter().filter(|(_, machine)| !machine.powered);
+        let lost =
+            unpowered.filter_map(|(name, _)| self.by_node.get(name)).flat_map(NodePods::keys);
+        let lost = lost.filter_map(|key| self.known.get(key)).filter(|pod| is_running(&pod.status));
+        self.counts.total(is_running) - lost.count()
     }
 
     /// Takes a node out of the row of nodes, and gives its place to a hidden one.
@@ -282,12 +312,12 @@ impl Cluster {
 
     fn update_pod(
         &mut self,
-        world: &World,
+        cx: &DiagramContext<'_>,
         key: &Key,
         by_node: &mut BTreeSet<Str>,
         canvas: &mut Canvas,
     ) {
-        let pod = world.get::<Pod>(key);
+        let pod = cx.world.get::<Pod>(key);
         self.count_component_pod(key, pod.filter(|pod| is_component_pod(pod)));
 
         let pod = pod.filter(|pod| !is_component_pod(pod));
@@ -310,7 +340,7 @@ impl Cluster {
         }
         let (Some(pod), Some(now)) = (pod, now) else { return canvas.remove(&pod_key(key)) };
         if self.by_node.entry(now.room.clone()).or_default().is_empty() {
-            self.update_node(world, &now.room, canvas);
+            self.update_node(cx, &now.room, canvas);
         }
         let limit = self.limit(&now.room);
         let room = self.by_node.entry(now.room.clone()).or_default();
@@ -436,12 +466,12 @@ impl Cluster {
         let waiting =
             self.by_node.get("").map_or(0, |group| group.shown.len() + group.hidden.len());
         let pods = self.known.len();
-        let running = self.counts.total(|(_, word)| word == "Running");
+        let running = self.running_pods(world);
         if let Some(answer) = unplugged(&world.infra, waiting, running, served) {
             return answer;
         }
 
-        if let Some(answer) = self.nodes_down(world, now) {
+        if let Some(answer) = self.nodes_down(cx) {
             return answer;
         }
 
@@ -457,7 +487,9 @@ impl Cluster {
             (0, 0, 0) if pods == 0 => says(t!("cluster-view-no-pods")),
             (0, 0, 0) => match (&self.broken_service, count_of(StatusIcon::NotReady)) {
                 (Some((name, problem)), _) => service_health::fault_summary(*problem, name),
-                (None, 0) => says(t!("cluster-view-healthy")),
+                (None, 0) => {
+                    world.caveat.clone().unwrap_or_else(|| says(t!("cluster-view-healthy")))
+                }
                 (None, count) => marked(StatusIcon::NotReady, t!("cluster-view-not-ready", count)),
             },
             (0, 0, _) => marked(StatusIcon::Creating, t!("cluster-view-starting", starting)),
@@ -482,7 +514,8 @@ impl Cluster {
     }
 
     /// Returns the summary for a cluster in which a node is down.
-    fn nodes_down(&self, world: &World, now: Instant) -> Option<Answer> {
+    fn nodes_down(&self, cx: &DiagramContext<'_>) -> Option<Answer> {
+        let world = cx.world;
         let mut down = world.all::<Node>().filter(|(key, node)| {
             is_down(&node_state(node, world.infra.machine(&key.name).powered))
         });
@@ -492,11 +525,15 @@ impl Cluster {
             return Some(marked(StatusIcon::Failed, t!("cluster-view-nodes-down", name)));
         }
 
-        let has_pods = self.by_node.contains_key(name);
-        let text = match time_to_eviction(node, now).filter(|_| has_pods) {
-            None => t!("cluster-view-node-down", name),
-            Some(Duration::ZERO) => t!("cluster-view-node-down-evicted", name),
-            Some(left) => t!("cluster-view-node-down-evicting", name, time = spoken(left)),
+        let Timers { not_ready, eviction } = self.timers(cx, node);
+        let unnoticed = not_ready.and_then(|timer| timer.left(cx.now));
+        let text = match (unnoticed, eviction.map(|timer| timer.left(cx.now))) {
+            (Some(left), _) => t!("cluster-view-node-unnoticed", name, time = spoken(left)),
+            (_, None) => t!("cluster-view-node-down", name),
+            (_, Some(None)) => t!("cluster-view-node-down-evicted", name),
+            (_, Some(Some(left))) => {
+                t!("cluster-view-node-down-evicting", name, time = spoken(left))
+            }
         };
         Some(marked(StatusIcon::Failed, text))
     }
@@ -562,16 +599,6 @@ impl Cluster {
             canvas.remove(&more);
         }
     }
-}
-
-/// Returns the time until the Pods of a NotReady node are evicted, assuming the default toleration
-/// of five minutes.
-pub fn time_to_eviction(node: &Node, now: Instant) -> Option<Duration> {
-    const DEFAULT_TOLERATION: Duration = Duration::mins(5);
-    let taint = node.spec.taints.iter().find(|taint| {
-        taint.effect == "NoExecute" && taint.key.starts_with("node.kubernetes.io/")
-    })?;
-    Some(Duration((DEFAULT_TOLERATION.0 - now.since(taint.time_added?.instant()).0).max(0)))
 }
 
 /// Returns whether a node is a control plane node.

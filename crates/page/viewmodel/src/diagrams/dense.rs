@@ -9,14 +9,13 @@ mod census;
 
 use api::core::v1::{Node, Pod};
 use api::object::Key;
-use base::{Duration, Instant};
+use base::Instant;
 use i18n::t;
 use protocol::model::cluster::{ALL_NODES, ListedNode, NodeCount};
 use protocol::{Answer, GridOptions, Grouping, Item, Kind, Model, StatusIcon};
 
 use super::bounded::{keep_pods, none_of, overflow_item, placed_pod};
-use super::cluster::time_to_eviction;
-use super::config::spoken;
+use super::lost_node::Timers;
 use super::{Diagram, DiagramContext, marked, says};
 use crate::canvas::Canvas;
 use crate::handles;
@@ -86,22 +85,20 @@ impl AllNodes {
         for (rank, (key, node)) in (0..).zip(nodes) {
             let mut item = Item { state: state(key, node), rank, ..of_object(node, key) };
             item.handles.push(handles::cordon(node));
+            let load = self.0.load(&key.name);
             if is_down(&item.state) {
-                item.state.note = downtime(node, cx.now);
+                item.state.note = downtime(node, cx.now).unwrap_or(item.state.note);
+                Timers::of(cx, node, &mut load.pods.iter()).add_to(&mut item, cx.now);
             }
 
-            let load = self.0.load(&key.name);
             let mut listed = ListedNode {
                 pod_count: t!("grid-pod-count", count = load.pods.len()),
-                eviction: time_to_eviction(node, cx.now).map(eviction_text).unwrap_or_default(),
+                eviction: String::new(),
                 is_cordoned: node.spec.unschedulable,
                 omitted: none_of("Pod", ""),
             };
             listed.omitted.listing.filter = key.name.to_string();
             item.facts.push(fact(t!("grid-hosts"), listed.pod_count.as_str()));
-            if !listed.eviction.is_empty() {
-                item.facts.push(fact("Pods", listed.eviction.as_str()));
-            }
 
             // Always include the selected Pod, however many Pods the node has.
             let selected = pod.filter(|pod| pod.spec.node_name == key.name);
@@ -170,21 +167,11 @@ fn sentence(tally: &Tally, group: Grouping, pods: &PodStats) -> Answer {
     }
 }
 
-/// Formats the time until the Pods of a NotReady node are evicted.
-fn eviction_text(left: Duration) -> String {
-    match left {
-        Duration::ZERO => t!("grid-evicted").into(),
-        left => t!("grid-evicted-in", time = spoken(left)),
-    }
-}
-
 /// Formats how long a node has been NotReady, counted from when the control plane noticed.
-fn downtime(node: &Node, now: Instant) -> String {
+fn downtime(node: &Node, now: Instant) -> Option<String> {
     let ready = node.status.conditions.iter().find(|c| c.type_ == "Ready" && c.status != "True");
-    let since = ready.and_then(|c| c.last_transition_time).map(|at| at.instant());
-    match since.map(|at| now.since(at).as_secs_f64() as u64 / 60) {
-        Some(0) => "NotReady".into(),
-        Some(minutes) => t!("grid-not-ready-for", minutes),
-        None => t!("grid-powered-off").into(),
-    }
+    Some(match now.since(ready?.last_transition_time?.instant()).as_secs_f64() as u64 / 60 {
+        0 => "NotReady".into(),
+        minutes => t!("grid-not-ready-for", minutes),
+    })
 }

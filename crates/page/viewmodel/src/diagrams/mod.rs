@@ -19,6 +19,7 @@ mod ingress;
 pub(crate) mod inside;
 mod job;
 mod labels;
+pub mod lost_node;
 mod namespace;
 mod network_policy;
 mod node_resources;

@@ -108,6 +108,12 @@ fn volume_item(volume: &Volume, pod_key: &str) -> Option<Item> {
 
     let mut item = plain(&volume_key(pod_key, &volume.name), kind, &volume.name);
     item.parent = Some(pod_key.into());
+    // Below a kind, a name reads as that of an object.
+    if let (Some(object), None) = (source, &volume.host_path) {
+        item.name = object.to_string();
+        item.label = object.to_string();
+        item.facts.push(fact("volume", volume.name.as_str()));
+    }
     item.state = state(StatusIcon::Plain, word);
     item.facts.extend(source.map(|source| fact(word, source.as_str())));
     Some(item)

@@ -12,13 +12,15 @@ use protocol::model::rbac::{Access, AccessTable, Grant};
 use protocol::{Answer, Item, Kind, Model, StatusIcon};
 
 use super::bounded::{keep, none_of};
-use super::{DiagramContent, DiagramContext, help, marked, says, shortened};
+use super::{DiagramContent, DiagramContext, marked, says, shortened};
 use crate::item::{fact, plain, state};
 use crate::world::World;
 
 /// The maximum number of rows for each kind of binding. Each subject of a binding has one.
 const ROWS_MAX: usize = 40;
 const NAMESPACES_MAX: usize = 20;
+/// The maximum number of resources that a tooltip names for each access level.
+const RESOURCES_MAX: usize = 6;
 
 /// One subject of a binding.
 struct Row<'a> {
@@ -36,10 +38,7 @@ impl Row<'_> {
 
     /// Returns whether the role allows a verb of an access level on a resource.
     fn allows(&self, access: Access, resource: &str) -> bool {
-        self.rules.iter().any(|rule| {
-            has_access(rule, access)
-                && rule.resources.iter().any(|entry| entry == resource || entry == "*")
-        })
+        self.rules.iter().any(|rule| has_access(rule, access) && lists(&rule.resources, resource))
     }
 }
 
@@ -47,7 +46,7 @@ impl Row<'_> {
 struct Denial<'a, 'world> {
     row: &'a Row<'world>,
     access: Access,
-    resource: &'a str,
+    resource: String,
     namespace: &'a Str,
     allowed_in: Vec<&'a str>,
 }
@@ -77,11 +76,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     rows.retain(|row| !is_built_in(row));
     base::sort::by_cached_key(&mut rows, |row| row.grant.subject.clone());
     let mut spaces = columns(world, &rows);
-    let Summary { mut answer, mut table, subject } = summary(&rows, &spaces, all);
-    if rows.iter().all(|row| row.item.namespace.is_empty()) {
-        let line = "kubectl create rolebinding ann-edits --clusterrole=edit --user=ann";
-        answer.help.push(help(t!("rbac-view-grant"), line));
-    }
+    let Summary { answer, mut table, subject } = summary(&rows, &spaces, all);
     let denied = table.denied.clone().unwrap_or_default();
     let mut omitted = none_of("Namespace", "");
     keep(&mut spaces, NAMESPACES_MAX, &mut omitted, |space| **space == *denied.1);
@@ -101,6 +96,12 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
 
     let row_item = |row: &Row<'_>| {
         let mut item = Item { model: Model::Grant(row.grant.clone()), ..row.item.clone() };
+        for access in [Access::Read, Access::Write, Access::Delete] {
+            let resources = describe_resources(row.rules, access, RESOURCES_MAX);
+            if !resources.is_empty() {
+                item.facts.push(fact(access.name(), resources));
+            }
+        }
         item.handles
             .extend(spaces.iter().filter_map(|space| handles::bind(world, &rows, row, space)));
         item
@@ -163,16 +164,7 @@ fn summary<'a>(rows: &[Row<'a>], spaces: &[Str], all: usize) -> Summary<'a> {
     }
 
     let Some(denial) = rows.iter().find_map(|row| denial(rows, row, spaces)) else {
-        let who = &first.grant.subject;
-        let verb = &first.item.state.word;
-        let scope = &first.grant.scope;
-        let text = match first.item.namespace.as_str() {
-            "" => t!("rbac-view-allowed-everywhere", verb, who),
-            space => t!("rbac-view-allowed", verb, who, space),
-        };
-        let request = t!("rbac-view-request-allowed", verb, scope);
-        let table = AccessTable { request, allowed: true, ..AccessTable::default() };
-        return Summary { answer: says(text), table, subject: Some(first.subject) };
+        return allowed(first);
     };
 
     let Denial { row, resource: what, namespace: space, .. } = denial;
@@ -197,6 +189,25 @@ fn summary<'a>(rows: &[Row<'a>], spaces: &[Str], all: usize) -> Summary<'a> {
     Summary { answer: says(text), table, subject: Some(row.subject) }
 }
 
+/// Returns a summary with one request that a row allows.
+fn allowed<'a>(row: &Row<'a>) -> Summary<'a> {
+    let Grant { subject: who, role, access, .. } = &row.grant;
+    let subject = Some(row.subject);
+    let Some((verb, what)) = access.and_then(|access| example_request(row.rules, access)) else {
+        let request = t!("rbac-view-request-missing", role);
+        let table = AccessTable { request, ..AccessTable::default() };
+        return Summary { answer: says(t!("rbac-view-empty-role", who, role)), table, subject };
+    };
+
+    let request = format!("{verb} {what}");
+    let text = match row.item.namespace.as_str() {
+        "" => t!("rbac-view-allowed-everywhere", who, request),
+        space => t!("rbac-view-allowed", who, request, space),
+    };
+    let table = AccessTable { request, allowed: true, ..AccessTable::default() };
+    Summary { answer: says(text), table, subject }
+}
+
 /// Returns the first namespace in which no binding of the row's subject allows what the row allows.
 fn denial<'a, 'world>(
     rows: &'a [Row<'world>],
@@ -204,9 +215,10 @@ fn denial<'a, 'world>(
     spaces: &'a [Str],
 ) -> Option<Denial<'a, 'world>> {
     let access = row.grant.access.filter(|_| !row.item.namespace.is_empty())?;
-    let resource = example_resource(row.rules, access)?;
+    let (_, resource) =
+        example_request(row.rules, access).filter(|(_, it)| row.allows(access, it))?;
     let granting =
-        rows.iter().filter(|other| other.is_same_subject(row) && other.allows(access, resource));
+        rows.iter().filter(|other| other.is_same_subject(row) && other.allows(access, &resource));
     let mut allowed_in: Vec<&str> = granting.map(|row| row.item.namespace.as_str()).collect();
     allowed_in.dedup();
     let is_denied =
@@ -238,6 +250,10 @@ fn rows_of<'a>(
             space => t!("rbac-view-in-namespace", space),
         },
         access,
+        resources: rules
+            .zip(access)
+            .map(|(rules, access)| describe_resources(rules, access, 1))
+            .unwrap_or_default(),
         cluster_access: rules.filter(|_| space.is_empty()).and_then(|rules| cluster_access(rules)),
         ..Grant::default()
     };
@@ -281,12 +297,54 @@ fn describe_verbs(rules: &List<PolicyRule>) -> String {
     if words.is_empty() { t!("rbac-view-other-verbs").into() } else { words.join(", ") }
 }
 
-/// Returns an example resource on which the rules grant an access level, preferring `pods`.
-fn example_resource(rules: &[PolicyRule], access: Access) -> Option<&str> {
+/// Returns a verb of an access level, and a resource on which the rules allow it, preferably `pods`.
+fn example_request(rules: &[PolicyRule], access: Access) -> Option<(&str, String)> {
     let granting = rules.iter().filter(|rule| has_access(rule, access));
-    let mut names = granting.flat_map(|rule| &rule.resources).map(Str::as_str);
-    let first = names.clone().next()?;
-    Some(if names.any(|name| name == "pods" || name == "*") { "pods" } else { first })
+    let requests = granting.flat_map(|rule| targets(rule).map(move |target| (rule, target)));
+    let (rule, target) = requests.min_by_key(|(_, target)| target != "pods" && target != "*")?;
+
+    let verb = verbs_of(access).iter().copied().find(|verb| lists(&rule.verbs, verb));
+    let is_pods = target == "*" && lists(&rule.api_groups, "");
+    Some((
+        verb.or(rule.verbs.first().map(Str::as_str))?,
+        if is_pods { "pods".into() } else { target },
+    ))
+}
+
+/// Returns what a rule applies to, as `kubectl auth can-i` takes it.
+fn targets(rule: &PolicyRule) -> impl Iterator<Item = String> {
+    let resources = rule.resources.iter().map(|resource| {
+        match (rule.resource_names.first(), rule.api_groups.first()) {
+            (Some(name), _) => format!("{resource}/{name}"),
+            (_, Some(group)) if resource == "*" && !lists(&rule.api_groups, "") => {
+                format!("*.{group}")
+            }
+            _ => resource.to_string(),
+        }
+    });
+    resources.chain(rule.non_resource_urls.iter().map(Str::to_string))
+}
+
+/// Lists the first resources on which the rules grant an access level, and counts the others.
+fn describe_resources(rules: &[PolicyRule], access: Access, named_max: usize) -> String {
+    let granting = rules.iter().filter(|rule| has_access(rule, access));
+    let all: base::BTreeSet<String> = granting.flat_map(targets).collect();
+    if all.contains("*") {
+        return "*".into();
+    }
+
+    let mut names: Vec<&str> = all.iter().map(String::as_str).collect();
+    base::sort::by_key(&mut names, |name| *name != "pods");
+    names.truncate(named_max);
+    match all.len() - names.len() {
+        0 => names.join(", "),
+        more => format!("{} +{more}", names.join(", ")),
+    }
+}
+
+/// Returns whether a rule's list has an entry, or the wildcard.
+fn lists(entries: &[Str], wanted: &str) -> bool {
+    entries.iter().any(|entry| entry == wanted || entry == "*")
 }
 
 /// Returns the highest access level that the rules grant on cluster-scoped resources. Namespaces
@@ -307,11 +365,14 @@ fn access_level<'a>(rules: impl Iterator<Item = &'a PolicyRule>) -> Option<Acces
 
 /// Returns whether a rule has a verb of an access level.
 fn has_access(rule: &PolicyRule, access: Access) -> bool {
-    let verbs: &[&str] = match access {
+    access == Access::Use || verbs_of(access).iter().any(|verb| lists(&rule.verbs, verb))
+}
+
+fn verbs_of(access: Access) -> &'static [&'static str] {
+    match access {
         Access::Delete => &["delete", "deletecollection"],
-        Access::Write => &["create", "update", "patch"],
+        Access::Write => &["update", "patch", "create"],
         Access::Read => &["get", "list", "watch"],
-        Access::Use => return true,
-    };
-    rule.verbs.iter().any(|verb| verb == "*" || verbs.contains(&verb.as_str()))
+        Access::Use => &[],
+    }
 }

@@ -242,10 +242,10 @@ impl Endpoint {
         let pod = self.pod.as_ref().and_then(|pod| cx.world.get::<Pod>(pod));
         let is_closed = pod.zip(self.port).is_some_and(|(pod, port)| cx.facts.is_closed(pod, port));
         let seen = cx.traffic.service_requests.of(&cx.about.key).zip(ip.parse().ok());
-        let requests = seen.map_or(0, |(requests, ip)| requests.count(ip));
+        let received = seen.map(|(requests, ip)| requests.received(ip)).unwrap_or_default();
 
         // The end of a start changes no object, so only a request redraws the diagram after it.
-        let has_traffic = self.ready && requests > 0;
+        let has_traffic = self.ready && received.count > 0;
         let starts = |(pod, port)| is_starting(cx, pod, port);
 
         model::Backend {
@@ -254,7 +254,9 @@ impl Endpoint {
             is_closed: self.ready && is_closed,
             is_starting: has_traffic && pod.zip(self.port).is_some_and(starts),
             image_tag: pod.and_then(image_tag).unwrap_or_default().into(),
-            requests,
+            requests: received.count,
+            failed: received.failed,
+            is_failing: self.ready && received.is_failing,
             latest: seen.is_some_and(|(requests, ip)| requests.latest == Some(ip)),
             ..model::Backend::default()
         }

@@ -59,7 +59,7 @@ impl Diagram for Storage {
 
         canvas.replace(items);
         canvas.set_choices(focus::choices(cx.world, &users, featured));
-        summary::answer(cx.world, &users, featured)
+        summary::answer(cx, &users, featured)
     }
 }
 
@@ -271,6 +271,7 @@ pub fn volume_item(cx: &DiagramContext<'_>, volume: &PersistentVolume) -> Item {
         }
         "Bound" => (StatusIcon::Ready, "Bound", ""),
         "Available" => (StatusIcon::Plain, "Available", t!("storage-view-available")),
+        "Released" if !handles::is_retained(volume) => (StatusIcon::Plain, "Released", ""),
         "Released" => (StatusIcon::Plain, "Released", t!("storage-view-released")),
         "Failed" => (StatusIcon::Failed, "Failed", t!("storage-view-reclaim-failed")),
         _ => (StatusIcon::Creating, t!("storage-view-provisioning"), ""),

@@ -319,13 +319,18 @@ impl Graph<'_> {
 /// Counts a node's failing calls, and names their cause if it lies with the call itself.
 fn report_failures(node: &mut Node, calls: &[Edge]) {
     let failing = calls.iter().filter(|edge| edge.status.is_failing()).count();
-    node.failing_calls = failing;
+    // Between its runs, a CronJob sends no requests, although its addresses can still be wrong.
+    let is_idle = node.workload.is_some()
+        && node.census.live() == 0
+        && calls.iter().all(|edge| edge.observed.is_none());
+    node.failing_calls = if is_idle { 0 } else { failing };
+
     let Some(worst) = calls.iter().map(|edge| edge.status).max().filter(|_| failing > 0) else {
         return;
     };
     if worst >= CallStatus::DnsDenied {
         node.report(ProblemSource::Call, cause(worst).into());
-    } else {
+    } else if !is_idle {
         node.report(ProblemSource::Callee, t!("map-calls-failing", failing, total = calls.len()));
     }
 }

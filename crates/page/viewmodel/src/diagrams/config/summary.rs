@@ -41,8 +41,10 @@ pub fn answer(source: &Source<'_>, users: &[User<'_>]) -> Answer {
         return old_values(source, &stale);
     }
 
+    let is_confirmed = users.iter().all(|user| user.worst() >= Some(Freshness::Current));
     match (users.len(), having(Freshness::Updating).count()) {
         (0, _) => says(t!("config-view-unused", kind = *kind, name)),
+        (users, 0) if !is_confirmed => says(t!("config-view-referenced", users, name)),
         (users, 0) => marked(StatusIcon::Ready, t!("config-view-in-use", users, name)),
         (_, count) => marked(StatusIcon::Creating, t!("config-view-updating-pods", name, count)),
     }

@@ -20,6 +20,8 @@ pub fn answer(cx: &DiagramContext<'_>, pod: &Pod) -> Answer {
         || pod.status.init_container_statuses.iter().chain(&pod.status.container_statuses);
     let crashed = containers()
         .filter(|container| container.restart_count > 0 && container.state.running.is_none())
+        // A retry has succeeded in a finished Pod, and in an init container that is ready.
+        .filter(|container| !container.ready && status.mark != StatusIcon::Succeeded)
         .max_by_key(|container| container.restart_count);
     if let Some(container) = crashed {
         return crash_loop(cx, pod, container);

@@ -7,8 +7,9 @@ use api::core::v1::{PersistentVolume, PersistentVolumeClaim, Pod};
 use api::meta::v1::ObjectMeta;
 use api::object::Key;
 use base::{Duration, Instant};
+use diagnosis::inside::DiskEntry;
 use i18n::t;
-use protocol::model::storage::{Chain, DiskFile};
+use protocol::model::storage::{Chain, DiskFile, LeftBehind};
 use protocol::{Item, Kind, Model, StatusIcon, TimeRange};
 
 use super::focus::Featured;
@@ -88,6 +89,13 @@ pub fn items(cx: &DiagramContext<'_>, users: &Users<'_>, featured: &Featured) ->
     if let Some(files) = chain.files.as_ref().filter(|files| !files.is_empty()) {
         let names: Vec<&str> = files.iter().map(|file| file.name.as_str()).collect();
         disk.facts.push(fact(t!("storage-view-files"), names.join(", ")));
+    }
+    if let Some((left, pod)) = chain.left_behind.as_ref().zip(pod) {
+        let names: Vec<&str> = left.files.iter().map(|file| file.name.as_str()).collect();
+        disk.facts.push(fact(&t!("storage-view-files-on", node = left.node), names.join(", ")));
+        if !pod.spec.node_name.is_empty() {
+            disk.label = pod.spec.node_name.to_string();
+        }
     }
     items.push(Item { model: Model::StorageChain(Box::new(chain)), ..disk });
     items
@@ -225,22 +233,36 @@ fn add_files(
     let pods = pod.into_iter().chain(former.iter().map(|former| former.pod));
     let pod_node = pods.map(|pod| pod.spec.node_name.as_str()).find(|node| !node.is_empty());
     let node = pinned_node(volume).or(pod_node).unwrap_or_default();
-    let Some(mut entries) = cx.facts.files_on(volume, node) else { return };
 
-    chain.file_count = entries.len() as u32;
-    base::sort::by_key(&mut entries, |entry| Reverse(entry.modified));
-    entries.truncate(FILES_MAX);
+    chain.left_behind = cx.facts.files_left_behind(volume).map(|left| LeftBehind {
+        node: left.node.to_string(),
+        file_count: left.entries.len() as u32,
+        files: newest_files(left.entries, None),
+    });
+    let Some(entries) = cx.facts.files_on(volume, node) else { return };
 
+    // A `hostPath` is another directory on each node.
+    let had_same_disk = |former: &&FormerPod<'_>| {
+        chain.former_pod.is_some()
+            && (volume.spec.host_path.is_none() || former.pod.spec.node_name == node)
+    };
     // Files that the replacement wrote while the old Pod was terminating prove nothing.
-    let deleted =
-        former.first().and_then(|former| former.deleted).filter(|_| chain.former_pod.is_some());
+    let deleted = former.first().filter(had_same_disk).and_then(|former| former.deleted);
     let cutoff =
         deleted.map(|at| pod.map_or(at, |pod| at.min(created(&pod.metadata) + Duration::secs(1))));
-    let file = |entry: diagnosis::inside::DiskEntry| DiskFile {
+
+    chain.file_count = entries.len() as u32;
+    chain.files = Some(newest_files(entries, cutoff));
+}
+
+/// Returns the files to draw. Those written up to `cutoff` have outlived a Pod.
+fn newest_files(mut entries: Vec<DiskEntry>, cutoff: Option<Instant>) -> Vec<DiskFile> {
+    base::sort::by_key(&mut entries, |entry| Reverse(entry.modified));
+    let file = |entry: DiskEntry| DiskFile {
         has_outlived_pod: cutoff.is_some_and(|at| entry.modified <= at),
         name: if entry.is_directory { entry.name + "/" } else { entry.name },
     };
-    chain.files = Some(entries.into_iter().map(file).collect());
+    entries.into_iter().take(FILES_MAX).map(file).collect()
 }
 
 /// Returns the lifetime of the volume, which either exists or was reclaimed.

@@ -29,11 +29,16 @@ pub fn volume_of<'a>(cx: &DiagramContext<'a>, claim: &Key) -> Option<Reclaimed<'
         key == claim || other.metadata.creation_timestamp.is_some_and(|time| time.instant() > at)
     });
     let is_news = cx.now.since(at) < SHOWN && !is_superseded;
-    (is_news && has_lost_files(volume)).then_some(Reclaimed { volume, at })
+    (is_news && has_lost_files(cx, volume)).then_some(Reclaimed { volume, at })
 }
 
 /// Returns whether a deleted PV's disk is gone too. With `Retain`, or after reclaiming has failed,
 /// deleting the PV leaves the disk.
-fn has_lost_files(volume: &PersistentVolume) -> bool {
-    volume.spec.persistent_volume_reclaim_policy == "Delete" && volume.status.phase == "Released"
+fn has_lost_files(cx: &DiagramContext<'_>, volume: &PersistentVolume) -> bool {
+    let has_files =
+        |node: &Key| cx.facts.files_on(volume, &node.name).is_some_and(|it| !it.is_empty());
+    let is_on_node = volume.spec.host_path.is_some() && cx.world.keys("Node").any(has_files);
+    volume.spec.persistent_volume_reclaim_policy == "Delete"
+        && volume.status.phase == "Released"
+        && !is_on_node
 }

@@ -7,13 +7,16 @@ use i18n::t;
 use protocol::{Answer, StatusIcon};
 
 use super::focus::Featured;
-use super::{Users, is_class_missing, is_default, is_unclaimed, missing_claims, status};
-use crate::diagrams::{create, help, in_namespace, marked, says};
+use super::{
+    Users, bound_volume, is_class_missing, is_default, is_unclaimed, missing_claims, status,
+};
+use crate::diagrams::{DiagramContext, create, help, in_namespace, marked, says};
 use crate::item::workload_name;
 use crate::world::World;
 
 /// Returns the summary over all PVCs.
-pub fn answer(world: &World, users: &Users<'_>, featured: Option<&Featured>) -> Answer {
+pub fn answer(cx: &DiagramContext<'_>, users: &Users<'_>, featured: Option<&Featured>) -> Answer {
+    let world = cx.world;
     if let Some((claim, pod)) = missing_claims(world, users).next() {
         let text =
             t!("storage-view-missing-claim", workload = workload_name(pod), name = claim.name);
@@ -61,6 +64,14 @@ pub fn answer(world: &World, users: &Users<'_>, featured: Option<&Featured>) -> 
             None => help(t!("storage-view-describe"), line),
         };
         return Answer { help: vec![help], ..marked(StatusIcon::Failed, text) };
+    }
+
+    for (key, claim, _) in having(StatusIcon::Ready) {
+        if let Some(left) = bound_volume(world, claim).and_then(|it| cx.facts.files_left_behind(it))
+        {
+            let text = t!("storage-view-left-behind", name = key.name, node = left.node);
+            return marked(StatusIcon::NotReady, text);
+        }
     }
 
     if let Some((key, ..)) =
