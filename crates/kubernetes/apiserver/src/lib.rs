@@ -92,6 +92,8 @@ pub struct ApiServer {
     pub(crate) assumptions: assumptions::Assumptions,
     pub(crate) services: Arc<alloc::Pools>,
     pub(crate) options: Options,
+    /// See [`ApiServer::set_early_conflicts`].
+    pub(crate) has_early_conflicts: bool,
     /// The CustomResourceDefinitions, by name.
     pub(crate) definitions: BTreeMap<Str, custom::Defined>,
     pub(crate) definition_changes: u64,
@@ -124,6 +126,8 @@ pub(crate) struct Write {
     pub warnings: Vec<String>,
     /// Whether the request came over HTTP, in which case `managedFields` are tracked.
     pub is_http: bool,
+    /// Whether storage is going to refuse the new object, which therefore uses no quota.
+    pub is_unstorable: bool,
     /// How unknown and duplicate fields in patches are handled.
     pub strictness: Strictness,
     /// The API version of the request, if it differs from the storage version.
@@ -172,6 +176,7 @@ impl Write {
             cause: Cause { actor, trigger: Trigger::Timer },
             warnings: Vec::new(),
             is_http: false,
+            is_unstorable: false,
             strictness: Strictness::Ignore,
             version: None,
             managed_as: Subresource::None,
@@ -232,6 +237,7 @@ impl ApiServer {
             ledger: Ledger::default(),
             refusals: evidence::Refusals::default(),
             reporter: stages::Reporter::default(),
+            has_early_conflicts: false,
             usage: limits::Usage::default(),
             rng: Rng::stream(seed, "kube-apiserver"),
             service_rng: Rng::stream(seed, "kube-apiserver/services"),

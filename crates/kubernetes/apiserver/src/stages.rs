@@ -1,7 +1,8 @@
 //! Reports how a request passed through the API server's stages.
 //!
 //! Each stage notes its own result while it runs. What takes time to keep, such as an object before
-//! admission, is noted only while [`ApiServer::set_reporting`] is on.
+//! admission, is noted only while [`ApiServer::set_reporting`] is on. An error that no stage has noted
+//! arose between two of them, and is never attributed to one.
 
 use std::borrow::Cow;
 use std::cell::RefCell;
@@ -25,6 +26,17 @@ pub enum Stage {
     Validation,
     ValidatingAdmission,
     Storage,
+}
+
+/// A check that runs between two stages.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Check {
+    /// The body must decode into an object of its kind.
+    Decoding,
+    /// A role or a binding must not grant more than its writer has.
+    Escalation,
+    /// An eviction must not exceed a PodDisruptionBudget.
+    DisruptionBudget,
 }
 
 /// How the sender of a request proved its identity.
@@ -106,8 +118,10 @@ pub struct RequestReport {
     pub mutation: Option<(Object, Object)>,
     /// The quotas that the request was charged to. Noted only while reporting is on.
     pub charges: Vec<QuotaCharge>,
-    /// The stage that refused the request.
+    /// The stage that refused the request. `None` also if the request failed between two stages.
     pub refused_at: Option<Stage>,
+    /// The check between two stages that refused the request, if it has a name.
+    pub failed_check: Option<Check>,
     /// The admission plugin that refused the request.
     pub plugin: Option<&'static str>,
     /// The HTTP status code.
@@ -167,22 +181,12 @@ impl RequestReport {
             Err(status) => {
                 self.code = status.code.unwrap_or(500) as u16;
                 self.refusal = Some(status.clone());
-                self.refused_at = self.refused_at.or(Some(stage_of_other_error(self.code)));
             }
         }
 
         let is_admission =
             matches!(self.refused_at, Some(Stage::MutatingAdmission | Stage::ValidatingAdmission));
         self.plugin = self.last_plugin.filter(|_| is_admission).map(Plugin::name);
-    }
-}
-
-/// Returns the stage of an error from outside authentication, authorization, admission and the
-/// validation of fields: a request that can't be decoded, or one that the stored state rules out.
-fn stage_of_other_error(code: u16) -> Stage {
-    match code {
-        400 | 405 | 406 | 413 | 415 | 422 => Stage::Validation,
-        _ => Stage::Storage,
     }
 }
 
@@ -256,6 +260,15 @@ impl ApiServer {
             }
         });
         result
+    }
+
+    /// Notes the result of a check between two stages, and passes the result on.
+    pub(crate) fn report_check<T>(
+        &self,
+        check: Check,
+        result: Result<T, Refusal>,
+    ) -> Result<T, Refusal> {
+        result.inspect_err(|_| self.report(|report| report.failed_check = Some(check)))
     }
 
     /// Notes what mutating admission made of `before`, which is `None` while reporting is off.

@@ -13,6 +13,7 @@ use etcd::{Etcd, Hooks, Range, Retention, Store};
 use crate::errors::{self, Refusal};
 use crate::ledger::WriteRecord;
 use crate::registry::{self, Row};
+use crate::stages::Stage;
 use crate::{ApiServer, Write, select, watch};
 
 /// Creates the etcd store for API objects.
@@ -88,8 +89,9 @@ impl ApiServer {
         }
 
         let key = row.key(object.namespace(), object.name());
-        let response =
-            self.etcd.put(key, object).map_err(|error| errors::internal(&error.to_string()))?;
+        let stored =
+            self.etcd.put(key, object).map_err(|error| errors::internal(&error.to_string()));
+        let response = self.report_stage(Stage::Storage, row.info, stored)?;
         let object = response.kv.value.clone();
 
         self.after_write(write, row, old, Some(&object), response.revision);
@@ -113,10 +115,9 @@ impl ApiServer {
         let unconverted = unconverted.flatten();
         let (row, old) = unconverted.as_ref().map_or((row, old), |old| (row.storage(), old));
 
-        let response = self
-            .etcd
-            .delete(Range::key(key))
-            .map_err(|error| errors::internal(&error.to_string()))?;
+        let deleted =
+            self.etcd.delete(Range::key(key)).map_err(|error| errors::internal(&error.to_string()));
+        let response = self.report_stage(Stage::Storage, row.info, deleted)?;
 
         if let Some(release) = row.release {
             release(self, old);

@@ -8,7 +8,7 @@ mod sources;
 
 use std::sync::Arc;
 
-pub use apiserver::stages::{Credential, Grant, QuotaCharge, RequestReport, Stage};
+pub use apiserver::stages::{Check, Credential, Grant, QuotaCharge, RequestReport, Stage};
 pub use client::decision::{
     Action, Comparison, Counted, EvaluatedNode, NodeReport, PodStep, Reason, Reconciliation,
     SchedulingCycle, StepDetail, WriteResult,

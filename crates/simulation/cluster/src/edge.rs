@@ -301,6 +301,7 @@ impl Cluster {
         let sent = self.begin_unattended_request(&call, Some(command));
         Ok(sent.inspect(|trace| {
             self.inputs.outcomes.end_request(command, Some(trace));
+            self.traffic.requests.count(trace);
             self.note_user_request(&call, trace);
         }))
     }
@@ -311,9 +312,13 @@ impl Cluster {
         self.begin_outcome(number, &command);
 
         let compat = self.config.compat;
-        let early_shell = self.log().len() <= compat.typed_commands;
-        if early_shell != compat.early_shell {
-            self.set_compat(crate::Compat { early_shell, ..compat });
+        let is_early = self.log().len() <= compat.typed_commands;
+        if is_early != compat.early_shell {
+            self.set_compat(crate::Compat {
+                early_shell: is_early,
+                early_conflicts: is_early,
+                ..compat
+            });
         }
 
         // A scenario's own commands stay out of the history, where they would give away an incident.

@@ -160,6 +160,7 @@ impl Cluster {
     /// Changes [`Config::compat`] for the rest of the run. The input log doesn't record this.
     pub fn set_compat(&mut self, compat: Compat) {
         self.config.compat = compat;
+        self.server.set_early_conflicts(compat.early_conflicts);
         for process in self.processes.iter_mut() {
             if let Body::Kubelet(kubelet) = &mut process.body {
                 kubelet.untracked().set_compat(compat);
@@ -316,7 +317,8 @@ impl Cluster {
         self.traffic.requests.take()
     }
 
-    /// Returns the total number of requests from Pods, and the number that failed.
+    /// Returns the number of requests from Pods and from outside the cluster, and how many of them got
+    /// no response or a server error.
     pub fn asked(&self) -> (u64, u64) {
         self.traffic.requests.counts()
     }

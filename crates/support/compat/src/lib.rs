@@ -22,4 +22,7 @@ pub struct Compat {
     /// Whether shells behave as in those releases. The cluster keeps this on while its latest command
     /// is one of the `typed_commands`.
     pub early_shell: bool,
+    /// Whether the API server refuses a taken name or an outdated resourceVersion ahead of admission,
+    /// as in those releases. The cluster keeps this on for the same commands.
+    pub early_conflicts: bool,
 }

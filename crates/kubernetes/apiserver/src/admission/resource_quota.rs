@@ -74,7 +74,7 @@ pub(super) fn charge(
         charged.push((object.clone(), used));
     }
 
-    if write.dry_run {
+    if write.dry_run || write.is_unstorable {
         return Ok(());
     }
     for (object, used) in charged {

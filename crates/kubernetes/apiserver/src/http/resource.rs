@@ -19,7 +19,7 @@ use super::{bad, body, connect, metrics, negotiate, render, stream};
 use crate::access::Action;
 use crate::errors::{self, Refusal};
 use crate::registry::Row;
-use crate::stages::{self, RequestReport};
+use crate::stages::{self, Check, RequestReport};
 use crate::{ApiServer, Write, verbs};
 
 pub(super) enum Outcome {
@@ -112,7 +112,7 @@ pub(super) fn answer(
     write.warnings.extend(crate::validation::deprecation(row.info).map(String::from));
     write.warnings.extend(row.custom.and_then(|custom| custom.deprecation.clone()));
     write.user = Arc::new(user);
-    let typed = typed(request, row, path, query, subresource, &mut write)?;
+    let typed = typed(server, request, row, path, query, subresource, &mut write)?;
     write.verb = verbs::name(&typed);
     warn_about_orphans(row, &typed, &mut write);
 
@@ -292,6 +292,7 @@ fn write_of(
 }
 
 fn typed(
+    server: &ApiServer,
     request: &HttpRequest,
     row: &'static Row,
     path: &ResourcePath,
@@ -302,16 +303,16 @@ fn typed(
     let key = Key::new(path.namespace.as_str(), path.name.as_str());
     let has_name = !path.name.is_empty();
     let kind = body_kind(row, subresource);
+    let decode = |write: &mut Write| {
+        let object = body::object(request, kind, write.strictness, &mut write.warnings);
+        server.report_check(Check::Decoding, object)
+    };
 
     let verb = match (request.method.as_str(), has_name) {
         ("GET" | "HEAD", true) => Verb::Get,
         ("GET" | "HEAD", false) => Verb::List(list_options(row, query)?),
-        ("POST", _) if !has_name || posts(subresource) => {
-            Verb::Create(body::object(request, kind, write.strictness, &mut write.warnings)?)
-        }
-        ("PUT", true) => {
-            Verb::Update(body::object(request, kind, write.strictness, &mut write.warnings)?)
-        }
+        ("POST", _) if !has_name || posts(subresource) => Verb::Create(decode(write)?),
+        ("PUT", true) => Verb::Update(decode(write)?),
         ("PATCH", true) => Verb::Patch(super::patch_body::read(
             request,
             query,

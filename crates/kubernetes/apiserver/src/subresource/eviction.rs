@@ -19,6 +19,7 @@ use base::lit;
 
 use crate::errors::{self, Refusal};
 use crate::registry::{self, Row};
+use crate::stages::Check;
 use crate::{ApiServer, Write};
 
 const BLOCKED: &str = "Cannot evict pod as it would violate the pod's disruption budget.";
@@ -46,7 +47,8 @@ pub(super) fn create(
     // Removing a Pod that isn't running, or is already terminating, costs no availability.
     let is_not_running = matches!(pod.status.phase.as_str(), "Succeeded" | "Failed" | "Pending");
     if !is_not_running && pod.metadata.deletion_timestamp.is_none() {
-        charge_budget(server, write, pod)?;
+        let charged = charge_budget(server, write, pod);
+        server.report_check(Check::DisruptionBudget, charged)?;
     }
 
     if !write.dry_run {

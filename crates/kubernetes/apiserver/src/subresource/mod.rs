@@ -11,6 +11,7 @@ use api::wire::{Reply, Subresource, Verb};
 use crate::admission::dynamic::Attributes;
 use crate::errors::{self, Refusal};
 use crate::registry::Row;
+use crate::stages::Stage;
 use crate::{ApiServer, Write};
 
 /// Checks that the posted object names the object in the URL.
@@ -51,6 +52,12 @@ pub(crate) fn answer(
         request.namespace = namespace.into();
         request.name = name.into();
         *object = server.admit_dynamically(write, request)?.expect("mutations keep the object");
+    } else if matches!(verb, Verb::Create(_)) {
+        // No built-in plugin objects to these requests.
+        server.report(|report| {
+            report.pass(Stage::MutatingAdmission);
+            report.pass(Stage::ValidatingAdmission);
+        });
     }
 
     match (subresource, verb) {

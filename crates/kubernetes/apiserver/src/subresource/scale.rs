@@ -17,6 +17,7 @@ use base::Str;
 use crate::admission::dynamic::Attributes;
 use crate::errors::{self, Refusal, field_error};
 use crate::registry::{self, Row};
+use crate::stages::Stage;
 use crate::verbs;
 use crate::{ApiServer, Write};
 
@@ -64,7 +65,8 @@ pub(super) fn update(
     }
     // A custom object's replicas are validated with the object.
     if row.custom.is_none() {
-        check(name, scale)?;
+        check(name, scale)
+            .or_else(|refusal| server.report_stage(Stage::Validation, row.info, Err(refusal)))?;
     }
     let version = &scale.metadata.resource_version;
     if !version.is_empty() && *version != old.meta().resource_version {

@@ -13,7 +13,7 @@ use base::Str;
 use crate::errors::{self, Refusal};
 use crate::object_fields;
 use crate::registry::{self, Row};
-use crate::stages::Stage;
+use crate::stages::{Check, Stage};
 use crate::{ApiServer, Write, admission, defaults, storage, validation};
 
 /// The longest prefix of a generated name; five random characters follow.
@@ -41,9 +41,7 @@ impl ApiServer {
         if let Some(answer) = row.virtual_create {
             defaults::apply(&mut object);
             let field_errors = validation::create(&object, &write.validation());
-            if !field_errors.is_empty() {
-                return Err(errors::invalid(row.info, object.name(), &field_errors));
-            }
+            self.conclude_validation(row, &object, &field_errors)?;
             crate::managed::on_create(write, row, &mut object);
             answer(self, &mut object, write.now, &write.user)?;
             return Ok(object);
@@ -54,7 +52,7 @@ impl ApiServer {
         let submitted = admission::SpecMemo::capture(&object).filter(|_| !self.dynamic.mutates());
         let is_cached = self.admit_new(write, row, &mut object, submitted.as_ref())?;
 
-        self.check_escalation(write, row, None, &object)?;
+        self.report_check(Check::Escalation, self.check_escalation(write, row, None, &object))?;
         self.set_server_fields(write, row, &mut object)?;
 
         // Cluster IPs and node ports are allocated before validation, and returned if it fails.
@@ -200,15 +198,26 @@ impl ApiServer {
                 None => validation::create(object, &cx),
             },
         };
-        let validated = match field_errors.is_empty() {
-            true => Ok(()),
-            false => Err(errors::invalid(row.info, object.name(), &field_errors)),
-        };
-        self.report_stage(Stage::Validation, row.info, validated)?;
+        self.conclude_validation(row, object, &field_errors)?;
         if write.is_http {
             write.warnings.extend(validation::warnings(object, None));
         }
 
+        let storable = self.check_storable(write, row, object);
+        if storable.is_ok() {
+            self.usage.check(None, object)?;
+        } else if self.refuses_conflicts_early(write) {
+            return self.report_stage(Stage::Storage, row.info, storable);
+        }
+
+        write.is_unstorable = storable.is_err();
+        let admitted = admission::validate_create(self, write, row, object, is_cached);
+        self.report_stage(Stage::ValidatingAdmission, row.info, admitted)?;
+        storable.or_else(|refusal| self.report_stage(Stage::Storage, row.info, Err(refusal)))
+    }
+
+    /// Returns the error with which storage refuses a new object, if it does.
+    fn check_storable(&self, write: &Write, row: &Row, object: &Object) -> Result<(), Refusal> {
         // A non-numeric resourceVersion is ignored.
         let version = object.meta().resource_version.parse().unwrap_or(0u64);
         if !write.dry_run && version != 0 {
@@ -218,12 +227,7 @@ impl ApiServer {
         if !write.generated && self.stored(row, object.namespace(), object.name()).is_some() {
             return Err(already_exists(row.info, object.name()));
         }
-
-        // Validating admission comes last, so that quota is charged only for an object that passed
-        // every other check.
-        self.usage.check(None, object)?;
-        let admitted = admission::validate_create(self, write, row, object, is_cached);
-        self.report_stage(Stage::ValidatingAdmission, row.info, admitted)
+        Ok(())
     }
 
     /// Returns the Namespace, if it exists.

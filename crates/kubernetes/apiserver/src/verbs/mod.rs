@@ -2,6 +2,12 @@
 //! conversion webhook; [`crate::ApiServer::answer`] converts.
 //!
 //! Upstream: `staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go`.
+//!
+//! Known deviations:
+//! - A component's conflicting write is refused before the admission that upstream runs first.
+//! - An object whose name is taken isn't charged to quotas. Upstream's charge lasts until a recount.
+//! - The preconditions of a deletion are checked after admission, instead of before it.
+//! - A Scale and the target of a connection are checked before admission, instead of after it.
 
 mod create;
 mod delete;
@@ -18,10 +24,40 @@ use api::wire::{Answer, Reply, Request, Subresource, Verb};
 pub use go_order::FieldOrder;
 pub(crate) use patch::{PatchErrorValue, decode, patch_as, patched};
 
-use crate::errors;
+use crate::errors::{self, Refusal};
 use crate::registry::Row;
+use crate::stages::Stage;
 use crate::subresource;
+use crate::validation::FieldError;
 use crate::{ApiServer, Write};
+
+impl ApiServer {
+    /// Sets whether every client's conflicting write is refused ahead of admission, as in the releases
+    /// up to f14bd5c7.
+    pub fn set_early_conflicts(&mut self, is_on: bool) {
+        self.has_early_conflicts = is_on;
+    }
+
+    /// Returns whether a taken name or an outdated resourceVersion is refused ahead of admission.
+    /// Components run into those all the time, so they take that shortcut.
+    fn refuses_conflicts_early(&self, write: &Write) -> bool {
+        self.has_early_conflicts || !write.is_http || !write.is_request
+    }
+
+    /// Ends the validation stage, which refuses an object that has field errors.
+    fn conclude_validation(
+        &self,
+        row: &Row,
+        object: &Object,
+        field_errors: &[FieldError],
+    ) -> Result<(), Refusal> {
+        let validated = match field_errors.is_empty() {
+            true => Ok(()),
+            false => Err(errors::invalid(row.info, object.name(), field_errors)),
+        };
+        self.report_stage(Stage::Validation, row.info, validated)
+    }
+}
 
 /// Returns the verb's name as recorded in the ledger.
 pub(crate) fn name(request: &Request) -> &'static str {
@@ -155,7 +191,8 @@ fn dispatch(
     name: &str,
     verb: Verb,
 ) -> Reply {
-    match verb {
+    let is_read = matches!(verb, Verb::Get | Verb::List(_));
+    let reply = match verb {
         Verb::Get => server.read(write, row, namespace, name).map(|o| Answer::Object(o, false)),
         Verb::List(options) if write.is_converted => {
             server.converted_page(write, row, namespace, &options).map(Answer::List)
@@ -172,5 +209,6 @@ fn dispatch(
         Verb::DeleteCollection(options, list) => {
             server.delete_collection(write, row, namespace, &options, &list)
         }
-    }
+    };
+    if is_read { server.report_stage(Stage::Storage, row.info, reply) } else { reply }
 }

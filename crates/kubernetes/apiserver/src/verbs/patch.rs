@@ -13,6 +13,7 @@ use api::wire::{Answer, Patch, Reply, Request, Verb, failure, not_found};
 use super::go_order;
 use crate::errors::{self, Refusal};
 use crate::registry::{self, Row};
+use crate::stages::Check;
 use crate::{ApiServer, Write, managed};
 
 /// Patches a stored object through a served version.
@@ -72,7 +73,8 @@ impl ApiServer {
         if row.custom.is_some() {
             crate::custom::check_kind(served.info, &changed)?;
         }
-        let mut object = decode(write, served.info, changed, &error_value)?;
+        let decoded = decode(write, served.info, changed, &error_value);
+        let mut object = self.report_check(Check::Decoding, decoded)?;
         if let Some(stored) = served.stored.as_ref().filter(|_| served.info != row.info) {
             object = (stored.to)(&object, stored.info);
         }

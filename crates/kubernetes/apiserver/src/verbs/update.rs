@@ -13,7 +13,7 @@ use base::{Str, lit};
 use crate::errors::{self, Refusal};
 use crate::object_fields;
 use crate::registry::Row;
-use crate::stages::Stage;
+use crate::stages::{Check, Stage};
 use crate::{ApiServer, Write, admission, defaults, validation};
 
 impl ApiServer {
@@ -67,7 +67,10 @@ impl ApiServer {
         old: Object,
         mut new: Object,
     ) -> Result<Object, Refusal> {
-        check_version(row, &old, &new)?;
+        let version_check = check_version(row, &old, &new);
+        if self.refuses_conflicts_early(write) {
+            version_check.clone()?;
+        }
 
         // The schema or the storage version of a custom kind may have changed, in which case the
         // object is rewritten.
@@ -97,7 +100,8 @@ impl ApiServer {
             keep_unwritten_fields(row, write.subresource, &old, &mut new);
         }
 
-        self.check_escalation(write, row, Some(&old), &new)?;
+        self.report_check(Check::Escalation, self.check_escalation(write, row, Some(&old), &new))?;
+        version_check?;
         (row.prepare_update)(&mut new, &old, &write.cx());
         bump_generation(row, write.subresource, &old, &mut new);
         let pools = Arc::clone(&self.services);
@@ -152,11 +156,7 @@ impl ApiServer {
             }
             None => validation::update(new, old, &write.validation()),
         };
-        let validated = match field_errors.is_empty() {
-            true => Ok(()),
-            false => Err(errors::invalid(row.info, new.name(), &field_errors)),
-        };
-        self.report_stage(Stage::Validation, row.info, validated)?;
+        self.conclude_validation(row, new, &field_errors)?;
 
         if write.is_http {
             write.warnings.extend(validation::warnings(new, Some(old)));

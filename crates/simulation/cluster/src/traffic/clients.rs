@@ -283,6 +283,8 @@ impl Cluster {
             if let Some(uid) = journey.host_pod() {
                 self.record_host_request(&trace, journey.caller(), uid);
             }
+        } else if matches!(client, Client::Polling { command: Some(_), .. }) {
+            self.traffic.requests.count(&trace);
         }
 
         let mut at = self.now.max(journey.began() + trace.latency);

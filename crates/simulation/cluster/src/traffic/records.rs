@@ -30,18 +30,15 @@ pub(crate) struct RequestLog {
     succeeded: VecDeque<RequestRecord>,
     /// Failed requests, buffered separately so that successful ones don't displace them.
     failed: VecDeque<RequestRecord>,
-    total_from_pods: u64,
-    failed_from_pods: u64,
+    total: u64,
+    total_failed: u64,
 }
 
 impl RequestLog {
     pub fn push(&mut self, record: RequestRecord) {
-        let has_failed = record.trace.outcome.error().is_some();
-        if record.from.is_some() {
-            self.total_from_pods += 1;
-            self.failed_from_pods += u64::from(has_failed);
-        }
+        self.count(&record.trace);
 
+        let has_failed = record.trace.outcome.error().is_some();
         let (records, limit) = match has_failed {
             false => (&mut self.succeeded, SUCCEEDED_MAX),
             true => (&mut self.failed, FAILED_MAX),
@@ -52,6 +49,13 @@ impl RequestLog {
         records.push_back(record);
     }
 
+    /// Counts a request. A server error is a failure, because that is how a proxy reports an outage.
+    pub fn count(&mut self, trace: &network::Trace) {
+        let is_server_error = trace.http().is_some_and(|response| response.status >= 500);
+        self.total += 1;
+        self.total_failed += u64::from(is_server_error || trace.outcome.error().is_some());
+    }
+
     /// Drains the records, in time order.
     pub fn take(&mut self) -> Vec<RequestRecord> {
         let mut records: Vec<RequestRecord> =
@@ -60,9 +64,9 @@ impl RequestLog {
         records
     }
 
-    /// Returns the total number of requests from Pods, and the number that failed.
+    /// Returns the total number of requests, and the number that failed.
     pub fn counts(&self) -> (u64, u64) {
-        (self.total_from_pods, self.failed_from_pods)
+        (self.total, self.total_failed)
     }
 }
 
