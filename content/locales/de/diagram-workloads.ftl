@@ -49,6 +49,7 @@ deployment-label-scaled-up = Auf { $count } hochskaliert
 deployment-label-scaled-down = Auf { $count } herunterskaliert
 deployment-label-empty = Auf 0 skaliert, bleibt für ein Rollback
 deployment-label-roll-back = Zurückrollen
+deployment-label-renumbered = Revision { $revision }, früher { $first }
 deployment-label-revision = Revision { $revision }
 deployment-label-changed = ReplicaSet · { $images } · { $fields } geändert
 

@@ -87,6 +87,7 @@ follow-step-end-deleted = { $object } wurde gelöscht, ohne weitere Folgen.
 follow-step-external = Der externe Client
 follow-step-terminal = Das Terminal
 follow-step-send = { $client } ruft { $url } auf.
+follow-step-host-port = Das Netzwerk-Plugin hat auf { $node } eine iptables-Regel für den Host-Port { $to } geschrieben. Sie leitet an { $endpoint } weiter.
 follow-step-iptables = kube-proxy hat auf { $node } iptables-Regeln für { $to } geschrieben. Diesmal wählen sie { $endpoint }.
 follow-step-response = { $client } erhält: { $outcome }.
 trace-hop-response = { $outcome } von { $pod }

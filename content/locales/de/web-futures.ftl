@@ -19,7 +19,7 @@ futures-own-actions = { $count ->
    *[other] { $count } spätere Aktionen gelangen nur hier
 }
 futures-failed = Fehler
-futures-no-requests = Seit der Verzweigung hat kein Pod eine Anfrage gesendet.
+futures-no-requests = Keine Anfragen seit der Verzweigung. Die Tests des Diagramms zählen nicht, eine Anfrage mit curl schon.
 futures-stalled = Keine neuen Anfragen. Der Client wartet vielleicht auf ein Timeout.
-futures-legend-squares = Jedes Quadrat ist eine Anfrage, jede Spalte eine Sekunde. Ein Kreuz markiert eine Anfrage ohne Antwort.
-futures-legend-bars = Jeder Balken zeigt die Anfragen einer Sekunde. Der untere, orange Teil blieb ohne Antwort.
+futures-legend-squares = Jedes Quadrat ist eine Anfrage, jede Spalte eine Sekunde. Ein Kreuz markiert eine Anfrage ohne Antwort oder mit Serverfehler.
+futures-legend-bars = Jeder Balken zeigt die Anfragen einer Sekunde. Der untere, orange Teil blieb ohne Antwort oder erhielt einen Serverfehler.

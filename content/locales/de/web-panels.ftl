@@ -173,7 +173,7 @@ web-terminal-keys = Tab vervollständigt, Strg-R durchsucht den Verlauf. Um das 
 web-traffic-from = Von
 web-traffic-to = an
 web-traffic-send = Senden
-web-traffic-totals = Pods haben { $all ->
+web-traffic-totals = Clients haben { $all ->
     [one] 1 Anfrage
    *[other] { $all } Anfragen
 } gesendet; fehlgeschlagen: { $lost }.

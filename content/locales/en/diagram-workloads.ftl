@@ -49,6 +49,7 @@ deployment-label-scaled-up = Scaled up to { $count }
 deployment-label-scaled-down = Scaled down to { $count }
 deployment-label-empty = Scaled to 0, and kept for a rollback
 deployment-label-roll-back = Roll back
+deployment-label-renumbered = Revision { $revision }, was { $first }
 deployment-label-revision = Revision { $revision }
 deployment-label-changed = ReplicaSet · { $images } · changed { $fields }
 

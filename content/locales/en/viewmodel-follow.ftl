@@ -87,6 +87,7 @@ follow-step-end-deleted = { $object } was deleted, with no further effects.
 follow-step-external = The external client
 follow-step-terminal = The terminal
 follow-step-send = { $client } requests { $url }.
+follow-step-host-port = The network plugin wrote an iptables rule for the host port { $to } on { $node }. It forwards to { $endpoint }.
 follow-step-iptables = kube-proxy wrote iptables rules for { $to } on { $node }. This time they pick { $endpoint }.
 follow-step-response = { $client } gets: { $outcome }.
 trace-hop-response = { $outcome } from { $pod }

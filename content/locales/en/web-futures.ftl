@@ -19,7 +19,7 @@ futures-own-actions = { $count ->
    *[other] { $count } later actions worked only here
 }
 futures-failed = failed
-futures-no-requests = No Pod has sent a request since the fork.
+futures-no-requests = No requests since the fork. The diagram's own tests don't count, so send one with curl.
 futures-stalled = No new requests. The client may be waiting for a timeout.
-futures-legend-squares = Each square is a request, and each column a second. A cross marks a request that got no response.
-futures-legend-bars = Each bar is the requests of one second. Its lower, orange part got no response.
+futures-legend-squares = Each square is a request, and each column a second. A cross marks a request that got no response or a server error.
+futures-legend-bars = Each bar is the requests of one second. Its lower, orange part got no response or a server error.

@@ -173,7 +173,7 @@ web-terminal-keys = Tab completes, and Ctrl-R searches the history. To leave the
 web-traffic-from = From
 web-traffic-to = to
 web-traffic-send = Send
-web-traffic-totals = Pods have sent { $all ->
+web-traffic-totals = Clients have sent { $all ->
     [one] 1 request
    *[other] { $all } requests
 }; { $lost } failed.

@@ -42,7 +42,7 @@ pub struct FutureSide {
     pub is_on: bool,
     /// Whether it's still on its way from the fork to the displayed time.
     pub is_replaying: bool,
-    /// The requests that Pods have sent since the fork.
+    /// The requests from Pods and from outside the cluster since the fork.
     pub requests: Requests,
     /// The requests of each of the latest seconds, oldest first.
     pub seconds: Vec<Requests>,

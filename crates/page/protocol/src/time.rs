@@ -205,12 +205,12 @@ pub struct Written {
     pub replay: String,
 }
 
-/// Counts of the network requests that Pods sent.
+/// Counts of the network requests from Pods and from outside the cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Requests {
     /// The total number of requests.
     pub all: u64,
-    /// The number of requests that got no response.
+    /// The number of requests that got no response or a server error.
     pub lost: u64,
 }
 

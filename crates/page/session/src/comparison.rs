@@ -170,7 +170,7 @@ fn describe_write(write: &Option<WriteRecord>) -> String {
     })
 }
 
-/// Returns the total and failed counts of requests that Pods have sent.
+/// Returns the total and failed counts of the requests from Pods and from outside the cluster.
 pub fn requests(cluster: &Cluster) -> Requests {
     let (all, lost) = cluster.asked();
     Requests { all, lost }

@@ -392,6 +392,11 @@ fn plural(kind: &KindInfo) -> String {
     }
 }
 
+/// Returns whether a packet matched a host port's rule, which the network plugin writes.
+pub(crate) fn is_host_port(passage: &network::Evaluation) -> bool {
+    passage.steps.iter().any(|step| step.chain == "CNI-HOSTPORT-DNAT")
+}
+
 /// Returns the steps of a network request: DNS lookup, routing, endpoint selection and response.
 /// `service` is the key of the target Service's item.
 pub fn of_request(
@@ -457,6 +462,9 @@ pub fn of_request(
         let path = to.map(|to| vec![std::mem::replace(&mut position, to.clone()), to]);
         let tone = if has_passed { Tone::Request } else { Tone::Failed };
         let text = match kind {
+            HopKind::Tables { node, to, passage } if has_passed && is_host_port(passage) => {
+                t!("follow-step-host-port", to, node, endpoint = passage.destination)
+            }
             HopKind::Tables { node, to, passage } if has_passed => {
                 t!("follow-step-iptables", to, node, endpoint = passage.destination)
             }

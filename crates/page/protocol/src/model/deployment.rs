@@ -26,6 +26,10 @@ pub struct Rollout {
 /// A ReplicaSet of a Deployment. The item's rank is its revision number.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Revision {
+    /// The revision that it was created as. A rollback gives it a new number, but doesn't change this.
+    pub first_revision: i64,
+    /// What tells its Pods from those of the other ReplicaSets, such as `v2`. Empty if there are none.
+    pub version: String,
     /// The images, as `name:tag`.
     pub images: String,
     /// The template fields other than images that differ from the previous revision.

@@ -31,6 +31,8 @@ pub struct Frame {
     pub other_nodes: u32,
     /// The decision that is shown.
     pub decision: Option<DecisionId>,
+    /// A controller's later pass over the same object, if the loop shows that instead.
+    pub later_pass: Option<DecisionId>,
     /// The user's command that led to the decision. Empty if none did.
     pub command: String,
     /// Whether the diagram shows a fork, on which that command was tried.

@@ -1,4 +1,4 @@
-//! Counts the requests that a cluster's Pods send in each second after a fork.
+//! Counts a cluster's requests in each second after a fork.
 
 use base::{Duration, Instant};
 use cluster::Cluster;

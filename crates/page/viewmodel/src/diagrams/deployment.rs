@@ -1,6 +1,7 @@
 //! The Deployment diagram: a Deployment, its ReplicaSets from newest to oldest, and their Pods.
 
 mod handles;
+mod versions;
 
 use api::apps::v1::{Deployment, ReplicaSet};
 use api::core::v1::{Container, Pod, PodTemplateSpec};
@@ -41,7 +42,9 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
             continue;
         }
         let previous = sets.get(i + 1).map(|(_, set)| *set);
-        let mut item = Item { parent: Some(parent.clone()), ..set_item(key, set, previous) };
+        let version = versions::label(set, &sets);
+        let mut item =
+            Item { parent: Some(parent.clone()), ..set_item(key, set, previous, version) };
         if i > 0 {
             item.handles.push(handles::roll_back(deployment, &cx.about.key, item.rank, i == 1));
         }
@@ -292,7 +295,7 @@ fn changed_fields(old: &PodTemplateSpec, new: &PodTemplateSpec) -> String {
 }
 
 /// Returns the item for a ReplicaSet. `previous` is the revision before it.
-fn set_item(key: &Key, set: &ReplicaSet, previous: Option<&ReplicaSet>) -> Item {
+fn set_item(key: &Key, set: &ReplicaSet, previous: Option<&ReplicaSet>, version: String) -> Item {
     let template = &set.spec.template;
     let changed = previous.map(|previous| changed_fields(&previous.spec.template, template));
     let (wanted, ready) = (set.spec.replicas.unwrap_or(1), set.status.ready_replicas);
@@ -305,6 +308,8 @@ fn set_item(key: &Key, set: &ReplicaSet, previous: Option<&ReplicaSet>) -> Item 
         _ => state(StatusIcon::NotReady, t!("shared-view-ratio", count = ready, total = wanted)),
     };
     let model = Revision {
+        first_revision: versions::first_revision(set),
+        version,
         images: images(template),
         changed: changed.unwrap_or_default(),
         ready: count(ready),

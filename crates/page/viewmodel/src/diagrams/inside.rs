@@ -84,6 +84,8 @@ pub struct Picture {
     pub answer: Answer,
     /// The decision that is drawn.
     pub decision: Option<Arc<Decision>>,
+    /// A controller's later pass over the same object, if the loop shows that instead.
+    pub later_pass: Option<Arc<Decision>>,
     /// The decisions that Previous and Next go through.
     pub steps: Query,
     /// The node whose kubelet and kube-proxy the frame lists. With `None`, it's [`Inside::node`].
@@ -93,7 +95,7 @@ pub struct Picture {
 impl Picture {
     /// Creates a picture that has only a summary so far.
     pub fn new(answer: Answer, steps: Query) -> Picture {
-        Picture { items: Vec::new(), answer, decision: None, steps, node: None }
+        Picture { items: Vec::new(), answer, decision: None, later_pass: None, steps, node: None }
     }
 }
 
@@ -181,7 +183,7 @@ impl Diagram for Opened {
             _ => request_path::draw(&inside),
         };
         let node = picture.node.take().unwrap_or_else(|| inside.node());
-        let frame = frame::item(&inside, self.view, &node, picture.decision.as_deref());
+        let frame = frame::item(&inside, self.view, &node, &picture);
         picture.items.push(frame);
         canvas.replace(picture.items);
 

@@ -58,7 +58,7 @@ pub enum Outcome {
     Rejected,
     /// The stage had nothing to do, or isn't simulated for this sender.
     Skipped,
-    /// An earlier stage rejected the request.
+    /// The request failed before the stage.
     NotReached,
 }
 
@@ -77,5 +77,12 @@ impl Request {
     /// Returns the index of the stage that rejected the request.
     pub fn rejected_at(&self) -> Option<usize> {
         self.outcomes.iter().position(|outcome| *outcome == Outcome::Rejected)
+    }
+
+    /// Returns the index of the last stage that a failed request reached. If that stage didn't reject
+    /// it, the request failed on its way to the next one.
+    pub fn ended_at(&self) -> Option<usize> {
+        let unreached = self.outcomes.iter().position(|outcome| *outcome == Outcome::NotReached);
+        self.rejected_at().or_else(|| unreached?.checked_sub(1))
     }
 }

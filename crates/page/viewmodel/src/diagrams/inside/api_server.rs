@@ -114,11 +114,12 @@ fn without_request(inside: &Inside<'_>, steps: &Query) -> Answer {
 }
 
 fn summary(report: &RequestReport, changes: &[Change]) -> Answer {
-    if let Some(stage) = report.refused_at {
+    if report.refusal.is_some() {
         let status = status_line(report.code);
-        let text = match stage {
-            Stage::Storage => t!("apiserver-says-failed", status),
-            _ => t!("apiserver-says-rejected", stage = stages::title(stage), status),
+        let text = match report.refused_at {
+            None => stages::failure_between(report, &status),
+            Some(Stage::Storage) => t!("apiserver-says-failed", status),
+            Some(stage) => t!("apiserver-says-rejected", stage = stages::title(stage), status),
         };
         return marked(StatusIcon::Failed, text);
     }
@@ -247,7 +248,8 @@ fn request_item(key: &str, report: &RequestReport) -> Item {
 /// Returns the API server's error message. Once a Secret has been decoded, that can quote its values.
 fn message(report: &RequestReport) -> String {
     let Some(refusal) = &report.refusal else { return String::new() };
-    if is_secret(report) && !report.is_read() && report.refused_at > Some(Stage::Authorization) {
+    let is_authorized = report.refused_at.is_none_or(|stage| stage > Stage::Authorization);
+    if is_secret(report) && !report.is_read() && is_authorized {
         return t!("apiserver-secret-message").into();
     }
     refusal.message.chars().take(MESSAGE_MAX).collect()

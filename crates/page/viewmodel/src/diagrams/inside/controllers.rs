@@ -1,7 +1,8 @@
-//! The controller manager: one reconcile of one controller.
+//! The controller manager: one reconcile of one controller, and then the pass that finds its result.
 
 mod comparison;
 pub(super) mod handles;
+mod later_pass;
 mod list;
 mod objects;
 pub(super) mod trigger;
@@ -35,6 +36,8 @@ struct Reconcile<'a> {
     change: Change,
     writes: Writes<'a>,
     finding: Option<Finding>,
+    /// Whether it follows the reconcile that acted.
+    is_later: bool,
 }
 
 /// Builds the diagram.
@@ -54,6 +57,11 @@ pub fn draw(inside: &Inside<'_>) -> Picture {
     let is_stopped = !is_running && inside.pinned.is_none();
     let reconcile =
         last_report.filter(|_| !is_stopped).map(|report| Reconcile::new(inside, report));
+    let decision = latest.clone().filter(|_| !is_stopped);
+    let later_pass = decision.as_deref().and_then(|acted| later_pass::after(inside, acted));
+    let later = later_pass.as_deref().and_then(reconciliation_of);
+    let later = later.map(|report| Reconcile { is_later: true, ..Reconcile::new(inside, report) });
+    let in_loop = later.as_ref().or(reconcile.as_ref());
 
     let subject = match &reconcile {
         Some(reconcile) => objects::subject_of(inside, reconcile),
@@ -75,16 +83,15 @@ pub fn draw(inside: &Inside<'_>) -> Picture {
     items.extend(list::items(inside, &names, controller, directory_from.is_some()));
     if directory_from.is_none() {
         let starter = handles::starter(inside, controller).filter(|_| subject.is_none());
-        items.extend(stages(reconcile.as_ref()));
+        items.extend(stages(in_loop));
         if !is_stopped {
             let handles = starter.filter(|_| reconcile.is_none()).into_iter().collect();
-            items.push(Item { handles, ..comparison::item(reconcile.as_ref()) });
+            items.push(Item { handles, ..comparison::item(in_loop) });
         }
-        items.extend(objects::items(inside, subject.as_ref(), reconcile.as_ref()));
+        items.extend(objects::items(inside, subject.as_ref(), reconcile.as_ref(), later.is_some()));
     }
 
-    let decision = latest.clone().filter(|_| !is_stopped);
-    Picture { items, decision, ..Picture::new(answer, steps(inside, named)) }
+    Picture { items, decision, later_pass, ..Picture::new(answer, steps(inside, named)) }
 }
 
 /// Returns the report of a controller's decision.
@@ -173,7 +180,8 @@ impl<'a> Reconcile<'a> {
     fn new(inside: &Inside<'_>, report: &'a Reconciliation) -> Reconcile<'a> {
         let writes = Writes::of(inside.cluster, report);
         let finding = Finding::choose(&report.comparisons, &writes, inside.cx.now);
-        Reconcile { report, change: Change::of(inside.cluster, report.trigger), writes, finding }
+        let change = Change::of(inside.cluster, report.trigger);
+        Reconcile { report, change, writes, finding, is_later: false }
     }
 
     fn summary(&self) -> Answer {
@@ -233,6 +241,13 @@ impl<'a> Reconcile<'a> {
                 let verdict = self.finding.as_ref().map(|finding| finding.verdict.as_str());
                 let facts = comparisons.iter().map(comparison::fact_of).collect();
                 (plain(verdict.unwrap_or(t!("controllers-not-reported"))), facts)
+            }
+            Stage::Act if self.is_later => {
+                let word = match comparison::are_equal(comparisons) && self.report.wait.is_empty() {
+                    true => t!("controllers-act-nothing"),
+                    false => t!("controllers-act-waits"),
+                };
+                (plain(word), self.writes.facts())
             }
             Stage::Act => (self.writes.state(), self.writes.facts()),
         }

@@ -9,7 +9,7 @@ use i18n::t;
 use protocol::model::inside::{Component, FRAME, Frame};
 use protocol::{DecisionId, Fault, Handle, HandleKind, Item, Kind, Model, View};
 
-use super::Inside;
+use super::{Inside, Picture};
 use crate::changes::micros;
 use crate::diagrams::cluster::is_control_plane_node;
 use crate::infra::Infra;
@@ -19,7 +19,14 @@ use crate::item::{component_key, plain};
 const NEXT_NODES_MAX: usize = 2;
 
 /// Returns the frame's item.
-pub fn item(inside: &Inside<'_>, view: View, node: &Str, decision: Option<&Decision>) -> Item {
+pub fn item(inside: &Inside<'_>, view: View, node: &Str, picture: &Picture) -> Item {
+    let decision = picture.decision.as_deref();
+    let id_of = |Decision { position, .. }: &Decision| DecisionId {
+        view,
+        at: micros(position.at),
+        number: position.number,
+    };
+
     let world = inside.cx.world;
     let nodes = || world.keys("Node").map(|key| &key.name);
     let after = nodes().filter(|name| *name > node);
@@ -34,11 +41,8 @@ pub fn item(inside: &Inside<'_>, view: View, node: &Str, decision: Option<&Decis
         node: node.to_string(),
         next_nodes: next_nodes.map(|name| name.to_string()).collect(),
         other_nodes: world.count("Node").saturating_sub(1) as u32,
-        decision: decision.map(|decision| DecisionId {
-            view,
-            at: micros(decision.position.at),
-            number: decision.position.number,
-        }),
+        decision: decision.map(id_of),
+        later_pass: picture.later_pass.as_deref().map(id_of),
         command: previewed.map(str::to_owned).or(command).unwrap_or_default(),
         is_preview: previewed.is_some(),
     };

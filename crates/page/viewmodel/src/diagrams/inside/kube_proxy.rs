@@ -69,6 +69,7 @@ pub fn draw(inside: &Inside<'_>) -> Picture {
         items: shown.items(inside, client, &drift),
         answer: summary::of(inside, &shown, &drift),
         decision,
+        later_pass: None,
         steps: scope.query().notable(),
         node: Some(shown.node),
     }

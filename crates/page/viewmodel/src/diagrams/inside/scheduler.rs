@@ -168,7 +168,8 @@ fn decided(
     };
 
     let mut items = stages.into_items(model);
-    items.push(current.as_deref().map_or_else(|| pods::deleted_item(&cycle.pod), of_pod));
+    // The queue has the Pod as the scheduler took it, whatever has become of it since.
+    items.push(Item { is_deletable: false, ..of_pod(&cycle.pod) });
     items.extend(cycle.next.iter().zip(0..).filter_map(|(key, rank)| next_item(inside, key, rank)));
     items.extend(lanes.items());
     (items, summary::of_cycle(cycle))

@@ -1,6 +1,6 @@
 //! Words what each of the API server's stages found.
 
-use cluster::decisions::{Credential, Grant, QuotaCharge, RequestReport, Stage};
+use cluster::decisions::{Check, Credential, Grant, QuotaCharge, RequestReport, Stage};
 use i18n::t;
 use protocol::model::inside::api_server::{Finding, Outcome, Part, STAGES};
 use protocol::{Fact, Item, Kind, StatusIcon};
@@ -84,8 +84,24 @@ fn outcome(report: &RequestReport, stage: Stage) -> Outcome {
     match report.refused_at {
         Some(refusing) if refusing == stage => Outcome::Rejected,
         Some(refusing) if refusing < stage => Outcome::NotReached,
+        None if report.refusal.is_some() && last_passed(report) < stage => Outcome::NotReached,
         _ if report.has_passed(stage) && !is_bypassed(report, stage) => Outcome::Passed,
         _ => Outcome::Skipped,
+    }
+}
+
+/// Returns the last stage that let a request pass. A component's request starts after authorization.
+fn last_passed(report: &RequestReport) -> Stage {
+    ORDER.into_iter().rfind(|stage| report.has_passed(*stage)).unwrap_or(Stage::Authorization)
+}
+
+/// Returns the sentence for a request that failed between two stages.
+pub fn failure_between(report: &RequestReport, status: &str) -> String {
+    match report.failed_check {
+        Some(Check::Decoding) => t!("apiserver-says-undecodable", status),
+        Some(Check::Escalation) => t!("apiserver-says-escalation", status),
+        Some(Check::DisruptionBudget) => t!("apiserver-says-budget", status),
+        None => t!("apiserver-says-failed-after", stage = title(last_passed(report)), status),
     }
 }
 
@@ -96,8 +112,17 @@ fn is_bypassed(report: &RequestReport, stage: Stage) -> bool {
 
 /// Returns why a request was rejected, in a few words.
 pub fn reason(report: &RequestReport) -> String {
-    let Some((stage, refusal)) = report.refused_at.zip(report.refusal.as_ref()) else {
-        return String::new();
+    let Some(refusal) = &report.refusal else { return String::new() };
+    let Some(stage) = report.refused_at else {
+        return match report.failed_check {
+            Some(Check::Decoding) => t!("apiserver-reason-malformed").into(),
+            Some(Check::Escalation) => t!("apiserver-reason-escalation").into(),
+            Some(Check::DisruptionBudget) => {
+                t!("apiserver-reason-plugin", plugin = "PodDisruptionBudget")
+            }
+            None if refusal.reason.is_empty() => t!("apiserver-rejected").into(),
+            None => refusal.reason.to_string(),
+        };
     };
 
     let user = short_user(report);

@@ -47,6 +47,10 @@ pub fn item(reconcile: Option<&Reconcile<'_>>) -> Item {
         Some(None) => (Comparison::None, t!("controllers-reports-none")),
         None => (Comparison::None, t!("controllers-waits")),
     };
+    let word = match reconcile.is_some_and(|reconcile| reconcile.is_later) {
+        true => t!("controllers-compared-again", unit = word),
+        false => word.into(),
+    };
     let finding = reconcile.and_then(|reconcile| reconcile.finding.as_ref());
 
     let item = part_item("comparison", t!("controllers-comparison"), Part::Comparison(model));
@@ -67,6 +71,11 @@ pub fn fact_of(comparison: &Reported) -> Fact {
         Reported::Schedule { due, .. } => fact(t!("controllers-unit-schedule"), clock(due)),
         Reported::Heartbeat { age, .. } => fact(t!("controllers-unit-heartbeat"), age.go()),
     }
+}
+
+/// Returns whether no count differs from the desired one.
+pub fn are_equal(reported: &[Reported]) -> bool {
+    reported.iter().all(|comparison| shortfall(comparison) == 0)
 }
 
 fn shortfall(comparison: &Reported) -> i64 {
@@ -107,7 +116,7 @@ fn of_count(of: Counted, desired: i64, current: i64, writes: &Writes<'_>) -> Fin
         Counted::Endpoints => t!("controllers-count-endpoints", count),
     };
     let verdict = match missing {
-        0 => t!("controllers-equal").into(),
+        0 => t!("shared-view-ratio", count = current, total = desired),
         1.. => t!("controllers-too-few", count = missing),
         _ => t!("controllers-too-many", count = -missing),
     };

@@ -6,17 +6,18 @@ use api::apps::v1::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
 use api::batch::v1::{CronJob, Job};
 use api::core::v1::{Node, Pod};
 use api::{Key, KindInfo, Object};
-use cluster::decisions::Reconciliation;
+use cluster::decisions::{Reconciliation, WriteResult};
 use i18n::t;
 use protocol::model::inside::controllers::{self as model, Part, Role, Verb};
-use protocol::{Item, StatusIcon};
+use protocol::{Item, State, StatusIcon};
 
+use super::trigger::Versions;
 use super::writes::Write;
 use super::{Inside, Reconcile, Selection, api_server_item, handles, is_system, list, model};
 use crate::diagrams::Subject;
 use crate::handles::Target;
 use crate::item::{component_key, fact, key_of, kind_of, of_object, of_pod, plain, state, title};
-use crate::status::node_state;
+use crate::status::{node_state, pod_state};
 use crate::words::replicas;
 use crate::world::World;
 
@@ -90,11 +91,13 @@ pub fn unmet_replicas(inside: &Inside<'_>, subject: &Subject) -> Option<Replicas
     (desired != current).then_some(Replicas { desired, current })
 }
 
-/// Returns the API server and the objects in it.
+/// Returns the API server and the objects in it. Until the loop shows a later pass, a new Pod is as
+/// the reconcile created it.
 pub fn items(
     inside: &Inside<'_>,
     subject: Option<&Subject>,
     reconcile: Option<&Reconcile<'_>>,
+    has_later_pass: bool,
 ) -> Vec<Item> {
     let writes = reconcile.map_or(&[][..], |reconcile| &reconcile.writes.each);
     let subject = subject.and_then(Reference::of);
@@ -126,11 +129,24 @@ pub fn items(
             break;
         }
 
-        let item = Card::new(inside, &reference, Role::Dependent, write).into_item();
+        let mut item = Card::new(inside, &reference, Role::Dependent, write).into_item();
+        if let Some(state) =
+            write.filter(|_| !has_later_pass).and_then(|it| new_pod_state(inside, it))
+        {
+            item.state = state;
+        }
         items.push(Item { rank: -(listed.len() as i64), ..item });
         listed.push(reference);
     }
     items
+}
+
+/// Returns the status that a Pod had when a write created it.
+fn new_pod_state(inside: &Inside<'_>, write: &Write<'_>) -> Option<State> {
+    let WriteResult { kind, key, result, .. } = write.report;
+    let revision = result.as_ref().ok()?.filter(|_| write.verb == Verb::Create)?;
+    let created = Versions::at(inside.cluster, kind, key, revision)?.after?;
+    created.get::<Pod>().map(pod_state)
 }
 
 /// Says that there are more objects, with the number of Pods in the subject's status if it has one.
@@ -308,7 +324,11 @@ fn dependents(world: &World, owner: &Reference) -> Vec<Reference> {
             let sets = world.owned::<Deployment, ReplicaSet>(key);
             first(sets.filter(|(_, set)| set.spec.replicas != Some(0)))
         }
-        "ReplicaSet" => first(world.owned::<ReplicaSet, Pod>(key)),
+        "ReplicaSet" => {
+            // Its controller stops counting a Pod as soon as that is deleted.
+            let pods = world.owned::<ReplicaSet, Pod>(key);
+            first(pods.filter(|(_, pod)| pod.metadata.deletion_timestamp.is_none()))
+        }
         "StatefulSet" => first(world.owned::<StatefulSet, Pod>(key)),
         "DaemonSet" => first(world.owned::<DaemonSet, Pod>(key)),
         "Job" => first(world.owned::<Job, Pod>(key)),

@@ -207,7 +207,7 @@ impl<'a> Walk<'a> {
         }
 
         let fabric = self.inside.cluster.fabric();
-        let is_host_port = rules.action == Action::None && !passage.steps.is_empty();
+        let is_host_port = crate::story::is_host_port(passage);
         let title = match fabric.node_at(to.ip()) {
             _ if is_host_port => t!("path-stop-host-port"),
             Some(_) => t!("path-stop-node-port"),
