@@ -9,6 +9,7 @@ import { callouts, showCallouts } from "./callouts.js";
 import { changeTo, textLike, textWithLastEnding, withoutLastEnding } from "./document.js";
 import { make } from "./dom.js";
 import { basics, commonKeys, manifestSupport, searchPhrases } from "./extensions.js";
+import { fieldLinks } from "./fields.js";
 import { Rendering } from "./folder.js";
 import { decode, isArchive, isBinary, readFolder } from "./folder-files.js";
 import { Header } from "./header.js";
@@ -237,6 +238,7 @@ export class Editor {
       lockSlot.of([]),
       basics,
       callouts,
+      fieldLinks(this.link.host),
       syntaxOf(path),
       searchPhrases((id) => this.message(id)),
       // Vim's document lacks the last line ending, which is part of a block scalar's value.

@@ -9,6 +9,7 @@ mod focus;
 mod handles;
 mod highlight;
 mod links;
+mod manifest;
 mod map;
 mod map_guide;
 mod options;
@@ -34,8 +35,8 @@ use yew::prelude::*;
 use crate::deferred;
 use crate::keys::{Move, Shortcut, shortcut_for};
 use crate::page::{
-    Action, BottomTab, Bus, Dialog, DialogAction, LayoutAction, PresentAction, Screen, SideAction,
-    SideTab, StageAction,
+    Action, BottomTab, Bus, Dialog, DialogAction, LayoutAction, PresentAction, Screen,
+    ShownManifest, SideAction, SideTab, StageAction,
 };
 use crate::panel::follow;
 use crate::panel::sidebar::{Navigation, diagram_for_digit};
@@ -46,6 +47,8 @@ pub use export::{save_bytes, save_text, still};
 pub use focus::{awaited_focus, focus, focus_now};
 use handles::Handles;
 use highlight::HopHighlight;
+use manifest::ManifestPane;
+pub use manifest::manifest_button;
 use map::use_map;
 use options::Options;
 use playback::use_playback;
@@ -105,6 +108,9 @@ pub struct CanvasProps {
     /// The grouping and coloring of the grid view.
     #[prop_or_default]
     pub grid_options: GridOptions,
+    /// The Manifest pane, if the diagram has one.
+    #[prop_or_default]
+    pub manifest: Option<ShownManifest>,
     /// The terminal's default namespace, which the commands of handles needn't name.
     pub namespace: AttrValue,
 }
@@ -204,8 +210,9 @@ pub fn Canvas(props: &CanvasProps) -> Html {
         true => (t!("futures-second-diagram"), "second-summary"),
         false => (t!("web-diagram"), "stage-summary"),
     };
+    let manifest = props.manifest.as_ref().filter(|manifest| manifest.is_open);
     html! {
-        <section class="stage" aria-label={label}>
+        <section class={classes!("stage", manifest.map(|_| "has-manifest"))} aria-label={label}>
             if !is_second {
                 <SvgDefs />
             }
@@ -214,15 +221,22 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                 <Toolbar view={props.view} board={props.board.clone()} grid_options={props.grid_options} navigation={props.navigation.clone()}
                     has_chooser={*as_table || scene.name_area().is_none()} hide_diagnosis={props.hide_diagnosis} problems={props.problems}>
                     if !props.whole {
+                        { deferred::html(|| manifest_button(props.manifest.as_ref(), &bus)) }
                         <Options view={props.view} board={props.board.clone()} scene={scene.clone()} as_table={as_table.clone()}
                             problems={props.problems} level={is_map.then(|| map.level.clone())} zoom={larger.clone()} {fit} />
                     }
                 </Toolbar>
             }
+            if let Some(state) = manifest {
+                { deferred::html(|| html! {
+                    <ManifestPane state={state.clone()} scene={scene.clone()} {zoom} canvas={(!*as_table).then(|| frame.clone())}
+                        selected={props.selected.clone()} />
+                }) }
+            }
             if *as_table {
                 { deferred::panel(|| html! { <Table scene={scene.clone()} board={is_map.then(|| (*board).clone())} {title} {sentence} selected={props.selected.clone()} {select} /> }) }
             } else {
-                <div class={classes!("canvas", overflows.then_some("larger"))} ref={frame} tabindex="0"
+                <div class={classes!("canvas", overflows.then_some("larger"))} ref={&frame} tabindex="0"
                     role="application" {onkeydown} {onwheel} onpointermove={larger.pan().filter(|_| overflows)}
                     aria-label={t!("web-canvas-label", title, question = row.asks.text())}
                     aria-describedby={summary_id}>

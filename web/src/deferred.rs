@@ -18,6 +18,18 @@ extern "C" {
     /// Defined by `web/loader/start.js`.
     #[wasm_bindgen(js_name = orreryIsComplete)]
     fn has_second_module() -> bool;
+
+    #[wasm_bindgen(js_name = CSSStyleSheet)]
+    type StyleSheet;
+
+    #[wasm_bindgen(constructor, js_class = CSSStyleSheet)]
+    fn new() -> StyleSheet;
+
+    #[wasm_bindgen(method, js_name = replaceSync)]
+    fn replace(this: &StyleSheet, css: &str);
+
+    #[wasm_bindgen(js_namespace = ["document", "adoptedStyleSheets"], js_name = push)]
+    fn adopt(sheet: &StyleSheet);
 }
 
 /// Returns whether the second module has loaded.
@@ -44,6 +56,13 @@ pub fn when_loaded(code: impl FnOnce() + 'static) {
             &options,
         );
     }
+}
+
+/// Adds a style sheet that is part of the second module. The page's policy allows no `<style>` element.
+pub fn add_style(css: &str) {
+    let sheet = StyleSheet::new();
+    sheet.replace(css);
+    adopt(&sheet);
 }
 
 /// Renders something that can appear later without a placeholder.

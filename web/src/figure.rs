@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::app::App;
 use crate::autosave;
-use crate::canvas::Canvas;
+use crate::canvas::{Canvas, manifest_button};
 use crate::connection::{start_from_url, use_bus, use_commands};
 use crate::display::moment;
 use crate::page::{self, Bus, LayoutAction, Page, Phase, PresentAction};
@@ -75,11 +75,14 @@ fn Figure() -> Html {
 fn scene(page: &Page, bus: &Bus) -> Html {
     let address = page.activity.scene().map(|scene| scene.address).unwrap_or_default();
     let slide = page.lecture().and_then(|lecture| lecture.slide());
+    let controls = html! {
+        <>{ manifest_button(page.manifest().as_ref(), bus) }{ link_to(format!("./{address}")) }</>
+    };
 
     html! {
         <>
             <h1 class="unseen">{ for slide.map(|slide| slide.title.as_str()) }</h1>
-            { scene_stage(page, bus, link_to(format!("./{address}"))) }
+            { scene_stage(page, bus, controls) }
             { editor(page, page.present.shows_editor) }
         </>
     }
@@ -106,9 +109,15 @@ fn cluster(page: &Page, bus: &Bus) -> Html {
         <>
             <h1 class="headline"><Symbol mark={answer.mark} /><span>{ &answer.text }</span></h1>
             <Canvas {view} {board} selected={page.run.side.selected.clone()} playing={page.run.time.clock.playing} stop={None::<Stop>}
-                presenting=false spotlight=false whole=true namespace={page.terminal.place.1.clone()} waiting={page.waiting_text()} />
+                presenting=false spotlight=false whole=true namespace={page.terminal.place.1.clone()} waiting={page.waiting_text()}
+                manifest={page.manifest()} />
+            if has_terminal || page.layout.shows_manifest {
+                { editor(page, page.layout.has_editor) }
+            }
             if has_terminal {
-                { terminal_panels(page) }
+                <section id="dock-terminal" aria-label={t!("web-terminal")}>
+                    <Terminal screen={page.terminal.clone()} elsewhere={terminal::elsewhere(page)} />
+                </section>
             }
             if has_timeline {
                 { timeline(page) }
@@ -122,6 +131,7 @@ fn cluster(page: &Page, bus: &Bus) -> Html {
                     { for actions(page).iter().map(|action| button(action, false, bus)) }
                 </span>
                 <span class="space"></span>
+                { manifest_button(page.manifest().as_ref(), bus) }
                 { full_app_link(view.row().name) }
             </div>
             { toasts(page, bus) }
@@ -135,18 +145,6 @@ fn editor(page: &Page, is_open: bool) -> Html {
         <section id="dock-editor" aria-label={t!("web-panel-editor")} hidden={!is_open}>
             <Editor files={page.editor.files.clone()} run={page.editor.files_run} applied={page.run.applied.clone()} change={page.run.edited} />
         </section>
-    }
-}
-
-/// Renders the terminal and its editor.
-fn terminal_panels(page: &Page) -> Html {
-    html! {
-        <>
-            { editor(page, page.layout.has_editor) }
-            <section id="dock-terminal" aria-label={t!("web-terminal")}>
-                <Terminal screen={page.terminal.clone()} elsewhere={terminal::elsewhere(page)} />
-            </section>
-        </>
     }
 }
 

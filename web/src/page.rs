@@ -13,6 +13,7 @@ mod files;
 mod layout;
 mod learn;
 mod lecture;
+mod manifest;
 mod messages;
 mod notice;
 mod place;
@@ -51,6 +52,7 @@ pub use layout::{
 };
 pub use learn::LearnState;
 pub use lecture::{Deck, LectureState, Move, Position, SceneRun, Slide};
+pub use manifest::ShownManifest;
 pub use notice::{Notice, ToastAction, ToastState};
 pub use place::{PlaceAction, PlaceState, Request, Screen};
 pub use present::{Overlay, PresentAction, PresentState};
@@ -163,6 +165,8 @@ pub enum Action {
     Terminal(TerminalAction),
     /// Loads text into the editor.
     Edit(String),
+    /// Sets the command whose change the Manifest pane previews.
+    Preview(Option<yew::AttrValue>),
     /// Changes the event filter.
     Filter(Filter),
     /// A draft's lesson file has been validated. Holds the file and its errors.
@@ -194,6 +198,7 @@ impl Reducible for Page {
             Action::Tutorial(action) => page.apply_tutorial(action),
             Action::Terminal(action) => page.apply_terminal(action),
             Action::Edit(text) => page.edit("", &text),
+            Action::Preview(line) => page.run.previewed_command = line,
             Action::Filter(filter) => page.filter = filter,
             Action::DraftValidated(file, errors) => page.draft_validated(&file, errors),
         }

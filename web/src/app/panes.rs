@@ -182,7 +182,7 @@ fn view(page: &Page, navigation: Navigation, bus: &Bus) -> Html {
             problems={page.shown_problems().total} hide_diagnosis={diagnosis.is_off()}
             playing={page.run.time.clock.playing} presenting={page.screen() == Screen::Present}
             namespace={page.terminal.place.1.clone()} spotlight={page.present.spotlight}
-            grid_options={page.grid_options} waiting={page.waiting_text()} />
+            grid_options={page.grid_options} manifest={page.manifest()} waiting={page.waiting_text()} />
     }
 }
 

@@ -120,13 +120,18 @@ fn use_scroll_into_view(layer: NodeRef, selected: Option<Key>) {
             selected.as_ref().and_then(|_| layer.cast::<Element>()?.closest(".canvas").ok()?);
         let Some(frame) = frame else { return };
         let Ok(Some(ring)) = frame.query_selector(".ring") else { return };
-        let (room, ring) = (frame.get_bounding_client_rect(), ring.get_bounding_client_rect());
-        let by = |before: f64, after: f64| before.min(0.0) + after.min(before).max(0.0);
-        frame.scroll_by_with_x_and_y(
-            by(ring.left() - room.left(), ring.right() - room.right()),
-            by(ring.top() - room.top(), ring.bottom() - room.bottom()),
-        );
+        scroll_into_view(&frame, &ring, 0.0);
     });
+}
+
+/// Scrolls only `frame`, until an element is visible with a margin above and below it.
+pub(super) fn scroll_into_view(frame: &Element, element: &Element, margin: f64) {
+    let (room, area) = (frame.get_bounding_client_rect(), element.get_bounding_client_rect());
+    let by = |before: f64, after: f64| before.min(0.0) + after.min(before).max(0.0);
+    frame.scroll_by_with_x_and_y(
+        by(area.left() - room.left(), area.right() - room.right()),
+        by(area.top() - margin - room.top(), area.bottom() + margin - room.bottom()),
+    );
 }
 
 /// Hit-tests items that have no DOM element, such as grid cells and small items merged into one

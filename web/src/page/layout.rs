@@ -37,6 +37,8 @@ pub struct LayoutState {
     pub background_command: Option<u32>,
     /// Whether the object tree is open.
     pub outline: bool,
+    /// Whether the Manifest pane is open.
+    pub shows_manifest: bool,
 }
 
 /// An action that changes the layout.
@@ -58,6 +60,8 @@ pub enum LayoutAction {
     CloseEditor,
     /// Opens or closes the object tree.
     ObjectTree(bool),
+    /// Opens or closes the Manifest pane.
+    ToggleManifest,
 }
 
 /// A tab of the bottom panel.
@@ -250,6 +254,7 @@ impl LayoutState {
             inspector_was_collapsed: None,
             background_command: None,
             outline: false,
+            shows_manifest: false,
         }
     }
 
@@ -292,6 +297,7 @@ impl Page {
             LayoutAction::Pane(pane) => self.layout.front = pane,
             LayoutAction::CloseEditor => self.close_editor(),
             LayoutAction::ObjectTree(is_open) => self.layout.outline = is_open,
+            LayoutAction::ToggleManifest => self.toggle_manifest(),
         }
     }
 

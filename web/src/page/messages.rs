@@ -34,8 +34,11 @@ impl Page {
             Message::Time(message) => self.time_changed(message),
             Message::Follow(story) => self.follow(story.map(Rc::from)),
             Message::WorkloadsCreated => self.show_new_workloads(),
+            // An example's button has already set the subject.
+            Message::Subject(_) if self.is_adding_example() => {}
+            Message::Subject(subject) => self.run.stage.subject = subject,
             Message::Resources(table) => self.run.stage.table = Rc::new(*table),
-            Message::Manifest(_) => {}
+            Message::Manifest(manifest) => self.run.manifest = Some(manifest.into()),
             Message::Resilience(message) => self.resilience_changed(message),
 
             Message::Inspection(inspection) => self.set_inspection(*inspection),

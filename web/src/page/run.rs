@@ -23,6 +23,10 @@ pub struct RunState {
     pub stage: StageState,
     /// The selection and the cluster's problems.
     pub side: SideState,
+    /// The contents of the Manifest pane. Components use [`Page::manifest`].
+    pub(super) manifest: Option<Rc<protocol::Manifest>>,
+    /// The command of the handle that the user is about to use.
+    pub(super) previewed_command: Option<yew::AttrValue>,
     /// The Browser and Traffic tabs.
     pub traffic: TrafficState,
     /// The result of the editor's last apply.
@@ -86,9 +90,8 @@ impl Page {
         self.leave_step();
         self.layout.end_comparison();
 
-        if let Some(Subscription { view, focus, .. }) = show {
-            self.view = view;
-            self.run.stage.focus.extend(focus.map(|focus| (view, focus)));
+        if let Some(show) = show {
+            self.show_step(show);
         }
     }
 

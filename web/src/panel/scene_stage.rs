@@ -41,7 +41,7 @@ pub fn scene_stage(page: &Page, bus: &Bus, controls: Html) -> Html {
                 { compare::side_by_side(page, bus) }
             } else {
                 <Canvas view={page.view} board={page.board(page.view)} selected={page.run.side.selected.clone()} playing={clock.playing} {stop}
-                    presenting=false spotlight=false whole=true namespace={page.terminal.place.1.clone()} {waiting} />
+                    presenting=false spotlight=false whole=true namespace={page.terminal.place.1.clone()} manifest={page.manifest()} {waiting} />
             }
             { toasts(page, bus) }
             <CommandLine terminal={page.terminal.clone()} is_lecture=true>

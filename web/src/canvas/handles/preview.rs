@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::PREVIEW_ID;
 use crate::canvas::found;
-use crate::page::Bus;
+use crate::page::{Action, Bus};
 
 /// The width of a character of the command, and of the bubble around it, as in handles.css.
 const CHARACTER_W: f64 = 8.5;
@@ -55,6 +55,8 @@ pub fn Preview(props: &PreviewProps) -> Html {
     });
 
     let command = handle.command(&text, &props.namespace);
+    use_manifest_preview(&handle.effect, command.clone().ok(), &bus);
+
     let (content, length) = match &command {
         Ok(line) => (html! { <code>{ line }</code> }, line.chars().count()),
         // An empty field is no mistake before it has been opened.
@@ -136,6 +138,24 @@ pub fn Preview(props: &PreviewProps) -> Html {
             </form>
         </>
     }
+}
+
+/// Shows a command's change in the Manifest pane, for as long as the bubble is there.
+#[hook]
+fn use_manifest_preview(effect: &Effect, line: Option<String>, bus: &Bus) {
+    let first = use_memo((), |()| line.clone());
+    let is_previewed = match effect {
+        // A field's initial text changes nothing.
+        Effect::Edit { .. } => line != *first,
+        // A stepper that has been pressed offers its next command, which would hide what it just changed.
+        _ => line == *first,
+    };
+
+    let preview = bus.act.reform(Action::Preview);
+    use_effect_with(if is_previewed { line } else { None }, move |line| {
+        preview.emit(line.clone().map(AttrValue::from));
+        move || preview.emit(None)
+    });
 }
 
 /// Returns the side of the knob that has more space.

@@ -193,16 +193,18 @@ fn yaml(tokens: &[(YamlToken, String)], file: Option<&str>, bus: &Bus) -> Html {
 
 /// Renders highlighted YAML.
 pub fn highlighted(tokens: &[(YamlToken, String)]) -> Html {
-    let token = |(token, text): &(YamlToken, String)| {
-        let class = match token {
-            YamlToken::Plain => return html! { text },
-            YamlToken::Key => "yaml-key",
-            YamlToken::Comment => "quiet",
-            YamlToken::Callout => "callout",
-        };
-        html! { <span {class}>{ text }</span> }
+    html! { <pre tabindex="0">{ for tokens.iter().map(yaml_token) }</pre> }
+}
+
+/// Renders one token of YAML.
+pub fn yaml_token((token, text): &(YamlToken, String)) -> Html {
+    let class = match token {
+        YamlToken::Plain => return html! { text },
+        YamlToken::Key => "yaml-key",
+        YamlToken::Comment => "quiet",
+        YamlToken::Callout => "callout",
     };
-    html! { <pre tabindex="0">{ for tokens.iter().map(token) }</pre> }
+    html! { <span {class}>{ text }</span> }
 }
 
 /// Renders a command so that it wraps only at spaces. Browsers also break lines after a dash, and

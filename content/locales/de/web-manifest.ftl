@@ -1,0 +1,16 @@
+# The Manifest pane beside a diagram.
+
+web-manifest = Manifest
+web-manifest-hint = Das YAML zu diesem Diagramm ein- oder ausblenden
+web-manifest-empty = Wähle ein Objekt aus, um sein Manifest zu sehen.
+web-manifest-more = Nicht gezeigte zugehörige Objekte: { $more }
+web-manifest-defaults = Standardwerte und Status, von Kubernetes ergänzt
+web-manifest-unwritten = Das Manifest setzt dieses Feld nicht.
+web-manifest-edit = Bearbeiten
+web-manifest-save = Als Datei speichern
+web-manifest-show-values = Werte anzeigen
+web-manifest-hide-values = Werte verbergen
+web-manifest-preview = Vorschau, nicht angewendet
+web-manifest-added = Hinzugefügt: { $text }
+web-manifest-removed = Entfernt: { $text }
+web-manifest-mismatched = Passt nicht: { $text }

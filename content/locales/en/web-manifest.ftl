@@ -1,0 +1,16 @@
+# The Manifest pane beside a diagram.
+
+web-manifest = Manifest
+web-manifest-hint = Show or hide the YAML of this diagram
+web-manifest-empty = Select an object to see its manifest.
+web-manifest-more = Related objects not shown: { $more }
+web-manifest-defaults = Defaults and status, added by Kubernetes
+web-manifest-unwritten = The manifest doesn't set this field.
+web-manifest-edit = Edit
+web-manifest-save = Save as file
+web-manifest-show-values = Show values
+web-manifest-hide-values = Hide values
+web-manifest-preview = Preview, not applied
+web-manifest-added = Added: { $text }
+web-manifest-removed = Removed: { $text }
+web-manifest-mismatched = Doesn't match: { $text }

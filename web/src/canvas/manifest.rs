@@ -1,0 +1,254 @@
+//! The Manifest pane: the YAML of the diagram's subject, linked to its shapes in both directions.
+//!
+//! All of it is [deferred](crate::deferred), so it brings its own style sheet and interface text.
+
+i18n::catalog!("..", "web-manifest");
+
+/// Like [`i18n::t`], for this module's catalog.
+macro_rules! t {
+    ($id:literal $(, $name:ident)*) => {
+        i18n::Message::new(&$crate::canvas::manifest::CATALOG, $id)
+            .format(&[$((stringify!($name), &$name)),*])
+    };
+}
+
+mod document;
+mod highlights;
+mod pointing;
+
+use std::rc::Rc;
+
+use diagram::{Area, Scene};
+use protocol::{Command, Field, Key, Manifest, ManifestQuery};
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::draw::scroll_into_view;
+use super::found;
+use super::handles::{position, to_pixels};
+use crate::deferred;
+use crate::icon::{self, icon};
+use crate::page::{Action, Bus, LayoutAction, ShownManifest};
+use document::Document;
+use highlights::{Highlights, NAME, Origin, Shape};
+use pointing::use_pointing;
+
+/// The ID of the field's sentence, which describes the focused line.
+const TIP_ID: &str = "field-tip";
+/// The corner of the canvas that the sentence usually covers, in pixels.
+const TIP_W: f64 = 500.0;
+const TIP_H: f64 = 90.0;
+/// The space that scrolling leaves around a line or a shape, for the heading above it.
+const SCROLL_MARGIN: f64 = 56.0;
+/// The corner radius of a shape that is only a part of its figure.
+const CONTROL_RADIUS: f64 = 8.0;
+
+/// Renders the button that opens and closes the pane.
+pub fn manifest_button(state: Option<&ShownManifest>, bus: &Bus) -> Html {
+    static STYLE: std::sync::Once = std::sync::Once::new();
+    STYLE.call_once(|| deferred::add_style(include_str!("../../styles/manifest.css")));
+
+    let Some(state) = state else { return Html::default() };
+    let onclick = bus.act.reform(|_| Action::Layout(LayoutAction::ToggleManifest));
+    html! {
+        <button type="button" class="button manifest-button" aria-expanded={state.is_open.to_string()}
+            aria-label={t!("web-manifest")} title={t!("web-manifest-hint")} {onclick}>
+            { icon(icon::FILE) }<span>{ t!("web-manifest") }</span>
+        </button>
+    }
+}
+
+/// Properties of [`ManifestPane`].
+#[derive(PartialEq, Properties)]
+pub struct ManifestPaneProps {
+    /// The page's part of the state.
+    pub state: ShownManifest,
+    /// The diagram.
+    pub scene: Rc<Scene>,
+    /// Its display scale.
+    pub zoom: f64,
+    /// The element that it scrolls in, unless the table view replaces it.
+    pub canvas: Option<NodeRef>,
+    /// The selected object.
+    pub selected: Option<Key>,
+}
+
+/// Renders the pane, the rings around the highlighted shapes, and the field's sentence.
+#[component]
+pub fn ManifestPane(props: &ManifestPaneProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let state = &props.state;
+    let manifest = state.content.clone().unwrap_or_default();
+
+    let shows_defaults = use_state_eq(|| false);
+    let revealed = use_state_eq(|| None::<Key>);
+    let subject = manifest.documents.first().map(|document| document.key.clone());
+    let set_revealed = revealed.setter();
+    use_effect_with(subject.clone(), move |_| set_revealed.set(None));
+
+    let is_editing = use_state_eq(|| false);
+    let set_editing = is_editing.setter();
+    use_effect_with((state.has_editor, subject), move |&(had_editor, _)| {
+        // Editing ends when the editor closes, or when another object becomes the subject.
+        move || {
+            if had_editor {
+                set_editing.set(false);
+            }
+        }
+    });
+
+    let query = ManifestQuery {
+        selected: props.selected.clone(),
+        preview: state.preview.as_deref().map(str::to_owned),
+        shows_defaults: *shows_defaults,
+        revealed: (*revealed).clone(),
+        hides_causes: bus.diagnosis.is_off(),
+        has_editor: state.has_editor,
+    };
+    use_query(query, &bus);
+
+    let shapes = use_memo((props.scene.clone(), props.zoom), |(scene, zoom)| shapes(scene, *zoom));
+    let selected = props.selected.as_deref().and_then(|key| props.scene.figure(key));
+    let area = selected.map(|figure| to_pixels(figure.area(), props.zoom));
+    let pointed = use_pointing(&manifest, &shapes, shapes.iter().find(|it| Some(it.area) == area));
+    let highlights = Highlights::of(&manifest, &shapes, pointed.as_ref());
+    use_editor_marks(highlights.editor_marks(&manifest));
+
+    use_effect_with(pointed.clone(), |pointed| {
+        let Some((origin, _)) = pointed else { return };
+        if *origin != Origin::Pane {
+            reveal(".manifest-pane", ".manifest-line.linked");
+        }
+        if *origin != Origin::Diagram {
+            reveal(".has-manifest > .canvas", ".field-ring.linked");
+        }
+    });
+    use_effect_with(changed_lines(&manifest), |_| reveal(".manifest-pane", ".added, .removed"));
+
+    let documents = manifest.documents.iter().enumerate().map(|(index, document)| {
+        html! {
+            <Document key={document.key.as_str()} manifest={manifest.clone()} {index} linked={highlights.paths_in(&document.key)}
+                set_defaults={shows_defaults.setter()} set_revealed={revealed.setter()}
+                set_editing={state.can_edit.then(|| is_editing.setter())} />
+        }
+    });
+    let canvas = props.canvas.as_ref().and_then(NodeRef::cast::<Element>);
+    let more = manifest.more;
+
+    html! {
+        <>
+            <section class={classes!("manifest-pane", is_editing.then_some("edited"))} aria-label={t!("web-manifest")}>
+                <div>{ for documents }</div>
+                if state.content.is_none() {
+                    <p>{ i18n::t!("web-loading") }</p>
+                } else if manifest.documents.is_empty() {
+                    <p>{ t!("web-manifest-empty") }</p>
+                } else if more > 0 {
+                    <p>{ t!("web-manifest-more", more) }</p>
+                }
+                <div class="preview-error" role="status">{ &manifest.preview_error }</div>
+            </section>
+            { tip(&highlights) }
+            if let Some(canvas) = canvas {
+                { create_portal(rings(&highlights), canvas) }
+            }
+        </>
+    }
+}
+
+/// Keeps the worker answering `query` until the pane closes.
+#[hook]
+fn use_query(query: ManifestQuery, bus: &Bus) {
+    let send = bus.send.reform(Command::Manifest);
+    let close = send.clone();
+    use_effect_with(query, move |query| send.emit(Some(query.clone())));
+    use_effect_with((), move |()| move || close.emit(None));
+}
+
+/// Passes the classes of the editor's lines to `web/editor/fields.js`, which may not have loaded yet.
+#[hook]
+fn use_editor_marks(marks: String) {
+    fn set(marks: &str) {
+        if let Some(editor) = found(".editor .rich") {
+            // Fails only for an invalid attribute name.
+            let _ = editor.set_attribute("data-marks", marks);
+        }
+    }
+
+    use_effect_with(marks, |marks| {
+        set(marks);
+        || set("")
+    });
+}
+
+/// Returns the shapes that show a field, in pixels of the canvas. An object's figure stands for its name.
+fn shapes(scene: &Scene, zoom: f64) -> Vec<Shape> {
+    let shape = |field: Field, area: Area, radius: f64| Shape {
+        field,
+        area: to_pixels(area, zoom),
+        radius: radius * zoom,
+    };
+
+    let mut shapes = Vec::new();
+    for shown in scene.fields() {
+        let filled = scene.figures().find(|figure| figure.area() == shown.area);
+        shapes.push(shape(
+            shown.field.clone(),
+            shown.area,
+            filled.map_or(CONTROL_RADIUS, |it| it.r),
+        ));
+    }
+    for figure in scene.figures() {
+        if let Some(key) = figure.key().filter(|key| !key.contains('#')) {
+            shapes.push(shape(Field::new(key, NAME), figure.area(), figure.r));
+        }
+    }
+    shapes
+}
+
+fn changed_lines(manifest: &Manifest) -> Vec<String> {
+    let lines = manifest.documents.iter().flat_map(|document| &document.lines);
+    lines.filter(|line| line.change.is_some()).map(|line| line.text()).collect()
+}
+
+/// Scrolls a container to the first of its elements that matches a selector.
+fn reveal(container: &str, selector: &str) {
+    if let Some(container) = found(container)
+        && let Ok(Some(element)) = container.query_selector(selector)
+    {
+        scroll_into_view(&container, &element, SCROLL_MARGIN);
+    }
+}
+
+fn rings(highlights: &Highlights<'_>) -> Html {
+    let ring = |shape: &Shape, class: Classes| {
+        let style = format!("{}; border-radius: {:.0}px", position(shape.area), shape.radius);
+        html! { <div class={classes!("field-ring", class)} {style} /> }
+    };
+    let mismatched = &highlights.mismatched_shapes;
+
+    html! {
+        <div class="field-rings">
+            { for mismatched.iter().map(|shape| ring(shape, classes!("mismatched"))) }
+            { for highlights.shapes.iter().map(|shape| {
+                ring(shape, classes!("linked", mismatched.contains(shape).then_some("mismatched")))
+            }) }
+        </div>
+    }
+}
+
+fn tip(highlights: &Highlights<'_>) -> Html {
+    let (name, about) = match (highlights.described, highlights.unwritten) {
+        (Some(line), _) => (line.name.as_str(), line.about.clone()),
+        (None, Some(path)) => (path, t!("web-manifest-unwritten")),
+        (None, None) => return Html::default(),
+    };
+    let is_covered = |Area { x, y, .. }| x < TIP_W && y < TIP_H;
+    let is_low = highlights.shapes.iter().any(|shape| is_covered(shape.area));
+
+    html! {
+        <div id={TIP_ID} role="tooltip" class={classes!(is_low.then_some("low"))}>
+            <code>{ name }</code>{ " " }{ about }
+        </div>
+    }
+}
