@@ -6,6 +6,8 @@ drawing-overflow = +{ $hidden } weitere
 drawing-overflow-failing = +{ $hidden } weitere, { $failing } fehlerhaft
 drawing-pod-ready = Bereit
 drawing-pod-running-not-ready = Läuft, nicht bereit
+drawing-pod-last-report = Zuletzt Running
+drawing-pod-no-power = Kein Strom
 drawing-pod-not-created = Noch nicht erstellt
 control-on = An
 control-off = Aus
@@ -36,12 +38,14 @@ plane-managed = verwaltet
 plane-load-balancer = Load Balancer
 plane-no-load-balancer = Kein Load Balancer
 node-label-cordon = Cordon
+node-label-uncordon = Uncordon
+node-label-last-report = Aus, zuletzt Ready
 plane-none-pending = Keine wartenden Pods
 plane-api-server-role = bedient alle Komponenten; greift als Einziger auf etcd zu
 
 ## The All nodes grid.
 
-grid-node-off = ausgeschaltet
+grid-node-off = Aus, NotReady
 grid-ready-count = { $ready } bereit
 grid-all-up = Kein Node ausgefallen
 grid-hint = Wähle eine Zelle aus.

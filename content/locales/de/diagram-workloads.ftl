@@ -21,6 +21,8 @@ service-label-requests = { $count ->
 service-label-no-endpoints = Keine Endpoints
 service-label-refused = Verbindung abgelehnt
 service-label-refused-short = Abgelehnt
+service-label-failed = { $count } Fehler
+service-label-no-response = Keine Antwort
 service-label-not-listening = Bereit, lauscht nicht
 service-label-not-routed = Keine Anfragen
 service-label-terminating = { $count ->
@@ -127,6 +129,12 @@ storage-label-replaced = Ersetzt
 storage-label-files-unknown = Dateien erscheinen nach dem Mounten
 storage-label-no-files = Noch keine Dateien
 storage-label-outlived = Überlebt den Pod
+storage-label-left-on = Noch auf { $node }
+storage-label-disk-per-node = Eine eigene Platte je Node
+storage-label-files = { $count ->
+    [one] 1 Datei
+   *[other] { $count } Dateien
+}
 storage-label-files-lost = Dateien verloren
 storage-label-keeps-files = Behält die Dateien
 storage-label-retained = Dank Retain erhalten

@@ -6,6 +6,8 @@ drawing-overflow = +{ $hidden } more
 drawing-overflow-failing = +{ $hidden } more, { $failing } failing
 drawing-pod-ready = Ready
 drawing-pod-running-not-ready = Running, not ready
+drawing-pod-last-report = Last seen Running
+drawing-pod-no-power = No power
 drawing-pod-not-created = Not created yet
 control-on = On
 control-off = Off
@@ -36,12 +38,14 @@ plane-managed = managed
 plane-load-balancer = Load balancer
 plane-no-load-balancer = No load balancer
 node-label-cordon = Cordon
+node-label-uncordon = Uncordon
+node-label-last-report = Off, last seen Ready
 plane-none-pending = No unscheduled Pods
 plane-api-server-role = serves the API to all components; the only client of etcd
 
 ## The All nodes grid.
 
-grid-node-off = powered off
+grid-node-off = Off, NotReady
 grid-ready-count = { $ready } ready
 grid-all-up = No node is down
 grid-hint = Select a cell for details.

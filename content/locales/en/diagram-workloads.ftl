@@ -21,6 +21,8 @@ service-label-requests = { $count ->
 service-label-no-endpoints = No endpoints
 service-label-refused = Connection refused
 service-label-refused-short = Refused
+service-label-failed = { $count } failed
+service-label-no-response = No response
 service-label-not-listening = Ready, not listening
 service-label-not-routed = No requests
 service-label-terminating = { $count ->
@@ -132,6 +134,12 @@ storage-label-replaced = Replaced
 storage-label-files-unknown = Mount it to see its files
 storage-label-no-files = No files yet
 storage-label-outlived = Outlived the Pod
+storage-label-left-on = Left on { $node }
+storage-label-disk-per-node = A separate disk on each node
+storage-label-files = { $count ->
+    [one] 1 file
+   *[other] { $count } files
+}
 storage-label-files-lost = Files lost
 storage-label-keeps-files = Keeps its files
 storage-label-retained = Kept by Retain

@@ -117,6 +117,12 @@ fn conceal_model(item: &mut Item) {
             backend.has_left = false;
             item.state.note.clear();
         }
+        Model::StorageChain(chain) if chain.left_behind.is_some() => {
+            // An unbroken bar would say that the data is still there.
+            chain.data_span = None;
+            chain.left_behind = None;
+            item.facts.clear();
+        }
         Model::Label(label @ Label::Mistaken) => *label = Label::Differs,
         Model::Route(route) => route.fails_at = route.fails_at.and(Some(Hop::Service)),
         Model::DaemonNode(node) => {
@@ -134,6 +140,7 @@ fn conceal_model(item: &mut Item) {
             // The note and the handle name the policy that decides the connection.
             item.state.note.clear();
             item.handles.clear();
+            connection.rules = Default::default();
             for check in &mut connection.checks {
                 item.facts.retain(|fact| fact.value != check.reason);
                 check.reason.clear();

@@ -1,5 +1,5 @@
 //! The look of a node in the Cluster and All nodes diagrams: a region with its Pods, on a base with
-//! its name, its status and its Cordon switch.
+//! its name, its status and its Cordon button.
 
 use std::rc::Rc;
 
@@ -31,9 +31,9 @@ const PILLS_FROM_W: f64 = 110.0;
 /// The status that kubectl adds for a cordoned node.
 const CORDONED: &str = "SchedulingDisabled";
 
-/// Where a node's Cordon switch is.
+/// Where a node's Cordon button is.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Switch {
+enum ButtonPlace {
     BesideName,
     BelowName,
     Hidden,
@@ -42,7 +42,7 @@ enum Switch {
 /// The arrangement of a node's box.
 pub struct NodeBox {
     area: Area,
-    switch: Switch,
+    button: ButtonPlace,
     base_h: f64,
     /// The height of the header that the caller draws in.
     top_h: f64,
@@ -53,14 +53,14 @@ pub struct NodeBox {
 impl NodeBox {
     /// Arranges a node in an area.
     pub fn new(area: Area) -> NodeBox {
-        let (switch, base_h) = match (area.w, area.h) {
-            (226.0.., 190.0..) => (Switch::BesideName, CONTROL_H + 8.0),
-            (226.0.., 140.0..) => (Switch::BesideName, CONTROL_H + 4.0),
-            (150.0.., 220.0..) => (Switch::BelowName, LINE_H + CONTROL_H + 6.0),
-            (_, 84.0..) => (Switch::Hidden, LINE_H),
-            _ => (Switch::Hidden, SMALL_LINE_H),
+        let (button, base_h) = match (area.w, area.h) {
+            (226.0.., 190.0..) => (ButtonPlace::BesideName, CONTROL_H + 8.0),
+            (226.0.., 140.0..) => (ButtonPlace::BesideName, CONTROL_H + 4.0),
+            (150.0.., 220.0..) => (ButtonPlace::BelowName, LINE_H + CONTROL_H + 6.0),
+            (_, 84.0..) => (ButtonPlace::Hidden, LINE_H),
+            _ => (ButtonPlace::Hidden, SMALL_LINE_H),
         };
-        NodeBox { area, switch, base_h, top_h: 0.0, reserved_w: 0.0 }
+        NodeBox { area, button, base_h, top_h: 0.0, reserved_w: 0.0 }
     }
 
     /// Returns the right end of a header, and keeps the Pods below it. The header spans the node, so
@@ -71,9 +71,9 @@ impl NodeBox {
         Area { x: self.area.right() - margin - width, w: width, h: HEADER_H, ..self.area }
     }
 
-    /// Returns the right end of the base, which then has no switch.
+    /// Returns the right end of the base, which then has no button.
     pub fn reserve_in_base(&mut self, width: f64) -> Area {
-        (self.switch, self.base_h, self.reserved_w) = (Switch::Hidden, LINE_H, width + 4.0);
+        (self.button, self.base_h, self.reserved_w) = (ButtonPlace::Hidden, LINE_H, width + 4.0);
         self.area.inset(6.0).split_bottom(LINE_H, 0.0).0.split_right(width, 0.0).0
     }
 
@@ -95,37 +95,56 @@ impl NodeBox {
             150.0.. => 8.0,
             _ => 4.0,
         };
-        above_base.below(y + self.top_h).padded(6.0, padding)
+        draw_timers(scene.painter(), node, above_base.below(y + self.top_h).padded(6.0, padding))
     }
 
     fn draw_base(&self, painter: &mut Painter, node: &Item, base: Area) {
         let handle = node.handle(HandleKind::Cordon);
-        let control = Control::Switch { is_on: is_cordoned(node), handle };
-        let label = t!("node-label-cordon");
-        let field_w = width_of(label, T12) + 6.0 + control.width();
+        let control = cordon_button(node);
+        let field_w = control.width();
 
         let row = base.inset(if base.w < 130.0 { 6.0 } else { 9.0 });
-        let (field, text) = match self.switch {
-            Switch::BesideName if handle.is_some() => {
+        let (field, text) = match self.button {
+            ButtonPlace::BesideName if handle.is_some() => {
                 row.split_right(field_w, if row.w >= 240.0 { 10.0 } else { 2.0 })
             }
-            Switch::BelowName if handle.is_some() => {
+            ButtonPlace::BelowName if handle.is_some() => {
                 let (text, below) = row.split_top(LINE_H, 0.0);
                 (Area { h: CONTROL_H, ..below }.centered(field_w, CONTROL_H), text)
             }
-            Switch::Hidden => {
+            ButtonPlace::Hidden => {
                 return draw_line(painter, node, Area { w: row.w - self.reserved_w, ..row });
             }
             _ => return draw_two_lines(painter, node, row),
         };
 
-        painter.label((field.x, field.center_y()), field.w, label, T12.quiet());
-        painter.control(field.split_right(control.width(), 0.0).0, &control);
-        match self.switch {
-            Switch::BesideName => draw_two_lines(painter, node, text),
+        painter.control(field, &control);
+        match self.button {
+            ButtonPlace::BesideName => draw_two_lines(painter, node, text),
             _ => draw_line(painter, node, text),
         }
     }
+}
+
+/// Returns the button that cordons or uncordons a node.
+pub fn cordon_button(node: &Item) -> Control<'_> {
+    let label = if is_cordoned(node) { t!("node-label-uncordon") } else { t!("node-label-cordon") };
+    Control::Button { label, handle: node.handle(HandleKind::Cordon) }
+}
+
+/// Draws a lost node's timers at the bottom of an area, as far as they fit, and returns the rest.
+fn draw_timers(painter: &mut Painter, node: &Item, mut area: Area) -> Area {
+    const TIMER_H: f64 = 17.0;
+
+    let style = T12.bold().centered().ink(Ink::Time);
+    for timer in node.spans.iter().rev() {
+        let (line, above) = area.split_bottom(TIMER_H, 0.0);
+        let at = (line.center_x(), line.center_y() + 1.0);
+        if above.h >= LINE_H && painter.label_if_fits(at, line.w, &timer.word, style) {
+            area = above;
+        }
+    }
+    area
 }
 
 /// Returns the outline of a node.
@@ -152,6 +171,7 @@ pub fn problem(node: &Item) -> Option<(&str, Ink)> {
         StatusIcon::Ready if is_cordoned(node) => return Some((CORDONED, Ink::Warning)),
         StatusIcon::Creating => return Some(("NotReady", Ink::Creating)),
         _ if severity(node) == 0 => return None,
+        StatusIcon::Off if node.state.word.starts_with("Ready") => t!("node-label-last-report"),
         _ if !node.state.note.is_empty() => &node.state.note,
         StatusIcon::Off => t!("grid-node-off"),
         _ => "NotReady",

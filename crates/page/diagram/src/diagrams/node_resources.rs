@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::model::node_resources::NodeCapacity;
-use protocol::{HandleKind, Item, Kind, StatusIcon};
+use protocol::{Item, Kind, StatusIcon};
 
 use super::fitting::{Slots, slots};
 use super::header::{Field, Header};
@@ -16,7 +16,7 @@ use super::pods::{PillDemand, Pills, PodGrid};
 use crate::area::Area;
 use crate::board::Board;
 use crate::scene::{Scene, Size};
-use crate::shapes::{Control, Look, PillStyle};
+use crate::shapes::{Look, PillStyle};
 use crate::style::{Ink, T13, TextStyle};
 use crate::text::width_of;
 use bars::{Bar, CAPTION_H, resources_of};
@@ -36,7 +36,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let protocol::Model::NodeCapacity(capacity) = &node.model else { return scene };
 
     let area = Area::of(board, size);
-    let card = header(node, capacity).draw(&mut scene, board, area);
+    let card = header(node).draw(&mut scene, board, area);
     let body = area.below(card.bottom() + GAP);
 
     let pending = board.root(Kind::Pod).map(|slot| &slot.item);
@@ -66,17 +66,15 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     area.finish(scene, board, bottom)
 }
 
-fn header<'a>(item: &'a Rc<Item>, capacity: &NodeCapacity) -> Header<'a> {
-    let switch =
-        Control::Switch { is_on: capacity.is_cordoned, handle: item.handle(HandleKind::Cordon) };
-    let status = match item.state.mark {
-        // The switch says whether the node is cordoned.
-        StatusIcon::Ready => "Ready",
-        _ => node::problem(item).map_or(item.state.word.as_str(), |(problem, _)| problem),
-    };
+fn header(item: &Rc<Item>) -> Header<'_> {
+    let status = node::problem(item).map_or(item.state.word.as_str(), |(problem, _)| problem);
 
     Header {
-        fields: vec![Field { label: t!("node-label-cordon"), control: switch }],
+        fields: vec![Field {
+            path: "spec.unschedulable",
+            label: "",
+            control: node::cordon_button(item),
+        }],
         status: status.into(),
         look: node::look(item),
         ..Header::new(item, "Node")

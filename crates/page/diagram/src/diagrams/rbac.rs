@@ -18,7 +18,7 @@ use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::shapes::{Card, Control, Look, PANEL_RADIUS, REGION_RADIUS};
 use crate::style::{Ink, T12, T13, T14, TextStyle};
-use crate::text::width_of;
+use crate::text::{fitting_style, width_of};
 
 const GAP: f64 = 6.0;
 const TITLE_H: f64 = 28.0;
@@ -74,8 +74,11 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 }
 
 fn header<'a>(subject: &'a Rc<Item>, table: &'a AccessTable) -> Header<'a> {
-    let request =
-        Field { label: t!("rbac-label-request"), control: Control::chip(&table.request, None) };
+    let request = Field {
+        label: t!("rbac-label-request"),
+        control: Control::chip(&table.request, None),
+        path: "",
+    };
     let status = if table.allowed { t!("rbac-label-allowed") } else { "403 Forbidden" };
     Header {
         fields: vec![request],
@@ -182,6 +185,7 @@ fn draw_binding(scene: &mut Scene, row: &Rc<Item>, area: Area) {
     scene.object(row, area, PANEL_RADIUS, &mut |painter, area| {
         painter.panel(area, look);
 
+        painter.shows(area, "metadata.name");
         let inner = area.inset(9.0);
         if area.w >= ROLE_BESIDE_FROM_W {
             let (knob, inner) = inner.split_right(2.0 * KNOB_RADIUS, 4.0);
@@ -190,6 +194,8 @@ fn draw_binding(scene: &mut Scene, row: &Rc<Item>, area: Area) {
         }
 
         // The role goes after the subject if it fits there, and otherwise above it.
+        painter.shows(inner, &subject_path(row));
+        painter.shows(inner, "roleRef");
         let both = format!("{} → {}", grant.subject, grant.role);
         let has_both = area.w >= 200.0 && width_of(&both, T13.bold()) + 56.0 <= inner.w;
         let name = if has_both { &both } else { &grant.subject };
@@ -218,6 +224,14 @@ fn draw_chain(painter: &mut Painter, row: &Item, grant: &Grant, subject: Card<'_
     let captions = [if severity(row) > 0 { grant.verbs.as_str() } else { &grant.role_kind }];
     let role = Card { glyph: "k-role", name: &grant.role, captions: &captions, look, handle: None };
     painter.card_contents(parts[2], role);
+
+    painter.shows(parts[0].padded(-4.0, 4.0), &subject_path(row));
+    painter.shows(parts[2].padded(-4.0, 4.0), "roleRef");
+}
+
+/// Returns the path of a row's subject in its binding. The row's key ends in the index.
+fn subject_path(row: &Item) -> String {
+    format!("subjects[{}]", row.key.rsplit('#').next().unwrap_or_default())
 }
 
 /// Draws a row's access in each column, and the handles that grant it where it has none.
@@ -232,19 +246,24 @@ fn draw_access(
     let cell = |column: Area| {
         Area { x: column.x, w: column.w, ..line }.inset(4.0).centered(column.w, 48.0)
     };
-    draw_level(painter, grant.cluster_access, cell(columns.cluster), None);
+    let role = match grant.role_kind.as_str() {
+        "Role" => format!("role/{}/{}", row.namespace, grant.role),
+        _ => format!("clusterrole/{}", grant.role),
+    };
+    draw_level(painter, &role, grant.cluster_access, cell(columns.cluster), "");
 
     if row.namespace.is_empty() {
         let all = columns.namespaces.iter().map(|(_, column)| *column).reduce(Area::union);
-        return all
-            .map_or((), |all| draw_level(painter, grant.access, cell(all), Some(&grant.scope)));
+        return all.map_or((), |all| {
+            draw_level(painter, &role, grant.access, cell(all), &grant.resources)
+        });
     }
 
     for (name, column) in &columns.namespaces {
         let add = row.handle_on(HandleKind::AddBinding, name);
         let area = cell(*column);
         if row.namespace == *name {
-            draw_level(painter, grant.access, area, None);
+            draw_level(painter, &role, grant.access, area, &grant.resources);
         } else if table
             .denied
             .as_ref()
@@ -257,23 +276,32 @@ fn draw_access(
     }
 }
 
-/// Draws an access level. Those that can change objects are green.
-fn draw_level(painter: &mut Painter, access: Option<Access>, area: Area, scope: Option<&str>) {
+/// Draws an access level with its resources, if they fit. Those that can change objects are green.
+fn draw_level(
+    painter: &mut Painter,
+    role: &str,
+    access: Option<Access>,
+    area: Area,
+    resources: &str,
+) {
     let Some(access) = access else { return };
+    painter.shows_of(area, role, "rules");
     painter.inner_box(area, if access >= Access::Write { Look::Ready } else { Look::Normal });
 
     let level = t!("rbac-label-access", level = access.name());
-    let scoped = scope.map(|scope| format!("{level} · {scope}")).unwrap_or_default();
+    let may = t!("rbac-label-may");
+    let (x, y) = (area.center_x(), area.center_y());
+    let width = area.w - 6.0;
 
     // Without "may", the box would look like a button that deletes.
-    let (x, y) = (area.center_x(), area.center_y());
-    painter.label((x, y - 8.0), area.w, t!("rbac-label-may"), T12.quiet().centered());
-    let mut texts = [&scoped, &level].into_iter();
-    if !texts
-        .any(|text| painter.label_if_fits((x, y + 6.5), area.w - 10.0, text, T14.bold().centered()))
-    {
-        painter.label((x, y + 6.5), area.w - 2.0, &level, T12.bold().centered());
-    }
+    let permission = format!("{may} {level}");
+    let has_resources = !resources.is_empty()
+        && width_of(&permission, T12) <= width
+        && width_of(resources, T12.bold()) <= width;
+    let (above, below) = if has_resources { (&*permission, resources) } else { (may, &*level) };
+    let style = fitting_style(below, area.w - 10.0, &[T14.bold(), T12.bold()]);
+    painter.label((x, y - 8.0), area.w, above, T12.quiet().centered());
+    painter.label((x, y + 6.5), area.w - 2.0, below, style.centered());
 }
 
 /// Marks where the example request is forbidden, beside the handle that allows it.

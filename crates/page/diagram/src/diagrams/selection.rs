@@ -129,7 +129,11 @@ impl<'a> Selected<'a> {
 
     fn outline(&self, pod: &Item) -> Option<Look> {
         let Model::Backend(backend) = &pod.model else { return None };
-        if backend.is_closed || backend.is_starting || !backend.mismatch.is_empty() {
+        if backend.is_closed
+            || backend.is_starting
+            || backend.is_failing
+            || !backend.mismatch.is_empty()
+        {
             return Some(Look::Failed);
         }
         (self.details_endpoints && backend.routed && backend.latest).then_some(Look::Active)
@@ -178,6 +182,10 @@ impl<'a> Selected<'a> {
             return String::new();
         }
 
+        if backend.is_failing {
+            let count = backend.failed;
+            return choose(&[&t!("lane-failed", count), &t!("service-label-failed", count)]);
+        }
         let requests = t!("service-label-requests", count = backend.requests);
         match backend.requests {
             0 => backend.address.clone(),

@@ -313,7 +313,8 @@ fn icon_of(kind: HandleKind) -> &'static str {
         RemoveLabel | RemovePeer | RemoveBinding => "h-remove",
         Selector | TargetPort | Image | Schedule | Path | Backend | Value | User | Url
         | ServiceType => "h-edit",
-        Pause | Probe | Suspend | Retain | Cordon | Power => "h-off",
+        Pause | Probe | Suspend | Retain | Power => "h-off",
+        Cordon => "h-lock",
         Replicas(step) | MinReplicas(step) | MaxReplicas(step) | Parallelism(step) | Size(step)
         | PodQuota(step) => match step {
             Step::Down => "h-minus",

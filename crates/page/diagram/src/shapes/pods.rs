@@ -96,6 +96,7 @@ pub fn pod_status(pod: &Item) -> &str {
     match (pod.state.mark, pod.state.word.as_str()) {
         (StatusIcon::Ready, "Running") => t!("drawing-pod-ready"),
         (StatusIcon::NotReady, "Running") => t!("drawing-pod-running-not-ready"),
+        (StatusIcon::Off, "Running") => t!("drawing-pod-last-report"),
         (_, word) => word,
     }
 }
@@ -108,6 +109,7 @@ pub fn short_status(pod: &Item) -> &str {
         "ImagePullBackOff" => "ImagePull",
         "CreateContainerConfigError" => "ConfigError",
         "Running" if pod.state.mark == StatusIcon::NotReady => t!("drawing-pod-not-ready"),
+        "Running" if pod.state.mark == StatusIcon::Off => t!("drawing-pod-no-power"),
         _ => pod_status(pod),
     }
 }
@@ -119,7 +121,9 @@ pub fn is_muted(pod: &Item) -> bool {
         Model::PodResources(model) => model.system,
         _ => false,
     };
-    is_system && Look::of_problem(pod.state.mark) == Look::Normal
+    is_system
+        && pod.state.mark != StatusIcon::Off
+        && Look::of_problem(pod.state.mark) == Look::Normal
 }
 
 fn is_leaving(pod: &Item) -> bool {

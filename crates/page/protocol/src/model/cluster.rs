@@ -50,8 +50,6 @@ pub struct NodeCount {
 pub struct ListedNode {
     /// The formatted number of its Pods.
     pub pod_count: String,
-    /// When its Pods are evicted. Empty unless the node is down.
-    pub eviction: String,
     /// Whether it accepts no new Pods.
     pub is_cordoned: bool,
     /// Its Pods that weren't sent.

@@ -205,6 +205,22 @@ fn problems_lists_the_current_steps_fault_but_not_a_later_one() {
 }
 
 #[test]
+fn problems_shows_the_learners_mistakes_even_in_a_later_steps_objects() {
+    let mut page = open("service/3");
+    page.until("the later faults appear", |page| page.problems.withheld > 0);
+    page.finish("kubectl label service web team=shop");
+    page.finish("kubectl expose deployment web --name=storefront --port=8000");
+    page.until("the symptom appears before the problem", |page| {
+        page.problems.unsettled.iter().any(|it| it.text == "Service storefront: Connection refused")
+    });
+
+    page.finish("kubectl set image deployment/web nginx=ngnix");
+    page.pass(10_000.0);
+    let listed: Vec<_> = page.problems.problems.iter().map(|problem| &problem.object).collect();
+    assert_eq!(listed, ["Service storefront", "Deployment web"]);
+}
+
+#[test]
 fn applying_an_invalid_quantity_points_at_its_line() {
     let claim = |size: &str| {
         let spec = format!(

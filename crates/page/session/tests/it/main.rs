@@ -1,7 +1,9 @@
 //! Integration tests of `session`, in one binary so that they link once.
 
+mod captions;
 mod cells;
 mod extensions;
+mod fields;
 mod handles;
 mod inside;
 mod large_clusters;

@@ -23,6 +23,7 @@ pub struct Page {
     pub linked: Option<DecisionId>,
     /// The state of Follow.
     pub story: Option<Box<FollowState>>,
+    pub problems: protocol::ProblemList,
     trace_hash: String,
     printed: String,
     code: Option<i32>,
@@ -100,6 +101,7 @@ impl Page {
                     self.code = code.or(self.code);
                 }
                 Message::Decided { decision, .. } => self.linked = Some(decision),
+                Message::Problems(list) => self.problems = list,
                 Message::Follow(story) => self.story = story,
                 Message::Share { moment: Some(moment), .. } => self.trace_hash = moment.trace,
                 Message::Refused { reason: why } | Message::Crashed { message: why, .. } => {

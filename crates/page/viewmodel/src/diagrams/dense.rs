@@ -93,7 +93,6 @@ impl AllNodes {
 
             let mut listed = ListedNode {
                 pod_count: t!("grid-pod-count", count = load.pods.len()),
-                eviction: String::new(),
                 is_cordoned: node.spec.unschedulable,
                 omitted: none_of("Pod", ""),
             };

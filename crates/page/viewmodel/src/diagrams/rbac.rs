@@ -330,7 +330,7 @@ fn describe_resources(rules: &[PolicyRule], access: Access, named_max: usize) ->
     let granting = rules.iter().filter(|rule| has_access(rule, access));
     let all: base::BTreeSet<String> = granting.flat_map(targets).collect();
     if all.contains("*") {
-        return "*".into();
+        return t!("rbac-view-everything").into();
     }
 
     let mut names: Vec<&str> = all.iter().map(String::as_str).collect();

@@ -11,12 +11,9 @@ use crate::diagrams::fitting::{TileSpec, slots};
 use crate::diagrams::node::{self, NodeBox};
 use crate::diagrams::pods::{PillDemand, PodGrid};
 use crate::scene::Scene;
-use crate::style::{Ink, T13};
 
 const NODES: TileSpec =
     TileSpec { least: (104.0, 54.0), aspect: 1.25, gap: 8.0, always: usize::MAX };
-/// The height of the line that says when a node's Pods are evicted.
-const EVICTION_H: f64 = 18.0;
 
 /// Draws the nodes in a grid. Returns its bottom edge.
 pub fn draw(scene: &mut Scene, board: &Board, area: Area) -> f64 {
@@ -31,7 +28,7 @@ pub fn draw(scene: &mut Scene, board: &Board, area: Area) -> f64 {
     area.y + tiles.height()
 }
 
-/// Draws a node with its Pods and, if it's down, the time until their eviction.
+/// Draws a node with its Pods.
 pub fn draw_node(
     scene: &mut Scene,
     board: &Board,
@@ -40,20 +37,7 @@ pub fn draw_node(
     demand: PillDemand,
 ) {
     let listed: protocol::model::cluster::ListedNode = model!(node, ListedNode);
-    let mut pods_area = NodeBox::new(area).draw(scene, node);
-
-    let (line, below) = pods_area.split_top(EVICTION_H, 2.0);
-    let center = (line.center_x(), line.center_y());
-    if below.h >= 24.0
-        && scene.painter().label_if_fits(
-            center,
-            line.w,
-            &listed.eviction,
-            T13.bold().centered().ink(Ink::Time),
-        )
-    {
-        pods_area = below;
-    }
+    let pods_area = NodeBox::new(area).draw(scene, node);
 
     let slots = slots(board, Some(&node.key), &[Kind::Pod]);
     let grid = PodGrid { slots, unsent: listed.omitted, ..PodGrid::default() };

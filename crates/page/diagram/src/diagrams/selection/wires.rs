@@ -72,7 +72,7 @@ pub fn draw(scene: &mut Scene, selected: &Selected<'_>, plan: &Plan<'_>, source:
 /// that requests have taken the wire.
 pub fn wire_look(backend: &Backend, hides_causes: bool) -> Option<Look> {
     backend.routed.then_some(match backend {
-        Backend { is_closed: true, .. } | Backend { is_starting: true, .. } => Look::Failed,
+        _ if backend.is_closed || backend.is_starting || backend.is_failing => Look::Failed,
         Backend { requests: 1.., .. } if !hides_causes => Look::Ready,
         _ => Look::Normal,
     })

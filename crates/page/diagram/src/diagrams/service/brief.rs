@@ -158,8 +158,10 @@ fn draw_pod(scene: &mut Scene, pod: &Rc<Item>, cell: Area) {
     let backend = model!(pod, Backend);
     let problem = if backend.is_closed {
         Some(t!("service-label-refused"))
+    } else if backend.is_starting {
+        Some(t!("service-label-not-listening"))
     } else {
-        backend.is_starting.then(|| t!("service-label-not-listening"))
+        backend.is_failing.then(|| t!("service-label-no-response"))
     };
     let status = problem.unwrap_or(pod_status(pod));
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::model::storage::{Chain, DiskFile};
+use protocol::model::storage::{Chain, DiskFile, LeftBehind};
 use protocol::{HandleKind, Item, Model, StatusIcon};
 
 use crate::area::{Area, count_fitting};
@@ -38,6 +38,8 @@ struct Contents<'a> {
     purpose: &'a str,
     /// The status and other details, most important first. Those that fit share a line.
     details: Vec<String>,
+    /// The paths of the fields among the details.
+    detail_paths: &'a [&'a str],
     look: Look,
     control_h: f64,
     /// Whether a chevron follows the name.
@@ -69,6 +71,9 @@ impl Contents<'_> {
             );
         }
         if has_details {
+            for path in self.detail_paths {
+                painter.shows(lines.split_bottom(LINE_H, 0.0).0, path);
+            }
             let style = T12.centered().ink(self.look.ink());
             let at = (x, lines.bottom() - LINE_H / 2.0);
             let mut texts =
@@ -130,6 +135,7 @@ pub fn draw_claim(
     let is_wanted = !exists && chain.pod.is_some();
     let contents = Contents {
         glyph: "k-claim",
+        detail_paths: &["spec.accessModes", "spec.storageClassName"],
         kinds: ["PersistentVolumeClaim", "PVC"],
         name: &claim.label,
         purpose: if exists { t!("storage-label-claim-purpose") } else { "" },
@@ -151,7 +157,9 @@ pub fn draw_claim(
         let control = contents.draw(painter, local.padded(4.0, PADDING));
         if exists {
             let size = Control::stepper(claim, HandleKind::Size, chain.size.clone());
-            painter.control(control.centered(size.width(), CONTROL_H), &size);
+            let stepper = control.centered(size.width(), CONTROL_H);
+            painter.control(stepper, &size);
+            painter.shows(stepper, "spec.resources.requests[storage]");
         }
     });
     scene.offer_choices(board, claim, &claim.label);
@@ -203,6 +211,7 @@ pub fn draw_volume(
     let contents = Contents {
         glyph: "",
         kinds: ["PersistentVolume", "PV"],
+        detail_paths: &["spec.capacity"],
         name: &name,
         purpose: if is_kept {
             t!("storage-label-keeps-files")
@@ -228,7 +237,9 @@ pub fn draw_volume(
                 painter.label((row.center_x(), row.y + 7.0), row.w, "Retain", T12.bold().centered())
             }
         }
-        painter.control(switch.split_bottom(CONTROL_H, 0.0).0, &retain);
+        let (switch, _) = switch.split_bottom(CONTROL_H, 0.0);
+        painter.control(switch, &retain);
+        painter.shows(switch, "spec.persistentVolumeReclaimPolicy");
 
         // Deleting a volume that is bound would only leave it Terminating.
         let delete = volume.delete_handle().filter(|_| claim.is_none());
@@ -329,12 +340,16 @@ pub fn draw_disk(
         return draw_note(scene.painter(), area, t!("storage-label-no-disk"), "", Look::Absent);
     };
 
+    let area = match &chain.left_behind {
+        Some(left) => draw_left_behind(scene.painter(), left, area),
+        None => area,
+    };
     scene.object(disk, area, REGION_RADIUS, &mut |painter, local| {
         let base_h = (local.h * 0.22).clamp(28.0, 50.0);
         painter.region_with_base(local, base_h, Look::Normal);
         let (base, above) = local.split_bottom(base_h, 0.0);
         let style = if base_h >= 40.0 { T20.bold() } else { T15.bold() };
-        painter.label((14.0, base.center_y()), base.w - 20.0, &disk.label, style);
+        painter.name((14.0, base.center_y()), base.w - 20.0, &disk.label, style);
         if base.w >= width_of(&disk.label, style) + 80.0 {
             for slit in 0..4 {
                 let x = base.right() - 16.0 - f64::from(slit) * 11.0;
@@ -355,6 +370,27 @@ pub fn draw_disk(
             Some(files) => draw_files(painter, space, files, chain.file_count as usize, note),
         }
     });
+}
+
+/// Draws another node's disk with the files that stayed there, and returns the area above it.
+fn draw_left_behind(painter: &mut Painter, left: &LeftBehind, area: Area) -> Area {
+    // The volume's arrow ends halfway down, and must reach the Pod's disk.
+    let (disk, above) = area.split_bottom(area.h * 0.38, 6.0);
+    painter.region(disk, Look::Failed);
+
+    let (title, space) = disk.padded(6.0, 4.0).split_top(LINE_H, 0.0);
+    let text = t!("storage-label-left-on", node = left.node);
+    let style =
+        fitting_style(&text, title.w, &[T14.bold(), T12.bold()]).centered().ink(Ink::Failed);
+    painter.name((title.center_x(), title.center_y()), title.w, &text, style);
+
+    if space.h >= FILE_H_MIN + LINE_H {
+        draw_files(painter, space, &left.files, left.file_count as usize, "");
+    } else {
+        let count = t!("storage-label-files", count = left.file_count);
+        painter.label((space.center_x(), space.center_y()), space.w, &count, T12.centered());
+    }
+    above
 }
 
 /// Draws the newest of `total` files in the order of their names, and counts the others.

@@ -63,7 +63,10 @@ pub fn draw(painter: &mut Painter, panel: Area, chain: &Chain) {
     if let Some(span) = &chain.data_span {
         let (from, to) = axis.ends(span);
         let bar = Area { x: from, w: (to - from).max(4.0), ..lanes[1] };
-        painter.time_bar(bar, &[t!("storage-label-volume-and-disk")], Look::Ready);
+        match chain.left_behind {
+            Some(_) => painter.time_bar(bar, &[t!("storage-label-disk-per-node")], Look::Failed),
+            None => painter.time_bar(bar, &[t!("storage-label-volume-and-disk")], Look::Ready),
+        }
 
         if span.to.is_some() {
             let lost = Area { x: bar.right(), w: (axis.x(axis.now) - bar.right()).max(4.0), ..bar };
