@@ -41,6 +41,8 @@ pub struct Slot {
     pub item: Rc<Item>,
     /// The slot index.
     pub slot: usize,
+    /// The slot index under its previous parent, if it has moved.
+    pub former_slot: Option<usize>,
 }
 
 /// The item in each slot. The list never shrinks by itself, so that a layout doesn't shift under
@@ -106,8 +108,8 @@ impl Board {
             });
         }
 
-        // On the map, the gaps keep a busy picture still.
-        if frame.view != View::Application {
+        // On the map, the gaps keep a busy picture still. In a control loop, a gap is what is missing.
+        if !matches!(frame.view, View::Application | View::Controllers) {
             self.close_up();
         }
 
@@ -202,11 +204,12 @@ impl Board {
             seat.item = Rc::new(item.clone());
             return;
         }
+        let former_slot = self.items.get(item.key.as_str()).map(|seat| seat.slot);
         self.remove(&item.key);
         let key: Rc<str> = Rc::from(item.key.as_str());
         let row = (item.parent.as_deref().map(Rc::from), item.kind);
         let slot = self.rows.entry(row).or_default().take(&key, item.seat.map(usize::from));
-        self.items.insert(key, Slot { item: Rc::new(item.clone()), slot });
+        self.items.insert(key, Slot { item: Rc::new(item.clone()), slot, former_slot });
     }
 
     fn remove(&mut self, key: &str) {

@@ -129,7 +129,12 @@ fn put(out: &mut String, shape: &Shape) {
             ),
         ),
         Shape::Path { d, class } => {
-            write(out, format_args!("<path d=\"{}\" class=\"{}\"/>", escaped(d), escaped(class)));
+            // The style sheet moves a traveler by a share of its path's length.
+            let unit = if class.starts_with("traveler") { " pathLength=\"1\"" } else { "" };
+            write(
+                out,
+                format_args!("<path d=\"{}\" class=\"{}\"{unit}/>", escaped(d), escaped(class)),
+            );
         }
         Shape::Text { x, y, class, runs } => put_text(out, (*x, *y), class, runs),
         Shape::Glyph { name, x, y, w, h, class } => write(

@@ -1,5 +1,5 @@
-//! Lays out the Deployment diagram: the Deployment above its ReplicaSets, from the oldest revision
-//! on the left to the newest on the right. In a narrow pane, the newest is on top.
+//! Lays out the Deployment diagram: the Deployment above its ReplicaSets, from left to right in the
+//! order of their creation, which a rollback doesn't change. In a narrow pane, the last one is on top.
 
 use std::rc::Rc;
 
@@ -14,8 +14,8 @@ use super::pods::PodGrid;
 use crate::area::{Area, count_fitting};
 use crate::board::Board;
 use crate::painter::Painter;
-use crate::scene::{Scene, Size};
-use crate::shapes::{CONTROL_H, Control, Heading, Look, REGION_RADIUS};
+use crate::scene::{Part, Scene, Size};
+use crate::shapes::{CONTROL_H, Control, Heading, Look, PillStyle, REGION_RADIUS, pod_status};
 use crate::style::{T12, T13, T14};
 use crate::text::width_of;
 
@@ -32,6 +32,8 @@ const PADDING: f64 = 12.0;
 /// The widths of an arrow with its caption, and of the count of older revisions.
 const CAPTION_W: f64 = 200.0;
 const COUNT_W: f64 = 196.0;
+/// The number of `version-N` classes in `shapes.css`.
+const VERSION_COLORS: i64 = 4;
 
 /// A ReplicaSet to draw.
 struct ReplicaSet<'a> {
@@ -58,34 +60,34 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let is_stacked = area.is_narrow() && has_height;
     let all_sets = sets.len();
     keep_fitting(&mut sets, body, is_stacked);
+    base::sort::by_key(&mut sets, |set| std::cmp::Reverse(set.model.first_revision));
+    let handover = handover(&sets);
 
     let table = listing("ReplicaSet", &deployment.namespace, &rollout.selector);
     let unsent_sets = unsent(board, Some(&deployment.key), table);
     let place =
-        |body: Area| if is_stacked { stack(&sets, body) } else { line_up(&sets, body, is_rolling) };
+        |body: Area| if is_stacked { stack(&sets, body) } else { line_up(&sets, body, handover) };
     let mut areas = place(body);
 
     // The count of older revisions goes beside the arrows if it can, to leave the height to the Pods.
     let has_hidden = sets.len() < all_sets || unsent_sets.hidden > 0;
-    let is_count_above = areas.first().is_some_and(|newest| newest.w >= CAPTION_W + COUNT_W);
+    let is_count_above = areas.first().is_some_and(|rightmost| rightmost.w >= CAPTION_W + COUNT_W);
     if has_hidden && !is_count_above {
         body = Area { h: body.h - MORE_H, ..body }.at_least(SET_H_MIN);
         areas = place(body);
     }
 
     for (set, area) in sets.iter().zip(&areas) {
-        if !set.is_empty && (set.is_newest || !is_stacked) {
+        if !set.is_empty && (!is_stacked || *area == areas[0]) {
             draw_scaling(&mut scene, set, *area, card, is_rolling.then_some(&rollout));
         }
         draw_set(&mut scene, board, set, *area, is_rolling);
+        color_version(&mut scene, set);
     }
-    if let (true, false, [newest, ..]) = (is_rolling, is_stacked, areas.as_slice()) {
-        let y = newest.center_y();
-        scene.painter().bold_arrow(
-            (newest.x - ARROW_GAP + 9.0, y),
-            (newest.x - 6.0, y),
-            Look::Active,
-        );
+    if let Some(index) = handover.filter(|_| !is_stacked) {
+        let (x, y) = (areas[index].x - ARROW_GAP / 2.0, areas[index].center_y());
+        let toward = if sets[index].is_newest { 1.0 } else { -1.0 };
+        scene.painter().bold_arrow((x - 13.0 * toward, y), (x + 16.0 * toward, y), Look::Active);
     }
 
     let bottom = areas.iter().map(|area| area.bottom()).fold(card.bottom(), f64::max);
@@ -104,15 +106,21 @@ fn header<'a>(deployment: &'a Rc<Item>, rollout: &Rollout, is_rolling: bool) -> 
     let replicas = Control::stepper(deployment, HandleKind::Replicas, rollout.replicas.to_string());
     let image = Control::chip(&rollout.image, deployment.handle(HandleKind::Image));
     let fields = vec![
-        Field { label: t!("workload-label-replicas"), control: replicas },
-        Field { label: t!("deployment-label-image"), control: image },
+        Field { label: t!("workload-label-replicas"), control: replicas, path: "spec.replicas" },
+        Field {
+            label: t!("deployment-label-image"),
+            control: image,
+            path: "spec.template.spec.containers[0].image",
+        },
         Field {
             label: t!("deployment-label-paused"),
             control: switch(rollout.is_paused, HandleKind::Pause),
+            path: "spec.paused",
         },
         Field {
             label: t!("deployment-label-probe"),
             control: switch(rollout.has_probe, HandleKind::Probe),
+            path: "spec.template.spec.containers[0].readinessProbe",
         },
     ];
 
@@ -126,6 +134,7 @@ fn header<'a>(deployment: &'a Rc<Item>, rollout: &Rollout, is_rolling: bool) -> 
         status: t!("workload-label-ready", ready, all = rollout.replicas),
         note,
         progress: Some((ready, rollout.replicas)),
+        status_path: "status.readyReplicas",
         ..Header::new(deployment, "Deployment")
     }
 }
@@ -163,22 +172,29 @@ fn keep_fitting(sets: &mut Vec<ReplicaSet<'_>>, body: Area, is_stacked: bool) {
     sets.truncate(if active > active_max { active_max } else { active + empty_max });
 }
 
+/// Returns the index of the ReplicaSet to the right of a rollout's arrow. The arrow is beside the
+/// newest revision, on the side of the Pods that are being replaced.
+fn handover(sets: &[ReplicaSet<'_>]) -> Option<usize> {
+    let newest = sets.iter().position(|set| set.is_newest)?;
+    let old = sets.iter().position(|set| !set.is_newest && !set.is_empty)?;
+    Some(if old > newest { newest } else { newest - 1 })
+}
+
 /// Places the ReplicaSets from right to left.
-fn line_up(sets: &[ReplicaSet<'_>], body: Area, is_rolling: bool) -> Vec<Area> {
-    let gap_after =
-        |set: &ReplicaSet<'_>| if set.is_newest && is_rolling { ARROW_GAP } else { GAP };
-    let gaps: f64 = sets.iter().rev().skip(1).map(gap_after).sum();
+fn line_up(sets: &[ReplicaSet<'_>], body: Area, handover: Option<usize>) -> Vec<Area> {
+    let gap_after = |index: usize| if Some(index) == handover { ARROW_GAP } else { GAP };
+    let gaps: f64 = (0..sets.len().saturating_sub(1)).map(gap_after).sum();
     let empty = sets.iter().filter(|set| set.is_empty).count();
     let active_w = (body.w - gaps - empty as f64 * EMPTY_SET_W) / (sets.len() - empty) as f64;
 
     let mut rest = body;
-    let place = |set: &ReplicaSet<'_>| {
+    let place = |(index, set): (usize, &ReplicaSet<'_>)| {
         let area;
         (area, rest) =
-            rest.split_right(if set.is_empty { EMPTY_SET_W } else { active_w }, gap_after(set));
+            rest.split_right(if set.is_empty { EMPTY_SET_W } else { active_w }, gap_after(index));
         area
     };
-    sets.iter().map(place).collect()
+    sets.iter().enumerate().map(place).collect()
 }
 
 /// Places the ReplicaSets from top to bottom.
@@ -230,6 +246,11 @@ fn draw_set(scene: &mut Scene, board: &Board, set: &ReplicaSet<'_>, area: Area, 
         painter.region(area, look);
 
         let (title, rest) = area.inset(PADDING + 2.0).split_top(title_h, 0.0);
+        if set.is_newest
+            && let Some(deployment) = &set.item.parent
+        {
+            painter.shows_of(title.padded(-4.0, 4.0), deployment, "spec.template");
+        }
         if set.is_empty && rest.h >= CONTROL_H + PADDING {
             draw_title(painter, set, title, None);
             draw_empty(painter, set, Area { h: rest.h - PADDING, ..rest });
@@ -254,7 +275,36 @@ fn draw_set(scene: &mut Scene, board: &Board, set: &ReplicaSet<'_>, area: Area, 
     grid.reserve = if is_rolling { rollout.replicas as usize } else { 0 };
 
     let (_, pods) = area.inset(PADDING).split_top(title_h, 0.0);
-    grid.draw(scene, Area { h: pods.h - PADDING, ..pods });
+    let placement = grid.place(Area { h: pods.h - PADDING, ..pods });
+    let version = &set.model.version;
+    let labeled = placement.pills.iter().filter(|_| !version.is_empty());
+    let details: Vec<_> =
+        labeled.map(|(pod, _)| (&pod.key, format!("{version} · {}", pod_status(pod)))).collect();
+    placement.draw(scene, &|pod| PillStyle {
+        detail: details.iter().find(|(key, _)| **key == pod.key).map(|(_, text)| text.as_str()),
+        ..PillStyle::default()
+    });
+}
+
+/// Gives a ReplicaSet and its pills the color of their version, if there are others.
+fn color_version(scene: &mut Scene, set: &ReplicaSet<'_>) {
+    if set.model.version.is_empty() {
+        return;
+    }
+
+    let color = set.model.first_revision.rem_euclid(VERSION_COLORS);
+    let is_own =
+        |item: &Item| item.key == set.item.key || item.parent.as_ref() == Some(&set.item.key);
+    for part in &mut scene.parts {
+        // A dot is a single shape, which has only the color of its status.
+        if let Part::Figure(figure) = part
+            && figure.shapes.len() > 1
+            && figure.item.as_deref().is_some_and(is_own)
+        {
+            let class = format!("{} version version-{color}", figure.class);
+            Rc::make_mut(figure).class = class.into();
+        }
+    }
 }
 
 fn roll_back<'a>(set: &ReplicaSet<'a>) -> Control<'a> {
@@ -278,7 +328,12 @@ fn draw_title(painter: &mut Painter, set: &ReplicaSet<'_>, row: Area, button: Op
         painter.control(button_area, &button);
     }
 
-    let Revision { images, changed, .. } = &*set.model;
+    let Revision { images, changed, first_revision: first, .. } = &*set.model;
+    let renumbered = t!("deployment-label-renumbered", revision = set.item.rank, first = *first);
+    if *first != set.item.rank && (Heading { name: &renumbered, ..heading }).width(40.0) <= text.w {
+        heading.name = &renumbered;
+    }
+
     let captions = [
         (!changed.is_empty()).then(|| t!("deployment-label-changed", images, fields = changed)),
         Some(format!("ReplicaSet · {images}")),

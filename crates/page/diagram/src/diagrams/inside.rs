@@ -63,7 +63,7 @@ impl<'a> Frame<'a> {
             _ => model::Frame::default(),
         };
         // Replaying each preview would hide what the slider changes.
-        scene.decision = model.decision.filter(|_| !model.is_preview);
+        scene.decision = model.later_pass.or(model.decision).filter(|_| !model.is_preview);
 
         let inside = Area::of(board, size);
         let margin = (inside.x - 12.0).max(0.0);

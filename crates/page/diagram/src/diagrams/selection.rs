@@ -12,7 +12,7 @@ use i18n::t;
 use protocol::{Item, Kind, Model, StatusIcon};
 
 use super::area::model;
-use super::fitting::slots;
+use super::fitting::{Slots, slots};
 use super::overflow::{listing, unsent};
 use super::pods::PodGrid;
 use super::subject::first_fitting;
@@ -52,6 +52,10 @@ impl<'a> Selected<'a> {
     /// Draws the Pods in an area, connected to the subject's card. Returns their positions.
     pub fn draw(&self, scene: &mut Scene, area: Area, source: Source) -> Plan<'a> {
         let plan = Plan::of(self, area);
+        if !self.deselected().is_empty() {
+            self.draw_without_region(scene, &plan, source);
+            return plan;
+        }
         let is_empty = self.matching().slots.iter().all(Option::is_none);
 
         scene
@@ -79,9 +83,36 @@ impl<'a> Selected<'a> {
         plan
     }
 
-    /// Returns the matching Pods, and the endpoints that aren't Pods.
+    /// Draws both groups under one caption, because neither matches.
+    fn draw_without_region(&self, scene: &mut Scene, plan: &Plan<'_>, source: Source) {
+        let groups = || [&plan.matching].into_iter().chain(&plan.others);
+        let last = plan.others.as_ref().unwrap_or(&plan.matching).caption;
+        let row = Area { x: plan.matching.caption.x, ..last }.union(last);
+
+        draw_caption(scene, row, &[&self.others_caption], Ink::Quiet);
+        wires::draw(scene, self, plan, source);
+        groups().for_each(|group| self.draw_group(scene, group));
+    }
+
+    /// Returns the Pods that matched until the selector changed to one that matches none. Nothing has
+    /// happened to them, so in the Labels diagram they keep their places.
+    fn deselected(&self) -> Slots<'a> {
+        if self.details_endpoints
+            || self.board.children(Some(&self.subject.key), Kind::Pod).next().is_some()
+        {
+            return Vec::new();
+        }
+
+        let mut pods: Vec<_> = self.board.children(None, Kind::Pod).collect();
+        pods.retain(|pod| pod.former_slot.is_some() && !model!(pod.item, Backend).has_left);
+        base::sort::by_key(&mut pods, |pod| pod.former_slot);
+        pods.into_iter().map(|pod| Some(&pod.item)).collect()
+    }
+
+    /// Returns the matching Pods and the endpoints that aren't Pods, or else the deselected Pods.
     fn matching(&self) -> PodGrid<'a> {
         let mut grid = PodGrid::of_children(self.board, self.subject, self.selector);
+        grid.slots.extend(self.deselected());
         let endpoints = slots(self.board, Some(&self.subject.key), &[Kind::Endpoint]);
         grid.slots
             .extend(endpoints.into_iter().filter(|end| end.is_some_and(|it| it.edges.is_empty())));
@@ -96,6 +127,8 @@ impl<'a> Selected<'a> {
     /// Returns the Pods that don't match, starting with those that used to.
     fn others(&self) -> PodGrid<'a> {
         let mut slots = slots(self.board, None, &[Kind::Pod]);
+        let deselected = self.deselected();
+        slots.retain(|slot| !deselected.contains(slot));
         base::sort::by_key(&mut slots, |slot| {
             !slot.is_some_and(|pod| model!(pod, Backend).has_left)
         });

@@ -9,6 +9,7 @@ mod objects;
 use std::rc::Rc;
 
 use i18n::t;
+use protocol::model::inside::FRAME;
 use protocol::model::inside::controllers::{Part, Stage};
 use protocol::{Item, Model, StatusIcon, View};
 
@@ -52,6 +53,8 @@ struct Loop {
 #[derive(Clone, Copy, PartialEq)]
 enum Mode {
     Decided,
+    /// A later pass, in which the controller didn't act.
+    Rechecked,
     Idle,
     Stopped,
 }
@@ -92,7 +95,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     places.draw_stages(&mut scene, board, mode);
     match mode {
         Mode::Stopped => draw_stopped(scene.painter(), places.middle, &frame),
-        _ => comparison::draw(&mut scene, board, places.middle, places.compare, mode),
+        _ => comparison::draw(&mut scene, board, places.middle, places.compare),
     }
 
     let column = draw_api_server(&mut scene, board, api_server);
@@ -117,7 +120,10 @@ fn mode_of(board: &Board) -> Mode {
     let is_decided = |(item, part): (&Rc<Item>, &Part)| {
         *part == Part::Stage(Stage::Watch) && !item.state.word.is_empty()
     };
-    if parts(board).any(is_decided) {
+    let frame = board.item(FRAME).map(|item| &item.model);
+    if matches!(frame, Some(Model::Frame(frame)) if frame.later_pass.is_some()) {
+        Mode::Rechecked
+    } else if parts(board).any(is_decided) {
         Mode::Decided
     } else if parts(board).any(|(_, part)| matches!(part, Part::Comparison(_))) {
         Mode::Idle
@@ -169,7 +175,7 @@ impl Loop {
         let (top, bottom) = (watch.center_y(), act.center_y());
         let radius = (queue.x - turn_x).min((bottom - top) / 2.0);
         let class = match mode {
-            Mode::Decided => format!("bold flush {}", Steel::Active.class()),
+            Mode::Decided | Mode::Rechecked => format!("bold flush {}", Steel::Active.class()),
             Mode::Idle => format!("bold flush {}", Steel::Idle.class()),
             Mode::Stopped => Look::Absent.class().into(),
         };
@@ -185,7 +191,7 @@ impl Loop {
             bottom = n(bottom),
         );
         let painter = scene.painter();
-        painter.path(turn, format!("wire {class}"));
+        painter.path(turn.clone(), format!("wire {class}"));
         painter.across(queue.right(), watch.x, top, format!("wire {class}"));
         painter.across(compare.right(), act.x, bottom, format!("wire {class}"));
         if mode != Mode::Stopped {
@@ -196,35 +202,35 @@ impl Loop {
         draw_head(painter, (between_x, top), (-1.0, 0.0), &class);
         draw_head(painter, (turn_x, (top + bottom) / 2.0), (0.0, 1.0), &class);
         draw_head(painter, (between_x, bottom), (1.0, 0.0), &class);
-        if mode != Mode::Decided {
+        if matches!(mode, Mode::Idle | Mode::Stopped) {
             return;
         }
 
-        // The key is the dot at the start of each path, which the style sheet moves to its end.
-        let legs = [
-            (step::WATCH, [(watch.x, top), (queue.right(), top)], "leftward"),
-            (step::QUEUE, [(turn_x, top + radius), (turn_x, bottom - radius)], "downward"),
-            (step::COMPARE, [(compare.right(), bottom), (act.x, bottom)], "rightward"),
-        ];
-        for (after, points, direction) in legs {
-            painter.at_step(after + 1, |it| it.line(&points, format!("work-key {direction}")));
-        }
+        let to_queue = [(watch.x, top), (queue.right(), top)];
+        let to_act = [(compare.right(), bottom), (act.x, bottom)];
+        painter.at_step(step::WATCH + 1, |painter| painter.traveler(&to_queue, ""));
+        painter.at_step(step::QUEUE + 1, |painter| painter.path(turn, "traveler"));
+        painter.at_step(step::COMPARE + 1, |painter| painter.traveler(&to_act, ""));
     }
 
     fn draw_stages(&self, scene: &mut Scene, board: &Board, mode: Mode) {
         for (item, part) in parts(board) {
             let Part::Stage(stage) = *part else { continue };
-            let (area, step) = match stage {
-                Stage::Watch => (self.watch, step::WATCH),
-                Stage::Queue => (self.queue, step::QUEUE),
-                Stage::Compare => (self.compare, step::COMPARE),
-                Stage::Act => (self.act, step::ACT),
+            let area = match stage {
+                Stage::Watch => self.watch,
+                Stage::Queue => self.queue,
+                Stage::Compare => self.compare,
+                Stage::Act => self.act,
             };
-            reveal(scene, mode, step, |scene| {
+            let draw = |scene: &mut Scene| {
                 scene.object(item, area, STAGE_RADIUS, &mut |painter, area| {
                     draw_stage(painter, area, item, stage, mode);
                 });
-            });
+            };
+            match (mode, stage) {
+                (Mode::Decided, Stage::Act) => scene.result_at_step(step::ACT, draw),
+                _ => draw(scene),
+            }
         }
     }
 }
@@ -340,7 +346,7 @@ impl Wires<'_> {
                     painter.line(&points, "wire bold flush is-active");
                     painter.circle(middle.0, middle.1, 7.0, "loop-event");
                 }
-                Mode::Decided | Mode::Idle => painter.wire(&points, Look::Normal),
+                Mode::Decided | Mode::Rechecked | Mode::Idle => painter.wire(&points, Look::Normal),
                 Mode::Stopped => {
                     painter.wire(&points, Look::Failed);
                     painter.failure(middle);
@@ -352,7 +358,7 @@ impl Wires<'_> {
     fn draw_write(&self, scene: &mut Scene, points: &[Point]) {
         reveal(scene, self.mode, step::WRITE, |scene| match self.mode {
             Mode::Decided => scene.painter().pointed(points, 15.0, "bold flush is-active"),
-            Mode::Idle => scene.painter().arrow(points, Look::Normal),
+            Mode::Rechecked | Mode::Idle => scene.painter().arrow(points, Look::Normal),
             Mode::Stopped => scene.painter().arrow(points, Look::Absent),
         });
     }

@@ -93,10 +93,7 @@ fn draw_client(scene: &mut Scene, board: &Board, kernel: &Kernel, plan: &Plan, p
         true => [(pill.center_x(), pill.bottom()), (pill.center_x(), packet.y)],
         false => [(pill.right(), pill.center_y()), (packet.x, pill.center_y())],
     };
-    match kernel.packet {
-        Some(_) => scene.painter().at_step(1, |painter| painter.request_arrow(&wire, Look::Ready)),
-        None => scene.painter().pointed(&wire, 8.0, "unused"),
-    }
+    Rules::draw_wire(scene.painter(), &wire, kernel.packet.as_ref().map(|_| rules::STEP_PACKET));
 
     let Some(send) = client.handle(HandleKind::Send) else { return };
     let label = t!("drawing-request-send");

@@ -15,9 +15,10 @@ use crate::text::width_of;
 const SUFFIX_LEN: usize = 5;
 
 impl Painter {
-    /// Draws the thick arrow of a request.
+    /// Draws the thick arrow of a request, along which its packet travels.
     pub(super) fn request_arrow(&mut self, points: &[Point], look: Look) {
         self.pointed(points, 12.0, &format!("carries flush {}", look.class()));
+        self.traveler(points, look.class());
     }
 
     /// Centers a label in an area. One that is too wide breaks at a space, or before its port.

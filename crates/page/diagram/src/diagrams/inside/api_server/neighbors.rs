@@ -89,12 +89,12 @@ pub(super) fn draw_object(scene: &mut Scene, parts: &Parts<'_>, area: Area) {
 
 /// Draws the response's status.
 pub(super) fn draw_status(scene: &mut Scene, request: Sent<'_>, area: Area) {
-    let step = request.model.rejected_at().map_or(RESPONSE_STEP, |stage| stage + 2);
-    scene.at_step(step, |scene| draw_tag(scene, request, area));
+    let step = request.model.ended_at().map_or(RESPONSE_STEP, |stage| stage + 2);
+    scene.result_at_step(step, |scene| draw_tag(scene, request, area));
 }
 
 fn draw_tag(scene: &mut Scene, request: Sent<'_>, area: Area) {
-    let fill = if request.model.rejected_at().is_some() { "fill-failed" } else { "fill-ready" };
+    let fill = if request.model.ended_at().is_some() { "fill-failed" } else { "fill-ready" };
     let status = &request.item.state.word;
 
     scene.object(request.item, area, 6.0, &mut |painter, area| {

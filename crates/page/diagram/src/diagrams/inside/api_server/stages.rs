@@ -66,7 +66,7 @@ impl Course {
 
     /// Places the stages from top to bottom.
     pub(super) fn down(component: Area, parts: &Parts<'_>) -> Course {
-        let is_rejected = parts.request.is_some_and(|it| it.model.rejected_at().is_some());
+        let is_rejected = parts.request.is_some_and(|it| it.model.ended_at().is_some());
         let band_h = match parts.request {
             _ if component.h < 300.0 => 0.0,
             None => 110.0,
@@ -132,13 +132,20 @@ impl Course {
         let class = format!("wire bold flush {}", Steel::Active.class());
 
         let mut points = entry.to_vec();
-        for stage in 0..=request.model.rejected_at().unwrap_or(STORAGE) {
+        for stage in 0..=request.model.ended_at().unwrap_or(STORAGE) {
             points.push(self.badge(stage));
             scene.painter().at_step(stage, |painter| painter.line(&points, class.clone()));
             points = vec![self.badge(stage)];
         }
 
-        if !parts.written_key().is_empty() {
+        if let Some(stage) = failed_after(request) {
+            let end = halfway(self.badge(stage), self.badge(stage + 1));
+            points.push(end);
+            scene.painter().at_step(stage + 1, |painter| {
+                painter.line(&points, class);
+                painter.badge(end, self.radius * 0.75, Badge::Refused);
+            });
+        } else if !parts.written_key().is_empty() {
             points.extend(exit);
             scene.painter().at_step(STAGES.len(), |painter| painter.line(&points, class));
         }
@@ -288,7 +295,7 @@ impl Course {
 
     /// Draws the API server's message for a request that it rejected, or else the short reason.
     fn draw_message(&self, scene: &mut Scene, request: Sent<'_>) {
-        let Some(stage) = request.model.rejected_at() else { return };
+        let Some(stage) = request.model.ended_at() else { return };
         let message = &request.item.state.note;
         if message.is_empty() || self.band.h < BAND_H {
             return;
@@ -311,7 +318,7 @@ impl Course {
     /// Draws the last rejected request on a line of its own. `side` is the column for its sender.
     pub(super) fn draw_rejection(&self, scene: &mut Scene, parts: &Parts<'_>, side: Option<Area>) {
         let Some(rejection) = parts.rejection.filter(|_| self.band.h > 0.0) else { return };
-        let Some(last) = rejection.model.rejected_at() else { return };
+        let Some(last) = rejection.model.ended_at() else { return };
 
         let y = self.band.bottom() - 15.0;
         let gate = |stage: usize| match self.badge(stage) {
@@ -323,7 +330,9 @@ impl Course {
             None if self.is_vertical => (gate(0).0, self.component.y),
             None => (self.band.x + 4.0, y),
         };
-        scene.painter().line(&[start, gate(last)], "wire flush steel-idle");
+        let between = failed_after(rejection).map(|stage| halfway(gate(stage), gate(stage + 1)));
+        let end = between.unwrap_or(gate(last));
+        scene.painter().line(&[start, end], "wire flush steel-idle");
 
         let reason =
             if parts.hides_causes { &rejection.model.action } else { &rejection.model.reason };
@@ -331,15 +340,18 @@ impl Course {
             self.draw_rejection_note(scene, rejection, reason);
         } else if let Some(side) = side {
             neighbors::draw_rejected_sender(scene, rejection, side, y);
-            self.draw_reason(scene.painter(), reason, gate(last), self.band.x);
+            self.draw_reason(scene.painter(), reason, end, self.band.x);
         } else {
             let caption_end = self.draw_rejection_caption(scene, rejection);
-            self.draw_reason(scene.painter(), reason, gate(last), caption_end);
+            self.draw_reason(scene.painter(), reason, end, caption_end);
         }
 
         for (stage, outcome) in rejection.model.outcomes.iter().enumerate().take(last + 1) {
-            let radius = if stage == last { 13.0 } else { 9.0 };
+            let radius = if *outcome == Outcome::Rejected { 13.0 } else { 9.0 };
             scene.painter().badge(gate(stage), radius, badge_of(*outcome));
+        }
+        if let Some(cross) = between {
+            scene.painter().badge(cross, 13.0, Badge::Refused);
         }
     }
 
@@ -397,6 +409,15 @@ impl Place {
             card: self.card.moved(dx, dy),
         }
     }
+}
+
+/// Returns the stage after which a request failed, if no stage rejected it.
+fn failed_after(request: Sent<'_>) -> Option<usize> {
+    request.model.ended_at().filter(|_| request.model.rejected_at().is_none())
+}
+
+fn halfway(from: Point, to: Point) -> Point {
+    (from.0.midpoint(to.0), from.1.midpoint(to.1))
 }
 
 fn badge_of(outcome: Outcome) -> Badge {

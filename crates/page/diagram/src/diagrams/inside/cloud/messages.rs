@@ -33,7 +33,7 @@ pub fn draw(scene: &mut Scene, board: &Board, plan: &Plan, provider: &Item, is_r
                 draw_message(scene, item, number, plan.lane(number), idle);
             }
             Part::Message(number, progress) => {
-                scene.at_step(2 * usize::from(number.saturating_sub(1)), |scene| {
+                scene.result_at_step(2 * usize::from(number.saturating_sub(1)), |scene| {
                     draw_message(scene, item, number, plan.lane(number), look_of(progress, idle));
                 });
             }

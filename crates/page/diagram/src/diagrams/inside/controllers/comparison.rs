@@ -4,7 +4,7 @@ use i18n::t;
 use protocol::Item;
 use protocol::model::inside::controllers::{Comparison, Part};
 
-use super::{Mode, parts, reveal, step};
+use super::{parts, step};
 use crate::area::Area;
 use crate::board::Board;
 use crate::painter::{Painter, n};
@@ -23,28 +23,21 @@ struct Row<'a> {
 }
 
 /// Draws the comparison as a bubble that points at the Compare stage.
-pub fn draw(scene: &mut Scene, board: &Board, area: Area, compare: Area, mode: Mode) {
+pub fn draw(scene: &mut Scene, board: &Board, area: Area, compare: Area) {
     let found = parts(board).find_map(|(item, part)| match part {
         Part::Comparison(comparison) => Some((item, comparison)),
         _ => None,
     });
     let Some((item, comparison)) = found else { return };
 
-    reveal(scene, mode, step::COMPARE, |scene| {
-        let (x, top, low) = (compare.center_x(), n(area.bottom() - 0.5), n(compare.y + 0.5));
-        let tail = format!(
-            "M{} {top}H{}L{} {low}H{}z",
-            n(x - 19.0),
-            n(x + 19.0),
-            n(x + 10.0),
-            n(x - 10.0)
-        );
-        scene.painter().path(tail, "steel-part");
+    let (x, top, low) = (compare.center_x(), n(area.bottom() - 0.5), n(compare.y + 0.5));
+    let tail =
+        format!("M{} {top}H{}L{} {low}H{}z", n(x - 19.0), n(x + 19.0), n(x + 10.0), n(x - 10.0));
+    scene.painter().path(tail, "steel-part");
 
-        scene.object(item, area, RADIUS, &mut |painter, area| {
-            painter.rounded(area, RADIUS, "steel-part");
-            draw_values(painter, area.padded((area.w * 0.04).min(16.0), 6.0), item, comparison);
-        });
+    scene.object(item, area, RADIUS, &mut |painter, area| {
+        painter.rounded(area, RADIUS, "steel-part");
+        draw_values(painter, area.padded((area.w * 0.04).min(16.0), 6.0), item, comparison);
     });
 }
 
@@ -73,7 +66,7 @@ fn draw_values(painter: &mut Painter, area: Area, item: &Item, comparison: &Comp
             let fill = if age_s >= grace_s { "steel-fill steel-failed" } else { "count-found" };
             let longest = grace_s.max(age_s);
             draw_bar(painter, limit, 0, grace_s, longest, "count-wanted");
-            draw_bar(painter, age, 0, age_s, longest, &format!("{fill} grows"));
+            draw_bar(painter, age, 0, age_s, longest, fill);
         }
         Comparison::Schedule { ref due, ref last_started } => {
             let rows = [

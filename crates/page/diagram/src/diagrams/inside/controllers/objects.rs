@@ -33,7 +33,7 @@ pub struct Ends {
     pub subject: Option<Area>,
     /// Whether a watch event triggered the reconcile, rather than a timer.
     pub has_event: bool,
-    /// The object that was written, or the one of several that is nearest to Act.
+    /// The object that was written, or the first of several.
     pub written: Option<Area>,
 }
 
@@ -62,10 +62,14 @@ pub fn draw(scene: &mut Scene, board: &Board, area: Area, is_narrow: bool) -> En
 
     let space = if is_split { beside } else { below.below(below.y + BRACKET_H) };
     let cells = draw_dependents(scene, board, &dependents, space);
-    if let (Some(subject), Some(top), false) = (ends.subject, cells.last(), is_split) {
-        draw_bracket(scene.painter(), subject, space.below(top.y - BRACKET_H), &dependents);
+    let grid = cells.iter().copied().reduce(Area::union);
+    if let (Some(subject), Some(grid), false) = (ends.subject, grid, is_split) {
+        draw_bracket(scene.painter(), subject, space.below(grid.y - BRACKET_H), &dependents);
     }
-    ends.written = cells.first().copied().filter(|_| dependents[0].1.write.is_some());
+
+    // The arrow can't reach the second column without crossing the first.
+    let written = cells.iter().zip(&dependents).filter(|(_, (_, object))| object.write.is_some());
+    ends.written = written.map(|(cell, _)| *cell).find(|cell| cell.x < space.x + GAP);
     ends
 }
 
@@ -154,7 +158,8 @@ fn draw_bracket(painter: &mut Painter, subject: Area, below: Area, dependents: &
     painter.line(&[(left, y + 6.0), (left, y), (right, y), (right, y + 6.0)], "stem");
 }
 
-/// Draws as many objects as fit, the written ones nearest to Act. Returns their places, from the bottom up.
+/// Draws as many objects as fit, the written ones first, and returns their places. While all Pods
+/// fit, each keeps its slot.
 fn draw_dependents(scene: &mut Scene, board: &Board, all: &[Drawn<'_>], area: Area) -> Vec<Area> {
     let are_pods = all.iter().all(|(item, _)| item.kind == Kind::Pod);
     let widest = all.iter().map(|(item, _)| width_of(&item.label, T12.bold())).fold(0.0, f64::max);
@@ -181,17 +186,31 @@ fn draw_dependents(scene: &mut Scene, board: &Board, all: &[Drawn<'_>], area: Ar
         );
     }
 
-    let rows = shown.len().div_ceil(columns);
+    let slot = |(item, _): &Drawn<'_>| {
+        let mut pods = board.children(item.parent.as_deref(), Kind::Pod);
+        pods.find(|pod| pod.item.key == item.key)
+            .map(|pod| pod.slot)
+            .filter(|slot| *slot < capacity(area))
+    };
+    let slots: Option<Vec<usize>> = shown.iter().map(slot).collect();
+    let slots = slots.unwrap_or_else(|| (0..shown.len()).collect());
+
+    let rows = slots.iter().max().map_or(1, |last| last / columns + 1);
     // A taller pill has a second line, and a larger font in which its name may not fit.
     let is_tight = are_pods && widest * 13.0 / 12.0 + 44.0 > (area.w + GAP) / columns as f64 - GAP;
     let height = ((area.h + GAP) / rows as f64 - GAP).min(if is_tight { 35.0 } else { 46.0 });
     let (grid, _) = area.split_bottom(rows as f64 * (height + GAP) - GAP, 0.0);
     let rows = grid.rows(&vec![1.0; rows], GAP).into_iter().rev();
     let cells: Vec<Area> = rows.flat_map(|row| row.columns(&vec![1.0; columns], GAP)).collect();
+    let cells: Vec<Area> = slots.into_iter().map(|slot| cells[slot]).collect();
 
     for (&(item, object), &cell) in shown.iter().zip(&cells) {
         let draw = |scene: &mut Scene| draw_dependent(scene, (item, object), cell);
-        if object.write.is_some() { scene.at_step(step::WRITTEN, draw) } else { draw(scene) }
+        match object.write.filter(|_| super::mode_of(board) == super::Mode::Decided) {
+            Some(Verb::Create) => scene.result_at_step(step::WRITTEN, draw),
+            Some(_) => scene.at_step(step::WRITTEN, draw),
+            None => draw(scene),
+        }
     }
     cells
 }

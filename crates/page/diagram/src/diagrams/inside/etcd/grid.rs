@@ -85,7 +85,7 @@ impl Grid {
                     self.draw_value(scene, item, value, row, free_from, is_shown)
                 };
                 if is_shown {
-                    scene.at_step(COMMIT_STEP, draw)
+                    scene.result_at_step(COMMIT_STEP, draw)
                 } else {
                     draw(scene)
                 }

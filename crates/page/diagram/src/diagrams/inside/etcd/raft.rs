@@ -195,7 +195,7 @@ fn draw_count(scene: &mut Scene, quorum: &Rc<Item>, area: Area, is_met: bool) {
     lines.extend(wrap(&quorum.state.word, area.w, size.ink(Ink::OnSteel), 2));
 
     let (area, _) = area.split_bottom(height_of(&lines), 0.0);
-    scene.at_step(COMMIT_STEP, |scene| {
+    scene.result_at_step(COMMIT_STEP, |scene| {
         scene.object(quorum, area, 6.0, &mut |painter, area| draw_lines(painter, area, &lines));
     });
 }

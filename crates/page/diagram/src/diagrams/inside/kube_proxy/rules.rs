@@ -17,7 +17,7 @@ use crate::style::{Anchor, Ink, T12, T13, T14, T15, T18};
 use crate::text::{fitting_style, width_of};
 
 /// The steps of the motion. Each rule that is tried takes one, from `STEP_PICK` on.
-const STEP_PACKET: usize = 1;
+pub const STEP_PACKET: usize = 1;
 const STEP_MATCH: usize = 2;
 const STEP_PICK: usize = 3;
 const STEP_REWRITE: usize = 6;
@@ -218,13 +218,11 @@ impl<'a> Rules<'a> {
         }
     }
 
-    /// Draws a wire that the packet takes at a step, or a thin one if it doesn't.
-    fn draw_wire(painter: &mut Painter, points: &[Point], step: Option<usize>) {
-        match step {
-            Some(step) => {
-                painter.at_step(step, |painter| painter.request_arrow(points, Look::Ready))
-            }
-            None => painter.pointed(points, 8.0, "unused"),
+    /// Draws a thin wire, which becomes thick at the step at which the packet takes it.
+    pub fn draw_wire(painter: &mut Painter, points: &[Point], step: Option<usize>) {
+        painter.pointed(points, 8.0, "unused");
+        if let Some(step) = step {
+            painter.at_step(step, |painter| painter.request_arrow(points, Look::Ready));
         }
     }
 
@@ -248,11 +246,9 @@ impl<'a> Rules<'a> {
                 T12.quiet(),
             );
         };
-        painter.at_step(STEP_PACKET, |painter| {
-            let text = draw_envelope(painter, area, width_of(&packet.to, T12.bold()));
-            let style = fitting_style(&packet.to, text.w, &[T14.bold(), T13.bold(), T12.bold()]);
-            painter.wrapped_label(text, &packet.to, style.ink(Ink::OnFill));
-        });
+        let text = draw_envelope(painter, area, width_of(&packet.to, T12.bold()));
+        let style = fitting_style(&packet.to, text.w, &[T14.bold(), T13.bold(), T12.bold()]);
+        painter.wrapped_label(text, &packet.to, style.ink(Ink::OnFill));
     }
 
     fn draw_entry(&self, scene: &mut Scene) {
@@ -315,6 +311,7 @@ impl<'a> Rules<'a> {
             }
             (Some(above), Some(step)) => painter.at_step(step, |painter| {
                 painter.line(&[(x, above.bottom()), (x, pick.y)], "wire carries flush is-ready");
+                painter.traveler(&[(x, above.bottom()), (x, pick.y)], Look::Ready.class());
                 let (x, anchor) = if self.plan.is_stacked {
                     (x + 9.0, Anchor::Left)
                 } else {
@@ -353,8 +350,9 @@ impl<'a> Rules<'a> {
             painter.label((x, y), pick.w, &odds, size.centered().ink(color));
         };
         match step {
-            Some(step) => painter
-                .at_step(step, |painter| draw(painter, "iptables-rule is-selected", Ink::Normal)),
+            Some(step) => painter.outline_at_step(step, |painter| {
+                draw(painter, "iptables-rule is-selected", Ink::Normal)
+            }),
             None => draw(painter, "iptables-rule", Ink::Quiet),
         }
     }
@@ -434,10 +432,10 @@ impl<'a> Rules<'a> {
             );
         };
         match self.step(STEP_PICK + 1) {
-            Some(step) => painter.at_step(step, |painter| {
-                draw(painter);
-                painter.failure((area.right() - 5.0, area.y + 1.0));
-            }),
+            Some(step) => {
+                painter.outline_at_step(step, draw);
+                painter.at_step(step, |it| it.failure((area.right() - 5.0, area.y + 1.0)));
+            }
             None => draw(painter),
         }
     }

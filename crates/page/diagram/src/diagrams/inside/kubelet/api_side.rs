@@ -58,7 +58,7 @@ impl<'a> Held<'a> {
             draw_assigned(scene, drawing, item, cards[0]);
         }
         if let Some(item) = self.status {
-            scene.at_step(STEP_STATUS + 1, |scene| draw_status(scene, item, cards[1]));
+            scene.result_at_step(STEP_STATUS + 1, |scene| draw_status(scene, item, cards[1]));
         }
         if let Some(item) = self.lease {
             draw_lease(scene, item, cards[2]);
