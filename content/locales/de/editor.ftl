@@ -12,3 +12,34 @@ live-diff-more-items =
     }
 advice-duplicate = `{ $name }` kommt zweimal vor. Entferne einen Eintrag oder trenne zwei Objekte mit einer Zeile `---`.
 advice-equals-sign = YAML verwendet einen Doppelpunkt statt `=`. Schreibe `{ $key }: { $value }`.
+
+## The Manifest pane.
+
+manifest-api-version = Die API-Gruppe und die Version, die diese Objektart definieren.
+manifest-new-value = { $mask } (neuer Wert)
+manifest-pods-match =
+    { $count ->
+        [0] Kein Pod passt zum Selector.
+        [one] 1 Pod passt.
+       *[other] { $count } Pods passen.
+    }
+manifest-nodes-match =
+    { $count ->
+        [0] Kein Node passt zum Selector.
+        [one] 1 Node passt.
+       *[other] { $count } Nodes passen.
+    }
+manifest-namespaces-match =
+    { $count ->
+        [0] Kein Namespace passt zum Selector.
+        [one] 1 Namespace passt.
+       *[other] { $count } Namespaces passen.
+    }
+manifest-port-closed = Die Pods lauschen nicht auf dem targetPort.
+manifest-port-undeclared = Kein Container deklariert den targetPort. Bei einer Nummer ist das optional.
+manifest-no-port-name = Kein Container hat für dieses Protokoll einen Port namens { $name }.
+manifest-no-service-port = Service { $name } hat den Port des Backends nicht.
+manifest-no-object = { $kind } { $name } existiert nicht.
+manifest-no-key = { $kind } { $name } hat keinen Schlüssel { $key }.
+manifest-no-volume = Kein Volume heißt { $name }.
+manifest-not-tolerated = Keine Toleration passt zum Taint { $key } auf { $node }.

@@ -19,7 +19,7 @@ const SERVER_MANAGED: &[&str] = &[
     "uid",
 ];
 /// The annotation in which `kubectl apply` stores the last applied manifest.
-const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+pub const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 /// Returns the cleaned-up text. JSON is converted to YAML.
 pub fn clean(text: &str) -> String {
@@ -142,7 +142,7 @@ fn end_of_json(text: &str) -> Option<usize> {
 }
 
 /// Removes the server-managed fields from an object.
-fn without_server_fields(mut object: Json) -> Json {
+pub fn without_server_fields(mut object: Json) -> Json {
     if is_live(
         object.get("metadata").into_iter().flat_map(|meta| meta.fields()).map(|(key, _)| &**key),
     ) {

@@ -77,7 +77,7 @@ fn differences(document: &Document, cluster: &Cluster) -> Vec<(String, String)> 
 }
 
 /// Returns whether a list item is the ServiceAccount token's volume or mount, which admission adds.
-fn is_injected(item: &Json) -> bool {
+pub fn is_injected(item: &Json) -> bool {
     item.get("name").and_then(Json::as_str).is_some_and(|name| name.starts_with("kube-api-access-"))
 }
 
@@ -98,11 +98,7 @@ fn differ(manifest: &Json, live: &Json, at: String, found: &mut Vec<(String, Str
     match (manifest, live) {
         (Json::Object(fields), Json::Object(_)) => {
             for (key, value) in fields.iter().filter(|(key, _)| &**key != "status") {
-                let path = match at.is_empty() {
-                    true => key.to_string(),
-                    false if key.contains(['.', '/']) => format!("{at}[{key}]"),
-                    false => format!("{at}.{key}"),
-                };
+                let path = crate::paths::field(&at, key);
                 match live.get(key) {
                     Some(other) => differ(value, other, path, found),
                     None => found.push((path, t!("live-diff-missing").into())),

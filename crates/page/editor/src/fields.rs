@@ -4,24 +4,62 @@
 //! list, `@resource` for names of live objects, or `-` for a server-managed field. `fields.txt` has
 //! the descriptions.
 
+use std::sync::LazyLock;
+
+use api::KindInfo;
 use api::schema::{Field, Schema, Ty};
+use base::BTreeMap;
+use i18n::t;
+
+type Rows = BTreeMap<&'static str, &'static str>;
+
+static VALUES: LazyLock<Rows> = LazyLock::new(|| rows("values.txt"));
+static DESCRIPTIONS: LazyLock<Rows> = LazyLock::new(|| rows("fields.txt"));
 
 /// Returns a field's entry in `values.txt`, or an empty string.
 pub fn values(schema: &Schema, field: &str) -> &'static str {
-    row("values.txt", schema, field).unwrap_or_default()
+    row(&VALUES, schema, field)
 }
 
 /// Returns a field's description, or an empty string.
 pub fn description(schema: &Schema, field: &str) -> &'static str {
-    row("fields.txt", schema, field).unwrap_or_default()
+    row(&DESCRIPTIONS, schema, field)
 }
 
-/// Looks up `Struct.field` in `file`, falling back to the bare field name.
-fn row(file: &str, schema: &Schema, field: &str) -> Option<&'static str> {
-    let rows = || assets::text(file).lines().filter_map(|line| line.split_once(": "));
-    let is_exact = |(name, _): &(&str, &str)| name.split_once('.') == Some((schema.name(), field));
-    let found = rows().find(is_exact).or_else(|| rows().find(|(name, _)| *name == field));
-    found.map(|(_, text)| text)
+/// Returns the innermost field on a path, as `kubectl explain` names it, and its description.
+pub fn describe(kind: &KindInfo, path: &str) -> (String, String) {
+    match path {
+        "apiVersion" => return (path.into(), t!("manifest-api-version").into()),
+        "kind" => return (path.into(), DESCRIPTIONS.get(kind.kind).copied().unwrap_or("").into()),
+        _ => {}
+    }
+
+    let mut ty = Ty::Struct(kind.schema);
+    let mut names = Vec::new();
+    let mut about = "";
+    for step in protocol::Field::steps(path) {
+        match ty {
+            Ty::List(inner) | Ty::Map(inner) => ty = *inner,
+            Ty::Struct(schema) => {
+                let Some(field) = schema.field(step) else { break };
+                names.push(step);
+                about = description(schema, step);
+                ty = field.ty;
+            }
+            _ => break,
+        }
+    }
+    (names.join("."), about.into())
+}
+
+fn rows(file: &str) -> Rows {
+    assets::text(file).lines().filter_map(|line| line.split_once(": ")).collect()
+}
+
+/// Looks up `Struct.field`, falling back to the bare field name.
+fn row(rows: &Rows, schema: &Schema, field: &str) -> &'static str {
+    let exact = rows.get(format!("{}.{field}", schema.name()).as_str());
+    exact.or_else(|| rows.get(field)).copied().unwrap_or_default()
 }
 
 /// Returns a field's type name, in the style of `kubectl explain`.
