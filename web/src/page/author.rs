@@ -51,11 +51,9 @@ impl Page {
         // Recording can replace the cluster, which resets the diagram's focus.
         let has_begun_recording = draft.is_recording && !previous.draft.is_recording;
         if draft.show != previous.draft.show || has_begun_recording {
-            let Subscription { view, focus, .. } =
-                draft.show.clone().unwrap_or(Subscription::new(View::Application, None));
-            self.view = view;
-            self.run.stage.focus.remove(&view);
-            self.run.stage.focus.extend(focus.map(|focus| (view, focus)));
+            self.show_step(
+                draft.show.clone().unwrap_or(Subscription::new(View::Application, None)),
+            );
         }
     }
 

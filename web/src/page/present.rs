@@ -134,8 +134,7 @@ impl Page {
         self.present.moved = false;
         self.present.spotlight = false;
 
-        self.view = bookmark.view;
-        self.run.stage.focus.extend(bookmark.focus.map(|focus| (bookmark.view, focus)));
+        self.show_step(protocol::Subscription::new(bookmark.view, bookmark.focus));
         self.run.stage.return_to_diagram();
         self.run.side.selected = None;
         self.run.side.inspection = None;
@@ -160,6 +159,14 @@ impl Page {
 
     fn bookmark(&self, branch: u32, at: Micros) -> Bookmark {
         let (view, name) = (self.view, name_of(&self.run.time.track, branch, at));
-        Bookmark { branch, at, view, focus: self.run.stage.focus.get(&view).cloned(), name }
+        let stage = &self.run.stage;
+        let shown = stage.subject.key.as_ref().and_then(|_| self.board(view).focus.clone());
+        Bookmark {
+            branch,
+            at,
+            view,
+            focus: shown.or_else(|| stage.focus.get(&view).cloned()),
+            name,
+        }
     }
 }

@@ -135,6 +135,7 @@ impl Page {
             }
             return;
         };
+        self.run.stage.select(&key);
         self.layout.sheet = MobilePanel::Why;
         self.layout.is_side_lent = false;
         // A selection must not hide the diagram in which the user is making it.
@@ -181,7 +182,7 @@ impl Page {
         if is_shown { self.run.side.problems.clone() } else { Rc::default() }
     }
 
-    /// Points the diagram at the problem behind its badge, unless an object is selected.
+    /// Points the diagram at the problem behind its badge. A relative of the subject comes first.
     pub(super) fn focus_on_problem(&mut self) {
         let (view, list) = (self.view, self.shown_problems());
         let mut keys = list.problems.iter().filter_map(|problem| match view {
@@ -252,6 +253,7 @@ impl Page {
 
     /// Selects an object without leaving the current diagram.
     fn open_object(&mut self, key: Key, intent: Intent) {
+        self.run.stage.select(&key);
         self.run.side.set_selected(Some(key));
         self.run.side.request =
             Some((self.run.side.request.map_or(0, |(number, _)| number + 1), intent));
@@ -301,6 +303,36 @@ mod tests {
 
         page.apply_side(SideAction::Close);
         assert!(!page.needs_side_panel());
+    }
+
+    #[test]
+    fn the_latest_step_selection_or_command_is_the_subject_of_every_diagram() {
+        use protocol::{Message, Subject, Subscription};
+        let check = |page: &Page, key: &str| {
+            assert!(page.subscriptions().iter().all(|it| it.subject.key.as_deref() == Some(key)));
+        };
+
+        let mut page = Page::default();
+        page.show_step(Subscription::new(View::Job, Some("job/default/a".into())));
+        check(&page, "job/default/a");
+
+        page.select(Some("pod/default/b#app".into()));
+        page.select(Some("part/etcd".into()));
+        check(&page, "pod/default/b");
+
+        page.receive(Message::Subject(Subject::object(Some("service/default/c".into()))));
+        page.show(View::Deployment);
+        check(&page, "service/default/c");
+    }
+
+    #[test]
+    fn the_next_tab_gets_the_object_that_was_shown() {
+        let mut page = Page { view: View::Pod, ..Page::default() };
+        let pod = Some("pod/default/web".to_owned());
+        Rc::make_mut(page.run.stage.boards.entry(View::Pod).or_default()).focus.clone_from(&pod);
+
+        page.apply_stage(crate::page::StageAction::Show(View::PodTimeline));
+        assert_eq!(page.subscriptions()[1].focus, pod);
     }
 
     #[test]

@@ -6,20 +6,23 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::{
     FollowState, Frame, GridOptions, Item, Key, Listing, ResilienceMessage, ResourceTable, Start,
-    Subscription, View,
+    Subject, Subscription, View,
 };
 
 use super::conceal::ShownBoard;
 use super::time::Displayed;
 use super::{BottomTab, Page, Pane, Screen};
 use crate::board::Board;
+use crate::panel::sidebar::{Destination, groups};
 
 /// The state of the diagram area for one run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StageState {
     /// The items of each view that the worker has sent. Components use [`Page::board`].
     pub(super) boards: BTreeMap<View, Rc<Board>>,
-    /// The object that each view was asked to focus on.
+    /// What the user is working on. The worker finds each diagram's nearest relative of it.
+    pub subject: Subject,
+    /// The object that each view was last asked to show, for when the subject leads to no other.
     pub focus: BTreeMap<View, Key>,
     /// The diagram items of the compared branch.
     pub(super) beside: Rc<Board>,
@@ -44,7 +47,7 @@ pub struct StageState {
 pub enum StageAction {
     /// Switches to a diagram.
     Show(View),
-    /// Switches to a diagram with exactly this focus, whatever is selected.
+    /// Switches to a diagram with this focus, or else with the subject.
     Open(View, Option<Key>),
     /// Opens a component that the user has clicked, or selects any other item.
     Click(Key),
@@ -80,6 +83,21 @@ impl StageState {
     pub(super) fn return_to_diagram(&mut self) {
         self.resources = None;
         self.shows_resilience = false;
+    }
+
+    /// Points a diagram at an object, which becomes the subject. With `None`, it shows its default.
+    pub(super) fn set_focus(&mut self, view: View, key: Option<Key>) {
+        self.focus.remove(&view);
+        self.focus.extend(key.clone().map(|key| (view, key)));
+        self.subject = Subject::object(key);
+    }
+
+    /// Makes a selected item the subject, unless it's a component, a hop or another part of a drawing.
+    pub(super) fn select(&mut self, key: &str) {
+        let object = key.split('#').next().unwrap_or(key);
+        if View::fitting(object).is_some() {
+            self.subject = Subject::object(Some(object.into()));
+        }
     }
 
     /// Keeps the previous step's diagrams on screen until this step's arrive.
@@ -139,6 +157,7 @@ impl Page {
             .map(|view| Subscription {
                 grid_options: self.grid_options,
                 view,
+                subject: self.run.stage.subject.clone(),
                 focus: self.run.stage.focus.get(&view).cloned().or_else(|| self.shared_focus(view)),
             })
             .collect()
@@ -155,21 +174,20 @@ impl Page {
         let stage = &mut self.run.stage;
         match action {
             StageAction::Show(view) => {
+                let previous = self.view;
                 self.show(view);
                 self.focus_on_problem();
+                self.continue_from_tab(previous);
             }
             StageAction::Open(view, focus) => self.open(view, focus),
             StageAction::Click(key) => self.click(key),
-            StageAction::Focus(view, key) if key.is_empty() => drop(stage.focus.remove(&view)),
-            StageAction::Focus(view, key) => drop(stage.focus.insert(view, key)),
+            StageAction::Focus(view, key) if key.is_empty() => stage.set_focus(view, None),
+            StageAction::Focus(view, key) => stage.set_focus(view, Some(key)),
             StageAction::FocusExample(view, key) => {
                 self.apply_stage(StageAction::Focus(view, key));
                 self.run.stage.example_command = self.last_command();
             }
-            StageAction::ShowObject(view, key) => {
-                self.show(view);
-                self.run.stage.focus.insert(view, key);
-            }
+            StageAction::ShowObject(view, key) => self.open(view, Some(key)),
             StageAction::Resources(listing) => {
                 if listing.is_none() {
                     stage.table = Rc::default();
@@ -201,12 +219,6 @@ impl Page {
         self.layout.view_tab = BottomTab::Diagram;
         self.layout.front = Pane::Diagram;
 
-        // The worker resolves the selection to an object that this diagram can show.
-        // The map's focus is its namespace filter, which a selection doesn't change.
-        // A component shows its latest decision, unless a link asks for another.
-        let takes_selection = view != View::Application && !view.is_inside();
-        let selected = self.run.side.selected.clone().filter(|_| takes_selection);
-        self.run.stage.focus.extend(selected.map(|key| (view, key)));
         if let Some(board) = self.run.stage.boards.get_mut(&view) {
             Rc::make_mut(board).fit();
         }
@@ -214,7 +226,34 @@ impl Page {
 
     fn open(&mut self, view: View, focus: Option<Key>) {
         self.show(view);
-        self.apply_stage(StageAction::Focus(view, focus.unwrap_or_default()));
+        match focus {
+            Some(key) => self.run.stage.set_focus(view, Some(key)),
+            None => drop(self.run.stage.focus.remove(&view)),
+        }
+    }
+
+    /// Switches to the diagram and the subject of a step.
+    pub(super) fn show_step(&mut self, step: Subscription) {
+        self.view = step.view;
+        self.run.stage.set_focus(step.view, step.focus);
+        // A component's focus may be only a filter for its decisions.
+        if step.subject.key.is_some() || step.view.is_inside() {
+            self.run.stage.subject = step.subject;
+        }
+    }
+
+    /// Keeps the object of the previous diagram, if that is another tab of the same row.
+    fn continue_from_tab(&mut self, previous: View) {
+        let tabs = [previous, self.view].map(Destination::Diagram);
+        if previous == self.view || !groups().any(|row| tabs.iter().all(|tab| row.contains(*tab))) {
+            return;
+        }
+
+        let stage = &mut self.run.stage;
+        let shown = stage.boards.get(&previous).and_then(|board| board.focus.clone());
+        if let Some(key) = shown.filter(|key| !key.starts_with("namespace/")) {
+            stage.focus.insert(self.view, key);
+        }
     }
 
     fn click(&mut self, key: Key) {
@@ -257,7 +296,7 @@ impl Page {
             .and_then(View::fitting)
             .filter(|view| free || *view == self.view)
         {
-            self.show(view);
+            self.open(view, self.run.side.selected.clone());
         }
     }
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use protocol::{LessonState, Subscription, TextNode};
+use protocol::{LessonState, TextNode};
 
 use super::{Activity, BottomTab, Page, Pane, Room};
 
@@ -34,12 +34,8 @@ impl Page {
 
         let is_same_view =
             is_same_step && previous.is_some_and(|previous| previous.show == lesson.show);
-        if let Some(Subscription { view, focus, .. }) =
-            lesson.show.clone().filter(|_| !is_same_view)
-        {
-            self.view = view;
-            self.run.stage.focus.remove(&view);
-            self.run.stage.focus.extend(focus.map(|focus| (view, focus)));
+        if let Some(show) = lesson.show.clone().filter(|_| !is_same_view) {
+            self.show_step(show);
         }
     }
 

@@ -64,6 +64,7 @@ fn outline(kind: Kind, name: &str, parent: Option<Key>, number: u32) -> Item {
         edges: Vec::new(),
         handles: Vec::new(),
         is_deletable: false,
+        is_subject: false,
     }
 }
 

@@ -26,6 +26,7 @@ pub fn item(key: &str, kind: Kind, parent: Option<&str>) -> Item {
         edges: vec![],
         handles: vec![],
         is_deletable: false,
+        is_subject: false,
     }
 }
 

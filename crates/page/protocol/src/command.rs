@@ -42,21 +42,45 @@ pub enum Start {
     },
 }
 
+/// What the user is working on. The latest step, selection or command sets it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Subject {
+    /// The object, which need not exist. For a request, it's the object that has the address.
+    pub key: Option<Key>,
+    /// Whether the subject is the user's latest network request.
+    pub is_request: bool,
+}
+
+impl Subject {
+    /// Creates the subject for an object, or for nothing.
+    pub fn object(key: Option<Key>) -> Subject {
+        Subject { key, is_request: false }
+    }
+}
+
 /// A diagram that the page wants updates for, and the object that it focuses on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Subscription {
     /// The diagram.
     pub view: View,
-    /// The object to focus on. With `None`, the worker chooses one.
+    /// The object to show unless the subject leads to another. With `None`, the worker chooses one.
     pub focus: Option<Key>,
+    /// The page's subject, which is the same for all diagrams.
+    #[serde(default)]
+    pub subject: Subject,
     /// Grid options, for diagrams that have a grid.
     pub grid_options: GridOptions,
 }
 
 impl Subscription {
-    /// Creates a subscription with the default grid options.
+    /// Creates a subscription without a subject, and with the default grid options.
     pub fn new(view: View, focus: Option<Key>) -> Subscription {
-        Subscription { view, focus, grid_options: GridOptions::default() }
+        Subscription {
+            view,
+            focus,
+            subject: Subject::default(),
+            grid_options: GridOptions::default(),
+        }
     }
 }
 

@@ -206,6 +206,9 @@ pub struct Item {
     pub handles: Vec<Handle>,
     /// Whether the object can have a Delete handle. See [`Item::delete_handle`].
     pub is_deletable: bool,
+    /// Whether the item is the page's subject, stands for it or contains it. It's never folded away.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_subject: bool,
 }
 
 impl Item {

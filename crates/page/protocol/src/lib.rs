@@ -57,7 +57,7 @@ pub use browser::{BrowserCommand, EXTERNAL_CLIENT, WebPage};
 pub use class::{
     Assigned, AssignmentOutline, ClassCommand, ClassLink, ClassMessage, GradingPart, Locks,
 };
-pub use command::{Clock, Command, Fault, Start, Subscription};
+pub use command::{Clock, Command, Fault, Start, Subject, Subscription};
 pub use course::{Course, FROM, FetchRequest, FetchResult, RemoteFile};
 pub use decision::{DecisionCommand, DecisionId};
 pub use editor::{Ask, EditorCommand, EditorMessage, EditorReply, Hint, Template};

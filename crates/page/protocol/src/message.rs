@@ -206,6 +206,8 @@ pub enum Message {
     },
     /// A command or an apply from the editor has created several workloads.
     WorkloadsCreated,
+    /// The user's command has named or changed an object, or sent a request.
+    Subject(crate::Subject),
     /// A response to an editor request.
     Editor(EditorMessage),
     /// A change in the run's files.

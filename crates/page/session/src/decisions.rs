@@ -160,6 +160,12 @@ impl Decisions {
         (self.linked.insert(view, latest) != Some(latest)).then_some(latest)
     }
 
+    /// Returns whether the user has sent a network request that no command links to yet.
+    pub fn has_new_request(&self, cluster: &Cluster) -> bool {
+        let latest = cluster.last_decided(&Query::all(Topic::Network).by_user());
+        latest.is_some_and(|latest| self.linked.get(&View::RequestPath) != Some(&latest))
+    }
+
     /// Keeps the next command from being linked to the decisions so far.
     pub fn skip_earlier(&mut self, cluster: &Cluster) {
         for view in LINKED_VIEWS {
@@ -172,7 +178,8 @@ impl Decisions {
         let Some(view) = self.pinned.as_ref().map(|pinned| pinned.view) else {
             return self.release(views);
         };
-        let find = |all: &[Subscription]| all.iter().find(|it| it.view == view).cloned();
+        let find =
+            |all: &[Subscription]| all.iter().find(|it| it.view == view).map(|it| it.focus.clone());
         if find(old).is_some_and(|old| Some(old) != find(new)) {
             self.release(views);
         }

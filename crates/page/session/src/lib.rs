@@ -43,6 +43,7 @@ mod second_cluster;
 mod sliced_seek;
 mod source;
 pub mod still;
+mod subject;
 mod suspend_data;
 mod terminal;
 #[cfg(test)]

@@ -80,6 +80,7 @@ impl CommandContext<'_> {
             }
         };
 
+        self.report_request(sender(&from), &url);
         let views = &mut self.run.views;
         match sender(&from).split_once('/') {
             Some((namespace, pod)) => views.request(at, &api::Key::new(namespace, pod), &trace),

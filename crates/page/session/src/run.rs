@@ -25,6 +25,7 @@ use crate::questions::QuestionThread;
 use crate::resume::PendingRestore;
 use crate::saving::LoadingBranch;
 use crate::scene::ScenePlayer;
+use crate::subject::LatestInput;
 
 /// The scenario that the page opens by default.
 pub(crate) const DEFAULT: &str = include_str!("default.yaml");
@@ -58,6 +59,8 @@ pub struct Run {
     pub(crate) background_commands: BTreeMap<usize, u32>,
     /// The number of workloads that each running command has created so far.
     pub created_workloads: BTreeMap<usize, usize>,
+    /// The input that may still set the page's subject.
+    pub(crate) latest_input: Option<LatestInput>,
     /// Commands still to replay, oldest first.
     pub replay: VecDeque<Entry>,
     /// Runs the recorded commands while a link or a run file opens.
@@ -380,6 +383,7 @@ impl Run {
             running_commands: BTreeMap::new(),
             background_commands: BTreeMap::new(),
             created_workloads: BTreeMap::new(),
+            latest_input: None,
             replay: VecDeque::new(),
             replayer: None,
             question: None,

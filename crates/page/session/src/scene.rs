@@ -20,7 +20,7 @@ use scenario::{Origin, Scene};
 
 use crate::Host;
 use crate::run::{Run, StartError, show};
-pub(crate) use player::ScenePlayer;
+pub(crate) use player::{COMMAND_ID_MIN, ScenePlayer};
 
 /// What the host keeps of the lecture from one step to the next.
 #[derive(Default)]

@@ -80,6 +80,10 @@ impl CommandContext<'_> {
                 self.run.running_commands.insert(session, OutputTarget::Line(id));
                 self.run.decisions.skip_earlier(&self.run.cluster);
                 self.change(input, Some(id));
+                // A scene's step has a subject of its own.
+                if id < crate::scene::COMMAND_ID_MIN {
+                    self.expect_subject(session);
+                }
                 self.printed();
                 self.send_prompt();
             }
@@ -114,6 +118,7 @@ impl CommandContext<'_> {
             self.out.extend(notices.into_iter().map(|text| Message::Notice { text }));
 
             self.change(input, Some(id));
+            self.expect_subject(session);
             self.printed();
         }
     }

@@ -17,6 +17,7 @@ mod pod_timeline;
 mod questions;
 mod replay;
 mod saving;
+mod subject;
 mod time_travel;
 mod true_pictures;
 mod values;

@@ -17,6 +17,7 @@ const CHANGES_SHARE: usize = 4;
 #[derive(Clone, Debug)]
 pub struct Canvas {
     view: View,
+    focus: Option<Key>,
     items: BTreeMap<Key, Item>,
     /// The page's version of each changed item. `changed` holds the order of the changes.
     before: BTreeMap<Key, Option<Item>>,
@@ -36,6 +37,7 @@ impl Canvas {
     pub fn new(view: View, focus: Option<Key>) -> Canvas {
         Canvas {
             view,
+            focus: focus.clone(),
             items: BTreeMap::new(),
             before: BTreeMap::new(),
             changed: VecDeque::new(),
@@ -54,6 +56,11 @@ impl Canvas {
         *self = Canvas { choices_changed: true, ..Canvas::new(self.view, focus) };
     }
 
+    /// Returns the object that the diagram is about.
+    pub fn focus(&self) -> Option<&Key> {
+        self.focus.as_ref()
+    }
+
     /// Adds or updates an item.
     pub fn put(&mut self, item: Item) {
         let old = match self.items.get_mut(&item.key) {
@@ -64,6 +71,11 @@ impl Canvas {
         self.note(item.key, old);
     }
 
+    /// Returns the diagram.
+    pub fn view(&self) -> View {
+        self.view
+    }
+
     /// Returns the keys of all items.
     pub fn keys(&self) -> impl Iterator<Item = &Key> {
         self.items.keys()
@@ -72,6 +84,23 @@ impl Canvas {
     /// Returns all items.
     pub fn items(&self) -> impl Iterator<Item = &Item> {
         self.items.values()
+    }
+
+    /// Returns the keys of an object's items, which differ in a `#` suffix.
+    pub fn items_of(&self, object: &str) -> impl Iterator<Item = &Key> {
+        self.keys().filter(move |key| key.split('#').next() == Some(object))
+    }
+
+    /// Marks the first of these objects that has an item as the subject, with the items around it.
+    pub fn mark_subject(&mut self, objects: &[Key]) {
+        let first = objects.iter().find_map(|object| self.items_of(object).next());
+        let around = std::iter::successors(first, |key| self.items.get(*key)?.parent.as_ref());
+        let marked: Vec<&Key> = around.take(self.items.len()).collect();
+
+        let stale = self.items.values().filter(|it| it.is_subject != marked.contains(&&it.key));
+        for item in stale.cloned().collect::<Vec<_>>() {
+            self.put(Item { is_subject: !item.is_subject, ..item });
+        }
     }
 
     /// Removes an item.

@@ -144,6 +144,7 @@ pub fn plain(key: &str, kind: Kind, label: &str) -> Item {
         edges: Vec::new(),
         handles: Vec::new(),
         is_deletable: false,
+        is_subject: false,
     }
 }
 

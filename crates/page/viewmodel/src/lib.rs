@@ -32,6 +32,7 @@ mod scale_up;
 mod service_requests;
 mod status;
 mod story;
+mod subject;
 mod trace;
 mod traffic;
 mod unexposed;

@@ -29,6 +29,7 @@ use crate::probes::Probed;
 use crate::problems::Problems;
 use crate::resources::{Resources, TableSource};
 use crate::scale_up::ScaleUp;
+use crate::subject::{self, Showing, Turn};
 use crate::traffic::Traffic;
 use crate::world::World;
 use crate::{changes, examples, external, write_markers};
@@ -47,6 +48,8 @@ pub struct Views {
     /// The subscribed diagrams, sorted by [`View`].
     open: Vec<Open>,
     choices_changed: bool,
+    /// The page's subject, and the owners that it had when it last existed.
+    lineage: Vec<Subject>,
     activity: ActivityLog,
     /// The number of API writes since the last frame.
     writes: usize,
@@ -67,7 +70,11 @@ struct Open {
     diagram: Box<dyn Diagram>,
     canvas: Canvas,
     /// The focus that the page requested.
+    focus: Option<Subject>,
+    /// That focus, or the object that the page's subject has led to since.
     wanted: Option<Subject>,
+    /// Whether the diagram has found its object for the subject, and keeps it while it exists.
+    is_settled: bool,
     grid_options: GridOptions,
     about: Subject,
     /// When `wanted` was last known to exist.
@@ -309,6 +316,28 @@ impl Views {
         (!open.about.kind.is_empty()).then_some(&open.about.key)
     }
 
+    /// Returns the object that the user is working on, which need not exist.
+    pub fn subject(&self) -> Option<&protocol::Key> {
+        self.world.subject.key.as_ref()
+    }
+
+    /// Returns the object that an open diagram was about in the last frame.
+    pub fn shown(&self, view: View) -> Option<protocol::Key> {
+        let open = self.open.iter().find(|open| open.entry.view == view)?;
+        open.canvas.focus().cloned().or_else(|| key_of_subject(open.wanted.as_ref()?))
+    }
+
+    /// Returns [`Views::shown`] and the keys of all items, if the diagram is open.
+    pub fn drawn(&self, view: View) -> Option<(Option<protocol::Key>, Vec<&protocol::Key>)> {
+        let open = self.open.iter().find(|open| open.entry.view == view)?;
+        Some((self.shown(view), open.canvas.keys().collect()))
+    }
+
+    /// Returns the object that one of the URLs or hosts is meant for, from a client in `namespace`.
+    pub fn addressed(&self, urls: &[String], namespace: &str) -> Option<protocol::Key> {
+        key_of_subject(&subject::addressed(&self.world, urls, namespace)?)
+    }
+
     /// Searches for objects that match a query.
     pub fn find(&self, text: &str) -> Found {
         crate::find::find(&self.world, text)
@@ -361,13 +390,15 @@ impl Views {
     /// Replaces the subscriptions. A newly subscribed diagram is sent in full in the next frame.
     pub fn subscribe(&mut self, wanted: &[Subscription]) {
         self.open.retain(|open| wanted.iter().any(|s| s.view == open.entry.view));
-        for Subscription { view, focus, grid_options } in wanted {
+        for Subscription { view, focus, grid_options, .. } in wanted {
             let asked = focus.as_deref().and_then(subject_of);
             match find(&mut self.open, *view) {
-                Some(open) if (&open.wanted, open.grid_options) == (&asked, *grid_options) => {}
+                Some(open) if (&open.focus, open.grid_options) == (&asked, *grid_options) => {}
                 // A cluster-wide diagram keeps its state.
                 Some(open) if open.entry.about.is_empty() => {
-                    (open.wanted, open.grid_options, open.dirty) = (asked, *grid_options, true);
+                    open.focus = asked;
+                    open.grid_options = *grid_options;
+                    open.return_to_focus();
                 }
                 Some(open) => *open = Open::new(*view, asked, *grid_options),
                 None => self.open.push(Open::new(*view, asked, *grid_options)),
@@ -375,6 +406,60 @@ impl Views {
         }
         base::sort::by_key(&mut self.open, |open| open.entry.view);
         self.choices_changed = true;
+
+        if let Some(visible) = wanted.last().filter(|it| it.subject != self.world.subject) {
+            self.set_subject(&visible.subject);
+        }
+    }
+
+    #[inline(never)]
+    fn set_subject(&mut self, subject: &protocol::Subject) {
+        self.world.subject = subject.clone();
+        self.lineage = subject.key.as_deref().and_then(subject_of).into_iter().collect();
+
+        let is_cleared = *subject == protocol::Subject::default();
+        for open in &mut self.open {
+            open.is_settled = false;
+            open.dirty = true;
+            open.canvas.mark_subject(&[]);
+            if is_cleared || (open.focus.is_some() && open.focus.as_ref() == self.lineage.first()) {
+                open.return_to_focus();
+            }
+        }
+    }
+
+    /// Points the diagrams at the subject. The first screen has none, so this code can load later.
+    #[inline(never)]
+    fn turn_to_subject(&mut self) {
+        let world = &self.world;
+        if let Some(subject) = self.lineage.first().filter(|it| world.contains(it)) {
+            self.lineage = subject::lineage(world, subject);
+        }
+
+        for open in self.open.iter_mut().filter(|open| open.is_due(self.now)) {
+            let is_gone = open.wanted.as_ref().is_some_and(|wanted| !world.contains(wanted));
+            if open.is_settled && !is_gone {
+                continue;
+            }
+
+            let key = world.subject.key.as_deref().unwrap_or_default();
+            let has_subject = !is_gone && open.canvas.items_of(key).next().is_some();
+            let showing = Showing { entry: open.entry, object: open.object(), has_subject };
+            match subject::turn(world, &self.lineage, &showing) {
+                Turn::Stay => open.is_settled = true,
+                Turn::To(object) => {
+                    open.is_settled = !subject::follows_pods(open.entry.view);
+                    self.choices_changed |= open.wanted.as_ref() != Some(&object);
+                    open.wanted = Some(object);
+                }
+                // A relative that is gone leaves no placeholder, because nobody has asked for it.
+                Turn::Unrelated if is_gone && open.wanted != open.focus => {
+                    open.return_to_focus();
+                    self.choices_changed = true;
+                }
+                Turn::Unrelated => {}
+            }
+        }
     }
 
     /// Keeps the records that [`Views::frame`] keeps, but draws nothing and looks for no problems.
@@ -432,6 +517,10 @@ impl Views {
             self.refresh(View::Cluster);
         }
 
+        if !self.lineage.is_empty() {
+            self.turn_to_subject();
+        }
+
         let choices_changed = std::mem::take(&mut self.choices_changed);
         let mut frames = Vec::new();
         for open in &mut self.open {
@@ -444,7 +533,8 @@ impl Views {
             }
 
             let mut answer = None;
-            if open.due(self.now) {
+            if open.is_due(self.now) {
+                (open.dirty, open.drawn) = (false, self.now);
                 let cx = DiagramContext {
                     world: &self.world,
                     now: self.now,
@@ -467,6 +557,10 @@ impl Views {
                 if !view.is_inside() {
                     mark_last_reports(&self.world, &mut open.canvas, &mut summary);
                 }
+                if let Some(key) = &self.world.subject.key {
+                    subject::mark(&self.world, key, &self.lineage, &mut open.canvas);
+                }
+
                 summary.text = with_short_names(&summary.text);
                 summary.example = examples::offer(view, &self.world).map(Box::new);
                 if open.answer.as_ref() != Some(&summary) {
@@ -525,7 +619,9 @@ impl Open {
             entry,
             diagram: entry.draws.open(),
             canvas: Canvas::new(view, None),
+            focus: wanted.clone(),
             wanted,
+            is_settled: false,
             grid_options,
             about: Subject::default(),
             wanted_seen: None,
@@ -536,13 +632,23 @@ impl Open {
         }
     }
 
-    fn due(&mut self, now: Instant) -> bool {
-        let ticked = self.entry.ticks.is_some_and(|every| now.since(self.drawn) >= every);
-        if !self.dirty && !ticked {
-            return false;
+    fn is_due(&self, now: Instant) -> bool {
+        self.dirty || self.entry.ticks.is_some_and(|every| now.since(self.drawn) >= every)
+    }
+
+    /// Returns the object that the diagram is about, or is asked to be.
+    fn object(&self) -> Option<&Subject> {
+        if self.about.kind.is_empty() { self.wanted.as_ref() } else { Some(&self.about) }
+    }
+
+    /// Forgets where the subject has led.
+    fn return_to_focus(&mut self) {
+        if self.wanted != self.focus {
+            self.wanted.clone_from(&self.focus);
+            self.wanted_seen = None;
         }
-        (self.dirty, self.drawn) = (false, now);
-        true
+        self.is_settled = false;
+        self.dirty = true;
     }
 
     /// Chooses the diagram's focus: the best fit for the requested object, else the current focus,
@@ -573,6 +679,8 @@ impl Open {
                 canvas: Canvas::new(self.entry.view, key),
                 about,
                 absence,
+                focus: self.focus.take(),
+                is_settled: self.is_settled,
                 wanted_seen: self.wanted_seen,
                 ..Open::new(self.entry.view, self.wanted.take(), self.grid_options)
             };

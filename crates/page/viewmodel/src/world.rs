@@ -23,6 +23,8 @@ pub struct World {
     pub worst_problem: Option<protocol::Answer>,
     /// What else keeps the cluster from being called healthy.
     pub caveat: Option<protocol::Answer>,
+    /// What the user is working on.
+    pub subject: protocol::Subject,
     objects: BTreeMap<&'static str, BTreeMap<Key, Object>>,
     /// The objects that each controller owns, by the owner's kind and key.
     owned: HashMap<(&'static str, Key), BTreeSet<(&'static str, Key)>>,
@@ -102,6 +104,11 @@ impl World {
     /// Returns an untyped object by kind and key.
     pub fn object(&self, kind: &str, key: &Key) -> Option<&Object> {
         self.objects.get(kind)?.get(key)
+    }
+
+    /// Returns whether an object exists.
+    pub fn contains(&self, object: &Subject) -> bool {
+        self.object(object.kind, &object.key).is_some()
     }
 
     /// Returns a typed object by key.

@@ -68,7 +68,9 @@ pub use replayer::{Difference, Replayer, Verification};
 pub use report::{Report, ReportError, Seen};
 pub use scene::{Scene, SceneStep, Skip, StepFuture, StepFutures, StepReport, without_change};
 pub use script::{Script, ScriptError, ScriptOutput};
-pub use session::{LessonProgress, LessonSession, ReplacedCommand, Session, SkipRecord};
+pub use session::{
+    LessonProgress, LessonSession, ReplacedCommand, Session, SkipRecord, object_named_by,
+};
 pub use short::short;
 pub use simulation::{CheckContext, History};
 pub use terminal::RunningCommand;

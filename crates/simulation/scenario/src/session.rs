@@ -8,6 +8,7 @@ mod progress;
 mod render;
 mod skip_record;
 mod step;
+mod subject;
 mod task;
 
 use std::cell::OnceCell;
@@ -24,6 +25,7 @@ use crate::world::World;
 use display::StepDisplay;
 use step::OpenStep;
 
+pub use mentions::object_named_by;
 pub use progress::LessonProgress;
 pub use skip_record::{ReplacedCommand, SkipRecord};
 

@@ -45,6 +45,7 @@ pub fn component(key: &str, problems: &[ClusterProblem]) -> Option<Item> {
         model: Model::None,
         handles: Vec::new(),
         is_deletable: false,
+        is_subject: false,
     })
 }
 

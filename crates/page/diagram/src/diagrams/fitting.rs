@@ -36,12 +36,13 @@ pub fn priority(item: &Item) -> u8 {
 }
 
 /// Moves items into the `first` positions if those are free or hold an item of lower priority. All
-/// other items stay where they are.
+/// other items stay where they are. The subject has the highest priority.
 pub fn promote(slots: &mut Slots<'_>, first: usize, priority: &dyn Fn(&Item) -> u8) {
     if slots.len() <= first {
         return;
     }
-    let mut ranks: Vec<_> = slots.iter().map(|slot| slot.map(|item| priority(item))).collect();
+    let mut ranks: Vec<_> =
+        slots.iter().map(|slot| slot.map(|item| (item.is_subject, priority(item)))).collect();
     for from in first..slots.len() {
         let lowest = (0..first).min_by_key(|at| ranks[*at]);
         if let Some(to) = lowest.filter(|to| ranks[*to] < ranks[from]) {

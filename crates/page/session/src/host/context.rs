@@ -57,6 +57,7 @@ impl CommandContext<'_> {
         let session = self.run.cluster.sessions();
         self.run.running_commands.insert(session, OutputTarget::Editor(yaml.into(), Vec::new()));
         self.change(input, None);
+        self.expect_subject(session);
         self.printed();
     }
 
@@ -81,6 +82,7 @@ impl CommandContext<'_> {
         let is_live = self.run.suspended.is_none();
         for output in self.run.cluster.take_printed() {
             self.count_workloads(output.session, &output.reports, output.done.is_some());
+            self.report_subject(&output);
             match self.run.running_commands.get_mut(&output.session) {
                 Some(OutputTarget::Line(id)) => {
                     let id = *id;

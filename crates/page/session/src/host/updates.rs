@@ -147,7 +147,9 @@ impl Host {
     /// Returns the visible diagram in the form that share links store.
     pub(crate) fn shown(&self) -> Option<ViewSpec> {
         let shown = self.views.last()?;
-        let focus = shown.focus.as_deref().map(Into::into);
+        let has_turned = shown.subject.key.is_some() && shown.subject.key != shown.focus;
+        let relative = if has_turned { self.run.as_ref()?.views.shown(shown.view) } else { None };
+        let focus = relative.as_deref().or(shown.focus.as_deref()).map(Into::into);
         Some(ViewSpec { diagram: shown.view.row().name.into(), focus })
     }
 

@@ -16,7 +16,7 @@ use crate::run::Run;
 /// How many real seconds a skipped wait takes, so that the audience sees the time pass.
 const SKIP_SECS: f64 = 2.5;
 /// The first ID of a step's terminal commands. The page counts its own from 1.
-const COMMAND_ID_MIN: u32 = 1 << 30;
+pub(crate) const COMMAND_ID_MIN: u32 = 1 << 30;
 
 /// The progress through one step.
 pub(crate) struct ScenePlayer {

@@ -21,6 +21,8 @@ pub(crate) struct Page {
     pub(crate) host: Host,
     pub(super) wall: Cell<f64>,
     pub(crate) items: BTreeMap<View, BTreeMap<String, Item>>,
+    /// The subject that a command has set last.
+    pub(crate) subject: protocol::Subject,
     pub(crate) terminal: String,
     pub(crate) code: Option<i32>,
     pub(crate) applied: (Vec<String>, Vec<Problem>),
@@ -96,6 +98,7 @@ impl Page {
     fn receive(&mut self) {
         for message in self.host.take() {
             match message {
+                Message::Subject(subject) => self.subject = subject,
                 Message::Frame(frame) => self.receive_frame(*frame),
                 Message::Terminal(TerminalMessage::Printed { id, text, code, .. }) => {
                     self.terminal.push_str(&text);

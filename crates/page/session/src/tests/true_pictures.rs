@@ -106,14 +106,22 @@ pub(crate) fn check_board(cluster: &Cluster, view: View, board: &Board) -> Tally
 
 /// Returns the diagrams that a page would get on opening the cluster.
 pub(crate) fn boards(cluster: &Cluster, subscriptions: &[Subscription]) -> Vec<(View, Board)> {
+    boards_since(cluster, cluster, subscriptions)
+}
+
+/// Like [`boards`]. A component's diagram also finds the decisions since the state `earlier`.
+pub(crate) fn boards_since(
+    earlier: &Cluster,
+    cluster: &Cluster,
+    subscriptions: &[Subscription],
+) -> Vec<(View, Board)> {
     let mut cluster = cluster.clone();
     let mut feed = Feed::open(&mut cluster);
     let mut views = Views::default();
     views.subscribe(subscriptions);
     feed.drain(&mut cluster, &mut views, &mut History::default());
 
-    // A component's diagram has no history here, so it shows its state without a decision.
-    let past = history::RunHistory::new(&cluster, "main");
+    let past = history::RunHistory::new(earlier, "main");
     let displayed =
         Displayed { cluster: &mut cluster, feed: &feed, past: &past, branch: past.live() };
     let (frames, _) = Decisions::default().frame(&mut views, displayed);

@@ -63,7 +63,10 @@ impl Diagram {
         want: &str,
     ) -> Scene {
         let (grid_options, focus) = (GridOptions { colour, group }, focus.map(Into::into));
-        self.views.subscribe(&[Subscription { view: View::AllNodes, focus, grid_options }]);
+        self.views.subscribe(&[Subscription {
+            grid_options,
+            ..Subscription::new(View::AllNodes, focus)
+        }]);
         self.now += Duration::secs(1);
         self.views.pass(self.now);
         self.views.frame(&NoFacts).0.iter().for_each(|frame| self.board.apply(frame));

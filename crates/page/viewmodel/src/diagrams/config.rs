@@ -127,7 +127,8 @@ pub fn is_referenced(world: &World, subject: &Subject) -> bool {
     matches!(subject.kind, "ConfigMap" | "Secret") && pods.any(|(_, pod)| refers_to(pod, subject))
 }
 
-fn refers_to(pod: &Pod, subject: &Subject) -> bool {
+/// Returns whether a Pod refers to a ConfigMap or Secret.
+pub fn refers_to(pod: &Pod, subject: &Subject) -> bool {
     !references::of_pod(pod, subject, &[]).is_empty()
 }
 

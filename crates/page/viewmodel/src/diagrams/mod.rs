@@ -40,14 +40,15 @@ use protocol::{Answer, GridOptions, Help, Item, Pulse, StatusIcon, View};
 use crate::canvas::Canvas;
 use crate::facts::Facts;
 use crate::pod_lifecycles::PodLifecycles;
+use crate::subject::{Family, lineage};
 use crate::traffic::Traffic;
 use crate::world::{ChangedObject, World};
 
 pub(crate) use application::dependencies::DependencyTracker;
 pub use application::observed::ObservedCalls;
 pub(crate) use bounded::is_system;
-pub(crate) use config::is_referenced;
 pub use config::shown as settings_shown;
+pub(crate) use config::{is_referenced, refers_to};
 pub(crate) use labels::CLIENTS;
 pub(crate) use namespace::extensions::is_extension;
 pub(crate) use network_policy::describe_allowed;
@@ -77,7 +78,7 @@ pub struct DiagramContext<'a> {
     pub pod_lifecycles: &'a PodLifecycles,
     /// The object that the diagram focuses on.
     pub about: &'a Subject,
-    /// The object that the user asked to see, which may differ from `about`.
+    /// The page's subject, its nearest relative or the requested focus. It may differ from `about`.
     pub wanted: Option<&'a Subject>,
     /// The grid options.
     pub grid_options: GridOptions,
@@ -424,27 +425,15 @@ impl Entry {
     /// Returns the best subject for showing `asked`: the object itself, one of its owners, its
     /// namespace, or a related object.
     pub fn fitting(&self, world: &World, asked: &Subject) -> Option<Subject> {
-        let fits = |subject: &Subject| {
-            self.about.contains(&subject.kind) && world.object(subject.kind, &subject.key).is_some()
-        };
-        let mut up = asked.clone();
-        loop {
-            if fits(&up) {
-                return Some(up);
-            }
-            match world.controller(&up) {
-                Some(owner) => up = owner,
-                None => break,
-            }
-        }
         let space = Subject { kind: "Namespace", key: Key::new("", asked.key.namespace.clone()) };
-        if fits(&space) {
-            return Some(space);
+        let mut above = lineage(world, asked).into_iter().chain([space]);
+        let found = above.find(|it| self.about.contains(&it.kind) && world.contains(it));
+        if found.is_some() || !world.contains(asked) {
+            return found;
         }
-        let near = self.choices(world).into_iter().find(|choice| {
-            choice.key.namespace == asked.key.namespace && relates(world, choice, asked)
-        });
-        near.filter(fits)
+
+        let family = Family::of(world, asked);
+        self.choices(world).into_iter().find(|choice| family.includes(choice))
     }
 }
 
@@ -469,19 +458,6 @@ fn system_rank(world: &World, subject: &Subject) -> u8 {
 
 /// The namespace of the Ingress controller add-on.
 const ADDON: &str = "ingress-nginx";
-
-/// Returns whether `asked` owns `choice` or its owner, or is a Pod that the Service `choice` selects.
-fn relates(world: &World, choice: &Subject, asked: &Subject) -> bool {
-    let owners = std::iter::successors(world.controller(choice), |owner| world.controller(owner));
-    if owners.take(2).any(|owner| owner == *asked) {
-        return true;
-    }
-    let service = world.get::<api::core::v1::Service>(&choice.key);
-    let service = service.filter(|_| choice.kind == "Service");
-    let pod = world.get::<api::core::v1::Pod>(&asked.key).filter(|_| asked.kind == "Pod");
-    let (Some(service), Some(pod)) = (service, pod) else { return false };
-    service.selects(&pod.metadata.labels)
-}
 
 /// Creates a summary without a status icon.
 pub fn says(text: impl Into<String>) -> Answer {

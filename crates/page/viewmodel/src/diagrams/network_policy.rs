@@ -17,12 +17,14 @@ use base::Str;
 use i18n::t;
 use network::{HopKind, Outcome, Payload, Trace};
 use protocol::model::network_policy::{Check, Connection, Policy};
-use protocol::{Answer, Edge, Gauge, Help, Item, Kind, Model, Overflow, StatusIcon};
+use protocol::{Answer, Edge, Field, Gauge, Help, Item, Kind, Model, Overflow, StatusIcon};
 
 use super::bounded::{dropped_item, has_problem, listing, truncate};
 use super::{DiagramContent, DiagramContext, create, help, in_namespace, marked, says, shortened};
-use crate::item::{fact, of_object, plain, state};
+use crate::item::{fact, of_object, plain, state, subject_of};
+use crate::subject::concerns;
 use crate::traffic::Refusal;
+use crate::world::World;
 pub use describe::describe_allowed;
 use peers::Peer;
 
@@ -69,7 +71,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let first_group = peers.iter().take_while(|peer| peer.item.kind != Kind::Pod).count();
     let pairs = pairs(cx, &peers);
     let (chosen, answer) = answer(cx, &peers, &pairs, complete);
-    let mut groups = ranked_groups(&peers, first_group..peers.len(), &pairs, chosen);
+    let mut groups = ranked_groups(cx.world, &peers, first_group..peers.len(), &pairs, chosen);
     let hidden = groups.split_off(GROUPS_SHOWN.min(groups.len()));
     let failing = hidden.iter().filter(|group| has_problem(peers[**group].item.state.mark));
     let dropped = Overflow {
@@ -91,7 +93,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         if ranks[pair.from].is_some() && ranks[pair.to].is_some() {
             let checks = (chosen == Some(i)).then(|| direction_checks(cx, &peers, pair));
             let handles = Vec::from_iter(handles::of_pair(cx.world, &peers, pair));
-            items.push(Item { handles, ..cell(&peers, pair, checks.unwrap_or_default()) });
+            items.push(Item { handles, ..cell(cx, &peers, pair, checks.unwrap_or_default()) });
         }
     }
     items.extend(namespace_item(cx, &pairs, complete));
@@ -130,10 +132,11 @@ fn policy_item(key: &Key, policy: &NetworkPolicy) -> Item {
 }
 
 /// Sorts the Pod groups by how much they belong in a matrix that can't hold them all. First come
-/// the ends of the `chosen` pair, the group with the most denied connections and the one with the
-/// fewest, which is usually the one that a policy allows. Failing groups follow, then the rest by
-/// denied connections.
+/// the subject's groups, the source and the destination of the `chosen` pair, the group with the most
+/// denied connections and the one with the fewest, which is usually the one that a policy allows.
+/// Failing groups follow, then the rest by denied connections.
 fn ranked_groups(
+    world: &World,
     peers: &[Peer],
     groups: Range<usize>,
     pairs: &[Pair],
@@ -147,12 +150,24 @@ fn ranked_groups(
     let by_denials = |group: &usize| denials[*group];
     let most = groups.clone().max_by_key(by_denials).filter(|group| denials[*group] > 0);
     let fewest = groups.clone().min_by_key(by_denials).filter(|_| most.is_some());
+    let subject = world.subject.key.as_deref().and_then(subject_of);
     let mut groups: Vec<usize> = groups.collect();
     base::sort::by_key(&mut groups, |&group| {
+        let pod = peers[group].pods.first().and_then(|(key, _)| world.get(key));
+        let is_subject =
+            subject.as_ref().zip(pod).is_some_and(|(it, pod)| concerns(world, it, pod));
+        let is_source = chosen.is_some_and(|at| pairs[at].from == group);
         let is_chosen = chosen.is_some_and(|at| [pairs[at].from, pairs[at].to].contains(&group));
         let is_extreme = [most, fewest].contains(&Some(group));
         let is_failing = has_problem(peers[group].item.state.mark);
-        std::cmp::Reverse((is_chosen, is_extreme, is_failing, denials[group]))
+        std::cmp::Reverse((
+            is_subject,
+            is_source,
+            is_chosen,
+            is_extreme,
+            is_failing,
+            denials[group],
+        ))
     });
     groups
 }
@@ -230,7 +245,7 @@ pub fn denied(trace: &Trace) -> Option<&Str> {
 }
 
 /// Returns the matrix cell for a pair of peers. A cell with `checks` is highlighted.
-fn cell(peers: &[Peer], pair: &Pair, checks: Vec<Check>) -> Item {
+fn cell(cx: &DiagramContext<'_>, peers: &[Peer], pair: &Pair, checks: Vec<Check>) -> Item {
     let from = &peers[pair.from].item;
     let to = &peers[pair.to].item;
     let open_ports: Vec<String> = pair
@@ -271,7 +286,8 @@ fn cell(peers: &[Peer], pair: &Pair, checks: Vec<Check>) -> Item {
         item.state.mark = StatusIcon::Failed;
         item.facts.push(fact(direction, check.reason.as_str()));
     }
-    item.model = Model::Connection(Connection { only_ports, checks });
+    let rules = [rules(cx, &peers[pair.from], "Egress"), rules(cx, &peers[pair.to], "Ingress")];
+    item.model = Model::Connection(Connection { only_ports, checks, rules });
 
     if peers[pair.from].item.kind == Kind::Client {
         let through =
@@ -279,6 +295,20 @@ fn cell(peers: &[Peer], pair: &Pair, checks: Vec<Check>) -> Item {
         item.facts.extend(through);
     }
     item
+}
+
+/// Returns the fields that decide a peer's traffic in one direction.
+fn rules(cx: &DiagramContext<'_>, peer: &Peer, direction: &str) -> Vec<Field> {
+    let field = |(key, policy): (&Key, &NetworkPolicy)| {
+        let path = match direction {
+            "Ingress" if !policy.spec.ingress.is_empty() => "spec.ingress",
+            "Egress" if !policy.spec.egress.is_empty() => "spec.egress",
+            // Without rules, naming the direction denies everything.
+            _ => "spec.policyTypes",
+        };
+        Field::new(&format!("networkpolicy/{key}"), path)
+    };
+    handles::selecting(cx.world, peer, direction).take(POLICIES_MAX).map(field).collect()
 }
 
 /// Returns the verdict and its reason for the source's egress and the destination's ingress.

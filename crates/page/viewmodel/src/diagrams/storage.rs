@@ -18,6 +18,7 @@ use protocol::{Answer, Fit, Item, Kind, Model, StatusIcon, Tag};
 use self::focus::Featured;
 use super::bounded::{dropped_item, has_problem, listing, truncate};
 use super::{Diagram, DiagramContext, amount};
+use crate::absence::Absence;
 use crate::canvas::Canvas;
 use crate::item::{fact, of_object, state};
 use crate::world::World;
@@ -42,18 +43,28 @@ pub struct Storage {
     focus: Option<protocol::Key>,
 }
 
-impl Diagram for Storage {
-    fn draw(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer {
-        let users = users(cx.world);
-        self.featured = focus::choose(cx, &users, self.featured.as_ref());
-
-        let featured = self.featured.as_ref();
-        let focus = featured.and_then(|featured| featured.focus(cx.world));
+impl Storage {
+    fn set_focus(&mut self, focus: Option<protocol::Key>, canvas: &mut Canvas) {
         if focus != self.focus {
             canvas.refocus(focus.clone());
             self.focus = focus;
         }
+    }
+}
 
+impl Diagram for Storage {
+    fn draw(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer {
+        let users = users(cx.world);
+        if let Some(claim) = focus::awaited(cx, &users) {
+            self.set_focus(crate::item::key_of_subject(claim), canvas);
+            canvas.set_choices(focus::choices(cx.world, &users, None));
+            return Absence::Missing.draw(claim, canvas);
+        }
+        self.featured = focus::choose(cx, &users, self.featured.as_ref());
+
+        self.set_focus(self.featured.as_ref().and_then(|it| it.focus(cx.world)), canvas);
+
+        let featured = self.featured.as_ref();
         let mut items = featured.map(|it| chain::items(cx, &users, it)).unwrap_or_default();
         add_others(cx, &users, &mut items);
 

@@ -7,12 +7,13 @@ use protocol::model::namespace::EXTENSION_KINDS;
 use protocol::{Key, StepTask, Subscription, View};
 
 use super::mentions::{self, COMPONENT, Mention};
-use super::task;
+use super::{subject, task};
 use crate::check::Check;
 use crate::file::{Scenario, Step, TimelineEvent, ViewSpec};
 use crate::markdown;
 
-const WORKLOADS: [&str; 5] = ["deployment", "statefulset", "daemonset", "job", "cronjob"];
+pub(super) const WORKLOADS: [&str; 5] =
+    ["deployment", "statefulset", "daemonset", "job", "cronjob"];
 
 /// What the page shows beside a step's text.
 #[derive(Debug)]
@@ -44,13 +45,17 @@ pub(super) fn of_steps(lesson: &Scenario) -> Vec<StepDisplay> {
         let fixed: Vec<_> = known.iter().filter(has_fixed_name).cloned().collect();
         let previous = displays.last().and_then(|display| display.diagram.as_ref());
         let continued = previous.filter(|previous| goes_on_with(previous, step)).cloned();
+        let mut diagram = continued.or_else(|| diagram(lesson, step, &targets, &fixed));
+        if let Some(diagram) = &mut diagram {
+            subject::add(diagram, lesson, step, &targets.concat(), &fixed);
+        }
 
         // Otherwise the editor would go on showing a file that this step has nothing to do with.
         let has_editor = displays.iter().any(|display| display.file.is_some());
         let replacement = || applied_file(lesson, step).filter(|_| has_editor);
 
         displays.push(StepDisplay {
-            diagram: continued.or_else(|| diagram(lesson, step, &targets, &fixed)),
+            diagram,
             file: file(lesson, step).or_else(replacement),
             task: task::find(step, &markdown::blocks(&step.text)),
             has_handles: task::has_handles(lesson, step),
@@ -331,7 +336,7 @@ fn applied_file(lesson: &Scenario, step: &Step) -> Option<String> {
 }
 
 /// Returns the parts of a step's text that are in backticks.
-fn code_spans(step: &Step) -> impl Iterator<Item = &str> {
+pub(super) fn code_spans(step: &Step) -> impl Iterator<Item = &str> {
     step.text.split('`').skip(1).step_by(2)
 }
 
@@ -401,6 +406,25 @@ steps:
         assert_eq!(focus("labels", 4), "service/default/web");
         assert_eq!(focus("service", 5), "service/default/web");
         assert_eq!(focus("namespace", 4), "namespace/shop-dev");
+    }
+
+    #[test]
+    fn a_diagram_of_many_objects_gets_the_steps_own() {
+        let subject = |lesson, step| built_in(lesson, step).diagram.unwrap().subject.key.unwrap();
+        assert_eq!(subject("storage", 1), "persistentvolumeclaim/default/orders");
+        assert_eq!(subject("storage", 3), "persistentvolumeclaim/default/uploads");
+        assert_eq!(subject("network-policy", 2), "service/default/api");
+    }
+
+    #[test]
+    fn the_subject_of_a_diagnosis_comes_only_from_its_text() {
+        let subject = |fields: &str| {
+            let step = "view: {diagram: cluster}, solution: [kubectl delete ds agent]";
+            display(&format!("{step}, {fields}")).diagram.unwrap().subject.key.unwrap_or_default()
+        };
+        assert_eq!(subject("text: 'Fix `web`'"), "daemonset/default/agent");
+        assert_eq!(subject("text: 'Fix `web`', hideDiagnosis: true"), "deployment/default/web");
+        assert_eq!(subject("text: Fix it, hideDiagnosis: true"), "");
     }
 
     #[test]

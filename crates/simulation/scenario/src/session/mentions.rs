@@ -178,14 +178,19 @@ pub(super) fn in_script(script: &str, known: &[Mention]) -> Vec<Mention> {
         } else if words.iter().any(|word| word == "etcdctl") {
             mentions.push(Mention::new(COMPONENT, "", "etcd"));
         } else if command.is_kubectl() && !is_ignored {
-            mentions.extend(in_kubectl(&command));
+            mentions.extend(in_kubectl(&command, ""));
         }
     }
     mentions
 }
 
+/// Returns the key of the object that a kubectl command names. `namespace` is that of its context.
+pub fn object_named_by(command: &Invocation, namespace: &str) -> Option<protocol::Key> {
+    in_kubectl(command, namespace)?.key()
+}
+
 /// Returns the object of a kubectl command.
-fn in_kubectl(command: &Invocation) -> Option<Mention> {
+fn in_kubectl(command: &Invocation, namespace: &str) -> Option<Mention> {
     // A custom kind is still joined to its name.
     let mut arguments = vec![command.verb.as_str()];
     arguments.extend(command.operands.iter().flat_map(|operand| operand.splitn(2, '/')));
@@ -195,7 +200,8 @@ fn in_kubectl(command: &Invocation) -> Option<Mention> {
         ["explain" | "config", ..] => return None,
         ["expose", _, name, ..] => ("service", command.flag("name").unwrap_or(name)),
         ["autoscale", _, name, ..] => ("hpa", command.flag("name").unwrap_or(name)),
-        ["run" | "exec" | "logs", name] => ("pod", name),
+        ["run", name, ..] | ["exec" | "logs" | "attach" | "debug", name] => ("pod", name),
+        ["logs" | "port-forward", name, _] if singular(name).is_none() => ("pod", name),
         [verb, name] if NODE_COMMANDS.contains(&verb) => ("node", name),
         ["create", kind, subtype, name, ..] if SUBTYPES.contains(&subtype) => (kind, name),
         ["set" | "rollout", _, kind, name, ..] | [_, kind, name, ..] => (kind, name),
@@ -204,7 +210,7 @@ fn in_kubectl(command: &Invocation) -> Option<Mention> {
     };
 
     let is_literal = name.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '.'));
-    let namespace = command.flag("namespace").unwrap_or("");
+    let namespace = command.flag("namespace").unwrap_or(namespace);
     let mention = Mention::new(singular(kind)?, namespace, if is_literal { name } else { "" });
     (!namespace.contains('$')).then_some(mention)
 }

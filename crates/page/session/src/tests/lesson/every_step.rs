@@ -1,6 +1,9 @@
 //! Goes through every step of every lesson and incident, on forks of one cluster per lesson.
 //! It also compares the diagrams with the API objects, before and after each solution.
 //! `LESSON=WORD` limits this to lessons with that word in their name.
+//! `DRAWINGS=DIR` writes a contact sheet for each lesson, with every step's diagram beside its text.
+
+mod pictures;
 
 use std::rc::Rc;
 
@@ -9,6 +12,7 @@ use diagram::{Board, Size};
 use protocol::{Kind, Model, Subscription, View};
 use scenario::{Goal, History, LessonSession, Rehearsal, Step, TimelineEvent, catalog};
 
+use self::pictures::StepPictures;
 use super::listed_problems::ListedProblems;
 use crate::tests::true_pictures::{self, Tally};
 
@@ -36,11 +40,12 @@ fn every_step_shows_its_object_and_can_be_solved_after_skip_and_reset() {
         let lesson = Rc::new(catalog::lesson(name).unwrap());
         let mut start = Rehearsal::from_solutions(&lesson, 0).unwrap();
         let mut problems = ListedProblems::default();
+        let mut step_pictures = StepPictures::new(start.cluster());
         for (index, step) in lesson.steps.iter().enumerate() {
             let mut fail = |what: &str| failures.push(format!("{name}/{}: {what}", step.name));
             let view = view_of(&start);
             steps += 1;
-            println!("{name}/{}: {:?} {:?}", step.name, view.view, view.focus);
+            println!("{name}/{}: {:?} {:?}", step.name, view.view, view.subject.key);
 
             // Skip leads to this state. So does Reset step, after damage in the step itself.
             let Some(end) = start.clone().into_next_step().filter(|_| start.is_solvable()) else {
@@ -57,7 +62,11 @@ fn every_step_shows_its_object_and_can_be_solved_after_skip_and_reset() {
             pictures.add(&format!("{name}/{}", step.name), before);
             pictures.add(&format!("{name}/{}, solved", step.name), after);
 
-            // A component's diagram needs the run's history, which a rehearsal doesn't keep.
+            if let Err(failure) = step_pictures.check(step, &view, start.cluster(), end.cluster()) {
+                fail(&failure);
+            }
+
+            // A component's diagram is about a decision, which may involve no object of the step.
             let shows_object = |state| view.view.is_inside() || shows_object_of(step, state, &view);
             if !shows_object(&start) && !shows_object(&end) {
                 fail(&format!("{:?} {:?} shows none of its objects", view.view, view.focus));
@@ -76,6 +85,7 @@ fn every_step_shows_its_object_and_can_be_solved_after_skip_and_reset() {
             }
             start = end;
         }
+        step_pictures.write_sheet(name);
     }
 
     println!("{steps} steps, of which Reset step rebuilds {rebuilt}");

@@ -21,6 +21,8 @@ pub fn check(picture: &mut Picture<'_>) {
             accounts_for(picture, api.all("pod").filter(|pod| !is_component(pod)).collect());
         }
         (View::AllNodes, _) if picture.scene.cells.is_none() => accounts_for(picture, all("node")),
+        // A claim that doesn't exist has only a placeholder.
+        (View::Storage, None) if picture.board.focus.is_some() => {}
         (View::Storage, _) => accounts_for(picture, all("persistentvolumeclaim")),
         (View::NodeResources, Some(node)) => {
             let mut pods = api.pods_of(node);

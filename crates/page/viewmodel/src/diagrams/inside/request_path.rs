@@ -11,7 +11,7 @@ use std::sync::Arc;
 use api::core::v1::Pod;
 use base::Url;
 use cluster::Command;
-use cluster::decisions::{Decision, NetworkRequest, Query, Topic};
+use cluster::decisions::{Decision, NetworkRequest, Position, Query, Topic};
 use i18n::t;
 use network::{HopKind, Origin, Outcome, Response};
 use protocol::model::inside::request_path::{Part, Path};
@@ -21,7 +21,9 @@ use super::requests::items::{self, Items};
 use super::requests::send::{Sender, Sending};
 use super::requests::{Candidates, request_of};
 use super::{Inside, Picture};
+use crate::diagrams::Subject;
 use crate::item::{fact, state};
+use crate::subject::Addresses;
 use walk::Walk;
 
 /// The maximum number of characters of a URL that are sent for drawing.
@@ -34,9 +36,10 @@ pub fn draw(inside: &Inside<'_>) -> Picture {
         let walk = request_of(decision).map(|request| Walk::of(inside, decision, request));
         walk.is_some_and(|walk| walk.changed_service.is_some())
     };
+    let own = Query::all(Topic::Network).by_user();
     let candidates = Candidates {
-        own: Query::all(Topic::Network).by_user(),
-        others: steps.clone(),
+        own: if inside.cx.world.subject.is_request { own } else { to_subject(inside, own) },
+        others: to_subject(inside, steps.clone()),
         is_outdated: &is_outdated,
     };
 
@@ -57,6 +60,28 @@ pub fn draw(inside: &Inside<'_>) -> Picture {
         items.extend(with_client(inside, walk, Part::LastSuccess));
     }
     Picture { items, decision, ..Picture::new(answer, steps) }
+}
+
+/// Returns the Service or Ingress that the page's subject has led to.
+fn destination<'a>(inside: &Inside<'a>) -> Option<&'a Subject> {
+    inside.cx.world.subject.key.as_ref()?;
+    inside.cx.wanted.filter(|wanted| matches!(wanted.kind, "Service" | "Ingress"))
+}
+
+/// Keeps the recent requests to the [`destination`], if there is one.
+fn to_subject(inside: &Inside<'_>, query: Query) -> Query {
+    /// Without a bound, a search that finds nothing would replay the whole run.
+    const SEARCH_MAX: base::Duration = base::Duration::secs(60);
+
+    let Some(destination) = destination(inside) else { return query };
+    let addresses = Addresses::leading_to(inside.cx.world, destination);
+    let recent = query.after(Position::start_of(inside.focused_at - SEARCH_MAX));
+    recent.filter(format!("{addresses:?}"), move |decision| {
+        request_of(decision).is_some_and(|request| {
+            let namespace = request.pod.as_ref().map_or("", |pod| pod.namespace.as_str());
+            addresses.contains(&request.url, namespace)
+        })
+    })
 }
 
 /// Returns the last success of the same client with the same URL, if a request has failed.

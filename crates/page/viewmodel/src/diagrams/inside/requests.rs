@@ -45,6 +45,12 @@ impl Candidates<'_> {
             return inside.pinned.clone();
         }
 
+        // The request that the user has just sent stays, whatever Pods send after it.
+        let world = inside.cx.world;
+        if world.subject.is_request && own.as_ref().is_some_and(|own| !(self.is_outdated)(own)) {
+            return own;
+        }
+
         let holds = |decision: &Arc<Decision>, span: Duration| {
             inside.cluster.now() < decision.position.at + span && !(self.is_outdated)(decision)
         };
@@ -53,7 +59,13 @@ impl Candidates<'_> {
             let previous = inside.previous.clone().filter(|it| self.others.matches(it));
             previous.filter(|previous| holds(previous, POD_REQUEST_SHOWN))
         };
-        recent.or_else(previous).or(newest).or(own)
+
+        // A client that is gone says nothing about the object that the user has turned to since.
+        let is_about_object = world.subject.key.is_some() && !world.subject.is_request;
+        [recent, previous(), newest, own].into_iter().flatten().find(|decision| {
+            let client = request_of(decision).and_then(|request| request.pod.as_ref());
+            !is_about_object || client.is_none_or(|pod| world.object("Pod", pod).is_some())
+        })
     }
 }
 

@@ -63,6 +63,16 @@ pub fn choose(
     all(world, users).into_iter().rev().max_by_key(rating).or(previous)
 }
 
+/// Returns the subject if it's a claim that doesn't exist, and another would be mistaken for it.
+pub fn awaited<'a>(cx: &DiagramContext<'a>, users: &Users<'_>) -> Option<&'a Subject> {
+    cx.world.subject.key.as_ref()?;
+    cx.wanted.filter(|wanted| {
+        wanted.kind == "PersistentVolumeClaim"
+            && cx.world.count(wanted.kind) > 0
+            && of_claim(cx, users, &wanted.key).is_none()
+    })
+}
+
 /// Returns everything that the diagram can show large.
 pub fn choices(world: &World, users: &Users<'_>, featured: Option<&Featured>) -> Vec<Choice> {
     let reclaimed = featured.filter(|featured| matches!(featured, Featured::Reclaimed(_)));

@@ -24,11 +24,18 @@ struct Suggestion<'a> {
 
 /// Returns a client with a URL, and placeholders for the hops.
 pub fn picture(inside: &Inside<'_>, steps: Query) -> Picture {
-    let suggested = through_ingress(inside).or_else(|| to_service(inside));
+    let destination = super::destination(inside);
+    let suggested = match destination {
+        Some(service) if service.kind == "Service" => suggest(inside, &service.key),
+        Some(ingress) => {
+            through_ingress(inside).filter(|it| it.ingress.as_ref() == Some(&ingress.key))
+        }
+        None => through_ingress(inside).or_else(|| to_service(inside)),
+    };
     let text = match (inside.cluster.last_decided(&steps), &suggested) {
-        (Some(_), _) => t!("path-summary-out-of-reach"),
-        (None, Some(_)) => t!("path-summary-none"),
-        (None, None) => t!("path-summary-none-unknown"),
+        (Some(_), _) if destination.is_none() => t!("path-summary-out-of-reach"),
+        (_, Some(_)) => t!("path-summary-none"),
+        (_, None) => t!("path-summary-none-unknown"),
     };
 
     let blank = Sending::new(Sender::Terminal, "http://".into());
@@ -135,8 +142,12 @@ fn to_service<'a>(inside: &Inside<'a>) -> Option<Suggestion<'a>> {
     let ready = || user_services(inside).filter(|(key, _)| has_endpoint(inside.cx.world, key));
     let http = ready().find(|(_, service)| main_port(service).is_some_and(is_http));
 
-    let (key, service) = http.or_else(|| ready().next())?;
-    let sending = Sending::to_service(inside, service, None)?;
+    let (key, _) = http.or_else(|| ready().next())?;
+    suggest(inside, key)
+}
+
+fn suggest<'a>(inside: &Inside<'a>, key: &Key) -> Option<Suggestion<'a>> {
+    let sending = Sending::to_service(inside, inside.cx.world.get(key)?, None)?;
     Some(Suggestion { sending, ingress: None, service: key.clone() })
 }
 

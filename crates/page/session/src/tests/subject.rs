@@ -1,0 +1,163 @@
+//! Tests what sets the page's subject, and what the diagrams show for it.
+
+use protocol::{Command, Subject, Subscription, View};
+
+use super::page::{Page, running};
+
+const SHOP: &str = "
+{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {A: b}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: zfront}, spec: {selector: {app: z}, ports: [{port: 80}]}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: zshop}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: z}}
+  template:
+    metadata: {labels: {app: z}}
+    spec: {containers: [{name: a, image: nginx, envFrom: [{configMapRef: {name: settings}}]}]}
+";
+
+/// Returns the default cluster with a second application, which no diagram would show by itself.
+fn with_shop() -> Page {
+    let mut page = running();
+    page.finish(&format!("echo '{SHOP}' > shop.yaml; kubectl apply -f shop.yaml"));
+    page.finish("kubectl rollout status deployment zshop");
+    page.pass(2_000.0);
+    page
+}
+
+/// Opens a diagram with the page's subject, and returns the object that it shows.
+fn show(page: &mut Page, view: View, focus: Option<&str>) -> String {
+    let subscription = Subscription::new(view, focus.map(Into::into));
+    page.send(Command::Subscribe(vec![Subscription {
+        subject: page.subject.clone(),
+        ..subscription
+    }]));
+    page.pass(300.0);
+    page.host.run().unwrap().views.shown(view).unwrap_or_default()
+}
+
+#[test]
+fn a_command_sets_the_subject_if_it_names_or_changes_an_object() {
+    let mut page = with_shop();
+    for (line, key, is_request) in [
+        ("kubectl describe svc zfront", "service/default/zfront", false),
+        ("kubectl apply -f shop.yaml", "deployment/default/zshop", false),
+        ("sed 's/A: b/A: c/' shop.yaml | kubectl apply -f -", "configmap/default/settings", false),
+        ("kubectl cordon node-1", "node/node-1", false),
+        ("kubectl exec deploy/web -- curl -s zfront", "service/default/zfront", true),
+        ("curl http://nowhere.example", "", true),
+        ("helm create blog; helm install blog ./blog", "deployment/default/blog", false),
+        ("kubectl get pods", "", false),
+        ("kubectl get pod misspelled", "", false),
+        ("kubectl delete svc zfront --dry-run=client", "", false),
+        ("kubectl config set-context --current --namespace=kube-system", "", false),
+        ("kubectl get deploy coredns", "deployment/kube-system/coredns", false),
+    ] {
+        page.finish(line);
+        let subject = std::mem::take(&mut page.subject);
+        assert_eq!(
+            (&*subject.key.unwrap_or_default(), subject.is_request),
+            (key, is_request),
+            "{line}"
+        );
+    }
+}
+
+#[test]
+fn a_loop_sets_the_subject_only_once() {
+    let mut page = running();
+    page.run("while true; do kubectl get deploy web; sleep 1; done");
+    page.pass(500.0);
+    assert!(page.subject.key.take().is_some());
+
+    page.pass(3_000.0);
+    assert_eq!(page.subject, Subject::default());
+}
+
+#[test]
+fn every_diagram_shows_the_nearest_relative() {
+    let mut page = with_shop();
+    for name in ["another", "more"] {
+        page.finish(&format!("kubectl create ingress {name} --rule={name}.example/=web:80"));
+    }
+    page.finish("kubectl create ingress outer --rule=shop.example/=zfront:80");
+
+    let relatives = [
+        (View::Deployment, "deployment/default/zshop"),
+        (View::Service, "service/default/zfront"),
+        (View::ConfigMap, "configmap/default/settings"),
+        (View::Ingress, "ingress/default/outer"),
+    ];
+    for (_, subject) in relatives {
+        page.subject = Subject::object(Some(subject.into()));
+        for (view, relative) in relatives {
+            assert_eq!(show(&mut page, view, None), relative, "{subject}");
+        }
+
+        let pod = show(&mut page, View::Pod, None);
+        assert!(pod.starts_with("pod/default/zshop-"), "{subject}: {pod}");
+        assert_eq!(show(&mut page, View::PodTimeline, Some(&pod)), pod);
+    }
+}
+
+#[test]
+fn a_diagram_keeps_its_object_for_an_unrelated_subject() {
+    let mut page = with_shop();
+    let focus = Some("deployment/default/web");
+    assert_eq!(show(&mut page, View::Deployment, focus), "deployment/default/zshop");
+
+    page.finish("kubectl describe node node-1");
+    assert_eq!(show(&mut page, View::Deployment, focus), "deployment/default/zshop");
+}
+
+#[test]
+fn requests_to_another_service_never_replace_the_subject() {
+    let mut page = with_shop();
+    let has_service = |page: &mut Page| {
+        show(page, View::RequestPath, None);
+        page.items[&View::RequestPath].keys().any(|key| key.starts_with("service/default/zfront"))
+    };
+    page.finish(
+        "kubectl run load --image=busybox -- sh -c 'while sleep 2; do wget -qO- web; done'",
+    );
+    page.pass(10_000.0);
+
+    page.finish("kubectl get service zfront");
+    assert!(has_service(&mut page));
+
+    page.finish("kubectl exec deploy/web -- curl -s zfront");
+    page.pass(70_000.0);
+    assert!(has_service(&mut page));
+}
+
+#[test]
+fn the_subject_is_never_folded_away() {
+    let mut page = running();
+    page.finish("for i in $(seq 10 39); do kubectl create deploy app$i --image=nginx; kubectl expose deploy app$i --port=80; done");
+    page.finish("for i in $(seq 10 59); do kubectl create rolebinding app$i --clusterrole=view --user=u$i; done");
+    page.pass(15_000.0);
+
+    let mut folded = Vec::new();
+    for (view, key) in [
+        (View::Cluster, "service/default/app39"),
+        (View::Application, "deployment/default/app39"),
+        (View::Namespace, "deployment/default/app39"),
+        (View::Namespace, "service/default/app39"),
+        (View::NetworkPolicies, "deployment/default/app39"),
+        (View::Rbac, "rolebinding/default/app59"),
+    ] {
+        let subject = Subject::object(Some(key.into()));
+        let shown = [Subscription { subject, ..Subscription::new(view, None) }];
+        let (_, board) =
+            super::true_pictures::boards(&page.host.run().unwrap().cluster, &shown).remove(0);
+        let scene = diagram::layout(view, &board, diagram::Size { w: 606.0, h: 352.0 });
+        if !scene.items().any(|item| item.key.split('#').next() == Some(key)) {
+            folded.push((view, key));
+        }
+    }
+    assert_eq!(folded, []);
+}

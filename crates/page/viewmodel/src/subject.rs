@@ -1,0 +1,119 @@
+//! Decides which object each diagram shows for the page's subject.
+
+mod addresses;
+mod family;
+
+use api::object::Key;
+use protocol::View;
+
+use crate::canvas::Canvas;
+use crate::diagrams::{Entry, Subject, is_referenced, is_system};
+use crate::item::key_of_subject;
+use crate::world::World;
+pub use addresses::{Addresses, addressed};
+pub use family::{Family, concerns, lineage};
+
+/// Returns the kinds that a diagram can show in place of the subject, the best first.
+fn kinds(entry: &Entry) -> &'static [&'static str] {
+    match entry.view {
+        View::Storage => &["PersistentVolumeClaim", "PersistentVolume"],
+        View::AllNodes | View::Kubelet => &["Pod", "Node"],
+        View::PodTimeline => &["Service", "Pod", "Namespace"],
+        View::Application => &["Namespace"],
+        View::Scheduler => &["Pod"],
+        View::Controllers => &["ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob"],
+        View::Cloud | View::KubeProxy => &["Service"],
+        View::RequestPath => &["Ingress", "Service"],
+        // The API server and etcd have none, because they show the user's latest request anyway.
+        _ => entry.about,
+    }
+}
+
+/// What a diagram shows before it turns to the subject.
+pub struct Showing<'a> {
+    pub entry: &'a Entry,
+    /// The object that it was asked for, or has chosen.
+    pub object: Option<&'a Subject>,
+    /// Whether the subject is among its items.
+    pub has_subject: bool,
+}
+
+/// A diagram's response to the subject.
+pub enum Turn {
+    /// It shows the subject or a relative already.
+    Stay,
+    /// It shows this object instead.
+    To(Subject),
+    /// It can show nothing that is related, at least for now.
+    Unrelated,
+}
+
+/// Decides what a diagram shows. `lineage` has the subject and its owners, which outlast it.
+pub fn turn(world: &World, lineage: &[Subject], showing: &Showing<'_>) -> Turn {
+    let view = showing.entry.view;
+    let kinds = kinds(showing.entry);
+    if kinds.is_empty() || (showing.object.is_some() && showing.object == lineage.first()) {
+        return Turn::Stay;
+    }
+
+    let exists = |it: &&Subject| world.contains(it) || is_referenced(world, it);
+    let Some(subject) = lineage.iter().find(exists) else { return Turn::Unrelated };
+    let is_own_kind = kinds.contains(&subject.kind);
+    let stays = match view {
+        // Without a filter, the map has all of the user's namespaces.
+        View::Application => showing.object.is_none() && !is_system(&subject.key.namespace),
+        // A change to CoreDNS or an Ingress controller shows in the requests that depend on it.
+        View::RequestPath | View::KubeProxy if is_system(&subject.key.namespace) => true,
+        // A controller or a node that the user has opened is a place to watch the subject from.
+        View::Controllers | View::KubeProxy if showing.object.is_some_and(is_cluster_wide) => true,
+        // A click on a part of a picture, or on its handle, must not replace the picture.
+        _ if view.is_inside() => showing.has_subject && showing.object.is_none(),
+        _ => showing.has_subject && !is_own_kind,
+    };
+    if stays {
+        return Turn::Stay;
+    }
+
+    // A Service's timeline includes that of a Pod, and goes on after the Pod is gone.
+    let family = Family::of(world, subject);
+    let prefers_current = view == View::PodTimeline || !(is_own_kind || follows_pods(view));
+    if prefers_current && showing.object.is_some_and(|object| family.includes(object)) {
+        return Turn::Stay;
+    }
+    if is_own_kind {
+        return Turn::To(subject.clone());
+    }
+    kinds.iter().find_map(|kind| family.nearest(kind)).map_or(Turn::Unrelated, Turn::To)
+}
+
+/// Returns whether a diagram shows the latest work on a workload, and so moves on to its new Pods.
+pub fn follows_pods(view: View) -> bool {
+    matches!(view, View::Scheduler | View::Kubelet | View::Controllers)
+}
+
+/// Marks the item of the subject, or else of an owner, of one of its Pods or of its binding.
+#[inline(never)]
+pub fn mark(world: &World, key: &str, with_owners: &[Subject], canvas: &mut Canvas) {
+    if canvas.items_of(key).next().is_some() {
+        return canvas.mark_subject(&[key.into()]);
+    }
+
+    let mut relatives = with_owners.to_vec();
+    if let Some(subject) = with_owners.iter().find(|it| world.contains(it)) {
+        let family = Family::of(world, subject);
+        relatives.extend(family.nearest("Pod").iter().flat_map(|pod| lineage(world, pod)));
+        if canvas.view() == View::Rbac {
+            relatives.extend(family.nearest("RoleBinding"));
+            relatives.extend(family.nearest("ClusterRoleBinding"));
+        }
+    }
+    canvas.mark_subject(&relatives.iter().filter_map(key_of_subject).collect::<Vec<_>>());
+}
+
+fn is_cluster_wide(object: &Subject) -> bool {
+    object.key.namespace.is_empty()
+}
+
+fn named(kind: &'static str, namespace: &str, name: &str) -> Subject {
+    Subject { kind, key: Key::new(namespace, name) }
+}
