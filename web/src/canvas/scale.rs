@@ -67,8 +67,9 @@ pub fn is_projected(presenting: bool) -> bool {
 }
 
 fn scene_of(view: View, board: &Board, size: Size) -> Scene {
-    match view {
-        View::Cluster => cluster_layout(board, size),
-        _ => deferred::run(|| layout(view, board, size)).unwrap_or_default(),
+    match deferred::run(|| layout(view, board, size)) {
+        Some(scene) => scene,
+        None if view == View::Cluster => cluster_layout(board, size),
+        None => Scene::default(),
     }
 }

@@ -97,7 +97,9 @@ fn place(board: &Board, kind: Kind, name: &str) -> Option<Option<Key>> {
 
 /// Returns the workload name in a Pod's label: the part before the generated suffix.
 fn workload(pod: &Rc<Item>) -> &str {
-    pod.label.rsplit_once('-').map_or(&pod.label, |(workload, _)| workload)
+    // The label may start with the namespace.
+    let label = pod.label.split_once('/').map_or(pod.label.as_str(), |(_, label)| label);
+    label.rsplit_once('-').map_or(label, |(workload, _)| workload)
 }
 
 /// Returns whether an item is the outline of a missing object.

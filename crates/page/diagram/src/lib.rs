@@ -16,6 +16,7 @@ pub mod diagrams;
 mod differences;
 mod goals;
 mod marks;
+mod names;
 mod painter;
 pub mod sample;
 mod scale;
@@ -33,7 +34,8 @@ pub use board::{Board, Slot};
 pub use cells::{Cell, Cells};
 pub use diagrams::{cluster_layout, layout, legend, whole};
 pub use marks::{DEFS, glyph_of, mark_name};
-pub use painter::{Class, Painter, Run, Shape};
+pub use names::DrawnName;
+pub use painter::{Class, NameRoom, Painter, Run, Shape};
 pub use scale::{PROJECTED_SCALE, at_scale, fill, fill_half, scale_for};
 pub use scene::{
     Figure, Folding, Link, LinkTarget, Part, PlacedKnob, Scene, ShownField, Size, Way, along,

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use crate::scene::ShownField;
 use crate::shapes::Knob;
 use crate::style::{Anchor, TextStyle};
-use crate::text::width_of;
+use crate::text::{fit, name_pitch, width_of};
 
 /// An element's CSS classes from `web/styles/stage.css`, such as `wire is-failed`.
 pub type Class = Cow<'static, str>;
@@ -13,12 +13,33 @@ pub type Class = Cow<'static, str>;
 /// A run of uniformly styled text within a line.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Run {
-    /// The text.
+    /// The text. A name can have line breaks, and its lines are then centered on the baseline.
     pub text: String,
     /// The style.
     pub style: TextStyle,
     /// The horizontal gap after the previous run.
     pub gap: f64,
+    /// The room that the text has, if it may be a name.
+    pub room: Option<NameRoom>,
+}
+
+/// A name, and the room that a layout has for it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NameRoom {
+    /// The name before it's shortened.
+    pub whole: String,
+    /// The width of a line.
+    pub width: f64,
+    /// The most lines.
+    pub lines: usize,
+}
+
+impl Run {
+    /// Returns how far the first line is above the baseline, and the last one below it.
+    pub(crate) fn spread(&self) -> f64 {
+        let breaks = self.text.bytes().filter(|byte| *byte == b'\n').count();
+        breaks as f64 * name_pitch(self.style) / 2.0
+    }
 }
 
 /// One SVG element.
@@ -137,12 +158,19 @@ impl Painter {
 
     /// Draws a line of text.
     pub fn text(&mut self, x: f64, y: f64, text: impl Into<String>, style: TextStyle) {
-        self.runs(x, y, vec![Run { text: text.into(), style, gap: 0.0 }]);
+        self.runs(x, y, vec![Run { text: text.into(), style, gap: 0.0, room: None }]);
     }
 
-    /// Draws a line of text, shortened in the middle to fit width `w`.
+    /// Like [`Painter::name`], with the baseline at `y`.
     pub fn fitted(&mut self, x: f64, y: f64, w: f64, text: &str, style: TextStyle) {
-        self.text(x, y, crate::text::fit(text, w, style), style);
+        self.in_room(x, y, NameRoom { whole: text.into(), width: w, lines: 1 }, style);
+    }
+
+    /// Draws a text that is cut in the middle if it's too wide. For a name, `Scene::fit_names` later
+    /// replaces that with a better label.
+    pub(crate) fn in_room(&mut self, x: f64, y: f64, room: NameRoom, style: TextStyle) {
+        let text = fit(&room.whole, room.width, style);
+        self.runs(x, y, vec![Run { text, style, gap: 0.0, room: Some(room) }]);
     }
 
     /// Draws differently styled runs of text in sequence, independent of font metrics.
@@ -151,11 +179,16 @@ impl Painter {
             text: text.into(),
             style,
             gap: if i == 0 { 0.0 } else { gap },
+            room: None,
         });
         self.runs(x, y, runs.collect());
     }
 
-    fn runs(&mut self, x: f64, y: f64, runs: Vec<Run>) {
+    fn runs(&mut self, x: f64, y: f64, mut runs: Vec<Run>) {
+        // A line break in a user's value would take room that the layout doesn't have.
+        for run in runs.iter_mut().filter(|run| run.text.contains('\n')) {
+            run.text = run.text.replace('\n', " ");
+        }
         self.shapes.push(Shape::Text { x, y, class: Class::Borrowed(""), runs });
     }
 
@@ -184,7 +217,8 @@ impl Shape {
         let Shape::Text { x, y, runs, .. } = self else { return None };
         let (mut w, mut high) = (0.0, 0.0_f64);
         for run in runs {
-            w += run.gap + width_of(&run.text, run.style);
+            let widths = run.text.split('\n').map(|line| width_of(line, run.style));
+            w += run.gap + widths.fold(0.0, f64::max);
             high = high.max(run.style.size());
         }
         let left = match runs.first()?.style.anchored_at() {
@@ -192,7 +226,8 @@ impl Shape {
             Anchor::Center => x - w / 2.0,
             Anchor::Right => x - w,
         };
-        Some([left, y - high * 0.74, left + w, y + high * 0.21])
+        let spread = runs[0].spread();
+        Some([left, y - spread - high * 0.74, left + w, y + spread + high * 0.21])
     }
 
     /// Returns the x coordinate of a text's anchor, which stays fixed when the text is shortened.
@@ -215,8 +250,11 @@ impl Shape {
             let Some(run) = runs.iter_mut().max_by(|a, b| wide(a).total_cmp(&wide(b))) else {
                 return;
             };
-            let room = (wide(run) - excess).max(0.0);
-            run.text = crate::text::fit(&run.text, room, run.style);
+            let width = (wide(run) - excess).max(0.0);
+            run.text = fit(&run.text, width, run.style);
+            if let Some(room) = &mut run.room {
+                room.width = width;
+            }
         }
     }
 }

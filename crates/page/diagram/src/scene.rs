@@ -172,6 +172,8 @@ impl Scene {
         shapes(&mut painter);
         self.place_fields(&item.key, (x, y), painter.fields);
         self.index.insert(Rc::from(item.key.as_str()), self.parts.len());
+        // The page draws rings around a figure, and SVG rejects negative sizes.
+        let (w, h, r) = (w.max(0.0), h.max(0.0), r.max(0.0));
         let item = Some(item.clone());
         let class = class.into();
         let figure = Figure {

@@ -89,14 +89,20 @@ fn write(out: &mut String, what: std::fmt::Arguments<'_>) {
 }
 
 fn put_text(out: &mut String, (x, y): Point, class: &str, runs: &[Run]) {
+    let y = y - runs.first().map_or(0.0, Run::spread);
     write(out, format_args!("<text x=\"{}\" y=\"{}\" class=\"", n(x), n(y)));
     let class = escaped(class);
     if let [Run { text, style, .. }] = runs {
         let space = if class.is_empty() { "" } else { " " };
-        write(out, format_args!("{style}{space}{class}\">{}", escaped(text)));
+        let mut lines = text.split('\n').map(escaped);
+        write(out, format_args!("{style}{space}{class}\">{}", lines.next().unwrap_or_default()));
+        for line in lines {
+            let (x, pitch) = (n(x), n(crate::text::name_pitch(*style)));
+            write(out, format_args!("<tspan x=\"{x}\" dy=\"{pitch}\">{line}</tspan>"));
+        }
     } else {
         write(out, format_args!("{class}\">"));
-        for Run { text, style, gap } in runs {
+        for Run { text, style, gap, .. } in runs {
             let (gap, text) = (n(*gap), escaped(text));
             write(out, format_args!("<tspan class=\"{style}\" dx=\"{gap}\">{text}</tspan>"));
         }

@@ -45,7 +45,7 @@ pub fn fitting_style(text: &str, width: f64, styles: &[TextStyle]) -> TextStyle 
     fitting.or(styles.last()).copied().unwrap_or(T12)
 }
 
-/// Shortens a text in the middle to fit `width`. The end is kept because it distinguishes Pods.
+/// Shortens a text in the middle to fit `width`. Draw a name with `Painter::name` instead.
 pub fn fit(text: &str, width: f64, style: TextStyle) -> String {
     if width_of(text, style) <= width {
         return text.into();
@@ -98,6 +98,43 @@ pub fn lines(text: &str, width: f64, style: TextStyle, most: usize) -> Vec<Strin
         }
     }
     lines.iter().map(|line| fit(line, width, style)).collect()
+}
+
+/// Breaks a text into at most `lines_max` lines: between words, or else between the parts of a name.
+pub fn break_lines(text: &str, width: f64, style: TextStyle, lines_max: usize) -> Vec<String> {
+    let fits = |text: &str| width_of(text.trim_end(), style) <= width + 0.01;
+    let words = text.split_inclusive(' ');
+    let pieces = words.flat_map(|word| if fits(word) { vec![word] } else { parts_of(word) });
+
+    let mut lines: Vec<String> = Vec::new();
+    for piece in pieces {
+        let is_last = lines.len() >= lines_max;
+        match lines.last_mut() {
+            Some(line) if is_last || fits(&format!("{line}{piece}")) => line.push_str(piece),
+            _ => lines.push(piece.into()),
+        }
+    }
+    lines
+}
+
+/// Splits a name after its punctuation and before its capitals.
+fn parts_of(name: &str) -> Vec<&str> {
+    let mut parts = Vec::new();
+    let mut start = 0;
+    for (before, (index, next)) in name.chars().zip(name.char_indices().skip(1)) {
+        let follows_punctuation = "-/:.".contains(before) && next != '…' && next != ' ';
+        if follows_punctuation || (before.is_lowercase() && next.is_uppercase()) {
+            parts.push(&name[start..index]);
+            start = index;
+        }
+    }
+    parts.push(&name[start..]);
+    parts
+}
+
+/// Returns the distance between the lines of a name that wraps.
+pub fn name_pitch(style: TextStyle) -> f64 {
+    style.size() * 1.1
 }
 
 #[cfg(test)]

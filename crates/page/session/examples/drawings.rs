@@ -5,7 +5,8 @@
 //! `SOURCE` is the name of a file in `content/examples`, or the path of a scenario. The steps run in
 //! order: `5s` lets time pass, `@service` or `@service=KEY` shows another diagram, `<` and `>` go to a
 //! component's previous and next decision, `unplug=KEY` and `off=KEY` stop a component and a node, and
-//! anything else is a command for the terminal.
+//! anything else is a command for the terminal. `labels` checks that no two objects share a label, in every
+//! diagram with every subject.
 
 // The tests use more of these modules.
 #![allow(dead_code)]
@@ -21,8 +22,8 @@ use std::fmt::Write as _;
 use diagram::STYLE;
 use diagram::diagrams::TOP;
 use page::Page;
-use panes::PANES;
-use protocol::{Command, DecisionCommand, Fault, Subscription, View};
+use panes::{PANES, shared_labels};
+use protocol::{Command, DecisionCommand, Fault, ROWS, Subscription, View};
 
 const USAGE: &str = "usage: drawings OUT.html SOURCE [STEP…]";
 const FONT: &str = "node_modules/@fontsource-variable/inter/files/inter-latin-wght-normal.woff2";
@@ -41,6 +42,8 @@ fn main() -> Result<(), Box<dyn Error>> {
         if let Some(seconds) = step.strip_suffix('s').and_then(|number| number.parse::<f64>().ok())
         {
             page.pass((seconds * 1e3) as u64);
+        } else if step == "labels" {
+            check_labels(&mut page);
         } else if let Some(command) = command_of(&step) {
             page.send(command);
             page.pass(1);
@@ -78,6 +81,32 @@ fn main() -> Result<(), Box<dyn Error>> {
 
     println!("Summary: {}", board.answer.text);
     Ok(std::fs::write(out, html)?)
+}
+
+/// Prints the labels that objects share, and how many names were drawn.
+fn check_labels(page: &mut Page) {
+    let mut names = Vec::new();
+    let mut shared = 0;
+    for view in ROWS.iter().map(|row| row.view) {
+        page.show(vec![Subscription::new(view, None)]);
+        let choices = page.boards[&view].choices.clone();
+
+        for focus in choices.iter().map(|choice| Some(choice.key.clone())).chain([None]) {
+            page.show(vec![Subscription::new(view, focus)]);
+            for pane in PANES {
+                let (scene, _) = pane.draw(view, &page.boards[&view]);
+                for error in shared_labels(view, &scene) {
+                    println!("{view:?} in the {} pane: {error}", pane.name);
+                    shared += 1;
+                }
+                names.extend(scene.names().into_iter().filter(|name| name.item.is_some()));
+            }
+        }
+    }
+
+    let shortened = names.iter().filter(|name| name.shown != name.whole).count();
+    let blank = names.iter().filter(|name| name.shown.is_empty() && !name.whole.is_empty()).count();
+    println!("{} names, {shortened} shortened, {blank} without room, {shared} shared", names.len());
 }
 
 /// Returns the page's command for a step, if it is one.

@@ -120,6 +120,7 @@ pub fn map(board: &Board, size: Size, options: MapOptions<'_>, memory: &mut MapM
     crate::goals::mark(&mut scene, board);
     crate::differences::mark(&mut scene, board);
     scene.close(size);
+    scene.fit_names(board);
     scene
 }
 

@@ -81,13 +81,9 @@ impl Scene {
         else {
             return;
         };
-        // The name may have been shortened.
         let is_name = |shape: &&Shape| {
             let Shape::Text { runs, .. } = shape else { return false };
-            runs.first().is_some_and(|run| match run.text.split_once('…') {
-                Some((start, _)) => shown_name.starts_with(start),
-                None => run.text == shown_name,
-            })
+            runs.iter().any(|run| run.room.as_ref().is_some_and(|room| room.whole == shown_name))
         };
         let Some([left, top, right, bottom]) =
             figure.shapes.iter().find(is_name).and_then(Shape::text_box)

@@ -93,11 +93,19 @@ pub fn layout(view: View, board: &Board, size: Size) -> Scene {
         View::KubeProxy => inside::kube_proxy::layout,
         View::RequestPath => inside::request_path::layout,
     };
-    arrange(view, board, size, place)
+
+    // These draw each object inside its namespace.
+    let shows_namespaces = matches!(view, View::Application | View::Namespace);
+    let distinct = if shows_namespaces { None } else { crate::names::with_distinct_labels(board) };
+    let board = distinct.as_ref().unwrap_or(board);
+
+    let mut scene = arrange(view, board, size, place);
+    scene.fit_names(board);
+    scene
 }
 
-/// Lays out the Cluster diagram. Unlike [`layout`], it doesn't refer to the other diagrams, so the page
-/// can download those later.
+/// Lays out the Cluster diagram for the first screen. Unlike [`layout`], it doesn't refer to the other
+/// diagrams or shorten names as a set, so the page can download that code later.
 pub fn cluster_layout(board: &Board, size: Size) -> Scene {
     arrange(View::Cluster, board, size, cluster::layout)
 }

@@ -191,14 +191,18 @@ fn is_cordoned(node: &Item) -> bool {
 /// Draws the icon, the name and the status on one line.
 fn draw_line(painter: &mut Painter, node: &Item, area: Area) {
     const ICON: f64 = 16.0;
+    const NAME_W_MIN: f64 = 90.0;
 
     let y = area.center_y();
     let (icon, text) = area.split_left(ICON, 5.0);
     painter.glyph(glyph(node), icon.x, y - ICON / 2.0, ICON);
 
-    let style = if width_of(&node.label, T13.bold()) <= text.w { T13.bold() } else { T12.bold() };
-    painter.name((text.x, y), text.w, &node.label, style);
-    let (_, rest) = text.split_left(width_of(&node.label, style), 8.0);
+    // A cloud's long names must not hide a problem.
+    let problem_w = problem(node).map_or(0.0, |(text, _)| width_of(text, T12.bold()) + 8.0);
+    let name_w = (text.w - problem_w).max(NAME_W_MIN).min(text.w);
+    let style = if width_of(&node.label, T13.bold()) <= name_w { T13.bold() } else { T12.bold() };
+    painter.name((text.x, y), name_w, &node.label, style);
+    let (_, rest) = text.split_left(width_of(&node.label, style).min(name_w), 8.0);
     draw_status(painter, node, rest, Anchor::Right);
 }
 

@@ -51,6 +51,7 @@ impl Scene {
         }
 
         self.flush();
+        let (w, h) = (w.max(0.0), h.max(0.0));
         let (label, style) = match failing {
             0 => (i18n::t!("drawing-overflow", hidden), T12.bold().centered().ink(Ink::Accent)),
             _ => (

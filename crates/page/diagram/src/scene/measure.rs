@@ -31,14 +31,15 @@ impl Scene {
         self.shapes().filter_map(place).collect()
     }
 
-    /// Returns every line of text with its bounding box.
+    /// Returns every line of text with its bounding box. A name that wraps counts as one line.
     pub fn texts(&self) -> Vec<(String, Area)> {
         let text = |(_, origin, shape): (&str, Area, &Shape)| {
             let Shape::Text { runs, .. } = shape else { return None };
             let words: Vec<&str> = runs.iter().map(|run| run.text.as_str()).collect();
             let [left, top, right, bottom] = shape.text_box()?;
             let area = Area { x: left, y: top, w: right - left, h: bottom - top };
-            (area.w > 0.0).then(|| (words.join(" "), area.moved(origin.x, origin.y)))
+            (area.w > 0.0)
+                .then(|| (words.join(" ").replace('\n', ""), area.moved(origin.x, origin.y)))
         };
         self.shapes().filter_map(text).collect()
     }

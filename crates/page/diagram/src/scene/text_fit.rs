@@ -38,7 +38,7 @@ impl Scene {
     }
 
     /// Returns a part's position, width and shapes.
-    fn place(&mut self, at: usize) -> (f64, f64, f64, &mut [Shape]) {
+    pub(crate) fn place(&mut self, at: usize) -> (f64, f64, f64, &mut [Shape]) {
         match &mut self.parts[at] {
             Part::Loose(shapes) => (0.0, 0.0, self.w, Rc::make_mut(shapes).as_mut_slice()),
             Part::Figure(figure) => {

@@ -3,6 +3,7 @@
 use protocol::Handle;
 
 use super::Look;
+use super::labels::name_lines;
 use crate::area::Area;
 use crate::painter::Painter;
 use crate::style::{T12, T13, T15, T18, TextStyle};
@@ -66,16 +67,21 @@ impl Painter {
         let caption_style = T12.ink(card.look.ink());
 
         let y = area.center_y();
+        let (lines, shift) = name_lines(card.name, text.padded(0.0, 1.0), style);
         match caption.filter(|caption| !caption.is_empty()) {
             Some(caption) if has_two_lines => {
-                self.label((text.x, y - style.size() * 0.56), caption_w, caption, caption_style);
-                self.name((text.x, y + 7.0), text.w, card.name, style);
+                let caption_y = y - style.size() * 0.56 - shift;
+                self.label((text.x, caption_y), caption_w, caption, caption_style);
+                self.wrapped_name((text.x, y + 7.0), text.w, lines, card.name, style);
             }
             Some(caption) => {
                 self.name((text.x, y), text.w, card.name, style);
                 self.label((text.x + name_w + GAP, y), caption_w, caption, caption_style);
             }
-            None => self.name((text.x, y), text.w, card.name, style),
+            None => {
+                let lines = if has_two_lines { 2 } else { 1 };
+                self.wrapped_name((text.x, y), text.w, lines, card.name, style);
+            }
         }
     }
 }

@@ -281,6 +281,7 @@ pub fn small_button_width(label: &str, height: f64) -> f64 {
 }
 
 fn knob((x, y): Point, radius: f64, handle: &Handle) -> Knob {
+    let radius = radius.max(0.0);
     let area = Area { x: x - radius, y: y - radius, w: 2.0 * radius, h: 2.0 * radius };
     Knob {
         area,

@@ -1,9 +1,9 @@
 //! Text that is placed by its vertical middle and fitted to a width, and the headings of objects.
 
 use crate::area::{Area, Point};
-use crate::painter::Painter;
+use crate::painter::{NameRoom, Painter};
 use crate::style::{T12, T13, T15, T18, T24, TextStyle};
-use crate::text::{begin, fit, lines, width_of};
+use crate::text::{begin, lines, name_pitch, width_of};
 
 /// The icon, kind and name of an object.
 #[derive(Clone, Copy, Debug)]
@@ -33,6 +33,10 @@ const HEADING_SIZES: [HeadingSize; 4] = [
 ];
 /// The gap between a heading's icon and its text.
 const ICON_GAP: f64 = 9.0;
+/// How far the baseline is below the middle of a line, as a fraction of the font size.
+const BASELINE: f64 = 0.36;
+/// The height that a caption or status takes beside a name.
+const SMALL_LINE_H: f64 = 15.0;
 
 impl Heading<'_> {
     /// Returns the width that the heading takes at a height, if nothing limits it.
@@ -55,16 +59,37 @@ impl Heading<'_> {
     }
 }
 
+/// Returns the number of lines for a name in an area that also has a line of small text, and how far
+/// that text has to move away for them.
+pub(super) fn name_lines(name: &str, area: Area, style: TextStyle) -> (usize, f64) {
+    let pitch = name_pitch(style);
+    let is_too_wide = name.contains('-') && width_of(name, style) > area.w + 0.01;
+    if is_too_wide && SMALL_LINE_H + 2.0 * pitch <= area.h { (2, pitch / 2.0) } else { (1, 0.0) }
+}
+
 impl Painter {
     /// Draws a line of text with its vertical middle at the point, cut at the end to fit `width`.
     pub fn label(&mut self, (x, y): Point, width: f64, text: &str, style: TextStyle) {
-        let baseline = y + style.size() * 0.36;
+        let baseline = y + style.size() * BASELINE;
         self.text(x, baseline, begin(text, width + 0.01, style), style);
     }
 
-    /// Like [`Painter::label`], for a name: it's shortened in the middle.
+    /// Like [`Painter::label`], for a name: it's shortened together with the diagram's other names.
     pub fn name(&mut self, at: Point, width: f64, name: &str, style: TextStyle) {
-        self.label(at, width, &fit(name, width + 0.01, style), style);
+        self.wrapped_name(at, width, 1, name, style);
+    }
+
+    /// Like [`Painter::name`], with room for several lines around the point.
+    pub fn wrapped_name(
+        &mut self,
+        (x, y): Point,
+        width: f64,
+        lines: usize,
+        name: &str,
+        style: TextStyle,
+    ) {
+        let room = NameRoom { whole: name.into(), width: width + 0.01, lines };
+        self.in_room(x, y + style.size() * BASELINE, room, style);
     }
 
     /// Like [`Painter::label`], for a caption that is left out rather than cut. Returns whether it
@@ -107,12 +132,13 @@ impl Painter {
         self.icon((icon.center_x(), icon.center_y()), size.icon, heading.glyph);
 
         let name_h = size.name.size();
-        let caption_at = (text.x, text.center_y() - name_h * 0.6);
+        let (lines, shift) = name_lines(heading.name, text, size.name);
+        let caption_at = (text.x, text.center_y() - name_h * 0.6 - shift);
         let has_caption =
             area.h >= 30.0 && self.label_if_fits(caption_at, text.w, heading.caption, size.caption);
 
         let name_y = text.center_y() + if has_caption { size.caption.size() * 0.62 } else { 0.0 };
-        self.name((text.x, name_y), text.w, heading.name, size.name);
+        self.wrapped_name((text.x, name_y), text.w, lines, heading.name, size.name);
         let name_w = width_of(heading.name, size.name).min(text.w);
         Area { x: text.x, y: name_y - name_h * 0.6, w: name_w, h: name_h * 1.2 }
     }
@@ -129,7 +155,8 @@ impl Painter {
         let has_caption =
             !heading.caption.is_empty() && width_of(heading.caption, size.caption) <= area.w;
         let caption_h = if has_caption { CAPTION_H } else { 0.0 };
-        let text_h = caption_h + size.name.size() * 1.25;
+        let (lines, shift) = name_lines(heading.name, area.padded(0.0, 2.0), size.name);
+        let text_h = caption_h + size.name.size() * 1.25 + 2.0 * shift;
         let icon = (area.h - text_h - ICON_GAP).min(40.0);
         let icon_h = if icon >= 18.0 && !heading.glyph.is_empty() { icon + ICON_GAP } else { 0.0 };
 
@@ -143,6 +170,6 @@ impl Painter {
             let style = size.caption.centered();
             self.label((x, caption.center_y()), area.w, heading.caption, style);
         }
-        self.name((x, name.center_y()), area.w, heading.name, size.name.centered());
+        self.wrapped_name((x, name.center_y()), area.w, lines, heading.name, size.name.centered());
     }
 }

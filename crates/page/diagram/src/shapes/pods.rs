@@ -7,6 +7,7 @@ use i18n::t;
 use protocol::{Item, Model, StatusIcon};
 
 use super::Look;
+use super::labels::name_lines;
 use crate::area::{Area, Point};
 use crate::painter::Painter;
 use crate::scene::{Folding, Scene};
@@ -211,14 +212,17 @@ impl Painter {
         let Some(status_style) = size.status else {
             // The rounded end needs more space than a name leaves free.
             let width = text_w - 2.0;
-            let Some((name, status)) = failure_line(pod, width, size.name) else {
+            let Some(status) = failure_status(pod, width, size.name) else {
                 return self.name((x, y), text_w, &pod.label, name_style);
             };
             let class = T12.right().ink(Ink::Failed);
-            self.name((x, y), width_of(&name, size.name), &name, name_style);
+            self.name((x, y), width - TEXT_GAP - width_of(status, T12), &pod.label, name_style);
             return self.label((x + width, y), width_of(status, T12), status, class);
         };
-        self.name((x, y - status_style.size() * 0.64), text_w, &pod.label, name_style);
+        let text = Area { w: text_w, ..area.padded(0.0, 2.0) };
+        let (lines, shift) = name_lines(&pod.label, text, name_style);
+        let name_y = y - status_style.size() * 0.64;
+        self.wrapped_name((x, name_y), text_w, lines, &pod.label, name_style);
 
         let color = match (style.look.filter(|_| style.detail.is_some()), pod.state.mark) {
             (Some(look @ (Look::Failed | Look::Warning)), _) => look.ink(),
@@ -228,27 +232,21 @@ impl Painter {
         let class = status_style.ink(color);
         let mut statuses = style.detail.into_iter().chain([pod_status(pod)]);
         let status = statuses.find(|status| width_of(status, class) <= text_w);
-        let at = (x, y + size.name.size() * 0.6);
+        let at = (x, y + size.name.size() * 0.6 + shift);
         self.label(at, text_w, status.unwrap_or_else(|| short_status(pod)), class);
     }
 }
 
-/// Returns the name and the status of a failing Pod, shortened so that they share one line.
-fn failure_line<'a>(pod: &'a Item, width: f64, name_style: TextStyle) -> Option<(String, &'a str)> {
+/// Returns the status of a failing Pod, in a form that leaves room for its name on the same line.
+fn failure_status(pod: &Item, width: f64, name_style: TextStyle) -> Option<&str> {
     if Look::of_problem(pod.state.mark) != Look::Failed || pod.state.word.is_empty() {
         return None;
     }
 
     // A generated name's suffix is enough to tell the Pods apart.
-    let suffix = pod.label.find('…').map(|start| &pod.label[start..]);
-    let names = [Some(pod.label.as_str()), suffix];
-    let mut lines = [pod_status(pod), short_status(pod)]
-        .into_iter()
-        .flat_map(|status| names.into_iter().flatten().map(move |name| (name, status)));
-    let fits = |(name, status): &(&str, &str)| {
-        width_of(name, name_style) + TEXT_GAP + width_of(status, T12) <= width
-    };
-    lines.find(fits).map(|(name, status)| (name.to_owned(), status))
+    let suffix = &pod.label[pod.label.find('…').unwrap_or(0)..];
+    let free_w = width - width_of(suffix, name_style) - TEXT_GAP;
+    [pod_status(pod), short_status(pod)].into_iter().find(|status| width_of(status, T12) <= free_w)
 }
 
 /// Returns the largest size that the height allows and at which the whole name fits.
@@ -274,8 +272,17 @@ mod tests {
         let mut pod = Item { label: "web-…4rzjf".into(), ..item("pod/web", Kind::Pod, None) };
         pod.state.word = "ImagePullBackOff".into();
         pod.state.mark = StatusIcon::Failed;
-        let line = |width| {
-            failure_line(&pod, width, T12.bold()).map(|(name, status)| format!("{name} {status}"))
+        let line = |width: f64| {
+            let area =
+                Area { w: width + 2.0 + SIZES[3].frame_w(false), h: 24.0, ..Area::default() };
+            let sibling = Item { label: "web-…x7k2p".into(), ..pod.clone() };
+            let mut scene = Scene::default();
+            scene.pod(&Rc::new(pod.clone()), area, PillStyle::default());
+            scene.pod(&Rc::new(sibling), area.moved(0.0, area.h), PillStyle::default());
+            scene.fit_names(&crate::Board::default());
+
+            let status = failure_status(&pod, width, T12.bold())?;
+            Some(format!("{} {status}", scene.names()[0].shown))
         };
 
         assert_eq!(line(200.0).unwrap(), "web-…4rzjf ImagePullBackOff");

@@ -1,6 +1,6 @@
 //! The panes in which the page shows a diagram, and what must hold of a drawing in each.
 
-use diagram::{Board, Scene, Size, fill, layout};
+use diagram::{Board, Scene, Shape, Size, fill, layout};
 use protocol::View;
 
 /// The size of the canvas in one of the page's layouts.
@@ -39,7 +39,7 @@ impl Pane {
     /// Describes where a drawing overlaps itself, is too small, needs scrolling or has cut text.
     pub fn errors(self, view: View, board: &Board) -> Vec<String> {
         let (scene, scale) = self.draw(view, board);
-        let mut errors = [scene.faults(), scene.overlaps()].concat();
+        let mut errors = [scene.faults(), scene.overlaps(), shared_labels(view, &scene)].concat();
 
         for (text, _) in scene.texts().iter().filter(|(text, _)| is_cut(text, board)) {
             errors.push(format!("{text:?} is cut"));
@@ -59,6 +59,56 @@ impl Pane {
         }
         errors.iter().map(|error| format!("in the {} pane: {error}", self.name)).collect()
     }
+}
+
+/// Describes the objects that a reader can't tell apart. Objects that really have the same name may
+/// show it if they are of different kinds, or drawn inside their namespaces.
+pub fn shared_labels(view: View, scene: &Scene) -> Vec<String> {
+    let names = scene.names();
+    let mut labels: Vec<_> =
+        names.iter().filter_map(|name| Some((&name.shown, name.item.as_ref()?))).collect();
+
+    // This also finds a name that a layout has cut by itself.
+    for figure in scene.figures() {
+        for shape in &figure.shapes {
+            let (Some(item), Shape::Text { runs, .. }) = (&figure.item, shape) else { continue };
+            let cut = runs.iter().map(|run| &run.text).filter(|text| text.contains('…'));
+            let own = cut.filter(|text| text.split('…').all(|part| item.name.contains(part)));
+            labels.extend(own.map(|text| (text, item)));
+        }
+    }
+    labels.sort_by_key(|(text, item)| (*text, item.kind, &item.key));
+
+    let shows_namespaces = matches!(view, View::Application | View::Namespace);
+    let mut errors = Vec::new();
+    for ((text, a), (other_text, b)) in labels.iter().zip(labels.iter().skip(1)) {
+        let is_elsewhere = a.kind == b.kind && a.namespace != b.namespace && !shows_namespaces;
+        // The parts of objects, such as the paths of an Ingress, have labels that aren't names.
+        let has_other_name = a.name != b.name && (a.label != b.label || a.label.contains('…'));
+        if text == other_text && (has_other_name || is_elsewhere) {
+            errors.push(format!("{} and {} are both {text:?}", a.key, b.key));
+        }
+    }
+    errors
+}
+
+/// Lays out a diagram in a random pane, most often a tiny one, and describes the sizes that a browser
+/// would reject.
+pub fn invalid_sizes(view: View, board: &Board, rng: &mut base::Rng) -> Vec<String> {
+    let mut length = || {
+        let most = [1, 60, 200, 600, 2400][rng.below(5) as usize];
+        rng.below(most) as f64
+    };
+    let size = Size { w: length(), h: length() };
+    let scene = diagram::at_scale(size, 1.0, &|size| layout(view, board, size));
+
+    let svg = diagram::svg(&scene, &Default::default(), "");
+    let invalid = [" r=\"-", " rx=\"-", " width=\"-", " height=\"-", "NaN", "inf\""];
+    let mut errors: Vec<&str> = invalid.into_iter().filter(|text| svg.contains(text)).collect();
+    for figure in scene.figures().filter(|it| !(it.w >= 0.0 && it.h >= 0.0 && it.r >= 0.0)) {
+        errors.push(figure.key().unwrap_or("a button"));
+    }
+    errors.iter().map(|error| format!("has an invalid size in {size:?}: {error}")).collect()
 }
 
 /// Returns whether a text ends in an ellipsis or has lost its middle. The generated part of a name

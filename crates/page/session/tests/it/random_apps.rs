@@ -12,6 +12,7 @@ use diagram::{Board, Scene, Size, diagrams::TOP, layout};
 use protocol::{ROWS, Subscription, View};
 
 use crate::page::{Object, Page};
+use crate::panes::{invalid_sizes, shared_labels};
 
 /// The width and height of the canvas: on a phone, beside the editor, and in two window sizes.
 const SIZES: [(f64, f64); 4] = [(358.0, 420.0), (440.0, 370.0), (918.0, 590.0), (1424.0, 900.0)];
@@ -90,13 +91,14 @@ impl Case {
         Some((namespace.into(), name.into()))
     }
 
-    /// Checks that texts and figures neither overlap nor leave the canvas.
-    fn is_tidy(&mut self) {
+    /// Checks that texts and figures neither overlap nor leave the canvas, and that labels differ.
+    fn is_tidy(&mut self, view: View) {
         for (scene, (w, _)) in self.scenes.iter().zip(SIZES) {
             let mut errors = scene.faults();
             let is_too_wide = scene.w > w + 0.5;
             errors.extend(is_too_wide.then(|| format!("is {} wide", scene.w)));
             errors.extend(scene.overlaps());
+            errors.extend(shared_labels(view, scene));
             for figure in scene.figures() {
                 if figure.x < 0.0 || figure.y < TOP || figure.w <= 0.0 || figure.h <= 0.0 {
                     errors.push(format!("{:?} is cut off", figure.key()));
@@ -180,7 +182,8 @@ fn check(seed: u64) -> Vec<String> {
 
     let mut errors = Vec::new();
     for (view, round, mut case) in cases {
-        case.is_tidy();
+        case.is_tidy(view);
+        case.errors.extend(invalid_sizes(view, &case.board, &mut rng));
         cluster_checks::check(view, &mut case, &truth, &mut page);
         workload_checks::check(view, &mut case, &truth, &mut page);
         let name = format!("{seed}-{}-{round}", view.row().name);

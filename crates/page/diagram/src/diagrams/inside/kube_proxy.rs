@@ -14,7 +14,7 @@ use protocol::model::inside::kube_proxy::{Kernel, Part};
 use protocol::{HandleKind, Item, Kind, Model, StatusIcon, View};
 
 use super::Frame;
-use super::requests::{draw_pod, pill_frame_w};
+use super::requests::draw_pod;
 use crate::area::Area;
 use crate::board::Board;
 use crate::scene::{Scene, Size};
@@ -77,10 +77,7 @@ fn draw_client(scene: &mut Scene, board: &Board, kernel: &Kernel, plan: &Plan, p
     };
 
     if client.kind == Kind::Pod {
-        // Which of a workload's Pods is the client matters less than the workload.
-        let is_too_long = width_of(&client.label, T12.bold()) > pill.w - pill_frame_w(pill.h);
-        let workload = client.label.split_once("-…").filter(|_| is_too_long).map(|(name, _)| name);
-        draw_pod(scene, client, workload.unwrap_or(&client.label), pill, PillStyle::default());
+        draw_pod(scene, client, &client.label, pill, PillStyle::default());
     } else {
         let look = if client.state.mark == StatusIcon::Off { Look::Absent } else { Look::Normal };
         scene.object(client, pill, 9.0, &mut |painter, area| {

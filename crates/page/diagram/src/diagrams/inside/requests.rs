@@ -8,11 +8,8 @@ use crate::area::{Area, Point};
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Look, PillStyle};
-use crate::style::{T12, T13, TextStyle};
+use crate::style::TextStyle;
 use crate::text::width_of;
-
-/// The number of characters at the end of a Pod's name that tell it from its siblings.
-const SUFFIX_LEN: usize = 5;
 
 impl Painter {
     /// Draws the thick arrow of a request, along which its packet travels.
@@ -49,30 +46,12 @@ pub fn pill_frame_w(height: f64) -> f64 {
     }
 }
 
-/// Draws a Pod without its Delete knob. `label` replaces the item's, and is shortened to fit.
+/// Draws a Pod without its Delete knob. `label` replaces the item's.
 pub fn draw_pod(scene: &mut Scene, pod: &Rc<Item>, label: &str, area: Area, style: PillStyle<'_>) {
-    let label = shortened(label, area.w - pill_frame_w(area.h.min(47.0)), area.h);
-    let pod =
-        if label == pod.label { pod.clone() } else { Rc::new(Item { label, ..(**pod).clone() }) };
-    scene.pod(&pod, area, PillStyle { is_background: true, ..style });
-}
-
-/// Shortens the first part of a Pod's name, so that it keeps the form `web-…x7k2p`.
-fn shortened(label: &str, width: f64, pill_h: f64) -> String {
-    let style = if pill_h >= 36.0 { T13.bold() } else { T12.bold() };
-    if width_of(label, style) <= width {
-        return label.into();
-    }
-
-    let letters: Vec<char> = label.chars().collect();
-    let (start, suffix) = letters.split_at(letters.len().saturating_sub(SUFFIX_LEN));
-    let suffix: String = suffix.iter().collect();
-    let start: Vec<char> = start.iter().copied().take_while(|letter| *letter != '…').collect();
-
-    let with_start = |length: usize| {
-        let start: String = start[..length].iter().collect();
-        format!("{}-…{suffix}", start.trim_end_matches('-'))
+    let pod = if label == pod.label {
+        pod.clone()
+    } else {
+        Rc::new(Item { label: label.into(), ..(**pod).clone() })
     };
-    let mut forms = (1..=start.len().min(24)).rev().map(with_start);
-    forms.find(|form| width_of(form, style) <= width).unwrap_or(suffix.clone())
+    scene.pod(&pod, area, PillStyle { is_background: true, ..style });
 }

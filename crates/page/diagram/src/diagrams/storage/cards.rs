@@ -206,13 +206,13 @@ pub fn draw_volume(
     let label_w = width_of("Retain", T13.bold()) + 8.0;
     let is_inline = label_w + retain.width() + PADDING <= area.w;
 
-    let name = short_name(&volume.label);
+    let name = volume.label.as_str();
     let is_kept = model.released && chain.is_retained;
     let contents = Contents {
         glyph: "",
         kinds: ["PersistentVolume", "PV"],
         detail_paths: &["spec.capacity"],
-        name: &name,
+        name,
         purpose: if is_kept {
             t!("storage-label-keeps-files")
         } else {
@@ -246,13 +246,13 @@ pub fn draw_volume(
         painter.knob((local.right() - 19.0, 17.0), KNOB_RADIUS - 1.0, delete.as_ref());
     });
     if chain.claim.is_none() {
-        scene.offer_choices(board, volume, &name);
+        scene.offer_choices(board, volume, name);
     }
 }
 
 /// Draws the outline of a volume that was deleted with its claim.
 pub fn draw_reclaimed_volume(scene: &mut Scene, volume: &Rc<Item>, area: Area) {
-    let name = short_name(&volume.label);
+    let name = volume.label.as_str();
     scene.object(volume, area, PANEL_RADIUS, &mut |painter, local| {
         let side = painter.cylinder(local, Look::Lost).inset(4.0);
         let (status, heading) =
@@ -260,7 +260,7 @@ pub fn draw_reclaimed_volume(scene: &mut Scene, volume: &Rc<Item>, area: Area) {
 
         let kind = "PersistentVolume";
         let caption = if width_of(kind, T13) <= heading.w { kind } else { "PV" };
-        painter.stacked_heading(heading, Heading { glyph: "", caption, name: &name });
+        painter.stacked_heading(heading, Heading { glyph: "", caption, name });
         draw_loss(painter, status, &volume.state.word);
     });
 }
@@ -280,17 +280,6 @@ fn draw_loss(painter: &mut Painter, area: Area, text: &str) {
     let size = fitting_style(text, area.w, &[T24.bold(), T20.bold(), T15.bold(), T12.bold()]);
     let at = (area.center_x(), area.center_y());
     painter.label(at, area.w, text, size.centered().ink(Ink::Failed));
-}
-
-/// Shortens the generated name of a provisioned volume: `pvc-81d2…`.
-pub fn short_name(name: &str) -> String {
-    const GENERATED_LEN: usize = 40;
-    match name.get(..8) {
-        Some(start) if start.starts_with("pvc-") && name.len() == GENERATED_LEN => {
-            format!("{start}…")
-        }
-        _ => name.into(),
-    }
 }
 
 /// Draws a title, and below it an explanation if that fits.

@@ -7,7 +7,6 @@ use i18n::t;
 use protocol::model::storage::Chain;
 use protocol::{Item, Kind, Overflow, StatusIcon};
 
-use super::cards::short_name;
 use crate::area::Area;
 use crate::board::Board;
 use crate::diagrams::area::children;
@@ -128,7 +127,7 @@ fn caption(item: &Item) -> &str {
 }
 
 fn chip_w(item: &Item) -> f64 {
-    (44.0 + width_of(&short_name(&item.label), NAME) + width_of(caption(item), T12)).min(CHIP_W_MAX)
+    (44.0 + width_of(&item.label, NAME) + width_of(caption(item), T12)).min(CHIP_W_MAX)
 }
 
 fn draw_chip(painter: &mut Painter, area: Area, item: &Item) {
@@ -140,6 +139,6 @@ fn draw_chip(painter: &mut Painter, area: Area, item: &Item) {
     painter.icon((icon.center_x(), y), 16.0, glyph_of(item.kind));
 
     let (status, name) = text.split_right(width_of(caption(item), T12).min(text.w * 0.7), 6.0);
-    painter.name((name.x, y), name.w, &short_name(&item.label), NAME);
+    painter.name((name.x, y), name.w, &item.label, NAME);
     painter.label((status.x, y), status.w, caption(item), T12.ink(look.ink()));
 }

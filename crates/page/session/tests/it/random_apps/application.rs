@@ -138,6 +138,9 @@ impl Application {
         let (name, app) = match rng.below(7) {
             // A ReplicaSet appends 11 characters to the name of its Deployment.
             0 => (padded(&app, if kind == "Deployment" { 242 } else { 52 }), padded(&app, 63)),
+            // The objects of a Helm release start alike, and many projects end names alike.
+            1 | 2 => (format!("monitoring-zabbix-{app}"), format!("monitoring-{app}")),
+            3 => (format!("hotel-{app}-reservation"), format!("hotel-{app}-service")),
             _ => (app.clone(), app),
         };
 

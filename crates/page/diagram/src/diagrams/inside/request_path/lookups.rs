@@ -8,6 +8,7 @@ use protocol::{HandleKind, Item};
 use super::arrange::Plan;
 use super::{Request, horizontal_wire, vertical_wire};
 use crate::area::{Area, Point};
+use crate::names::fit_selector;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{ChipFill, Look, PANEL_RADIUS};
@@ -208,14 +209,14 @@ fn draw_answer(painter: &mut Painter, lookup: &Lookup, line: Area, color: Ink) {
     painter.name((line.x, line.center_y()), line.w, &lookup.answer, style.ink(color));
 }
 
-/// Draws a Service's selector. A long one leaves only the field's name, to hold the handle.
+/// Draws a Service's selector. If no pair fits, the field's name holds the handle.
 fn draw_selector(painter: &mut Painter, item: &Item, lookup: &Lookup, area: Area) {
     if lookup.selector.is_empty() {
         return;
     }
 
-    let text =
-        if chip_width(&lookup.selector) <= area.w + 0.01 { &lookup.selector } else { "selector" };
+    let pairs = fit_selector(&lookup.selector, area.w - chip_width(""), T12.mono());
+    let text = if pairs.trim_start_matches('…').contains('…') { "selector" } else { &pairs };
     let area = Area { w: chip_width(text).min(area.w), ..area };
     painter.small_chip(area, text, ChipFill::Plain, item.handle(HandleKind::Selector));
 }
