@@ -1,5 +1,6 @@
 // Measures the page's frame rate, for `cargo xtask bench --page` and `--against`.
 
+import { diagram } from "./hands.mjs";
 import { launch, open, type } from "./harness.mjs";
 
 /** How long a measurement lasts. */
@@ -7,15 +8,26 @@ export const LOOK_MS = 10_000;
 /** How long a large cluster may take to start. */
 export const WAIT_MS_MAX = 5 * 60 * 1000;
 
-/** Measures the frame rate during a rolling restart of 1,000 Pods. */
-export async function rolloutFrameRate(url, slowdown) {
+/** Measures the frame rate during a rolling restart of 1,000 Pods. `prepare` gets the page first. */
+export async function rolloutFrameRate(url, slowdown, prepare = async (_page) => {}) {
   try {
     const { page } = await filled(url, 20, 1000);
+    await prepare(page);
     await restart(page);
     return await frameRate(page, slowdown);
   } finally {
     await closePages();
   }
+}
+
+/** Shows the Deployment diagram, with its manifest if the build has that pane. */
+export async function openManifest(page) {
+  await diagram(page, "Deployment");
+  await page.locator("[data-show=deployment] .stage .drawing text", { hasText: "many" }).first().waitFor();
+  if ((await page.locator(".manifest-button").count()) === 0) return;
+
+  await page.locator(".manifest-button").click();
+  await page.locator(".manifest-line").first().waitFor();
 }
 
 /** Closes the harness's pages. One that a failure left open would slow the later benchmarks. */

@@ -83,6 +83,7 @@ pub fn definition(case: &Case) -> (Vec<Metric>, Measure) {
             (vec![seconds], |driver, case| numbers(&driver.interaction(case)?, &["wait_s"]))
         }
         Frames => (vec![frames, cost("frames, p95", "ms")], frame_rate),
+        ManifestFrames => (vec![frames, cost("manifest-frames, p95", "ms")], frame_rate),
         SceneFrames => (vec![frames, cost("scene-frames, p95", "ms")], frame_rate),
     }
 }

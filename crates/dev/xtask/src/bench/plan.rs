@@ -64,6 +64,8 @@ pub enum Benchmark {
     Grading,
     /// The frame rate during a rolling restart.
     Frames,
+    /// The same in the Deployment diagram, with the Manifest pane open if the build has one.
+    ManifestFrames,
     /// A first visit at 1.6 Mbit/s, until a scene's handle works. Without scenes, until a command does.
     SlowScene,
     /// Going to the next scene. Without scenes, opening a lesson.
@@ -74,7 +76,7 @@ pub enum Benchmark {
 
 impl Benchmark {
     /// Every benchmark with its name.
-    pub const ALL: [(&str, Benchmark); 19] = [
+    pub const ALL: [(&str, Benchmark); 20] = [
         ("startup", Benchmark::Startup),
         ("rollout", Benchmark::Rollout),
         ("node-loss", Benchmark::NodeLoss),
@@ -91,6 +93,7 @@ impl Benchmark {
         ("figures", Benchmark::Figures),
         ("grading", Benchmark::Grading),
         ("frames", Benchmark::Frames),
+        ("manifest-frames", Benchmark::ManifestFrames),
         ("slow-scene", Benchmark::SlowScene),
         ("next-scene", Benchmark::NextScene),
         ("scene-frames", Benchmark::SceneFrames),
@@ -113,7 +116,7 @@ impl Benchmark {
 
     /// Returns whether it uses the whole page in Chromium, instead of only the worker.
     pub fn uses_page(self) -> bool {
-        self == Benchmark::Frames
+        matches!(self, Benchmark::Frames | Benchmark::ManifestFrames)
             || Benchmark::WAITS.contains(&self)
             || Benchmark::SCENES.contains(&self)
     }
@@ -173,7 +176,9 @@ pub fn cases(options: &Options) -> Vec<Case> {
             Case { benchmark: Benchmark::Frames, workload, nodes: 20, pods: 1_000, slowdown };
         // A wait or a scene brings its own cluster, so it has no size.
         let waits = Benchmark::WAITS.into_iter().chain(Benchmark::SCENES);
-        waits.map(move |benchmark| Case { benchmark, nodes: 0, pods: 0, ..frames }).chain([frames])
+        waits
+            .map(move |benchmark| Case { benchmark, nodes: 0, pods: 0, ..frames })
+            .chain([frames, Case { benchmark: Benchmark::ManifestFrames, ..frames }])
     });
 
     scaled
