@@ -49,6 +49,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         false => body.at_least(CHART_H_MIN).split_left(CALCULATION_W, GAP),
     };
     draw_calculation(scene.painter(), &model, calculation);
+    scene.painter().shows_of(calculation, &hpa.key, "spec.metrics");
 
     let kinds = [Kind::Deployment, Kind::StatefulSet, Kind::ReplicaSet];
     let workload = kinds.into_iter().find_map(|kind| children(board, Some(&hpa.key), kind).next());
@@ -65,6 +66,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
             scene.painter().arrow(&[(calculation.right(), y), (region.x, y)], Look::Active);
         }
         draw_workload(&mut scene, board, workload, &model, region);
+        scene.painter().shows_of(region, &hpa.key, "spec.scaleTargetRef");
     }
 
     let chart = chart.at_least(CHART_H_MIN);
@@ -78,11 +80,12 @@ fn header<'a>(hpa: &'a Rc<Item>, model: &Autoscaler, area: Area) -> Header<'a> {
     let kind = if area.w >= WORKLOAD_FROM_W { "HorizontalPodAutoscaler" } else { "HPA" };
     Header {
         fields: vec![
-            Field { label: "minReplicas", control: min },
-            Field { label: "maxReplicas", control: max },
+            Field { label: "minReplicas", control: min, path: "spec.minReplicas" },
+            Field { label: "maxReplicas", control: max, path: "spec.maxReplicas" },
         ],
         status: t!("hpa-label-pods", count = model.current),
         progress: Some((model.current, model.max)),
+        status_path: "status.currentReplicas",
         ..Header::new(hpa, kind)
     }
 }

@@ -99,6 +99,12 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     timeline.draw(&mut scene, &cron, &placed, hidden);
 
     for (run, area) in placed {
+        if run.job().is_some() {
+            scene.painter().shows_of(area, &item.key, "spec.jobTemplate");
+        } else if run.is_upcoming() {
+            scene.painter().shows_of(area, &item.key, "spec.schedule");
+        }
+
         match run.job() {
             Some(job) => draw_job(&mut scene, board, run.item, job, area),
             None => scene.object(run.item, area, REGION_RADIUS, &mut |painter, area| {
@@ -118,13 +124,13 @@ fn header<'a>(item: &'a Rc<Item>, cron: &'a CronJob, area: Area) -> Header<'a> {
     const CAPTION_FROM_W: f64 = 840.0;
 
     let schedule = Control::chip(&cron.schedule, item.handle(HandleKind::Schedule));
+    let schedule = |label| Field { label, control: schedule, path: "spec.schedule" };
     let mut fields = match cron.description.as_str() {
-        "" => vec![Field { label: t!("cronjob-label-schedule"), control: schedule }],
-        words if area.w < CAPTION_FROM_W => vec![Field { label: words, control: schedule }],
-        words => vec![
-            Field { label: "", control: schedule },
-            Field { label: "", control: Control::Caption(words) },
-        ],
+        "" => vec![schedule(t!("cronjob-label-schedule"))],
+        words if area.w < CAPTION_FROM_W => vec![schedule(words)],
+        words => {
+            vec![schedule(""), Field { label: "", control: Control::Caption(words), path: "" }]
+        }
     };
 
     let suspend =
@@ -132,8 +138,12 @@ fn header<'a>(item: &'a Rc<Item>, cron: &'a CronJob, area: Area) -> Header<'a> {
     // On a phone, the short label keeps the controls in one row.
     let label = if area.w < 400.0 { t!("cronjob-label-run") } else { t!("cronjob-label-run-now") };
     let run_now = Control::Button { label, handle: item.handle(HandleKind::RunNow) };
-    fields.push(Field { label: t!("cronjob-label-suspend"), control: suspend });
-    fields.push(Field { label: "", control: run_now });
+    fields.push(Field {
+        label: t!("cronjob-label-suspend"),
+        control: suspend,
+        path: "spec.suspend",
+    });
+    fields.push(Field { label: "", control: run_now, path: "" });
     Header { fields, ..Header::new(item, "CronJob") }
 }
 

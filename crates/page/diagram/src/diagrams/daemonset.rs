@@ -73,8 +73,13 @@ fn header<'a>(set: &'a Rc<Item>, model: &DaemonSet) -> Header<'a> {
     let selector =
         Control::Chip { text: text.into(), fill, handle: set.handle(HandleKind::Selector) };
     Header {
-        fields: vec![Field { label: t!("daemonset-label-selector"), control: selector }],
+        fields: vec![Field {
+            label: t!("daemonset-label-selector"),
+            control: selector,
+            path: "spec.template.spec.nodeSelector",
+        }],
         status: t!("workload-label-ready", ready = model.ready, all = model.eligible),
+        status_path: "status.numberReady",
         ..Header::new(set, "DaemonSet")
     }
 }

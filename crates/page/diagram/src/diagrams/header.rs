@@ -44,6 +44,8 @@ pub struct Header<'a> {
     pub fields: Vec<Field<'a>>,
     /// The status at the right end, such as `2 of 3 ready`. May be empty.
     pub status: String,
+    /// The path of the subject's field that the status shows. Empty if there is none.
+    pub status_path: &'a str,
     /// A caption for the status, where there is space.
     pub note: String,
     /// The filled and the total segments of a bar below the status.
@@ -56,6 +58,8 @@ pub struct Header<'a> {
 pub struct Field<'a> {
     pub label: &'a str,
     pub control: Control<'a>,
+    /// The path of the subject's field that the control shows. Empty if there is none.
+    pub path: &'a str,
 }
 
 /// How a header's contents are arranged.
@@ -115,6 +119,9 @@ impl Field<'_> {
 
         painter.label_if_fits((label.x, label.center_y()), area.w, self.label, LABEL);
         painter.control(control, &self.control);
+        if !self.path.is_empty() {
+            painter.shows(control.centered(control.w, CONTROL_H), self.path);
+        }
     }
 }
 
@@ -130,6 +137,7 @@ impl<'a> Header<'a> {
             fields: Vec::new(),
             status,
             note,
+            status_path: "",
             progress: None,
             look: Look::Normal,
         }
@@ -226,6 +234,9 @@ impl<'a> Header<'a> {
     ) -> Area {
         let (status, rest) = row.split_right(self.status_w(arrangement).min(row.w / 2.0), 0.0);
         self.draw_status(painter, status, arrangement);
+        if !self.status_path.is_empty() {
+            painter.shows(status.padded(-6.0, 8.0), self.status_path);
+        }
 
         let fields_w = fields_w(fields, arrangement);
         let heading_w =

@@ -58,9 +58,14 @@ pub fn progress_text(job: &Job) -> String {
 fn header<'a>(item: &'a Rc<Item>, job: &Job) -> Header<'a> {
     let stepper = Control::stepper(item, HandleKind::Parallelism, job.parallelism.to_string());
     Header {
-        fields: vec![Field { label: t!("job-label-parallelism"), control: stepper }],
+        fields: vec![Field {
+            label: t!("job-label-parallelism"),
+            control: stepper,
+            path: "spec.parallelism",
+        }],
         status: progress_text(job),
         progress: job.completions.map(|all| (job.succeeded, all)),
+        status_path: "spec.completions",
         ..Header::new(item, "Job")
     }
 }

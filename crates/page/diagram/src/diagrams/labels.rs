@@ -15,7 +15,7 @@ use crate::area::Area;
 use crate::board::Board;
 use crate::marks::glyph_of;
 use crate::scene::{Scene, Size};
-use crate::shapes::{Heading, Look};
+use crate::shapes::{CONTROL_H, Heading, Look};
 use crate::style::{T13, T14, T20, T40, TextStyle};
 use crate::text::{fit, width_of};
 
@@ -164,6 +164,7 @@ fn draw_subject(
             painter.label((rest.right(), rest.center_y()), label_w, label, T14.quiet().right());
         }
         painter.control(chip_area, &chip);
+        painter.shows(chip_area.centered(chip_area.w, CONTROL_H), "spec.selector");
     });
 }
 

@@ -103,19 +103,20 @@ fn header<'a>(objects: &Objects<'a>, delete: Option<&'a Handle>) -> Header<'a> {
     let Objects { namespace, contents, .. } = *objects;
     let quota = match contents.pod_quota {
         Some(hard) => Field {
+            path: "",
             label: t!("namespace-label-quota"),
             control: Control::stepper(namespace, HandleKind::PodQuota, hard.to_string()),
         },
         None => {
             let handle = namespace.handle(HandleKind::PodQuota(Step::Up));
             let label = t!("namespace-label-add-quota");
-            Field { label: "", control: Control::Button { label, handle } }
+            Field { label: "", control: Control::Button { label, handle }, path: "" }
         }
     };
     let delete = Control::Button { label: t!("namespace-label-delete"), handle: delete };
 
     let mut header = Header::new(namespace, "Namespace");
-    header.fields = vec![quota, Field { label: "", control: delete }];
+    header.fields = vec![quota, Field { label: "", control: delete, path: "" }];
     header.status = t!("namespace-label-pods", count = contents.pods);
     if namespace.state.mark == StatusIcon::Terminating {
         header.status.clone_from(&namespace.state.word);

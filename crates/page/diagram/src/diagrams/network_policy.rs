@@ -112,7 +112,14 @@ fn draw_checks(painter: &mut Painter, highlight: Highlight<'_>, region: Area) {
         t!("network-policy-label-ingress", name = highlight.to.label),
     ];
 
-    let checks = model!(highlight.cell, Connection).checks;
+    let connection = model!(highlight.cell, Connection);
+    for (rules, area) in connection.rules.iter().zip(&boxes) {
+        for rule in rules {
+            painter.shows_of(*area, &rule.object, &rule.path);
+        }
+    }
+
+    let checks = connection.checks;
     for ((check, title), area) in checks.iter().zip(&titles).zip(&boxes) {
         painter.panel(*area, if check.denied { Look::Failed } else { Look::Normal });
 

@@ -111,6 +111,7 @@ fn draw_contents<'a>(
     let rows: Vec<Placed<'a>> = containers.into_iter().zip(places).collect();
 
     draw_address(scene.painter(), address, &detail.ip);
+    scene.painter().shows_of(address, &pod.key, "status.podIP");
     let drawn = draw_volumes(scene, &volumes, detail, shelf);
     for (container, row) in &rows {
         draw_wires(scene.painter(), (container, *row), address, &drawn);
@@ -212,6 +213,10 @@ fn draw_volumes<'a>(
     let mut sides = Vec::new();
     for (volume, area) in shown.iter().zip(space.rows(&vec![1.0; shown.len()], GAP)) {
         scene.object(volume, area, 9.0, &mut |painter, local| {
+            // The label is that of the volume's source, and the key ends in its own name.
+            let name = volume.key.rsplit('/').next().unwrap_or_default();
+            painter.shows_of(local, pod_of(volume), &format!("spec.volumes[{name}]"));
+
             let side = painter.cylinder(local, Look::Normal);
             let glyph = if volume.kind == Kind::Volume { "k-file" } else { glyph_of(volume.kind) };
             draw_side_heading(
@@ -263,6 +268,7 @@ fn draw_wires(
 fn draw_container(painter: &mut Painter, area: Area, container: &Item) {
     painter.inner_box(area, Look::of_problem(container.state.mark));
 
+    painter.shows_of(area, pod_of(container), &path_of(container));
     let lane = model!(container, ContainerLane);
     let [role, short_role] = match lane.role {
         ContainerRole::Init => [t!("pod-label-init"), "Init"],
@@ -349,6 +355,7 @@ fn draw_tall(painter: &mut Painter, area: Area, container: &Item, roles: [&str; 
     painter.mark(container.state.mark, title.x, title.y, ICON);
     painter.name((title.x + ICON + 6.0, title.center_y()), name_w, &container.label, style);
 
+    painter.shows_of(lines[2], pod_of(container), &format!("{}.image", path_of(container)));
     let image = image.rsplit('/').next().unwrap_or(image);
     painter.name(
         middle(2),
@@ -363,4 +370,19 @@ fn draw_tall(painter: &mut Painter, area: Area, container: &Item, roles: [&str; 
     let style = T13.centered().ink(Look::of_problem(container.state.mark).ink());
     painter.label(middle(3), area.w, &container.state.word, style);
     painter.control(button_area.centered(button.width(), button_h).moved(0.0, 4.0), &button);
+}
+
+/// Returns the key of the Pod that a container or a volume belongs to.
+fn pod_of(part: &Item) -> &str {
+    part.parent.as_deref().unwrap_or_default()
+}
+
+/// Returns the path of a container in its Pod.
+fn path_of(container: &Item) -> String {
+    match model!(container, ContainerLane).role {
+        ContainerRole::Application => format!("spec.containers[{}]", container.name),
+        ContainerRole::Init | ContainerRole::Sidecar => {
+            format!("spec.initContainers[{}]", container.name)
+        }
+    }
 }

@@ -102,9 +102,14 @@ fn header<'a>(set: &'a Rc<Item>, model: &StatefulSet) -> Header<'a> {
     let replicas = Control::stepper(set, HandleKind::Replicas, model.replicas.to_string());
     let note = model.updated.map(|updated| t!("statefulset-label-updated-count", updated));
     Header {
-        fields: vec![Field { label: t!("workload-label-replicas"), control: replicas }],
+        fields: vec![Field {
+            label: t!("workload-label-replicas"),
+            control: replicas,
+            path: "spec.replicas",
+        }],
         status: t!("workload-label-ready", ready = model.ready, all = model.replicas),
         note: note.unwrap_or_default(),
+        status_path: "status.readyReplicas",
         ..Header::new(set, "StatefulSet")
     }
 }

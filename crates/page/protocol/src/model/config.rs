@@ -40,6 +40,8 @@ pub struct ConfigKey {
 pub struct ConfigReference {
     /// How the value gets into the container.
     pub delivery: Delivery,
+    /// The path of the Pod's `env`, `envFrom` or `volumeMounts` entry.
+    pub path: String,
     /// The value that the container has. Masked for a Secret, and empty if there is none.
     pub value: String,
 }

@@ -16,6 +16,8 @@ pub struct Connection {
     pub only_ports: String,
     /// The egress and ingress checks, for the connection that the summary describes.
     pub checks: Vec<Check>,
+    /// The egress rules of the policies that select the source, then the ingress rules of those that select the destination.
+    pub rules: [Vec<crate::Field>; 2],
 }
 
 /// The verdict of the policies for one direction.

@@ -89,6 +89,7 @@ pub fn draw<'a>(
             scene.object(row, area, 9.0, &mut |painter, local| {
                 draw_row(painter, local, row, names_delivery)
             });
+            scene.painter().shows_of(area, &pod.key, &model!(row, ConfigReference).path);
             placed.push((*row, area));
         }
     }

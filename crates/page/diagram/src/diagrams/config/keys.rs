@@ -103,6 +103,7 @@ pub fn draw<'a>(
         let mut value = area;
         scene.object(key, area, 8.0, &mut |painter, local| {
             value = draw_key(painter, local, key, is_only).moved(area.x, area.y);
+            painter.shows_of(local, &head.key, &format!("data[{}]", key.name));
         });
         (key, value)
     };

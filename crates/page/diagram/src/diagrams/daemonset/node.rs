@@ -117,6 +117,12 @@ impl<'a> Node<'a> {
             let place;
             (place, rest) = rest.split_bottom(sign.height(), GAP);
             sign.draw(scene.painter(), place);
+            scene.painter().shows_of(place, &self.item.key, "spec.taints");
+        } else if matches!(
+            self.model.exclusion,
+            Some(Exclusion::Taint(_) | Exclusion::ControlPlaneTaint)
+        ) {
+            scene.painter().shows_of(pill, &self.item.key, "spec.taints");
         }
 
         match self.pod.or(self.deleted_pod) {
@@ -222,9 +228,9 @@ impl<'a> Node<'a> {
             if chips.is_empty() { inner } else { name_row.moved(0.0, 2.0) }
         } else {
             let spare_w = inner.w - width_of(&self.item.label, T13.bold()) - 2.0 * GAP;
-            chips.retain(|chip| base.h > CONTROL_H && chip.width() <= spare_w);
+            chips.retain(|(chip, _)| base.h > CONTROL_H && chip.width() <= spare_w);
             let (chip_row, name_row) =
-                inner.split_right(chips.first().map_or(0.0, Control::width), 0.0);
+                inner.split_right(chips.first().map_or(0.0, |(chip, _)| chip.width()), 0.0);
             draw_chips(painter, chip_row, &chips);
             name_row
         };
@@ -266,7 +272,8 @@ impl<'a> Node<'a> {
     }
 
     /// Returns a chip for each label, and one that adds any label if the node has that handle.
-    fn chips(&self) -> Vec<Control<'a>> {
+    /// Each comes with the path of its field.
+    fn chips(&self) -> Vec<(Control<'a>, String)> {
         let chip = |label: &NodeLabel| {
             let (kind, fill) = match (label.is_set, label.is_required) {
                 (true, true) => (HandleKind::RemoveLabel, ChipFill::Solid),
@@ -279,13 +286,18 @@ impl<'a> Node<'a> {
 
             // Without its handle, the chip of a missing label would read as if the node had it.
             let text = format!("{key}={}", label.value);
-            (label.is_set || handle.is_some()).then_some(Control::Chip { text, fill, handle })
+            let path = format!("metadata.labels[{}]", label.key);
+            (label.is_set || handle.is_some())
+                .then_some((Control::Chip { text, fill, handle }, path))
         };
-        let mut chips: Vec<Control<'a>> = self.model.labels.iter().filter_map(chip).collect();
+        let mut chips: Vec<_> = self.model.labels.iter().filter_map(chip).collect();
 
         if let handle @ Some(_) = self.item.handle_on(HandleKind::AddLabel, "") {
             let text = t!("daemonset-label-add-label").into();
-            chips.push(Control::Chip { text, fill: ChipFill::Empty, handle });
+            chips.push((
+                Control::Chip { text, fill: ChipFill::Empty, handle },
+                "metadata.labels".into(),
+            ));
         }
         chips
     }
@@ -302,15 +314,16 @@ fn draw_daemon_pod(scene: &mut Scene, pod: &Rc<Item>, pill: Area, needs: Needs) 
 }
 
 /// Draws the first chip, and as many more as fit, centered in a row.
-fn draw_chips(painter: &mut Painter, row: Area, chips: &[Control<'_>]) {
-    let mut widths: Vec<f64> = chips.iter().map(Control::width).collect();
+fn draw_chips(painter: &mut Painter, row: Area, chips: &[(Control<'_>, String)]) {
+    let mut widths: Vec<f64> = chips.iter().map(|(chip, _)| chip.width()).collect();
     let total = |widths: &[f64]| widths.iter().map(|w| w + GAP).sum::<f64>() - GAP;
     while widths.len() > 1 && total(&widths) > row.w {
         widths.pop();
     }
 
     let areas = row.centered(total(&widths), row.h).columns(&widths, GAP);
-    for (chip, area) in chips.iter().zip(areas) {
+    for ((chip, path), area) in chips.iter().zip(areas) {
         painter.control(area, chip);
+        painter.shows(area.centered(area.w, CONTROL_H), path);
     }
 }

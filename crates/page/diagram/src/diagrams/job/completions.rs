@@ -42,6 +42,8 @@ const RETRY_W: f64 = 170.0;
 
 /// A Job's completions.
 pub struct Completions<'a> {
+    /// The key of the Job.
+    key: String,
     job: &'a Job,
     rows: Vec<Row<'a>>,
     /// The Pods that the worker didn't send, and the table that lists all of them.
@@ -74,7 +76,7 @@ impl<'a> Completions<'a> {
         }
 
         let unsent = unsent(board, Some(&item.key), listing("Pod", &item.namespace, &job.selector));
-        Completions { job, rows, unsent }
+        Completions { key: item.key.clone(), job, rows, unsent }
     }
 
     /// Returns the width at which one column of low pills shows every name.
@@ -281,6 +283,12 @@ impl<'a> Completions<'a> {
 
         let size = if row.w >= 400.0 { T14 } else { T12 };
         let color = if job.phase == Phase::Failed { Ink::Failed } else { Ink::Quiet };
+        let path = if job.has_retries_per_index {
+            "spec.backoffLimitPerIndex"
+        } else {
+            "spec.backoffLimit"
+        };
+        scene.painter().shows_of(row, &self.key, path);
         let center = (row.center_x(), row.center_y());
         scene.painter().first_label(
             center,

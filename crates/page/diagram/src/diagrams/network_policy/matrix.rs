@@ -225,7 +225,12 @@ impl Matrix {
 /// couldn't be checked. The arrow is amber if only some ports are allowed.
 fn draw_connection(painter: &mut Painter, connection: &Item, area: Area) {
     let is_open = connection.edges.iter().any(|edge| edge.live);
-    let ports = model!(connection, Connection).only_ports;
+    let model = model!(connection, Connection);
+    for rule in model.rules.iter().flatten() {
+        painter.shows_of(area, &rule.object, &rule.path);
+    }
+
+    let ports = model.only_ports;
     let (look, class) = match (connection.state.mark, is_open) {
         (StatusIcon::Failed, _) => (Look::Failed, "shape-inner is-failed"),
         (StatusIcon::Unknown, _) => (Look::Absent, "shape-inner is-absent"),

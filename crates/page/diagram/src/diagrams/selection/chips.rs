@@ -146,6 +146,9 @@ pub fn draw(scene: &mut Scene, board: &Board, pod: &Item, pill: Area, chips: Chi
                 _ => {}
             }
 
+            let key = label.name.split('=').next().unwrap_or_default();
+            painter.shows(area, &format!("metadata.labels[{key}]"));
+
             let handle = label.handles.first();
             if area.h < CONTROL_H {
                 painter.small_chip(area, &text, fill, handle);

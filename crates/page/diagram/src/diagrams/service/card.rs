@@ -40,6 +40,8 @@ struct Row<'a> {
     /// The label, from the longest form to the shortest.
     labels: Vec<String>,
     value: Value<'a>,
+    /// The path of the field that has the value.
+    path: String,
 }
 
 enum Value<'a> {
@@ -128,27 +130,42 @@ impl<'a> Card<'a> {
 
     fn rows(&self, width: f64, ports_max: usize) -> Vec<Row<'a>> {
         let model = self.model;
-        let row = |label: &str, value| Row { labels: vec![label.into()], value };
+        let row = |label: &str, path: &str, value| Row {
+            labels: vec![label.into()],
+            value,
+            path: path.into(),
+        };
         if !model.has_endpoints {
-            return vec![row(t!("service-label-cluster-ip"), Value::Text("None".into()))];
+            return vec![row(
+                t!("service-label-cluster-ip"),
+                "spec.clusterIP",
+                Value::Text("None".into()),
+            )];
         }
 
         let address = match model.address.as_str() {
             "None" => Value::Text(t!("service-label-headless").into()),
             ip => Value::Address(ip.into()),
         };
-        let mut rows = vec![row(t!("service-label-cluster-ip"), address)];
+        let mut rows = vec![row(t!("service-label-cluster-ip"), "spec.clusterIP", address)];
 
+        let external_path =
+            if model.type_ == "LoadBalancer" { "spec.type" } else { "spec.externalIPs" };
         let pending = (model.type_ == "LoadBalancer").then(|| "<pending>".to_owned());
         let external = first_and_count(&model.external_addresses).or(pending);
-        rows.extend(external.map(|it| row(t!("service-label-external"), Value::Text(it))));
+        rows.extend(
+            external.map(|it| row(t!("service-label-external"), external_path, Value::Text(it))),
+        );
 
         let node_ports = model.ports.iter().filter(|port| port.node_port != 0);
         let node_ports: Vec<String> = node_ports.map(|port| port.node_port.to_string()).collect();
-        rows.extend(first_and_count(&node_ports).map(|it| row("nodePort", Value::Text(it))));
+        rows.extend(
+            first_and_count(&node_ports)
+                .map(|it| row("nodePort", "spec.ports[*].nodePort", Value::Text(it))),
+        );
 
         let selector = selector_chip(self.item, &model.selector, width);
-        rows.push(row(t!("labels-label-selector"), Value::Control(selector)));
+        rows.push(row(t!("labels-label-selector"), "spec.selector", Value::Control(selector)));
 
         // A port with a fault is never one of those that are left out.
         let mut shown: Vec<(usize, &Port)> = model.ports.iter().enumerate().collect();
@@ -158,7 +175,7 @@ impl<'a> Card<'a> {
         rows.extend(shown.iter().take(ports_max).map(|(index, port)| self.port_row(*index, port)));
         if shown.len() > ports_max {
             let more = t!("service-label-more-ports", count = shown.len() - ports_max);
-            rows.push(row(&more, Value::Text(String::new())));
+            rows.push(row(&more, "spec.ports", Value::Text(String::new())));
         }
         rows
     }
@@ -180,7 +197,7 @@ impl<'a> Card<'a> {
             format!("port {number} →"),
             format!("{number} →"),
         ];
-        Row { labels, value: Value::Control(chip) }
+        Row { labels, value: Value::Control(chip), path: format!("spec.ports[{index}].targetPort") }
     }
 }
 
@@ -261,12 +278,19 @@ impl Row<'_> {
                 if has_label {
                     painter.label(at, area.w, label, LABEL);
                 }
-                return painter.control(area.split_right(control_w, 0.0).0, control);
+                let (chip, before) =
+                    area.centered(area.w, CONTROL_H).split_right(control_w, LABEL_GAP);
+                painter.shows(chip, &self.path);
+                if let Some(port) = self.path.strip_suffix(".targetPort") {
+                    painter.shows(before.moved(-4.0, 0.0), &format!("{port}.port"));
+                }
+                return painter.control(chip, control);
             }
         };
 
         let style = styles.iter().find(|style| width_of(text, **style) <= value_w);
         painter.label(at, area.w, label, LABEL);
+        painter.shows(area.inset(-4.0), &self.path);
         if !text.is_empty() {
             painter.name(
                 (area.right(), at.1),

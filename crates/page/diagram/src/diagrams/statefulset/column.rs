@@ -162,6 +162,7 @@ impl Column<'_> {
         painter.wire(&[(x, pill.bottom()), (x, area.y)], self.wire_look());
         painter
             .inner_box(area, if self.ordinal.pod.is_some() { Look::Normal } else { Look::Absent });
+        painter.shows_of(area, &self.set.key, "spec.serviceName");
         let text = area.inset(6.0).centered(area.w, 44.0);
         painter.stacked_heading(text, Heading { glyph: "", caption, name: &name });
     }
@@ -237,6 +238,7 @@ impl Column<'_> {
 
         scene.object(claim, area, PANEL_RADIUS, &mut |painter, area| {
             painter.panel(area, look);
+            painter.shows_of(area, &self.set.key, "spec.volumeClaimTemplates");
 
             let text = area.inset(if area.w >= 150.0 { 12.0 } else { 5.0 });
             let text =

@@ -24,7 +24,11 @@ fn reach(groups: usize, policies: usize, bad: bool) -> Vec<Op> {
             let edges = vec![Edge { to: to.key.clone(), word: String::new(), live: !chosen }];
             let long = "neither default-deny nor a-policy-with-a-long-name lets it out to anybody";
             let checks = vec![Check { denied: true, reason: long.into() }; 2];
-            let model = Model::Connection(Connection { only_ports: "80, 8080".into(), checks });
+            let model = Model::Connection(Connection {
+                only_ports: "80, 8080".into(),
+                checks,
+                ..Connection::default()
+            });
             ops.push(up(Item { state, edges, model, ..item(&key, Kind::Cell, Some(&from.key)) }));
         }
     }

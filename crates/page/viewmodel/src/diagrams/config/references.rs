@@ -3,9 +3,10 @@
 use api::core::v1::{Container, KeyToPath, Pod, Volume, VolumeMount};
 use base::Str;
 use protocol::model::config::Delivery;
+use protocol::model::pod::ContainerRole;
 
 use crate::diagrams::Subject;
-use crate::diagrams::containers::containers_of;
+use crate::diagrams::containers::{containers_of, role_of};
 
 /// A container's reference to a ConfigMap or Secret.
 pub struct Reference {
@@ -13,6 +14,8 @@ pub struct Reference {
     pub container: Str,
     /// How the value gets into the container.
     pub delivery: Delivery,
+    /// The path of its entry in the Pod.
+    pub path: String,
     /// The name of the environment variable, or the path of the file.
     pub name: String,
     /// The referenced key, or `None` for all keys of an object that has none.
@@ -32,14 +35,19 @@ struct Projection<'a> {
 pub fn of_pod(pod: &Pod, object: &Subject, keys: &[Str]) -> Vec<Reference> {
     let mut all = Vec::new();
     for container in containers_of(pod) {
-        for mount in &container.volume_mounts {
+        let is_init = role_of(pod, container) != ContainerRole::Application;
+        let list = if is_init { "initContainers" } else { "containers" };
+        let path = format!("spec.{list}[{}]", container.name);
+
+        for (index, mount) in container.volume_mounts.iter().enumerate() {
+            let path = format!("{path}.volumeMounts[{index}]");
             let volume = pod.spec.volumes.iter().find(|volume| volume.name == mount.name);
             for projection in volume.map(|volume| projections(volume, object)).unwrap_or_default() {
-                all.extend(files(container, mount, &projection, keys));
+                all.extend(files(container, &path, mount, &projection, keys));
             }
         }
-        all.extend(named_variables(container, object));
-        all.extend(imported_variables(container, object, keys));
+        all.extend(named_variables(container, &path, object));
+        all.extend(imported_variables(container, &path, object, keys));
     }
     all
 }
@@ -76,6 +84,7 @@ fn projections<'a>(volume: &'a Volume, object: &Subject) -> Vec<Projection<'a>> 
 
 fn files(
     container: &Container,
+    entry_path: &str,
     mount: &VolumeMount,
     projection: &Projection<'_>,
     keys: &[Str],
@@ -88,6 +97,7 @@ fn files(
         name,
         key: key.cloned(),
         is_optional: projection.is_optional,
+        path: entry_path.into(),
     };
 
     // A mount with subPath has only that file or directory of the volume.
@@ -114,6 +124,7 @@ fn files(
 
 fn variable(
     container: &Container,
+    path: &str,
     name: String,
     key: Option<&Str>,
     optional: Option<bool>,
@@ -121,6 +132,7 @@ fn variable(
     Reference {
         container: container.name.clone(),
         delivery: Delivery::Variable,
+        path: path.into(),
         name,
         key: key.cloned(),
         is_optional: optional == Some(true),
@@ -128,7 +140,7 @@ fn variable(
 }
 
 /// Returns the references in `env`.
-fn named_variables(container: &Container, object: &Subject) -> Vec<Reference> {
+fn named_variables(container: &Container, path: &str, object: &Subject) -> Vec<Reference> {
     let each = container.env.iter().filter_map(|entry| {
         let from = entry.value_from.as_ref()?;
         let (key, optional) = match (&from.config_map_key_ref, &from.secret_key_ref) {
@@ -138,15 +150,22 @@ fn named_variables(container: &Container, object: &Subject) -> Vec<Reference> {
             }
             _ => return None,
         };
-        Some(variable(container, entry.name.to_string(), Some(key), optional))
+        let path = format!("{path}.env[{}]", entry.name);
+        Some(variable(container, &path, entry.name.to_string(), Some(key), optional))
     });
     each.collect()
 }
 
 /// Returns the references in `envFrom`.
-fn imported_variables(container: &Container, object: &Subject, keys: &[Str]) -> Vec<Reference> {
+fn imported_variables(
+    container: &Container,
+    path: &str,
+    object: &Subject,
+    keys: &[Str],
+) -> Vec<Reference> {
     let mut all = Vec::new();
-    for from in &container.env_from {
+    for (index, from) in container.env_from.iter().enumerate() {
+        let path = format!("{path}.envFrom[{index}]");
         let optional = match (&from.config_map_ref, &from.secret_ref) {
             (Some(map), _) if is_named(object, "ConfigMap", &map.name) => map.optional,
             (_, Some(secret)) if is_named(object, "Secret", &secret.name) => secret.optional,
@@ -158,11 +177,11 @@ fn imported_variables(container: &Container, object: &Subject, keys: &[Str]) -> 
             let name = format!("{}{key}", from.prefix);
             // An entry of `env` takes precedence.
             if container.env.iter().all(|entry| entry.name != name.as_str()) {
-                all.push(variable(container, name, Some(key), optional));
+                all.push(variable(container, &path, name, Some(key), optional));
             }
         }
         if all.len() == before {
-            all.push(variable(container, "envFrom".into(), None, optional));
+            all.push(variable(container, &path, "envFrom".into(), None, optional));
         }
     }
     all

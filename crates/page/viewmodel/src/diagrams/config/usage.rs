@@ -85,7 +85,7 @@ impl<'a> Usage<'a> {
 
     /// Creates the item of the variable or file. `parent` is the key of its container's item.
     pub fn item(&self, source: &Source<'_>, parent: &str) -> Item {
-        let Reference { name, key, delivery, .. } = &self.reference;
+        let Reference { name, key, delivery, path, .. } = &self.reference;
         let mut item = plain(&format!("use/{parent}/{name}"), Kind::Cell, name);
         item.parent = Some(parent.into());
         item.state = self.state(source);
@@ -108,7 +108,11 @@ impl<'a> Usage<'a> {
         let shown = self.value.map(|value| source.display((!is_binary).then_some(value.as_str())));
         item.facts.extend(shown.as_deref().map(|value| fact("value", value)));
 
-        let model = ConfigReference { delivery: *delivery, value: shown.unwrap_or_default() };
+        let model = ConfigReference {
+            delivery: *delivery,
+            path: path.clone(),
+            value: shown.unwrap_or_default(),
+        };
         Item { model: Model::ConfigReference(model), ..item }
     }
 

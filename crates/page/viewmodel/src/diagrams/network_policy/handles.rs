@@ -20,11 +20,10 @@ use crate::world::World;
 /// Returns the handle of a connection, if an ingress policy decides it.
 pub fn of_pair(world: &World, peers: &[Peer], pair: &Pair) -> Option<Handle> {
     let (from, to) = (&peers[pair.from], &peers[pair.to]);
-    let destination = world.get::<Pod>(&to.pods.first()?.0).filter(|_| !to.is_dns())?;
-    let mut policies = world.within::<NetworkPolicy>(&to.namespace).filter(|(_, policy)| {
-        policy.spec.policy_types.iter().any(|direction| direction == "Ingress")
-            && matches(&policy.spec.pod_selector, &destination.metadata.labels)
-    });
+    if to.is_dns() {
+        return None;
+    }
+    let mut policies = selecting(world, to, "Ingress");
 
     match pair.fully_denied() {
         Some(by) if by.starts_with("egress") => None,
@@ -40,6 +39,19 @@ pub fn of_pair(world: &World, peers: &[Peer], pair: &Pair) -> Option<Handle> {
             policies.find_map(|(key, policy)| remove(world, key, policy, source))
         }
     }
+}
+
+/// Returns the policies that isolate a peer in a direction, which is `Ingress` or `Egress`.
+pub fn selecting<'a>(
+    world: &'a World,
+    peer: &'a Peer,
+    direction: &'a str,
+) -> impl Iterator<Item = (&'a Key, &'a NetworkPolicy)> {
+    let pod = peer.pods.first().and_then(|(key, _)| world.get::<Pod>(key));
+    world.within::<NetworkPolicy>(&peer.namespace).filter(move |(_, policy)| {
+        policy.spec.policy_types.iter().any(|it| it == direction)
+            && pod.is_some_and(|pod| matches(&policy.spec.pod_selector, &pod.metadata.labels))
+    })
 }
 
 fn add(key: &Key, policy: &NetworkPolicy, from: &Peer, to: &Peer) -> Option<Handle> {
