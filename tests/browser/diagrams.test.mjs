@@ -5,14 +5,10 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
+import { NAMES } from "./diagram-names.mjs";
 import { breakIt, more, settled } from "./hands.mjs";
 import { assertQuiet, close, play, type } from "./harness.mjs";
 import { SIZES, faults } from "./layout.mjs";
-
-const NAMES = [
-  ["cluster", "shelf", "dense", "pod", "labels", "deployment", "daemonset", "statefulset", "autoscaler", "service"],
-  ["ingress", "reach", "race", "storage", "configmap", "secret", "job", "cronjob", "namespace", "rights", "application"],
-].flat();
 
 /** What is broken by a machine or a part is put right where it was broken, and not by kubectl. */
 const BROKEN = {

@@ -14,7 +14,7 @@ use crate::page::{Action, Bus, Page, Pane, PanelLayout, SideAction};
 use crate::panel::workbench::maximize;
 use crate::status_icon::Symbol;
 pub use groups::{Destination, diagram_for_digit, groups};
-use groups::{Group, SECTIONS, Tab};
+use groups::{Group, SECTIONS};
 
 /// The current view, and which diagrams have problems.
 #[derive(Clone, PartialEq, Properties)]
@@ -32,8 +32,8 @@ impl Navigation {
         Navigation { current: Destination::of(page), failing }
     }
 
-    fn is_failing(&self, tab: &Tab) -> bool {
-        tab.destination.view().is_some_and(|view| self.failing.contains(&view))
+    fn is_failing(&self, tab: Destination) -> bool {
+        tab.view().is_some_and(|view| self.failing.contains(&view))
     }
 }
 
@@ -53,12 +53,13 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
     let navigation = &props.navigation;
 
     let row = |group: &Group| {
+        let tabs = group.tabs();
         // A row with a badge leads to the tab that has the problem.
-        let failing = group.tabs.iter().find(|tab| navigation.is_failing(tab));
-        let destination = failing.unwrap_or(&group.tabs[0]).destination;
+        let failing = tabs.iter().find(|tab| navigation.is_failing(**tab));
+        let destination = *failing.unwrap_or(&tabs[0]);
         let entry = Entry {
             class: "lens",
-            icon: Some(group.tabs[0].icon),
+            icon: Some(tabs[0].icon()),
             label: group.title.text(),
             destination,
             is_open: group.contains(navigation.current),
@@ -93,14 +94,17 @@ pub fn ViewTabs(navigation: &Navigation) -> Html {
     let open_group = groups().find(|group| group.contains(navigation.current));
     // An opened component has its own way back.
     let is_tab = navigation.current == navigation.current.tab();
-    let Some(group) = open_group.filter(|group| is_tab && group.tabs.len() > 1) else {
+    let Some(group) = open_group.filter(|group| is_tab && group.tabs().len() > 1) else {
         return Html::default();
     };
 
-    let button = |tab: &Tab| {
-        let destination = tab.destination;
-        let entry =
-            Entry { class: "tab", icon: None, label: tab.title(), ..Entry::of(tab, navigation) };
+    let button = |destination: Destination| {
+        let entry = Entry {
+            class: "tab",
+            icon: None,
+            label: destination.tab_title(),
+            ..Entry::of(destination, navigation)
+        };
         entry.render(bus.act.reform(move |_| {
             // Resources and the Resilience test replace the diagram together with its tabs.
             focus(".view-tabs .open");
@@ -109,7 +113,7 @@ pub fn ViewTabs(navigation: &Navigation) -> Html {
     };
     html! {
         <div class="tabs view-tabs" role="group" aria-label={t!("web-tabs-label", title = group.title.text())}>
-            { for group.tabs.iter().map(button) }
+            { for group.tabs().into_iter().map(button) }
         </div>
     }
 }
@@ -139,8 +143,6 @@ pub fn DiagramMenu(props: &DiagramMenuProps) -> Html {
         })
     };
     let current = props.navigation.current;
-    let current_tab =
-        groups().flat_map(|group| group.tabs).find(|tab| tab.destination == current.tab());
 
     // The workbench has no chooser in its toolbar, so there the menu names and chooses the object.
     let view = current.view().filter(|_| props.workbench.is_some());
@@ -150,25 +152,24 @@ pub fn DiagramMenu(props: &DiagramMenuProps) -> Html {
         None => t!("web-sidebar-menu", title = current.title()),
     };
 
-    let item = |tab: &Tab| {
-        let destination = tab.destination;
+    let item = |destination: Destination| {
         let onclick = bus.act.reform(move |_| {
             close_menus();
             // The menu's buttons disappear with it.
             focus("#diagrams > summary");
             destination.action()
         });
-        html! { <li>{ Entry::of(tab, &props.navigation).render(onclick) }</li> }
+        html! { <li>{ Entry::of(destination, &props.navigation).render(onclick) }</li> }
     };
     let section = |groups: &&[Group]| {
-        html! { <ul>{ for groups.iter().flat_map(|group| group.tabs).map(item) }</ul> }
+        html! { <ul>{ for groups.iter().flat_map(Group::tabs).map(item) }</ul> }
     };
 
     html! {
         <div class="diagram-bar">
             <details class="menu" id="diagrams" {ontoggle}>
                 <summary class="more">
-                    { icon(current_tab.map_or("", |tab| tab.icon)) }<span>{ label }</span>
+                    { icon(current.icon()) }<span>{ label }</span>
                 </summary>
                 if *is_open {
                     <div class="popup">
@@ -197,13 +198,13 @@ struct Entry {
 }
 
 impl Entry {
-    fn of(tab: &Tab, navigation: &Navigation) -> Entry {
+    fn of(tab: Destination, navigation: &Navigation) -> Entry {
         Entry {
             class: "lens",
-            icon: Some(tab.icon),
-            label: tab.destination.title(),
-            destination: tab.destination,
-            is_open: tab.destination == navigation.current,
+            icon: Some(tab.icon()),
+            label: tab.title(),
+            destination: tab,
+            is_open: tab == navigation.current,
             is_failing: navigation.is_failing(tab),
         }
     }

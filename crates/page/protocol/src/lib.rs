@@ -118,7 +118,7 @@ pub use tutorial::{
     ChapterEntry, ChapterReport, ChapterSection, ChapterVerdict, CommandReport, CommandResult,
     Finding,
 };
-pub use view::{Answer, Count, Help, ROWS, Row, View};
+pub use view::{Answer, Count, Help, ROWS, Row, TabPlace, View};
 
 /// A virtual duration, or a virtual time since the cluster started, in microseconds.
 pub type Micros = u64;

@@ -71,6 +71,8 @@ pub struct Row {
     pub view: View,
     /// The name used in scenario files, links and file names.
     pub name: &'static str,
+    /// Where the sidebar has it.
+    pub place: TabPlace,
     /// The title.
     pub title: Message,
     /// The question that the diagram answers.
@@ -79,25 +81,29 @@ pub struct Row {
     pub empty: Message,
 }
 
+/// Where the sidebar has a diagram.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TabPlace {
+    /// It is the first tab of its own row.
+    First,
+    /// It is a further tab in another diagram's row, in the order of [`ROWS`].
+    Beside(View),
+    /// It has no tab, and opens from a component in the Cluster diagram.
+    Component,
+}
+
 /// All diagrams in course order.
 pub static ROWS: [Row; 29] = [
     row(
         View::Cluster,
         "cluster",
+        TabPlace::First,
         [msg!("view-cluster-title"), msg!("view-cluster-question"), msg!("view-cluster-empty")],
-    ),
-    row(
-        View::NodeResources,
-        "shelf",
-        [
-            msg!("view-node-resources-title"),
-            msg!("view-node-resources-question"),
-            msg!("view-node-resources-empty"),
-        ],
     ),
     row(
         View::AllNodes,
         "dense",
+        TabPlace::Beside(View::Cluster),
         [
             msg!("view-all-nodes-title"),
             msg!("view-all-nodes-question"),
@@ -105,18 +111,31 @@ pub static ROWS: [Row; 29] = [
         ],
     ),
     row(
+        View::NodeResources,
+        "shelf",
+        TabPlace::Beside(View::Cluster),
+        [
+            msg!("view-node-resources-title"),
+            msg!("view-node-resources-question"),
+            msg!("view-node-resources-empty"),
+        ],
+    ),
+    row(
         View::Pod,
         "pod",
+        TabPlace::First,
         [msg!("view-pod-title"), msg!("view-pod-question"), msg!("view-pod-empty")],
     ),
     row(
         View::Labels,
         "labels",
+        TabPlace::Beside(View::Service),
         [msg!("view-labels-title"), msg!("view-labels-question"), msg!("view-labels-empty")],
     ),
     row(
         View::Deployment,
         "deployment",
+        TabPlace::First,
         [
             msg!("view-deployment-title"),
             msg!("view-deployment-question"),
@@ -126,6 +145,7 @@ pub static ROWS: [Row; 29] = [
     row(
         View::DaemonSet,
         "daemonset",
+        TabPlace::First,
         [
             msg!("view-daemonset-title"),
             msg!("view-daemonset-question"),
@@ -135,6 +155,7 @@ pub static ROWS: [Row; 29] = [
     row(
         View::StatefulSet,
         "statefulset",
+        TabPlace::First,
         [
             msg!("view-statefulset-title"),
             msg!("view-statefulset-question"),
@@ -144,6 +165,7 @@ pub static ROWS: [Row; 29] = [
     row(
         View::Autoscaler,
         "autoscaler",
+        TabPlace::Beside(View::Deployment),
         [
             msg!("view-autoscaler-title"),
             msg!("view-autoscaler-question"),
@@ -153,16 +175,19 @@ pub static ROWS: [Row; 29] = [
     row(
         View::Service,
         "service",
+        TabPlace::First,
         [msg!("view-service-title"), msg!("view-service-question"), msg!("view-service-empty")],
     ),
     row(
         View::Ingress,
         "ingress",
+        TabPlace::First,
         [msg!("view-ingress-title"), msg!("view-ingress-question"), msg!("view-ingress-empty")],
     ),
     row(
         View::NetworkPolicies,
         "reach",
+        TabPlace::Beside(View::Service),
         [
             msg!("view-network-policies-title"),
             msg!("view-network-policies-question"),
@@ -172,6 +197,7 @@ pub static ROWS: [Row; 29] = [
     row(
         View::PodTimeline,
         "race",
+        TabPlace::Beside(View::Pod),
         [
             msg!("view-pod-timeline-title"),
             msg!("view-pod-timeline-question"),
@@ -181,11 +207,13 @@ pub static ROWS: [Row; 29] = [
     row(
         View::Storage,
         "storage",
+        TabPlace::First,
         [msg!("view-storage-title"), msg!("view-storage-question"), msg!("view-storage-empty")],
     ),
     row(
         View::ConfigMap,
         "configmap",
+        TabPlace::First,
         [
             msg!("view-configmap-title"),
             msg!("view-configmap-question"),
@@ -195,21 +223,25 @@ pub static ROWS: [Row; 29] = [
     row(
         View::Secret,
         "secret",
+        TabPlace::Beside(View::ConfigMap),
         [msg!("view-secret-title"), msg!("view-secret-question"), msg!("view-secret-empty")],
     ),
     row(
         View::Job,
         "job",
+        TabPlace::First,
         [msg!("view-job-title"), msg!("view-job-question"), msg!("view-job-empty")],
     ),
     row(
         View::CronJob,
         "cronjob",
+        TabPlace::Beside(View::Job),
         [msg!("view-cronjob-title"), msg!("view-cronjob-question"), msg!("view-cronjob-empty")],
     ),
     row(
         View::Namespace,
         "namespace",
+        TabPlace::First,
         [
             msg!("view-namespace-title"),
             msg!("view-namespace-question"),
@@ -219,11 +251,13 @@ pub static ROWS: [Row; 29] = [
     row(
         View::Rbac,
         "rights",
+        TabPlace::Beside(View::Namespace),
         [msg!("view-rbac-title"), msg!("view-rbac-question"), msg!("view-rbac-empty")],
     ),
     row(
         View::Application,
         "application",
+        TabPlace::First,
         [
             msg!("view-application-title"),
             msg!("view-application-question"),
@@ -233,6 +267,7 @@ pub static ROWS: [Row; 29] = [
     row(
         View::ApiServer,
         "inside-apiserver",
+        TabPlace::Component,
         [
             msg!("view-api-server-title"),
             msg!("view-api-server-question"),
@@ -242,11 +277,13 @@ pub static ROWS: [Row; 29] = [
     row(
         View::Etcd,
         "inside-etcd",
+        TabPlace::Component,
         [msg!("view-etcd-title"), msg!("view-etcd-question"), msg!("view-inside-empty")],
     ),
     row(
         View::Controllers,
         "inside-controllers",
+        TabPlace::Component,
         [
             msg!("view-controllers-title"),
             msg!("view-controllers-question"),
@@ -256,21 +293,25 @@ pub static ROWS: [Row; 29] = [
     row(
         View::Scheduler,
         "inside-scheduler",
+        TabPlace::Component,
         [msg!("view-scheduler-title"), msg!("view-scheduler-question"), msg!("view-inside-empty")],
     ),
     row(
         View::Cloud,
         "inside-cloud",
+        TabPlace::Component,
         [msg!("view-cloud-title"), msg!("view-cloud-question"), msg!("view-inside-empty")],
     ),
     row(
         View::Kubelet,
         "inside-kubelet",
+        TabPlace::Component,
         [msg!("view-kubelet-title"), msg!("view-kubelet-question"), msg!("view-inside-empty")],
     ),
     row(
         View::KubeProxy,
         "inside-kube-proxy",
+        TabPlace::Component,
         [
             msg!("view-kube-proxy-title"),
             msg!("view-kube-proxy-question"),
@@ -280,6 +321,7 @@ pub static ROWS: [Row; 29] = [
     row(
         View::RequestPath,
         "request-path",
+        TabPlace::Beside(View::Service),
         [
             msg!("view-request-path-title"),
             msg!("view-request-path-question"),
@@ -288,8 +330,13 @@ pub static ROWS: [Row; 29] = [
     ),
 ];
 
-const fn row(view: View, name: &'static str, [title, asks, empty]: [Message; 3]) -> Row {
-    Row { view, name, title, asks, empty }
+const fn row(
+    view: View,
+    name: &'static str,
+    place: TabPlace,
+    [title, asks, empty]: [Message; 3],
+) -> Row {
+    Row { view, name, place, title, asks, empty }
 }
 
 impl View {

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use api::coordination::v1::Lease;
-use api::core::v1::{Event, PersistentVolume, PersistentVolumeClaim, Pod};
+use api::core::v1::{Event, PersistentVolume, PersistentVolumeClaim, Pod, ServiceAccount};
 use api::evidence::Topic;
 use api::object::Key;
 use api::wire::{Change as WatchChange, Trigger, WatchEvent, WatchSpec};
@@ -22,37 +22,6 @@ use scenario::History;
 
 use crate::source::{ClusterSource, LOOK_BACK};
 
-/// The kinds that diagrams draw or lessons check. Objects are shared with the API server, so
-/// watching one costs only a pointer.
-const KINDS: [&str; 26] = [
-    "Node",
-    "Pod",
-    "ReplicaSet",
-    "Deployment",
-    "Service",
-    "EndpointSlice",
-    "DaemonSet",
-    "StatefulSet",
-    "Job",
-    "CronJob",
-    "ConfigMap",
-    "Secret",
-    "PersistentVolumeClaim",
-    "PersistentVolume",
-    "StorageClass",
-    "Namespace",
-    "ResourceQuota",
-    "Ingress",
-    "IngressClass",
-    "HorizontalPodAutoscaler",
-    "Role",
-    "ClusterRole",
-    "RoleBinding",
-    "ClusterRoleBinding",
-    "ServiceAccount",
-    "NetworkPolicy",
-];
-
 /// Maximum number of writes animated per update.
 const WRITES_MAX: usize = 64;
 
@@ -69,6 +38,8 @@ const GATEWAYS: &str = "gateway.networking.k8s.io";
 pub struct Feed {
     /// Each watched kind and its watch.
     watches: Vec<(&'static KindInfo, WatchId)>,
+    /// The number of watches on built-in kinds, which come first.
+    built_in: usize,
     /// The watch on Events.
     events: Option<WatchId>,
     /// The API server's CRD change counter at the last discovery.
@@ -85,15 +56,22 @@ impl Feed {
     /// Opens the watches. Existing objects arrive as `Added` events.
     pub fn open(cluster: &mut Cluster) -> Feed {
         let mut feed = Feed { revision: cluster.server().revision(), ..Feed::default() };
-        let kinds = KINDS.iter().filter_map(|kind| kind_named(kind));
-        kinds.for_each(|kind| feed.follow(cluster, kind));
+        // Lessons also check ServiceAccounts. Objects are shared with the API server, so watching one
+        // costs only a pointer.
+        for kind in viewmodel::drawn_kinds().into_iter().chain([ServiceAccount::INFO]) {
+            feed.follow(cluster, kind);
+        }
+        feed.built_in = feed.watches.len();
+
         feed.events = cluster.watch(WatchSpec::all(Event::INFO));
         feed.discover(cluster);
         feed
     }
 
     fn follow(&mut self, cluster: &mut Cluster, kind: &'static KindInfo) {
-        self.watches.extend(cluster.watch(WatchSpec::all(kind)).map(|watch| (kind, watch)));
+        if self.watches.iter().all(|(followed, _)| followed.kind != kind.kind) {
+            self.watches.extend(cluster.watch(WatchSpec::all(kind)).map(|watch| (kind, watch)));
+        }
     }
 
     /// Starts watching any newly installed custom kinds that diagrams draw.
@@ -103,9 +81,8 @@ impl Feed {
             return;
         }
         for kind in cluster.server().custom_kinds() {
-            let known = self.watches.iter().any(|(followed, _)| followed.kind == kind.kind);
             let wanted = viewmodel::DEFINED.iter().any(|(name, _)| *name == kind.kind);
-            if kind.group == GATEWAYS && wanted && !known {
+            if kind.group == GATEWAYS && wanted {
                 self.follow(cluster, kind);
             }
         }
@@ -114,13 +91,13 @@ impl Feed {
     /// Returns a feed for a copy of the cluster at an earlier time, when custom kinds may not have
     /// been watched yet.
     pub fn of_copy(&self) -> Feed {
-        let watches = self.watches.iter().take(KINDS.len()).copied().collect();
+        let watches = self.watches.iter().take(self.built_in).copied().collect();
         Feed { watches, definitions: 0, ..self.clone() }
     }
 
     /// Returns the watches that every checkpoint has.
     pub fn initial_watches(&self) -> impl Iterator<Item = WatchId> {
-        self.watches.iter().take(KINDS.len()).map(|(_, watch)| *watch).chain(self.events)
+        self.watches.iter().take(self.built_in).map(|(_, watch)| *watch).chain(self.events)
     }
 
     /// Resets the views to `cluster`'s current state, discarding pending watch events.

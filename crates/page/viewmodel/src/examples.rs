@@ -10,7 +10,7 @@ use api::object::Key;
 use i18n::{Message, msg, t};
 use protocol::{Example, StatusIcon, View};
 
-use crate::diagrams::{Subject, is_system};
+use crate::diagrams::{Subject, entry, is_system};
 use crate::item::subject_of;
 use crate::status::node_state;
 use crate::world::World;
@@ -26,19 +26,31 @@ const METRICS_SERVER_URL: &str =
 const AGENT_NODES: usize = 2;
 
 /// The example of one diagram.
-struct Template {
+pub struct Template {
     /// The manifest's name, without `.yaml`.
-    file: &'static str,
-    description: Message,
+    pub file: &'static str,
+    /// What the example adds.
+    pub description: Message,
     /// The item key of the example's main object.
-    object: &'static str,
+    pub object: &'static str,
     /// The diagram needs no example if the user has an object of one of these kinds.
-    kinds: &'static [&'static str],
+    pub kinds: &'static [&'static str],
+}
+
+impl Template {
+    /// The example of a diagram of the whole cluster.
+    pub const OVERVIEW: Template =
+        Template::shop("deployment/orrery-examples/shop", &["Pod", "Deployment", "StatefulSet"]);
+
+    /// Returns the example that several diagrams share: a Deployment with a Service.
+    pub const fn shop(object: &'static str, kinds: &'static [&'static str]) -> Template {
+        Template { file: "service", description: msg!("example-service"), object, kinds }
+    }
 }
 
 /// Returns a diagram's example, unless it has been added or the user has objects to show.
 pub fn offer(view: View, world: &World) -> Option<Example> {
-    let template = template(view)?;
+    let template = entry(view).example.as_ref()?;
     if template.kinds.iter().any(|kind| has_users_object(world, kind)) {
         return None;
     }
@@ -67,113 +79,8 @@ pub fn offer(view: View, world: &World) -> Option<Example> {
 
 /// Returns whether an object is the main one of a diagram's example.
 pub fn is_example(view: View, subject: &Subject) -> bool {
-    template(view).and_then(|template| subject_of(template.object)).as_ref() == Some(subject)
-}
-
-/// Returns a diagram's example. A component has none, because its handles make it decide something.
-fn template(view: View) -> Option<Template> {
-    let shop = |object, kinds| Template {
-        file: "service",
-        description: msg!("example-service"),
-        object,
-        kinds,
-    };
-
-    Some(match view {
-        View::ApiServer
-        | View::Etcd
-        | View::Controllers
-        | View::Scheduler
-        | View::Cloud
-        | View::Kubelet
-        | View::KubeProxy
-        | View::RequestPath => return None,
-        View::Application | View::Cluster | View::AllNodes | View::NodeResources => {
-            shop("deployment/orrery-examples/shop", &["Pod", "Deployment", "StatefulSet"])
-        }
-        View::Deployment => shop("deployment/orrery-examples/shop", &["Deployment"]),
-        View::Labels => shop("service/orrery-examples/shop", &["Deployment", "Service"]),
-        View::Service => shop("service/orrery-examples/shop", &["Service"]),
-        View::PodTimeline => shop("service/orrery-examples/shop", &["Pod"]),
-        View::Pod => Template {
-            file: "pod",
-            description: msg!("example-pod"),
-            object: "deployment/orrery-examples/site",
-            kinds: &["Pod"],
-        },
-        View::DaemonSet => Template {
-            file: "daemonset",
-            description: msg!("example-daemonset"),
-            object: "daemonset/orrery-examples/agent",
-            kinds: &["DaemonSet"],
-        },
-        View::StatefulSet => Template {
-            file: "statefulset",
-            description: msg!("example-statefulset"),
-            object: "statefulset/orrery-examples/db",
-            kinds: &["StatefulSet"],
-        },
-        View::Autoscaler => Template {
-            file: "autoscaler",
-            description: msg!("example-autoscaler"),
-            object: "horizontalpodautoscaler/orrery-examples/search",
-            kinds: &["HorizontalPodAutoscaler"],
-        },
-        View::Ingress => Template {
-            file: "ingress",
-            description: msg!("example-ingress"),
-            object: "ingress/orrery-examples/store",
-            kinds: &["Ingress", "Gateway"],
-        },
-        View::NetworkPolicies => Template {
-            file: "network-policy",
-            description: msg!("example-network-policy"),
-            object: "namespace/orrery-policies",
-            kinds: &["NetworkPolicy"],
-        },
-        View::Storage => Template {
-            file: "storage",
-            description: msg!("example-storage"),
-            object: "persistentvolumeclaim/orrery-examples/notes",
-            kinds: &["PersistentVolumeClaim"],
-        },
-        View::ConfigMap => Template {
-            file: "config",
-            description: msg!("example-config"),
-            object: "configmap/orrery-examples/greeter",
-            kinds: &["ConfigMap"],
-        },
-        View::Secret => Template {
-            file: "config",
-            description: msg!("example-config"),
-            object: "secret/orrery-examples/db",
-            kinds: &["Secret"],
-        },
-        View::Job => Template {
-            file: "job",
-            description: msg!("example-job"),
-            object: "job/orrery-examples/report",
-            kinds: &["Job"],
-        },
-        View::CronJob => Template {
-            file: "cronjob",
-            description: msg!("example-cronjob"),
-            object: "cronjob/orrery-examples/backup",
-            kinds: &["CronJob"],
-        },
-        View::Namespace => Template {
-            file: "quota",
-            description: msg!("example-quota"),
-            object: "namespace/orrery-team",
-            kinds: &["Pod", "ResourceQuota"],
-        },
-        View::Rbac => Template {
-            file: "rbac",
-            description: msg!("example-rbac"),
-            object: "rolebinding/orrery-examples/monitor",
-            kinds: &["RoleBinding", "ClusterRoleBinding"],
-        },
-    })
+    let template = entry(view).example.as_ref();
+    template.and_then(|template| subject_of(template.object)).as_ref() == Some(subject)
 }
 
 /// Adds the steps that a manifest can't express, and the add-ons that the cluster lacks.

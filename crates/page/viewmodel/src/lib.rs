@@ -43,6 +43,7 @@ mod words;
 mod world;
 mod write_markers;
 
+pub use diagrams::drawn_kinds;
 pub use diagrams::inside::{Cursor, DecisionSource};
 pub use examples::EXAMPLES_URL;
 pub use facts::{Assumption, Facts, NoFacts, Usage};

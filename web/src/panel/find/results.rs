@@ -147,13 +147,13 @@ impl Scope {
 }
 
 fn diagrams(query: &str) -> impl Iterator<Item = SearchResult> {
-    let tabs = groups().flat_map(|group| group.tabs);
-    let found = tabs.filter(|tab| matches(query, &[tab.title(), tab.destination.title()]));
+    let tabs = groups().flat_map(|group| group.tabs());
+    let found = tabs.filter(|tab| matches(query, &[tab.tab_title(), tab.title()]));
     found.map(|tab| SearchResult {
         mark: StatusIcon::Plain,
-        name: tab.destination.title().into(),
+        name: tab.title().into(),
         note: t!("web-diagram").into(),
-        target: Target::Action(tab.destination.action()),
+        target: Target::Action(tab.action()),
     })
 }
 

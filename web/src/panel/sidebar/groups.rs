@@ -1,7 +1,7 @@
 //! The sidebar's rows and their tabs. Their order never changes.
 
 use i18n::{Message, msg, t};
-use protocol::View;
+use protocol::{ROWS, TabPlace, View};
 
 use crate::icon;
 use crate::page::{Action, Page, StageAction};
@@ -24,117 +24,33 @@ pub struct Group {
     pub title: Message,
     /// The number key that opens the row. Related rows share one.
     digit: usize,
-    /// The row's tabs. The first one has the row's icon.
-    pub tabs: &'static [Tab],
-}
-
-/// A tab above the diagram area.
-pub struct Tab {
-    /// What it opens.
-    pub destination: Destination,
-    /// Its icon in a list.
-    pub icon: &'static str,
-    /// Its label, if the destination's title would repeat the row's.
-    short_title: Option<Message>,
+    /// The first tab, which has the row's icon. [`ROWS`] says which diagrams are beside it.
+    first: View,
 }
 
 /// The rows, in sections that a line separates.
 pub static SECTIONS: [&[Group]; 4] = [
     &[
-        Group {
-            title: msg!("web-sidebar-application"),
-            digit: 9,
-            tabs: &[
-                tab(View::Application, icon::APPLICATION).titled(msg!("web-tab-map")),
-                Tab { destination: Destination::Resources, icon: icon::TABLE, short_title: None },
-                Tab { destination: Destination::Resilience, icon: icon::SHIELD, short_title: None },
-            ],
-        },
-        Group {
-            title: msg!("web-sidebar-cluster"),
-            digit: 1,
-            tabs: &[
-                tab(View::Cluster, icon::COMPONENT).titled(msg!("web-tab-components")),
-                tab(View::AllNodes, icon::NODE),
-                tab(View::NodeResources, icon::BARS),
-            ],
-        },
+        Group { title: msg!("web-sidebar-application"), digit: 9, first: View::Application },
+        Group { title: msg!("web-sidebar-cluster"), digit: 1, first: View::Cluster },
     ],
     &[
-        Group {
-            title: msg!("web-sidebar-pod"),
-            digit: 2,
-            tabs: &[
-                tab(View::Pod, icon::POD).titled(msg!("web-tab-containers")),
-                tab(View::PodTimeline, icon::TIMELINE).titled(msg!("web-tab-timeline")),
-            ],
-        },
-        Group {
-            title: msg!("web-sidebar-deployment"),
-            digit: 3,
-            tabs: &[
-                tab(View::Deployment, icon::DEPLOYMENT).titled(msg!("web-tab-rollout")),
-                tab(View::Autoscaler, icon::GAUGE),
-            ],
-        },
-        Group {
-            title: msg!("web-sidebar-statefulset"),
-            digit: 3,
-            tabs: &[tab(View::StatefulSet, icon::STATEFUL_SET)],
-        },
-        Group {
-            title: msg!("web-sidebar-daemonset"),
-            digit: 3,
-            tabs: &[tab(View::DaemonSet, icon::DAEMON_SET)],
-        },
-        Group {
-            title: msg!("web-sidebar-job"),
-            digit: 7,
-            tabs: &[tab(View::Job, icon::JOB), tab(View::CronJob, icon::CLOCK)],
-        },
+        Group { title: msg!("web-sidebar-pod"), digit: 2, first: View::Pod },
+        Group { title: msg!("web-sidebar-deployment"), digit: 3, first: View::Deployment },
+        Group { title: msg!("web-sidebar-statefulset"), digit: 3, first: View::StatefulSet },
+        Group { title: msg!("web-sidebar-daemonset"), digit: 3, first: View::DaemonSet },
+        Group { title: msg!("web-sidebar-job"), digit: 7, first: View::Job },
     ],
     &[
-        Group {
-            title: msg!("web-sidebar-service"),
-            digit: 4,
-            tabs: &[
-                tab(View::Service, icon::SERVICE).titled(msg!("web-tab-endpoints")),
-                tab(View::Labels, icon::TAG),
-                tab(View::NetworkPolicies, icon::FENCE),
-                tab(View::RequestPath, icon::TIMELINE),
-            ],
-        },
-        Group {
-            title: msg!("web-sidebar-ingress"),
-            digit: 4,
-            tabs: &[tab(View::Ingress, icon::INGRESS)],
-        },
+        Group { title: msg!("web-sidebar-service"), digit: 4, first: View::Service },
+        Group { title: msg!("web-sidebar-ingress"), digit: 4, first: View::Ingress },
     ],
     &[
-        Group {
-            title: msg!("web-sidebar-configuration"),
-            digit: 6,
-            tabs: &[tab(View::ConfigMap, icon::FILE), tab(View::Secret, icon::LOCK)],
-        },
-        Group {
-            title: msg!("web-sidebar-storage"),
-            digit: 5,
-            tabs: &[tab(View::Storage, icon::VOLUME)],
-        },
-        Group {
-            title: msg!("web-sidebar-namespace"),
-            digit: 8,
-            tabs: &[
-                tab(View::Namespace, icon::NAMESPACE).titled(msg!("web-tab-objects")),
-                tab(View::Rbac, icon::KEY),
-            ],
-        },
+        Group { title: msg!("web-sidebar-configuration"), digit: 6, first: View::ConfigMap },
+        Group { title: msg!("web-sidebar-storage"), digit: 5, first: View::Storage },
+        Group { title: msg!("web-sidebar-namespace"), digit: 8, first: View::Namespace },
     ],
 ];
-
-const fn tab(view: View, icon: &'static str) -> Tab {
-    Tab { destination: Destination::Diagram(view), icon, short_title: None }
-}
 
 /// Returns all rows, from top to bottom.
 pub fn groups() -> impl Iterator<Item = &'static Group> {
@@ -143,29 +59,29 @@ pub fn groups() -> impl Iterator<Item = &'static Group> {
 
 /// Returns the diagram that a number key opens: its first, or the one after the current diagram.
 pub fn diagram_for_digit(digit: usize, current: View) -> Option<View> {
-    let tabs = groups().filter(|group| group.digit == digit).flat_map(|group| group.tabs);
-    let views: Vec<View> = tabs.filter_map(|tab| tab.destination.view()).collect();
+    let tabs = groups().filter(|group| group.digit == digit).flat_map(Group::tabs);
+    let views: Vec<View> = tabs.filter_map(Destination::view).collect();
 
     let next = views.iter().skip_while(|view| **view != current).nth(1);
     next.or(views.first()).copied()
 }
 
 impl Group {
+    /// Returns the row's tabs, from left to right.
+    pub fn tabs(&self) -> Vec<Destination> {
+        let mut tabs = vec![Destination::Diagram(self.first)];
+        for row in ROWS.iter().filter(|row| row.place == TabPlace::Beside(self.first)) {
+            tabs.push(Destination::Diagram(row.view));
+        }
+        if self.first == View::Application {
+            tabs.extend([Destination::Resources, Destination::Resilience]);
+        }
+        tabs
+    }
+
     /// Returns whether `destination` is one of the row's tabs, or opens from one.
     pub fn contains(&self, destination: Destination) -> bool {
-        let destination = destination.tab();
-        self.tabs.iter().any(|tab| tab.destination == destination)
-    }
-}
-
-impl Tab {
-    const fn titled(self, title: Message) -> Tab {
-        Tab { short_title: Some(title), ..self }
-    }
-
-    /// Returns the tab's label.
-    pub fn title(&self) -> &'static str {
-        self.short_title.map_or(self.destination.title(), |title| title.text())
+        self.tabs().contains(&destination.tab())
     }
 }
 
@@ -184,7 +100,7 @@ impl Destination {
     /// Returns the tab from which the destination is reached. Components open from the Cluster diagram.
     pub fn tab(self) -> Destination {
         match self.view() {
-            Some(view) if view.is_inside() && view != View::RequestPath => {
+            Some(view) if view.row().place == TabPlace::Component => {
                 Destination::Diagram(View::Cluster)
             }
             _ => self,
@@ -205,6 +121,56 @@ impl Destination {
             Destination::Diagram(view) => view.row().title.text(),
             Destination::Resources => t!("web-resources"),
             Destination::Resilience => t!("web-resilience"),
+        }
+    }
+
+    /// Returns the label of the tab, which doesn't repeat its row's.
+    pub fn tab_title(self) -> &'static str {
+        match self.view() {
+            Some(View::Application) => t!("web-tab-map"),
+            Some(View::Cluster) => t!("web-tab-components"),
+            Some(View::Pod) => t!("web-tab-containers"),
+            Some(View::PodTimeline) => t!("web-tab-timeline"),
+            Some(View::Deployment) => t!("web-tab-rollout"),
+            Some(View::Service) => t!("web-tab-endpoints"),
+            Some(View::Namespace) => t!("web-tab-objects"),
+            _ => self.title(),
+        }
+    }
+
+    /// Returns the icon in a list. A diagram without its own has that of its row.
+    pub fn icon(self) -> &'static str {
+        let view = match self {
+            Destination::Diagram(view) => view,
+            Destination::Resources => return icon::TABLE,
+            Destination::Resilience => return icon::SHIELD,
+        };
+        match view {
+            View::Application => icon::APPLICATION,
+            View::Cluster => icon::COMPONENT,
+            View::AllNodes => icon::NODE,
+            View::NodeResources => icon::BARS,
+            View::Pod => icon::POD,
+            View::PodTimeline | View::RequestPath => icon::TIMELINE,
+            View::Deployment => icon::DEPLOYMENT,
+            View::Autoscaler => icon::GAUGE,
+            View::StatefulSet => icon::STATEFUL_SET,
+            View::DaemonSet => icon::DAEMON_SET,
+            View::Job => icon::JOB,
+            View::CronJob => icon::CLOCK,
+            View::Service => icon::SERVICE,
+            View::Labels => icon::TAG,
+            View::NetworkPolicies => icon::FENCE,
+            View::Ingress => icon::INGRESS,
+            View::ConfigMap => icon::FILE,
+            View::Secret => icon::LOCK,
+            View::Storage => icon::VOLUME,
+            View::Namespace => icon::NAMESPACE,
+            View::Rbac => icon::KEY,
+            _ => match view.row().place {
+                TabPlace::Beside(first) => Destination::Diagram(first).icon(),
+                TabPlace::First | TabPlace::Component => icon::COMPONENT,
+            },
         }
     }
 
@@ -234,10 +200,9 @@ mod tests {
     #[test]
     fn twelve_rows_hold_every_diagram_once() {
         assert_eq!(groups().count(), 12);
-        for row in &protocol::ROWS {
-            let tabs = groups().flat_map(|group| group.tabs);
-            let count =
-                tabs.filter(|tab| tab.destination == Destination::Diagram(row.view).tab()).count();
+        for row in &ROWS {
+            let tabs = groups().flat_map(Group::tabs);
+            let count = tabs.filter(|tab| *tab == Destination::Diagram(row.view).tab()).count();
             assert_eq!(count, 1, "{}", row.name);
         }
     }

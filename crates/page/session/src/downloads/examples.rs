@@ -8,34 +8,21 @@ use cluster::download::Downloaded;
 use cluster::{Cluster, Command};
 use viewmodel::EXAMPLES_URL;
 
-macro_rules! text {
-    ($file:literal) => {
-        include_str!(concat!("../../../../../content/diagram-examples/", $file))
-    };
-}
+/// The name and the text of each file in `content/diagram-examples`.
+const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/diagram_examples.rs"));
 
 /// Returns the manifest at a URL, if it is one of the examples.
 pub(super) fn manifest(url: &str) -> Option<Str> {
-    let text = match url.strip_prefix(EXAMPLES_URL)? {
-        "autoscaler.yaml" => text!("autoscaler.yaml"),
-        "config.yaml" => text!("config.yaml"),
-        "cronjob.yaml" => text!("cronjob.yaml"),
-        "daemonset.yaml" => text!("daemonset.yaml"),
-        "ingress.yaml" => {
-            concat!(text!("ingress-routes.yaml"), "---\n", text!("ingress-client.yaml"))
-        }
-        "ingress-routes.yaml" => text!("ingress-routes.yaml"),
-        "job.yaml" => text!("job.yaml"),
-        "network-policy.yaml" => text!("network-policy.yaml"),
-        "pod.yaml" => text!("pod.yaml"),
-        "quota.yaml" => text!("quota.yaml"),
-        "rbac.yaml" => text!("rbac.yaml"),
-        "service.yaml" => text!("service.yaml"),
-        "statefulset.yaml" => text!("statefulset.yaml"),
-        "storage.yaml" => text!("storage.yaml"),
-        _ => return None,
+    let names: &[&str] = match url.strip_prefix(EXAMPLES_URL)? {
+        "ingress.yaml" => &["ingress-routes.yaml", "ingress-client.yaml"],
+        name => &[name],
     };
-    Some(text.into())
+
+    let mut texts = Vec::new();
+    for name in names {
+        texts.push(FILES.iter().find(|(file, _)| file == name)?.1);
+    }
+    Some(texts.join("---\n").into())
 }
 
 /// Logs the examples that a command line names, for a host that makes no downloads.

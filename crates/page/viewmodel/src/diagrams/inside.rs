@@ -144,6 +144,7 @@ pub const fn entry(view: View, open: fn() -> Box<dyn Diagram>) -> Entry {
         // A new decision redraws the diagram at once. This is for the state around it.
         ticks: Some(Duration::millis(200)),
         draws: DrawStrategy::Kept(open),
+        example: None,
     }
 }
 

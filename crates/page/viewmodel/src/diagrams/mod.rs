@@ -35,9 +35,11 @@ mod storage;
 use api::object::Key;
 use base::words::shell_quote;
 use base::{Duration, Instant, Str};
+use i18n::msg;
 use protocol::{Answer, GridOptions, Help, Item, Pulse, StatusIcon, View};
 
 use crate::canvas::Canvas;
+use crate::examples::Template;
 use crate::facts::Facts;
 use crate::pod_lifecycles::PodLifecycles;
 use crate::subject::{Family, lineage};
@@ -203,6 +205,8 @@ pub struct Entry {
     pub ticks: Option<Duration>,
     /// How the diagram builds its items.
     pub draws: DrawStrategy,
+    /// What the empty diagram offers. A component has none, because its handles make it decide something.
+    pub example: Option<Template>,
 }
 
 const SECOND: Option<Duration> = Some(Duration::secs(1));
@@ -215,6 +219,7 @@ pub static ENTRIES: &[Entry] = &[
         reads: application::READS,
         ticks: SECOND,
         draws: DrawStrategy::Kept(|| Box::new(application::Application::default())),
+        example: Some(Template::OVERVIEW),
     },
     Entry {
         view: View::Cluster,
@@ -222,6 +227,7 @@ pub static ENTRIES: &[Entry] = &[
         reads: &["Pod", "Node", "Service", "EndpointSlice"],
         ticks: SECOND,
         draws: DrawStrategy::Kept(|| Box::new(cluster::Cluster::default())),
+        example: Some(Template::OVERVIEW),
     },
     Entry {
         view: View::NodeResources,
@@ -229,6 +235,7 @@ pub static ENTRIES: &[Entry] = &[
         reads: &["Node", "Pod"],
         ticks: SECOND,
         draws: DrawStrategy::Whole(node_resources::draw),
+        example: Some(Template::OVERVIEW),
     },
     Entry {
         view: View::AllNodes,
@@ -236,6 +243,7 @@ pub static ENTRIES: &[Entry] = &[
         reads: &["Node"],
         ticks: SECOND,
         draws: DrawStrategy::Kept(|| Box::new(dense::AllNodes::default())),
+        example: Some(Template::OVERVIEW),
     },
     Entry {
         view: View::Pod,
@@ -243,6 +251,12 @@ pub static ENTRIES: &[Entry] = &[
         reads: &["Pod"],
         ticks: SECOND,
         draws: DrawStrategy::Whole(pod::draw),
+        example: Some(Template {
+            file: "pod",
+            description: msg!("example-pod"),
+            object: "deployment/orrery-examples/site",
+            kinds: &["Pod"],
+        }),
     },
     Entry {
         view: View::Labels,
@@ -250,6 +264,7 @@ pub static ENTRIES: &[Entry] = &[
         reads: &["Pod", "Deployment", "ReplicaSet", "Service", "EndpointSlice"],
         ticks: SECOND,
         draws: DrawStrategy::Whole(labels::draw),
+        example: Some(Template::shop("service/orrery-examples/shop", &["Deployment", "Service"])),
     },
     Entry {
         view: View::Deployment,
@@ -257,6 +272,7 @@ pub static ENTRIES: &[Entry] = &[
         reads: &["Deployment", "ReplicaSet", "Pod"],
         ticks: SECOND,
         draws: DrawStrategy::Whole(deployment::draw),
+        example: Some(Template::shop("deployment/orrery-examples/shop", &["Deployment"])),
     },
     Entry {
         view: View::DaemonSet,
@@ -264,6 +280,12 @@ pub static ENTRIES: &[Entry] = &[
         reads: &["DaemonSet", "Pod", "Node"],
         ticks: SECOND,
         draws: DrawStrategy::Whole(daemonset::draw),
+        example: Some(Template {
+            file: "daemonset",
+            description: msg!("example-daemonset"),
+            object: "daemonset/orrery-examples/agent",
+            kinds: &["DaemonSet"],
+        }),
     },
     Entry {
         view: View::StatefulSet,
@@ -271,6 +293,12 @@ pub static ENTRIES: &[Entry] = &[
         reads: &["StatefulSet", "Pod", "PersistentVolumeClaim", "PersistentVolume"],
         ticks: SECOND,
         draws: DrawStrategy::Whole(statefulset::draw),
+        example: Some(Template {
+            file: "statefulset",
+            description: msg!("example-statefulset"),
+            object: "statefulset/orrery-examples/db",
+            kinds: &["StatefulSet"],
+        }),
     },
     Entry {
         view: View::Autoscaler,
@@ -278,6 +306,12 @@ pub static ENTRIES: &[Entry] = &[
         reads: &["HorizontalPodAutoscaler", "Pod", "Deployment"],
         ticks: SECOND,
         draws: DrawStrategy::Whole(autoscaler::draw),
+        example: Some(Template {
+            file: "autoscaler",
+            description: msg!("example-autoscaler"),
+            object: "horizontalpodautoscaler/orrery-examples/search",
+            kinds: &["HorizontalPodAutoscaler"],
+        }),
     },
     Entry {
         view: View::Service,
@@ -285,6 +319,7 @@ pub static ENTRIES: &[Entry] = &[
         reads: &["Service", "EndpointSlice", "Pod"],
         ticks: SECOND,
         draws: DrawStrategy::Whole(service::draw),
+        example: Some(Template::shop("service/orrery-examples/shop", &["Service"])),
     },
     Entry {
         view: View::Ingress,
@@ -301,6 +336,12 @@ pub static ENTRIES: &[Entry] = &[
         ],
         ticks: SECOND,
         draws: DrawStrategy::Whole(ingress::draw),
+        example: Some(Template {
+            file: "ingress",
+            description: msg!("example-ingress"),
+            object: "ingress/orrery-examples/store",
+            kinds: &["Ingress", "Gateway"],
+        }),
     },
     Entry {
         view: View::PodTimeline,
@@ -308,6 +349,7 @@ pub static ENTRIES: &[Entry] = &[
         reads: &["Service", "EndpointSlice", "Pod"],
         ticks: SECOND,
         draws: DrawStrategy::Whole(race::draw),
+        example: Some(Template::shop("service/orrery-examples/shop", &["Pod"])),
     },
     Entry {
         view: View::Storage,
@@ -315,6 +357,12 @@ pub static ENTRIES: &[Entry] = &[
         reads: &["PersistentVolumeClaim", "PersistentVolume", "StorageClass", "Pod"],
         ticks: SECOND,
         draws: DrawStrategy::Kept(|| Box::new(storage::Storage::default())),
+        example: Some(Template {
+            file: "storage",
+            description: msg!("example-storage"),
+            object: "persistentvolumeclaim/orrery-examples/notes",
+            kinds: &["PersistentVolumeClaim"],
+        }),
     },
     Entry {
         view: View::ConfigMap,
@@ -322,6 +370,12 @@ pub static ENTRIES: &[Entry] = &[
         reads: &["ConfigMap", "Pod"],
         ticks: SECOND,
         draws: DrawStrategy::Whole(config::draw),
+        example: Some(Template {
+            file: "config",
+            description: msg!("example-config"),
+            object: "configmap/orrery-examples/greeter",
+            kinds: &["ConfigMap"],
+        }),
     },
     Entry {
         view: View::Secret,
@@ -329,6 +383,12 @@ pub static ENTRIES: &[Entry] = &[
         reads: &["Secret", "Pod"],
         ticks: SECOND,
         draws: DrawStrategy::Whole(config::draw),
+        example: Some(Template {
+            file: "config",
+            description: msg!("example-config"),
+            object: "secret/orrery-examples/db",
+            kinds: &["Secret"],
+        }),
     },
     Entry {
         view: View::Job,
@@ -336,6 +396,12 @@ pub static ENTRIES: &[Entry] = &[
         reads: &["Job", "Pod"],
         ticks: SECOND,
         draws: DrawStrategy::Whole(job::draw),
+        example: Some(Template {
+            file: "job",
+            description: msg!("example-job"),
+            object: "job/orrery-examples/report",
+            kinds: &["Job"],
+        }),
     },
     Entry {
         view: View::CronJob,
@@ -343,6 +409,12 @@ pub static ENTRIES: &[Entry] = &[
         reads: &["CronJob", "Job", "Pod"],
         ticks: SECOND,
         draws: DrawStrategy::Whole(cronjob::draw),
+        example: Some(Template {
+            file: "cronjob",
+            description: msg!("example-cronjob"),
+            object: "cronjob/orrery-examples/backup",
+            kinds: &["CronJob"],
+        }),
     },
     Entry {
         view: View::Namespace,
@@ -368,6 +440,12 @@ pub static ENTRIES: &[Entry] = &[
         // Changes in the other namespaces trigger no redraw.
         ticks: SECOND,
         draws: DrawStrategy::Whole(namespace::draw),
+        example: Some(Template {
+            file: "quota",
+            description: msg!("example-quota"),
+            object: "namespace/orrery-team",
+            kinds: &["Pod", "ResourceQuota"],
+        }),
     },
     Entry {
         view: View::NetworkPolicies,
@@ -375,6 +453,12 @@ pub static ENTRIES: &[Entry] = &[
         reads: &["Pod", "Service", "NetworkPolicy", "Namespace", "Ingress", "Gateway", "HTTPRoute"],
         ticks: SECOND,
         draws: DrawStrategy::Whole(network_policy::draw),
+        example: Some(Template {
+            file: "network-policy",
+            description: msg!("example-network-policy"),
+            object: "namespace/orrery-policies",
+            kinds: &["NetworkPolicy"],
+        }),
     },
     Entry {
         view: View::Rbac,
@@ -382,6 +466,12 @@ pub static ENTRIES: &[Entry] = &[
         reads: &["RoleBinding", "ClusterRoleBinding", "Role", "ClusterRole", "Namespace"],
         ticks: None,
         draws: DrawStrategy::Whole(rbac::draw),
+        example: Some(Template {
+            file: "rbac",
+            description: msg!("example-rbac"),
+            object: "rolebinding/orrery-examples/monitor",
+            kinds: &["RoleBinding", "ClusterRoleBinding"],
+        }),
     },
     inside::entry(View::ApiServer, || inside::open(View::ApiServer)),
     inside::entry(View::Etcd, || inside::open(View::Etcd)),
@@ -392,6 +482,17 @@ pub static ENTRIES: &[Entry] = &[
     inside::entry(View::KubeProxy, || inside::open(View::KubeProxy)),
     inside::entry(View::RequestPath, || inside::open(View::RequestPath)),
 ];
+
+/// Returns the built-in kinds that diagrams show or read.
+pub fn drawn_kinds() -> Vec<&'static api::KindInfo> {
+    let mut kinds: Vec<&api::KindInfo> = Vec::new();
+    for name in ENTRIES.iter().flat_map(|entry| entry.about.iter().chain(entry.reads)) {
+        if kinds.iter().all(|known| known.kind != *name) {
+            kinds.extend(api::KINDS.iter().rfind(|info| info.kind == *name));
+        }
+    }
+    kinds
+}
 
 /// Returns a diagram's registration.
 pub fn entry(view: View) -> &'static Entry {

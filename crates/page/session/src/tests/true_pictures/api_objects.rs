@@ -8,12 +8,6 @@ use api::{Kind, Object};
 use base::Instant;
 use cluster::Cluster;
 
-/// The kinds that diagrams draw, as item keys name them.
-const KINDS: &str = "node pod replicaset deployment service daemonset statefulset job cronjob \
-    configmap secret persistentvolumeclaim persistentvolume storageclass namespace resourcequota \
-    ingress ingressclass horizontalpodautoscaler role clusterrole rolebinding clusterrolebinding \
-    networkpolicy endpointslice";
-
 /// The objects of one cluster, by item key.
 pub struct Api(BTreeMap<String, ApiObject>);
 
@@ -30,8 +24,8 @@ pub struct ApiObject {
 impl Api {
     pub fn read(cluster: &Cluster) -> Api {
         let mut objects = BTreeMap::new();
-        for kind in KINDS.split_whitespace() {
-            let info = api::KINDS.iter().copied().rfind(|info| info.singular == kind).unwrap();
+        for info in viewmodel::drawn_kinds() {
+            let kind = info.singular;
             for object in cluster.server().list(&WatchSpec::all(info)).ok().unwrap().items {
                 let namespace = object.meta().namespace.to_string();
                 let name = object.meta().name.to_string();
@@ -46,11 +40,10 @@ impl Api {
     /// Returns whether an item key has the form of an object's.
     pub fn is_object_key(key: &str) -> bool {
         let parts: Vec<&str> = object_key(key).split('/').collect();
-        let is_kind = KINDS.split_whitespace().any(|kind| kind == parts[0]);
         let has_parts = |info: &&api::KindInfo| {
             info.singular == parts[0] && parts.len() == if info.namespaced { 3 } else { 2 }
         };
-        is_kind && api::KINDS.iter().any(has_parts)
+        viewmodel::drawn_kinds().iter().any(has_parts)
     }
 
     pub fn get(&self, key: &str) -> Option<&ApiObject> {

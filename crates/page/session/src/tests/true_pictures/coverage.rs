@@ -51,10 +51,16 @@ pub fn check(picture: &mut Picture<'_>) {
                 accounts_for(picture, inside.collect());
             }
         }
+        // In these, the focus only narrows what is drawn.
         (
-            View::Pod | View::Autoscaler | View::Ingress | View::ConfigMap | View::Secret,
-            Some(subject),
-        ) => shows(picture, subject),
+            View::NetworkPolicies
+            | View::PodTimeline
+            | View::Application
+            | View::AllNodes
+            | View::Rbac,
+            _,
+        ) => {}
+        (view, Some(subject)) if !view.is_inside() => shows(picture, subject),
         _ => {}
     }
 }

@@ -63,17 +63,17 @@ fn draw_service(painter: &mut Painter, area: Area, item: &Item, service: &Servic
 
     // A narrow card has only the values.
     let has_fields = area.w >= 178.0;
-    let mut value_of = |row: Area, field: &str| {
+    let mut value_of = |row: Area, field: &str, name_w: f64| {
         if !has_fields {
             return row;
         }
-        let (name, value) = row.split_left(width_of(field, T12), 8.0);
-        painter.label((name.x, name.center_y()), name.w, field, T12.quiet());
-        if field == t!("provider-type") { value } else { row.split_left(62.0, 0.0).1 }
+        let (name, value) = row.split_left(name_w, 8.0);
+        painter.label((name.x, name.center_y()), row.w, field, T12.quiet());
+        value
     };
-    let type_ = value_of(rows[1], t!("provider-type"));
-    let cluster_ip = value_of(rows[2], t!("provider-cluster-ip"));
-    let external = value_of(rows[3], t!("provider-external"));
+    let type_ = value_of(rows[1], t!("provider-type"), width_of(t!("provider-type"), T12));
+    let cluster_ip = value_of(rows[2], t!("provider-cluster-ip"), 54.0);
+    let external = value_of(rows[3], t!("provider-external"), 54.0);
 
     let chip = type_.centered(type_.w, 26.0_f64.min(type_.h - 1.0));
     painter.small_chip(chip, &service.type_, ChipFill::Plain, item.handle(HandleKind::ServiceType));

@@ -52,7 +52,7 @@ pub fn draw_column(scene: &mut Scene, board: &Board, area: Area, is_running: boo
     for (entry, row) in entries.iter().zip(rows) {
         entry.draw(scene, row, is_running);
     }
-    draw_link(scene, link.split_left(LAMP_W, 0.0).1, t!("loop-all"), 0, is_running);
+    draw_link(scene, link.split_left(LAMP_W, 0.0).1, [t!("loop-all"); 2], 0, is_running);
     well
 }
 
@@ -76,7 +76,7 @@ pub fn draw_row(scene: &mut Scene, board: &Board, area: Area, is_running: bool) 
     for (entry, tab) in tabs {
         entry.draw(scene, tab, is_running);
     }
-    draw_link(scene, link, label, 0, is_running);
+    draw_link(scene, link, [label, t!("loop-all")], 0, is_running);
     well
 }
 
@@ -103,7 +103,7 @@ pub fn draw_directory(
             next if next < entries.len() => (t!("loop-more"), next),
             _ => (t!("loop-first"), 0),
         };
-        draw_link(scene, cell.split_left(LAMP_W, 0.0).1, label, next, is_running);
+        draw_link(scene, cell.split_left(LAMP_W, 0.0).1, [label; 2], next, is_running);
     }
 
     for (entry, cell) in entries[first..].iter().zip(cells) {
@@ -149,7 +149,14 @@ fn draw_well(scene: &mut Scene, well: Area, tab: Option<Area>) {
     }
 }
 
-fn draw_link(scene: &mut Scene, area: Area, label: &str, first: usize, is_running: bool) {
+/// Draws a link to a page of the directory. `name` is the label for screen readers.
+fn draw_link(
+    scene: &mut Scene,
+    area: Area,
+    [label, name]: [&str; 2],
+    first: usize,
+    is_running: bool,
+) {
     let (color, icon) = match is_running {
         true => (Ink::SteelActive, "line-icon on-steel"),
         false => (Ink::Accent, "line-icon accent"),
@@ -162,7 +169,6 @@ fn draw_link(scene: &mut Scene, area: Area, label: &str, first: usize, is_runnin
         scene.painter().glyph_as("h-right", icon_x, area.center_y() - 6.0, (12.0, 12.0), icon);
     }
     let focus = Some(format!("controller/{DIRECTORY}{first}"));
-    let name = if label == t!("loop-all-short") { t!("loop-all") } else { label };
     scene.lead(area, name, LinkTarget::Diagram(View::Controllers, focus));
 }
 
