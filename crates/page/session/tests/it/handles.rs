@@ -68,6 +68,13 @@ impl Demo {
         scene.texts().into_iter().map(|(text, _)| text).collect::<Vec<_>>().join(" ")
     }
 
+    /// Returns where the objects of a kind are drawn, by name.
+    pub fn places(&self, kind: protocol::Kind) -> base::BTreeMap<String, diagram::Area> {
+        let (scene, _) = PLAY.draw(self.view, &self.page.boards[&self.view]);
+        let items = scene.items().filter(|item| item.kind == kind);
+        items.map(|item| (item.name.clone(), scene.figure(&item.key).unwrap().area())).collect()
+    }
+
     /// Returns the first drawn handle of a kind whose accessible name contains `label`.
     pub fn handle(&self, kind: HandleKind, label: &str) -> Handle {
         let (scene, _) = PLAY.draw(self.view, &self.page.boards[&self.view]);
