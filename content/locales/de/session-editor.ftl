@@ -24,3 +24,8 @@ file-too-large = Die Datei ist größer als 3 MiB.
 file-run-among-others = Das ist ein gespeicherter Lauf. Öffne ihn einzeln.
 lesson-editor-files-left-out = In der Lektion fehlt: { $paths }. Eine Lektion enthält bis zu { $count } Textdateien mit je { $size } KiB, deren Namen nur aus Buchstaben, Ziffern, Punkten, Binde- und Unterstrichen bestehen.
 file-left-out = In der gespeicherten Datei fehlen diese Dateien oder ihre Entwürfe, weil kein Befehl sie gelesen hat: { $paths }. Um eine aufzunehmen, führe cat für sie aus und speichere erneut.
+manifest-more-lines =
+    { $count ->
+        [one] 1 weitere Zeile
+       *[other] { $count } weitere Zeilen
+    }

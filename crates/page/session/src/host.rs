@@ -30,6 +30,7 @@ use crate::downloads::Downloads;
 use crate::follow::Following;
 use crate::futures::Author;
 use crate::lesson_forecast::Forecast;
+use crate::manifest_pane::ManifestPane;
 use crate::opening::needs_open_run;
 use crate::resilience::Resilience;
 use crate::resources::Resources;
@@ -79,6 +80,8 @@ pub struct Host {
     /// The resilience test, which outlives the run so that its links can be replayed.
     pub(crate) resilience: Resilience,
     resources: Resources,
+    /// The Manifest pane, while it's open.
+    pub(crate) manifest_pane: Option<ManifestPane>,
 }
 
 /// When to call [`Host::slice`] next.
@@ -122,6 +125,7 @@ impl Host {
             lecture: Lecture::default(),
             resilience: Resilience::default(),
             resources: Resources::default(),
+            manifest_pane: None,
         }
     }
 
@@ -201,9 +205,11 @@ impl Host {
             Command::Resources(query) => {
                 self.out.extend(self.resources.set_query(query, self.run.as_mut()));
             }
+            Command::Manifest(query) => self.query_manifest(query, wall),
             Command::Files(command) => {
                 self.files(command, wall);
                 self.send_files();
+                self.send_manifest(wall, true);
             }
             Command::Resilience(command) => {
                 let run = self.run.as_ref();

@@ -27,6 +27,7 @@ mod import;
 mod lesson_control;
 mod lesson_editor;
 mod lesson_forecast;
+mod manifest_pane;
 mod milestones;
 mod opening;
 mod playback;

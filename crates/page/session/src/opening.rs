@@ -172,6 +172,7 @@ pub(crate) fn needs_open_run(command: &Command) -> bool {
         | Command::Inspect(_)
         | Command::Find(_)
         | Command::Resources(_)
+        | Command::Manifest(_)
         | Command::Time(TimeCommand::Keep | TimeCommand::Annotate { .. })
         | Command::Link(LinkCommand::Export(..) | LinkCommand::Review { .. })
         | Command::DrawExam { .. }

@@ -62,7 +62,11 @@ impl Host {
             self.out.extend(self.run.as_mut().and_then(|run| self.resources.update(run)));
             self.send_files();
         }
+
+        // The manifest follows the frame, which decides what the diagram is about.
+        let was_requested = self.frames.is_requested();
         self.frame(wall);
+        self.send_manifest(wall, was_requested && !self.frames.is_requested());
         if is_throttled {
             self.frames.throttle(wall, clock());
         }

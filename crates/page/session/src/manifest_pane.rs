@@ -1,0 +1,323 @@
+//! Serves the Manifest pane from the displayed cluster. It does nothing while the pane is closed.
+
+mod changes;
+mod links;
+
+use std::rc::Rc;
+
+use api::Object;
+use base::{BTreeMap, Str};
+use diagnosis::FieldRef;
+use editor::{Authored, Listing, ListingSource, Pair};
+use i18n::t;
+use protocol::{
+    Key, Manifest, ManifestDocument, ManifestLine, ManifestQuery, Message, View, YamlToken,
+};
+
+use crate::host::Host;
+use crate::run::Run;
+use crate::workspace::Workspace;
+use changes::{Change, LastChange, Preview};
+
+/// Minimum milliseconds between the updates that no command asked for.
+const UPDATE_MS: f64 = 500.0;
+const DOCUMENTS_MAX: usize = 8;
+/// A longer manifest shows only its changes after this many lines.
+const LINES_MAX: usize = 600;
+/// The most objects of a diagram that lines are linked to.
+const DRAWN_MAX: usize = 300;
+
+/// The open Manifest pane.
+#[derive(Default)]
+pub(crate) struct ManifestPane {
+    query: ManifestQuery,
+    sent: Option<Manifest>,
+    /// The wall-clock time, the store's revision and [`Host::boots`] at the last update.
+    updated_ms: f64,
+    revision: i64,
+    boots: u32,
+
+    last_change: LastChange,
+    preview: Preview,
+    listings: Listings,
+}
+
+impl Host {
+    /// Opens, changes or closes the Manifest pane.
+    #[inline(never)]
+    pub(crate) fn query_manifest(&mut self, query: Option<ManifestQuery>, wall: f64) {
+        let pane = self.manifest_pane.take().unwrap_or_default();
+        self.manifest_pane = query.map(|query| ManifestPane { query, sent: None, ..pane });
+        self.send_manifest(wall, true);
+    }
+
+    /// Sends the pane's contents if they have changed. Unless `is_requested`, only writes count, and
+    /// updates are spaced out.
+    pub(crate) fn send_manifest(&mut self, wall: f64, is_requested: bool) {
+        let (Some(pane), Some(run), Some(shown)) =
+            (&mut self.manifest_pane, &self.run, self.views.last())
+        else {
+            return;
+        };
+
+        let revision = run.cluster.server().revision();
+        let is_early = self.state.playback.playing() && wall - pane.updated_ms < UPDATE_MS;
+        if is_requested || revision != pane.revision && !is_early {
+            self.out.extend(pane.update(run, self.boots, &self.state.workspace, shown.view));
+            pane.updated_ms = wall;
+            pane.revision = revision;
+        }
+    }
+}
+
+impl ManifestPane {
+    /// Isn't inlined, so that its code stays out of the worker's first module.
+    #[inline(never)]
+    fn update(
+        &mut self,
+        run: &Run,
+        boots: u32,
+        workspace: &Workspace,
+        view: View,
+    ) -> Option<Message> {
+        if boots != self.boots {
+            *self = ManifestPane { query: self.query.clone(), boots, ..ManifestPane::default() };
+        }
+
+        let manifest = self.contents(run, workspace, view);
+        if self.sent.as_ref() == Some(&manifest) {
+            return None;
+        }
+        self.sent = Some(manifest.clone());
+        Some(Message::Manifest(Box::new(manifest)))
+    }
+
+    fn contents(&mut self, run: &Run, workspace: &Workspace, view: View) -> Manifest {
+        let cluster = &run.cluster;
+        let mut manifest = Manifest { query: self.query.clone(), ..Manifest::default() };
+
+        let (_, items) = run.views.drawn(view).unwrap_or_default();
+        let mut drawn_keys: Vec<&str> = items.into_iter().map(|key| object_of(key)).collect();
+        drawn_keys.dedup();
+        let Some(subject) = self.subject(run, view, &drawn_keys) else { return manifest };
+        let drawn: Vec<Object> = drawn_keys
+            .iter()
+            .filter_map(|key| place(run, key)?.get(cluster))
+            .take(DRAWN_MAX)
+            .collect();
+
+        let mut pairs = editor::pairs(cluster, &subject, &drawn);
+        if self.query.hides_causes {
+            links::hide_causes(&mut pairs);
+        }
+        let changes = match &self.query.preview {
+            Some(line) => self.preview.of(cluster, line).unwrap_or_else(|error| {
+                manifest.preview_error = cluster.hide_secrets(error, &subject.key);
+                &[]
+            }),
+            // The diff would point at the lines that a faulty release has changed.
+            None if self.query.hides_causes => &[],
+            None => self.last_change.of(cluster),
+        };
+
+        let documents = Documents {
+            query: &self.query,
+            run,
+            workspace,
+            subject: &subject,
+            drawn: &drawn,
+            pairs: &pairs,
+            changes,
+        };
+        let objects = documents.objects();
+        manifest.more = objects.len().saturating_sub(DOCUMENTS_MAX) as u32;
+        for place in objects.iter().take(DOCUMENTS_MAX) {
+            manifest.documents.push(documents.document(place, &mut self.listings));
+        }
+        self.listings.0.retain(|(key, _), _| manifest.documents.iter().any(|it| it.key == *key));
+
+        if self.query.has_editor {
+            let mut namespace = subject.key.namespace.clone();
+            if namespace.is_empty() {
+                namespace = cluster.terminal_context().1;
+            }
+            manifest.editor_fields = editor::fields_of_file(&workspace.front(run).text, &namespace);
+        }
+        manifest
+    }
+
+    /// Chooses the object whose whole manifest is shown.
+    fn subject(&self, run: &Run, view: View, drawn: &[&str]) -> Option<FieldRef> {
+        let if_drawn = |key: &Key| drawn.iter().copied().find(|drawn| *drawn == object_of(key));
+        let exists = |key: &&str| place(run, key).is_some_and(|it| it.get(&run.cluster).is_some());
+        let selected = self.query.selected.as_ref().and_then(if_drawn).filter(exists);
+
+        // These diagrams are about a namespace or the cluster, but explain objects of other kinds.
+        let explained: &[&str] = match view {
+            View::NetworkPolicies => &["networkpolicy/"],
+            View::Rbac => &["rolebinding/", "clusterrolebinding/", "role/", "clusterrole/"],
+            _ => &[],
+        };
+        let subject = run.views.subject().map(Key::as_str);
+        let mut candidates = subject.into_iter().chain(drawn.iter().copied());
+        let featured = candidates
+            .find(|key| explained.iter().any(|kind| key.starts_with(kind)) && exists(key));
+
+        let shown = run.views.shown(view);
+        [selected, featured, shown.as_deref(), subject].into_iter().find_map(|key| place(run, key?))
+    }
+}
+
+/// The last listing of each object, with and without a preview.
+#[derive(Default)]
+struct Listings(BTreeMap<(Key, bool), (ListingSource, Rc<Listing>)>);
+
+impl Listings {
+    fn get(&mut self, key: &str, source: ListingSource) -> Rc<Listing> {
+        let slot = (key.to_owned(), source.is_preview);
+        if let Some((_, listing)) = self.0.get(&slot).filter(|(known, _)| *known == source) {
+            return listing.clone();
+        }
+
+        let listing = Rc::new(source.list());
+        self.0.insert(slot, (source, listing.clone()));
+        listing
+    }
+}
+
+/// What the documents of one update are made from.
+struct Documents<'a> {
+    query: &'a ManifestQuery,
+    run: &'a Run,
+    workspace: &'a Workspace,
+    subject: &'a FieldRef,
+    drawn: &'a [Object],
+    pairs: &'a [Pair],
+    changes: &'a [Change],
+}
+
+impl Documents<'_> {
+    /// Lists the subject, the changed objects that belong to the picture, and then the related ones.
+    fn objects(&self) -> Vec<FieldRef> {
+        let cluster = &self.run.cluster;
+        let mut related = Vec::new();
+        for pair in self.pairs {
+            related.extend(place(self.run, &pair.from.object));
+            if pair.from.object == self.subject.object() {
+                let ends = pair.to.iter().filter_map(|end| place(self.run, &end.object));
+                related.extend(ends.filter(|end| {
+                    end.get(cluster).is_some_and(|it| !editor::is_from_template(&it))
+                }));
+            }
+        }
+
+        let changed = self.changes.iter().map(|change| change.place.clone()).filter(|place| {
+            self.query.preview.is_some()
+                || related.contains(place)
+                || self
+                    .drawn
+                    .iter()
+                    .any(|it| diagnosis::lookup::is_or_depends_on(cluster, it, place))
+        });
+
+        let mut objects = Vec::from_iter(self.subject.get(cluster).map(|_| self.subject.clone()));
+        for place in changed.chain(related.clone()) {
+            if !objects.contains(&place) {
+                objects.push(place);
+            }
+        }
+        objects
+    }
+
+    fn document(&self, place: &FieldRef, listings: &mut Listings) -> ManifestDocument {
+        let key = place.object();
+        let object = place.get(&self.run.cluster);
+        let source = self.source(place, object.as_ref());
+        let has_hidden_values = source.hides_values;
+        let is_deleted = source.other.is_none();
+        let listing = listings.get(&key, source);
+
+        let is_subject = place == self.subject;
+        let ends = links::ends_in(self.pairs, &key);
+        let mut lines = if is_subject {
+            describe(&listing.lines, place)
+        } else if is_deleted {
+            let is_identity = |line: &editor::Line| matches!(&*line.path, "kind" | "metadata.name");
+            describe(&editor::excerpt(&listing.lines, &is_identity), place)
+        } else {
+            describe(&links::connecting(&listing.lines, &ends), place)
+        };
+
+        let written = lines.len();
+        if let Some(object) = &object {
+            if is_subject && self.query.shows_defaults {
+                lines.extend(describe(&listing.defaults(object), place));
+            }
+            editor::link_copies(&self.run.cluster, object, self.drawn, &mut lines[..written]);
+        }
+        links::link(&mut lines, &ends, self.query.preview.is_some());
+
+        ManifestDocument {
+            key,
+            kind: viewmodel::kind_of(place.kind),
+            title: format!("{} {}", place.kind.kind, place.key.name),
+            file: listing.file.clone(),
+            defaults: lines.split_off(written),
+            lines,
+            text: if is_subject { listing.text.clone() } else { None },
+            has_hidden_values,
+        }
+    }
+
+    fn source(&self, place: &FieldRef, object: Option<&Object>) -> ListingSource {
+        let current = object.map(Authored::of);
+        let change = self.changes.iter().find(|change| change.place == *place);
+        let is_preview = change.is_some() && self.query.preview.is_some();
+        let other = match change {
+            Some(change) if is_preview => &change.after,
+            // The diff ends when something else changes the manifest, such as an autoscaler.
+            Some(change) if change.after == current => &change.before,
+            _ => &current,
+        };
+
+        ListingSource {
+            other: other.clone(),
+            current,
+            is_preview,
+            files: if place == self.subject { self.files_naming(place) } else { Vec::new() },
+            hides_values: place.kind.kind == "Secret"
+                && self.query.revealed != Some(place.object()),
+        }
+    }
+
+    fn files_naming(&self, place: &FieldRef) -> Vec<(Str, Str)> {
+        // While a draft differs from the object, the file on the disk can still match.
+        let files = self.workspace.files(self.run).into_iter().chain(self.run.cluster.home_files());
+        let yaml = files.filter(|(path, _)| path.ends_with(".yaml") || path.ends_with(".yml"));
+        yaml.filter(|(_, text)| text.contains(place.kind.kind) && text.contains(&*place.key.name))
+            .collect()
+    }
+}
+
+fn describe(lines: &[editor::Line], place: &FieldRef) -> Vec<ManifestLine> {
+    let (first, rest) = lines.split_at(lines.len().min(LINES_MAX));
+    let changed = rest.iter().filter(|line| line.change.is_some()).take(LINES_MAX);
+    let mut shown: Vec<_> =
+        first.iter().chain(changed).map(|line| line.describe(place.kind)).collect();
+
+    let count = lines.len() - shown.len();
+    if count > 0 {
+        let tokens = vec![(YamlToken::Comment, format!("# {}", t!("manifest-more-lines", count)))];
+        shown.insert(first.len(), ManifestLine { tokens, ..ManifestLine::default() });
+    }
+    shown
+}
+
+/// Removes the suffix that tells apart several items of one object.
+fn object_of(key: &str) -> &str {
+    key.split('#').next().unwrap_or(key)
+}
+
+fn place(run: &Run, key: &str) -> Option<FieldRef> {
+    FieldRef::read(&run.cluster, object_of(key), "").ok()
+}
