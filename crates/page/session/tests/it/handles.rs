@@ -12,6 +12,7 @@ mod namespace;
 mod network_policy;
 mod nodes;
 mod pod;
+mod preview;
 mod rbac;
 mod service;
 mod statefulset;
@@ -89,7 +90,11 @@ impl Demo {
     /// command.
     pub fn press(&mut self, kind: HandleKind, label: &str, input: &str) -> String {
         let command = self.handle(kind, label).command(input, "default").unwrap();
-        self.run(&command);
+        if self.view.is_inside() || self.view == View::Cluster {
+            self.run(&command);
+        } else {
+            self.run_previewed(&command);
+        }
         self.page.pass(SETTLE_MS);
         command
     }

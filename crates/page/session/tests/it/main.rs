@@ -8,6 +8,7 @@ mod handles;
 mod inside;
 mod large_clusters;
 mod layout;
+mod manifests;
 mod page;
 mod panes;
 mod random_apps;

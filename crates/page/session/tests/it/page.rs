@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use diagram::Board;
 use protocol::{
-    Command, DecisionId, FollowState, Message, Start, Subscription, TerminalCommand,
-    TerminalMessage, View,
+    Command, DecisionId, FollowState, Manifest, ManifestQuery, Message, Start, Subscription,
+    TerminalCommand, TerminalMessage, View,
 };
 use session::Host;
 
@@ -24,6 +24,8 @@ pub struct Page {
     /// The state of Follow.
     pub story: Option<Box<FollowState>>,
     pub problems: protocol::ProblemList,
+    /// The last contents of the Manifest pane.
+    pub sent_manifest: Option<Manifest>,
     trace_hash: String,
     printed: String,
     code: Option<i32>,
@@ -102,6 +104,7 @@ impl Page {
                 }
                 Message::Decided { decision, .. } => self.linked = Some(decision),
                 Message::Problems(list) => self.problems = list,
+                Message::Manifest(manifest) => self.sent_manifest = Some(*manifest),
                 Message::Follow(story) => self.story = story,
                 Message::Share { moment: Some(moment), .. } => self.trace_hash = moment.trace,
                 Message::Refused { reason: why } | Message::Crashed { message: why, .. } => {
@@ -121,6 +124,12 @@ impl Page {
             self.host.slice(&|| wall);
             self.receive();
         }
+    }
+
+    /// Opens the Manifest pane, and returns its contents.
+    pub fn manifest(&mut self, query: ManifestQuery) -> Manifest {
+        self.send(Command::Manifest(Some(query)));
+        self.sent_manifest.clone().expect("the worker answers at once")
     }
 
     /// Returns the hash of all writes so far.
