@@ -42,7 +42,6 @@ namespace-label-pods = { $count ->
    *[other] { $count } Pods
 }
 namespace-label-rejected = { $count } abgelehnt
-namespace-label-cluster-scoped = Clusterweit
 
 ## node-resources
 

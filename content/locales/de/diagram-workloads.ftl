@@ -107,11 +107,17 @@ statefulset-label-parallel = Parallel
 
 ingress-label-no-class = Keine IngressClass
 ingress-label-class-unserved = Kein Controller für Klasse { $class }
-ingress-label-no-listener = Kein HTTPS-Listener
-ingress-label-no-tls = Kein TLS-Zertifikat
-ingress-label-any-host = jeder Host
 ingress-label-not-found = nicht gefunden
 ingress-label-no-port = kein Port { $port }
+ingress-label-cluster = Cluster
+ingress-label-controller = { $kind }-Controller
+ingress-label-controller-short = Controller
+ingress-label-proxy = Ein Proxy in einem Pod
+ingress-label-no-response = Kein Controller antwortet
+ingress-label-rules = Regeln
+ingress-label-certificate = Zertifikat
+ingress-label-tls-secret = TLS-Secret
+ingress-label-unusable = nicht verwendbar
 ingress-label-paths = Pfade
 
 ## storage

@@ -15,6 +15,7 @@ ingress-view-ready-pods = { $ready } von { $all ->
 }
 ingress-view-not-found = nicht gefunden
 ingress-view-from-service = von { $service }
+ingress-view-other-host = alle anderen Hosts
 ingress-view-other = alle anderen Anfragen
 ingress-view-no-controller = Auf { $address } lauscht kein Ingress-Controller.
 ingress-view-path-fails = { $path } liefert { $status }: { $reason }.

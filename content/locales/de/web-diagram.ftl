@@ -49,7 +49,6 @@ web-canvas-zoom-in = Vergrößern
 web-canvas-zoom-reset = Zoom zurücksetzen
 web-canvas-cards = Karten
 web-canvas-cards-auto = Automatisch
-web-canvas-cards-detailed = Ausführlich
 web-canvas-cards-standard = Standard
 web-canvas-cards-compact = Kompakt
 web-canvas-cards-tiles = Kacheln

@@ -42,7 +42,6 @@ namespace-label-pods = { $count ->
    *[other] { $count } Pods
 }
 namespace-label-rejected = { $count } rejected
-namespace-label-cluster-scoped = Cluster-scoped
 
 ## node-resources
 

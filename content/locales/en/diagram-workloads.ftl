@@ -112,11 +112,17 @@ statefulset-label-parallel = In parallel
 
 ingress-label-no-class = No IngressClass
 ingress-label-class-unserved = No controller for class { $class }
-ingress-label-no-listener = No HTTPS listener
-ingress-label-no-tls = No TLS certificate
-ingress-label-any-host = any host
 ingress-label-not-found = not found
 ingress-label-no-port = no port { $port }
+ingress-label-cluster = Cluster
+ingress-label-controller = { $kind } controller
+ingress-label-controller-short = Controller
+ingress-label-proxy = A proxy, in a Pod
+ingress-label-no-response = No controller responds
+ingress-label-rules = rules
+ingress-label-certificate = certificate
+ingress-label-tls-secret = TLS Secret
+ingress-label-unusable = not usable
 ingress-label-paths = Paths
 
 ## storage

@@ -15,6 +15,7 @@ ingress-view-ready-pods = { $ready } of { $all ->
 }
 ingress-view-not-found = not found
 ingress-view-from-service = from { $service }
+ingress-view-other-host = any other host
 ingress-view-other = any other host or path
 ingress-view-no-controller = No Ingress controller is listening on { $address }.
 ingress-view-path-fails = { $path } returns { $status }: { $reason }.

@@ -49,7 +49,6 @@ web-canvas-zoom-in = Zoom in
 web-canvas-zoom-reset = Reset the zoom
 web-canvas-cards = Cards
 web-canvas-cards-auto = Automatic
-web-canvas-cards-detailed = Detailed
 web-canvas-cards-standard = Standard
 web-canvas-cards-compact = Compact
 web-canvas-cards-tiles = Tiles

@@ -82,7 +82,11 @@ impl Map {
     pub fn draw(&self, props: &CanvasProps, size: Size) -> (Rc<Scene>, f64) {
         let larger = (size.w / PROJECTED_SIZE.w).min(size.h / PROJECTED_SIZE.h);
         let most = if is_projected(props.presenting) { ZOOM_MAX } else { 1.0 };
-        let zoom = ((larger * 10.0).floor() / 10.0).clamp(1.0, most);
+        let filling = match *self.level {
+            None => application::detailed_scale(&props.board, size),
+            Some(_) => None,
+        };
+        let zoom = filling.unwrap_or(((larger * 10.0).floor() / 10.0).clamp(1.0, most));
         let room = Size { w: size.w / zoom, h: size.h / zoom + TOP };
         let options = MapOptions {
             level: *self.level,

@@ -23,9 +23,8 @@ use crate::status_icon::Symbol;
 const FAILING_CALL: &str =
     "M13 7a6 6 0 1 0 12 0 6 6 0 1 0-12 0M17 4l2 2 2-2 1 1-2 2 2 2-1 1-2-2-2 2-1-1 2-2-2-2z";
 
-const LEVELS: [(Option<Level>, Message); 5] = [
+const LEVELS: [(Option<Level>, Message); 4] = [
     (None, msg!("web-canvas-cards-auto")),
-    (Some(Level::Detailed), msg!("web-canvas-cards-detailed")),
     (Some(Level::Standard), msg!("web-canvas-cards-standard")),
     (Some(Level::Compact), msg!("web-canvas-cards-compact")),
     (Some(Level::Tiles), msg!("web-canvas-cards-tiles")),

@@ -1,12 +1,14 @@
 //! The Application map: a layered drawing of the call graph, one per namespace.
 //!
-//! A full layout picks the richest [`Level`] that fits, and stores every position in a
+//! A small application is drawn as an overview, which needs no memory. For any other, a full layout
+//! picks the richest [`Level`] that fits, and stores every position in a
 //! [`MapMemory`]. Later frames reuse those positions, so cards stay where they are until the size
 //! or much of the application changes. If no level fits, the map wraps into bands and grows
 //! downward, and [`Landmarks`] lead to its problems.
 
 mod bands;
 mod cards;
+mod detailed;
 mod edges;
 mod graph;
 mod landmarks;
@@ -29,6 +31,7 @@ use crate::style::{Ink, T12, T13};
 use crate::text::{lines, width_of};
 use bands::{BAND_GAP, BandPlans, Bands};
 use cards::CardView;
+pub use detailed::detailed_scale;
 use graph::{Body, Calls, Graph, Scope};
 pub use landmarks::{Landmarks, Rect};
 use plan::Plan;
@@ -52,7 +55,7 @@ const RICHER_SHARE: f64 = 0.85;
 /// How much a card shows, from most to least.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
-    /// Pods have names.
+    /// Every object has its own card, and Pods have names. Only a small application has this level.
     Detailed,
     /// Pods are dots.
     Standard,
@@ -129,6 +132,25 @@ fn draw(board: &Board, size: Size, options: MapOptions<'_>, memory: &mut MapMemo
     base::sort::by_key(&mut cards, |view| (&view.item.namespace, &view.item.name));
     let workloads = cards.iter().filter(|view| view.card.role == Role::Workload).count();
     let room = Size { w: size.w - 2.0 * MARGIN_X, h: size.h - TOP - 2.0 * MARGIN_Y };
+    let is_same_room = memory.room.is_some_and(|old| {
+        (old.w - room.w).abs() <= RESIZE_MIN && (old.h - room.h).abs() <= RESIZE_MIN
+    });
+
+    let chosen = options.level.filter(|level| *level != Level::Detailed);
+    if chosen.is_none()
+        && let Some(scene) = detailed::draw(board, size, options.selected)
+    {
+        *memory = MapMemory {
+            level: Level::Detailed,
+            layouts: memory.layouts + u32::from(memory.level != Level::Detailed || !is_same_room),
+            landmarks: Landmarks::new(&scene, &cards, None),
+            room: Some(room),
+            is_same_room,
+            ..MapMemory::default()
+        };
+        return scene;
+    }
+
     let mut scene = Scene::default();
     if needs_tiles(workloads, cards.len()) || options.level == Some(Level::Tiles) {
         // Tiles keep no layout state. Count a new layout only at first or when they replace cards.
@@ -141,18 +163,14 @@ fn draw(board: &Board, size: Size, options: MapOptions<'_>, memory: &mut MapMemo
     }
 
     let has_calls = cards.iter().any(|view| !view.card.calls.is_empty());
-    let needs_note = workloads > 1 && !has_calls;
-    let note = if needs_note { lines(t!("map-no-calls"), room.w, T12, 3) } else { Vec::new() };
-    let note_h = NOTE_LINE * note.len() as f64 + if needs_note { MARGIN_Y } else { 0.0 };
+    let note = note(workloads, has_calls, room.w);
+    let note_h = NOTE_LINE * note.len() as f64 + if note.is_empty() { 0.0 } else { MARGIN_Y };
 
-    let is_same_room = memory.room.is_some_and(|old| {
-        (old.w - room.w).abs() <= RESIZE_MIN && (old.h - room.h).abs() <= RESIZE_MIN
-    });
     // While an apply is in progress, each new object may change the best layout.
     let is_applying = 4 * cards.iter().filter(|view| view.card.is_new).count() > workloads;
     let parts = cards.iter().map(CardView::parts).sum();
     let has_changed = std::mem::replace(&mut memory.parts, parts) != parts;
-    let is_same_view = is_same_room && memory.chosen == options.level;
+    let is_same_view = is_same_room && memory.chosen == chosen;
     let is_steady = is_same_view && !(is_applying && has_changed);
     memory.is_due |= !is_steady || note_h > memory.note_h;
     memory.is_same_room = is_same_room;
@@ -163,15 +181,13 @@ fn draw(board: &Board, size: Size, options: MapOptions<'_>, memory: &mut MapMemo
     let is_holding = is_steady && plans.any(Plan::is_holding);
     let kept = kept.filter(|_| !memory.is_due || options.is_pointed_at || is_holding);
     let mut panels = kept.unwrap_or_else(|| {
-        (memory.room, memory.chosen, memory.note_h) = (Some(room), options.level, note_h);
+        (memory.room, memory.chosen, memory.note_h) = (Some(room), chosen, note_h);
         let room = Size { h: room.h - note_h, ..room };
         arrange(&mut scope, room, is_steady.then_some(memory.level), memory)
     });
 
     if note_h <= memory.note_h {
-        for (row, line) in note.into_iter().enumerate() {
-            scene.painter().text(MARGIN_X, TOP + NOTE_LINE * (row + 1) as f64, line, T12.quiet());
-        }
+        draw_note(&mut scene, (MARGIN_X, TOP), note);
     }
     paint(&mut scene, board, &mut panels, options.selected, memory);
     scene.w = if scene.w > size.w { scene.w + MARGIN_X } else { size.w };
@@ -181,6 +197,17 @@ fn draw(board: &Board, size: Size, options: MapOptions<'_>, memory: &mut MapMemo
     let entry = first_cards.min_by_key(|node| (node.column, node.y as i64));
     memory.landmarks = Landmarks::new(&scene, &cards, entry.map(|node| node.id.as_str()));
     scene
+}
+
+/// Returns the lines that explain why several workloads have no calls between them.
+fn note(workloads: usize, has_calls: bool, width: f64) -> Vec<String> {
+    if workloads > 1 && !has_calls { lines(t!("map-no-calls"), width, T12, 3) } else { Vec::new() }
+}
+
+fn draw_note(scene: &mut Scene, (x, y): (f64, f64), note: Vec<String>) {
+    for (row, line) in note.into_iter().enumerate() {
+        scene.painter().text(x, y + NOTE_LINE * (row + 1) as f64, line, T12.quiet());
+    }
 }
 
 /// Splits sorted cards by namespace.
@@ -226,7 +253,7 @@ fn arrange<'a>(
     let extra = tray_extra(by_namespace(scope.all).count());
     scope.room = Size { w: room.w - extra.w, h: room.h - extra.h };
     let (mut panels, mut rows) = (Vec::new(), Vec::new());
-    for level in [Level::Detailed, Level::Standard, Level::Compact] {
+    for level in [Level::Standard, Level::Compact] {
         if memory.chosen.is_some_and(|chosen| chosen != level) {
             continue;
         }
@@ -345,7 +372,7 @@ fn paint_band(scene: &mut Scene, band: &Graph<'_>, selected: Option<&str>, on_tr
 fn tray(scene: &mut Scene, board: &Board, namespace: &str, [x, y, w, h]: [f64; 4]) {
     scene.painter().rect(x, y, w, h, 12.0, "map-tray");
     let Some(item) = board.item(&format!("namespace/{namespace}")) else { return };
-    let Model::Application(MapItem::Namespace { workloads, pods, failing }) = item.model else {
+    let Model::Application(MapItem::Namespace { workloads, pods, failing, .. }) = item.model else {
         return;
     };
     scene.item(item, [x, y, w, TRAY_HEADER - 4.0, 12.0], "map-header", |painter| {

@@ -33,6 +33,7 @@ const PROGRESS_W: f64 = 230.0;
 const LABEL: TextStyle = T12.quiet();
 
 /// The contents of a header card.
+#[derive(Clone)]
 pub struct Header<'a> {
     /// The diagram's subject.
     pub item: &'a Rc<Item>,
@@ -55,6 +56,7 @@ pub struct Header<'a> {
 }
 
 /// A control with its label. The label may be empty.
+#[derive(Clone)]
 pub struct Field<'a> {
     pub label: &'a str,
     pub control: Control<'a>,
@@ -144,7 +146,27 @@ impl<'a> Header<'a> {
     }
 
     /// Draws the card across the top of a diagram's area. Returns the area of the card.
-    pub fn draw(mut self, scene: &mut Scene, board: &Board, area: Area) -> Area {
+    pub fn draw(self, scene: &mut Scene, board: &Board, area: Area) -> Area {
+        let look = self.look;
+        self.draw_on(scene, board, area, &|painter, card| painter.panel(card, look))
+    }
+
+    /// Like [`Header::draw`], but without a card, as the title of a region.
+    pub fn draw_flat(self, scene: &mut Scene, board: &Board, region: Area) -> Area {
+        // The region's height is for its contents.
+        let area = Area { h: 0.0, ..region };
+        self.draw_on(scene, board, area, &|painter, card| {
+            painter.rounded(card, PANEL_RADIUS, "hit")
+        })
+    }
+
+    fn draw_on(
+        mut self,
+        scene: &mut Scene,
+        board: &Board,
+        area: Area,
+        background: &dyn Fn(&mut Painter, Area),
+    ) -> Area {
         self.fields.retain(|field| field.control.width() > 0.0);
         let inner_w = area.w - 2.0 * PADDING;
 
@@ -156,7 +178,7 @@ impl<'a> Header<'a> {
         let mut name = Area::default();
         scene.cover([card.x, card.y, card.w, card.h]);
         scene.object(self.item, card, PANEL_RADIUS, &mut |painter, card| {
-            painter.panel(card, self.look);
+            background(painter, card);
 
             let (title, mut below) = card.inset(PADDING).split_top(arrangement.title_h, 0.0);
             let beside = if rows.is_empty() { self.fields.as_slice() } else { &[] };

@@ -1,44 +1,28 @@
-//! Lays out the Ingress diagram: the client above the Ingress or Gateway, and a row for each rule
-//! with its Service and Pods. The last row is for requests that match no rule.
-//!
-//! The rows are beside the Ingress if there is space, and otherwise below it.
+//! Lays out the Ingress diagram. Requests come from a client outside the cluster, and pass through the
+//! controller's Pod to Services and their Pods. The Ingress or Gateway and its TLS Secrets configure
+//! the controller, along dashed lines.
 
-mod card;
-mod row;
+mod backends;
+mod places;
+mod rules;
 
 use std::rc::Rc;
 
 use i18n::t;
 use protocol::model::ingress::Entrypoint;
-use protocol::{Item, Kind, Listing, Overflow};
+use protocol::{Item, Kind};
 
 use super::area::{children, model};
-use super::fitting::{Slots, cut, priority, slots};
-use super::overflow::{MORE_H, hide, listing, more_row, unsent};
-use super::subject::{client_card, first_fitting};
-use crate::area::{Area, Point};
+use super::fitting::{cut, priority, slots};
+use super::overflow::{MORE_H, hide, listing, unsent};
+use super::subject::first_fitting;
+use crate::area::{Area, Point, count_fitting};
 use crate::board::Board;
 use crate::scene::{Scene, Size};
-use crate::shapes::Look;
-use crate::style::T12;
-
-/// Below this width, the rows are below the Ingress.
-const STACKED_BELOW_W: f64 = 560.0;
-const WIDE_FROM_W: f64 = 800.0;
-/// The range of distances between rows.
-const PITCH_MIN: f64 = 33.0;
-const PITCH_MAX: f64 = 140.0;
-/// The height of the row for requests that match no rule, with the gap above it.
-const FALLBACK_H: f64 = 30.0;
-
-/// The places of the client, the Ingress and the rows.
-#[derive(Clone, Copy)]
-struct Places {
-    client: Area,
-    card: Area,
-    rows: Area,
-    is_stacked: bool,
-}
+use crate::shapes::{Card, Heading, Look, PANEL_RADIUS};
+use crate::style::{Ink, T12, T13, T15, T18};
+use crate::text::width_of;
+use places::{Places, SECRET_GAP, SECRET_H};
 
 /// Lays out the Ingress diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
@@ -46,156 +30,193 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let Some(ingress) = children(board, None, Kind::Ingress).next() else { return scene };
     let model = model!(ingress, Entrypoint);
     let area = Area::of(board, size);
+    let backends = backends::all(board, ingress);
+    let places = Places::of(board, ingress, backends.len(), area);
 
-    let places = Places::of(board, ingress, area);
-    card::draw(&mut scene, board, ingress, &model, places.card);
+    scene.painter().line(&places.boundary(), "boundary");
+    let corner = (places.cluster.right() - 12.0, places.cluster.y + 13.0);
+    scene.painter().label(
+        corner,
+        places.cluster.w,
+        t!("ingress-label-cluster"),
+        T12.bold().quiet().right(),
+    );
+
+    rules::draw(&mut scene, board, ingress, &model, places.card);
+    let route = places.rules_wire();
+    draw_config(&mut scene, &route, t!("ingress-label-rules"), Look::Normal);
+    draw_secrets(&mut scene, board, ingress, &model, &places);
+
+    draw_controller(&mut scene, board, ingress, &model, places.controller);
     if let Some(client) = children(board, None, Kind::Client).next() {
-        draw_client(&mut scene, client, ingress, &model, places);
+        draw_client(&mut scene, client, &model, &places);
+        draw_protocol(&mut scene, board, ingress, &model, places.protocol);
     }
-
-    let bottom = draw_rows(&mut scene, board, ingress, &model, places);
-    area.finish(scene, board, bottom.max(places.card.bottom()).max(area.bottom()))
+    backends::draw(&mut scene, board, &model, backends, &places);
+    area.finish(scene, board, places.cluster.bottom())
 }
 
-impl Places {
-    fn of(board: &Board, ingress: &Item, area: Area) -> Places {
-        if area.w < STACKED_BELOW_W {
-            let is_roomy = area.h >= 440.0;
-            let (client, rest) = area.split_top(if is_roomy { 44.0 } else { 36.0 }, 24.0);
-            let card_h = card::height(board, ingress, Area { h: rest.h * 0.3, ..rest });
-            let (card, rows) = rest.split_top(card_h, 6.0);
+/// Draws the Pod that serves objects of a `kind`, under the name of its role.
+pub fn controller_pill(scene: &mut Scene, pod: &Rc<Item>, area: Area, kind: &str) {
+    let role = t!("ingress-label-controller", kind);
+    scene.cover([area.x, area.y, area.w, area.h]);
+    scene.object(pod, area, area.h / 2.0, &mut |painter, pill| {
+        let has_caption = pill.h >= 44.0;
+        painter.raised(pill, pill.h / 2.0, if has_caption { Look::Active } else { Look::Normal });
+        let size = (pill.h * 0.32).max(14.0);
+        let (icon, text) = pill.inset(size * 0.7).split_left(size, 7.0);
+        painter.mark(pod.state.mark, icon.x, icon.center_y() - size / 2.0, size);
 
-            let (_, rows) = rows.split_left(26.0, 0.0);
-            return Places {
-                client: client.centered(200.0, client.h),
-                card,
-                rows,
-                is_stacked: true,
-            };
+        let fitting = [T18, T15].into_iter().find(|style| width_of(&role, style.bold()) <= text.w);
+        let style = fitting.unwrap_or(T13).bold();
+        let title = first_fitting(&[&role, t!("ingress-label-controller-short")], text.w, style);
+        let y = text.center_y();
+        painter.label((text.x, if has_caption { y - 8.0 } else { y }), text.w, title, style);
+        if has_caption {
+            let captions = [t!("ingress-label-proxy"), "Pod"];
+            painter.first_label((text.x, y + style.size() * 0.65), text.w, &captions, T12.quiet());
         }
-
-        let is_wide = area.w >= WIDE_FROM_W;
-        let (column, rows) =
-            if is_wide { area.split_left(210.0, 44.0) } else { area.split_left(156.0, 28.0) };
-        let (client_h, gap) = if area.h >= 310.0 { (58.0, 44.0) } else { (42.0, 26.0) };
-        let card_h = card::height(board, ingress, Area { h: area.h - client_h - gap, ..column });
-
-        // The client and its wire take most of the height that the card leaves.
-        let spare_h = (area.h * 0.9 - client_h - gap - card_h).clamp(0.0, 110.0);
-        let (client_h, gap) = (client_h + 0.3 * spare_h, gap + 0.7 * spare_h);
-
-        let both_h = client_h + gap + card_h;
-        let both = column.at_least(both_h).centered(column.w, both_h);
-        let (client, card) = both.split_top(client_h, gap);
-        Places { client, card, rows, is_stacked: false }
-    }
-
-    /// Returns the wire that leaves the Ingress at `start_y` for the row whose middle is at `y`.
-    fn route(self, start_y: f64, y: f64) -> Vec<Point> {
-        let trunk = self.rows.x - 18.0;
-        let mut route = match self.is_stacked {
-            true => vec![(trunk, self.card.bottom())],
-            false => vec![(self.card.right(), start_y), (trunk, start_y)],
-        };
-
-        route.extend([(trunk, y), (self.rows.x, y)]);
-        route.dedup();
-        route
-    }
+    });
 }
 
-fn draw_client(
-    scene: &mut Scene,
-    client: &Rc<Item>,
-    ingress: &Item,
-    model: &Entrypoint,
-    places: Places,
-) {
-    let x = places.client.center_x();
-    let route = [(x, places.client.bottom()), (x, places.card.y)];
-    scene.route_only(&client.key, &ingress.key, &route);
-
-    if model.controller.is_empty() {
-        scene.painter().wire(&route, Look::Failed);
-        scene.painter().failure((x, (route[0].1 + route[1].1) / 2.0));
-    } else {
-        scene.painter().arrow(&route, Look::Ready);
-    }
-
-    let host = first_fitting(&[&model.host, ""], places.client.w - 52.0, T12);
-    client_card(scene, client, places.client, host);
-}
-
-/// Draws the rules that fit, the count of the others, and the fallback. Returns the bottom y.
-fn draw_rows(
+/// Draws the controller's Pod, or its empty place with the reason.
+fn draw_controller(
     scene: &mut Scene,
     board: &Board,
     ingress: &Item,
     model: &Entrypoint,
-    places: Places,
-) -> f64 {
-    let fallback = children(board, Some(&ingress.key), Kind::Cell).next();
-    let fallback_h = if fallback.is_some() { FALLBACK_H } else { 0.0 };
-    let space = Area { h: places.rows.h - fallback_h, ..places.rows };
-    let (rules, hidden) = rules_fitting(board, ingress, model, space.h);
-
-    let more_h = if hidden.hidden > 0 { MORE_H } else { 0.0 };
-    let pitch = ((space.h - more_h) / rules.len().max(1) as f64).clamp(PITCH_MIN, PITCH_MAX);
-    let rules_h = pitch * rules.len() as f64;
-    let spare_h = if places.is_stacked { 0.0 } else { (space.h - more_h - rules_h).max(0.0) };
-    // A single rule continues the line from the Ingress.
-    let level_h = (places.card.center_y() - pitch / 2.0 - space.y).clamp(0.0, spare_h);
-    let above_h = if rules.len() == 1 { level_h } else { spare_h / 2.0 };
-    let list = Area { y: space.y + above_h, h: rules_h, ..space };
-
-    // The wires start level with a row if they can, so that none has a small step.
-    let side = places.card.padded(0.0, 12.0);
-    let mut middles = (0..rules.len()).map(|index| list.y + (index as f64 + 0.5) * pitch);
-    let start_y = middles.find(|y| (side.y..side.bottom()).contains(y)).unwrap_or(side.center_y());
-
-    let mut bottom = more_row(scene, list, list.bottom(), &[(t!("ingress-label-paths"), hidden)]);
-    if let Some(fallback) = fallback {
-        let area = Area { y: bottom + 4.0, h: FALLBACK_H - 4.0, ..list };
-        scene.painter().arrow(&places.route(start_y, area.center_y()), Look::Normal);
-        row::draw_fallback(scene, fallback, area);
-        bottom = area.bottom();
+    area: Area,
+) {
+    let field = if model.is_gateway { "spec.gatewayClassName" } else { "spec.ingressClassName" };
+    scene.painter().shows_of(area, &ingress.key, field);
+    if let Some(pod) = model.controller.as_ref().and_then(|key| board.item(key)) {
+        return controller_pill(scene, pod, area, rules::kind(model));
     }
 
-    let look = if model.controller.is_empty() { Look::Absent } else { Look::Ready };
-    for (index, rule) in rules.into_iter().enumerate() {
-        let Some(rule) = rule else { continue };
-        let area = Area { y: list.y + index as f64 * pitch, h: pitch, ..list };
-
-        let route = places.route(start_y, area.center_y());
-        scene.painter().arrow(&route, look);
-        scene.route_only(&ingress.key, &rule.key, &route);
-        row::draw(scene, board, rule, area);
-    }
-    bottom
+    let reason = match model.class.as_str() {
+        _ if board.hides_causes => t!("workload-label-cause-hidden").into(),
+        _ if model.is_accepted => t!("ingress-label-no-response").into(),
+        "" => t!("ingress-label-no-class").into(),
+        class => t!("ingress-label-class-unserved", class),
+    };
+    scene.painter().placeholder(area, "");
+    scene.painter().paragraph(area.inset(16.0), &reason, T13.bold().ink(Ink::Failed));
 }
 
-/// Returns the rules that fit in a height, failing ones first, and the count of the others.
-fn rules_fitting<'a>(
-    board: &'a Board,
+fn draw_client(scene: &mut Scene, client: &Rc<Item>, model: &Entrypoint, places: &Places) {
+    let route = places.client_wire();
+    match &model.controller {
+        Some(controller) => {
+            scene.painter().arrow(&route, Look::Ready);
+            scene.route_only(&client.key, controller, &route);
+        }
+        None => scene.painter().wire(&route, Look::Absent),
+    }
+
+    let heading = Heading { glyph: "k-client", caption: &model.host, name: &client.label };
+    scene.object(client, places.client, PANEL_RADIUS, &mut |painter, card| {
+        painter.panel(card, Look::Normal);
+        if card.w > 2.0 * card.h {
+            painter.heading(card.padded(10.0, 2.0), heading);
+        } else {
+            painter.stacked_heading(card.padded(2.0, 7.0), heading);
+        }
+    });
+}
+
+/// Names the protocol that the client uses, with a lock for HTTPS.
+fn draw_protocol(scene: &mut Scene, board: &Board, ingress: &Item, model: &Entrypoint, area: Area) {
+    const LOCK: f64 = 14.0;
+    let children = |kind| children(board, Some(&ingress.key), kind);
+    let has_tls = children(Kind::Rule).any(|rule| model!(rule, Route).is_tls);
+    let has_plain = children(Kind::Rule).any(|rule| !model!(rule, Route).is_tls);
+    let is_untrusted = children(Kind::Secret).any(|secret| super::severity(secret) > 1);
+
+    let ink = match model.controller {
+        None => Ink::Quiet,
+        Some(_) if has_tls && is_untrusted => Ink::Failed,
+        Some(_) => Ink::Ready,
+    };
+    let (text, lock_w) = match (has_tls, has_plain) {
+        (true, false) => ("HTTPS", LOCK + 2.0),
+        (true, true) => ("HTTP(S)", 0.0),
+        (false, _) => ("HTTP", 0.0),
+    };
+    let style = T12.bold().ink(ink);
+    let area = area.centered(lock_w + width_of(text, style), area.h);
+    if lock_w > 0.0 {
+        scene.painter().icon((area.x + LOCK / 2.0, area.center_y()), LOCK, "m-lock");
+    }
+    scene.painter().label((area.x + lock_w, area.center_y()), area.w, text, style);
+    scene.painter().shows_of(area, &ingress.key, tls_field(model));
+}
+
+fn tls_field(model: &Entrypoint) -> &'static str {
+    if model.is_gateway { "spec.listeners[*].tls" } else { "spec.tls" }
+}
+
+/// Draws a dashed arrow to the controller, with a label beside its last stretch if that is long.
+fn draw_config(scene: &mut Scene, route: &[Point], label: &str, look: Look) {
+    const LABEL_W: f64 = 70.0;
+    scene.painter().config_arrow(route, look);
+    if let [.., (_, top), (x, bottom)] = *route
+        && bottom - top >= 20.0
+    {
+        let y = bottom - ((bottom - top) / 2.0).min(20.0);
+        scene.painter().label_if_fits((x + 9.0, y), LABEL_W, label, T12.bold().ink(look.ink()));
+    }
+}
+
+/// Draws the TLS Secrets that fit, failing ones first, and counts the others.
+fn draw_secrets(
+    scene: &mut Scene,
+    board: &Board,
     ingress: &Item,
     model: &Entrypoint,
-    height: f64,
-) -> (Slots<'a>, Overflow) {
-    let table = match model.is_gateway {
-        true => listing("HTTPRoute", "", ""),
-        false => {
-            Listing { filter: ingress.name.clone(), ..listing("Ingress", &ingress.namespace, "") }
-        }
-    };
-    let mut hidden = unsent(board, Some(&ingress.key), table);
-    let mut rules = slots(board, Some(&ingress.key), &[Kind::Rule]);
+    places: &Places,
+) {
+    let mut secrets = slots(board, Some(&ingress.key), &[Kind::Secret]);
+    secrets.retain(Option::is_some);
+    let Some(worst) = secrets.iter().flatten().max_by_key(|it| super::severity(it)) else { return };
+    let look = Look::of_problem(worst.state.mark);
 
-    let capacity = |height: f64| ((height / PITCH_MIN) as usize).max(1);
-    let has_more = hidden.hidden > 0 || rules.iter().flatten().count() > capacity(height);
-    for rule in
-        cut(&mut rules, capacity(if has_more { height - MORE_H } else { height }), &priority)
-    {
-        hide(&mut hidden, rule);
+    let mut rest = places.secrets;
+    let mut hidden = unsent(board, Some(&ingress.key), listing("Secret", &ingress.namespace, ""));
+    let capacity = |h: f64| count_fitting(h, SECRET_H, SECRET_GAP).max(1);
+    if hidden.hidden > 0 || secrets.len() > capacity(rest.h) {
+        for secret in cut(&mut secrets, capacity(rest.h - MORE_H), &priority) {
+            hide(&mut hidden, secret);
+        }
     }
-    (rules, hidden)
+
+    for secret in secrets.into_iter().flatten() {
+        let area;
+        (area, rest) = rest.split_top(SECRET_H, SECRET_GAP);
+        draw_secret(scene, secret, area);
+        scene.painter().shows_of(area, &ingress.key, tls_field(model));
+    }
+    let bottom = rest.y - SECRET_GAP + if hidden.hidden > 0 { MORE_H } else { 0.0 };
+    scene.more([rest.x, rest.y, rest.w, MORE_H - SECRET_GAP], hidden);
+    draw_config(scene, &places.certificate_wire(bottom), t!("ingress-label-certificate"), look);
+}
+
+fn draw_secret(scene: &mut Scene, secret: &Rc<Item>, area: Area) {
+    let look = Look::of_problem(secret.state.mark);
+    let captions = [t!("ingress-label-tls-secret")];
+    let card =
+        Card { glyph: "k-secret", name: &secret.label, captions: &captions, ..Card::default() };
+    scene.object(secret, area, PANEL_RADIUS, &mut |painter, area| {
+        painter.panel(area, look);
+        let (status, title) = area.padded(8.0, 3.0).split_bottom(16.0, 0.0);
+        painter.card_contents(title, card);
+
+        let short = if look == Look::Failed { t!("ingress-label-unusable") } else { "" };
+        let texts = [secret.state.word.as_str(), short];
+        painter.first_label(
+            (status.x, status.center_y()),
+            status.w + 4.0,
+            &texts,
+            T12.ink(look.ink()),
+        );
+    });
 }

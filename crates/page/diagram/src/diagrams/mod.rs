@@ -28,6 +28,7 @@ mod network_policy;
 mod node;
 mod node_resources;
 mod overflow;
+mod overview;
 mod pod;
 mod pods;
 mod race;

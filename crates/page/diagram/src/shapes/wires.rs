@@ -15,6 +15,11 @@ impl Painter {
         self.pointed(points, 10.0, look.class());
     }
 
+    /// Draws a thin, dashed arrow that means "configures".
+    pub fn config_arrow(&mut self, points: &[Point], look: Look) {
+        self.pointed(points, 8.0, &format!("config {}", look.class()));
+    }
+
     /// Draws a short, thick arrow that means "is replaced by".
     pub fn bold_arrow(&mut self, from: Point, to: Point, look: Look) {
         self.pointed(&[from, to], 15.0, &format!("bold {}", look.class()));

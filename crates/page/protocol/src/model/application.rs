@@ -1,7 +1,8 @@
 //! The view model of the Application map.
 //!
-//! Every top-level item is a [`Card`] or a namespace. The children of a workload's card are its
-//! Services, its Pods, and the ConfigMaps, Secrets and PVCs that it uses.
+//! The top-level items are [`Card`]s and namespaces. The children of a workload's card are its
+//! Services, its Pods, and the ConfigMaps, Secrets and PVCs that it uses. A small application also
+//! has [`Wire`]s, and items for its client, Ingress controller and PersistentVolumes.
 
 use serde::{Deserialize, Serialize};
 
@@ -27,10 +28,9 @@ pub enum MapItem {
         port: Option<u16>,
     },
     /// A Pod of its parent.
-    Pod {
-        /// The Pod's node. Empty if the Pod isn't scheduled.
-        node: String,
-    },
+    Pod,
+    /// The Pod of the Ingress controller.
+    Controller,
     /// A ConfigMap, Secret or PVC that its parent uses.
     Chip,
     /// A namespace. The numbers include the objects that weren't sent.
@@ -41,7 +41,37 @@ pub enum MapItem {
         pods: u32,
         /// The number of cards that have a problem.
         failing: u32,
+        /// The lines between the objects, if this namespace can be drawn as a whole application.
+        wires: Option<Vec<Wire>>,
     },
+}
+
+/// A line in the picture of a whole application. Its ends are the keys of objects, without a suffix.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Wire {
+    /// Where it starts.
+    pub from: Key,
+    /// Where it ends.
+    pub to: Key,
+    /// What it stands for.
+    pub kind: WireKind,
+    /// Whether its requests work.
+    pub status: CallStatus,
+}
+
+/// What a [`Wire`] stands for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum WireKind {
+    /// A Service passes requests to a workload that it selects.
+    Selector,
+    /// A client, the Ingress controller or a workload sends requests.
+    Request,
+    /// An Ingress or HTTPRoute names a Service as its backend.
+    Backend,
+    /// A workload mounts a PVC, or a PVC is bound to a PersistentVolume.
+    Storage,
+    /// An object configures a workload, a Gateway or the Ingress controller.
+    Config,
 }
 
 /// A node of the call graph.

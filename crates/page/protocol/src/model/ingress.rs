@@ -2,6 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::Key;
+
 /// An Ingress or Gateway.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entrypoint {
@@ -11,8 +13,10 @@ pub struct Entrypoint {
     pub class: String,
     /// The address in its status.
     pub address: String,
-    /// The Pod that serves it. Empty if none responds.
-    pub controller: String,
+    /// The Pod that serves it, if one responds.
+    pub controller: Option<Key>,
+    /// Whether a controller has accepted it, even if that doesn't respond now.
+    pub is_accepted: bool,
     /// The host that the client requests.
     pub host: String,
 }
@@ -20,6 +24,14 @@ pub struct Entrypoint {
 /// A rule for one host and path. The item's name is the host, and its label the path.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Route {
+    /// The Ingress or HTTPRoute that has the rule.
+    pub object: Key,
+    /// The fields of that object with the rule's host and path, as in [`crate::Field`].
+    pub condition_fields: Vec<String>,
+    /// The field with the rule's backend.
+    pub backend_field: String,
+    /// Whether the client uses HTTPS.
+    pub is_tls: bool,
     /// The headers that a request must also match.
     pub headers: String,
     /// The backends and their shares, if there are several.

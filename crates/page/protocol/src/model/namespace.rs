@@ -2,7 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Gauge, Key, Kind, Overflow};
+use super::application::Wire;
+use crate::{Gauge, Key, Overflow};
 
 /// The built-in kinds that extend or restrict the API. The diagram draws them like custom resources.
 pub const EXTENSION_KINDS: [&str; 4] = [
@@ -17,10 +18,10 @@ pub const EXTENSION_KINDS: [&str; 4] = [
 pub struct NamespaceContents {
     /// The objects that weren't sent, with one entry per kind.
     pub omitted: Vec<Overflow>,
-    /// The formatted counts of the kinds that are only counted.
-    pub counted: Vec<(Kind, String)>,
-    /// The formatted counts of cluster-scoped objects.
-    pub cluster_scoped: Vec<(Kind, String)>,
+    /// The formatted counts of the ConfigMaps and Secrets, which have no item unless they are used.
+    pub counted: Vec<String>,
+    /// The lines between the objects, if there are few enough to draw as a whole application.
+    pub wires: Option<Vec<Wire>>,
     /// The number of Pods.
     pub pods: u32,
     /// The lowest limit that a ResourceQuota sets on the number of Pods.

@@ -9,6 +9,7 @@ mod inside;
 mod large_clusters;
 mod layout;
 mod manifests;
+mod overview;
 mod page;
 mod panes;
 mod random_apps;

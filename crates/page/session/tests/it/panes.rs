@@ -30,7 +30,9 @@ impl Pane {
     pub fn draw(self, view: View, board: &Board) -> (Scene, f64) {
         match view {
             View::Application => {
-                (diagram::at_scale(self.size, 1.0, &|size| layout(view, board, size)), 1.0)
+                let scale =
+                    diagram::diagrams::application::detailed_scale(board, self.size).unwrap_or(1.0);
+                (diagram::at_scale(self.size, scale, &|size| layout(view, board, size)), scale)
             }
             _ => fill(board, self.size, 1.0, &|size| layout(view, board, size)),
         }

@@ -13,6 +13,7 @@ mod pods;
 mod policies;
 mod references;
 mod services;
+pub(super) mod wiring;
 mod workloads;
 
 use base::{BTreeMap, Instant, Str};
@@ -29,6 +30,7 @@ use graph::{Graph, Node};
 use pods::{Census, PodIndex, Rank};
 use policies::PolicyProbes;
 use references::ReferenceCache;
+use wiring::Wiring;
 
 /// The kinds whose changes trigger a redraw.
 pub const READS: &[&str] = &[
@@ -90,6 +92,8 @@ impl Diagram for Application {
         let mut graph = Graph::build(cx, &workloads, &includes, &references, &mut self.probes);
         graph.mark_unexposed();
         let pulses = graph.pulses(self.drawn.replace(cx.now));
+        let main = filter.or_else(|| graph.main_namespace());
+        let wiring = main.and_then(|namespace| graph.wiring(namespace, &references));
         let mut nodes = graph.finish();
         nodes.retain(|node| filter.is_none_or(|chosen| node.item.namespace == chosen));
 
@@ -105,7 +109,7 @@ impl Diagram for Application {
             }
             pulses.into_iter().for_each(|pulse| canvas.pulse(pulse));
         }
-        canvas.replace(items(nodes));
+        canvas.replace(items(nodes, wiring));
         answer
     }
 }
@@ -184,7 +188,7 @@ struct Totals {
 }
 
 /// Converts nodes to items. If there are too many, those with a problem are kept.
-fn items(mut nodes: Vec<Node>) -> Vec<Item> {
+fn items(mut nodes: Vec<Node>, mut wiring: Option<Wiring>) -> Vec<Item> {
     if nodes.len() > CARDS_MAX {
         base::sort::by_key(&mut nodes, |node| !node.card.is_failing());
     }
@@ -224,7 +228,12 @@ fn items(mut nodes: Vec<Node>) -> Vec<Item> {
     for (name, slot) in namespaces {
         let Totals { workloads, pods, failing, overflow } = std::mem::take(&mut totals[slot]);
         let key = namespace_key(&name);
-        let model = Model::Application(MapItem::Namespace { workloads, pods, failing });
+        let mut wires = None;
+        if let Some(wiring) = wiring.take_if(|wiring| wiring.namespace == name) {
+            items.extend(wiring.outside);
+            wires = Some(wiring.wires);
+        }
+        let model = Model::Application(MapItem::Namespace { workloads, pods, failing, wires });
         items.push(Item { model, ..plain(&key, Kind::Namespace, &name) });
 
         if overflow.hidden > 0 {

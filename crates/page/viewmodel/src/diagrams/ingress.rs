@@ -21,9 +21,10 @@ use protocol::{Answer, Fit, Item, Kind, Listing, Model, StatusIcon, Tag};
 
 use super::bounded::{dropped_item, has_problem, listing, truncate};
 use super::service::alike;
-use super::{DiagramContent, DiagramContext, marked, shortened};
+use super::{DiagramContent, DiagramContext, Subject, marked, shortened};
 use crate::external::VISITORS;
-use crate::item::{fact, plain, short_name, state};
+use crate::item::{fact, of_pod, plain, state};
+use crate::status::pod_state;
 use crate::world::World;
 use routing::{PathRule, Routing, TlsHost};
 use row::Row;
@@ -40,18 +41,15 @@ const CERTIFICATES_MAX: usize = 24;
 /// Builds the items and summary of the Ingress diagram.
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let key = &cx.about.key;
-    let routing = match cx.about.kind {
-        "Gateway" => cx.world.object("Gateway", key).map(|gateway| gateway::routing(cx, gateway)),
-        _ => cx.world.get::<Ingress>(key).map(|ingress| routing::of_ingress(cx, ingress)),
-    };
-    let Some(routing) = routing else { return DiagramContent::default() };
+    let Some(routing) = routing_of(cx) else { return DiagramContent::default() };
     let certificates = certificate::all(cx, &routing);
     let Routing { mut head, class, entry_point, path_rules, default, unserved_reason, .. } =
         routing;
+    let is_tls = |host: &str| certificates.iter().any(|known| known.covers(host));
     let mut calls = Vec::new();
     if let Some(to) = &entry_point {
         let ask = |request: HttpRequest| {
-            let tls = certificates.iter().any(|known| known.covers(&request.host));
+            let tls = is_tls(&request.host);
             probe::call(to, HttpRequest { tls, ..request })
         };
         calls.extend(path_rules.iter().map(|path_rule| ask(probe::request(path_rule, to))));
@@ -61,7 +59,25 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     }
     let mut traces = cx.facts.tries(&calls, true);
     let (other, http) = (traces.pop(), traces.pop());
-    let mut model = describe_entry_point(cx, &mut head, &entry_point, &certificates, http.as_ref());
+    let is_accepted = unserved_reason.is_none();
+    let controller = match &http {
+        Some(trace) if is_accepted => responding_controller(cx.world, trace),
+        _ => None,
+    };
+    let mut model = Entrypoint {
+        is_gateway: cx.about.kind == "Gateway",
+        class: class.to_string(),
+        address: address(&entry_point),
+        controller: controller.as_ref().map(|pod| pod.key.clone()),
+        is_accepted,
+        host: String::new(),
+    };
+    if entry_point.is_some() {
+        head.facts.push(fact("address", model.address.as_str()));
+    }
+    if let (Some(controller), Some(trace)) = (&controller, &http) {
+        describe_controller(&mut head, controller, &certificates, trace);
+    }
 
     let found: Vec<_> = if unserved_reason.is_some() {
         let result = |(i, rule): (usize, &PathRule)| {
@@ -82,18 +98,19 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let mut animated = shown.clone();
     truncate(&mut animated, PULSES_MAX, is_failing);
 
-    let mut items = Vec::new();
+    let mut items = Vec::from_iter(controller);
     let mut pulses = Vec::new();
     for &i in &shown {
         let row = Row {
             head: &head.key,
             rule: &path_rules[i],
             result: found.get(i),
-            is_served: unserved_reason.is_none() && !model.controller.is_empty(),
+            controller: model.controller.as_deref(),
+            is_tls: is_tls(&probe::host(&path_rules[i].host, &To::Resolver)),
         };
         let row_items = row.items(cx.world, PODS_MAX / shown.len().max(2));
         if animated.contains(&i) {
-            pulses.extend(traces.get(i).map(|trace| row.pulse(&row_items, trace)));
+            pulses.extend(traces.get(i).and_then(|trace| row.pulse(&row_items, trace)));
         }
         items.extend(row_items);
     }
@@ -107,21 +124,19 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
             if rule.host.is_empty() { address(&entry_point) } else { rule.host.to_string() };
         items.push(external_client(rule, model.host.clone()));
     }
-    if unserved_reason.is_some() {
-        model.controller.clear();
-    }
-    (model.is_gateway, model.class) = (cx.about.kind == "Gateway", class.to_string());
     let rules = match model.is_gateway {
         true => listing("HTTPRoute", "", ""),
         false => Listing { filter: key.name.to_string(), ..listing("Ingress", &key.namespace, "") },
     };
     head.model = Model::Entrypoint(Box::new(model));
     items.extend(dropped_item(Some(&head.key), dropped, rules));
-    let mut secrets: Vec<Item> = certificates.iter().map(|known| known.item(&head.key)).collect();
+    let mut secrets = certificate::items(&certificates, &head.key);
     let dropped = truncate(&mut secrets, CERTIFICATES_MAX, |item| has_problem(item.state.mark));
     items.extend(secrets);
     items.extend(dropped_item(Some(&head.key), dropped, listing("Secret", &key.namespace, "")));
-    items.extend(other.as_ref().map(|trace| fallback(&head.key, default.as_ref(), trace)));
+    items.extend(
+        other.as_ref().and_then(|trace| fallback(&head.key, &path_rules, default.as_ref(), trace)),
+    );
     let answer = unserved_reason
         .or_else(|| no_response(&entry_point, traces.first().or(other.as_ref())))
         .or_else(|| certificates.iter().find_map(|known| known.trouble.clone()))
@@ -130,6 +145,39 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         .unwrap_or_else(|| healthy_summary(cx.world, key, &path_rules));
     items.push(head);
     DiagramContent { items, answer: shortened(answer), pulses }
+}
+
+fn routing_of(cx: &DiagramContext<'_>) -> Option<Routing> {
+    let key = &cx.about.key;
+    match cx.about.kind {
+        "Gateway" => cx.world.object("Gateway", key).map(|gateway| gateway::routing(cx, gateway)),
+        _ => cx.world.get::<Ingress>(key).map(|ingress| routing::of_ingress(cx, ingress)),
+    }
+}
+
+/// Returns the item of the Pod that serves an Ingress or Gateway, if one responds.
+pub(super) fn controller_of(cx: &DiagramContext<'_>, about: &Subject) -> Option<Item> {
+    let routing = routing_of(&DiagramContext { about, ..*cx })?;
+    let (Some(to), None) = (routing.entry_point, routing.unserved_reason) else { return None };
+    let call = probe::call(&to, HttpRequest::get(probe::host("", &to), "/"));
+    responding_controller(cx.world, &cx.facts.tries(&[call], true).pop()?)
+}
+
+/// Returns the item of the controller that a request reached. Its first ready replica stands for
+/// all of them, so that the picture doesn't change with each request.
+fn responding_controller(world: &World, trace: &Trace) -> Option<Item> {
+    let (namespace, name) = trace.hops.iter().find_map(|hop| match &hop.what {
+        HopKind::Arrive { place, listening: true, .. } => place.pod.clone(),
+        _ => None,
+    })?;
+    let reached = world.get::<Pod>(&Key::new(namespace.clone(), name))?;
+
+    let owners = &reached.metadata.owner_references;
+    let first = world.within::<Pod>(&namespace).map(|(_, pod)| pod).find(|pod| {
+        let is_replica = !owners.is_empty() && pod.metadata.owner_references == *owners;
+        is_replica && pod_state(pod).mark == StatusIcon::Ready
+    });
+    Some(of_pod(first.unwrap_or(reached)))
 }
 
 /// Returns the item for the external client, with the host and path that it requests.
@@ -205,28 +253,14 @@ fn address(entry_point: &Option<To>) -> String {
     }
 }
 
-/// Adds the address, the ports and the controller Pod to the item of the Ingress or Gateway, and
-/// returns them as its model.
-fn describe_entry_point(
-    cx: &DiagramContext<'_>,
+/// Adds the controller and its ports to the item of the Ingress or Gateway.
+fn describe_controller(
     head: &mut Item,
-    entry_point: &Option<To>,
+    controller: &Item,
     certificates: &[certificate::CertificateStatus],
-    trace: Option<&Trace>,
-) -> Entrypoint {
-    let model = Entrypoint { address: address(entry_point), ..Entrypoint::default() };
-    if entry_point.is_none() {
-        return model;
-    }
-    head.facts.push(fact("address", address(entry_point)));
-
-    let arrived = trace.iter().flat_map(|trace| &trace.hops).find_map(|hop| match &hop.what {
-        HopKind::Arrive { place, listening: true, .. } => place.pod.clone(),
-        _ => None,
-    });
-    let Some((namespace, name)) = arrived else { return model };
-
-    let status = trace.and_then(|trace| trace.http()).map_or(0, |http| http.status);
+    trace: &Trace,
+) {
+    let status = trace.http().map_or(0, |http| http.status);
     let http: String = match certificates.first() {
         Some(first) if (300..400).contains(&status) => {
             t!("ingress-view-redirects", host = first.label())
@@ -235,29 +269,38 @@ fn describe_entry_point(
         None => t!("ingress-view-http").into(),
     };
     head.facts.push(fact("HTTP", http.as_str()));
-
-    let pod = cx.world.get::<Pod>(&Key::new(namespace, name.clone()));
-    let controller = pod.map_or_else(|| name.to_string(), short_name);
-    head.facts.push(fact("controller", controller.as_str()));
+    head.facts.push(fact("controller", controller.label.as_str()));
 
     if !certificates.is_empty() {
         head.tags.push(Tag { key: "HTTPS".into(), value: "443".into(), fit: Fit::Plain });
     }
     head.tags.push(Tag { key: "HTTP".into(), value: "80".into(), fit: Fit::Plain });
-    Entrypoint { controller, ..model }
 }
 
-/// Returns the item that shows the response to requests that match no rule.
-fn fallback(head: &str, default: Option<&Str>, trace: &Trace) -> Item {
+/// Returns the item that shows the response to requests that match no rule, unless all match one.
+fn fallback(head: &str, rules: &[PathRule], default: Option<&Str>, trace: &Trace) -> Option<Item> {
+    let matches_any_path =
+        |rule: &&PathRule| rule.path == "/" && rule.kind != "Exact" && rule.headers.is_empty();
+    let covered_hosts: base::BTreeSet<&str> =
+        rules.iter().filter(matches_any_path).map(|rule| rule.host.as_str()).collect();
+    if covered_hosts.contains("") {
+        return None;
+    }
+    let label = if rules.iter().all(|rule| covered_hosts.contains(rule.host.as_str())) {
+        t!("ingress-view-other-host")
+    } else {
+        t!("ingress-view-other")
+    };
+
     let word = probe::status(trace);
     let note = default.map_or_else(String::new, |service| t!("ingress-view-from-service", service));
     let mut item = Item {
         parent: Some(head.to_owned()),
         state: state(StatusIcon::Plain, word),
-        ..plain(&format!("{head}#other"), Kind::Cell, t!("ingress-view-other"))
+        ..plain(&format!("{head}#other"), Kind::Cell, label)
     };
     item.state.note = note;
-    item
+    Some(item)
 }
 
 /// Returns the number of a Service's ready endpoints and the total, ignoring terminating ones.

@@ -439,7 +439,7 @@ pub static ENTRIES: &[Entry] = &[
         ],
         // Changes in the other namespaces trigger no redraw.
         ticks: SECOND,
-        draws: DrawStrategy::Whole(namespace::draw),
+        draws: DrawStrategy::Kept(|| Box::new(namespace::NamespaceDiagram::default())),
         example: Some(Template {
             file: "quota",
             description: msg!("example-quota"),

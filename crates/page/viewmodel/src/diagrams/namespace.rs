@@ -13,16 +13,18 @@ use api::object::Key;
 use base::Str;
 use i18n::t;
 use protocol::model::namespace::{NamespaceContents, Tile};
-use protocol::{Answer, Edge, Item, Kind, Model, Overflow, StatusIcon};
+use protocol::{Answer, Edge, Item, Model, Overflow, StatusIcon};
 
+use super::application::{Application, wiring};
 use super::bounded::{has_problem, is_system, keep, keep_items, none_of};
 use super::cluster::is_control_plane_node;
 use super::service_health;
-use super::{DiagramContent, DiagramContext, amount, help, marked};
+use super::{Diagram, DiagramContent, DiagramContext, amount, help, marked};
+use crate::canvas::Canvas;
 use crate::item::{fact, of_object, state};
 use crate::messages;
 use crate::status::{is_failing, pod_problem};
-use crate::world::World;
+use crate::world::{ChangedObject, World};
 use workloads::{Workload, is_rejected};
 
 /// The maximum number of objects sent of each kind.
@@ -34,8 +36,24 @@ const OTHERS_MAX: usize = 20;
 /// The ConfigMap that Kubernetes puts in every namespace.
 const ROOT_CA: &str = "kube-root-ca.crt";
 
+/// The state of the namespace diagram: the call graph that connects a small namespace's objects.
+#[derive(Default)]
+pub struct NamespaceDiagram(Application);
+
+impl Diagram for NamespaceDiagram {
+    fn touched(&mut self, touched: &ChangedObject) {
+        self.0.touched(touched);
+    }
+
+    fn draw(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer {
+        let DiagramContent { items, answer, .. } = content(cx, &mut self.0);
+        canvas.replace(items);
+        answer
+    }
+}
+
 /// Builds the items and summary of the namespace diagram.
-pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
+fn content(cx: &DiagramContext<'_>, calls: &mut Application) -> DiagramContent {
     let (world, name) = (cx.world, &cx.about.key.name);
     let Some(space) = world.get::<Namespace>(&cx.about.key) else {
         return DiagramContent::default();
@@ -49,11 +67,12 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let mut contents = counts(world, name);
     for (title, counts) in [
         (t!("namespace-view-contains"), &contents.counted),
-        (t!("namespace-view-cluster-scoped"), &contents.cluster_scoped),
+        (t!("namespace-view-cluster-scoped"), &cluster_scoped_counts(world)),
     ] {
-        head.facts.extend(counts.iter().map(|(_, count)| fact(title, count.as_str())));
+        head.facts.extend(counts.iter().map(|count| fact(title, count.as_str())));
     }
     let mut workloads = workloads::all(world, name);
+    let is_small = workloads.len() <= wiring::WORKLOADS_MAX;
     let problems = workloads
         .iter()
         .fold((0, 0), |sum, workload| (sum.0 + workload.problems.0, sum.1 + workload.problems.1));
@@ -88,7 +107,18 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     keep(&mut others, OTHERS_MAX, &mut omitted, |other| has_problem(other.state.mark));
     contents.omitted.push(omitted);
 
-    let is_compared_sent = others.iter().any(reuse::is_compared);
+    let neighbor = others.iter().find(|other| reuse::is_compared(other));
+    if !is_small {
+        // An index that isn't used would only collect changes.
+        *calls = Application::default();
+    } else if let Some(wiring) = calls.wiring(cx, name, neighbor.map(|it| it.name.as_str())) {
+        let config = wiring.config.into_iter();
+        items.extend(config.map(|item| Item { parent: Some(head.key.clone()), ..item }));
+        items.extend(wiring.outside);
+        contents.wires = Some(wiring.wires);
+    }
+
+    let is_compared_sent = neighbor.is_some();
     items.extend(others);
     items.extend(namesakes.into_iter().filter(|_| is_compared_sent));
 
@@ -98,33 +128,31 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     DiagramContent { items, answer, ..DiagramContent::default() }
 }
 
-/// Counts the objects that have no item: those of the namespace, and the cluster-scoped ones.
+/// Counts the namespace's Pods, ConfigMaps and Secrets.
 fn counts(world: &World, name: &str) -> NamespaceContents {
     let config_maps = world.within::<ConfigMap>(name).filter(|(key, _)| key.name != ROOT_CA);
-    let counted = [
-        (Kind::ConfigMap, "ConfigMap", config_maps.count()),
-        (Kind::Secret, "Secret", world.within::<Secret>(name).count()),
-    ];
-    let counted = counted.into_iter().filter(|(.., count)| *count > 0);
     let counted =
-        counted.map(|(icon, kind, count)| (icon, t!("namespace-view-objects", count, kind)));
+        [("ConfigMap", config_maps.count()), ("Secret", world.within::<Secret>(name).count())];
+    let counted = counted.into_iter().filter(|(_, count)| *count > 0);
+    NamespaceContents {
+        counted: counted.map(|(kind, count)| t!("namespace-view-objects", count, kind)).collect(),
+        pods: world.within::<Pod>(name).count() as u32,
+        ..NamespaceContents::default()
+    }
+}
+
+fn cluster_scoped_counts(world: &World) -> Vec<String> {
     let all = |kind| world.keys(kind).count();
     let nodes = match world.all::<Node>().filter(|(_, node)| !is_control_plane_node(node)).count() {
         0 => t!("namespace-view-nodes", count = all("Node")),
         count => t!("namespace-view-worker-nodes", count),
     };
-    let cluster_scoped = vec![
-        (Kind::Node, nodes),
-        (Kind::Volume, t!("namespace-view-volumes", count = all("PersistentVolume"))),
-        (Kind::StorageClass, t!("namespace-view-classes", count = all("StorageClass"))),
-        (Kind::Role, t!("namespace-view-roles", count = all("ClusterRole"))),
-    ];
-    NamespaceContents {
-        counted: counted.collect(),
-        cluster_scoped,
-        pods: world.within::<Pod>(name).count() as u32,
-        ..NamespaceContents::default()
-    }
+    vec![
+        nodes,
+        t!("namespace-view-volumes", count = all("PersistentVolume")),
+        t!("namespace-view-classes", count = all("StorageClass")),
+        t!("namespace-view-roles", count = all("ClusterRole")),
+    ]
 }
 
 /// Returns the items of the workloads and their Pods, and counts those that aren't sent.

@@ -25,8 +25,6 @@ const COMPACT_LINE: f64 = 18.0;
 pub const PILL_H: f64 = 24.0;
 /// The most rows of bands or of chips. The last row counts the rest.
 const ROWS_MAX: usize = 3;
-/// The most Pods that a detailed card names.
-const NAMED_MAX: usize = 4;
 const PADDING: f64 = 10.0;
 const NAME: TextStyle = T13.bold();
 const SMALL_NAME: TextStyle = T12.bold();
@@ -119,17 +117,14 @@ impl<'a> CardView<'a> {
         if is_gateway_api { "k-gateway" } else { glyph_of(self.item.kind) }
     }
 
-    fn pod_count(&self) -> usize {
-        self.card.pods.iter().map(|(_, number)| *number as usize).sum()
+    /// Returns the width at which the card shows its whole name, within reason.
+    pub fn named_w(&self) -> f64 {
+        const W_MAX: f64 = 380.0;
+        (width_of(&self.item.name, NAME) + 44.0).min(W_MAX)
     }
 
-    /// Returns the number of rows for Pods on a detailed card.
-    fn pod_rows(&self) -> usize {
-        let expected = match self.card.readiness {
-            Readiness::Ready(_) => self.card.desired as usize,
-            Readiness::Status => 0,
-        };
-        if expected > NAMED_MAX { 1 } else { self.pod_count().clamp(expected, NAMED_MAX) }
+    fn pod_count(&self) -> usize {
+        self.card.pods.iter().map(|(_, number)| *number as usize).sum()
     }
 
     /// Returns the ready and desired Pods, or the status of a workload that has none.
@@ -170,7 +165,6 @@ pub fn pill_label(namespace: &str, name: &str, here: &str) -> String {
 /// Returns a node's width, height and anchor line. The width never depends on a status.
 pub fn measure(body: Body<'_>, here: &str, level: Level) -> (f64, f64, f64) {
     let (w_min, w_max) = match level {
-        Level::Detailed => (200.0, 240.0),
         Level::Standard => (144.0, 208.0),
         _ => (124.0, 184.0),
     };
@@ -202,11 +196,9 @@ pub fn measure(body: Body<'_>, here: &str, level: Level) -> (f64, f64, f64) {
             let w = chips.chain(bands).fold(width_of(name, NAME) + 42.0, f64::max);
 
             let top = BAND * view.services.len().min(ROWS_MAX) as f64;
-            let pods_h =
-                if level == Level::Detailed { LINE * view.pod_rows() as f64 + 2.0 } else { 0.0 };
             let chips_h = BAND * view.chips.len().min(ROWS_MAX) as f64;
             let anchor = if top > 0.0 { top + 13.0 } else { 24.0 };
-            (w, top + 48.0 + pods_h + LINE * problem_lines + chips_h, anchor)
+            (w, top + 48.0 + LINE * problem_lines + chips_h, anchor)
         }
         Role::Missing => (width_of(name, T12) + 22.0, 42.0, 21.0),
         Role::Entry | Role::Service => {
@@ -300,7 +292,7 @@ fn entry(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4], level: 
     });
 }
 
-/// Draws a workload at the detailed or standard level.
+/// Draws a workload at the standard level.
 fn workload(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4], level: Level) {
     let top = BAND * view.services.len().min(ROWS_MAX) as f64;
     let inner = w - 2.0 * PADDING;
@@ -320,9 +312,6 @@ fn workload(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4], leve
             _ => T12.right().quiet(),
         };
         painter.text(w - PADDING, top + 38.0, readiness, style);
-        if level == Level::Detailed {
-            painter.fitted(PADDING, top + 38.0, dots_w, &view.card.kind, T12.quiet());
-        }
         if let Some((text, style)) = view.problem(level) {
             painter.fitted(PADDING, chips_top - 6.0, inner, text, style);
         }
@@ -333,10 +322,7 @@ fn workload(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4], leve
     }
     more(scene, view, &view.services, [x + PADDING, y + top - BAND + 2.0, inner]);
 
-    match level {
-        Level::Detailed => named_pods(scene, view, [x + PADDING, y + top + 46.0, inner]),
-        _ => dots(scene, view, &view.pods, [x + PADDING, y + top + 27.0, dots_w], 16.0),
-    }
+    dots(scene, view, &view.pods, [x + PADDING, y + top + 27.0, dots_w], 16.0);
 
     for (row, item) in shown(&view.chips).iter().enumerate() {
         chip(scene, item, [x + PADDING, y + chips_top + BAND * row as f64, inner]);
@@ -413,31 +399,6 @@ fn chip_glyph(chip: &Item) -> &'static str {
         (1, _) => "m-pending",
         (_, Kind::Claim) => "k-volume",
         (_, kind) => glyph_of(kind),
-    }
-}
-
-/// Draws the Pods of a detailed card. If there are more than rows, the last row has dots.
-fn named_pods(scene: &mut Scene, view: &CardView<'_>, [x, y, w]: [f64; 3]) {
-    let rows = view.pod_rows();
-    let named =
-        if view.pod_count() <= rows { rows } else { rows.saturating_sub(1) }.min(view.pods.len());
-    for (row, pod) in view.pods[..named].iter().enumerate() {
-        let Model::Application(MapItem::Pod { node }) = &pod.model else { continue };
-        scene.item(
-            pod,
-            [x - 3.0, y + LINE * row as f64, w + 6.0, LINE, 4.0],
-            "map-part",
-            |painter| {
-                painter.rect(0.0, 0.0, w + 6.0, LINE, 4.0, "hit");
-                painter.glyph(format!("m-{}", mark_name(pod.state.mark)), 3.0, 3.0, 14.0);
-                let node = fit(node, w * 0.35, T12);
-                painter.fitted(23.0, 14.0, w - 28.0 - width_of(&node, T12), &pod.label, T12);
-                painter.text(w + 3.0, 14.0, node, T12.right().quiet());
-            },
-        );
-    }
-    if named < view.pod_count() {
-        dots(scene, view, &view.pods[named..], [x, y + LINE * named as f64 + 3.0, w], 16.0);
     }
 }
 

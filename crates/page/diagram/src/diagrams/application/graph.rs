@@ -403,7 +403,6 @@ impl<'a> Graph<'a> {
     /// Returns the least width of the gutter after a column.
     pub fn gutter(&self, column: usize) -> f64 {
         let (least, step) = match self.level {
-            Level::Detailed => (64.0, 22.0),
             Level::Standard => (44.0, 22.0),
             _ => (32.0, 14.0),
         };
@@ -418,8 +417,7 @@ impl<'a> Graph<'a> {
     pub fn size(&self) -> Size {
         let columns = 0..self.columns.len();
         let w = columns.clone().map(|at| self.width(at) + self.gutter(at)).sum();
-        let gap = if self.level == Level::Detailed { self.level.gap() } else { GAP_MIN };
-        Size { w, h: columns.map(|at| self.height(at, gap)).fold(0.0, f64::max) }
+        Size { w, h: columns.map(|at| self.height(at, GAP_MIN)).fold(0.0, f64::max) }
     }
 
     /// Returns a node's neighbors in the previous column, the next one, or both.
@@ -437,7 +435,6 @@ impl Level {
     /// Returns the usual gap between the cards of a column.
     pub(super) fn gap(self) -> f64 {
         match self {
-            Level::Detailed => 28.0,
             Level::Standard => 16.0,
             _ => 12.0,
         }

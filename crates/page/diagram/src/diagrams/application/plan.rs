@@ -46,15 +46,20 @@ impl Plan {
         let shift = (area.h - bottom.fold(0.0, f64::max) - top.fold(area.h, f64::min)) / 2.0;
         placed.iter().for_each(|at| graph.nodes[*at].y += shift.floor());
 
-        // Spare width goes to the cards first, so that long statuses fit, and then to the gutters.
+        // Spare width goes to the cards first, so that long names and statuses fit, and then to the gutters.
         let count = graph.columns.len();
         let mut spare = area.w - graph.size().w;
         let roomy = match graph.level {
-            Level::Detailed => 240.0,
             Level::Standard => 172.0,
             _ => 140.0,
         };
-        let lack = |at: usize| (roomy - graph.width(at)).max(0.0);
+        let lack = |at: usize| {
+            let names = graph.columns[at].iter().filter_map(|node| match graph.nodes[*node].body {
+                Body::Card(view) => Some(view.named_w()),
+                _ => None,
+            });
+            (names.fold(roomy, f64::max) - graph.width(at)).max(0.0)
+        };
         let lacking: f64 = (0..count).map(lack).sum();
         let share = (spare / lacking.max(1.0)).clamp(0.0, 1.0);
         spare -= share * lacking;

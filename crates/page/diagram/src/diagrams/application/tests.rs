@@ -91,13 +91,13 @@ fn items(workloads: &[Workload]) -> Vec<Item> {
             items.push(item);
         };
         add(&key, Kind::Deployment, None, MapItem::Card(Box::new(card)), mark);
-        let totals = MapItem::Namespace { workloads: 12, pods: 345, failing: 2 };
+        let totals = MapItem::Namespace { workloads: 12, pods: 345, failing: 2, wires: None };
         add(&format!("namespace/{namespace}"), Kind::Namespace, None, totals, StatusIcon::Plain);
 
         let pods = if *replicas <= 7 { *replicas as usize } else { 0 };
         let parts = [
             (Kind::Service, workload.services, MapItem::Service { port: Some(50051) }),
-            (Kind::Pod, pods, MapItem::Pod { node: "node-1".into() }),
+            (Kind::Pod, pods, MapItem::Pod),
             (Kind::Secret, workload.chips, MapItem::Chip),
         ];
         for (kind, count, model) in parts.into_iter().filter(|_| has_parts) {
@@ -250,9 +250,8 @@ fn the_richest_level_that_fits_is_used() {
         scene_of(&tree()[..count], size, &mut memory, "a tree");
         memory.level
     };
-    assert_eq!(level(4, SIZES[0]), Level::Detailed);
     assert_eq!(level(11, SIZES[0]), Level::Standard);
-    assert_eq!(level(11, SIZES[1]), Level::Detailed);
+    assert_eq!(level(11, SIZES[1]), Level::Standard);
     assert_eq!(level(11, SIZES[2]), Level::Compact);
 }
 

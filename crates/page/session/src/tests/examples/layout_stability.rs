@@ -36,14 +36,17 @@ const MOVES: &[(View, Kind)] = &[
     (View::Job, Kind::Pod),
     // The objects of a namespace share its region, and the bindings share their table.
     (View::Namespace, Kind::Claim),
+    (View::Namespace, Kind::ConfigMap),
     (View::Namespace, Kind::CronJob),
     (View::Namespace, Kind::Deployment),
     (View::Namespace, Kind::Ingress),
     (View::Namespace, Kind::Namespace),
     (View::Namespace, Kind::Pod),
     (View::Namespace, Kind::Quota),
+    (View::Namespace, Kind::Secret),
     (View::Namespace, Kind::Service),
     (View::Namespace, Kind::StatefulSet),
+    (View::Namespace, Kind::Volume),
     (View::Rbac, Kind::Binding),
     // The steps of a startup share the height.
     (View::PodTimeline, Kind::Cell),

@@ -68,3 +68,35 @@ fn the_client_names_a_host_only_if_there_is_no_other() {
     let text = demo.drawn_text();
     assert!(text.contains("Client") && !text.contains(".example Client"), "{text}");
 }
+
+#[test]
+fn requests_pass_through_the_controllers_pod_and_stop_without_it() {
+    let mut demo = example("ingress");
+    let board = &demo.page.boards[&View::Ingress];
+    assert!(!board.pulses.is_empty());
+    for pulse in board.pulses.iter() {
+        assert!(pulse.path[1].starts_with("pod/ingress-nginx/"), "{:?}", pulse.path);
+        assert!(pulse.path[2].starts_with("service/"), "{:?}", pulse.path);
+    }
+    let text = demo.drawn_text();
+    for part in ["Cluster", "HTTPS", "Ingress controller", "TLS Secret shop"] {
+        assert_eq!(text.matches(part).count(), 1, "{part} in {text}");
+    }
+
+    demo.run("kubectl delete deployment ingress-nginx-controller -n ingress-nginx");
+    demo.page.pass(40_000);
+    let beat = demo.page.boards[&View::Ingress].beat;
+    demo.page.pass(3_000);
+    assert_eq!(demo.page.boards[&View::Ingress].beat, beat);
+    let text = demo.drawn_text();
+    assert!(text.contains("No controller") && !text.contains("Ingress controller"), "{text}");
+}
+
+#[test]
+fn other_paths_get_404_only_if_no_rule_matches_them_all() {
+    let mut demo = example("ingress-path");
+    assert!(demo.drawn_text().contains("any other host 404"), "{}", demo.drawn_text());
+
+    demo.press(HandleKind::Path, "", "/cart");
+    assert!(demo.drawn_text().contains("any other host or path 404"), "{}", demo.drawn_text());
+}

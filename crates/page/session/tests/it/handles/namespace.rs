@@ -59,16 +59,15 @@ fn the_default_namespace_cannot_be_deleted() {
 }
 
 #[test]
-fn two_small_namespaces_get_comparable_room_and_large_names() {
+fn a_namespace_with_the_same_names_folds_to_a_row() {
     let demo = shop();
     let board = &demo.page.boards[&View::Namespace];
     let (scene, _) = PLAY.draw(View::Namespace, board);
 
-    let width = |namespace: &str| scene.figure(&format!("deployment/{namespace}/web")).unwrap().w;
-    assert!(width("default") > 0.65 * width("shop"));
-    for name in ["shop", "default"] {
-        assert!(scene.texts().iter().any(|(text, area)| text == name && area.h > 22.0), "{name}");
-    }
+    let area = |key: &str| scene.figure(key).unwrap().area();
+    assert!(area("namespace/default").contains(area("deployment/default/web")));
+    assert!(area("namespace/default").y > area("deployment/shop/web").bottom());
+    assert!(draws(&demo, "shop") && draws(&demo, "default"));
     for pane in PANES {
         assert_eq!(pane.errors(View::Namespace, board), [""; 0]);
     }

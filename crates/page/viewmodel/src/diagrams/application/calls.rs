@@ -28,7 +28,7 @@ const FAILURE_SHOWN_FOR: Duration = Duration::secs(5);
 /// An edge between two nodes.
 pub struct Edge {
     pub from: usize,
-    to: usize,
+    pub to: usize,
     pub status: CallStatus,
     /// The Service that is called, if any.
     pub service: Option<Key>,

@@ -189,15 +189,36 @@ impl Node {
         }
         for (rank, key) in &workload.sample {
             let Some(pod) = world.get::<Pod>(key) else { continue };
-            let model = Model::Application(MapItem::Pod { node: pod.spec.node_name.to_string() });
+            let model = Model::Application(MapItem::Pod);
             let mut item = Item { parent: Some(self.item.key.clone()), model, ..of_pod(pod) };
             item.state.mark = rank.icon();
+            if !pod.spec.node_name.is_empty() {
+                item.facts.push(fact("NODE", pod.spec.node_name.as_str()));
+            }
             self.children.push(item);
         }
     }
 
     /// Adds the ConfigMaps, Secrets and PVCs that the workload uses, missing ones first.
     pub fn add_chips(&mut self, world: &World, workload: &Workload<'_>, references: &References) {
+        let mut chips = self.chips(world, workload, references);
+        base::sort::by_key(&mut chips, |chip| chip.state.mark == StatusIcon::Plain);
+        if chips.len() > CHIPS_MAX {
+            let count = chips.len() - CHIPS_MAX;
+            self.item.facts.push(fact(t!("map-fact-uses"), t!("shared-view-more", count)));
+        }
+        for chip in chips.into_iter().take(CHIPS_MAX) {
+            self.children.push(Item { key: format!("{}#{}", chip.key, self.item.key), ..chip });
+        }
+    }
+
+    /// Returns the items of the ConfigMaps, Secrets and PVCs that the workload uses.
+    pub fn chips(
+        &self,
+        world: &World,
+        workload: &Workload<'_>,
+        references: &References,
+    ) -> Vec<Item> {
         let declared =
             references.uses.iter().map(|usage| (usage.kind, usage.name.clone(), usage.is_optional));
         let claims = claims_of_replicas(world, workload);
@@ -216,22 +237,14 @@ impl Node {
                 _ => state(StatusIcon::Failed, t!("map-not-found")),
             };
 
-            let item = item_of(kind, &key);
             chips.push(Item {
-                key: format!("{}#{}", item.key, self.item.key),
                 parent: Some(self.item.key.clone()),
                 state: status,
                 model: Model::Application(MapItem::Chip),
-                ..item
+                ..item_of(kind, &key)
             });
         }
-
-        base::sort::by_key(&mut chips, |chip| chip.state.mark == StatusIcon::Plain);
-        if chips.len() > CHIPS_MAX {
-            let count = chips.len() - CHIPS_MAX;
-            self.item.facts.push(fact(t!("map-fact-uses"), t!("shared-view-more", count)));
-        }
-        self.children.extend(chips.into_iter().take(CHIPS_MAX));
+        chips
     }
 }
 

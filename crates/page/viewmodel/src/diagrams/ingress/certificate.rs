@@ -37,6 +37,14 @@ pub fn all(cx: &DiagramContext<'_>, routing: &Routing) -> Vec<CertificateStatus>
     found
 }
 
+/// Returns one item for each Secret, as a child of `head`. It has the status of its worst host.
+pub fn items(certificates: &[CertificateStatus], head: &str) -> Vec<Item> {
+    let mut worst: Vec<&CertificateStatus> = certificates.iter().collect();
+    base::sort::by_key(&mut worst, |it| (it.secret.name.clone(), it.trouble.is_none()));
+    worst.dedup_by(|a, b| a.secret == b.secret);
+    worst.into_iter().map(|certificate| certificate.item(head)).collect()
+}
+
 /// Returns the status of the certificate for one host.
 pub fn status(
     cx: &DiagramContext<'_>,
@@ -169,17 +177,16 @@ impl CertificateStatus {
     }
 
     /// Returns the certificate's item, as a child of `head`.
-    pub fn item(&self, head: &str) -> Item {
+    fn item(&self, head: &str) -> Item {
         let key = format!("{}#{}", key_of(<Secret as api::Kind>::INFO, &self.secret), self.host);
         let names: Vec<&str> = self.names.iter().map(|name| name.as_str()).collect();
         Item {
             parent: Some(head.to_owned()),
             namespace: self.secret.namespace.to_string(),
-            name: self.secret.name.to_string(),
             spoken: t!("ingress-view-certificate-spoken", host = self.label()),
             state: self.state.clone(),
             facts: vec![fact("Secret", self.secret.name.as_str()), fact("hosts", names.join(", "))],
-            ..plain(&key, Kind::Secret, self.label())
+            ..plain(&key, Kind::Secret, &self.secret.name)
         }
     }
 }

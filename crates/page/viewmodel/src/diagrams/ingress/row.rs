@@ -27,8 +27,10 @@ pub struct Row<'a> {
     pub head: &'a str,
     pub rule: &'a PathRule,
     pub result: Option<&'a ProbeResult>,
-    /// Whether a controller serves the Ingress or Gateway.
-    pub is_served: bool,
+    /// The key of the Pod that serves the Ingress or Gateway.
+    pub controller: Option<&'a str>,
+    /// Whether the rule's host has a certificate.
+    pub is_tls: bool,
 }
 
 impl Row<'_> {
@@ -38,6 +40,7 @@ impl Row<'_> {
         let Some(key) = self.backend() else { return vec![rule] };
 
         let service = Item { parent: Some(rule.key.clone()), ..self.service_item(world, &key) };
+        rule.handles.push(self.backend_handle(&key.name));
         let live = rule.state.mark == StatusIcon::Ready;
         rule.edges.push(Edge { to: service.key.clone(), word: String::new(), live });
 
@@ -62,33 +65,32 @@ impl Row<'_> {
         items
     }
 
-    /// Returns the animation of a request, as far along the row's `items` as it gets.
-    pub fn pulse(&self, items: &[Item], trace: &Trace) -> Pulse {
+    /// Returns the animation of a request, as far along the row's `items` as it gets. Nothing
+    /// flows without a controller.
+    pub fn pulse(&self, items: &[Item], trace: &Trace) -> Option<Pulse> {
         let fails_at = items.iter().find_map(|item| match &item.model {
             Model::Route(route) => route.fails_at,
             _ => None,
         });
-        let reached = match fails_at {
-            Some(Hop::Rule) => 0,
-            Some(Hop::Service) => 1,
-            Some(Hop::Pods) | None => 2,
-        };
 
-        let mut path = vec![VISITORS.to_owned(), self.head.to_owned()];
-        path.extend(items.iter().take(reached).map(|item| item.key.clone()));
-        if let Some(pod) = backend_pod(trace).filter(|_| reached == 2) {
-            let is_it = |item: &&Item| item.kind == Kind::Pod && pod.name == item.name.as_str();
-            path.extend(items.iter().find(is_it).map(|item| item.key.clone()));
+        let mut path = vec![VISITORS.to_owned(), self.controller?.to_owned()];
+        if matches!(fails_at, Some(Hop::Pods) | None) {
+            let pod = backend_pod(trace);
+            let is_reached = |item: &&Item| match item.kind {
+                Kind::Pod => pod.as_ref().is_some_and(|pod| pod.name == item.name.as_str()),
+                kind => kind == Kind::Service,
+            };
+            path.extend(items.iter().filter(is_reached).map(|item| item.key.clone()));
         }
 
-        Pulse {
+        Some(Pulse {
             path,
             tone: if fails_at.is_some() { Tone::Failed } else { Tone::Request },
             caption: t!("ingress-view-client-caption", outcome = trace.outcome),
             word: String::new(),
             took: trace.latency.0.max(0) as u64,
             count: 1,
-        }
+        })
     }
 
     fn backend(&self) -> Option<Key> {
@@ -139,7 +141,7 @@ impl Row<'_> {
 
         let is_failing = self.result.is_some_and(|result| result.mark != StatusIcon::Ready);
         let first_obstacle = match service {
-            _ if !self.is_served || rule.refused.is_some() => Hop::Rule,
+            _ if self.controller.is_none() || rule.refused.is_some() => Hop::Rule,
             Some(service) if rule.port.is_in(service) => Hop::Pods,
             _ => Hop::Service,
         };
@@ -148,6 +150,10 @@ impl Row<'_> {
             rule.headers.iter().map(|(name, value)| format!("{name}: {value}")).collect();
         let selector = service.map(|service| Selector::from_labels(service.spec.selector.iter()));
         Route {
+            object: format!("{}/{}/{}", rule.text.kind, rule.text.of.namespace, rule.text.of.name),
+            condition_fields: condition_fields(rule),
+            backend_field: field_path(&rule.text.at),
+            is_tls: self.is_tls,
             headers: headers.join(", "),
             split: rule.split.clone(),
             endpoints: counts.map(|(ready, all)| (ready as u32, all as u32)),
@@ -171,11 +177,13 @@ impl Row<'_> {
                 ..plain("", Kind::Service, &key.name)
             },
         };
+        Item { key: self.key_in_row(&service_key(key)), ..item }
+    }
 
+    fn backend_handle(&self, service: &str) -> Handle {
         let label = t!("handle-backend", rule = self.rule.name(false));
         let pointer = format!("{}/name", self.rule.text.at);
-        let handle = self.replace(HandleKind::Backend, label, &pointer, &key.name);
-        Item { key: self.key_in_row(&service_key(key)), handles: vec![handle], ..item }
+        self.replace(HandleKind::Backend, label, &pointer, service)
     }
 
     fn path_handle(&self) -> Handle {
@@ -193,4 +201,22 @@ impl Row<'_> {
         let body = format!(r#"[{{"op":"replace","path":"{pointer}","value":{}}}]"#, Handle::INPUT);
         target.json_patch(kind, label, &body).editing(value, Syntax::JsonString)
     }
+}
+
+/// Returns the fields with a rule's host and path.
+fn condition_fields(rule: &PathRule) -> Vec<String> {
+    let host = match rule.text.at.split_once("/http/") {
+        Some((ingress_rule, _)) => format!("{ingress_rule}/host"),
+        None => "/spec/hostnames".into(),
+    };
+    rule.path_at.iter().chain([&host]).map(|pointer| field_path(pointer)).collect()
+}
+
+/// Converts a JSON Pointer without map keys to the path of a [`protocol::Field`].
+fn field_path(pointer: &str) -> String {
+    let steps = pointer.split('/').skip(1).map(|step| match step.parse::<usize>() {
+        Ok(index) => format!("[{index}]"),
+        Err(_) => format!(".{step}"),
+    });
+    steps.collect::<String>().trim_start_matches('.').into()
 }

@@ -10,13 +10,15 @@ use crate::diagrams::DiagramContext;
 use crate::item::fact;
 use crate::world::World;
 
-/// The most Pods that are sent for the other namespace's workload. With more, none are.
+/// The most Pods that are sent for a workload of the other namespace. With more, none are.
 const PODS_MAX: usize = 6;
+/// The most workloads, and the most Services, that are sent for the other namespace.
+const NAMESAKES_MAX: usize = 4;
 /// Ranks the compared namespace above all others.
 const COMPARED_RANK: i64 = 7;
 
 /// Chooses the namespace among `others` that reuses the most names of the Services and workloads
-/// in `items`, and marks it and them. Returns the items of one example in that namespace.
+/// in `items`, and marks it and them. Returns the items of some namesakes in that namespace.
 pub fn compare(cx: &DiagramContext<'_>, items: &mut [Item], others: &mut [Item]) -> Vec<Item> {
     let reused =
         |other: &Item| items.iter().filter(|item| exists_in(cx.world, item, &other.name)).count();
@@ -30,7 +32,7 @@ pub fn compare(cx: &DiagramContext<'_>, items: &mut [Item], others: &mut [Item])
         item.facts.push(fact(t!("namespace-view-also-in"), other.name.as_str()));
         mark(item);
     }
-    example(cx, other)
+    namesakes(cx, other)
 }
 
 /// Returns whether a namespace's item is the one that [`compare`] chose.
@@ -38,24 +40,19 @@ pub fn is_compared(namespace: &Item) -> bool {
     matches!(&namespace.model, Model::Tile(tile) if tile.is_name_reused)
 }
 
-/// Returns the items of a workload and its Service, of which at least one has a reused name. A
-/// Service without a workload comes alone.
-fn example(cx: &DiagramContext<'_>, other: &Item) -> Vec<Item> {
+/// Returns the items of the other namespace's first workloads and Services with reused names.
+fn namesakes(cx: &DiagramContext<'_>, other: &Item) -> Vec<Item> {
     let is_reused = |item: &Item| exists_in(cx.world, item, &cx.about.key.name);
     let mut workloads = workloads::all(cx.world, &Str::from(other.name.as_str()));
     let services = services(cx, &other.name, &mut workloads);
 
-    let candidates = workloads.into_iter().map(|workload| {
-        let service = services.iter().find(|it| workload.card.service.as_ref() == Some(&it.key));
+    let with_pods = workloads.into_iter().map(|workload| {
         let most = if workload.pods.len() <= PODS_MAX { PODS_MAX } else { 0 };
-        let mut items = workload.into_items(most);
-        items.extend(service.cloned());
-        items
+        workload.into_items(most)
     });
-    let alone = services.iter().map(|service| vec![service.clone()]);
-    let score =
-        |items: &Vec<Item>| std::cmp::Reverse(items.iter().filter(|it| is_reused(it)).count());
-    let mut items = candidates.chain(alone).min_by_key(score).unwrap_or_default();
+    let reused = with_pods.filter(|items| is_reused(&items[0]));
+    let mut items: Vec<Item> = reused.take(NAMESAKES_MAX).flatten().collect();
+    items.extend(services.into_iter().filter(is_reused).take(NAMESAKES_MAX));
 
     for item in &mut items {
         item.parent.get_or_insert_with(|| other.key.clone());

@@ -1,0 +1,208 @@
+//! Divides the Ingress diagram's space, and finds the ways of its wires.
+
+use protocol::{Item, Kind};
+
+use super::{backends, rules};
+use crate::area::{Area, Point};
+use crate::board::Board;
+use crate::diagrams::overflow::MORE_H;
+
+pub const SECRET_H: f64 = 58.0;
+pub const SECRET_GAP: f64 = 4.0;
+const SECRET_W: f64 = 136.0;
+/// The space inside the cluster's boundary, and the height of its label.
+const PADDING: f64 = 9.0;
+const LABEL_H: f64 = 15.0;
+/// The least length of a wire.
+const WIRE: f64 = 26.0;
+const PROTOCOL_W: f64 = 64.0;
+const CONTROLLER_H_MIN: f64 = 46.0;
+const CARD_W_MIN: f64 = 244.0;
+const CARD_W_MAX: f64 = 430.0;
+/// Below this width, the Secrets are above the client.
+const NOTCHED_BELOW_W: f64 = 860.0;
+
+/// How the parts are arranged.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Arrangement {
+    /// Requests go from left to right, below the configuration.
+    Across,
+    /// The same, but the cluster reaches over the client to make space for the Secrets.
+    Notched,
+    /// Requests go from top to bottom.
+    Down,
+}
+
+/// The place of each part.
+pub struct Places {
+    arrangement: Arrangement,
+    pub client: Area,
+    pub protocol: Area,
+    pub cluster: Area,
+    pub secrets: Area,
+    pub card: Area,
+    pub controller: Area,
+    pub backends: Area,
+}
+
+impl Places {
+    pub fn of(board: &Board, ingress: &Item, backends: usize, area: Area) -> Places {
+        let secrets_h = match board.capacity(Some(&ingress.key), Kind::Secret) {
+            0 => 0.0,
+            1 => SECRET_H,
+            _ => SECRET_H + MORE_H,
+        };
+        let card_h = |room: f64| rules::height(board, ingress, room);
+        if area.is_compact() {
+            Places::down(area, secrets_h, backends, &card_h)
+        } else {
+            Places::across(area, secrets_h, backends, &card_h)
+        }
+    }
+
+    fn across(area: Area, secrets_h: f64, backends: usize, card_h: &dyn Fn(f64) -> f64) -> Places {
+        let is_notched = secrets_h > 0.0 && area.w < NOTCHED_BELOW_W;
+        let below_card = WIRE + CONTROLLER_H_MIN;
+        let area = area.at_least(card_h(0.0).max(secrets_h + WIRE) + below_card + 2.0 * PADDING);
+        let (client, cluster) =
+            area.split_left(if area.is_wide() { 96.0 } else { 82.0 }, PROTOCOL_W);
+        let inner = cluster.padded(PADDING, PADDING);
+
+        let beside_secrets = secrets_h > 0.0 && !is_notched;
+        let (_, top) = inner.split_left(if beside_secrets { SECRET_W + PADDING } else { 0.0 }, 0.0);
+        let mut card = Area { h: card_h(inner.h - below_card), ..top };
+        let top_h = card.h.max(secrets_h + if is_notched { WIRE } else { 0.0 });
+        let lower = inner.below(inner.y + top_h + WIRE);
+        let controller = Area {
+            x: inner.x + PADDING,
+            w: if area.is_wide() { 224.0 } else { 190.0 },
+            ..lower.centered(lower.w, 72.0)
+        };
+
+        // The backends are level with the controller if they fit below the card.
+        let level = lower.padded(0.0, -PADDING / 2.0);
+        let backends = if area.is_wide() && backends as f64 * backends::PITCH_ROOMY <= level.h {
+            card.w = CARD_W_MAX;
+            level.split_left(PADDING + controller.w, 3.0 * WIRE).1
+        } else {
+            card.w = (top.w * 0.46).clamp(CARD_W_MIN, CARD_W_MAX);
+            top.split_left(card.w, WIRE).1.below(inner.y + LABEL_H)
+        };
+
+        let y = controller.center_y();
+        let client_h = (2.0 * (area.bottom() - y)).min(if is_notched { 64.0 } else { 96.0 });
+        let secrets = if is_notched {
+            Area { x: area.x + PADDING, w: SECRET_W, h: top_h - WIRE, ..inner }
+        } else {
+            Area { w: SECRET_W, h: top_h, ..inner }
+        };
+        Places {
+            arrangement: if is_notched { Arrangement::Notched } else { Arrangement::Across },
+            client: Area { y: y - client_h / 2.0, h: client_h, ..client },
+            protocol: Area { x: client.right(), y: y - WIRE, w: PROTOCOL_W, h: 20.0 },
+            cluster,
+            secrets,
+            card,
+            controller,
+            backends,
+        }
+    }
+
+    fn down(area: Area, secrets_h: f64, backends: usize, card_h: &dyn Fn(f64) -> f64) -> Places {
+        let (top, cluster) = area.split_top(38.0, PADDING);
+        let client = Area { w: 190.0, ..top };
+        let inner = cluster.padded(PADDING, PADDING).below(cluster.y + PADDING + LABEL_H);
+        // The client's wire passes the card on the left.
+        let (_, inner) = inner.split_left(WIRE, 0.0);
+
+        let middle_h = secrets_h.max(CONTROLLER_H_MIN);
+        let backends_h = backends.clamp(1, 3) as f64 * backends::PITCH_MIN;
+        let room = inner.h - WIRE - middle_h - PADDING - backends_h;
+        let (card, rest) = inner.split_top(card_h(room.max(rules::THREE_RULES_H)), WIRE);
+        let (middle, rest) = rest.split_top(middle_h, PADDING);
+        let (secrets, controller) = middle.split_right(SECRET_W, WIRE);
+        let controller_w = if secrets_h > 0.0 { controller.w } else { 224.0 };
+
+        let backends = rest.at_least(backends_h).split_left(PADDING, 0.0).1;
+        Places {
+            arrangement: Arrangement::Down,
+            client,
+            protocol: Area { x: area.x + 20.0, y: cluster.y + 3.0, w: PROTOCOL_W, h: 20.0 },
+            cluster: cluster.at_least(backends.bottom() + PADDING - cluster.y),
+            secrets,
+            card,
+            controller: Area { w: controller_w, h: middle_h.min(SECRET_H), ..controller },
+            backends,
+        }
+    }
+
+    /// Returns the outline of the cluster, clockwise from the middle of its top.
+    pub fn boundary(&self) -> Vec<Point> {
+        let Area { x: mut left, y: top, .. } = self.cluster;
+        let (right, bottom) = (self.cluster.right(), self.cluster.bottom());
+        let start = (self.cluster.center_x(), top);
+        let mut points = vec![start, (right, top), (right, bottom), (left, bottom)];
+        if self.arrangement == Arrangement::Notched {
+            let y = self.client.y - PADDING;
+            points.extend([(left, y), (self.client.x, y)]);
+            left = self.client.x;
+        }
+        points.extend([(left, top), start]);
+        points
+    }
+
+    pub fn client_wire(&self) -> Vec<Point> {
+        let end @ (_, y) = (self.controller.x, self.controller.center_y());
+        if self.arrangement == Arrangement::Down {
+            let x = self.client.x + 14.0;
+            return vec![(x, self.client.bottom()), (x, y), end];
+        }
+        vec![(self.client.right(), y), end]
+    }
+
+    pub fn rules_wire(&self) -> [Point; 2] {
+        let x = self.controller.center_x().max(self.card.x + WIRE);
+        [(x, self.card.bottom()), (x, self.controller.y)]
+    }
+
+    /// Returns the wire from the Secrets, which end at `bottom`, to the controller.
+    pub fn certificate_wire(&self, bottom: f64) -> Vec<Point> {
+        let Places { secrets, controller, card, .. } = self;
+        let x = secrets.center_x();
+        match self.arrangement {
+            Arrangement::Across => vec![(x, bottom), (x, controller.y)],
+            Arrangement::Notched => {
+                let x = secrets.right() - 2.0 * PADDING;
+                let y = (card.bottom() + 6.0).max(bottom + PADDING);
+                let end_x = controller.x + controller.h / 2.0;
+                vec![(x, bottom), (x, y), (end_x, y), (end_x, controller.y)]
+            }
+            Arrangement::Down => {
+                vec![
+                    (secrets.x, controller.center_y()),
+                    (controller.right(), controller.center_y()),
+                ]
+            }
+        }
+    }
+
+    /// Returns the wire from the controller to the backend whose middle is at `y`.
+    pub fn backend_wire(&self, y: f64) -> Vec<Point> {
+        let Places { controller, backends, .. } = self;
+        let trunk = backends.x - if self.has_long_wires() { 2.0 * WIRE } else { WIRE * 0.75 };
+        let mut route = if self.arrangement == Arrangement::Down {
+            let (x, below) = (controller.x + controller.h / 2.0, controller.bottom() + 6.0);
+            vec![(x, controller.bottom()), (x, below), (trunk, below)]
+        } else {
+            vec![(controller.right(), controller.center_y()), (trunk, controller.center_y())]
+        };
+        route.extend([(trunk, y), (backends.x, y)]);
+        route.dedup();
+        route
+    }
+
+    /// Returns whether there is space for a label on the wires to the backends.
+    pub fn has_long_wires(&self) -> bool {
+        self.arrangement != Arrangement::Down && self.backends.y > self.card.bottom()
+    }
+}

@@ -1,0 +1,159 @@
+//! The card of an Ingress or Gateway: a row for each rule, with the status that a request gets. The
+//! last row is for requests that match no rule.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::model::ingress::Entrypoint;
+use protocol::{HandleKind, Item, Kind, Listing};
+
+use crate::area::{Area, count_fitting};
+use crate::board::Board;
+use crate::diagrams::area::{children, model};
+use crate::diagrams::fitting::{cut, priority, slots};
+use crate::diagrams::overflow::{hide, listing, more_row, unsent};
+use crate::diagrams::subject::{SubjectCard, first_fitting};
+use crate::painter::Painter;
+use crate::scene::Scene;
+use crate::shapes::Look;
+use crate::style::{Ink, T12, T13};
+use crate::text::width_of;
+
+const TITLE_H: f64 = 44.0;
+const ROW_H: f64 = 25.0;
+const BOTTOM_H: f64 = 4.0;
+pub const THREE_RULES_H: f64 = TITLE_H + 3.0 * ROW_H + BOTTOM_H;
+const KNOB_RADIUS: f64 = 10.0;
+const STATUS_W: f64 = 28.0;
+const ARROW_W: f64 = 16.0;
+
+pub fn kind(model: &Entrypoint) -> &'static str {
+    if model.is_gateway { "Gateway" } else { "Ingress" }
+}
+
+fn rows_fitting(h: f64) -> usize {
+    count_fitting(h - TITLE_H - BOTTOM_H, ROW_H, 0.0)
+}
+
+/// Returns the height that the card takes of `room`, or more if it has to.
+pub fn height(board: &Board, ingress: &Item, room: f64) -> f64 {
+    let kinds = [Kind::Rule, Kind::Cell, Kind::More];
+    let rows: usize = kinds.iter().map(|kind| board.capacity(Some(&ingress.key), *kind)).sum();
+    TITLE_H + rows.min(rows_fitting(room).max(2)) as f64 * ROW_H + BOTTOM_H
+}
+
+pub fn draw(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, model: &Entrypoint, area: Area) {
+    let with_address = format!("{} · {}", kind(model), model.address);
+    let captions = [with_address.trim_end_matches([' ', '·']), kind(model)];
+    let card = SubjectCard {
+        item: ingress,
+        caption: first_fitting(&captions, area.w - 110.0, T12),
+        look: Look::Normal,
+        title: Area { y: 3.0, h: TITLE_H - 4.0, ..area.local().inset(10.0) },
+        delete: ingress.delete_handle(),
+    };
+    card.draw(scene, board, area, &|_| {});
+
+    let table = if model.is_gateway {
+        listing("HTTPRoute", "", "")
+    } else {
+        Listing { filter: ingress.name.clone(), ..listing("Ingress", &ingress.namespace, "") }
+    };
+    let mut hidden = unsent(board, Some(&ingress.key), table);
+    let mut rules = slots(board, Some(&ingress.key), &[Kind::Rule]);
+    let rows = rows_fitting(area.h);
+    let has_more = hidden.hidden > 0 || rules.iter().flatten().count() > rows;
+    for rule in cut(&mut rules, rows - usize::from(has_more), &priority) {
+        hide(&mut hidden, rule);
+    }
+
+    let row = |index: usize| Area {
+        y: area.y + TITLE_H + index as f64 * ROW_H,
+        h: ROW_H,
+        ..area.inset(3.0)
+    };
+    let widths = rules.iter().flatten().map(|rule| width_of(&condition(rule), T13.bold()));
+    let condition_w = widths.fold(0.0, f64::max);
+    for (index, rule) in rules.iter().enumerate() {
+        if let Some(rule) = rule {
+            scene.object(rule, row(index), 6.0, &mut |painter, row| {
+                draw_rule(painter, board, rule, row, condition_w)
+            });
+        }
+    }
+
+    let last = row(rules.len());
+    more_row(scene, last.inset(7.0), last.y - 3.0, &[(t!("ingress-label-paths"), hidden)]);
+    let used = rules.len() + usize::from(has_more);
+    if let Some(fallback) = children(board, Some(&ingress.key), Kind::Cell).next()
+        && used < rows
+    {
+        draw_fallback(scene, fallback, row(used));
+    }
+}
+
+/// Returns what a request has to match: the host, the path and any headers.
+fn condition(rule: &Item) -> String {
+    format!("{}{} {}", rule.name, rule.label, model!(rule, Route).headers).trim_end().into()
+}
+
+/// Draws a rule. `condition_w` is the width of the longest condition, which aligns the arrows.
+fn draw_rule(painter: &mut Painter, board: &Board, rule: &Item, area: Area, condition_w: f64) {
+    let route = model!(rule, Route);
+    let is_failing = route.fails_at.is_some();
+    painter.rounded(
+        area.padded(0.0, 0.5),
+        6.0,
+        if is_failing { "rule-row is-failed" } else { "rule-row" },
+    );
+
+    let y = area.center_y();
+    let (status, rest) = area.inset(6.0).split_right(STATUS_W, 0.0);
+    let style = T13.bold().right().ink(if is_failing { Ink::Failed } else { Ink::Ready });
+    if !painter.label_if_fits((status.right(), y), status.w, &rule.state.word, style) {
+        painter.mark(rule.state.mark, status.right() - 14.0, y - 7.0, 14.0);
+    }
+
+    let knob_w = if rule.handles.is_empty() { 0.0 } else { 2.0 * KNOB_RADIUS + 4.0 };
+    let text_w = rest.w - 2.0 * knob_w - ARROW_W;
+    let (left, right) = rest.split_left(condition_w.min(text_w * 0.76) + knob_w, ARROW_W);
+    let size = if condition_w + knob_w <= left.w { T13 } else { T12 };
+    let (knob, text) = left.split_right(knob_w, 0.0);
+    let (whole, without_host) = (condition(rule), format!("{} {}", rule.label, route.headers));
+    let forms: &[&str] =
+        if route.headers.is_empty() { &[&whole] } else { &[&whole, &without_host] };
+    painter.name((text.x, y), text.w, first_fitting(forms, text.w, size.bold()), size.bold());
+    painter.knob((knob.center_x() + 1.0, y), KNOB_RADIUS, rule.handle(HandleKind::Path));
+    for field in &route.condition_fields {
+        painter.shows_of(left, &route.object, field);
+    }
+
+    let Some(service) = children(board, Some(&rule.key), Kind::Service).next() else { return };
+    let (knob, text) = right.split_right(knob_w, 0.0);
+    let with_port = format!("{}:{}", service.label, route.port);
+    let long = if route.split.is_empty() { &with_port } else { &route.split };
+    painter.label((left.right() + 2.0, y), ARROW_W, "→", T12.quiet());
+    if !painter.label_if_fits((text.x, y), text.w, long, size) {
+        painter.name((text.x, y), text.w, &service.label, T12);
+    }
+    painter.knob((knob.center_x(), y), KNOB_RADIUS, rule.handle(HandleKind::Backend));
+    painter.shows_of(right, &route.object, &route.backend_field);
+}
+
+fn draw_fallback(scene: &mut Scene, item: &Rc<Item>, area: Area) {
+    let with_note = format!("{} · {}", item.label, item.state.note);
+    let texts = [with_note.trim_end_matches([' ', '·']), &item.label];
+    scene.object(item, area, 6.0, &mut |painter, row| {
+        painter.rounded(row, 6.0, "hit");
+        let (status, text) = row.inset(6.0).split_right(STATUS_W, 4.0);
+        let y = row.center_y();
+        painter.first_label((text.x, y), text.w, &texts, T12.quiet());
+        painter.label_if_fits(
+            (status.right(), y),
+            status.w,
+            &item.state.word,
+            T13.bold().quiet().right(),
+        );
+        painter.shows(row, "spec.defaultBackend");
+    });
+}

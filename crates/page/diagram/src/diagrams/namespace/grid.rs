@@ -1,0 +1,281 @@
+//! The objects of a namespace that has no space for wires: tiles above a grid of workloads, each
+//! below its Service. What doesn't fit is counted.
+
+use std::rc::Rc;
+
+use protocol::model::namespace::NamespaceContents;
+use protocol::{Item, Kind, Overflow};
+
+use crate::area::{Area, count_fitting};
+use crate::board::Board;
+use crate::diagrams::area::{children, model};
+use crate::diagrams::fitting::{Slots, cut};
+use crate::diagrams::header::Header;
+use crate::diagrams::overflow::{count_of, hide, more_rows};
+use crate::diagrams::overview::cards::{self, TILE_H};
+use crate::diagrams::overview::outside::{Outside, ROW_HEIGHTS};
+use crate::diagrams::overview::{PADDING, body_of};
+use crate::diagrams::severity;
+use crate::scene::Scene;
+use crate::shapes::Look;
+use crate::style::T13;
+use crate::text::width_of;
+
+const GAP: f64 = 8.0;
+/// From this height of the diagram, the row of other namespaces has two lines.
+const HIGH_ROW_FROM_H: f64 = 340.0;
+const TILE_W_MIN: f64 = 108.0;
+const TILE_W_MAX: f64 = 230.0;
+const TILE_KINDS: [Kind; 5] =
+    [Kind::Ingress, Kind::Claim, Kind::Quota, Kind::Service, Kind::Object];
+
+/// The minimum size of a workload with its Service.
+const WORKLOAD_W_MIN: f64 = 120.0;
+const WORKLOAD_H_MIN: f64 = 78.0;
+/// The kinds of workloads. The Pods without one are a `Cell`.
+const WORKLOAD_KINDS: [Kind; 6] =
+    [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::CronJob, Kind::Job, Kind::Cell];
+
+const SERVICE_W_MAX: f64 = 210.0;
+
+/// The heights inside a workload's cell that is at least `from_h` high.
+struct Heights {
+    from_h: f64,
+    service: f64,
+    wire: f64,
+    title: f64,
+}
+
+/// The heights of cells, largest first.
+const HEIGHTS: [Heights; 4] = [
+    Heights { from_h: 230.0, service: 48.0, wire: 22.0, title: 52.0 },
+    Heights { from_h: 140.0, service: 38.0, wire: 12.0, title: 40.0 },
+    Heights { from_h: 100.0, service: 24.0, wire: 6.0, title: 25.0 },
+    Heights { from_h: 0.0, service: 23.0, wire: 4.0, title: 24.0 },
+];
+
+/// The objects of the namespace in focus.
+struct Objects<'a> {
+    board: &'a Board,
+    namespace: &'a Rc<Item>,
+    contents: &'a NamespaceContents,
+    workloads: Slots<'a>,
+    /// The objects other than workloads, their Pods and their Services.
+    tiles: Slots<'a>,
+}
+
+/// The positions of the objects in the region, and the counts of those that have none.
+struct Plan<'a> {
+    tiles: Vec<(&'a Rc<Item>, Area)>,
+    workloads: Vec<(&'a Rc<Item>, Area)>,
+    /// The space of all workloads together.
+    body: Area,
+    hidden: Vec<Overflow>,
+}
+
+/// Draws the namespace of a header, and what is outside it. Returns the bottom y.
+pub fn draw(
+    scene: &mut Scene,
+    board: &Board,
+    contents: &NamespaceContents,
+    header: Header<'_>,
+    area: Area,
+) -> f64 {
+    let objects = Objects::of(board, header.item, contents);
+    let outside = Outside::unwired(board, header.item);
+    let row_h = ROW_HEIGHTS[usize::from(area.h < HIGH_ROW_FROM_H)];
+    let region = outside.frame(area, row_h, false).region;
+    let (bottom, plan) = objects.fit(body_of(region, board, &header));
+
+    let area = area.at_least(area.h + bottom + PADDING - region.bottom());
+    let frame = outside.frame(area, row_h, false);
+    scene.painter().region(frame.region, Look::Active);
+    header.draw_flat(scene, board, frame.region);
+    objects.draw(scene, plan);
+    outside.draw(scene, frame, area.y);
+    area.bottom()
+}
+
+impl<'a> Objects<'a> {
+    fn of(
+        board: &'a Board,
+        namespace: &'a Rc<Item>,
+        contents: &'a NamespaceContents,
+    ) -> Objects<'a> {
+        let of_kinds = |kinds: &[Kind]| -> Slots<'a> {
+            let items = kinds.iter().flat_map(|kind| children(board, Some(&namespace.key), *kind));
+            items.map(Some).collect()
+        };
+
+        let workloads = of_kinds(&WORKLOAD_KINDS);
+        let services = workloads.iter().flatten().filter_map(|it| service_of(board, it));
+        let attached: base::BTreeSet<&str> = services.map(|it| it.key.as_str()).collect();
+        let mut tiles = of_kinds(&TILE_KINDS);
+        tiles.retain(|tile| tile.is_some_and(|tile| !attached.contains(tile.key.as_str())));
+        Objects { board, namespace, contents, workloads, tiles }
+    }
+
+    /// Plans the objects with space for their "+N more" buttons. Also returns the bottom y, which is
+    /// below the area if that is too low.
+    fn fit(&self, area: Area) -> (f64, Plan<'a>) {
+        let mut buttons_h = 0.0;
+        loop {
+            let plan = self.plan(Area { h: area.h - buttons_h, ..area });
+            let edges = [area.x, area.right()];
+            let needed_h = more_rows(&mut Scene::default(), plan.hidden.clone(), edges, 0.0);
+            if needed_h <= buttons_h {
+                return (plan.body.bottom() + buttons_h, plan);
+            }
+            buttons_h = needed_h;
+        }
+    }
+
+    fn plan(&self, area: Area) -> Plan<'a> {
+        let mut hidden = self.contents.omitted.clone();
+        hidden.retain(|overflow| overflow.listing.kind != "Namespace");
+
+        // Tiles get the height that the smallest workloads leave, but at least one row.
+        let columns = count_fitting(area.w, WORKLOAD_W_MIN, GAP).max(1);
+        let workloads_h =
+            self.workloads.len().div_ceil(columns).max(1) as f64 * (WORKLOAD_H_MIN + 30.0);
+        let tiles_area = Area { h: area.h - workloads_h, ..area };
+        let tiles = self.place_tiles(tiles_area, &mut hidden);
+
+        let above = tiles.iter().map(|(_, area)| *area);
+        let top = above.map(|area| area.bottom() + GAP).fold(area.y, f64::max);
+        let body = area.below(top).at_least(WORKLOAD_H_MIN);
+        let workloads = self.place_workloads(body, columns, &mut hidden);
+        Plan { tiles, workloads, body, hidden }
+    }
+
+    fn place_tiles(&self, area: Area, hidden: &mut Vec<Overflow>) -> Vec<(&'a Rc<Item>, Area)> {
+        let mut tiles = self.tiles.clone();
+        let widths = tiles.iter().flatten().map(|tile| width_of(&tile.label, T13.bold()) + 40.0);
+        let w_min = widths.fold(TILE_W_MIN, f64::max).min(160.0);
+        let columns = count_fitting(area.w, w_min, GAP).clamp(1, tiles.len().max(1));
+        let rows = count_fitting(area.h, TILE_H, GAP).max(1);
+
+        let priority = |tile: &Item| 2 * severity(tile) + u8::from(tile.kind == Kind::Object);
+        for tile in cut(&mut tiles, rows * columns, &priority) {
+            count_hidden(hidden, tile);
+        }
+
+        let w = ((area.w + GAP) / columns as f64 - GAP).min(TILE_W_MAX);
+        let first =
+            Area { w, h: TILE_H, ..area.split_right(columns as f64 * (w + GAP) - GAP, 0.0).0 };
+        let place = |(index, tile): (usize, &'a Rc<Item>)| {
+            let (column, row) = ((index % columns) as f64, (index / columns) as f64);
+            (tile, first.moved(column * (w + GAP), row * (TILE_H + GAP)))
+        };
+        tiles.into_iter().flatten().enumerate().map(place).collect()
+    }
+
+    fn place_workloads(
+        &self,
+        area: Area,
+        columns_max: usize,
+        hidden: &mut Vec<Overflow>,
+    ) -> Vec<(&'a Rc<Item>, Area)> {
+        let mut workloads = self.workloads.clone();
+        let rows_max = count_fitting(area.h, WORKLOAD_H_MIN, GAP).max(1);
+        let priority = |workload: &Item| {
+            let service = service_of(self.board, workload);
+            2 * severity(workload) + service.map_or(0, |service| severity(service))
+        };
+        for workload in cut(&mut workloads, rows_max * columns_max, &priority) {
+            self.count_hidden_workload(hidden, workload);
+        }
+
+        let workloads: Vec<&Rc<Item>> = workloads.into_iter().flatten().collect();
+        let rows = workloads.len().div_ceil(columns_max);
+        let mut rest = workloads.as_slice();
+        let mut placed = Vec::new();
+        for (index, row_area) in area.rows(&vec![1.0; rows], GAP).into_iter().enumerate() {
+            // The first rows are the shorter ones, because Deployments have the most Pods.
+            let row;
+            (row, rest) = rest.split_at(rest.len() / (rows - index));
+            placed.extend(row.iter().copied().zip(self.share_row(row, row_area)));
+        }
+        placed
+    }
+
+    /// Divides a row among workloads. Those with many Pods get most of the width that is spare.
+    fn share_row(&self, workloads: &[&Rc<Item>], row: Area) -> Vec<Area> {
+        let demand = |workload: &&Rc<Item>| {
+            let rejected = usize::from(model!(workload, WorkloadCard).rejected > 0);
+            match self.board.capacity(Some(&workload.key), Kind::Pod) + rejected {
+                0 => 0.4,
+                1 | 2 => 1.0,
+                _ => 5.0,
+            }
+        };
+        let spare = (row.w + GAP - workloads.len() as f64 * (WORKLOAD_W_MIN + GAP)).max(0.0);
+        let unit = spare / workloads.iter().map(demand).sum::<f64>();
+        let widths: Vec<f64> =
+            workloads.iter().map(|it| WORKLOAD_W_MIN + unit * demand(it)).collect();
+        row.columns(&widths, GAP)
+    }
+
+    fn count_hidden_workload(&self, hidden: &mut Vec<Overflow>, workload: &Rc<Item>) {
+        let pods = children(self.board, Some(&workload.key), Kind::Pod);
+        for item in [workload].into_iter().chain(service_of(self.board, workload)).chain(pods) {
+            count_hidden(hidden, item);
+        }
+
+        let unsent = model!(workload, WorkloadCard).omitted;
+        let pods = count_of(hidden, "Pod", &self.namespace.name);
+        pods.hidden += unsent.hidden;
+        pods.failing += unsent.failing;
+    }
+
+    fn draw(&self, scene: &mut Scene, plan: Plan<'_>) {
+        for (tile, area) in &plan.tiles {
+            cards::draw(scene, self.board, tile, *area, area.h);
+        }
+        let has_services =
+            plan.workloads.iter().any(|(it, _)| service_of(self.board, it).is_some());
+        for (workload, area) in &plan.workloads {
+            draw_workload(scene, self.board, workload, *area, has_services);
+        }
+
+        more_rows(scene, plan.hidden, [plan.body.x, plan.body.right()], plan.body.bottom());
+    }
+}
+
+/// Returns the Service that is drawn above a workload.
+fn service_of<'a>(board: &'a Board, workload: &Item) -> Option<&'a Rc<Item>> {
+    match &workload.model {
+        protocol::Model::WorkloadCard(card) => board.item(card.service.as_deref()?),
+        _ => None,
+    }
+}
+
+/// Draws a workload with its Pods. With `has_service_row`, the top of the area is for its Service.
+fn draw_workload(
+    scene: &mut Scene,
+    board: &Board,
+    workload: &Rc<Item>,
+    area: Area,
+    has_service_row: bool,
+) {
+    let heights = HEIGHTS.iter().find(|heights| heights.from_h <= area.h).unwrap_or(&HEIGHTS[3]);
+    let (service_row, below) = area.split_top(heights.service, heights.wire);
+    let body = if has_service_row { below } else { area };
+
+    if let Some(service) = service_of(board, workload) {
+        let look = if severity(service) > 0 { Look::Failed } else { Look::Normal };
+        let x = area.center_x();
+        scene.painter().wire(&[(x, service_row.bottom()), (x, body.y)], look);
+        let tile = service_row.centered(SERVICE_W_MAX, service_row.h);
+        cards::draw(scene, board, service, tile, tile.h);
+    }
+    cards::draw(scene, board, workload, body, heights.title);
+}
+
+/// Counts an object that has no position under its kind.
+fn count_hidden(hidden: &mut Vec<Overflow>, item: &Item) {
+    let kind = cards::kind_of(item);
+    if !kind.is_empty() {
+        hide(count_of(hidden, kind, &item.namespace), item);
+    }
+}
