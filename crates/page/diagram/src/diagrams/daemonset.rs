@@ -12,8 +12,9 @@ use protocol::{HandleKind, Item, Kind, Overflow};
 
 use super::area::{children, model, of_kind};
 use super::fitting::{TileSpec, slots};
-use super::header::{Field, Header};
+use super::header::{FIELD_W_MAX, Field, Header};
 use super::overflow::{MORE_H, listing, more_row, unsent};
+use super::selection::selector_chip;
 use super::severity;
 use crate::area::{Area, count_fitting};
 use crate::board::Board;
@@ -66,12 +67,14 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 }
 
 fn header<'a>(set: &'a Rc<Item>, model: &DaemonSet) -> Header<'a> {
-    let (text, fill) = match model.node_selector.as_str() {
-        "" => (t!("daemonset-label-any-node"), ChipFill::Empty),
-        selector => (selector, ChipFill::Solid),
+    let selector = match model.node_selector.as_str() {
+        "" => Control::Chip {
+            text: t!("daemonset-label-any-node").into(),
+            fill: ChipFill::Empty,
+            handle: set.handle(HandleKind::Selector),
+        },
+        selector => selector_chip(set, selector, FIELD_W_MAX),
     };
-    let selector =
-        Control::Chip { text: text.into(), fill, handle: set.handle(HandleKind::Selector) };
     Header {
         fields: vec![Field {
             label: t!("daemonset-label-selector"),

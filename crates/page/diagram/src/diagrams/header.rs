@@ -28,7 +28,7 @@ const GAP_MIN: f64 = 12.0;
 const GAP_MAX: f64 = 32.0;
 /// The height of a control with its label above it.
 const FIELD_H: f64 = CONTROL_H + 18.0;
-const FIELD_W_MAX: f64 = 250.0;
+pub const FIELD_W_MAX: f64 = 250.0;
 const PROGRESS_W: f64 = 230.0;
 const LABEL: TextStyle = T12.quiet();
 

@@ -17,7 +17,7 @@ use crate::marks::glyph_of;
 use crate::scene::{Scene, Size};
 use crate::shapes::{CONTROL_H, Heading, Look};
 use crate::style::{T13, T14, T20, T40, TextStyle};
-use crate::text::{fit, width_of};
+use crate::text::width_of;
 
 /// Below this width, the other Pods are below the region.
 const STACKED_BELOW_W: f64 = 400.0;
@@ -210,11 +210,10 @@ fn draw_endpoints(scene: &mut Scene, board: &Board, count: u32, area: Area) {
     let list = names.centered(names.w, lines.len() as f64 * LINE_H);
     for (index, (text, style)) in lines.iter().enumerate() {
         let y = list.y + (index as f64 + 0.5) * LINE_H;
-        let text = fit(text, list.w, *style);
-        painter.label((list.right(), y), list.w, &text, *style);
+        painter.name((list.right(), y), list.w, text, *style);
 
         if former.is_some() && index + 1 == lines.len() {
-            let left = list.right() - width_of(&text, *style);
+            let left = list.right() - width_of(text, *style).min(list.w);
             painter.line(&[(left - 2.0, y + 4.0), (list.right() + 3.0, y - 4.0)], "stem");
         }
     }

@@ -9,6 +9,7 @@ use protocol::{HandleKind, Item, Kind};
 use crate::area::Area;
 use crate::board::Board;
 use crate::diagrams::area::{children, model};
+use crate::names::{fit_selector, without_prefix};
 use crate::scene::Scene;
 use crate::shapes::{CONTROL_H, ChipFill, Control};
 use crate::style::{T12, T14};
@@ -20,6 +21,8 @@ const SMALL_H: f64 = 26.0;
 const STEM: f64 = 8.0;
 const GAP: f64 = 4.0;
 const BESIDE_W_MAX: f64 = 230.0;
+/// The width of a large chip apart from its text.
+const CHIP_FRAME_W: f64 = 50.0;
 
 /// Where a Pod's labels are drawn.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -130,8 +133,8 @@ pub fn draw(scene: &mut Scene, board: &Board, pod: &Item, pill: Area, chips: Chi
             row.centered(style.chip_w(&label.label).max(chips.width), h)
         };
 
-        let is_whole = style.chip_w(&label.label) <= area.w + 0.5;
-        let text = if is_whole { label.label.clone() } else { without_prefix(&label.label) };
+        let frame_w = if area.h < CONTROL_H { SMALL_H + 8.0 } else { CHIP_FRAME_W };
+        let text = fit_selector(&label.label, area.w - frame_w, T12.mono());
         let fill = match model!(label, Label) {
             Label::Matches => ChipFill::Solid,
             Label::Mistaken => ChipFill::Failed,
@@ -159,11 +162,6 @@ pub fn draw(scene: &mut Scene, board: &Board, pod: &Item, pill: Area, chips: Chi
     }
 }
 
-/// Shortens `app.kubernetes.io/name=web` to `…/name=web`.
-fn without_prefix(label: &str) -> String {
-    label.split_once('/').map_or_else(|| label.to_owned(), |(_, rest)| format!("…/{rest}"))
-}
-
 /// Returns the chip of a Service's or Deployment's selector, to be drawn at most `width` wide.
 pub fn selector_chip<'a>(subject: &'a Item, selector: &str, width: f64) -> Control<'a> {
     let handle = subject.handle(HandleKind::Selector);
@@ -172,10 +170,6 @@ pub fn selector_chip<'a>(subject: &'a Item, selector: &str, width: f64) -> Contr
         return Control::Chip { text, fill: ChipFill::Empty, handle };
     }
 
-    let text = if width_of(selector, T12.mono()) + 50.0 <= width {
-        selector.to_owned()
-    } else {
-        selector.split(',').map(without_prefix).collect::<Vec<_>>().join(",")
-    };
+    let text = fit_selector(selector, width - CHIP_FRAME_W, T12.mono());
     Control::Chip { text, fill: ChipFill::Solid, handle }
 }

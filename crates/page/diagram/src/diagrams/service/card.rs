@@ -210,20 +210,6 @@ fn first_and_count(values: &[String]) -> Option<String> {
     }
 }
 
-/// Shortens a hostname that is too long. Its end names the provider, and its start is generated.
-fn keep_domain(host: &str, width: f64) -> String {
-    const START: usize = 4;
-    let fits = |text: &str| width_of(text, T12.mono()) <= width;
-    if fits(host) {
-        return host.into();
-    }
-
-    let start: String = host.chars().take(START).collect();
-    let mut shortened =
-        host.match_indices('.').map(|(dot, _)| format!("{start}…{}", &host[dot + 1..]));
-    shortened.find(|text| fits(text)).unwrap_or_else(|| host.into())
-}
-
 fn least_h(lines: &[Line<'_>]) -> f64 {
     TITLE_H + lines.iter().map(|line| line[0].height()).sum::<f64>() + BOTTOM_H
 }
@@ -295,7 +281,7 @@ impl Row<'_> {
             painter.name(
                 (area.right(), at.1),
                 value_w,
-                &keep_domain(text, value_w),
+                text,
                 style.copied().unwrap_or(T12.mono().right()),
             );
         }

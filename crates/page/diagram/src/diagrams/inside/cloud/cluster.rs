@@ -10,7 +10,7 @@ use crate::board::Board;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{ChipFill, Look, PANEL_RADIUS};
-use crate::style::{Ink, T12, T13, T14, T15, T18, T20, T24, TextStyle};
+use crate::style::{Ink, T12, T13, T14, T15, T18, T20, T24};
 use crate::text::{fitting_style, width_of};
 
 impl Rows {
@@ -89,21 +89,7 @@ fn draw_service(painter: &mut Painter, area: Area, item: &Item, service: &Servic
         StatusIcon::Pending => T12.bold().ink(Ink::Warning),
         _ => T12.quiet(),
     };
-    let address = short_address(&service.external, external.w, style);
-    painter.name((external.x, external.center_y()), external.w, &address, style);
-}
-
-/// Leaves out the generated part of a hostname that doesn't fit: `a1-…amazonaws.com`.
-fn short_address(address: &str, width: f64, style: TextStyle) -> String {
-    let domain = address.rmatch_indices('.').nth(1).map(|(dot, _)| &address[dot + 1..]);
-    match domain.filter(|_| width_of(address, style) > width) {
-        Some(domain) => {
-            let short = |kept: usize| format!("{}-…{domain}", address.get(..kept).unwrap_or(""));
-            let mut forms = [6, 4, 2].into_iter().map(short);
-            forms.find(|form| width_of(form, style) <= width).unwrap_or_else(|| short(1))
-        }
-        None => address.into(),
-    }
+    painter.name((external.x, external.center_y()), external.w, &service.external, style);
 }
 
 fn draw_no_service(painter: &mut Painter, area: Area, item: &Item) {
