@@ -107,8 +107,17 @@ fn actions(
         }
     });
     let copy_text = {
-        let (copied, text) = (copied.setter(), text.to_owned());
-        move |_| copied.set(copy(&Cleared::on_screen(text.clone())).then(|| text.clone()))
+        let (send, copied, text) = (bus.send.clone(), copied.setter(), text.to_owned());
+        let deliver = move |text: Cleared| copied.set(copy(&text).then(|| text.to_string()));
+        // The pane leaves out the end of a very long manifest.
+        let is_on_screen = text.lines().count() <= document.lines.len();
+        move |_| {
+            if is_on_screen {
+                deliver(Cleared::on_screen(text.clone()))
+            } else {
+                gate::pass(&send, ExportKind::Transcript.of(&text), deliver.clone())
+            }
+        }
     };
     let save = {
         let (send, name) = (bus.send.clone(), file_name(document));
