@@ -106,6 +106,11 @@ impl World {
         self.objects.get(kind)?.get(key)
     }
 
+    /// Returns whether an item key is that of the page's subject, or of a part of it.
+    pub fn is_subject(&self, key: &str) -> bool {
+        key.split('#').next() == self.subject.key.as_deref()
+    }
+
     /// Returns whether an object exists.
     pub fn contains(&self, object: &Subject) -> bool {
         self.object(object.kind, &object.key).is_some()

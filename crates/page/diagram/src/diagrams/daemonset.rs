@@ -128,7 +128,7 @@ fn draw_folded(
     scene.folding = Folding::Dots;
     base::sort::by_key(&mut nodes, |node| {
         let is_tainted = matches!(node.model.exclusion, Some(Exclusion::Taint(_)));
-        std::cmp::Reverse((node.severity(), is_tainted))
+        std::cmp::Reverse((node.item.is_subject, node.severity(), is_tainted))
     });
 
     let named = count_fitting(body.w, 132.0, SMALL_GAP).max(1);

@@ -87,7 +87,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         let of_kind =
             rows.iter().filter(|row| row.item.namespace.is_empty() != (kind == "RoleBinding"));
         let (example, mut others): (Vec<_>, Vec<_>) =
-            of_kind.partition(|row| row.item.key == denied.0);
+            of_kind.partition(|row| row.item.key == denied.0 || world.is_subject(&row.item.key));
         let mut omitted = none_of(kind, "");
         keep(&mut others, ROWS_MAX, &mut omitted, |row| row.grant.access.is_none());
         sent.extend(example.iter().chain(&others).map(|row| row.item.key.clone()));
