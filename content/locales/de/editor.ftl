@@ -41,5 +41,4 @@ manifest-no-port-name = Kein Container hat für dieses Protokoll einen Port name
 manifest-no-service-port = Service { $name } hat den Port des Backends nicht.
 manifest-no-object = { $kind } { $name } existiert nicht.
 manifest-no-key = { $kind } { $name } hat keinen Schlüssel { $key }.
-manifest-no-volume = Kein Volume heißt { $name }.
 manifest-not-tolerated = Keine Toleration passt zum Taint { $key } auf { $node }.

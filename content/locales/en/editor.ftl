@@ -41,5 +41,4 @@ manifest-no-port-name = No container has a port named { $name } for this protoco
 manifest-no-service-port = Service { $name } doesn't have the backend's port.
 manifest-no-object = { $kind } { $name } doesn't exist.
 manifest-no-key = { $kind } { $name } has no key { $key }.
-manifest-no-volume = No volume is named { $name }.
 manifest-not-tolerated = No toleration matches the taint { $key } on { $node }.

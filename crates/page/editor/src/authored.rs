@@ -33,7 +33,6 @@ const ALWAYS_WRITTEN: &[&str] = &[
 const SYSTEM_ANNOTATIONS: &[&str] = &[
     "batch.kubernetes.io/",
     "deployment.kubernetes.io/",
-    "deprecated.daemonset.",
     "kubernetes.io/config.",
     "kubernetes.io/limit-ranger",
     "node.alpha.kubernetes.io/",
@@ -42,6 +41,8 @@ const SYSTEM_ANNOTATIONS: &[&str] = &[
     "volume.kubernetes.io/",
     "volumes.kubernetes.io/",
 ];
+/// An annotation of the API server that `managedFields` attribute to the client.
+const TEMPLATE_GENERATION: &str = "deprecated.daemonset.template.generation";
 /// The most JSON to decode in the search for one object's defaults. Any others stay in the manifest.
 const DECODED_BYTES_MAX: usize = 2_000_000;
 
@@ -84,8 +85,7 @@ impl Authored {
         let mut manifest = self.fields.clone();
         for path in candidates.iter().filter(|path| !matches!(&path[..], "apiVersion" | "kind")) {
             let mut shorter = manifest.clone();
-            let is_leaf = |value: Json| value.fields().is_empty() && value.items().is_empty();
-            if remove(&mut shorter, path).is_some_and(is_leaf)
+            if remove(&mut shorter, path).is_some_and(|value| is_scalar_or_empty(&value))
                 && self.defaulted(shorter.clone()) == complete
             {
                 manifest = shorter;
@@ -143,6 +143,11 @@ fn list_fields(value: &Json, path: &str, kept: &[&Json], found: &mut Vec<String>
     }
 }
 
+/// A struct with only empty structs counts as empty, because some of those are a default only together.
+fn is_scalar_or_empty(value: &Json) -> bool {
+    value.items().is_empty() && value.fields().iter().all(|(_, child)| *child == Json::object())
+}
+
 fn remove(mut value: &mut Json, path: &str) -> Option<Json> {
     let steps: Vec<&str> = Field::steps(path).collect();
     let (key, parents) = steps.split_last()?;
@@ -166,7 +171,8 @@ fn remove_assigned(kind: &str, name: &str, value: &mut Json, owned: &[&Json]) {
             let had_parts = has_parts(child);
 
             remove_assigned(kind, key, child, &owned);
-            let is_assigned = owned.is_empty() && can_be_assigned(kind, name, key, child);
+            let is_assigned = key == TEMPLATE_GENERATION
+                || owned.is_empty() && can_be_assigned(kind, name, key, child);
             !is_assigned && had_parts == has_parts(child)
         }),
         Json::Array(items) => items.retain_mut(|item| {

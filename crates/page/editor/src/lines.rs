@@ -33,6 +33,9 @@ const FIRST_KEYS: &[&str] = &[
     "port",
 ];
 
+/// The lines of a longer file have no fields after this many.
+const FILE_LINES_MAX: usize = 2_000;
+
 /// A line of one YAML document.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Line {
@@ -215,7 +218,7 @@ pub fn excerpt(lines: &[Line], is_wanted: &dyn Fn(&Line) -> bool) -> Vec<Line> {
 
 /// Returns the field on each line of a file that is being edited. `namespace` is for objects without one.
 pub fn fields_of_file(text: &str, namespace: &str) -> Vec<Option<Field>> {
-    let all: Vec<&str> = text.lines().collect();
+    let all: Vec<&str> = text.lines().take(FILE_LINES_MAX).collect();
     let mut fields = Vec::new();
 
     for document in all.split_inclusive(|line| line.trim_end() == "---") {

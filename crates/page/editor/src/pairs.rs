@@ -9,8 +9,8 @@ mod taints;
 
 use api::apps::v1::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
 use api::batch::v1::{CronJob, Job};
-use api::core::v1::{Pod, PodSpec};
-use api::{Json, KindInfo, Map, Object};
+use api::core::v1::{Pod, PodSpec, Service};
+use api::{Json, Kind as _, KindInfo, Map, Object};
 use base::Str;
 use cluster::Cluster;
 use diagnosis::FieldRef;
@@ -89,8 +89,13 @@ fn referrers(cluster: &Cluster, subject: &FieldRef, drawn: &[Object]) -> Vec<Obj
         "Node" => list_kinds(cluster, WORKLOADS, ""),
         "Namespace" => list_kinds(cluster, &["ResourceQuota"], &subject.key.name),
         kind if WORKLOADS.contains(&kind) => {
-            let mut objects = naming(&["HorizontalPodAutoscaler"]);
-            objects.extend(list_kinds(cluster, &["Service", "NetworkPolicy"], namespace));
+            let Some(workload) = subject.get(cluster) else { return Vec::new() };
+            let mut objects = list(cluster, Service::INFO, namespace);
+            objects.retain(|it| {
+                it.get().is_some_and(|it| selectors::concerns(cluster, it, &workload))
+            });
+            objects.extend(naming(&["HorizontalPodAutoscaler"]));
+            objects.extend(list_kinds(cluster, &["NetworkPolicy"], namespace));
             objects
         }
         _ => Vec::new(),

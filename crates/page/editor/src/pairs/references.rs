@@ -69,9 +69,11 @@ impl Search<'_> {
                 && let Some(resource) = fields::values(schema, key).strip_prefix('@')
                 && let Some(kind) = api::KINDS.iter().find(|info| info.plural == resource)
             {
-                // A claim binds by the mere name of a class, and a StatefulSet runs without its Service.
+                // A claim can bind by the mere name of a class, and a StatefulSet runs without its Service.
                 let is_optional = holder.get("optional") == Some(&Json::Bool(true))
-                    || matches!(kind.kind, "StorageClass" | "Service");
+                    || kind.kind == "StorageClass"
+                        && paths::text(self.json, "status.phase") != "Pending"
+                    || kind.kind == "Service";
                 let target = place(kind, self.object.namespace(), name);
                 if let Some(target) = self.name(&paths::field(path, key), &target, is_optional) {
                     self.keys(document, path, &target, is_optional);
@@ -120,6 +122,7 @@ impl Search<'_> {
         }
     }
 
+    /// Pairs mounts with their volumes. The API server rejects a mount that has none.
     fn mounts(&mut self, document: &Json) {
         let Some(Template { prefix, .. }) = Template::of(self.object) else { return };
         let list = |name: &str| paths::items(document, &format!("{prefix}spec.{name}"));
@@ -132,9 +135,7 @@ impl Search<'_> {
             for (path, mount) in paths::items(document, &format!("{container}.volumeMounts")) {
                 let name = paths::text(mount, "name");
                 let volume = volumes.iter().find(|path| paths::text(document, path) == name);
-                let ends = volume.map_or(&volumes[..], std::slice::from_ref);
-                let ends = ends.iter().map(|path| field_of(self.object, path)).collect();
-                self.check(&path, ends, volume.is_none().then(|| t!("manifest-no-volume", name)));
+                self.check(&path, Vec::from_iter(volume.map(|it| field_of(self.object, it))), None);
             }
         }
     }

@@ -6,6 +6,7 @@ use api::meta::v1::LabelSelector;
 use api::selector::Selector;
 use api::{Decode, Key, Kind as _, Map, Object};
 use base::Str;
+use cluster::Cluster;
 use diagnosis::ServiceHealth;
 use diagnosis::lookup::{is_closed, list};
 use i18n::t;
@@ -42,6 +43,12 @@ impl SelectorField {
 /// Returns the labels that a selector sees, which for a workload are those of its template.
 fn labels(object: &Object) -> &Map<Str> {
     Template::of(object).map_or(&object.meta().labels, |template| template.labels)
+}
+
+/// Returns whether a Service selects a workload or Pod, or may be meant to.
+pub fn concerns(cluster: &Cluster, service: &Service, workload: &Object) -> bool {
+    service.selects(labels(workload))
+        || diagnosis::intended_workload(cluster, service, std::slice::from_ref(workload)).is_some()
 }
 
 impl Search<'_> {

@@ -90,7 +90,7 @@ impl Demo {
     /// command.
     pub fn press(&mut self, kind: HandleKind, label: &str, input: &str) -> String {
         let command = self.handle(kind, label).command(input, "default").unwrap();
-        if self.view.is_inside() || self.view == View::Cluster {
+        if self.view.is_inside() || matches!(self.view, View::Cluster | View::AllNodes) {
             self.run(&command);
         } else {
             self.run_previewed(&command);

@@ -165,7 +165,7 @@ fn a_copied_manifest_applies_unchanged() {
     let examples = [
         ("shelf", "Node"),
         ("pod", "Pod"),
-        ("labels", "Service"),
+        ("labels", "Deployment"),
         ("deployment", "Deployment"),
         ("daemonset", "DaemonSet"),
         ("statefulset", "StatefulSet"),
@@ -195,9 +195,8 @@ fn a_copied_manifest_applies_unchanged() {
         check_copy(&mut page, &documents[0].key);
 
         // Unlike the subject, a Pod has usually not been applied.
-        let mut items = page.boards.values().flat_map(|board| board.items());
-        let pod = items.find(|item| item.key.starts_with("pod/")).map(|item| item.key.clone());
-        drop(items);
+        let items = page.boards.values().flat_map(|board| board.items());
+        let pod = items.map(|item| item.key.clone()).find(|key| key.starts_with("pod/"));
         if let Some(pod) = pod {
             check_copy(&mut page, &pod);
         }
@@ -206,12 +205,18 @@ fn a_copied_manifest_applies_unchanged() {
 
 /// Checks that a manifest leaves its object as it is, and that it can create another.
 fn check_copy(page: &mut Page, key: &str) {
+    let namespace =
+        key.split('/').nth(1).filter(|_| key.matches('/').count() == 2).unwrap_or("default");
     let key = Some(key.to_owned());
     let query = ManifestQuery { selected: key.clone(), revealed: key, ..ManifestQuery::default() };
     let text = page.manifest(query).documents[0].text.clone().unwrap();
+    assert!(!text.contains("deprecated.") && !text.contains("rollingUpdate: {}"), "{text}");
+
     let mut run = |text: &str, verb: &str| {
-        let line =
-            format!("printf %s {} | kubectl {verb} -f - -o json", base::words::shell_quote(text));
+        let line = format!(
+            "printf %s {} | kubectl {verb} -n {namespace} -f - -o json",
+            base::words::shell_quote(text)
+        );
         let (code, output) = page.run(&line);
         assert_eq!(code, 0, "{line}\n{output}");
         api::Json::parse(&output.as_bytes()[output.find("{\n").unwrap()..]).unwrap()

@@ -33,9 +33,10 @@ impl Demo {
 
     /// Checks that kubectl prints the values of one side of a diff.
     fn check_side(&mut self, document: &ManifestDocument, side: LineChange) {
-        let (kind, key) = viewmodel::reference(&document.key).unwrap();
-        let get =
-            format!("kubectl get {} {} -n '{}' -o json", kind.plural, key.name, key.namespace);
+        let get = match document.key.split('/').collect::<Vec<_>>()[..] {
+            [kind, namespace, name] => format!("kubectl get {kind} {name} -n {namespace} -o json"),
+            _ => format!("kubectl get {} -o json", document.key),
+        };
         let object = Json::parse(self.page.run(&get).1.as_bytes()).unwrap_or_default();
 
         for line in diff(document).filter(|line| line.change == Some(side)) {

@@ -143,17 +143,9 @@ fn a_mount_its_volume_and_its_claim() {
         &[("StatefulSet app", "mountPath"), ("StatefulSet app", "- name: data")],
     );
 
-    // Only a StatefulSet is accepted with a mount that has no volume.
     let mut demo = Demo::of(demo.page, View::StatefulSet, Some("statefulset/default/app"));
-    let wrong =
-        APP.replace("claimName: data", "claimName: date").replace("- name: data", "- name: disk");
-    demo.run(&apply("app.yaml", &wrong));
+    demo.run(&apply("app.yaml", &APP.replace("claimName: data", "claimName: date")));
     check(&mut demo, Fit::Differs, &[claim]);
-    check(
-        &mut demo,
-        Fit::Differs,
-        &[("StatefulSet app", "mountPath"), ("StatefulSet app", "name: disk")],
-    );
 }
 
 #[test]
