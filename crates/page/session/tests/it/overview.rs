@@ -57,7 +57,7 @@ fn both_diagrams_connect_the_whole_application() {
         assert_eq!(scene.items().filter(|item| item.kind == Kind::Secret).count(), 1);
 
         let (prod, dev) = (area(&scene, "namespace/prod"), area(&scene, "namespace/dev"));
-        let volume = area(&scene, &board.root(Kind::Volume).unwrap().key);
+        let volume = area(&scene, &board.root(Kind::Volume).unwrap().item.key);
         assert!(volume.x > prod.right() || volume.y >= dev.y, "{view:?}");
         assert!(dev.contains(area(&scene, "pod/dev/db-0")), "{view:?}");
         for pane in PANES {

@@ -98,7 +98,8 @@ fn expected(api: &Api, view: View, claim: &Claim<'_>) -> Option<Vec<Ratio>> {
         return says("ready").then(|| vec![share(api.all("node"), is_ready)]);
     }
 
-    if view == View::Application && claim.before.ends_with('·') && says("ready") {
+    let is_total = claim.owner.is_none_or(|owner| owner.kind == "namespace");
+    if view == View::Application && is_total && claim.before.ends_with('·') && says("ready") {
         return Some(application_pods(api, claim.owner));
     }
 
