@@ -16,7 +16,6 @@ use protocol::{Item, Kind};
 use crate::board::Board;
 use crate::painter::{NameRoom, Run, Shape};
 use crate::scene::{Part, Scene};
-use crate::style::TextStyle;
 use crate::text::{break_lines, width_of};
 pub use selector::{fit_selector, without_prefix};
 use set::Name;
@@ -37,8 +36,29 @@ struct Placed<'a> {
     part: usize,
     shape: usize,
     item: Option<&'a Rc<Item>>,
+    whole: &'a str,
+    /// The count of further objects that follows the name, such as ` +2`.
+    count: &'a str,
     run: &'a Run,
     room: &'a NameRoom,
+}
+
+impl Placed<'_> {
+    /// Returns the text for a label, with its line breaks, or `None` if there is no room for it.
+    fn text(&self, label: &str) -> Option<String> {
+        let (room, style) = (self.room, self.run.style);
+        let text = [label, self.count].concat();
+        let width = width_of(&text, style);
+        if width <= room.width {
+            return Some(text);
+        }
+        if width > room.width * room.lines as f64 {
+            return None;
+        }
+
+        let lines = break_lines(&text, room.width, style, room.lines);
+        lines.iter().all(|line| width_of(line, style) <= room.width).then(|| lines.join("\n"))
+    }
 }
 
 impl Scene {
@@ -60,9 +80,9 @@ impl Scene {
         }
 
         let names = placed.iter().map(|name| Name {
-            whole: &name.room.whole,
+            whole: name.whole,
             kind: name.item.map(|item| item.kind),
-            fits: Box::new(|label| wrap(label, name.room, name.run.style).is_some()),
+            fits: Box::new(|label| name.text(label).is_some()),
         });
         let choices = board.choices.iter().filter_map(|choice| choice.key.rsplit('/').next());
         let neighbors = board.items().map(|item| item.label.as_str()).chain(choices);
@@ -70,7 +90,7 @@ impl Scene {
 
         let mut texts = Vec::new();
         for (name, label) in placed.iter().zip(labels) {
-            texts.push((name.part, name.shape, wrap(&label, name.room, name.run.style)));
+            texts.push((name.part, name.shape, name.text(&label)));
         }
         for (part, shape, text) in texts {
             let (.., shapes) = self.place(part);
@@ -91,11 +111,14 @@ impl Scene {
                 let Shape::Text { runs, .. } = text else { continue };
                 let [run @ Run { room: Some(room), .. }] = runs.as_slice() else { continue };
 
-                // Phrases, labels, images and addresses stay cut in the middle.
+                let name_end = room.whole.find(" +").unwrap_or(room.whole.len());
+                let (whole, count) = room.whole.split_at(name_end);
+
+                // Phrases, labels, images and addresses keep the text that they were drawn with.
                 let item = item.filter(|item| item.label == room.whole || item.name == room.whole);
-                if (item.is_some() && !room.whole.contains([' ', '='])) || is_dns_name(&room.whole)
-                {
-                    placed.push(Placed { part, shape, item, run, room });
+                let is_own = item.is_some() && !room.whole.contains([' ', '=']);
+                if is_own || (is_dns_name(whole) && is_count(count)) {
+                    placed.push(Placed { part, shape, item, whole, count, run, room });
                 }
             }
         }
@@ -132,18 +155,8 @@ pub fn with_distinct_labels(board: &Board) -> Option<Board> {
     distinct
 }
 
-/// Returns a label with the line breaks that it needs, or `None` if there is no room for it.
-fn wrap(label: &str, room: &NameRoom, style: TextStyle) -> Option<String> {
-    let width = width_of(label, style);
-    if width <= room.width {
-        return Some(label.into());
-    }
-    if width > room.width * room.lines as f64 {
-        return None;
-    }
-
-    let lines = break_lines(label, room.width, style, room.lines);
-    lines.iter().all(|line| width_of(line, style) <= room.width).then(|| lines.join("\n"))
+fn is_count(text: &str) -> bool {
+    text.trim_start_matches(" +").bytes().all(|byte| byte.is_ascii_digit())
 }
 
 fn is_dns_name(text: &str) -> bool {

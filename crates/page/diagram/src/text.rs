@@ -50,6 +50,14 @@ pub fn fit(text: &str, width: f64, style: TextStyle) -> String {
     if width_of(text, style) <= width {
         return text.into();
     }
+    // An image's name and tag say more than its registry.
+    if let Some((_, image)) = text.rsplit_once('/').filter(|(_, image)| image.contains(':')) {
+        let short = format!("…/{image}");
+        if !text.contains([' ', '=']) && width_of(&short, style) <= width {
+            return short;
+        }
+    }
+
     let chars: Vec<char> = text.chars().collect();
     let tail = chars.len().saturating_sub(5);
     let end: String = chars[tail..].iter().collect();
@@ -157,6 +165,10 @@ mod tests {
     #[test]
     fn the_end_of_a_name_stays() {
         check("gke-cluster-default-pool-node-12", 94.0, "gke-clus…de-12");
+    }
+    #[test]
+    fn an_image_loses_its_registry() {
+        check("registry.example/shop/checkout:1.4", 110.0, "…/checkout:1.4");
     }
     #[test]
     fn the_beginning_of_a_workload_stays() {

@@ -85,10 +85,11 @@ impl<'a> Parts<'a> {
             words.extend(short.filter_map(|start| excerpt(stem, *start..end)));
         }
 
-        let first = starts[starts.len() - 1];
-        let lengths = (LETTERS_MIN..length_max.min(stem.len())).rev();
-        let cut_at_end = lengths.clone().filter_map(move |len| excerpt(stem, first..first + len));
-        let cut_in_middle = lengths.filter_map(move |len| {
+        let lengths = move || (LETTERS_MIN..length_max.min(stem.len())).rev();
+        let cut_at_end = starts.into_iter().rev().flat_map(move |start| {
+            lengths().filter_map(move |len| excerpt(stem, start..start + len))
+        });
+        let cut_in_middle = lengths().filter_map(move |len| {
             Some(format!("{}…{}", stem.get(..len - len / 2)?, stem.get(stem.len() - len / 2..)?))
         });
 
@@ -140,7 +141,7 @@ fn generated_host_forms(host: &str) -> impl Iterator<Item = String> {
     let domains = host.match_indices('.').map(|(dot, _)| &host[dot + 1..]);
     domains
         .filter(move |domain| is_generated && domain.contains('.'))
-        .map(|domain| format!("{}…{domain}", &host[..4]))
+        .flat_map(|domain| [4, 0].map(|kept| format!("{}…{domain}", &host[..kept])))
 }
 
 fn is_number(word: &str) -> bool {

@@ -137,6 +137,7 @@ mod tests {
     fn a_load_balancer_keeps_its_provider() {
         let name = "a81d2c09f3e4b5a6-1234567.us-east-1.elb.amazonaws.com";
         check(name, 24, "a81d…elb.amazonaws.com");
+        check(name, 14, "…amazonaws.com");
         check(name, 8, "a81d2c0…");
     }
 
@@ -148,6 +149,8 @@ mod tests {
     #[test]
     fn a_label_rules_out_the_other_names() {
         check("mongodb-recommendation mongodb-reservation", 11, "…recommend… …reservati…");
+        let names = "app-frontend app-frontend-headless app-db-headless";
+        check(names, 15, "app-frontend …frontend-head… app-db-headless");
         let names = "shop-redis-master shop-web blog-redis-master blog-web";
         check(names, 13, "shop-redis… shop-web blog-redis… blog-web");
     }

@@ -1,6 +1,6 @@
 //! The panes in which the page shows a diagram, and what must hold of a drawing in each.
 
-use diagram::{Board, Scene, Shape, Size, fill, layout};
+use diagram::{Board, DrawnName, Scene, Shape, Size, fill, layout};
 use protocol::View;
 
 /// The size of the canvas in one of the page's layouts.
@@ -43,8 +43,11 @@ impl Pane {
         let (scene, scale) = self.draw(view, board);
         let mut errors = [scene.faults(), scene.overlaps(), shared_labels(view, &scene)].concat();
 
+        let names = scene.names();
         for (text, _) in scene.texts().iter().filter(|(text, _)| is_cut(text, board)) {
-            errors.push(format!("{text:?} is cut"));
+            if !names.iter().any(|name| name.shown == *text && may_shorten(view, name)) {
+                errors.push(format!("{text:?} is cut"));
+            }
         }
         let smallest = scene.smallest_text() * scale;
         errors.extend((smallest < 12.0).then(|| format!("has text of {smallest} px")));
@@ -111,6 +114,17 @@ pub fn invalid_sizes(view: View, board: &Board, rng: &mut base::Rng) -> Vec<Stri
         errors.push(figure.key().unwrap_or("a button"));
     }
     errors.iter().map(|error| format!("has an invalid size in {size:?}: {error}")).collect()
+}
+
+/// Returns whether a diagram isn't expected to have room for a name.
+fn may_shorten(view: View, name: &DrawnName) -> bool {
+    let is_long = name.whole.chars().count() > 16;
+    let is_pod = name.item.as_ref().is_some_and(|item| item.kind == protocol::Kind::Pod);
+    match view {
+        View::KubeProxy | View::RequestPath => is_long || is_pod,
+        View::Etcd | View::Cloud => is_long,
+        _ => false,
+    }
 }
 
 /// Returns whether a text ends in an ellipsis or has lost its middle. The generated part of a name

@@ -18,7 +18,9 @@ use crate::text::width_of;
 const PILL_W_MAX: f64 = 280.0;
 /// The width at which a deleted Pod shows its status.
 const DELETED_W_MIN: f64 = 110.0;
+/// Limits the width of a claim, unless its name needs more.
 const CLAIM_W_MAX: f64 = 230.0;
+const CLAIM_FRAME_W: f64 = 60.0;
 const VOLUME_W_MAX: f64 = 170.0;
 
 /// What a column shows below its Pod.
@@ -180,7 +182,11 @@ impl Column<'_> {
         let pods = deleted.map_or(pill, |deleted| deleted.union(pill));
         let all_w = match deleted {
             Some(_) if templates == 1 => (pods.w * 0.5).clamp(104.0, CLAIM_W_MAX),
-            _ => CLAIM_W_MAX * templates as f64,
+            _ => {
+                let claims = self.ordinal.claims.iter();
+                let widths = claims.map(|claim| width_of(&claim.label, T13.bold()) + CLAIM_FRAME_W);
+                widths.fold(CLAIM_W_MAX, f64::max) * templates as f64
+            }
         };
         let claims = rows.claims.centered(all_w, rows.claims.h).columns(&vec![1.0; templates], 6.0);
 
