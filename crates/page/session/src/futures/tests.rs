@@ -238,3 +238,16 @@ fn a_slow_machine_never_shows_the_sides_at_different_times() {
     }
     assert!(page.at > start + 2_000_000);
 }
+
+#[test]
+fn requests_from_outside_count_and_a_server_error_is_a_failure() {
+    let mut page = Page::open(Start::File(SCENARIO.replace("[dns]", "[dns, ingress]")));
+    page.finish("kubectl delete pod client --now");
+    page.finish("kubectl create ingress web --class=nginx --rule=shop.example/=web:80; sleep 3");
+    send(&mut page, FuturesCommand::Open);
+    page.finish(BREAK);
+    page.finish("sleep 3; curl http://shop.example/");
+    page.pass(500.0);
+
+    assert_eq!(sides(&page).map(|side| (side.requests.all, side.requests.lost)), [(1, 0), (1, 1)]);
+}

@@ -285,6 +285,22 @@ fn a_request_of_the_terminal_is_followed_like_one_of_the_page() {
 }
 
 #[test]
+fn the_rule_of_a_host_port_is_the_network_plugins() {
+    let mut page = Page::open();
+    page.run(
+        "echo '{apiVersion: v1, kind: Pod, metadata: {name: edge}, spec: {nodeName: node-1, containers: \
+         [{name: web, image: nginx, ports: [{containerPort: 80, hostPort: 8088}]}]}}' | kubectl create -f -",
+    );
+    page.pass(15_000.0);
+    page.run("curl http://172.18.0.11:8088/");
+    page.pass(500.0);
+    page.follow(FollowCommand::Request(page.asked));
+
+    let text: String = page.story.unwrap().stops.into_iter().map(|stop| stop.text).collect();
+    assert!(text.contains("The network plugin wrote") && !text.contains("kube-proxy"), "{text}");
+}
+
+#[test]
 fn the_clock_pauses_at_each_hop_and_resumes_without_losing_state() {
     let mut page = Page::open();
     page.send(Command::Clock(Clock::Speed(Speed::Times(4.0))));

@@ -1,4 +1,4 @@
-//! The commands of releases up to f14bd5c7 run in the shell of those releases.
+//! The commands of releases up to f14bd5c7 run in the shell of those releases, against their API server.
 
 use base::{Duration, Instant};
 use cluster::{Command as Input, CommandOutcome, Entry, write_log};
@@ -10,7 +10,7 @@ use crate::tests::classroom::{grade, submit};
 use crate::tests::page::Page;
 
 /// Command lines that now succeed, with their exit codes in f14bd5c7.
-const LINES: [(&str, i32); 8] = [
+const LINES: [(&str, i32); 9] = [
     ("alias one=true two=one; two", 127),
     ("alias seq=false; \\seq 1", 1),
     ("echo 'touch seen' > ~/.bashrc; timeout -s KILL 1 bash; test -f seen", 1),
@@ -19,6 +19,11 @@ const LINES: [(&str, i32); 8] = [
     ("timeout 1 top -n1", 124),
     ("touch a; yes | rm -i a", 2),
     ("kubectl exec deploy/web -- sh -c 'touch /tmp/a; yes | rm -i /tmp/a'", 2),
+    (
+        "kubectl create quota none --hard=configmaps=0; sleep 1; \
+         kubectl create configmap kube-root-ca.crt 2>&1 | grep 'exceeded quota'",
+        1,
+    ),
 ];
 
 fn saved_lesson() -> Share {
@@ -27,11 +32,16 @@ fn saved_lesson() -> Share {
         command: Input::Terminal((*line).into()),
     };
     let log: Vec<Entry> = LINES.iter().zip(0..).map(entry).collect();
+    let outcome = |(line, code): (&str, i32)| CommandOutcome {
+        status: Some(code),
+        objects: line.contains("create quota").into(),
+    };
+
     Share {
         log: write_log(&log).into(),
         moment: Some(Duration::secs(80)),
         trace: Some(1),
-        outcomes: LINES.map(|(_, code)| CommandOutcome { status: Some(code), objects: 0 }).into(),
+        outcomes: LINES.map(outcome).into(),
         standing: Some(LessonProgress { typed_commands: usize::MAX, ..Default::default() }),
         ..Share::new(Origin::Lesson("self-heal@4".into()))
     }

@@ -1,9 +1,9 @@
 //! The handles of the Deployment diagram, and the Delete knob of any Pod.
 
-use protocol::{HandleKind, Step, View};
+use protocol::{HandleKind, Kind, Step, View};
 
 use super::Demo;
-use crate::panes::PANES;
+use crate::panes::{PANES, PLAY};
 
 fn web(flags: &str) -> Demo {
     let create = format!("kubectl create deployment web --image=nginx:1.27 {flags}");
@@ -49,6 +49,32 @@ fn a_new_image_rolls_out_and_rolls_back() {
     let command = demo.press(HandleKind::RollBack, "revision 2", "");
     assert_eq!(command, "kubectl rollout undo deployment/web --to-revision=2");
     assert_eq!(demo.get("pods", ".items[*].spec.containers[0].image"), "nginx:1.28");
+}
+
+#[test]
+fn a_replica_set_keeps_its_side_and_color_through_a_rollback() {
+    let left_to_right = |demo: &Demo| {
+        let (scene, _) = PLAY.draw(View::Deployment, &demo.page.boards[&View::Deployment]);
+        let sets = scene.items().filter(|item| item.kind == Kind::ReplicaSet);
+        let mut sets: Vec<_> = sets.map(|set| scene.figure(&set.key).unwrap()).collect();
+        sets.sort_by(|a, b| a.x.total_cmp(&b.x));
+        Vec::from_iter(sets.iter().map(|set| (set.key().map(String::from), set.class.clone())))
+    };
+
+    let mut demo = web("--replicas=3");
+    demo.press(HandleKind::Image, "", "nginx:1.28");
+    let before = left_to_right(&demo);
+    assert_ne!(before[0].1, before[1].1);
+    assert!(demo.drawn_text().contains("1.28 · Ready"));
+
+    demo.run("kubectl rollout undo deployment/web");
+    for _ in 0..10 {
+        demo.page.pass(1_000);
+        assert_eq!(left_to_right(&demo), before);
+        crate::inside::assert_fits(View::Deployment, &demo.page.boards[&View::Deployment]);
+    }
+    let text = demo.drawn_text();
+    assert!(text.contains("Revision 3, was 1") && text.contains("1.27 · Ready"), "{text}");
 }
 
 #[test]

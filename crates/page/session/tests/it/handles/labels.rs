@@ -62,3 +62,20 @@ fn a_deployment_keeps_its_selector_and_replaces_a_released_pod() {
     );
     assert_eq!(demo.get("pods", ".items[*].status.phase"), "Running");
 }
+
+#[test]
+fn a_typo_in_the_selector_moves_no_pod() {
+    let commands = [
+        "for name in a b c; do kubectl run web-$name --image=nginx --labels=app=web; done",
+        "kubectl run db --image=redis:7 --labels=app=db",
+        "kubectl expose pod web-a --name=web --port=80",
+    ];
+    let mut demo = Demo::new(&commands, View::Labels, Some("service/default/web"));
+    let before = demo.places(protocol::Kind::Pod);
+
+    for (selector, caption) in [("app=wbe", "4 Pods don't match"), ("app=web", "3 Pods match")] {
+        demo.press(HandleKind::Selector, "", selector);
+        assert_eq!(demo.places(protocol::Kind::Pod), before);
+        assert!(texts(&demo).contains(&caption.into()));
+    }
+}

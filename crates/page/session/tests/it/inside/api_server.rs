@@ -162,6 +162,40 @@ fn stages_that_did_not_run_are_not_drawn_as_passed() {
 }
 
 #[test]
+fn a_refusal_is_drawn_where_it_happened() {
+    let commands = [
+        "kubectl create rolebinding a --clusterrole=admin --user=ann",
+        "kubectl run web --image=nginx",
+        "kubectl create pdb web --selector=run=web --min-available=1",
+        "kubectl create quota few --hard=pods=2",
+    ];
+    let mut demo = Demo::new(&commands, VIEW, None);
+    let mut check = |command: &str, want: &str, summary: &str| {
+        let (output, board) = send(&mut demo.page, command);
+        assert_eq!(gates(&board, REQUEST), want, "{command}\n{output}");
+        assert!(board.answer.text.contains(summary), "{}", board.answer.text);
+        assert_fits(VIEW, &board);
+    };
+
+    let escalate = "kubectl create rolebinding b --clusterrole=cluster-admin --user=ann --as=ann";
+    check(escalate, "+++...", "escalation check rejected the request with 403");
+    check("kubectl delete pod none", "++....", "Authorization passed, but then");
+    check("kubectl label pod web a=b --resource-version=1", "+++...", "409 Conflict");
+
+    let typo = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, date: {}}";
+    check(&format!("echo '{typo}' | kubectl create -f -"), "++....", "couldn't be decoded");
+
+    let drain = "kubectl drain $(kubectl get pod web -o jsonpath={.spec.nodeName}) \
+                 --pod-selector=run=web --force --timeout=1s";
+    check(drain, "+++-+.", "PodDisruptionBudget");
+
+    // A taken name uses no quota, and is noticed only after the quota has been checked.
+    check(commands[1], "+++++x", "failed at storage with 409");
+    check("kubectl run second --image=nginx", "++++++", "passed all six stages");
+    check(commands[1], "++++x.", "Validating admission rejected");
+}
+
+#[test]
 fn a_secrets_values_are_never_sent() {
     let mut page = Page::example("inside-apiserver");
     page.show(vec![Subscription::new(VIEW, None)]);

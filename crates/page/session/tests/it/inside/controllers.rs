@@ -4,7 +4,9 @@ use base::{BTreeMap, BTreeSet, Rng};
 use diagram::Board;
 use diagram::LinkTarget;
 use protocol::model::inside::controllers::{Comparison, Object, Part, Verb};
-use protocol::{Command, DecisionCommand, Fault, HandleKind, Item, Model, Subscription, View};
+use protocol::{
+    Command, DecisionCommand, Fault, HandleKind, Item, Kind, Model, Subscription, View,
+};
 
 use super::{assert_fits, frame_of, random_cluster, recent_decisions, seeds};
 use crate::handles::Demo;
@@ -364,5 +366,47 @@ fn every_controller_is_reachable_in_every_pane() {
         let all = parts(board(&demo)).filter(|(_, part)| matches!(part, Part::Controller { .. }));
         let all: BTreeSet<String> = all.map(|(item, _)| item.key.clone()).collect();
         assert!(all.len() > 40 && all.is_subset(&reached), "{}", pane.name);
+    }
+}
+
+#[test]
+fn the_loop_ends_with_a_pass_that_has_nothing_to_do() {
+    let mut demo = Demo::new(&[WEB], VIEW, None);
+    for (desired, current, change) in [(4, 3, 1), (2, 4, -2)] {
+        demo.run(&format!("kubectl scale deployment web --replicas={desired}"));
+        demo.page.pass(2_000);
+        assert_eq!(comparison(board(&demo)), Some(&Comparison::Count { desired, current, change }));
+        for (pod, _) in objects(board(&demo)).filter(|(_, it)| it.write == Some(Verb::Create)) {
+            assert_eq!(pod.state.word, "Pending");
+        }
+
+        demo.page.pass(1_000);
+        let settled = Comparison::Count { desired, current: desired, change: 0 };
+        assert_eq!(comparison(board(&demo)), Some(&settled));
+        let text = demo.drawn_text();
+        assert!(text.contains(&format!("{desired} of {desired}")), "{text}");
+        assert!(text.contains("nothing to do"), "{text}");
+        assert_fits(VIEW, board(&demo));
+    }
+
+    show(&mut demo, "deployment/default/web");
+    assert!(demo.drawn_text().contains("nothing to do"), "{}", demo.drawn_text());
+}
+
+#[test]
+fn replacing_a_pod_moves_no_other() {
+    let mut demo = Demo::new(&[WEB], VIEW, None);
+    for name in demo.get("pods", ".items[*].metadata.name").split(' ') {
+        let mut untouched = demo.places(Kind::Pod);
+        untouched.remove(name);
+        assert_eq!(untouched.len(), 2);
+
+        demo.run(&format!("kubectl delete pod {name} --wait=false"));
+        for _ in 0..12 {
+            demo.page.pass(250);
+            let mut places = demo.places(Kind::Pod);
+            places.retain(|name, _| untouched.contains_key(name));
+            assert_eq!(places, untouched);
+        }
     }
 }

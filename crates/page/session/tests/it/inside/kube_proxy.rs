@@ -210,3 +210,20 @@ fn a_pods_requests_replace_each_other_slowly() {
     shown.dedup();
     assert!((3..=5).contains(&shown.len()), "{shown:?}");
 }
+
+#[test]
+fn the_packet_travels_and_no_rule_or_pod_fades() {
+    let page = Page::example("inside-kube-proxy");
+    let (scene, _) = crate::panes::PLAY.draw(VIEW, &page.boards[&VIEW]);
+    assert!(scene.figures().all(|figure| !figure.class.contains("revealed")));
+
+    let lines = scene.parts.iter().map(|part| match part {
+        diagram::Part::Loose(shapes) => diagram::markup("", shapes.as_slice()),
+        diagram::Part::Figure(_) => String::new(),
+    });
+    let svg: String = lines.collect();
+    // From the client, to the Service's rule, the first choice, the DNAT rule and the Pod.
+    for step in [1, 2, 3, 6, 7] {
+        assert!(svg.contains(&format!("traveler is-ready revealed at-{step}")), "{step}");
+    }
+}

@@ -312,3 +312,13 @@ fn present_can_hide_a_command_that_has_run_but_not_a_preview() {
     demo.page.pass(1);
     assert!(demo.drawn_text().contains("$ kubectl") && !markup(&demo).contains("past-command"));
 }
+
+#[test]
+fn the_pod_in_the_queue_is_as_the_scheduler_took_it() {
+    let mut demo = bare_cluster(&["kubectl run web --image=nginx:1.27"], VIEW, None);
+    demo.run("kubectl wait pod web --for=condition=Ready");
+    demo.page.pass(250);
+
+    let board = &demo.page.boards[&VIEW];
+    assert_eq!((&*pod(board).state.word, cycle(board).outcome), ("Pending", Outcome::Bound));
+}

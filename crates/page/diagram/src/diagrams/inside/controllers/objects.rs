@@ -162,7 +162,9 @@ fn draw_bracket(painter: &mut Painter, subject: Area, below: Area, dependents: &
 /// fit, each keeps its slot.
 fn draw_dependents(scene: &mut Scene, board: &Board, all: &[Drawn<'_>], area: Area) -> Vec<Area> {
     let are_pods = all.iter().all(|(item, _)| item.kind == Kind::Pod);
-    let widest = all.iter().map(|(item, _)| width_of(&item.label, T12.bold())).fold(0.0, f64::max);
+    // Counting letters keeps the grid from changing with each random suffix.
+    let letters = all.iter().map(|(item, _)| item.label.chars().count()).max().unwrap_or(0);
+    let widest = letters as f64 * width_of("0", T12.bold());
     let columns = if are_pods {
         count_fitting(area.w, widest + 37.0, GAP).clamp(1, all.len().min(2))
     } else {
