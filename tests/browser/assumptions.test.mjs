@@ -13,7 +13,7 @@ test("an unknown image is a note, not a problem, until the inspector describes i
   await type(page, "kubectl create deployment shop --image=example.com/shop:1 --port=8080");
   const note = page.locator(".problems .assumptions").getByRole("button", { name: "Deployment shop" });
   await advanceUntil(page, note);
-  await page.getByRole("heading", { name: "No problems" }).waitFor();
+  await advanceUntil(page, page.getByRole("heading", { name: "No problems" }));
 
   await note.click();
   const inspector = page.locator(".inspector");

@@ -114,11 +114,11 @@ fn a_node_without_power_shows_its_last_report_and_both_timers() {
     assert!(demo.page.boards[&View::Deployment].answer.text.starts_with("node-2 has no power"));
 
     demo.page.pass(60_000);
-    check(&demo, &["Off, NotReady", "NotReady after 50 s", "Eviction in 4 min"], &["not ready"]);
+    check(&demo, &["Off, NotReady", "NotReady after 50 s", "Eviction in 4:"], &["not ready"]);
     check_layout(&demo, View::Cluster);
 
     demo.page.pass(300_000);
-    check(&demo, &["NotReady after 50 s", "Eviction 5 min later"], &[]);
+    check(&demo, &["NotReady after 50 s", "Eviction 5:00 later"], &[]);
 }
 
 #[test]
@@ -129,7 +129,7 @@ fn the_eviction_timer_follows_the_pods_toleration_and_ends_with_the_fault() {
     demo.run("kubectl cordon node-2 && kubectl delete pods -n kube-system --field-selector spec.nodeName=node-2");
     demo.page.send(Command::Fault(Fault::NodeOff("node/node-2".into())));
     demo.page.pass(60_000);
-    check(&demo, &["Eviction in 9 min"], &[]);
+    check(&demo, &["Eviction in 9:"], &[]);
 
     demo.page.send(Command::Fault(Fault::NodeOn("node/node-2".into())));
     demo.page.pass(30_000);
