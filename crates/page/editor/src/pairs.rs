@@ -38,15 +38,23 @@ pub struct Pair {
 }
 
 /// Returns the pairs with an end in the subject, which needn't exist. `drawn` has the diagram's objects.
-pub fn pairs(cluster: &Cluster, subject: &FieldRef, drawn: &[Object]) -> Vec<Pair> {
+///
+/// With `hides_causes`, no pair says whether it matches, and none has an end that only a diagnosis would find.
+pub fn pairs(
+    cluster: &Cluster,
+    subject: &FieldRef,
+    drawn: &[Object],
+    hides_causes: bool,
+) -> Vec<Pair> {
     let key = subject.object();
-    let own = subject.get(cluster).map(|object| Search::run(cluster, &object, drawn));
+    let own = subject.get(cluster).map(|object| Search::run(cluster, &object, drawn, hides_causes));
     let mut pairs = own.unwrap_or_default();
 
     for referrer in referrers(cluster, subject, drawn).iter().take(OBJECTS_MAX) {
-        let (incoming, others): (Vec<_>, Vec<_>) = Search::run(cluster, referrer, drawn)
-            .into_iter()
-            .partition(|pair| pair.to.iter().any(|end| end.object == key));
+        let (incoming, others): (Vec<_>, Vec<_>) =
+            Search::run(cluster, referrer, drawn, hides_causes)
+                .into_iter()
+                .partition(|pair| pair.to.iter().any(|end| end.object == key));
 
         // A volume that refers to the subject brings its mounts along.
         let is_connected = |end: &Field| {
@@ -126,13 +134,14 @@ struct Search<'a> {
     object: &'a Object,
     json: &'a Json,
     drawn: &'a [Object],
+    hides_causes: bool,
     found: Vec<Pair>,
 }
 
 impl Search<'_> {
-    fn run(cluster: &Cluster, object: &Object, drawn: &[Object]) -> Vec<Pair> {
+    fn run(cluster: &Cluster, object: &Object, drawn: &[Object], hides_causes: bool) -> Vec<Pair> {
         let json = &object.to_json();
-        let mut search = Search { cluster, object, json, drawn, found: Vec::new() };
+        let mut search = Search { cluster, object, json, drawn, hides_causes, found: Vec::new() };
         search.selectors();
         search.references();
         search.taints();
@@ -140,6 +149,7 @@ impl Search<'_> {
     }
 
     fn add(&mut self, path: &str, to: Vec<Field>, fit: Fit, note: String) {
+        let (fit, note) = if self.hides_causes { (Fit::Plain, String::new()) } else { (fit, note) };
         self.found.push(Pair { from: field_of(self.object, path), to, fit, note });
     }
 

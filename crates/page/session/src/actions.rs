@@ -1,6 +1,7 @@
 //! User actions: the logged commands that changed the cluster.
 
 use api::wire::Trigger;
+use apiserver::ledger::WriteRecord;
 use base::{BTreeSet, Instant};
 use cluster::{Cluster, Command, Entry};
 use i18n::t;
@@ -90,6 +91,14 @@ pub fn all(cluster: &Cluster) -> Vec<UserAction> {
     let log = cluster.log().iter().zip(1..);
     log.filter_map(|(entry, number)| UserAction::of(entry, number, |n| wrote.contains(&n)))
         .collect()
+}
+
+/// Iterates over the user's recent writes, newest first. A scenario's own commands aren't in the log.
+pub fn writes(cluster: &Cluster) -> impl Iterator<Item = &WriteRecord> {
+    let logged = 1..=cluster.log().len() as u32;
+    cluster.server().writes().take(LOOK_BACK).filter(move |write| {
+        matches!(write.cause.trigger, Trigger::Command(number) if logged.contains(&number))
+    })
 }
 
 /// Returns the last command as an action if it is a fault or wrote anything after `revision`.

@@ -322,12 +322,8 @@ impl Facts for ClusterFacts<'_> {
 
     fn written_by_user(&self, object: &api::Object) -> Option<Instant> {
         let key = Key::of(object.meta());
-        let logged = 1..=self.1.log().len() as u32;
-        let write = self.1.server().writes().take(LOOK_BACK).find(|write| {
-            matches!(write.cause.trigger, Trigger::Command(number) if logged.contains(&number))
-                && write.kind == object.info()
-                && write.key == key
-        });
+        let write = crate::actions::writes(self.1)
+            .find(|write| write.kind == object.info() && write.key == key);
         write.map(|write| write.time)
     }
 

@@ -96,20 +96,17 @@ impl ManifestPane {
         let cluster = &run.cluster;
         let mut manifest = Manifest { query: self.query.clone(), ..Manifest::default() };
 
-        let (_, items) = run.views.drawn(view).unwrap_or_default();
+        let (shown, items) = run.views.drawn(view).unwrap_or_default();
         let mut drawn_keys: Vec<&str> = items.into_iter().map(|key| object_of(key)).collect();
         drawn_keys.dedup();
-        let Some(subject) = self.subject(run, view, &drawn_keys) else { return manifest };
+        let Some(subject) = self.subject(run, view, shown, &drawn_keys) else { return manifest };
         let drawn: Vec<Object> = drawn_keys
             .iter()
             .filter_map(|key| place(run, key)?.get(cluster))
             .take(DRAWN_MAX)
             .collect();
 
-        let mut pairs = editor::pairs(cluster, &subject, &drawn);
-        if self.query.hides_causes {
-            links::hide_causes(&mut pairs);
-        }
+        let pairs = editor::pairs(cluster, &subject, &drawn, self.query.hides_causes);
         let changes = match &self.query.preview {
             Some(line) => self.preview.of(cluster, line).unwrap_or_else(|error| {
                 manifest.preview_error = cluster.hide_secrets(error, &subject.key);
@@ -147,7 +144,13 @@ impl ManifestPane {
     }
 
     /// Chooses the object whose whole manifest is shown.
-    fn subject(&self, run: &Run, view: View, drawn: &[&str]) -> Option<FieldRef> {
+    fn subject(
+        &self,
+        run: &Run,
+        view: View,
+        shown: Option<Key>,
+        drawn: &[&str],
+    ) -> Option<FieldRef> {
         let if_drawn = |key: &Key| drawn.iter().copied().find(|drawn| *drawn == object_of(key));
         let exists = |key: &&str| place(run, key).is_some_and(|it| it.get(&run.cluster).is_some());
         let selected = self.query.selected.as_ref().and_then(if_drawn).filter(exists);
@@ -163,7 +166,6 @@ impl ManifestPane {
         let featured = candidates
             .find(|key| explained.iter().any(|kind| key.starts_with(kind)) && exists(key));
 
-        let shown = run.views.shown(view);
         [selected, featured, shown.as_deref(), subject].into_iter().find_map(|key| place(run, key?))
     }
 }

@@ -118,7 +118,8 @@ impl Search<'_> {
                 diagnosis::suggest::nearest(key, keys.iter().map(|(key, _)| key.as_str()));
             let fit = if is_optional { Fit::Plain } else { Fit::Differs };
             let note = t!("manifest-no-key", kind = source.info().kind, name = source.name(), key);
-            self.add(&path, entry(nearest.unwrap_or(key)), fit, note);
+            let intended = if self.hides_causes { key } else { nearest.unwrap_or(key) };
+            self.add(&path, entry(intended), fit, note);
         }
     }
 

@@ -148,7 +148,10 @@ impl Search<'_> {
         let mut ends: Vec<&Object> = candidates.iter().filter(|it| field.matches(it)).collect();
         let is_matched = !ends.is_empty();
 
-        if !is_matched && let Some(intended) = self.intended(field, candidates) {
+        if !is_matched
+            && !self.hides_causes
+            && let Some(intended) = self.intended(field, candidates)
+        {
             ends.push(intended);
             ends.extend(pods_of(self.cluster, intended, self.drawn));
         }

@@ -32,6 +32,8 @@ impl Search<'_> {
 
                 if let Some(at) = spec.tolerations.iter().position(|it| tolerates(it, taint)) {
                     self.check(&format!("{path}[{at}]"), ends, None);
+                } else if self.hides_causes {
+                    continue;
                 } else if let Some(at) = spec.tolerations.iter().position(|it| it.key == taint.key)
                 {
                     self.check(&format!("{path}[{at}]"), ends, fault);

@@ -34,12 +34,7 @@ pub struct LastChange {
 
 impl LastChange {
     pub fn of(&mut self, cluster: &Cluster) -> &[Change] {
-        // A scenario's own commands have numbers outside the log.
-        let logged = 1..=cluster.log().len() as u32;
-        let last = cluster.server().writes().take(LOOK_BACK).find(|write| {
-            matches!(write.cause.trigger, Trigger::Command(number) if logged.contains(&number))
-        });
-
+        let last = crate::actions::writes(cluster).next();
         let written = last.map(|write| (write.revision, write.time));
         if written != self.written {
             self.written = written;

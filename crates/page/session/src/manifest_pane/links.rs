@@ -24,14 +24,6 @@ pub fn ends_in<'a>(pairs: &'a [Pair], object: &str) -> Vec<End<'a>> {
     ends
 }
 
-/// Removes what says whether the pairs match. Their lines stay, for the learner to compare.
-pub fn hide_causes(pairs: &mut [Pair]) {
-    for pair in pairs {
-        pair.fit = Fit::Plain;
-        pair.note.clear();
-    }
-}
-
 /// Returns the paths of the lines that show a field. For one that is missing, or inside `{…}`, that is
 /// the nearest line around it.
 fn showing<'a>(paths: &[&'a str], field: &str) -> Vec<&'a str> {

@@ -197,7 +197,10 @@ fn a_copied_manifest_applies_unchanged() {
         // Unlike the subject, a Pod has usually not been applied.
         let items = page.boards.values().flat_map(|board| board.items());
         let pod = items.map(|item| item.key.clone()).find(|key| key.starts_with("pod/"));
-        if let Some(pod) = pod {
+        let is_quota_full = example == "namespace";
+        if let Some(pod) = pod
+            && !is_quota_full
+        {
             check_copy(&mut page, &pod);
         }
     }

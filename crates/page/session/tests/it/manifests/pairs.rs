@@ -186,3 +186,27 @@ fn a_binding_and_its_role() {
         &[("RoleBinding ann", "name: reader"), ("Role reader", "name: reader")],
     );
 }
+
+#[test]
+fn hidden_causes_leave_out_what_was_probably_meant() {
+    let mut demo = app(View::StatefulSet, "statefulset/default/app");
+    demo.run(&apply("app.yaml", &APP.replace("mode", "modes").replace("shop", "bank")));
+    demo.run("kubectl create service clusterip app --tcp=80");
+    demo.run("kubectl set selector service app app=ap");
+
+    for hides_causes in [false, true] {
+        let manifest =
+            demo.page.manifest(ManifestQuery { hides_causes, ..ManifestQuery::default() });
+        let lines = &manifest.documents[0].lines;
+        for meant in [
+            Field::new("service/default/app", ""),
+            Field::new("node/node-1", ""),
+            Field::new("configmap/default/settings", "data.mode"),
+        ] {
+            let is_linked =
+                lines.iter().flat_map(|line| &line.partners).any(|it| meant.contains(it));
+            assert_eq!(is_linked, !hides_causes, "{meant:?}");
+        }
+        assert_eq!(manifest.documents.iter().any(|it| it.key == "node/node-1"), !hides_causes);
+    }
+}
