@@ -149,8 +149,8 @@ mod tests {
     #[test]
     fn a_label_rules_out_the_other_names() {
         check("mongodb-recommendation mongodb-reservation", 11, "…recommend… …reservati…");
-        let names = "app-frontend app-frontend-headless app-db-headless";
-        check(names, 15, "app-frontend …frontend-head… app-db-headless");
+        let names = "workflows-frontend workflows-frontend-headless workflows-db-headless";
+        check(names, 15, "…frontend …frontend-head… …db-headless");
         let names = "shop-redis-master shop-web blog-redis-master blog-web";
         check(names, 13, "shop-redis… shop-web blog-redis… blog-web");
     }

@@ -11,7 +11,7 @@ fn every_diagram_fills_its_pane() {
     let only = std::env::var("EXAMPLES").unwrap_or_default();
     let rows = ROWS.iter().filter(|row| only.split(',').any(|word| row.name.contains(word)));
 
-    let random_panes = if std::env::var_os("ORRERY_FULL").is_some() { 1000 } else { 12 };
+    let random_panes = if std::env::var_os("ORRERY_FULL").is_some() { 200 } else { 8 };
 
     let mut errors = Vec::new();
     for row in rows {

@@ -7,7 +7,7 @@ use protocol::model::inside::cloud::{Balancer, Part, Progress, Targets};
 use protocol::{HandleKind, Item, StatusIcon};
 
 use super::{Plan, TITLE_H, parts, step};
-use crate::area::Area;
+use crate::area::{Area, count_fitting};
 use crate::board::Board;
 use crate::diagrams::inside::managers::ranked;
 use crate::painter::Painter;
@@ -19,6 +19,9 @@ use crate::text::{fitting_style, width_of};
 const REGION_RADIUS: f64 = 20.0;
 /// The least width of a VM. If there are too many for that, they are counted by zone.
 const MACHINE_W_MIN: f64 = 42.0;
+/// From this height, a VM's switch is below its name instead of beside it.
+const STACKED_FROM_H: f64 = 38.0;
+const SWITCH_W: f64 = 38.0;
 const PORT_H: f64 = 18.0;
 
 /// Draws the provider and what it runs.
@@ -149,8 +152,8 @@ fn draw_targets(
     has_routes: bool,
 ) {
     let gap = if plan.machines.w >= 260.0 { 7.0 } else { 3.0 };
-    let (targets, are_zones) = targets_for(board, plan.machines.w + gap, gap);
     let (wires, row) = plan.machines.split_top((plan.machines.h * 0.26).min(40.0), 0.0);
+    let (targets, are_zones) = targets_for(board, row, gap);
     let count = targets.len() as f64;
     let row = Area { h: row.h.min(96.0), ..row.centered(count * 150.0, row.h) };
     let node_port = balancer.and_then(|balancer| balancer.ports).map(|(_, node_port)| node_port);
@@ -188,7 +191,7 @@ fn draw_targets(
                 draw_port(painter, area, port, look);
             }
 
-            let content = body.below(PORT_H).padded(1.0, 2.0);
+            let content = content_of(area);
             match are_zones {
                 true => draw_zone(painter, content, item, counts),
                 false => draw_machine(painter, content, item, !is_off),
@@ -197,8 +200,8 @@ fn draw_targets(
     }
 }
 
-/// Returns the VMs if they fit in a width, or else their zones, and whether they are zones.
-fn targets_for(board: &Board, width: f64, gap: f64) -> (Vec<(&Rc<Item>, Targets)>, bool) {
+/// Returns the VMs if they fit in a row, or else their zones, and whether they are zones.
+fn targets_for(board: &Board, row: Area, gap: f64) -> (Vec<(&Rc<Item>, Targets)>, bool) {
     let (mut machines, mut zones) = (Vec::new(), Vec::new());
     for (item, part) in parts(board) {
         match *part {
@@ -208,8 +211,15 @@ fn targets_for(board: &Board, width: f64, gap: f64) -> (Vec<(&Rc<Item>, Targets)
         }
     }
 
-    let fit = !machines.is_empty() && machines.len() as f64 * (MACHINE_W_MIN + gap) <= width;
+    let is_stacked = content_of(row.local()).h >= STACKED_FROM_H;
+    let machine_w = MACHINE_W_MIN + if is_stacked { 0.0 } else { SWITCH_W };
+    let fit = (1..=count_fitting(row.w, machine_w, gap)).contains(&machines.len());
     if fit { (ranked(machines), false) } else { (zones, true) }
+}
+
+/// Returns the part of a VM or zone that is below its port.
+fn content_of(area: Area) -> Area {
+    area.below(PORT_H).padded(1.0, 2.0)
 }
 
 fn draw_port(painter: &mut Painter, area: Area, port: u16, look: Look) {
@@ -223,9 +233,8 @@ fn draw_port(painter: &mut Painter, area: Area, port: u16, look: Look) {
 }
 
 fn draw_machine(painter: &mut Painter, area: Area, item: &Item, is_on: bool) {
-    const SWITCH_W: f64 = 38.0;
     const SWITCH_H: f64 = 22.0;
-    let (switch, name) = match area.h >= 38.0 {
+    let (switch, name) = match area.h >= STACKED_FROM_H {
         true => area.centered(area.w, 50.0).split_bottom(SWITCH_H + 2.0, 0.0),
         false => area.inset(5.0).split_right(SWITCH_W, 2.0),
     };
