@@ -9,12 +9,23 @@ images:
 - {name: api, tags: [v1], size: 5M, listens: [80], routes: [{path: "*", body: "Hello from api\n"}]}
 - {name: blog, tags: [v1], size: 5M, listens: [80], routes: [{path: "*", body: "Hello from blog\n"}]}
 files:
+  ca.crt: |
+    -----BEGIN CERTIFICATE-----
+    MIIBRTCB7KADAgECAgEBMAoGCCqGSM49BAMCMBcxFTATBgNVBAMMDHNob3AuZXhh
+    bXBsZTAeFw0yNTEyMTUwMDAwMDBaFw0yNjA0MDExMjAwMDBaMBcxFTATBgNVBAMM
+    DHNob3AuZXhhbXBsZTBZMBMGByqGSM49AgEGCCqGSM49AwEHA0IABEPV10Y2DnuH
+    ++BDWuqfiEztqLS7RcHBw8vzhtSoCNsxXmd2XCKaPpaIavDFBj+jaDRSL1R8rBi7
+    7o3SHqj4e36jKTAnMCUGA1UdEQQeMByCDHNob3AuZXhhbXBsZYIMYmxvZy5leGFt
+    cGxlMAoGCCqGSM49BAMCA0gAMEUCIHrsqgq8OPRO3lQ4ZDpXQJxPEKc7fa0uwE37
+    iu8hc+PdAiEAxWAbpsWb22rLqRaOl241rE82Tm9LLK8XTAb3cQVs7EE=
+    -----END CERTIFICATE-----
   two-hosts.yaml: |
     apiVersion: networking.k8s.io/v1
     kind: Ingress
     metadata: {name: shop}
     spec:
       ingressClassName: nginx
+      tls: [{hosts: [shop.example, blog.example], secretName: shop-tls}]
       rules:
       - host: shop.example
         http:
@@ -26,11 +37,29 @@ files:
           paths:
           - {path: /, pathType: Prefix, backend: {service: {name: blog, port: {number: 80}}}}
 manifests: |
+  apiVersion: v1
+  kind: Secret
+  metadata: {name: shop-tls}
+  type: kubernetes.io/tls
+  stringData:
+    tls.key: the simulator reads only the certificate
+    tls.crt: |
+      -----BEGIN CERTIFICATE-----
+      MIIBRTCB7KADAgECAgEBMAoGCCqGSM49BAMCMBcxFTATBgNVBAMMDHNob3AuZXhh
+      bXBsZTAeFw0yNTEyMTUwMDAwMDBaFw0yNjA0MDExMjAwMDBaMBcxFTATBgNVBAMM
+      DHNob3AuZXhhbXBsZTBZMBMGByqGSM49AgEGCCqGSM49AwEHA0IABEPV10Y2DnuH
+      ++BDWuqfiEztqLS7RcHBw8vzhtSoCNsxXmd2XCKaPpaIavDFBj+jaDRSL1R8rBi7
+      7o3SHqj4e36jKTAnMCUGA1UdEQQeMByCDHNob3AuZXhhbXBsZYIMYmxvZy5leGFt
+      cGxlMAoGCCqGSM49BAMCA0gAMEUCIHrsqgq8OPRO3lQ4ZDpXQJxPEKc7fa0uwE37
+      iu8hc+PdAiEAxWAbpsWb22rLqRaOl241rE82Tm9LLK8XTAb3cQVs7EE=
+      -----END CERTIFICATE-----
+  ---
   apiVersion: networking.k8s.io/v1
   kind: Ingress
   metadata: {name: shop}
   spec:
     ingressClassName: nginx
+    tls: [{hosts: [shop.example], secretName: shop-tls}]
     rules:
     - host: shop.example
       http:
@@ -93,6 +122,7 @@ scene:
   notes: |
     An Ingress is a list of rules that map HTTP and HTTPS requests from outside the cluster to Services,
     by host and path. An Ingress controller does the routing, and without one the rules have no effect.
+    The controller gets its certificate from the TLS Secret, and connects to the Pods with plain HTTP.
 
     If several paths match, the longest wins, so `/api` goes to `api` although `/` matches too. If a
     rule's Service has no ready endpoints, this controller responds with 503 itself.
@@ -105,25 +135,25 @@ scene:
   docs: https://kubernetes.io/docs/concepts/services-networking/ingress/
   steps:
   - name: Paths
-    text: The Ingress routes /api to the api Service, and other paths to web.
+    text: The Ingress controller terminates TLS, and routes /api to api and other paths to web.
     timeline:
-    - {at: 1s, run: "curl http://shop.example/cart"}
-    - {at: 4s, run: "curl http://shop.example/api"}
+    - {at: 1s, run: "curl --cacert ca.crt https://shop.example/cart"}
+    - {at: 4s, run: "curl --cacert ca.crt https://shop.example/api"}
     duration: 6s
     checks:
-    - {script: "curl -s http://shop.example/api", output: Hello from api}
-    - {script: "curl -s http://shop.example/cart", output: Hello from web}
-    - {script: "curl -s http://shop.example/", output: Hello from web}
+    - {script: "curl -s --cacert ca.crt https://shop.example/api", output: Hello from api}
+    - {script: "curl -s --cacert ca.crt https://shop.example/cart", output: Hello from web}
+    - {script: "curl -s --cacert ca.crt https://shop.example/", output: Hello from web}
   - name: Hosts
     text: A second host shares the IP address, but goes to its own Service.
     timeline:
     - {at: 1s, run: kubectl apply -f two-hosts.yaml}
-    - {at: 5s, run: "curl http://blog.example/"}
+    - {at: 5s, run: "curl --cacert ca.crt https://blog.example/"}
     duration: 7s
     checks:
     - script: |
         address=$(kubectl get ingress shop -o jsonpath='{.status.loadBalancer.ingress[0].ip}')
-        for host in shop blog; do curl -s -H "Host: $host.example" "http://$address/"; done
+        for host in shop blog; do curl -s --resolve "$host.example:443:$address" --cacert ca.crt "https://$host.example/"; done
       output: |
         Hello from web
         Hello from blog
@@ -135,6 +165,6 @@ scene:
     duration: 7s
     checks:
     - script: test -z "$(kubectl get endpointslices -l kubernetes.io/service-name=api -o jsonpath='{..targetRef.name}')"
-    - {script: "curl -s -o /dev/null -w '%{http_code}' http://shop.example/api", output: "503"}
-    - {script: "curl -s http://shop.example/", output: Hello from web}
-    - {script: "curl -s http://blog.example/", output: Hello from blog}
+    - {script: "curl -s -o /dev/null -w '%{http_code}' --cacert ca.crt https://shop.example/api", output: "503"}
+    - {script: "curl -s --cacert ca.crt https://shop.example/", output: Hello from web}
+    - {script: "curl -s --cacert ca.crt https://blog.example/", output: Hello from blog}

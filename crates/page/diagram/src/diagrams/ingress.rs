@@ -118,9 +118,17 @@ fn draw_client(scene: &mut Scene, client: &Rc<Item>, model: &Entrypoint, places:
         painter.panel(card, Look::Normal);
         if card.w > 2.0 * card.h {
             painter.heading(card.padded(10.0, 2.0), heading);
-        } else {
-            painter.stacked_heading(card.padded(2.0, 7.0), heading);
+            return;
         }
+
+        let x = card.center_x();
+        let (name, mut icon) =
+            card.centered(card.w - 2.0, (card.h - 8.0).min(72.0)).split_bottom(20.0, 0.0);
+        if painter.label_if_fits((x, name.y - 7.0), name.w, &model.host, T12.quiet().centered()) {
+            icon.h -= 16.0;
+        }
+        painter.icon((x, icon.center_y()), icon.h.min(36.0), heading.glyph);
+        painter.name((x, name.center_y()), name.w, heading.name, T15.bold().centered());
     });
 }
 

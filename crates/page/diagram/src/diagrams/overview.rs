@@ -30,7 +30,7 @@ use outside::{Frame, Outside};
 pub const PADDING: f64 = 10.0;
 /// The least space between cards that have a wire between them, across and down.
 const GAP_X: f64 = 28.0;
-const GAP_Y: f64 = 22.0;
+const GAP_Y: f64 = 20.0;
 const CARDS_MAX: usize = 40;
 
 /// A card and its position.

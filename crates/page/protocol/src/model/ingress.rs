@@ -22,6 +22,8 @@ pub struct Entrypoint {
 }
 
 /// A rule for one host and path. The item's name is the host, and its label the path.
+///
+/// Each of the rule's Services has one too, about itself alone.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Route {
     /// The Ingress or HTTPRoute that has the rule.

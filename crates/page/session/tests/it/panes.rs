@@ -90,7 +90,9 @@ pub fn shared_labels(view: View, scene: &Scene) -> Vec<String> {
         let is_elsewhere = a.kind == b.kind && a.namespace != b.namespace && !shows_namespaces;
         // The parts of objects, such as the paths of an Ingress, have labels that aren't names.
         let has_other_name = a.name != b.name && (a.label != b.label || a.label.contains('…'));
-        if text == other_text && (has_other_name || is_elsewhere) {
+        // A rule repeats the name of its Service.
+        let is_reference = a.kind != b.kind && [a.kind, b.kind].contains(&protocol::Kind::Rule);
+        if text == other_text && !is_reference && (has_other_name || is_elsewhere) {
             errors.push(format!("{} and {} are both {text:?}", a.key, b.key));
         }
     }

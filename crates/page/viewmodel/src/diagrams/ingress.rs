@@ -59,6 +59,11 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     }
     let mut traces = cx.facts.tries(&calls, true);
     let (other, http) = (traces.pop(), traces.pop());
+    if cx.about.kind == "Gateway"
+        && let Some(to) = &entry_point
+    {
+        probe::use_http_listener(cx, to, &path_rules, &mut calls, &mut traces);
+    }
     let is_accepted = unserved_reason.is_none();
     let controller = match &http {
         Some(trace) if is_accepted => responding_controller(cx.world, trace),
@@ -106,7 +111,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
             rule: &path_rules[i],
             result: found.get(i),
             controller: model.controller.as_deref(),
-            is_tls: is_tls(&probe::host(&path_rules[i].host, &To::Resolver)),
+            is_tls: calls.get(i).map_or_else(|| is_tls(&path_rules[i].host), probe::is_tls),
         };
         let row_items = row.items(cx.world, PODS_MAX / shown.len().max(2));
         if animated.contains(&i) {

@@ -33,6 +33,8 @@ const EACH_MAX: usize = 90;
 const PODS_MAX: usize = 900;
 /// The maximum number of other namespaces sent.
 const OTHERS_MAX: usize = 20;
+/// The maximum number of unused ConfigMaps and Secrets sent. The header counts all of them.
+const UNUSED_MAX: usize = 4;
 /// The ConfigMap that Kubernetes puts in every namespace.
 const ROOT_CA: &str = "kube-root-ca.crt";
 
@@ -112,7 +114,8 @@ fn content(cx: &DiagramContext<'_>, calls: &mut Application) -> DiagramContent {
         // An index that isn't used would only collect changes.
         *calls = Application::default();
     } else if let Some(wiring) = calls.wiring(cx, name, neighbor.map(|it| it.name.as_str())) {
-        let config = wiring.config.into_iter();
+        let unused = unused_config(world, name, &wiring.config);
+        let config = wiring.config.into_iter().chain(unused);
         items.extend(config.map(|item| Item { parent: Some(head.key.clone()), ..item }));
         items.extend(wiring.outside);
         contents.wires = Some(wiring.wires);
@@ -139,6 +142,16 @@ fn counts(world: &World, name: &str) -> NamespaceContents {
         pods: world.within::<Pod>(name).count() as u32,
         ..NamespaceContents::default()
     }
+}
+
+/// Returns the items of the first ConfigMaps and Secrets that no workload uses, apart from those
+/// that Kubernetes and Helm keep for themselves.
+fn unused_config(world: &World, name: &str, used: &[Item]) -> Vec<Item> {
+    let config_maps = world.within::<ConfigMap>(name).filter(|(key, _)| key.name != ROOT_CA);
+    let secrets = world.within::<Secret>(name).filter(|(_, it)| !it.type_.starts_with("helm.sh/"));
+    let config_maps = config_maps.map(|(key, config_map)| of_object(config_map, key));
+    let all = config_maps.chain(secrets.map(|(key, secret)| of_object(secret, key)));
+    all.filter(|item| used.iter().all(|other| other.key != item.key)).take(UNUSED_MAX).collect()
 }
 
 fn cluster_scoped_counts(world: &World) -> Vec<String> {

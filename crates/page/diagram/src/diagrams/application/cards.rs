@@ -279,11 +279,11 @@ fn entry(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4], level: 
         frame(painter, view, w, h, radius);
         let kind = if is_entry { view.card.kind.as_str() } else { "" };
         let kind_w = if is_entry { width_of(kind, T12) + 4.0 } else { 0.0 };
-        let name = fit(&view.item.name, w - 40.0 - kind_w, SMALL_NAME);
-        let left = ((w - 20.0 - kind_w - width_of(&name, SMALL_NAME)) / 2.0).floor();
+        let name_w = width_of(&view.item.name, SMALL_NAME).ceil().min(w - 40.0 - kind_w);
+        let left = ((w - 20.0 - kind_w - name_w) / 2.0).floor();
         painter.glyph(view.glyph(), left, 7.0, 14.0);
-        let words = [(kind, T12.quiet()), (name.as_str(), SMALL_NAME)];
-        painter.words(left + 20.0, 18.5, 4.0, &words[usize::from(!is_entry)..]);
+        painter.label_if_fits((left + 20.0, 14.0), kind_w, kind, T12.quiet());
+        painter.name((left + 20.0 + kind_w, 14.0), name_w, &view.item.name, SMALL_NAME);
         let lines = view.card.lines.iter().map(|line| (line.as_str(), T12.quiet()));
         for (row, (line, style)) in lines.chain(view.problem(level)).enumerate() {
             let text = fit(line, w - 16.0, style);
@@ -384,12 +384,11 @@ fn chip(scene: &mut Scene, item: &Rc<Item>, [x, y, room]: [f64; 3]) {
         StatusIcon::Off => ("map-chip absent", T12.quiet().struck()),
         _ => ("map-chip", T12.quiet()),
     };
-    let name = fit(&item.name, room - 26.0, style);
-    let w = (width_of(&name, style) + 26.0).ceil();
+    let w = (width_of(&item.name, style) + 26.0).ceil().min(room);
     scene.item(item, [x, y, w, 18.0, 4.0], "map-part", |painter| {
         painter.rect(0.0, 0.0, w, 18.0, 4.0, outline);
         painter.glyph(chip_glyph(item), 4.0, 3.0, 12.0);
-        painter.text(20.0, 13.0, name, style);
+        painter.fitted(20.0, 13.0, w - 26.0, &item.name, style);
     });
 }
 

@@ -1,6 +1,7 @@
 //! Seeded property tests of the map's layout.
 
 mod crowded;
+mod overview;
 
 use base::Rng;
 use protocol::model::application::{Call, CallStatus, Card, CardProblem, ProblemSource, Readiness};

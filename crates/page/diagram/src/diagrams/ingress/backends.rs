@@ -15,7 +15,7 @@ use crate::diagrams::overflow::{MORE_H, hide, listing, more_row};
 use crate::diagrams::overview::object_key;
 use crate::diagrams::pods::PodGrid;
 use crate::scene::Scene;
-use crate::shapes::{Card, Look, PANEL_RADIUS, PillStyle};
+use crate::shapes::{Card, Look, PANEL_RADIUS, PillStyle, pill_width};
 use crate::style::{Ink, T12};
 
 /// The range of distances between rows, and the least at which a Pod has its status.
@@ -38,11 +38,9 @@ pub struct Backend<'a> {
 /// Returns the backends in the order of their first rules.
 pub fn all<'a>(board: &'a Board, ingress: &Item) -> Vec<Backend<'a>> {
     let mut backends: Vec<Backend<'a>> = Vec::new();
-    for rule in children(board, Some(&ingress.key), Kind::Rule) {
-        let Some(service) = children(board, Some(&rule.key), Kind::Service).next() else {
-            continue;
-        };
-        let route: Box<Route> = model!(rule, Route);
+    let rules = children(board, Some(&ingress.key), Kind::Rule);
+    for service in rules.flat_map(|rule| children(board, Some(&rule.key), Kind::Service)) {
+        let route: Box<Route> = model!(service, Route);
         match backends.iter_mut().find(|it| object_key(it.services[0]) == object_key(service)) {
             Some(backend) => {
                 backend.services.push(service);
@@ -170,9 +168,13 @@ impl Backend<'_> {
         };
 
         let split = self.routes.iter().map(|route| route.split.as_str()).find(|it| !it.is_empty());
+        let with_share = split.map(|share| format!("Service · {share}"));
         let (captions, look) = match &problem {
             Some(problem) => (vec![String::as_str(problem)], Look::Failed),
-            None => (split.into_iter().chain(["Service"]).collect(), Look::Normal),
+            None => (
+                with_share.as_deref().into_iter().chain(split).chain(["Service"]).collect(),
+                Look::Normal,
+            ),
         };
         let glyph = if area.w >= NAMED_FROM_W { "k-service" } else { "" };
         let card = Card { glyph, name: &service.label, captions: &captions, look, handle: None };
@@ -212,7 +214,10 @@ fn draw_pods(scene: &mut Scene, board: &Board, service: &Item, route: &Route, ar
     } else {
         grid.pill_h_max = Some(46.0);
         scene.painter().region(area, Look::Normal);
-        grid.draw(scene, area.padded(5.0, 3.0));
+        let inner = area.padded(5.0, 3.0);
+        // A name matters more than a Delete knob.
+        let is_background = grid.slots.iter().flatten().any(|pod| pill_width(pod, 36.0) > inner.w);
+        grid.place(inner).draw(scene, &|_| PillStyle { is_background, ..PillStyle::default() });
     }
 }
 

@@ -17,7 +17,7 @@ const LABEL_H: f64 = 15.0;
 const WIRE: f64 = 26.0;
 const PROTOCOL_W: f64 = 64.0;
 const CONTROLLER_H_MIN: f64 = 46.0;
-const CARD_W_MIN: f64 = 244.0;
+const CARD_W_MIN: f64 = 250.0;
 const CARD_W_MAX: f64 = 430.0;
 /// Below this width, the Secrets are above the client.
 const NOTCHED_BELOW_W: f64 = 860.0;
@@ -117,8 +117,10 @@ impl Places {
 
         let middle_h = secrets_h.max(CONTROLLER_H_MIN);
         let backends_h = backends.clamp(1, 3) as f64 * backends::PITCH_MIN;
+        let is_short = card_h(f64::MAX) <= rules::SHORT_H;
         let room = inner.h - WIRE - middle_h - PADDING - backends_h;
-        let (card, rest) = inner.split_top(card_h(room.max(rules::THREE_RULES_H)), WIRE);
+        let (card, rest) =
+            inner.split_top(card_h(if is_short { rules::SHORT_H } else { room }), WIRE);
         let (middle, rest) = rest.split_top(middle_h, PADDING);
         let (secrets, controller) = middle.split_right(SECRET_W, WIRE);
         let controller_w = if secrets_h > 0.0 { controller.w } else { 224.0 };
@@ -161,7 +163,7 @@ impl Places {
     }
 
     pub fn rules_wire(&self) -> [Point; 2] {
-        let x = self.controller.center_x().max(self.card.x + WIRE);
+        let x = (self.controller.center_x() + 2.0 * PADDING).max(self.card.x + WIRE);
         [(x, self.card.bottom()), (x, self.controller.y)]
     }
 

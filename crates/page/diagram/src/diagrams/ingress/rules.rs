@@ -16,13 +16,14 @@ use crate::diagrams::subject::{SubjectCard, first_fitting};
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::Look;
-use crate::style::{Ink, T12, T13};
+use crate::style::{Ink, T12, T13, T15, TextStyle};
 use crate::text::width_of;
 
 const TITLE_H: f64 = 44.0;
 const ROW_H: f64 = 25.0;
 const BOTTOM_H: f64 = 4.0;
-pub const THREE_RULES_H: f64 = TITLE_H + 3.0 * ROW_H + BOTTOM_H;
+/// The height of a card that is short enough never to fold on a phone.
+pub const SHORT_H: f64 = TITLE_H + 4.0 * ROW_H + BOTTOM_H;
 const KNOB_RADIUS: f64 = 10.0;
 const STATUS_W: f64 = 28.0;
 const ARROW_W: f64 = 16.0;
@@ -72,12 +73,14 @@ pub fn draw(scene: &mut Scene, board: &Board, ingress: &Rc<Item>, model: &Entryp
         h: ROW_H,
         ..area.inset(3.0)
     };
-    let widths = rules.iter().flatten().map(|rule| width_of(&condition(rule), T13.bold()));
-    let condition_w = widths.fold(0.0, f64::max);
+    let widest = |text: &dyn Fn(&Item) -> String| {
+        rules.iter().flatten().map(|rule| width_of(&text(rule), T12.bold())).fold(0.0, f64::max)
+    };
+    let widths = (widest(&condition), widest(&|rule| backend(board, rule)));
     for (index, rule) in rules.iter().enumerate() {
         if let Some(rule) = rule {
             scene.object(rule, row(index), 6.0, &mut |painter, row| {
-                draw_rule(painter, board, rule, row, condition_w)
+                draw_rule(painter, board, rule, row, widths)
             });
         }
     }
@@ -97,8 +100,23 @@ fn condition(rule: &Item) -> String {
     format!("{}{} {}", rule.name, rule.label, model!(rule, Route).headers).trim_end().into()
 }
 
-/// Draws a rule. `condition_w` is the width of the longest condition, which aligns the arrows.
-fn draw_rule(painter: &mut Painter, board: &Board, rule: &Item, area: Area, condition_w: f64) {
+/// Returns where a rule leads: a Service and its port, or the shares of several Services.
+fn backend(board: &Board, rule: &Item) -> String {
+    let route = model!(rule, Route);
+    match children(board, Some(&rule.key), Kind::Service).next() {
+        Some(service) if route.split.is_empty() => format!("{}:{}", service.label, route.port),
+        _ => route.split,
+    }
+}
+
+/// Draws a rule. The widths of the longest condition and backend at 12 pixels align the rows.
+fn draw_rule(
+    painter: &mut Painter,
+    board: &Board,
+    rule: &Item,
+    area: Area,
+    (condition_w, backend_w): (f64, f64),
+) {
     let route = model!(rule, Route);
     let is_failing = route.fails_at.is_some();
     painter.rounded(
@@ -116,8 +134,13 @@ fn draw_rule(painter: &mut Painter, board: &Board, rule: &Item, area: Area, cond
 
     let knob_w = if rule.handles.is_empty() { 0.0 } else { 2.0 * KNOB_RADIUS + 4.0 };
     let text_w = rest.w - 2.0 * knob_w - ARROW_W;
-    let (left, right) = rest.split_left(condition_w.min(text_w * 0.76) + knob_w, ARROW_W);
-    let size = if condition_w + knob_w <= left.w { T13 } else { T12 };
+    let at_size = |w: f64, style: TextStyle| (w * style.size() / T12.size()).ceil();
+    let size = [T15, T13].into_iter().find(|size| at_size(condition_w + backend_w, *size) < text_w);
+    let size = size.unwrap_or(T12);
+    let left_w = at_size(condition_w, size).min(text_w - backend_w.min(text_w / 4.0));
+    let (left, right) = rest.split_left(left_w + knob_w, ARROW_W);
+    let right = Area { w: right.w.min(at_size(backend_w, size) + knob_w), ..right };
+
     let (knob, text) = left.split_right(knob_w, 0.0);
     let (whole, without_host) = (condition(rule), format!("{} {}", rule.label, route.headers));
     let forms: &[&str] =
@@ -130,11 +153,16 @@ fn draw_rule(painter: &mut Painter, board: &Board, rule: &Item, area: Area, cond
 
     let Some(service) = children(board, Some(&rule.key), Kind::Service).next() else { return };
     let (knob, text) = right.split_right(knob_w, 0.0);
-    let with_port = format!("{}:{}", service.label, route.port);
-    let long = if route.split.is_empty() { &with_port } else { &route.split };
     painter.label((left.right() + 2.0, y), ARROW_W, "→", T12.quiet());
-    if !painter.label_if_fits((text.x, y), text.w, long, size) {
-        painter.name((text.x, y), text.w, &service.label, T12);
+    if !painter.label_if_fits((text.x, y), text.w, &backend(board, rule), size) {
+        let services = children(board, Some(&rule.key), Kind::Service);
+        let shares: Vec<String> = services.map(|service| model!(service, Route).split).collect();
+        if shares.len() > 1 {
+            let shares = shares.join("/");
+            painter.first_label((text.x, y), text.w, &[&shares, &shares.replace('%', "")], T12);
+        } else {
+            painter.name((text.x, y), text.w, &service.label, T12);
+        }
     }
     painter.knob((knob.center_x(), y), KNOB_RADIUS, rule.handle(HandleKind::Backend));
     painter.shows_of(right, &route.object, &route.backend_field);

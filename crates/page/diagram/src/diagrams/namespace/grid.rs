@@ -26,8 +26,15 @@ const GAP: f64 = 8.0;
 const HIGH_ROW_FROM_H: f64 = 340.0;
 const TILE_W_MIN: f64 = 108.0;
 const TILE_W_MAX: f64 = 230.0;
-const TILE_KINDS: [Kind; 5] =
-    [Kind::Ingress, Kind::Claim, Kind::Quota, Kind::Service, Kind::Object];
+const TILE_KINDS: [Kind; 7] = [
+    Kind::Ingress,
+    Kind::Claim,
+    Kind::Quota,
+    Kind::Service,
+    Kind::Object,
+    Kind::ConfigMap,
+    Kind::Secret,
+];
 
 /// The minimum size of a workload with its Service.
 const WORKLOAD_W_MIN: f64 = 120.0;
@@ -157,7 +164,10 @@ impl<'a> Objects<'a> {
 
         let priority = |tile: &Item| 2 * severity(tile) + u8::from(tile.kind == Kind::Object);
         for tile in cut(&mut tiles, rows * columns, &priority) {
-            count_hidden(hidden, tile);
+            // The namespace's own counts cover these.
+            if !matches!(tile.kind, Kind::ConfigMap | Kind::Secret) {
+                count_hidden(hidden, tile);
+            }
         }
 
         let w = ((area.w + GAP) / columns as f64 - GAP).min(TILE_W_MAX);
@@ -180,7 +190,11 @@ impl<'a> Objects<'a> {
         let rows_max = count_fitting(area.h, WORKLOAD_H_MIN, GAP).max(1);
         let priority = |workload: &Item| {
             let service = service_of(self.board, workload);
-            2 * severity(workload) + service.map_or(0, |service| severity(service))
+            let pods = children(self.board, Some(&workload.key), Kind::Pod);
+            let has_subject = pods.chain(service).any(|item| item.is_subject);
+            8 * u8::from(has_subject)
+                + 2 * severity(workload)
+                + service.map_or(0, |service| severity(service))
         };
         for workload in cut(&mut workloads, rows_max * columns_max, &priority) {
             self.count_hidden_workload(hidden, workload);

@@ -22,12 +22,13 @@ use crate::text::width_of;
 /// The height of a card without Pods.
 pub const TILE_H: f64 = 38.0;
 pub const TILE_H_ROOMY: f64 = 50.0;
-/// The least height of a workload's Pods, and the most for each one.
-const PODS_H_MIN: f64 = 30.0;
-const POD_PITCH: f64 = 46.0;
+/// The least height of a workload's Pods.
+const PODS_H_MIN: f64 = 28.0;
+/// How much more than a tile's height each Pod gets at most.
+const POD_GAP: f64 = 8.0;
 /// The width of a card apart from its text.
 const FRAME_W: f64 = 44.0;
-/// A narrower card has no Delete knob, so that a row of them stays calm.
+/// A narrower tile has no Delete knob, so that a row of them stays calm.
 const KNOB_FROM_W: f64 = 190.0;
 
 fn map_card(item: &Item) -> Option<&application::Card> {
@@ -69,8 +70,15 @@ pub fn width(item: &Item) -> f64 {
         return named_w.clamp(112.0, 150.0);
     }
 
-    let caption_w = captions(item).0.last().map_or(0.0, |caption| width_of(caption, T12));
-    named_w.max(caption_w + FRAME_W).clamp(112.0, 210.0)
+    tile_width(item)
+}
+
+/// Returns the least width of a card that has no Pods on it.
+pub fn tile_width(item: &Item) -> f64 {
+    let (captions, look) = captions(item);
+    let caption = if look == Look::Normal { captions.last() } else { captions.first() };
+    let caption_w = caption.map_or(0.0, |caption| width_of(caption, T12));
+    (width_of(&item.label, T13.bold()).max(caption_w) + FRAME_W).clamp(112.0, 210.0)
 }
 
 /// Returns the height to reserve for a card.
@@ -84,7 +92,7 @@ pub fn height(board: &Board, item: &Item, tile_h: f64, room: f64) -> f64 {
     let has_extra_row = card.rejected > 0 || unlisted_pods(board, item).is_some();
     match board.capacity(Some(&item.key), Kind::Pod) + usize::from(has_extra_row) {
         0 => tile_h,
-        rows => room.min(tile_h + rows as f64 * POD_PITCH),
+        rows => room.min(tile_h + rows as f64 * (tile_h + POD_GAP)),
     }
 }
 
@@ -98,7 +106,10 @@ fn unlisted_pods(board: &Board, item: &Item) -> Option<(u32, u32)> {
 
 /// Draws a card, with its name in a row `title_h` high and any Pods below that.
 pub fn draw(scene: &mut Scene, board: &Board, item: &Rc<Item>, area: Area, title_h: f64) {
-    let (captions, look) = captions(item);
+    let (captions, look) = match connection_problem(board, item) {
+        Some(problem) => (vec![problem.into()], Look::Failed),
+        None => captions(item),
+    };
     let captions: Vec<&str> = captions.iter().map(String::as_str).collect();
     scene.cover([area.x, area.y, area.w, area.h]);
     if item.kind == Kind::Pod {
@@ -114,19 +125,21 @@ pub fn draw(scene: &mut Scene, board: &Board, item: &Rc<Item>, area: Area, title
     }
 
     // A problem matters more than the icon.
-    let is_long = captions.last().is_some_and(|it| width_of(it, T12) + FRAME_W + 6.0 > area.w);
+    let frame_w = FRAME_W + (title_h - TILE_H) / 2.0;
+    let is_long = captions.last().is_some_and(|it| width_of(it, T12) + frame_w > area.w + 0.5);
     let glyph = match (item.kind, kind_of(item)) {
         _ if is_long && look != Look::Normal && title_h >= TILE_H => "",
         (Kind::Cell, _) => "k-pod",
         (_, "Gateway" | "HTTPRoute") => "k-gateway",
         (kind, _) => glyph_of(kind),
     };
-    let delete = if area.w >= KNOB_FROM_W { item.delete_handle() } else { None };
+    let delete =
+        if area.w >= KNOB_FROM_W || is_workload(item) { item.delete_handle() } else { None };
     let card =
         Card { glyph, name: &item.label, captions: &captions, look, handle: delete.as_ref() };
 
     let has_pods = area.h > title_h + 1.0;
-    let padding = if area.h - title_h >= PODS_H_MIN { 6.0 } else { 3.0 };
+    let padding = if area.h - title_h >= PODS_H_MIN + 2.0 { 6.0 } else { 3.0 };
     let pods = area.local().padded(padding + 1.0, padding).below(title_h);
     scene.object(item, area, PANEL_RADIUS, &mut |painter, area| {
         painter.raised(area, PANEL_RADIUS.min(area.h / 3.5), outline(item, look));
@@ -145,14 +158,20 @@ pub fn draw(scene: &mut Scene, board: &Board, item: &Rc<Item>, area: Area, title
     }
 }
 
+/// Returns what is wrong with a card's calls or its Service, unless the Service's card says that.
+fn connection_problem<'a>(board: &Board, item: &'a Item) -> Option<&'a str> {
+    let problem = map_card(item)?.problem.as_ref()?;
+    let is_own = match problem.source {
+        ProblemSource::Call => true,
+        ProblemSource::Service => children(board, Some(&item.key), Kind::Service).next().is_none(),
+        ProblemSource::Object | ProblemSource::Callee => false,
+    };
+    is_own.then_some(&problem.text)
+}
+
 /// Returns a card's problem or else its kind, from the longest to the shortest form, and their color.
 fn captions(item: &Item) -> (Vec<String>, Look) {
     let word = &item.state.word;
-    if let Some(problem) = map_card(item).and_then(|card| card.problem.as_ref())
-        && matches!(problem.source, ProblemSource::Service | ProblemSource::Call)
-    {
-        return (vec![problem.text.clone()], Look::Failed);
-    }
     if severity(item) > 0 {
         let long = if item.kind == Kind::Quota { format!("Quota: {word}") } else { word.clone() };
         return (vec![long, short_status(item).into()], Look::of_problem(item.state.mark));

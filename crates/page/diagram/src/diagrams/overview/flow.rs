@@ -11,8 +11,9 @@ use crate::area::Area;
 const COMFORT_H: f64 = 30.0;
 /// The most that spare space adds to a row, to a Service's and a workload's width, and to a gap.
 const ROW_GROWTH_MAX: f64 = 150.0;
-const WIDTH_GROWTH_MAX: [f64; 2] = [40.0, 110.0];
-const GAP_GROWTH_MAX: f64 = 70.0;
+const SERVICE_GROWTH_MAX: f64 = 70.0;
+const WORKLOAD_GROWTH_MAX: f64 = 480.0;
+const GAP_GROWTH_MAX: f64 = 40.0;
 
 /// A workload with its Services, or a Service alone. The numbers are indexes of cards.
 #[derive(Clone, Default)]
@@ -25,6 +26,8 @@ struct Block {
     depth: usize,
     /// The last block of that chain.
     caller: Option<usize>,
+    /// Whether the Ingress controller sends requests here.
+    is_entered: bool,
     is_connected: bool,
     column: usize,
     row: usize,
@@ -33,7 +36,6 @@ struct Block {
 /// What an arrangement gives up, with the worst first.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Loss {
-    wraps_calls: bool,
     is_low: bool,
     is_stacked: bool,
     is_undocked: bool,
@@ -69,8 +71,10 @@ impl Flow {
         let mut fitting = Vec::new();
         for is_undocked in [false, true] {
             let mut blocks = blocks(overview, is_undocked);
-            for columns in 1..=blocks.len().max(1) {
-                assign_cells(overview, &mut blocks, columns);
+            // A chain of calls never wraps, because smaller cards are clearer than tangled wires.
+            let depth = blocks.iter().map(|block| block.depth).max().unwrap_or(0);
+            for columns in depth + 1..=blocks.len().max(1) {
+                assign_cells(&mut blocks, columns);
                 for is_stacked in [false, true] {
                     let blocks = blocks.clone();
                     let flow = Flow { blocks, space, is_stacked, is_undocked, tile_h: TILE_H };
@@ -90,7 +94,6 @@ impl Flow {
 
     pub fn loss(&self, overview: &Overview<'_>) -> Loss {
         Loss {
-            wraps_calls: self.blocks.iter().any(|block| block.depth > block.column),
             is_low: self.row_growth(overview) < COMFORT_H,
             is_stacked: self.is_stacked,
             is_undocked: self.is_undocked,
@@ -153,14 +156,23 @@ impl Flow {
     /// Shares the spare width between the cards and the gaps, and centers the result.
     fn place_columns(&self, overview: &Overview<'_>) -> Vec<Area> {
         let widths = self.widths(overview);
-        let used = widths.iter().filter(|w| **w > 0.0).count().max(1);
-        let share = self.spare(overview).0 / (2 * used) as f64;
-        let gap = GAP_X + share.min(GAP_GROWTH_MAX);
+        let used =
+            |side: usize| widths.iter().skip(side).step_by(2).filter(|w| **w > 0.0).count() as f64;
+        let (services, workloads) = (used(0), used(1).max(1.0));
+        let gaps = services + workloads - 1.0;
+
+        let spare = self.spare(overview).0;
+        let share = spare / (services + workloads + gaps);
+        let service_growth = share.min(SERVICE_GROWTH_MAX);
+        let gap_growth = (share / 2.0).min(GAP_GROWTH_MAX);
+        let rest = spare - services * service_growth - gaps * gap_growth;
+        let workload_growth = (rest / workloads).min(WORKLOAD_GROWTH_MAX);
+        let gap = GAP_X + gap_growth;
 
         let mut x = 0.0;
         let mut columns = Vec::new();
         for (index, least_w) in widths.into_iter().enumerate() {
-            let w = least_w + share.min(WIDTH_GROWTH_MAX[index % 2]);
+            let w = least_w + if index % 2 == 1 { workload_growth } else { service_growth };
             columns.push(Area { x, w, ..self.space });
             if least_w > 0.0 {
                 x += w + gap;
@@ -264,6 +276,9 @@ fn blocks(overview: &Overview<'_>, is_undocked: bool) -> Vec<Block> {
     if !is_undocked {
         dock(&mut blocks, links);
     }
+    for block in &mut blocks {
+        block.is_entered = block.services.iter().any(|card| overview.is_entered(cards[*card]));
+    }
     assign_depths(&mut blocks, links);
     blocks
 }
@@ -311,7 +326,10 @@ fn assign_depths(blocks: &mut [Block], links: &[Link]) {
 
     for _ in 0..blocks.len() {
         for call in &calls {
-            let depth = blocks[call.from].depth + usize::from(call.kind == WireKind::Request);
+            // A mere client doesn't come between the controller and its backend.
+            let is_aside = blocks[call.to].is_entered && blocks[call.from].services.is_empty();
+            let is_step = call.kind == WireKind::Request && !is_aside;
+            let depth = blocks[call.from].depth + usize::from(is_step);
             if depth > blocks[call.to].depth {
                 blocks[call.to].depth = depth;
                 blocks[call.to].caller = Some(call.from);
@@ -326,25 +344,27 @@ fn leads_to(calls: &[Link], from: usize, to: usize) -> bool {
 
 /// Puts each block in the column of its depth, level with its caller if that cell is free. Blocks
 /// without calls fill the cells that are left.
-fn assign_cells(overview: &Overview<'_>, blocks: &mut [Block], columns: usize) {
-    let is_entered = |block: &Block| {
-        block.services.iter().any(|card| overview.is_entered(overview.cards[*card]))
-    };
-    let is_free = |block: &Block| !block.is_connected && !is_entered(block);
+fn assign_cells(blocks: &mut [Block], columns: usize) {
+    let is_free = |block: &Block| !block.is_connected && !block.is_entered;
     let mut order: Vec<usize> = (0..blocks.len()).collect();
     base::sort::by_key(&mut order, |at| {
         let block = &blocks[*at];
-        (is_free(block), block.depth, block.docked.is_none())
+        (
+            is_free(block),
+            block.depth,
+            !block.is_entered,
+            block.docked.is_none(),
+            block.services.is_empty(),
+        )
     });
 
     let mut taken = Vec::new();
     for at in order {
         let block = &blocks[at];
-        let column = block.depth % columns;
-        let row = block.caller.map_or(0, |caller| blocks[caller].row + usize::from(column == 0));
+        let row = block.caller.map_or(0, |caller| blocks[caller].row);
         let step = if is_free(block) { 1 } else { columns };
 
-        let mut cell = row * columns + column;
+        let mut cell = row * columns + block.depth;
         while taken.contains(&cell) {
             cell += step;
         }

@@ -136,7 +136,7 @@ impl<'a> Outside<'a> {
 
     fn cluster_scoped_w(&self) -> f64 {
         let objects = self.cluster_scoped.iter().filter(|item| item.kind != Kind::Volume);
-        objects.map(|item| cards::width(item)).fold(VOLUME_W, f64::max)
+        objects.map(|item| cards::tile_width(item)).fold(VOLUME_W, f64::max)
     }
 
     /// Draws everything, with the controller as near to `entrance_y` as possible.
@@ -267,8 +267,8 @@ impl<'a> Outside<'a> {
 
     fn draw_namespace(&self, scene: &mut Scene, namespace: &Rc<Item>, area: Area) {
         let (caption, look) = match namespace.model {
-            Model::Application(MapItem::Namespace { failing: 0, workloads, pods, .. }) => {
-                (t!("map-tray-totals", workloads, pods), Look::Normal)
+            Model::Application(MapItem::Namespace { failing: 0, pods, .. }) => {
+                (t!("namespace-label-pods", count = pods), Look::Normal)
             }
             Model::Application(MapItem::Namespace { failing, .. }) => {
                 (t!("map-tray-problems", failing), Look::Failed)
@@ -278,7 +278,8 @@ impl<'a> Outside<'a> {
             }
             _ => (model!(namespace, Tile).detail, Look::Normal),
         };
-        let long = format!("Namespace · {caption}");
+        let long =
+            if area.is_narrow() { caption.clone() } else { format!("Namespace · {caption}") };
         let name_w = width_of(&namespace.label, T15.bold());
         let text_w = if area.h >= TILE_H {
             name_w.max(width_of(&long, T12))
@@ -312,7 +313,7 @@ impl<'a> Outside<'a> {
             |object: &Item| children(self.board, Some(&object.key), Kind::Pod).collect::<Vec<_>>();
         let pill_w = |pod: &Item| width_of(&pod.label, T13.bold()) + 36.0;
         let named_w = |object: &&Rc<Item>| {
-            cards::width(object)
+            cards::tile_width(object)
                 + GAP
                 + pods(object).iter().map(|pod| pill_w(pod) + GAP).sum::<f64>()
         };
@@ -322,7 +323,7 @@ impl<'a> Outside<'a> {
         for object in objects {
             let pods = pods(object);
             let mut area;
-            (area, row) = row.split_left(cards::width(object), GAP);
+            (area, row) = row.split_left(cards::tile_width(object), GAP);
             if row.w + GAP < pods.len() as f64 * DOT_PITCH
                 || (has_names && named_w(object) > row.w + area.w + 2.0 * GAP)
             {

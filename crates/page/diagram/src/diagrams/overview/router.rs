@@ -6,7 +6,7 @@ use std::collections::BinaryHeap;
 use crate::area::{Area, Point};
 
 /// The distance at which a wire passes a box, and another wire.
-const CLEARANCE: f64 = 11.0;
+const CLEARANCE: f64 = 10.0;
 const LANE: f64 = 7.0;
 /// The least distance between a wire's end and a corner of its box.
 const CORNER: f64 = 9.0;

@@ -15,6 +15,8 @@ use crate::shapes::Look;
 
 /// How far a wire may reach into the diagram's margin.
 const OVERHANG: f64 = 6.0;
+/// The distance between a failing wire's cross and its end.
+const CROSS_DISTANCE: f64 = 14.0;
 
 /// A wire between two figures.
 struct Line {
@@ -37,7 +39,11 @@ impl Overview<'_> {
             }
         }
 
-        for line in lines.iter().rev() {
+        // A shared trunk is green if any of its requests work.
+        base::sort::by_key(&mut lines, |line| {
+            (line.look == Look::Active, line.look == Look::Ready)
+        });
+        for line in &lines {
             let Line { points, look, .. } = line;
             match line.kind {
                 _ if *look == Look::Failed => scene.painter().wire(points, *look),
@@ -45,7 +51,7 @@ impl Overview<'_> {
                 WireKind::Config | WireKind::Backend => scene.painter().config_arrow(points, *look),
                 WireKind::Storage => scene.painter().wire(points, *look),
             }
-            scene.route_only(&line.from.key, &line.to.key, points);
+            add_routes(scene, &line.from, &line.to, points);
             if line.kind == WireKind::Selector {
                 for pair in points.windows(2) {
                     let area = segment(pair[0], pair[1]).padded(-4.0, -4.0);
@@ -56,13 +62,15 @@ impl Overview<'_> {
 
         for line in &lines {
             if let (Look::Failed, [.., before, end]) = (line.look, line.points.as_slice()) {
-                scene.painter().failure(along(&[*before, *end], 0.5).unwrap_or(*end));
+                let last = segment(*before, *end);
+                let share = CROSS_DISTANCE / (last.w + last.h);
+                scene.painter().failure(along(&[*end, *before], share).unwrap_or(*end));
             }
             // A pulse goes from workload to workload, through the Service.
             let onward = lines.iter().filter(|next| next.kind == WireKind::Selector);
             for next in onward.filter(|next| next.from.key == line.to.key) {
                 let points = [line.points.as_slice(), &next.points].concat();
-                scene.route_only(&line.from.key, &next.to.key, &points);
+                add_routes(scene, &line.from, &next.to, &points);
             }
         }
     }
@@ -82,7 +90,7 @@ impl Overview<'_> {
             region.split_right(0.0, 0.0).0,
             region.split_bottom(0.0, 0.0).0,
         ];
-        let bounds = plan.frame.area.padded(-OVERHANG, -OVERHANG);
+        let bounds = plan.frame.area.inset(-OVERHANG);
 
         let mut wires: Vec<(&Wire, &Figure, &Figure)> = Vec::new();
         for wire in self.wires {
@@ -94,7 +102,7 @@ impl Overview<'_> {
         }
         base::sort::by_key(&mut wires, |(wire, from, to)| {
             let span = segment(from.center(), to.center());
-            (wire.kind, !wire.status.is_failing(), (span.w + span.h) as i64)
+            (wire.kind, (span.w + span.h) as i64, !wire.status.is_failing())
         });
 
         let mut lines: Vec<Line> = Vec::new();
@@ -107,11 +115,10 @@ impl Overview<'_> {
                 continue;
             }
 
-            // Lines that look the same and start at the same card may share a trunk.
+            // Lines of one kind that start at the same card may share a trunk.
             let look = look_of(self.board, wire, &from);
-            let others = lines
-                .iter()
-                .filter(|it| (&it.from.key, it.kind, it.look) != (&from.key, wire.kind, look));
+            let others =
+                lines.iter().filter(|it| (&it.from.key, it.kind) != (&from.key, wire.kind));
             let segments =
                 others.flat_map(|it| it.points.windows(2)).map(|it| segment(it[0], it[1]));
             let router = Router { bounds, boxes: &boxes, taken: segments.chain(outline).collect() };
@@ -133,6 +140,20 @@ impl Overview<'_> {
         let namespace = key.split('/').nth(1);
         let row = self.outside.namespaces.iter().find(|it| Some(it.name.as_str()) == namespace);
         scene.figure(&card.or(row)?.key).map(Rc::as_ref)
+    }
+}
+
+/// Registers a wire for pulses. That of a folded namespace also serves the cards in its row.
+fn add_routes(scene: &mut Scene, from: &Item, to: &Item, points: &[Point]) {
+    let ends = |end: &Item| -> Vec<Rc<Item>> {
+        let is_in_row = |item: &Item| end.kind == Kind::Namespace && item.namespace == end.name;
+        scene.items().filter(|item| item.key == end.key || is_in_row(item)).cloned().collect()
+    };
+    let (starts, targets) = (ends(from), ends(to));
+    for start in &starts {
+        for target in &targets {
+            scene.route_only(&start.key, &target.key, points);
+        }
     }
 }
 

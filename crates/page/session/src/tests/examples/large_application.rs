@@ -1,7 +1,7 @@
 //! Checks that diagrams tell the truth about an application that is too large to draw in full.
 
 use base::Duration;
-use diagram::{Size, layout, svg};
+use diagram::{Size, layout};
 use protocol::{Item, Kind, StatusIcon};
 
 use super::{Page, SIZES, fits, layout_errors};
@@ -151,9 +151,8 @@ fn services_without_managed_endpoints_are_healthy_and_unready_pods_are_not() {
 fn the_namespace_diagram_counts_the_nodes_that_the_cluster_diagram_draws() {
     let drawn = open(CLUSTER).board.children(None, Kind::Node).count();
     let page = open(NAMESPACE);
-    let scene = layout(page.view, &page.board, SIZES[2]);
-    let picture = svg(&scene.still(&page.board.pulses), page.answer(), "");
-    assert!(picture.contains(&format!("{drawn} worker nodes")));
+    let namespace = page.board.item(page.board.focus.as_ref().unwrap()).unwrap();
+    assert!(namespace.facts.iter().any(|fact| fact.value == format!("{drawn} worker nodes")));
 }
 
 #[test]

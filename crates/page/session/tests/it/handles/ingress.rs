@@ -100,3 +100,25 @@ fn other_paths_get_404_only_if_no_rule_matches_them_all() {
     demo.press(HandleKind::Path, "", "/cart");
     assert!(demo.drawn_text().contains("any other host or path 404"), "{}", demo.drawn_text());
 }
+
+#[test]
+fn a_split_route_on_the_http_listener_shows_each_backend() {
+    let mut demo = example("gateway");
+    demo.run("openssl req -x509 -nodes -newkey rsa:2048 -keyout k -out c -subj /CN=shop.example");
+    demo.run("kubectl create secret tls cert --cert=c --key=k");
+    let https = r#"{"name":"https","port":443,"protocol":"HTTPS","tls":{"certificateRefs":[{"name":"cert"}]}}"#;
+    let patch = format!(r#"[{{"op":"add","path":"/spec/listeners/-","value":{https}}}]"#);
+    demo.run(&format!("kubectl patch gateway front --type=json -p '{patch}'"));
+
+    let parents = r#""parentRefs":[{"name":"front","sectionName":"http"}]"#;
+    let rules = r#""rules":[{"backendRefs":[{"name":"web","port":80,"weight":4},{"name":"api","port":80}]}]"#;
+    demo.run(&format!(
+        r#"kubectl patch httproute shop --type=merge -p '{{"spec":{{{parents},{rules}}}}}'"#
+    ));
+    demo.page.pass(3_000);
+
+    check_status(&mut demo, "/", "200");
+    let text = demo.drawn_text();
+    assert!(text.contains("Service · 80% web") && text.contains("Service · 20% api"), "{text}");
+    assert!(text.contains("TLS Secret") && !text.contains("HTTPS"), "{text}");
+}

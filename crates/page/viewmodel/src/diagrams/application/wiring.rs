@@ -52,13 +52,18 @@ impl Application {
 }
 
 impl Graph<'_> {
-    /// Returns the namespace with the most cards, if the others are small enough to fold.
+    /// Returns the subject's namespace, or else the one with the most cards, if the others are small
+    /// enough to fold.
     pub fn main_namespace(&self) -> Option<&str> {
         if self.nodes.len() > CARDS_MAX {
             return None;
         }
         let namespaces = || self.nodes.iter().map(|node| node.item.namespace.as_str());
-        namespaces().rev().max_by_key(|name| namespaces().filter(|other| other == name).count())
+        let subject = self.cx.world.subject.key.as_deref().and_then(crate::subject_of);
+        namespaces().rev().max_by_key(|name| {
+            let has_subject = subject.as_ref().is_some_and(|it| it.key.namespace.as_str() == *name);
+            (has_subject, namespaces().filter(|other| other == name).count())
+        })
     }
 
     /// Returns the wiring of a namespace, unless that has too many objects.

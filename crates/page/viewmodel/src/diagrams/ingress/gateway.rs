@@ -1,7 +1,7 @@
 //! Converts a Gateway and its HTTPRoutes to the routing model shared with Ingresses.
 //!
-//! For a rule with several backends, the one with the highest weight is drawn, and the others are
-//! listed with their shares.
+//! For a rule with several backends, the handle and the summary are about the one with the highest
+//! weight.
 
 use api::object::Key;
 use api::{Json, Object};
@@ -136,7 +136,7 @@ fn route_rules(object: &Object, route: &Key, gateway: &Key) -> Vec<PathRule> {
             let header = |entry: &Json| (text(entry, "name"), text(entry, "value"));
             let or_default =
                 |text: Str, default: &str| if text.is_empty() { default.into() } else { text };
-            path_rules.push(PathRule {
+            let to_backend = |backend_index: usize, backend: &Json, split: String| PathRule {
                 host: host.clone(),
                 path: or_default(text(path, "value"), "/"),
                 kind: or_default(text(path, "type"), "PathPrefix"),
@@ -144,7 +144,8 @@ fn route_rules(object: &Object, route: &Key, gateway: &Key) -> Vec<PathRule> {
                 service: Some(text(backend, "name")).filter(|name| !name.is_empty()),
                 namespace: or_default(text(backend, "namespace"), &route.namespace),
                 port: Port::Number(backend.get("port").and_then(Json::as_i64).unwrap_or(0) as i32),
-                split: split(list(rule, "backendRefs")),
+                split,
+                shares: Vec::new(),
                 text: FieldPath {
                     kind: "httproute",
                     of: route.clone(),
@@ -154,6 +155,15 @@ fn route_rules(object: &Object, route: &Key, gateway: &Key) -> Vec<PathRule> {
                     .get("value")
                     .map(|_| format!("/spec/rules/{rule_index}/matches/{match_index}/path/value")),
                 refused: refused.as_ref().map(|reason| format!("{}: {reason}", route.name)),
+            };
+
+            let shares = shares(list(rule, "backendRefs"));
+            let named: Vec<String> =
+                shares.iter().map(|(it, share)| format!("{} {share}", text(it, "name"))).collect();
+            let each = shares.into_iter().enumerate();
+            path_rules.push(PathRule {
+                shares: each.map(|(index, (it, share))| to_backend(index, it, share)).collect(),
+                ..to_backend(backend_index, backend, named.join(", "))
             });
         }
     }
@@ -164,11 +174,13 @@ fn weight(backend: &Json) -> i64 {
     backend.get("weight").and_then(Json::as_i64).unwrap_or(1).clamp(0, 1_000_000)
 }
 
-/// Formats the shares of several backends: `web 90%, canary 10%`. Empty for a single backend.
-fn split(backends: &[Json]) -> String {
+/// Returns each of several backends with its share, such as `90%`. Empty for a single backend.
+fn shares(backends: &[Json]) -> Vec<(&Json, String)> {
+    if backends.len() < 2 {
+        return Vec::new();
+    }
     let total: i64 = backends.iter().map(weight).sum();
-    let share = |it: &Json| format!("{} {}%", text(it, "name"), 100 * weight(it) / total.max(1));
-    backends.iter().filter(|_| backends.len() > 1).map(share).collect::<Vec<_>>().join(", ")
+    backends.iter().map(|it| (it, format!("{}%", 100 * weight(it) / total.max(1)))).collect()
 }
 
 /// Explains why no controller serves the Gateway. Returns `None` if one does.

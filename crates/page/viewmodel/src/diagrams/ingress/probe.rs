@@ -37,6 +37,37 @@ pub fn call(entry_point: &To, request: HttpRequest) -> Call {
     Call { server_name, detail: false, ..call }
 }
 
+pub fn is_tls(call: &Call) -> bool {
+    matches!(&call.payload, Payload::Http(request) if request.tls)
+}
+
+/// Replaces the probe of each rule that a Gateway serves only over HTTP. A route needn't attach to
+/// the HTTPS listener that has a certificate for its host.
+pub fn use_http_listener(
+    cx: &DiagramContext<'_>,
+    to: &To,
+    rules: &[PathRule],
+    calls: &mut [Call],
+    traces: &mut [Trace],
+) {
+    let is_not_found = |trace: &Trace| trace.http().is_some_and(|http| http.status == 404);
+    for ((rule, probe), trace) in rules.iter().zip(calls).zip(traces) {
+        if !is_tls(probe) || !is_not_found(trace) {
+            continue;
+        }
+
+        let plain = call(to, request(rule, to));
+        let Some(other) = cx.facts.tries(std::slice::from_ref(&plain), true).pop() else {
+            continue;
+        };
+        // A redirect only leads back to HTTPS.
+        if other.http().is_some_and(|http| !matches!(http.status, 300..400 | 404)) {
+            *probe = plain;
+            *trace = other;
+        }
+    }
+}
+
 /// Returns a request that matches a rule.
 pub fn request(path_rule: &PathRule, entry_point: &To) -> HttpRequest {
     let headers = path_rule.headers.clone();

@@ -37,6 +37,7 @@ pub struct Routing {
 }
 
 /// A rule that routes a host and path to a backend.
+#[derive(Clone)]
 pub struct PathRule {
     /// `shop.example`, `*.shop.example`, or empty for any host.
     pub host: Str,
@@ -54,6 +55,8 @@ pub struct PathRule {
     pub port: Port,
     /// The backends and their shares of the traffic, if the rule has several.
     pub split: String,
+    /// The same rule for each of those backends, with only its own share in `split`.
+    pub shares: Vec<PathRule>,
     /// The location of the backend reference in the manifest.
     pub text: FieldPath,
     /// The JSON Pointer to the path, in the same object. `None` if the rule leaves the path out.
@@ -213,6 +216,7 @@ pub fn path_rules(key: &Key, ingress: &Ingress) -> Vec<PathRule> {
             namespace: key.namespace.clone(),
             port: Port::of(backend),
             split: String::new(),
+            shares: Vec::new(),
             text: FieldPath { kind: "ingress", of: key.clone(), at },
             path_at: None,
             refused: None,

@@ -29,18 +29,47 @@ pub struct Row<'a> {
     pub result: Option<&'a ProbeResult>,
     /// The key of the Pod that serves the Ingress or Gateway.
     pub controller: Option<&'a str>,
-    /// Whether the rule's host has a certificate.
+    /// Whether the client uses HTTPS.
     pub is_tls: bool,
 }
 
 impl Row<'_> {
-    /// Returns the items for the rule, then its Service, then at most `pods_max` Pods.
+    /// Returns the items for the rule, its Services and about `pods_max` of their Pods at most.
     pub fn items(&self, world: &World, pods_max: usize) -> Vec<Item> {
         let mut rule = self.rule_item(world);
-        let Some(key) = self.backend() else { return vec![rule] };
+        rule.handles.extend(self.rule.service.as_ref().map(|name| self.backend_handle(name)));
 
-        let service = Item { parent: Some(rule.key.clone()), ..self.service_item(world, &key) };
-        rule.handles.push(self.backend_handle(&key.name));
+        let mut items = Vec::new();
+        if self.rule.shares.is_empty() {
+            items = self.backend_items(world, &mut rule, self.model(world), pods_max);
+        }
+        for share in &self.rule.shares {
+            // The probe reached only one of the backends, so each is judged by its endpoints.
+            let row = Row { rule: share, ..*self };
+            let mut route = row.model(world);
+            let obstacle = row.first_obstacle(world);
+            let works =
+                obstacle == Hop::Pods && route.endpoints.is_some_and(|(ready, _)| ready > 0);
+            route.fails_at = (!works).then_some(obstacle);
+            let most = pods_max.div_ceil(self.rule.shares.len());
+            items.extend(row.backend_items(world, &mut rule, route, most));
+        }
+        items.insert(0, rule);
+        items
+    }
+
+    /// Returns the items for the Service and its Pods, and connects `rule` to them.
+    fn backend_items(
+        &self,
+        world: &World,
+        rule: &mut Item,
+        route: Route,
+        pods_max: usize,
+    ) -> Vec<Item> {
+        let Some(key) = self.backend() else { return Vec::new() };
+        let model = Model::Route(Box::new(route));
+        let service =
+            Item { parent: Some(rule.key.clone()), model, ..self.service_item(world, &key) };
         let live = rule.state.mark == StatusIcon::Ready;
         rule.edges.push(Edge { to: service.key.clone(), word: String::new(), live });
 
@@ -55,7 +84,7 @@ impl Row<'_> {
         let dropped = truncate(&mut pods, pods_max, |pod| pod_problem(pod).is_some());
 
         let parent = service.key.clone();
-        let mut items = vec![rule, service];
+        let mut items = vec![service];
         items.extend(pods.into_iter().map(of_pod).map(|pod| Item {
             key: self.key_in_row(&pod.key),
             parent: Some(parent.clone()),
@@ -75,12 +104,15 @@ impl Row<'_> {
 
         let mut path = vec![VISITORS.to_owned(), self.controller?.to_owned()];
         if matches!(fails_at, Some(Hop::Pods) | None) {
-            let pod = backend_pod(trace);
-            let is_reached = |item: &&Item| match item.kind {
-                Kind::Pod => pod.as_ref().is_some_and(|pod| pod.name == item.name.as_str()),
-                kind => kind == Kind::Service,
-            };
-            path.extend(items.iter().filter(is_reached).map(|item| item.key.clone()));
+            let of_kind = |kind| items.iter().filter(move |item| item.kind == kind);
+            let reached = backend_pod(trace);
+            let pod = reached
+                .and_then(|key| of_kind(Kind::Pod).find(|pod| key.name == pod.name.as_str()));
+            if let Some(pod) = pod {
+                path.extend(pod.parent.iter().chain([&pod.key]).cloned());
+            } else if self.rule.shares.is_empty() {
+                path.extend(of_kind(Kind::Service).map(|service| service.key.clone()));
+            }
         }
 
         Some(Pulse {
@@ -140,12 +172,6 @@ impl Row<'_> {
         let counts = service.and(backend.as_ref()).map(|key| endpoint_counts(world, key));
 
         let is_failing = self.result.is_some_and(|result| result.mark != StatusIcon::Ready);
-        let first_obstacle = match service {
-            _ if self.controller.is_none() || rule.refused.is_some() => Hop::Rule,
-            Some(service) if rule.port.is_in(service) => Hop::Pods,
-            _ => Hop::Service,
-        };
-
         let headers: Vec<String> =
             rule.headers.iter().map(|(name, value)| format!("{name}: {value}")).collect();
         let selector = service.map(|service| Selector::from_labels(service.spec.selector.iter()));
@@ -159,7 +185,16 @@ impl Row<'_> {
             endpoints: counts.map(|(ready, all)| (ready as u32, all as u32)),
             port: rule.port.to_string(),
             selector: selector.map(|selector| selector.to_string()).unwrap_or_default(),
-            fails_at: is_failing.then_some(first_obstacle),
+            fails_at: is_failing.then(|| self.first_obstacle(world)),
+        }
+    }
+
+    /// Returns where a request fails, if it does.
+    fn first_obstacle(&self, world: &World) -> Hop {
+        match self.backend().and_then(|key| world.get::<Service>(&key)) {
+            _ if self.controller.is_none() || self.rule.refused.is_some() => Hop::Rule,
+            Some(service) if self.rule.port.is_in(service) => Hop::Pods,
+            _ => Hop::Service,
         }
     }
 
