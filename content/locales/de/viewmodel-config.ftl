@@ -222,6 +222,7 @@ storage-view-describe = PVC untersuchen
 storage-view-only-waiting = Der PVC { $name } bleibt Pending, bis ein Pod ihn nutzt.
 storage-view-waiting = { $bound } von { $all } PVCs sind gebunden: { $name } bleibt Pending, bis ein Pod ihn nutzt.
 storage-view-create-pod = Pod erstellen
+storage-view-some-bound = PVCs im Status Bound: { $bound } von { $all }.
 storage-view-some-provisioning = { $bound } von { $all } PVCs sind gebunden. Die übrigen werden bereitgestellt.
 storage-view-all-bound = { $all ->
     [one] Der PersistentVolumeClaim ist

@@ -210,6 +210,7 @@ storage-view-describe = Describe the PVC
 storage-view-only-waiting = The PVC { $name } stays Pending until a Pod uses it.
 storage-view-waiting = { $bound } of { $all } PVCs are Bound: { $name } stays Pending until a Pod uses it.
 storage-view-create-pod = Create a Pod
+storage-view-some-bound = PVCs that are Bound: { $bound } of { $all }.
 storage-view-some-provisioning = { $bound } of { $all } PVCs are Bound. The others are being provisioned.
 storage-view-all-bound = { $all ->
     [one] The PersistentVolumeClaim is

@@ -41,7 +41,13 @@ impl CommandContext<'_> {
         // The commands of a shell in a container aren't recorded, but their requests are.
         let has_sent_request = run.decisions.has_new_request(&run.cluster);
         let request = has_sent_request.then_some(Subject { key: None, is_request: true });
-        let subject = of_input(&run.cluster, &run.views, input.number, &output.reports).or(request);
+        let lesson = run.branch_state.session.as_ref();
+        let subject = match named_by(&run.cluster, &run.views, input.number) {
+            // Where a manifest's objects end up can be the very cause that the learner has to find.
+            None if lesson.is_some_and(hides_causes) => request,
+            None => main_object(&run.cluster, input.number, &output.reports).or(request),
+            named => named,
+        };
         if let Some(mut subject) = subject {
             subject.is_request |= has_sent_request;
             if !input
@@ -68,10 +74,14 @@ impl CommandContext<'_> {
     }
 }
 
-/// Returns the subject of the last command that has one, among those of a log entry.
-///
-/// It comes only from what the user has named or changed, so it can't give away a cause.
-fn of_input(cluster: &Cluster, views: &Views, number: u32, reports: &[Report]) -> Option<Subject> {
+/// Returns whether the current step is a diagnosis, an incident or an exam task.
+fn hides_causes(lesson: &scenario::LessonSession) -> bool {
+    let steps = &lesson.scenario().steps;
+    steps.len() == 1 || steps.get(lesson.at()).is_some_and(|step| step.hide_diagnosis)
+}
+
+/// Returns what a log entry's commands have named last, unless a later one has changed other objects.
+fn named_by(cluster: &Cluster, views: &Views, number: u32) -> Option<Subject> {
     let context_namespace = cluster.terminal_context().1;
     let written = written_by(cluster, number);
 
@@ -92,7 +102,12 @@ fn of_input(cluster: &Cluster, views: &Views, number: u32, reports: &[Report]) -
             break;
         }
     }
+    None
+}
 
+/// Returns the most important of the objects that a log entry has changed, or else applied.
+fn main_object(cluster: &Cluster, number: u32, reports: &[Report]) -> Option<Subject> {
+    let written = written_by(cluster, number);
     let objects = if written.is_empty() { applied(reports) } else { written };
     let main = objects.into_iter().min_by_key(|key| {
         MAIN_KINDS.split(' ').take_while(|kind| key.split('/').next() != Some(kind)).count()

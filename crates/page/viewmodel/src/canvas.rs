@@ -18,6 +18,8 @@ const CHANGES_SHARE: usize = 4;
 pub struct Canvas {
     view: View,
     focus: Option<Key>,
+    /// The item that represents the page's subject, followed by its parents.
+    marked: Vec<Key>,
     items: BTreeMap<Key, Item>,
     /// The page's version of each changed item. `changed` holds the order of the changes.
     before: BTreeMap<Key, Option<Item>>,
@@ -38,6 +40,7 @@ impl Canvas {
         Canvas {
             view,
             focus: focus.clone(),
+            marked: Vec::new(),
             items: BTreeMap::new(),
             before: BTreeMap::new(),
             changed: VecDeque::new(),
@@ -86,21 +89,28 @@ impl Canvas {
         self.items.values()
     }
 
-    /// Returns the keys of an object's items, which differ in a `#` suffix.
-    pub fn items_of(&self, object: &str) -> impl Iterator<Item = &Key> {
-        self.keys().filter(move |key| key.split('#').next() == Some(object))
+    /// Returns the key of an object's first item, which may have a `#` suffix.
+    pub fn item_of(&self, object: &str) -> Option<&Key> {
+        let (key, _) = self.items.range(object.to_owned()..).next()?;
+        (key.split('#').next() == Some(object)).then_some(key)
     }
 
-    /// Marks the first of these objects that has an item as the subject, with the items around it.
-    pub fn mark_subject(&mut self, objects: &[Key]) {
-        let first = objects.iter().find_map(|object| self.items_of(object).next());
-        let around = std::iter::successors(first, |key| self.items.get(*key)?.parent.as_ref());
-        let marked: Vec<&Key> = around.take(self.items.len()).collect();
+    /// Returns the item that was marked as the subject, if it's still there.
+    pub fn subject(&self) -> Option<&Key> {
+        self.marked.first().filter(|key| self.items.contains_key(*key))
+    }
 
-        let stale = self.items.values().filter(|it| it.is_subject != marked.contains(&&it.key));
-        for item in stale.cloned().collect::<Vec<_>>() {
-            self.put(Item { is_subject: !item.is_subject, ..item });
+    /// Marks an item and its parents as the subject, in place of those that were marked before.
+    pub fn mark_subject(&mut self, key: Option<Key>) {
+        let parents = std::iter::successors(key, |key| self.items.get(key)?.parent.clone());
+        let marked: Vec<Key> = parents.take(self.items.len()).collect();
+
+        for key in std::mem::take(&mut self.marked).iter().chain(&marked) {
+            if let Some(item) = self.items.get(key) {
+                self.put(Item { is_subject: marked.contains(key), ..item.clone() });
+            }
         }
+        self.marked = marked;
     }
 
     /// Removes an item.

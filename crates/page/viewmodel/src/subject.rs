@@ -13,6 +13,9 @@ use crate::world::World;
 pub use addresses::{Addresses, addressed};
 pub use family::{Family, concerns, lineage};
 
+/// The most objects of one kind that a search looks at.
+const SCANNED_MAX: usize = 2_000;
+
 /// Returns the kinds that a diagram can show in place of the subject, the best first.
 fn kinds(entry: &Entry) -> &'static [&'static str] {
     match entry.view {
@@ -29,7 +32,7 @@ fn kinds(entry: &Entry) -> &'static [&'static str] {
     }
 }
 
-/// What a diagram shows before it turns to the subject.
+/// What a diagram shows so far.
 pub struct Showing<'a> {
     pub entry: &'a Entry,
     /// The object that it was asked for, or has chosen.
@@ -39,25 +42,25 @@ pub struct Showing<'a> {
 }
 
 /// A diagram's response to the subject.
-pub enum Turn {
+pub enum Resolution {
     /// It shows the subject or a relative already.
     Stay,
     /// It shows this object instead.
-    To(Subject),
+    Show(Subject),
     /// It can show nothing that is related, at least for now.
     Unrelated,
 }
 
 /// Decides what a diagram shows. `lineage` has the subject and its owners, which outlast it.
-pub fn turn(world: &World, lineage: &[Subject], showing: &Showing<'_>) -> Turn {
+pub fn resolve(world: &World, lineage: &[Subject], showing: &Showing<'_>) -> Resolution {
     let view = showing.entry.view;
     let kinds = kinds(showing.entry);
     if kinds.is_empty() || (showing.object.is_some() && showing.object == lineage.first()) {
-        return Turn::Stay;
+        return Resolution::Stay;
     }
 
     let exists = |it: &&Subject| world.contains(it) || is_referenced(world, it);
-    let Some(subject) = lineage.iter().find(exists) else { return Turn::Unrelated };
+    let Some(subject) = lineage.iter().find(exists) else { return Resolution::Unrelated };
     let is_own_kind = kinds.contains(&subject.kind);
     let stays = match view {
         // Without a filter, the map has all of the user's namespaces.
@@ -71,19 +74,25 @@ pub fn turn(world: &World, lineage: &[Subject], showing: &Showing<'_>) -> Turn {
         _ => showing.has_subject && !is_own_kind,
     };
     if stays {
-        return Turn::Stay;
+        return Resolution::Stay;
     }
 
     // A Service's timeline includes that of a Pod, and goes on after the Pod is gone.
+    // A Service's Labels diagram has the Pods of its Deployment too.
+    let prefers_current = view == View::PodTimeline
+        || (view == View::Labels && subject.kind != "Service")
+        || !(is_own_kind || follows_pods(view));
     let family = Family::of(world, subject);
-    let prefers_current = view == View::PodTimeline || !(is_own_kind || follows_pods(view));
     if prefers_current && showing.object.is_some_and(|object| family.includes(object)) {
-        return Turn::Stay;
+        return Resolution::Stay;
     }
     if is_own_kind {
-        return Turn::To(subject.clone());
+        return Resolution::Show(subject.clone());
     }
-    kinds.iter().find_map(|kind| family.nearest(kind)).map_or(Turn::Unrelated, Turn::To)
+    kinds
+        .iter()
+        .find_map(|kind| family.nearest(kind))
+        .map_or(Resolution::Unrelated, Resolution::Show)
 }
 
 /// Returns whether a diagram shows the latest work on a workload, and so moves on to its new Pods.
@@ -94,8 +103,8 @@ pub fn follows_pods(view: View) -> bool {
 /// Marks the item of the subject, or else of an owner, of one of its Pods or of its binding.
 #[inline(never)]
 pub fn mark(world: &World, key: &str, with_owners: &[Subject], canvas: &mut Canvas) {
-    if canvas.items_of(key).next().is_some() {
-        return canvas.mark_subject(&[key.into()]);
+    if let Some(item) = canvas.item_of(key).or(canvas.subject()) {
+        return canvas.mark_subject(Some(item.clone()));
     }
 
     let mut relatives = with_owners.to_vec();
@@ -107,7 +116,8 @@ pub fn mark(world: &World, key: &str, with_owners: &[Subject], canvas: &mut Canv
             relatives.extend(family.nearest("ClusterRoleBinding"));
         }
     }
-    canvas.mark_subject(&relatives.iter().filter_map(key_of_subject).collect::<Vec<_>>());
+    let item = relatives.iter().find_map(|it| canvas.item_of(&key_of_subject(it)?));
+    canvas.mark_subject(item.cloned());
 }
 
 fn is_cluster_wide(object: &Subject) -> bool {

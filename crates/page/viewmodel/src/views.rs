@@ -29,7 +29,7 @@ use crate::probes::Probed;
 use crate::problems::Problems;
 use crate::resources::{Resources, TableSource};
 use crate::scale_up::ScaleUp;
-use crate::subject::{self, Showing, Turn};
+use crate::subject::{self, Resolution, Showing};
 use crate::traffic::Traffic;
 use crate::world::World;
 use crate::{changes, examples, external, write_markers};
@@ -421,7 +421,7 @@ impl Views {
         for open in &mut self.open {
             open.is_settled = false;
             open.dirty = true;
-            open.canvas.mark_subject(&[]);
+            open.canvas.mark_subject(None);
             if is_cleared || (open.focus.is_some() && open.focus.as_ref() == self.lineage.first()) {
                 open.return_to_focus();
             }
@@ -430,7 +430,7 @@ impl Views {
 
     /// Points the diagrams at the subject. The first screen has none, so this code can load later.
     #[inline(never)]
-    fn turn_to_subject(&mut self) {
+    fn resolve_subject(&mut self) {
         let world = &self.world;
         if let Some(subject) = self.lineage.first().filter(|it| world.contains(it)) {
             self.lineage = subject::lineage(world, subject);
@@ -443,21 +443,21 @@ impl Views {
             }
 
             let key = world.subject.key.as_deref().unwrap_or_default();
-            let has_subject = !is_gone && open.canvas.items_of(key).next().is_some();
+            let has_subject = !is_gone && open.canvas.item_of(key).is_some();
             let showing = Showing { entry: open.entry, object: open.object(), has_subject };
-            match subject::turn(world, &self.lineage, &showing) {
-                Turn::Stay => open.is_settled = true,
-                Turn::To(object) => {
+            match subject::resolve(world, &self.lineage, &showing) {
+                Resolution::Stay => open.is_settled = true,
+                Resolution::Show(object) => {
                     open.is_settled = !subject::follows_pods(open.entry.view);
                     self.choices_changed |= open.wanted.as_ref() != Some(&object);
                     open.wanted = Some(object);
                 }
                 // A relative that is gone leaves no placeholder, because nobody has asked for it.
-                Turn::Unrelated if is_gone && open.wanted != open.focus => {
+                Resolution::Unrelated if is_gone && open.wanted != open.focus => {
                     open.return_to_focus();
                     self.choices_changed = true;
                 }
-                Turn::Unrelated => {}
+                Resolution::Unrelated => {}
             }
         }
     }
@@ -518,7 +518,7 @@ impl Views {
         }
 
         if !self.lineage.is_empty() {
-            self.turn_to_subject();
+            self.resolve_subject();
         }
 
         let choices_changed = std::mem::take(&mut self.choices_changed);

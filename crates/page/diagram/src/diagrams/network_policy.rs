@@ -153,7 +153,7 @@ fn draw_explained(painter: &mut Painter, area: Area, card: Card<'_>, explanation
 /// Lists the NetworkPolicies that fit in the region.
 fn draw_policies(scene: &mut Scene, board: &Board, namespace: &str, region: Area) {
     let area = draw_title(scene.painter(), region, "NetworkPolicies");
-    let all: Vec<&Rc<Item>> = children(board, None, Kind::Object).collect();
+    let mut all: Vec<&Rc<Item>> = children(board, None, Kind::Object).collect();
     if all.is_empty() {
         return scene.painter().paragraph(area, t!("network-policy-label-none"), T14.quiet());
     }
@@ -162,6 +162,9 @@ fn draw_policies(scene: &mut Scene, board: &Board, namespace: &str, region: Area
     let is_crowded = unsent.hidden > 0 || count_fitting(area.h, BOX_H_MIN, GAP) < all.len();
     let (button, list) = if is_crowded { area.split_bottom(24.0, 5.0) } else { (area, area) };
     let count = count_fitting(list.h, BOX_H_MIN, GAP).min(all.len());
+    if let Some(at) = all.iter().position(|policy| policy.is_subject).filter(|at| *at >= count) {
+        all.swap(0, at);
+    }
 
     let list = Area { h: list.h.min(count as f64 * (BOX_H_MAX + GAP) - GAP), ..list };
     for (policy, area) in all.iter().zip(list.rows(&vec![1.0; count], GAP)) {

@@ -68,6 +68,16 @@ fn a_command_sets_the_subject_if_it_names_or_changes_an_object() {
 }
 
 #[test]
+fn a_diagnosis_doesnt_show_where_a_manifest_has_put_its_objects() {
+    let mut page = Page::open(protocol::Start::Share("#lesson/namespace/7".into()));
+    page.finish("kubectl apply -f cart.yaml");
+    assert_eq!((page.code, &page.subject.key), (Some(0), &None));
+
+    page.finish("kubectl get deploy web -n shop-dev");
+    assert_eq!(page.subject.key.as_deref(), Some("deployment/shop-dev/web"));
+}
+
+#[test]
 fn a_loop_sets_the_subject_only_once() {
     let mut page = running();
     page.run("while true; do kubectl get deploy web; sleep 1; done");

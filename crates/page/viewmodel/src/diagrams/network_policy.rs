@@ -172,6 +172,13 @@ fn ranked_groups(
     groups
 }
 
+/// Returns false if the subject is a Service, and the denied connection was to another one's Pod.
+fn is_about_subject(world: &World, refusal: &Refusal) -> bool {
+    let subject = world.subject.key.as_deref().and_then(subject_of);
+    let service = subject.filter(|subject| subject.kind == "Service");
+    service.zip(world.get(&refusal.to)).is_none_or(|(service, pod)| concerns(world, &service, pod))
+}
+
 /// Probes every pair of peers, omitting the pairs that have no route.
 fn pairs(cx: &DiagramContext<'_>, peers: &[Peer]) -> Vec<Pair> {
     let mut pairs = Vec::new();
@@ -365,7 +372,7 @@ fn answer(
         return (Some(at), dns_denied_summary(cx, &peers[pairs[at].from], &pairs[at]));
     }
 
-    for refusal in cx.traffic.refusals() {
+    for refusal in cx.traffic.refusals().filter(|refusal| is_about_subject(cx.world, refusal)) {
         let has_pod = |peer: &Peer, pod: &Key| peer.pods.iter().any(|(member, _)| member == pod);
         let found = pairs.iter().position(|pair| {
             let from = match &refusal.from {

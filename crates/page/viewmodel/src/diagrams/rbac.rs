@@ -23,6 +23,7 @@ const NAMESPACES_MAX: usize = 20;
 const RESOURCES_MAX: usize = 6;
 
 /// One subject of a binding.
+#[derive(Clone)]
 struct Row<'a> {
     item: Item,
     grant: Grant,
@@ -76,7 +77,15 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     rows.retain(|row| !is_built_in(row));
     base::sort::by_cached_key(&mut rows, |row| row.grant.subject.clone());
     let mut spaces = columns(world, &rows);
-    let Summary { answer, mut table, subject } = summary(&rows, &spaces, all);
+    let Summary { answer, mut table, subject } = match row_of_subject(cx, &rows) {
+        Some(first) => {
+            let same = rows.iter().filter(|row| row.is_same_subject(first));
+            let mut own: Vec<Row<'_>> = same.cloned().collect();
+            base::sort::by_key(&mut own, |row| row.item.key != first.item.key);
+            summary(&own, &spaces, all)
+        }
+        None => summary(&rows, &spaces, all),
+    };
     let denied = table.denied.clone().unwrap_or_default();
     let mut omitted = none_of("Namespace", "");
     keep(&mut spaces, NAMESPACES_MAX, &mut omitted, |space| **space == *denied.1);
@@ -120,6 +129,23 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         });
     }
     DiagramContent { items, answer: shortened(answer), ..DiagramContent::default() }
+}
+
+/// Returns the row with the binding, role or ServiceAccount that the page is about, or else the focus.
+fn row_of_subject<'a, 'world>(
+    cx: &DiagramContext<'_>,
+    rows: &'a [Row<'world>],
+) -> Option<&'a Row<'world>> {
+    let subject = cx.world.subject.key.as_deref().and_then(crate::subject_of);
+    subject.iter().chain(cx.wanted).find_map(|object| {
+        rows.iter().find(|row| match object.kind {
+            "ServiceAccount" => {
+                row.subject.kind == object.kind && row.subject.name == object.key.name
+            }
+            "Role" | "ClusterRole" => object.key.name == row.grant.role.as_str(),
+            _ => crate::subject_of(&row.item.key).as_ref() == Some(object),
+        })
+    })
 }
 
 fn is_built_in(row: &Row<'_>) -> bool {

@@ -6,12 +6,11 @@ use api::networking::v1::Ingress;
 use api::object::Key;
 use base::{Str, Url};
 
+use super::SCANNED_MAX;
 use super::family::with_references;
 use crate::diagrams::Subject;
 use crate::world::World;
 
-/// The most objects of one kind that a search looks at.
-const SCANNED_MAX: usize = 2_000;
 const ROUTERS: [&str; 2] = ["Ingress", "HTTPRoute"];
 
 /// The addresses of an object.

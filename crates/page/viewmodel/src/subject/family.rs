@@ -10,13 +10,13 @@ use api::object::Key;
 use api::rbac::v1::{ClusterRoleBinding, RoleBinding};
 use api::selector::Selector;
 
-use super::named;
+use super::{SCANNED_MAX, named};
 use crate::diagrams::{Subject, refers_to};
 use crate::status::pod_problem;
 use crate::world::World;
 
-/// The most objects of one kind that a search looks at.
-const SCANNED_MAX: usize = 2_000;
+/// The most of an object's Pods that are compared.
+const COMPARED_MAX: usize = 100;
 /// The most Pods through which other objects are related.
 const PODS_MAX: usize = 8;
 /// The longest chain of owners. Owner references can form a cycle.
@@ -41,7 +41,9 @@ impl<'a> Family<'a> {
             _ => {
                 let all = namespace.into_iter().flat_map(|name| world.within::<Pod>(name));
                 let all = all.take(SCANNED_MAX).map(|(_, pod)| pod);
-                all.filter(|pod| near.iter().any(|it| concerns(world, it, pod))).collect()
+                all.filter(|pod| near.iter().any(|it| concerns(world, it, pod)))
+                    .take(COMPARED_MAX)
+                    .collect()
             }
         };
         base::sort::by_cached_key(&mut pods, |pod| {

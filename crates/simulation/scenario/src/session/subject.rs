@@ -18,17 +18,22 @@ pub(super) fn add(
 ) {
     let focus = diagram.focus.clone();
     let namespace = focus.as_deref().and_then(|key| key.strip_prefix("namespace/"));
-    if focus.is_some() && namespace.is_none() {
+    // In an incident or an exam task, finding the object is part of the task.
+    if lesson.steps.len() == 1 || (focus.is_some() && namespace.is_none()) {
         diagram.subject = Subject::object(focus);
         return;
     }
 
-    // The checks and the solution of a diagnosis, an incident or an exam task name the cause.
-    let hides_cause = step.hide_diagnosis || lesson.steps.len() == 1;
-    let targets = if hides_cause { &[] } else { targets };
-    let targets = targets.iter().filter(|target| fixed.iter().any(|it| it.key() == target.key()));
+    // The checks and the solution of a diagnosis name the cause.
+    let targets = if step.hide_diagnosis { &[] } else { targets };
+    let is_in_file = |object: &Mention| {
+        lesson.files.iter().any(|(_, yaml)| yaml.contains(&format!("name: {}\n", object.name)))
+    };
+    let targets = targets
+        .iter()
+        .filter(|target| fixed.iter().any(|it| it.key() == target.key()) || is_in_file(target));
     let in_text = code_spans(step)
-        .flat_map(|code| code.split([' ', '/']))
+        .flat_map(|code| code.split([' ', '/', '=']))
         .flat_map(|word| fixed.iter().filter(move |object| object.name == word));
 
     let subject = targets.chain(in_text).find(|object| {

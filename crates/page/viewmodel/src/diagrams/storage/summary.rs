@@ -79,7 +79,14 @@ pub fn answer(cx: &DiagramContext<'_>, users: &Users<'_>, featured: Option<&Feat
     {
         return marked(StatusIcon::Terminating, t!("storage-view-terminating", name = key.name));
     }
-    if let Some(claim) = waits.first() {
+
+    // A claim that merely has no Pod yet must not distract from the one that the user works on.
+    let is_elsewhere = |key: &Key| {
+        cx.wanted.is_some()
+            && world.subject.key.is_some()
+            && featured != Some(&Featured::Claim(key.clone()))
+    };
+    if let Some(claim) = waits.iter().find(|key| !is_elsewhere(key)) {
         let name = &claim.name;
         let text = match all {
             1 => t!("storage-view-only-waiting", name),
@@ -98,6 +105,7 @@ pub fn answer(cx: &DiagramContext<'_>, users: &Users<'_>, featured: Option<&Feat
     }
 
     let text = match (all, kept) {
+        _ if !waits.is_empty() => t!("storage-view-some-bound", bound, all),
         (_, 0) => t!("storage-view-all-bound", all),
         _ => t!("storage-view-bound-and-unbound", bound, all, kept),
     };

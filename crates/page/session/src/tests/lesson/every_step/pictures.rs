@@ -83,10 +83,11 @@ impl StepPictures {
     }
 }
 
-/// Returns whether a drawing has the name in its text, or a name that is generated from it.
+/// Returns whether a drawing has the name, which may be shortened, or a name that is generated from it.
 fn names(scene: &Scene, name: &str) -> bool {
     let is_name = |word: &str| {
         word.strip_prefix(name).is_some_and(|rest| rest.is_empty() || rest.starts_with(['-', '…']))
     };
-    scene.texts().iter().any(|(text, _)| text.split([' ', '/', ',', ':']).any(is_name))
+    scene.names().iter().any(|drawn| drawn.whole == name)
+        || scene.texts().iter().any(|(text, _)| text.split([' ', '/', ',', ':']).any(is_name))
 }

@@ -32,16 +32,25 @@ pub fn picture(inside: &Inside<'_>, steps: Query) -> Picture {
         }
         None => through_ingress(inside).or_else(|| to_service(inside)),
     };
-    let text = match (inside.cluster.last_decided(&steps), &suggested) {
+    let service = destination.filter(|it| it.kind == "Service").map(|it| &it.key);
+    let has_url = suggested.is_some() || service.is_some();
+    let text = match (inside.cluster.last_decided(&steps), has_url) {
         (Some(_), _) if destination.is_none() => t!("path-summary-out-of-reach"),
-        (_, Some(_)) => t!("path-summary-none"),
-        (_, None) => t!("path-summary-none-unknown"),
+        (_, true) => t!("path-summary-none"),
+        (_, false) => t!("path-summary-none-unknown"),
     };
 
-    let blank = Sending::new(Sender::Terminal, "http://".into());
+    // A Service has a name even without a cluster IP, as an ExternalName Service does.
+    let blank = match service {
+        Some(Key { namespace, name }) => {
+            let sender = Sender::Temporary { namespace: namespace.clone(), node: None };
+            Sending::new(sender, format!("http://{name}"))
+        }
+        None => Sending::new(Sender::Terminal, "http://".into()),
+    };
     let sending = suggested.as_ref().map_or(&blank, |suggested| &suggested.sending);
     let mut handles = super::handles(inside, sending);
-    handles.retain(|handle| suggested.is_some() || handle.kind == HandleKind::Url);
+    handles.retain(|handle| has_url || handle.kind == HandleKind::Url);
 
     let first_hop = match &suggested {
         Some(Suggestion { ingress: Some(_), .. }) => t!("path-stop-controller"),
