@@ -84,7 +84,12 @@ pub fn ManifestPane(props: &ManifestPaneProps) -> Html {
     let revealed = use_state_eq(|| None::<Key>);
     let subject = manifest.documents.first().map(|document| document.key.clone());
     let set_revealed = revealed.setter();
-    use_effect_with(subject.clone(), move |_| set_revealed.set(None));
+    use_effect_with(subject.clone(), move |_| {
+        set_revealed.set(None);
+        if let Some(pane) = found(".manifest-pane") {
+            pane.set_scroll_top(0);
+        }
+    });
 
     let is_editing = use_state_eq(|| false);
     let set_editing = is_editing.setter();
@@ -120,6 +125,8 @@ pub fn ManifestPane(props: &ManifestPaneProps) -> Html {
             reveal(".manifest-pane", ".manifest-line.linked");
         }
         if *origin != Origin::Diagram {
+            // If not all shapes fit, the line's own one stays in view.
+            reveal(".has-manifest > .canvas", ".field-ring.linked:last-child");
             reveal(".has-manifest > .canvas", ".field-ring.linked");
         }
     });
@@ -134,6 +141,11 @@ pub fn ManifestPane(props: &ManifestPaneProps) -> Html {
     });
     let canvas = props.canvas.as_ref().and_then(NodeRef::cast::<Element>);
     let more = manifest.more;
+    // For a line, the canvas scrolls so that there is space above its shape.
+    let scrolled = match (&pointed, &canvas) {
+        (Some((Origin::Diagram, _)), Some(canvas)) => f64::from(canvas.scroll_top()),
+        _ => 0.0,
+    };
 
     html! {
         <>
@@ -148,7 +160,7 @@ pub fn ManifestPane(props: &ManifestPaneProps) -> Html {
                 }
                 <div class="preview-error" role="status">{ &manifest.preview_error }</div>
             </section>
-            { tip(&highlights) }
+            { tip(&highlights, scrolled) }
             if let Some(canvas) = canvas {
                 { create_portal(rings(&highlights), canvas) }
             }
@@ -237,13 +249,14 @@ fn rings(highlights: &Highlights<'_>) -> Html {
     }
 }
 
-fn tip(highlights: &Highlights<'_>) -> Html {
+/// Renders the field's sentence, at the bottom if it would cover a highlighted shape.
+fn tip(highlights: &Highlights<'_>, scrolled: f64) -> Html {
     let (name, about) = match (highlights.described, highlights.unwritten) {
         (Some(line), _) => (line.name.as_str(), line.about.clone()),
         (None, Some(path)) => (path, t!("web-manifest-unwritten")),
         (None, None) => return Html::default(),
     };
-    let is_covered = |Area { x, y, .. }| x < TIP_W && y < TIP_H;
+    let is_covered = |Area { x, y, .. }| x < TIP_W && y - scrolled < TIP_H;
     let is_low = highlights.shapes.iter().any(|shape| is_covered(shape.area));
 
     html! {

@@ -71,7 +71,9 @@ impl<'a> Highlights<'a> {
 
         for line in lines.iter().filter(|line| line.source.fit == Fit::Differs) {
             highlights.mismatched_lines.push(line.field.clone());
-            for field in line.fields().chain(&line.source.partners) {
+            // A `spec` stands in for a field that it lacks, and its other fields aren't at fault.
+            let ends = line.fields().chain(&line.source.partners);
+            for field in ends.filter(|field| Field::steps(&field.path).last() != Some("spec")) {
                 add_shapes(&mut highlights.mismatched_shapes, shapes, field);
             }
         }
@@ -117,7 +119,13 @@ impl<'a> Highlights<'a> {
             let object = Field::new(&other.object, "");
             let has_line = own.iter().any(|line| object.contains(&line.field));
             if !is_drawn && !has_line {
-                add_shapes(&mut self.shapes, shapes, &Field::new(&other.object, NAME));
+                let whole = Field::new(&other.object, NAME);
+                add_shapes(&mut self.shapes, shapes, &whole);
+                if own.iter().any(|line| {
+                    line.source.fit == Fit::Differs && line.source.partners.contains(other)
+                }) {
+                    add_shapes(&mut self.mismatched_shapes, shapes, &whole);
+                }
             }
         }
     }
@@ -289,10 +297,14 @@ mod tests {
     }
 
     #[test]
-    fn a_mismatch_is_marked_at_both_ends_without_pointing() {
+    fn a_mismatch_is_marked_at_both_ends() {
         let (manifest, shapes) = example(Fit::Differs);
         let highlights = Highlights::of(&manifest, &shapes, None);
         assert_eq!(indexes(&highlights.mismatched_shapes), [0, 2]);
         assert_eq!(highlights.editor_marks(&manifest), ",mismatched,");
+
+        let pointed = (Origin::Pane, field(SELECTOR));
+        let highlights = Highlights::of(&manifest, &shapes, Some(&pointed));
+        assert_eq!(indexes(&highlights.mismatched_shapes), [0, 2, 4]);
     }
 }

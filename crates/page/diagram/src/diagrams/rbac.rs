@@ -194,8 +194,8 @@ fn draw_binding(scene: &mut Scene, row: &Rc<Item>, area: Area) {
         }
 
         // The role goes after the subject if it fits there, and otherwise above it.
-        painter.shows(inner, &subject_path(row));
-        painter.shows(inner, "roleRef");
+        painter.shows(area, &subject_path(row));
+        painter.shows(area, "roleRef");
         let both = format!("{} → {}", grant.subject, grant.role);
         let has_both = area.w >= 200.0 && width_of(&both, T13.bold()) + 56.0 <= inner.w;
         let name = if has_both { &both } else { &grant.subject };

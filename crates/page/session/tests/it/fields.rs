@@ -46,7 +46,8 @@ fn check(name: &str, wanted: &[&str]) {
     for (key, paths) in paths {
         let (kind, rest) = key.split_once('/').unwrap();
         let (namespace, name) = rest.split_once('/').unwrap_or(("default", rest));
-        let info = api::KINDS.iter().find(|info| info.singular == kind).expect(&key);
+        let versions = api::KINDS.iter().filter(|info| info.singular == kind);
+        let info = versions.max_by_key(|info| info.version).expect(&key);
         // A diagram also draws what is missing.
         let (_, json) = page.run(&format!("kubectl get {kind} {name} -n {namespace} -o json"));
         let object = serde_json::from_str(&json).unwrap_or_default();
