@@ -208,13 +208,7 @@ impl Run {
     /// IDs of the terminal commands that remain on the previous branch.
     pub fn fork(&mut self, of: BranchId, name: &str) -> Vec<u32> {
         let Some(suspended) = self.suspended.take() else { return Vec::new() };
-
-        // New commands may take the log positions of an earlier release's, but not their behavior.
-        let mut compat = self.cluster.config().compat;
-        if compat.typed_commands > self.cluster.log().len() {
-            compat.typed_commands = self.cluster.log().len();
-            self.cluster.set_compat(compat);
-        }
+        self.end_early_commands();
 
         let branch_state = self
             .branch_state(of)
@@ -233,6 +227,16 @@ impl Run {
         self.running_commands = kept;
         self.background_commands.retain(|session, _| keeps_running(session));
         lines(ended)
+    }
+
+    /// Gives the displayed cluster's next commands the current behavior. In the past, they would
+    /// otherwise count as the commands of an earlier release that had their log positions.
+    pub(crate) fn end_early_commands(&mut self) {
+        let mut compat = self.cluster.config().compat;
+        if compat.typed_commands > self.cluster.log().len() {
+            compat.typed_commands = self.cluster.log().len();
+            self.cluster.set_compat(compat);
+        }
     }
 
     /// Starts a branch at the live cluster's time, for a [`SecondCluster`] to run.

@@ -142,12 +142,13 @@ impl Host {
             return false;
         };
 
-        let (Some(run), Some(history_view)) = (&self.run, self.state.displayed.past()) else {
+        let (Some(run), Some(history_view)) = (&mut self.run, self.state.displayed.past()) else {
             return false;
         };
         let (kept, of) = (run.cluster.clone(), history_view.of);
         if !matches!(input, Input::Fault(_)) {
             let (message_count, actions) = (self.out.len(), run.branch_state.actions.len());
+            run.end_early_commands();
             self.act(command.clone());
             let wrote = self.run_to_exit(&kept);
             let Some(run) = &mut self.run else { return false };

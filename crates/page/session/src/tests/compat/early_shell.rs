@@ -77,7 +77,7 @@ fn a_command_after_a_rewind_gets_the_current_shell() {
     let mut page = open(saved_lesson().to_fragment());
     page.send(Command::Time(TimeCommand::Go { branch: None, at: 63_000_000 }));
     page.pass(500.0);
-    page.finish("touch a; yes | rm -i a");
+    page.finish("touch a; yes | rm -i a && kubectl create configmap new");
     assert_eq!(page.code, Some(0));
 
     page.send(Command::Time(TimeCommand::Keep));
