@@ -9,6 +9,8 @@ const SUFFIX_LEN: usize = 5;
 const HASH_LEN_MIN: usize = 8;
 /// Fewer letters of a word say nothing.
 const LETTERS_MIN: usize = 3;
+/// A shorter end of a name, such as `v1`, doesn't say what the object is.
+const COMPONENT_LEN_MIN: usize = 6;
 
 /// A name, divided into the part that a person chose and the part that Kubernetes added.
 pub struct Parts<'a> {
@@ -78,6 +80,13 @@ impl<'a> Parts<'a> {
         starts.extend(breaks().map(|at| at + 1).filter(|start| *start <= core.start));
         let mut ends = vec![stem.len()];
         ends.extend(breaks().rev().filter(|end| *end >= core.end));
+
+        // With nothing to compare it to, a long name is most likely Helm's RELEASE-CHART-COMPONENT.
+        if starts.len() == 1 && ends.len() == 1 && breaks().count() >= 2 && !stem.contains('.') {
+            starts.extend(
+                breaks().map(|at| at + 1).filter(|start| start + COMPONENT_LEN_MIN <= stem.len()),
+            );
+        }
 
         let mut words: Vec<String> = generated_host_forms(stem).collect();
         for end in ends {

@@ -122,6 +122,12 @@ mod tests {
     }
 
     #[test]
+    fn a_long_name_by_itself_keeps_its_component() {
+        check("monitoring-zabbix-server-0", 12, "…server-0");
+        check("wordpress-deployment", 10, "wordpress…");
+    }
+
+    #[test]
     fn a_replica_keeps_its_ordinal() {
         check("elasticsearch-0 elasticsearch-1", 9, "elastic…0 elastic…1");
     }

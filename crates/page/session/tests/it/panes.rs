@@ -79,6 +79,7 @@ pub fn shared_labels(view: View, scene: &Scene) -> Vec<String> {
             let (Some(item), Shape::Text { runs, .. }) = (&figure.item, shape) else { continue };
             let cut = runs.iter().map(|run| &run.text).filter(|text| text.contains('…'));
             let own = cut.filter(|text| text.split('…').all(|part| item.name.contains(part)));
+            let own = own.filter(|text| names.iter().all(|name| name.shown != **text));
             labels.extend(own.map(|text| (text, item)));
         }
     }
