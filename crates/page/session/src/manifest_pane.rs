@@ -11,7 +11,8 @@ use diagnosis::FieldRef;
 use editor::{Authored, Listing, ListingSource, Pair};
 use i18n::t;
 use protocol::{
-    Key, Manifest, ManifestDocument, ManifestLine, ManifestQuery, Message, View, YamlToken,
+    Item, Key, Manifest, ManifestDocument, ManifestLine, ManifestQuery, Message, Model, View,
+    YamlToken,
 };
 
 use crate::host::Host;
@@ -96,10 +97,10 @@ impl ManifestPane {
         let cluster = &run.cluster;
         let mut manifest = Manifest { query: self.query.clone(), ..Manifest::default() };
 
-        let (shown, items) = run.views.drawn(view).unwrap_or_default();
-        let mut drawn_keys: Vec<&str> = items.into_iter().map(|key| object_of(key)).collect();
+        let mut drawn_keys: Vec<&str> =
+            run.views.drawn(view).map(|item| object_of(&item.key)).collect();
         drawn_keys.dedup();
-        let Some(subject) = self.subject(run, view, shown, &drawn_keys) else { return manifest };
+        let Some(subject) = self.subject(run, view, &drawn_keys) else { return manifest };
         let drawn: Vec<Object> = drawn_keys
             .iter()
             .filter_map(|key| place(run, key)?.get(cluster))
@@ -144,13 +145,7 @@ impl ManifestPane {
     }
 
     /// Chooses the object whose whole manifest is shown.
-    fn subject(
-        &self,
-        run: &Run,
-        view: View,
-        shown: Option<Key>,
-        drawn: &[&str],
-    ) -> Option<FieldRef> {
+    fn subject(&self, run: &Run, view: View, drawn: &[&str]) -> Option<FieldRef> {
         let if_drawn = |key: &Key| drawn.iter().copied().find(|drawn| *drawn == object_of(key));
         let exists = |key: &&str| place(run, key).is_some_and(|it| it.get(&run.cluster).is_some());
         let selected = self.query.selected.as_ref().and_then(if_drawn).filter(exists);
@@ -162,10 +157,13 @@ impl ManifestPane {
             _ => &[],
         };
         let subject = run.views.subject().map(Key::as_str);
-        let mut candidates = subject.into_iter().chain(drawn.iter().copied());
+        let blamed =
+            if self.query.hides_causes { None } else { run.views.drawn(view).find_map(blamed) };
+        let mut candidates = subject.into_iter().chain(blamed).chain(drawn.iter().copied());
         let featured = candidates
             .find(|key| explained.iter().any(|kind| key.starts_with(kind)) && exists(key));
 
+        let shown = run.views.shown(view);
         [selected, featured, shown.as_deref(), subject].into_iter().find_map(|key| place(run, key?))
     }
 }
@@ -313,6 +311,18 @@ fn describe(lines: &[editor::Line], place: &FieldRef) -> Vec<ManifestLine> {
         shown.insert(first.len(), ManifestLine { tokens, ..ManifestLine::default() });
     }
     shown
+}
+
+/// Returns the binding or policy that denies the request in a diagram's summary, if this item shows it.
+fn blamed(item: &Item) -> Option<&str> {
+    match &item.model {
+        Model::AccessTable(table) => Some(&table.denied.as_ref()?.0),
+        Model::Connection(connection) => {
+            let direction = connection.checks.iter().position(|check| check.denied)?;
+            Some(&connection.rules.get(direction)?.first()?.object)
+        }
+        _ => None,
+    }
 }
 
 /// Removes the suffix that tells apart several items of one object.

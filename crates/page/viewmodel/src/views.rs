@@ -327,10 +327,10 @@ impl Views {
         open.canvas.focus().cloned().or_else(|| key_of_subject(open.wanted.as_ref()?))
     }
 
-    /// Returns [`Views::shown`] and the keys of all items, if the diagram is open.
-    pub fn drawn(&self, view: View) -> Option<(Option<protocol::Key>, Vec<&protocol::Key>)> {
-        let open = self.open.iter().find(|open| open.entry.view == view)?;
-        Some((self.shown(view), open.canvas.keys().collect()))
+    /// Iterates over the items of an open diagram, in the order of their keys.
+    pub fn drawn(&self, view: View) -> impl Iterator<Item = &protocol::Item> {
+        let open = self.open.iter().filter(move |open| open.entry.view == view);
+        open.flat_map(|open| open.canvas.items())
     }
 
     /// Returns the object that one of the URLs or hosts is meant for, from a client in `namespace`.

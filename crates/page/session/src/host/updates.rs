@@ -63,10 +63,13 @@ impl Host {
             self.send_files();
         }
 
-        // The manifest follows the frame, which decides what the diagram is about.
+        // The manifest follows the frame, which decides what is drawn.
+        let can_draw = !self.frames.is_in_flight();
         let was_requested = self.frames.is_requested();
         self.frame(wall);
-        self.send_manifest(wall, was_requested && !self.frames.is_requested());
+        if can_draw {
+            self.send_manifest(wall, was_requested);
+        }
         if is_throttled {
             self.frames.throttle(wall, clock());
         }

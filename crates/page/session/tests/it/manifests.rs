@@ -179,11 +179,11 @@ fn a_copied_manifest_applies_unchanged() {
         ("job", "Job"),
         ("cronjob", "CronJob"),
         ("namespace", "Namespace"),
-        ("reach", "NetworkPolicy"),
-        ("rights", "RoleBinding"),
+        ("reach", "NetworkPolicy web-out"),
+        ("rights", "RoleBinding ann-edits"),
     ];
 
-    for (example, kind) in examples {
+    for (example, title) in examples {
         let mut page = Page::example(example);
         let documents = open(&mut page).documents;
         if std::env::var_os("MANIFESTS").is_some() {
@@ -191,7 +191,7 @@ fn a_copied_manifest_applies_unchanged() {
                 .iter()
                 .for_each(|it| println!("== {example}: {}{}", it.title, print(&it.lines)));
         }
-        assert!(documents[0].title.contains(kind), "{example}: {}", documents[0].title);
+        assert!(documents[0].title.starts_with(title), "{example}: {}", documents[0].title);
         check_copy(&mut page, &documents[0].key);
 
         // Unlike the subject, a Pod has usually not been applied.
