@@ -53,6 +53,8 @@ pub struct Header<'a> {
     pub progress: Option<(u32, u32)>,
     /// The card's outline.
     pub look: Look,
+    /// Whether the name opens the choice of subjects. Otherwise the toolbar has it.
+    pub offers_choices: bool,
 }
 
 /// A control with its label. The label may be empty.
@@ -142,6 +144,7 @@ impl<'a> Header<'a> {
             status_path: "",
             progress: None,
             look: Look::Normal,
+            offers_choices: true,
         }
     }
 
@@ -174,7 +177,7 @@ impl<'a> Header<'a> {
         let rows_h = rows.len() as f64 * (FIELD_H + 6.0);
         let card = Area { h: arrangement.title_h + rows_h + rows_h.min(4.0), ..area };
 
-        let has_choices = board.choices.len() > 1;
+        let has_choices = self.offers_choices && board.choices.len() > 1;
         let mut name = Area::default();
         scene.cover([card.x, card.y, card.w, card.h]);
         scene.object(self.item, card, PANEL_RADIUS, &mut |painter, card| {

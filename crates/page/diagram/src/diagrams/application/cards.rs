@@ -117,10 +117,18 @@ impl<'a> CardView<'a> {
         if is_gateway_api { "k-gateway" } else { glyph_of(self.item.kind) }
     }
 
-    /// Returns the width at which the card shows its whole name, within reason.
+    /// Returns the width at which the card shows all names whole, within reason.
     pub fn named_w(&self) -> f64 {
         const W_MAX: f64 = 380.0;
-        (width_of(&self.item.name, NAME) + 44.0).min(W_MAX)
+        self.content_w().min(W_MAX)
+    }
+
+    fn content_w(&self) -> f64 {
+        let chips = self.chips.iter().map(|chip| width_of(&chip.name, T12) + 48.0);
+        let bands = self.services.iter().map(|service| {
+            width_of(self.band_name(service), T12) + width_of(&port(service), T12) + 46.0
+        });
+        chips.chain(bands).fold(width_of(&self.item.name, NAME) + 42.0, f64::max)
     }
 
     fn pod_count(&self) -> usize {
@@ -189,12 +197,7 @@ pub fn measure(body: Body<'_>, here: &str, level: Level) -> (f64, f64, f64) {
             )
         }
         Role::Workload => {
-            let chips = view.chips.iter().map(|chip| width_of(&chip.name, T12) + 48.0);
-            let bands = view.services.iter().map(|service| {
-                width_of(view.band_name(service), T12) + width_of(&port(service), T12) + 46.0
-            });
-            let w = chips.chain(bands).fold(width_of(name, NAME) + 42.0, f64::max);
-
+            let w = view.content_w();
             let top = BAND * view.services.len().min(ROWS_MAX) as f64;
             let chips_h = BAND * view.chips.len().min(ROWS_MAX) as f64;
             let anchor = if top > 0.0 { top + 13.0 } else { 24.0 };

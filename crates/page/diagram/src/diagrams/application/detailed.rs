@@ -61,7 +61,8 @@ fn draw_cards<'a>(
     }
 
     let overview = Overview::of(board, namespace, wires)?;
-    let header = Header::new(namespace, "Namespace");
+    // The filter stays in the toolbar at every level.
+    let header = Header { offers_choices: false, ..Header::new(namespace, "Namespace") };
     let area = Area::inside_margins(size);
     let has_calls =
         wires.iter().any(|wire| matches!(wire.kind, WireKind::Request | WireKind::Backend));
