@@ -108,16 +108,17 @@ fn check_pod(picture: &mut Picture<'_>, item: &Item, pod: &ApiObject, texts: &[S
     };
     picture.expect(is_true_mark, || error(&format!("the icon {mark:?}")));
 
-    for text in texts {
-        let known = POD_STATUSES.iter().find(|(word, _)| word == text);
-        let is_true = match (text.as_str(), known) {
+    // A Pod's version can share a line with its status.
+    for text in texts.iter().flat_map(|text| text.split(" · ")) {
+        let known = POD_STATUSES.iter().find(|(word, _)| *word == text);
+        let is_true = match (text, known) {
             ("Ready", _) => is_ready,
             // kubectl prints Completed for a finished Pod that a finalizer holds.
             ("Terminating", _) => pod.is_terminating(),
             ("Not ready", _) => !is_ready,
             ("Running, not ready", _) => !is_ready && status == "Running",
             (_, Some((_, statuses))) => statuses.contains(&status.as_str()),
-            (_, None) if text.starts_with("Init:") && !text.contains('…') => *text == status,
+            (_, None) if text.starts_with("Init:") && !text.contains('…') => text == status,
             (_, None) => continue,
         };
         picture.expect(is_true, || error(text));
