@@ -51,6 +51,11 @@ impl<'a> Parts<'a> {
         Parts { whole, stem, has_random_tail: !tail.is_empty() && !is_number(last), tail }
     }
 
+    /// Returns the end that tells the name from others with its stem, such as `x7k2p` or `0`.
+    pub fn id(&self) -> &str {
+        self.tail.trim_start_matches(['-', '…'])
+    }
+
     /// Returns where the longest prefix that the stem shares with another one ends, and where the
     /// longest shared suffix starts. The two can overlap.
     pub fn core(&self, others: &mut dyn Iterator<Item = &str>) -> Range<usize> {

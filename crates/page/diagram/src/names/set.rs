@@ -36,6 +36,9 @@ struct NameSet<'a> {
     stems: BTreeSet<&'a str>,
     /// The name that each label stands for.
     owners: BTreeMap<String, &'a str>,
+    /// How the labels of similar names in equal room start. Replicas then look alike, and hundreds of
+    /// them need only one search.
+    starts: BTreeMap<(Option<Kind>, &'a str, usize), String>,
 }
 
 impl<'a> NameSet<'a> {
@@ -51,23 +54,40 @@ impl<'a> NameSet<'a> {
         set
     }
 
-    fn shorten(&self, name: &Name<'a>) -> String {
+    fn shorten(&mut self, name: &Name<'a>) -> String {
         let parts = Parts::of(name.whole);
+        // No form is longer than the start of the name that fits, so a long name costs no more.
+        let lengths: Vec<usize> = name.whole.char_indices().map(|(at, _)| at).collect();
+        let length_max = lengths.partition_point(|length| (name.fits)(&name.whole[..*length]));
+
+        let siblings =
+            (name.kind, name.whole.strip_suffix(parts.id()).unwrap_or(name.whole), length_max);
+        let like_sibling = self.starts.get(&siblings).map(|start| [start, parts.id()].concat());
+        if let Some(label) = like_sibling.filter(|label| self.is_usable(name, label)) {
+            return label;
+        }
+
+        let label = self.best_label(name, &parts, length_max);
+        if let Some(start) = label.strip_suffix(parts.id()) {
+            self.starts.insert(siblings, start.into());
+        }
+        label
+    }
+
+    fn is_usable(&self, name: &Name<'a>, label: &str) -> bool {
+        (name.fits)(label) && self.owners.get(label).is_none_or(|owner| *owner == name.whole)
+    }
+
+    fn best_label(&self, name: &Name<'a>, parts: &Parts<'a>, length_max: usize) -> String {
         let is_alone = self.families[&(name.kind, parts.stem)].len() == 1;
         let core = parts.core(&mut self.stems.iter().copied());
 
-        let is_usable = |label: &String| {
-            (name.fits)(label) && self.owners.get(label).is_none_or(|owner| *owner == name.whole)
-        };
+        let is_usable = |label: &String| self.is_usable(name, label);
         let is_ambiguous = |form: &Form<'_>| {
             let mut families = self.families.keys();
             families
                 .any(|(kind, stem)| *kind == name.kind && *stem != parts.stem && form.matches(stem))
         };
-
-        // No form is longer than the start of the name that fits, so a long name costs no more.
-        let lengths: Vec<usize> = name.whole.char_indices().map(|(at, _)| at).collect();
-        let length_max = lengths.partition_point(|length| (name.fits)(&name.whole[..*length]));
 
         let mut ambiguous = None;
         for form in parts.forms(core, is_alone, length_max) {
