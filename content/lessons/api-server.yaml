@@ -335,6 +335,7 @@ steps:
     - A successful write means only that the desired state was accepted and stored.
     - The API server doesn't check the references in a Pod template.
 - name: repair
+  view: {diagram: deployment, focus: deployment/web}
   hideDiagnosis: true
   text: |
     # Diagnose: a rollout with no Pods

@@ -71,6 +71,7 @@ files:
                 command: [sh, "echo Removed expired sessions"]
 steps:
 - name: now
+  view: {diagram: cronjob, focus: cronjob/report}
   text: |
     # Jobs on a schedule
 

@@ -349,6 +349,7 @@ steps:
   - {after: 90s, text: "Apply `payments.yaml`, then read the ANSWER SECTION of the `dig` output."}
   solution: [kubectl apply -f payments.yaml]
 - name: policy
+  view: {diagram: deployment, focus: deployment/reports}
   hideDiagnosis: true
   text: |
     # Diagnose one Pod's lookups

@@ -430,6 +430,7 @@ steps:
   accepted:
   - {change: change action 2 monitor, reason: The text doesn't name the RoleBinding.}
 - name: diagnose
+  view: {diagram: rights, focus: serviceaccount/dev/ci}
   hideDiagnosis: true
   text: |
     # Diagnose a Forbidden error
@@ -507,6 +508,7 @@ steps:
   accepted:
   - {change: "* ServiceAccount/ci*", reason: "The task is about the Role and the RoleBinding, which work without the object."}
 - name: audit
+  view: {diagram: rights, focus: rolebinding/prod/bob-view}
   hideDiagnosis: true
   text: |
     # Revoke a permission

@@ -456,6 +456,7 @@ steps:
     - The blue Pods are still ready, so new connections reach them within seconds.
     - The Service would still select green, and would have no endpoints.
 - name: canary
+  view: {diagram: service, focus: service/cart}
   text: |
     # Your turn: a canary
 

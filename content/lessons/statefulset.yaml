@@ -358,6 +358,7 @@ steps:
     - The Pods keep their stable names and storage, but scaling is no longer ordered.
     - Zero is already the default, and each Pod still has to be ready.
 - name: keep
+  view: {diagram: storage, focus: persistentvolumeclaim/data-db-1}
   text: |
     # Your turn: shut down without losing data
 

@@ -164,7 +164,7 @@ steps:
   - {change: "change action 1 rsa:2048", reason: The text asks for no particular key size.}
   - {change: change action 1 /CN=webhook, reason: The API server ignores the common name and reads subjectAltName.}
 - name: register
-  view: {diagram: cluster}
+  view: {diagram: inside-apiserver}
   file: validating.yaml
   text: |
     # Register it
@@ -199,7 +199,7 @@ steps:
   solution:
   - sed "s|CA_BUNDLE|$(base64 -w0 tls.crt)|" validating.yaml | kubectl apply -f -
 - name: validate
-  view: {diagram: cluster}
+  view: {diagram: inside-apiserver}
   file: webhook.js
   text: |
     # Your turn: reject unpinned images
@@ -249,7 +249,7 @@ steps:
       sed -i 's/^function validate.*/&\n  for (const { image } of [...pod.spec.containers, ...pod.spec.initContainers]) if (!isPinned(image)) return { allowed: false, status: { message: image } };/' webhook.js && kubectl apply -k .
     hint: Your code throws
 - name: mutate
-  view: {diagram: cluster}
+  view: {diagram: inside-apiserver}
   file: webhook.js
   text: |
     # Your turn: add a label
@@ -293,7 +293,7 @@ steps:
       sed -i "s|patch = \[\]|patch = [{ op: 'add', path: '/metadata/labels', value: { team: 'shop' } }]|" webhook.js && kubectl apply -k . && sed "s|CA_BUNDLE|$(base64 -w0 tls.crt)|" mutating.yaml | kubectl apply -f -
     hint: Your patch replaces
 - name: outage
-  view: {diagram: cluster}
+  view: {diagram: inside-apiserver}
   file: ""
   text: |
     # Break it on purpose
