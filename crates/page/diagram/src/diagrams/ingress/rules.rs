@@ -38,8 +38,9 @@ fn rows_fitting(h: f64) -> usize {
 
 /// Returns the height that the card takes of `room`, or more if it has to.
 pub fn height(board: &Board, ingress: &Item, room: f64) -> f64 {
-    let kinds = [Kind::Rule, Kind::Cell, Kind::More];
-    let rows: usize = kinds.iter().map(|kind| board.capacity(Some(&ingress.key), *kind)).sum();
+    let count = |kind| board.capacity(Some(&ingress.key), kind);
+    // The fallback and the "+N more" button have one row each.
+    let rows = count(Kind::Rule) + count(Kind::Cell).min(1) + count(Kind::More).min(1);
     TITLE_H + rows.min(rows_fitting(room).max(2)) as f64 * ROW_H + BOTTOM_H
 }
 
