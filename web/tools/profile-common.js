@@ -83,8 +83,19 @@ function late(name) {
 function handleMessage(message) {
   Object.assign(latest, message, message.Time, message.Files, message.Scene);
   if (message.Ready) delete latest.Status;
+  if (message.Ready?.scene) showSubject({ key: message.Ready.show?.focus, is_request: false });
+  if (message.Subject) showSubject(message.Subject);
   for (const { ops } of message.Frame?.views ?? []) handles.push(...ops.flatMap((/** @type {any} */ op) => op.Upsert?.handles ?? []));
   if (message.Files?.Load !== undefined) restoreFiles(message.Files.Load);
+}
+
+/**
+ * Subscribes to the run's first diagram with a subject, as the page does after a step or a command.
+ * @param {{ key?: string, is_request: boolean }} subject
+ */
+function showSubject(subject) {
+  const views = [subscription("Cluster"), latest.Ready.show].filter(Boolean);
+  worker.send({ Subscribe: views.map((view) => ({ ...view, subject })) });
 }
 
 /** @param {number} runNumber */
@@ -130,6 +141,8 @@ function saveAndReload() {
 function useDefaultCluster() {
   openInNewWorker("Default");
   for (const view of VIEWS) sendAndWait({ Subscribe: [subscription(view)] });
+  const subject = { key: "service/default/web", is_request: false };
+  for (const view of VIEWS) sendAndWait({ Subscribe: [{ ...subscription(view), subject }] });
   for (const [id, line] of COMMANDS.entries()) sendAndWait({ Terminal: { Run: { id, line } } });
   sendAndWait({ Terminal: { Complete: { id: 0, line: "kubectl get po" } } });
   sendAndWait({ Editor: { number: 1, ask: { Check: { text: MANIFEST } } } });
