@@ -82,7 +82,10 @@ function late(name) {
  */
 function handleMessage(message) {
   Object.assign(latest, message, message.Time, message.Files, message.Scene);
-  if (message.Ready) delete latest.Status;
+  if (message.Ready) {
+    delete latest.Status;
+    delete latest.Subject;
+  }
   if (message.Ready?.scene) showSubject({ key: message.Ready.show?.focus, is_request: false });
   if (message.Subject) showSubject(message.Subject);
   for (const { ops } of message.Frame?.views ?? []) handles.push(...ops.flatMap((/** @type {any} */ op) => op.Upsert?.handles ?? []));
