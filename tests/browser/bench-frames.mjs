@@ -9,7 +9,7 @@ export const LOOK_MS = 10_000;
 export const WAIT_MS_MAX = 5 * 60 * 1000;
 
 /** Measures the frame rate during a rolling restart of 1,000 Pods. `prepare` gets the page first. */
-export async function rolloutFrameRate(url, slowdown, prepare = async (_page) => {}) {
+export async function rolloutFrameRate(url, slowdown, prepare = async () => {}) {
   try {
     const { page } = await filled(url, 20, 1000);
     await prepare(page);

@@ -226,7 +226,7 @@ impl Course {
         let style =
             size.ink(color).anchor(if self.is_vertical { Anchor::Left } else { Anchor::Center });
         let words = item.label.splitn(if area.h >= 30.0 { 2 } else { 1 }, ' ');
-        let lines: Vec<Line> = words.map(|word| (word.into(), style.clone())).collect();
+        let lines: Vec<Line> = words.map(|word| (word.into(), style)).collect();
         draw_lines(painter, area, &lines);
     }
 
@@ -454,7 +454,7 @@ fn change_lines(changes: &[String], space: Area) -> Vec<Line> {
         let wrapped = wrap(change, space.w, T12.bold().ink(Ink::Accent), 2);
         let left = changes.len() - index;
         if lines.len() + wrapped.len() + usize::from(left > 1) > lines_max {
-            lines.push((t!("drawing-apiserver-more", count = left), T12.quiet().into()));
+            lines.push((t!("drawing-apiserver-more", count = left), T12.quiet()));
             break;
         }
         lines.extend(wrapped);

@@ -258,14 +258,14 @@ fn draw_zone(painter: &mut Painter, area: Area, item: &Item, counts: Targets) {
     let color = if is_complete { Ink::Ready } else { Ink::Warning };
     let mut lines = vec![([item.label.as_str(), suffix], T12.bold().centered().to_owned())];
     lines.push(match counts.targets {
-        0 => ([item.state.word.as_str(), ""], T12.quiet().centered().into()),
+        0 => ([item.state.word.as_str(), ""], T12.quiet().centered()),
         _ => (
             [&ratio, ""],
             fitting_style(&ratio, area.w - 4.0, &[T15.bold(), T12.bold()]).centered().ink(color),
         ),
     });
     if counts.off > 0 && area.h >= 42.0 {
-        lines.push(([&off, ""], T12.centered().ink(Ink::Failed).into()));
+        lines.push(([&off, ""], T12.centered().ink(Ink::Failed)));
     }
 
     let rows = area.centered(area.w, 19.0 * lines.len() as f64).rows(&vec![1.0; lines.len()], 0.0);

@@ -81,7 +81,7 @@ impl<'a> Walk<'a> {
             }
             None => {
                 self.fail_ahead(t!("path-cause-no-name", name));
-                self.absent(&name, t!("path-stop-no-address"));
+                self.absent(name, t!("path-stop-no-address"));
             }
         }
     }
