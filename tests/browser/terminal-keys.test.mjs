@@ -61,6 +61,38 @@ test("with a keyboard", async (t) => {
     await keyboard.press("Control+c");
   });
 
+  await t.test("keys after Tab wait for its completion, and don't follow a click elsewhere", async () => {
+    // Types past a Tab that the worker doesn't receive until the returned function is called.
+    const typeAhead = async () => {
+      const resume = await page.evaluateHandle(() => {
+        const { postMessage } = Worker.prototype;
+        /** @type {[Worker, unknown][]} */
+        const held = [];
+        Worker.prototype.postMessage = function (command) { held.push([this, command]); };
+        return () => {
+          Worker.prototype.postMessage = postMessage;
+          for (const [worker, command] of held) worker.postMessage(command);
+        };
+      });
+      await keyboard.type("kubectl versi");
+      await keyboard.press("Tab");
+      await keyboard.type("-h");
+      return () => resume.evaluate((resume) => resume());
+    };
+
+    await (await typeAhead())();
+    await promptHas(page, "kubectl version -h");
+    await keyboard.press("Control+c");
+
+    const resume = await typeAhead();
+    await page.locator(".lens.open").first().click();
+    await resume();
+    await promptHas(page, "kubectl version ");
+    await page.locator("#command").click();
+    assert.equal(await page.locator("#command").inputValue(), "kubectl version ");
+    await keyboard.press("Control+c");
+  });
+
   await t.test("history expansion knows only this run, and leaves answers alone", async () => {
     await keyboard.type("echo got !$\n!1 four\n true\nhistory | tail -3\n");
     await printed(page, "2 echo got two-three 3 echo one two-three four");

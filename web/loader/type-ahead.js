@@ -1,5 +1,5 @@
 // @ts-check
-// Keeps the keys that are typed while an editor opens or exits, and presses them again where they belong.
+// Keeps the keys that are typed while an editor opens or exits, or while Tab completes, and presses them again where they belong.
 //
 // A real terminal buffers input for whichever program reads it next. Here, the prompt takes commands while others run, and the
 // editor's script may not have loaded yet. This file is part of the start script for that reason.
@@ -9,7 +9,7 @@ const EDITOR_COMMAND = /(^|[;&|])\s*(sudo\s+|\w+=\S*\s+)*(n?vim?|view|nano|(k|ku
 
 /**
  * What the keys wait for: a command that may open an editor, the editor of a file, the command whose editor has exited,
- * or the completions for a Tab among them.
+ * or the completions for a Tab.
  * @typedef {{phase: "command" | "editor" | "exit" | "completion", command?: number, path?: string}} Wait
  * @typedef {{init: KeyboardEventInit, pasted?: string}} KeptKey
  */
@@ -80,13 +80,13 @@ export class TypeAhead {
     worker.postMessage = (/** @type {any} */ command, /** @type {any} */ options) => {
       const { id, line, text = "" } = command.Terminal?.Run ?? command.Terminal?.Input ?? {};
       if (EDITOR_COMMAND.test(line ?? text) && isAtPrompt()) this.wait = { phase: "command", command: id };
-      if (this.isReplaying && (command.Terminal?.Complete ?? command.Terminal?.CompleteInput)) this.wait ??= { phase: "completion" };
+      if (isAtPrompt() && (command.Terminal?.Complete ?? command.Terminal?.CompleteInput)) this.wait ??= { phase: "completion" };
       Worker.prototype.postMessage.call(worker, command, options);
     };
 
     worker.addEventListener("message", ({ data }) => {
       const { Edit: edit, Printed: printed } = data?.Terminal ?? {};
-      if (data?.Ready) this.reset();
+      if (data?.Ready ?? data?.Crashed) this.reset();
       if (data?.Terminal?.Completions && this.wait?.phase === "completion") this.release();
       if (edit?.program && (this.awaitsFocus || this.wait || isAtPrompt())) {
         this.wait = { phase: "editor", command: edit.program.command, path: edit.name };
@@ -154,6 +154,12 @@ export class TypeAhead {
 
     this.isReplaying = true;
     while (this.keys.length > 0 && !this.mustWait(this.keys[0].init.key)) {
+      // After a click elsewhere, the remaining keys would reach the wrong place, or a file without the keys before them.
+      if (!document.activeElement?.matches("body, .terminal *, .editor *")) {
+        this.reset();
+        break;
+      }
+
       const [{ init, pasted }] = this.keys;
       const target = document.activeElement?.shadowRoot?.activeElement ?? document.activeElement;
       const isUnhandled = target?.dispatchEvent(new KeyboardEvent("keydown", { ...init, bubbles: true, cancelable: true, composed: true }));
