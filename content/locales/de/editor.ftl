@@ -4,6 +4,7 @@ completion-template = Vorlage
 completion-required = { $schema }, erforderlich
 live-diff-new-object = noch nicht im Cluster
 live-diff-missing = nicht im Cluster
+live-diff-secret-value = im Cluster steht ein anderer Wert
 live-diff-value = im Cluster: { $value }
 live-diff-more-items =
     { $count ->

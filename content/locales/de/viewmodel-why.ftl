@@ -110,4 +110,5 @@ why-deleting = Das Objekt wird gerade gelöscht.
 why-config-restart = Pods neu starten
 why-config-stale = Die Daten wurden nach dem Start von { $pod } geändert, also haben seine Umgebungsvariablen noch die alten Werte.
 why-config-unused = Kein Pod nutzt diese Daten in Umgebungsvariablen.
+why-config-not-started = Pod { $pod } verweist auf diese Daten, aber nicht alle seine Container sind gestartet.
 why-config-current = Alle Pods, die diese Daten in Umgebungsvariablen nutzen, haben die aktuellen Werte.

@@ -4,6 +4,7 @@ completion-template = template
 completion-required = { $schema }, required
 live-diff-new-object = not in the cluster yet
 live-diff-missing = not in the cluster
+live-diff-secret-value = the cluster has a different value
 live-diff-value = in the cluster: { $value }
 live-diff-more-items =
     { $count ->

@@ -110,4 +110,5 @@ why-deleting = The object is being deleted.
 why-config-restart = Restart the Pods
 why-config-stale = The data changed after { $pod } started, so that Pod's environment variables still have the old values.
 why-config-unused = No Pod uses this data in environment variables.
+why-config-not-started = Pod { $pod } refers to this data, but its containers haven't all started.
 why-config-current = All Pods that use this data in environment variables have the current values.

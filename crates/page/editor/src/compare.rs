@@ -73,6 +73,13 @@ fn differences(document: &Document, cluster: &Cluster) -> Vec<(String, String)> 
 
     let mut found = Vec::new();
     differ(&manifest, &live, String::new(), &mut found);
+
+    // The editor shows its notes unasked, so they must not quote a Secret.
+    for (_, note) in &mut found {
+        if info.kind == "Secret" && note != t!("live-diff-missing") {
+            *note = t!("live-diff-secret-value").into();
+        }
+    }
     found
 }
 
@@ -164,7 +171,7 @@ mod tests {
     #[test]
     fn string_data_is_compared_with_the_stored_data() {
         check(SECRET, &[]);
-        check(&SECRET.replace("ann", "ben"), &["6 in the cluster: ann"]);
+        check(&SECRET.replace("ann", "ben"), &["6 the cluster has a different value"]);
         check(&SECRET.replace("user", "name"), &["6 not in the cluster"]);
     }
     #[test]

@@ -175,6 +175,10 @@ fn of_configuration(object: &Object, source: &dyn Source) -> Answer {
         return says(StatusIcon::Plain, t!("why-config-unused"));
     }
 
+    if let Some(pod) = readers.iter().find(|pod| pod.status.phase == "Pending") {
+        return says(StatusIcon::Pending, t!("why-config-not-started", pod = short_name(pod)));
+    }
+
     let writes = source.writes_to(object.info(), &Key::of(object.meta()));
     let changed = writes.first().filter(|write| write.verb != "create").map(|write| write.at);
     let is_stale = |pod: &&Pod| {
