@@ -5,7 +5,8 @@ use crate::text::{begin, width_of};
 
 /// Returns as many whole pairs of a selector as fit a width, and counts the rest: `app=web +2`.
 ///
-/// If not even the first pair fits, it loses the prefix of its key, and then the end of its value.
+/// If not even the first pair fits, it loses the prefix of its key, then the first words of its value,
+/// which an application's labels tend to share, and only then its end.
 pub fn fit_selector(selector: &str, width: f64, style: TextStyle) -> String {
     let width = width + 0.01;
     let ends = pair_ends(selector);
@@ -22,7 +23,12 @@ pub fn fit_selector(selector: &str, width: f64, style: TextStyle) -> String {
     }
 
     let first = without_prefix(&selector[..ends[0]]);
-    begin(&first, width - width_of(&rest(1), style), style) + &rest(1)
+    let width = width - width_of(&rest(1), style);
+    let (key, value) = first.split_once('=').unwrap_or_default();
+    let shorter = value.match_indices('-').map(|(at, _)| format!("{key}=…{}", &value[at + 1..]));
+    let fitting =
+        [first.clone()].into_iter().chain(shorter).find(|it| width_of(it, style) <= width);
+    fitting.unwrap_or_else(|| begin(&first, width, style)) + &rest(1)
 }
 
 /// Shortens `app.kubernetes.io/name=web` to `…/name=web`.
@@ -72,6 +78,8 @@ mod tests {
     fn a_pair_that_is_too_long_shows_where_it_is_cut() {
         check(HELM, "…/component=server +2");
         check(HELM, "…/component=se… +2");
+        check("app=recipe-library-frontnd", "app=…library-frontnd");
+        check("app=recipe-library-frontnd", "app=…frontnd");
         check("!example.com/canary", "!…/canary");
     }
 }

@@ -19,6 +19,8 @@ const PROTOCOL_W: f64 = 64.0;
 const CONTROLLER_H_MIN: f64 = 46.0;
 const CARD_W_MIN: f64 = 250.0;
 const CARD_W_MAX: f64 = 430.0;
+/// From this width inside the cluster, the backends can be level with the controller.
+const LEVEL_FROM_W: f64 = 540.0;
 /// Below this width, the Secrets are above the client.
 const NOTCHED_BELOW_W: f64 = 860.0;
 
@@ -81,13 +83,14 @@ impl Places {
 
         // The backends are level with the controller if they fit below the card.
         let level = lower.padded(0.0, -PADDING / 2.0);
-        let backends = if area.is_wide() && backends as f64 * backends::PITCH_ROOMY <= level.h {
-            card.w = CARD_W_MAX;
-            level.split_left(PADDING + controller.w, 3.0 * WIRE).1
-        } else {
-            card.w = (top.w * 0.46).clamp(CARD_W_MIN, CARD_W_MAX);
-            top.split_left(card.w, WIRE).1.below(inner.y + LABEL_H)
-        };
+        let backends =
+            if inner.w >= LEVEL_FROM_W && backends as f64 * backends::PITCH_ROOMY <= level.h {
+                card.w = CARD_W_MAX;
+                level.split_left(PADDING + controller.w, 3.0 * WIRE).1
+            } else {
+                card.w = (top.w * 0.46).clamp(CARD_W_MIN, CARD_W_MAX);
+                top.split_left(card.w, WIRE).1.below(inner.y + LABEL_H)
+            };
 
         let y = controller.center_y();
         let client_h = (2.0 * (area.bottom() - y)).min(if is_notched { 64.0 } else { 96.0 });
