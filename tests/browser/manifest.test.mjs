@@ -59,6 +59,14 @@ test("lines, shapes, handles and the editor lead to each other", async () => {
   await page.locator(".cm-line", { hasText: "selector:" }).hover();
   await described(page, "spec.selector");
 
+  // In a file with several objects, Edit goes to the subject.
+  await type(page, "for n in one two; do echo ---; kubectl create configmap $n --dry-run=client -o yaml; done > both.yaml; kubectl apply -f both.yaml");
+  await type(page, "kubectl get configmap two");
+  await diagram(page, "ConfigMap");
+  await advanceUntil(page, line(page, "name: two"));
+  await page.locator(".manifest-pane").getByRole("button", { name: "Edit" }).click();
+  await advanceUntil(page, page.locator(".cm-line:has-text('name: one') ~ .cm-line.linked", { hasText: "apiVersion" }));
+
   await type(page, "kubectl create secret generic db --from-literal=password=hunter2");
   await diagram(page, "Secret");
   await advanceUntil(page, line(page, "password:"));

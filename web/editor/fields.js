@@ -1,8 +1,6 @@
 // @ts-check
 // Links the editor's lines to the diagram while the Manifest pane is open. See `web/src/canvas/manifest.rs`.
-import { Decoration, ViewPlugin } from "@codemirror/view";
-
-/** @typedef {import("@codemirror/view").EditorView} EditorView */
+import { Decoration, EditorView, ViewPlugin } from "@codemirror/view";
 
 /**
  * Reports the lines of the pointer and the cursor, and gives each line the classes that the page lists in `data-marks`.
@@ -25,6 +23,19 @@ export function fieldLinks(host) {
     return Decoration.set(lines.flatMap((names, index) => (names ? [Decoration.line({ class: names }).range(doc.line(index + 1).from)] : [])));
   }
 
+  /**
+   * Moves the cursor to the line whose index the page has put in `data-go-to`, once.
+   * @param {EditorView} view
+   */
+  function goToLine(view) {
+    const number = Number(host.dataset.goTo) + 1;
+    if (!host.dataset.goTo || number > view.state.doc.lines) return;
+
+    delete host.dataset.goTo;
+    const anchor = view.state.doc.line(number).from;
+    view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "start" }) });
+  }
+
   class Links {
     /** @param {EditorView} view */
     constructor(view) {
@@ -32,8 +43,11 @@ export function fieldLinks(host) {
       this.observer = new MutationObserver(() => {
         this.marks = marksFor(view);
         view.dispatch({});
+        goToLine(view);
       });
-      this.observer.observe(host, { attributeFilter: ["data-marks"] });
+      this.observer.observe(host, { attributeFilter: ["data-marks", "data-go-to"] });
+      // A view takes no transaction while it creates its plugins.
+      queueMicrotask(() => goToLine(view));
     }
 
     /** @param {import("@codemirror/view").ViewUpdate} update */

@@ -118,6 +118,7 @@ pub fn ManifestPane(props: &ManifestPaneProps) -> Html {
     let pointed = use_pointing(&manifest, &shapes, shapes.iter().find(|it| Some(it.area) == area));
     let highlights = Highlights::of(&manifest, &shapes, pointed.as_ref());
     use_editor_marks(highlights.editor_marks(&manifest));
+    use_editor_cursor(&manifest, *is_editing);
 
     use_effect_with(pointed.clone(), |pointed| {
         let Some((origin, _)) = pointed else { return };
@@ -190,6 +191,24 @@ fn use_editor_marks(marks: String) {
     use_effect_with(marks, |marks| {
         set(marks);
         || set("")
+    });
+}
+
+/// Moves the editor's cursor to the subject after Edit, because its file can have other objects too.
+#[hook]
+fn use_editor_cursor(manifest: &Manifest, is_editing: bool) {
+    let subject = manifest.documents.first().map(|document| &document.key);
+    let is_subject = |field: &Option<Field>| field.as_ref().map(|it| &it.object) == subject;
+    let line = manifest.editor_fields.iter().position(is_subject);
+
+    let has_moved = use_memo(is_editing, |_| std::cell::Cell::new(false));
+    use_effect_with((is_editing, line), move |_| {
+        if let (true, Some(line), Some(editor)) = (is_editing, line, found(".editor .rich"))
+            && !has_moved.replace(true)
+        {
+            // Fails only for an invalid attribute name.
+            let _ = editor.set_attribute("data-go-to", &line.to_string());
+        }
     });
 }
 

@@ -57,8 +57,11 @@ impl Page {
     pub(super) fn toggle_manifest(&mut self) {
         self.layout.shows_manifest = !self.layout.shows_manifest;
         self.run.manifest = None;
+        self.make_room_for_manifest();
+    }
 
-        // On a phone, the pane takes the place of the panel below the diagram.
+    /// On a phone, lets an open pane take the place of the panel below the diagram.
+    pub(super) fn make_room_for_manifest(&mut self) {
         if self.layout.panels.window == WindowSize::Phone && !self.is_workbench() {
             self.layout.sheet = MobilePanel::Why;
             self.layout.is_side_lent = self.layout.shows_manifest;
