@@ -42,7 +42,7 @@ manifests: |
   metadata: {name: shop-tls}
   type: kubernetes.io/tls
   stringData:
-    tls.key: the simulator reads only the certificate
+    tls.key: not-a-real-one
     tls.crt: |
       -----BEGIN CERTIFICATE-----
       MIIBRTCB7KADAgECAgEBMAoGCCqGSM49BAMCMBcxFTATBgNVBAMMDHNob3AuZXhh
