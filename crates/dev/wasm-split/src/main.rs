@@ -54,7 +54,8 @@ fn main() -> Result<()> {
 
 fn split_file(file: &Path, linked: &Path, dir: &Path, profile_files: &[PathBuf]) -> Result<()> {
     let wasm = read(file)?;
-    let statics = statics::Statics::read(&read(linked)?)?;
+    let linked = read(linked)?;
+    let statics = statics::Statics::read(&linked)?;
     let mut profiles = Vec::new();
     for profile_file in profile_files {
         let text = String::from_utf8(read(profile_file)?)?;
@@ -62,7 +63,8 @@ fn split_file(file: &Path, linked: &Path, dir: &Path, profile_files: &[PathBuf])
     }
 
     let modules = if profiles.is_empty() {
-        let reachable = reachable::before_entry_points(&wasm, &statics)?;
+        let slots = reachable::early_slots(&linked, &statics)?;
+        let reachable = reachable::before_entry_points(&wasm, &statics, &slots)?;
         split::split(&wasm, &[reachable], &statics, split::Placeholder::Null)?
     } else {
         split::split(&wasm, &profiles, &statics, split::Placeholder::Stub)?

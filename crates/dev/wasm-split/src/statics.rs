@@ -43,6 +43,8 @@ pub struct Statics {
     pinned: Vec<u32>,
     /// The table slots that code uses as function pointers. Only data refers to the others.
     slots_in_code: BTreeSet<u32>,
+    /// The pointers in the linker's code, by their offset in its file.
+    operands: BTreeMap<usize, Pointer>,
 }
 
 /// The parts of a module that only the later modules need.
@@ -97,11 +99,14 @@ impl Statics {
 
         let mut statics = Self { ranges: merge(bounds.iter().flatten()), ..Self::default() };
         for entry in relocations.get("reloc.CODE").into_iter().flatten() {
+            let offset = code_start + entry.offset as usize;
             if entry.ty == RelocationType::TableIndexSleb {
-                let operand = &linked[code_start + entry.offset as usize..];
-                statics.slots_in_code.insert(BinaryReader::new(operand, 0).read_var_i32()? as u32);
+                let slot = BinaryReader::new(&linked[offset..], 0).read_var_i32()? as u32;
+                statics.slots_in_code.insert(slot);
+                statics.operands.insert(offset, Pointer::Slot(slot));
             }
             let Some(range) = target(entry, &bounds) else { continue };
+            statics.operands.insert(offset, Pointer::Data(range.start));
             if !(0..range.len() as i64).contains(&entry.addend) {
                 statics.pinned.push(range.start);
             }
@@ -137,12 +142,23 @@ impl Statics {
         slots
     }
 
+    /// Returns the table slots that these parts of the linker's output can call. Unlike
+    /// [`Statics::slots`], this never takes a number for a pointer.
+    pub fn relocated_slots(&self, code: impl Iterator<Item = Range<usize>>) -> BTreeSet<u32> {
+        let operands = code.flat_map(|range| self.operands.range(range));
+        self.follow(operands.map(|(_, pointer)| *pointer).collect()).1
+    }
+
     /// Follows the pointers from these constants. Returns whether each static was reached, and the
     /// table slots that the reached data contains.
     fn search(&self, constants: &BTreeSet<u32>) -> (Vec<bool>, BTreeSet<u32>) {
         let nearby = |at: &u32| [*at, at.saturating_add(FOLDED_OFFSET_BYTES_MAX)];
         let mut queue: Vec<_> = constants.iter().flat_map(nearby).map(Pointer::Data).collect();
         queue.extend(self.pinned.iter().copied().map(Pointer::Data));
+        self.follow(queue)
+    }
+
+    fn follow(&self, mut queue: Vec<Pointer>) -> (Vec<bool>, BTreeSet<u32>) {
         // Mutable data always loads at startup.
         let mutable = self.pointers.iter().filter(|(at, _)| self.index_of(**at).is_none());
         queue.extend(mutable.map(|(_, pointer)| *pointer));
