@@ -86,7 +86,6 @@ for (const name of NAMES) {
     const { page } = opened;
     const example = situation(name);
     await openExample(page, example);
-    await staysWhenClicked(page);
 
     const before = await drawn(page);
     const broken = BROKEN[name];
@@ -101,5 +100,6 @@ for (const name of NAMES) {
       await settled(page);
       assert.deepEqual(await faults(page), [], `at ${width} by ${height}`);
     }
+    await staysWhenClicked(page);
   });
 }
