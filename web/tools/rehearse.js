@@ -67,7 +67,7 @@ async function visit({ pace, visitMs }) {
   const begin = (at) => (exports[at] = programs[at].initSync({ module: modules[at] }));
   const page = new Window();
   const model = new Worker();
-  const classes = ["Document", "Element", "Event", "HTMLElement", "HTMLInputElement", "HTMLSelectElement", "HTMLTextAreaElement", "Node"];
+  const classes = ["CSSStyleSheet", "Document", "Element", "Event", "HTMLElement", "HTMLInputElement", "HTMLSelectElement", "HTMLTextAreaElement", "Node"];
   const world = {
     ...Object.fromEntries(classes.map((name) => [name, page[name]])),
     Window: { [Symbol.hasInstance]: (object) => object === globalThis },
