@@ -246,6 +246,7 @@ fn denial<'a, 'world>(
     let granting =
         rows.iter().filter(|other| other.is_same_subject(row) && other.allows(access, &resource));
     let mut allowed_in: Vec<&str> = granting.map(|row| row.item.namespace.as_str()).collect();
+    base::sort::by_key(&mut allowed_in, |namespace| *namespace);
     allowed_in.dedup();
     let is_denied =
         |space: &&Str| !allowed_in.contains(&"") && !allowed_in.contains(&space.as_str());
