@@ -42,10 +42,11 @@ impl CommandContext<'_> {
         let has_sent_request = run.decisions.has_new_request(&run.cluster);
         let request = has_sent_request.then_some(Subject { key: None, is_request: true });
         let lesson = run.branch_state.session.as_ref();
-        let subject = match named_by(&run.cluster, &run.views, input.number) {
+        let written = written_by(&run.cluster, input.number);
+        let subject = match named_by(&run.cluster, &run.views, input.number, &written) {
             // Where a manifest's objects end up can be the very cause that the learner has to find.
             None if lesson.is_some_and(hides_causes) => request,
-            None => main_object(&run.cluster, input.number, &output.reports).or(request),
+            None => main_object(written, &output.reports).or(request),
             named => named,
         };
         if let Some(mut subject) = subject {
@@ -81,9 +82,8 @@ fn hides_causes(lesson: &scenario::LessonSession) -> bool {
 }
 
 /// Returns what a log entry's commands have named last, unless a later one has changed other objects.
-fn named_by(cluster: &Cluster, views: &Views, number: u32) -> Option<Subject> {
+fn named_by(cluster: &Cluster, views: &Views, number: u32, written: &[Key]) -> Option<Subject> {
     let context_namespace = cluster.terminal_context().1;
-    let written = written_by(cluster, number);
 
     let commands: Vec<&Invocation> = cluster.invocations().of_command(number).collect();
     for command in commands.into_iter().rev().filter(|command| !command.has("dry-run")) {
@@ -106,8 +106,7 @@ fn named_by(cluster: &Cluster, views: &Views, number: u32) -> Option<Subject> {
 }
 
 /// Returns the most important of the objects that a log entry has changed, or else applied.
-fn main_object(cluster: &Cluster, number: u32, reports: &[Report]) -> Option<Subject> {
-    let written = written_by(cluster, number);
+fn main_object(written: Vec<Key>, reports: &[Report]) -> Option<Subject> {
     let objects = if written.is_empty() { applied(reports) } else { written };
     let main = objects.into_iter().min_by_key(|key| {
         MAIN_KINDS.split(' ').take_while(|kind| key.split('/').next() != Some(kind)).count()
