@@ -314,11 +314,7 @@ impl Cluster {
         let compat = self.config.compat;
         let is_early = self.log().len() <= compat.typed_commands;
         if is_early != compat.early_shell {
-            self.set_compat(crate::Compat {
-                early_shell: is_early,
-                early_conflicts: is_early,
-                ..compat
-            });
+            self.set_compat(crate::Compat { early_shell: is_early, ..compat });
         }
 
         // A scenario's own commands stay out of the history, where they would give away an incident.

@@ -16,7 +16,6 @@ pub const LENIENT_TOOLS: Compat = Compat {
     early_grading: false,
     typed_commands: 0,
     early_shell: false,
-    early_conflicts: false,
 };
 
 /// Also accepts the programs and image builds that earlier releases didn't run.

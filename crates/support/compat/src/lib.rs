@@ -20,9 +20,7 @@ pub struct Compat {
     /// check compares the typed text instead of the commands that ran.
     pub typed_commands: usize,
     /// Whether shells behave as in those releases. The cluster keeps this on while its latest command
-    /// is one of the `typed_commands`.
+    /// is one of the `typed_commands`. For the same commands, the API server refuses a taken name or an
+    /// outdated resourceVersion ahead of admission, and a deleted local volume leaves its files behind.
     pub early_shell: bool,
-    /// Whether the API server refuses a taken name or an outdated resourceVersion ahead of admission,
-    /// as in those releases. The cluster keeps this on for the same commands.
-    pub early_conflicts: bool,
 }
