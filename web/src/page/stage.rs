@@ -94,7 +94,7 @@ impl StageState {
 
     /// Makes a selected item the subject, unless it's a component, a hop or another part of a drawing.
     pub(super) fn select(&mut self, key: &str) {
-        let object = key.split('#').next().unwrap_or(key);
+        let object = protocol::object_of(key);
         if View::fitting(object).is_some() {
             self.subject = Subject::object(Some(object.into()));
         }

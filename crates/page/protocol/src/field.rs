@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::Key;
+use crate::{Key, object_of};
 
 /// A field of an object.
 ///
@@ -25,7 +25,7 @@ impl Field {
 
     /// Returns whether `other` is this field or a part of it.
     pub fn contains(&self, other: &Field) -> bool {
-        self.object.split('#').next() == other.object.split('#').next()
+        object_of(&self.object) == object_of(&other.object)
             && Field::path_contains(&self.path, &other.path)
     }
 

@@ -9,6 +9,12 @@ use crate::{Fact, Handle, HandleKind, Micros, Model};
 /// `part/etcd`.
 pub type Key = String;
 
+/// Returns the key of the object that an item shows. Several items can show the same object, and a
+/// `#` suffix tells their keys apart.
+pub fn object_of(key: &str) -> &str {
+    key.split_once('#').map_or(key, |(object, _)| object)
+}
+
 /// The kind of an item, which determines its shape and its position in a layout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[allow(missing_docs)]

@@ -85,6 +85,7 @@ pub use inspect::{
 };
 pub use item::{
     Edge, Fit, Gauge, Item, Key, Kind, Op, Pulse, State, StatusIcon, Tag, TimeRange, Tone,
+    object_of,
 };
 pub use lesson::{
     CheckState, GoalMarker, LessonCard, LessonCommand, LessonState, Prediction, Quiz, Remedy,

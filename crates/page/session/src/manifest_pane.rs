@@ -12,7 +12,7 @@ use editor::{Authored, Listing, ListingSource, Pair};
 use i18n::t;
 use protocol::{
     Item, Key, Manifest, ManifestDocument, ManifestLine, ManifestQuery, Message, Model, View,
-    YamlToken,
+    YamlToken, object_of,
 };
 
 use crate::host::Host;
@@ -323,11 +323,6 @@ fn blamed(item: &Item) -> Option<&str> {
         }
         _ => None,
     }
-}
-
-/// Removes the suffix that tells apart several items of one object.
-fn object_of(key: &str) -> &str {
-    key.split('#').next().unwrap_or(key)
 }
 
 fn place(run: &Run, key: &str) -> Option<FieldRef> {

@@ -78,7 +78,7 @@ impl Run {
 /// a computed value, which no field holds.
 fn locate(cluster: &Cluster, key: &str, value: &Value, yaml: &str) -> Option<(String, String)> {
     // A `#` suffix distinguishes several rows of the same object.
-    let key = key.split('#').next().unwrap_or_default();
+    let key = protocol::object_of(key);
     let place = FieldRef::read(cluster, key, "").ok();
     let object = place.and_then(|FieldRef { kind, key, .. }| {
         cluster.server().get(kind, &key.namespace, &key.name)

@@ -92,7 +92,7 @@ impl Canvas {
     /// Returns the key of an object's first item, which may have a `#` suffix.
     pub fn item_of(&self, object: &str) -> Option<&Key> {
         let (key, _) = self.items.range(object.to_owned()..).next()?;
-        (key.split('#').next() == Some(object)).then_some(key)
+        (protocol::object_of(key) == object).then_some(key)
     }
 
     /// Returns the item that was marked as the subject, if it's still there.

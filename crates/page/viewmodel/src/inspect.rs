@@ -123,7 +123,7 @@ pub fn inspect(source: &dyn Source, key: &str) -> Option<Inspection> {
         _ => key.to_owned(),
     };
     let (info, object_key) = reference(&key).or_else(|| {
-        let (singular, rest) = key.split('#').next()?.split_once('/')?;
+        let (singular, rest) = protocol::object_of(&key).split_once('/')?;
         let (namespace, name) = rest.split_once('/').unwrap_or(("", rest));
         Some((source.defined(singular)?, ObjectKey::new(namespace, name)))
     })?;

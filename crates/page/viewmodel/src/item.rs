@@ -37,7 +37,7 @@ pub fn parse_component_key(key: &str) -> Option<(&str, &str)> {
 ///
 /// A `#` suffix distinguishes several items of one object, and is ignored.
 pub fn reference(key: &str) -> Option<(&'static KindInfo, ObjectKey)> {
-    let key = key.split('#').next()?;
+    let key = protocol::object_of(key);
     let (singular, rest) = key.split_once('/')?;
     let (namespace, name) = rest.split_once('/').unwrap_or(("", rest));
     let info = api::KINDS
@@ -56,7 +56,7 @@ pub fn subject_of(key: &str) -> Option<Subject> {
     if let Some((info, key)) = reference(key) {
         return Some(Subject { kind: info.kind, key });
     }
-    let (singular, rest) = key.split('#').next()?.split_once('/')?;
+    let (singular, rest) = protocol::object_of(key).split_once('/')?;
     if singular == "controller" && !rest.contains('/') {
         return Some(Subject { kind: CONTROLLER, key: ObjectKey::new("", rest) });
     }

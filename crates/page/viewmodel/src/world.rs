@@ -108,7 +108,7 @@ impl World {
 
     /// Returns whether an item key is that of the page's subject, or of a part of it.
     pub fn is_subject(&self, key: &str) -> bool {
-        key.split('#').next() == self.subject.key.as_deref()
+        self.subject.key.as_deref() == Some(protocol::object_of(key))
     }
 
     /// Returns whether an object exists.

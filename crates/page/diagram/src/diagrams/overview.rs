@@ -15,7 +15,7 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::model::application::{Wire, WireKind};
-use protocol::{Item, Kind};
+use protocol::{Item, Kind, object_of};
 
 use super::header::Header;
 use crate::area::Area;
@@ -77,12 +77,12 @@ impl<'a> Overview<'a> {
             is_inside && (item.kind != Kind::Pod || cards::is_workload(item))
         };
         let mut cards: Vec<&Rc<Item>> = board.items().filter(is_card).collect();
-        cards.dedup_by(|a, b| object_key(a) == object_key(b));
+        cards.dedup_by(|a, b| object_of(&a.key) == object_of(&b.key));
         if cards.len() > CARDS_MAX {
             return None;
         }
 
-        let position = |key: &str| cards.iter().position(|card| object_key(card) == key);
+        let position = |key: &str| cards.iter().position(|card| object_of(&card.key) == key);
         let card_of =
             |key: &str| position(key).or_else(|| position(board.item(key)?.parent.as_ref()?));
         let link = |wire: &Wire| {
@@ -137,7 +137,7 @@ impl<'a> Overview<'a> {
 
     /// Returns whether the Ingress controller sends requests to a card.
     fn is_entered(&self, card: &Item) -> bool {
-        let controller = self.outside.controller.map(|pod| object_key(pod));
+        let controller = self.outside.controller.map(|pod| object_of(&pod.key));
         self.wires.iter().any(|wire| Some(wire.from.as_str()) == controller && wire.to == card.key)
     }
 }
@@ -146,9 +146,4 @@ impl<'a> Overview<'a> {
 pub fn body_of(region: Area, board: &Board, header: &Header<'_>) -> Area {
     let header = header.clone().draw_flat(&mut Scene::default(), board, region);
     region.padded(PADDING, PADDING).below(header.bottom())
-}
-
-/// Returns the key of the object that an item shows. Several items can show the same object.
-pub fn object_key(item: &Item) -> &str {
-    item.key.split_once('#').map_or(&item.key, |(object, _)| object)
 }

@@ -127,7 +127,7 @@ impl Host {
             let mut seen = Inspection { key: key.clone(), change, ..seen };
 
             // A `#` suffix distinguishes several rows of the same object.
-            let object = key.split('#').next().unwrap_or(key);
+            let object = protocol::object_of(key);
             if let Ok(object) = diagnosis::FieldRef::read(&run.cluster, object, "") {
                 let fixes =
                     feed::ClusterFacts(&run.feed, &run.cluster).fixes(object.kind, &object.key);

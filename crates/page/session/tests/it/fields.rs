@@ -37,7 +37,7 @@ fn check(name: &str, wanted: &[&str]) {
     for pane in PANES {
         for shown in pane.draw(view, &page.boards[&view]).0.fields() {
             assert!(shown.area.w > 0.0 && shown.area.h > 0.0, "{shown:?} in {}", pane.name);
-            let object = shown.field.object.split('#').next().unwrap();
+            let object = protocol::object_of(&shown.field.object);
             paths.entry(object.into()).or_default().insert(shown.field.path.clone());
         }
     }

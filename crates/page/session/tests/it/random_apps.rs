@@ -113,7 +113,7 @@ impl Case {
     fn accounts_for(&mut self, kind: &str, objects: &[Object]) {
         for (scene, (w, _)) in self.scenes.iter().zip(SIZES) {
             let is_drawn = |object: &&Object| {
-                scene.items().any(|item| item.key.split('#').next() == Some(&object.key))
+                scene.items().any(|item| protocol::object_of(&item.key) == object.key)
             };
             let hidden: Vec<&Object> = objects.iter().filter(|object| !is_drawn(object)).collect();
             let want = (hidden.len(), hidden.iter().filter(|object| object.failing).count());

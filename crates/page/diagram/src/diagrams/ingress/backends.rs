@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::model::ingress::{Entrypoint, Hop, Route};
-use protocol::{Item, Kind, Overflow};
+use protocol::{Item, Kind, Overflow, object_of};
 
 use super::places::Places;
 use crate::area::{Area, Point, count_fitting};
@@ -12,7 +12,6 @@ use crate::board::Board;
 use crate::diagrams::area::{children, model};
 use crate::diagrams::fitting::{cut, priority};
 use crate::diagrams::overflow::{MORE_H, hide, listing, more_row};
-use crate::diagrams::overview::object_key;
 use crate::diagrams::pods::PodGrid;
 use crate::scene::Scene;
 use crate::shapes::{Card, Look, PANEL_RADIUS, PillStyle, pill_width};
@@ -41,7 +40,10 @@ pub fn all<'a>(board: &'a Board, ingress: &Item) -> Vec<Backend<'a>> {
     let rules = children(board, Some(&ingress.key), Kind::Rule);
     for service in rules.flat_map(|rule| children(board, Some(&rule.key), Kind::Service)) {
         let route: Box<Route> = model!(service, Route);
-        match backends.iter_mut().find(|it| object_key(it.services[0]) == object_key(service)) {
+        match backends
+            .iter_mut()
+            .find(|it| object_of(&it.services[0].key) == object_of(&service.key))
+        {
             Some(backend) => {
                 backend.services.push(service);
                 backend.routes.push(*route);

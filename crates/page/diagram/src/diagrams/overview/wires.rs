@@ -6,7 +6,7 @@ use protocol::model::application::{CallStatus, Wire, WireKind};
 use protocol::{Item, Kind, StatusIcon};
 
 use super::router::{Router, segment};
-use super::{Overview, Plan, cards, object_key};
+use super::{Overview, Plan, cards};
 use crate::area::{Area, Point};
 use crate::board::Board;
 use crate::diagrams::area::children;
@@ -131,7 +131,9 @@ impl Overview<'_> {
     /// Returns the figure at which an object's wires end: its own, or that of what contains it.
     fn figure_of<'s>(&self, scene: &'s Scene, key: &str) -> Option<&'s Figure> {
         let mut cards = self.outside.items().chain(self.cards.iter().copied());
-        if let Some(card) = cards.find(|card| card.key == key || object_key(card) == key) {
+        if let Some(card) =
+            cards.find(|card| card.key == key || protocol::object_of(&card.key) == key)
+        {
             return scene.figure(&card.key).map(Rc::as_ref);
         }
 

@@ -39,7 +39,7 @@ impl Api {
 
     /// Returns whether an item key has the form of an object's.
     pub fn is_object_key(key: &str) -> bool {
-        let parts: Vec<&str> = object_key(key).split('/').collect();
+        let parts: Vec<&str> = protocol::object_of(key).split('/').collect();
         let has_parts = |info: &&api::KindInfo| {
             info.singular == parts[0] && parts.len() == if info.namespaced { 3 } else { 2 }
         };
@@ -47,7 +47,7 @@ impl Api {
     }
 
     pub fn get(&self, key: &str) -> Option<&ApiObject> {
-        self.0.get(object_key(key))
+        self.0.get(protocol::object_of(key))
     }
 
     pub fn all(&self, kind: &str) -> impl Iterator<Item = &ApiObject> {
@@ -125,9 +125,4 @@ impl ApiObject {
         let mut conditions = self.typed::<Pod>().status.conditions.iter();
         self.is_active() && conditions.any(|it| it.type_ == "Ready" && it.status == "True")
     }
-}
-
-/// Removes the suffix that tells apart several items of one object.
-pub fn object_key(key: &str) -> &str {
-    key.split('#').next().unwrap_or_default()
 }

@@ -4,7 +4,7 @@ use diagram::Scene;
 use protocol::View;
 
 use super::Picture;
-use super::api_objects::{ApiObject, object_key};
+use super::api_objects::ApiObject;
 
 pub fn check(picture: &mut Picture<'_>) {
     let api = picture.api;
@@ -67,7 +67,7 @@ pub fn check(picture: &mut Picture<'_>) {
 
 /// A stand-in doesn't count, because every hidden item has one for its pulses.
 fn is_drawn(scene: &Scene, object: &ApiObject) -> bool {
-    scene.items().any(|item| object_key(&item.key) == object.key)
+    scene.items().any(|item| protocol::object_of(&item.key) == object.key)
 }
 
 fn shows(picture: &mut Picture<'_>, subject: &ApiObject) {
