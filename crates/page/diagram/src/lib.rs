@@ -35,7 +35,7 @@ pub use cells::{Cell, Cells};
 pub use diagrams::{cluster_layout, layout, legend, whole};
 pub use marks::{DEFS, glyph_of, mark_name};
 pub use names::DrawnName;
-pub use painter::{Class, NameRoom, Painter, Run, Shape};
+pub use painter::{Class, NameBox, Painter, Run, Shape};
 pub use scale::{PROJECTED_SCALE, at_scale, fill, fill_half, scale_for};
 pub use scene::{
     Figure, Folding, Link, LinkTarget, Part, PlacedKnob, Scene, ShownField, Size, Way, along,

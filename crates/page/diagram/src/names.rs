@@ -1,6 +1,6 @@
-//! Fits the names of a diagram to their room together, so that no two objects get the same label.
+//! Fits the names of a diagram to their space together, so that no two objects get the same label.
 //!
-//! A layout only says how much room each name has, with [`Painter::name`](crate::Painter::name). A
+//! A layout only says how much space each name has, with [`Painter::name`](crate::Painter::name). A
 //! name that doesn't fit wraps, then loses its hash, then the words that it shares with other names,
 //! and only then letters.
 
@@ -14,7 +14,7 @@ use base::BTreeMap;
 use protocol::{Item, Kind};
 
 use crate::board::Board;
-use crate::painter::{NameRoom, Run, Shape};
+use crate::painter::{NameBox, Run, Shape};
 use crate::scene::{Part, Scene};
 use crate::text::{break_lines, width_of};
 pub use selector::{fit_selector, without_prefix};
@@ -40,24 +40,24 @@ struct Placed<'a> {
     /// The count of further objects that follows the name, such as ` +2`.
     count: &'a str,
     run: &'a Run,
-    room: &'a NameRoom,
+    name_box: &'a NameBox,
 }
 
 impl Placed<'_> {
-    /// Returns the text for a label, with its line breaks, or `None` if there is no room for it.
+    /// Returns the text for a label, with its line breaks, or `None` if it does not fit.
     fn text(&self, label: &str) -> Option<String> {
-        let (room, style) = (self.room, self.run.style);
+        let (name_box, style) = (self.name_box, self.run.style);
         let text = [label, self.count].concat();
         let width = width_of(&text, style);
-        if width <= room.width {
+        if width <= name_box.width {
             return Some(text);
         }
-        if width > room.width * room.lines as f64 {
+        if width > name_box.width * name_box.lines as f64 {
             return None;
         }
 
-        let lines = break_lines(&text, room.width, style, room.lines);
-        lines.iter().all(|line| width_of(line, style) <= room.width).then(|| lines.join("\n"))
+        let lines = break_lines(&text, name_box.width, style, name_box.lines);
+        lines.iter().all(|line| width_of(line, style) <= name_box.width).then(|| lines.join("\n"))
     }
 }
 
@@ -66,7 +66,7 @@ impl Scene {
     pub fn names(&self) -> Vec<DrawnName> {
         let drawn = |name: Placed<'_>| DrawnName {
             item: name.item.cloned(),
-            whole: name.room.whole.clone(),
+            whole: name.name_box.whole.clone(),
             shown: name.run.text.replace('\n', ""),
         };
         self.placed_names().into_iter().map(drawn).collect()
@@ -75,7 +75,7 @@ impl Scene {
     /// Gives each name of a closed scene its label.
     pub(crate) fn fit_names(&mut self, board: &Board) {
         let placed = self.placed_names();
-        if placed.iter().all(|name| name.run.text == name.room.whole) {
+        if placed.iter().all(|name| name.run.text == name.name_box.whole) {
             return;
         }
 
@@ -109,16 +109,19 @@ impl Scene {
             };
             for (shape, text) in shapes.iter().enumerate() {
                 let Shape::Text { runs, .. } = text else { continue };
-                let [run @ Run { room: Some(room), .. }] = runs.as_slice() else { continue };
+                let [run @ Run { name_box: Some(name_box), .. }] = runs.as_slice() else {
+                    continue;
+                };
 
-                let name_end = room.whole.find(" +").unwrap_or(room.whole.len());
-                let (whole, count) = room.whole.split_at(name_end);
+                let name_end = name_box.whole.find(" +").unwrap_or(name_box.whole.len());
+                let (whole, count) = name_box.whole.split_at(name_end);
 
                 // Phrases, labels, images and addresses keep the text that they were drawn with.
-                let item = item.filter(|item| item.label == room.whole || item.name == room.whole);
-                let is_own = item.is_some() && !room.whole.contains([' ', '=']);
+                let item =
+                    item.filter(|item| item.label == name_box.whole || item.name == name_box.whole);
+                let is_own = item.is_some() && !name_box.whole.contains([' ', '=']);
                 if is_own || (is_dns_name(whole) && is_count(count)) {
-                    placed.push(Placed { part, shape, item, whole, count, run, room });
+                    placed.push(Placed { part, shape, item, whole, count, run, name_box });
                 }
             }
         }
@@ -188,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_uses_its_room_and_wraps_before_it_loses_its_prefix() {
+    fn a_name_uses_its_space_and_wraps_before_it_loses_its_prefix() {
         let names = ["monitoring-server-…t64tk", "monitoring-postgresql-0"];
         assert_eq!(pills(&names, 300.0, 36.0), names);
         assert_eq!(

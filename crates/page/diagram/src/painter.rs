@@ -19,13 +19,13 @@ pub struct Run {
     pub style: TextStyle,
     /// The horizontal gap after the previous run.
     pub gap: f64,
-    /// The room that the text has, if it may be a name.
-    pub room: Option<NameRoom>,
+    /// The space that the text has, if it may be a name.
+    pub name_box: Option<NameBox>,
 }
 
-/// A name, and the room that a layout has for it.
+/// A name, and the space that a layout has for it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct NameRoom {
+pub struct NameBox {
     /// The name before it's shortened.
     pub whole: String,
     /// The width of a line.
@@ -158,19 +158,19 @@ impl Painter {
 
     /// Draws a line of text.
     pub fn text(&mut self, x: f64, y: f64, text: impl Into<String>, style: TextStyle) {
-        self.runs(x, y, vec![Run { text: text.into(), style, gap: 0.0, room: None }]);
+        self.runs(x, y, vec![Run { text: text.into(), style, gap: 0.0, name_box: None }]);
     }
 
     /// Like [`Painter::name`], with the baseline at `y`.
     pub fn fitted(&mut self, x: f64, y: f64, w: f64, text: &str, style: TextStyle) {
-        self.in_room(x, y, NameRoom { whole: text.into(), width: w, lines: 1 }, style);
+        self.name_in_box(x, y, NameBox { whole: text.into(), width: w, lines: 1 }, style);
     }
 
     /// Draws a text that is cut in the middle if it's too wide. For a name, `Scene::fit_names` later
     /// replaces that with a better label.
-    pub(crate) fn in_room(&mut self, x: f64, y: f64, room: NameRoom, style: TextStyle) {
-        let text = fit(&room.whole, room.width, style);
-        self.runs(x, y, vec![Run { text, style, gap: 0.0, room: Some(room) }]);
+    pub(crate) fn name_in_box(&mut self, x: f64, y: f64, name_box: NameBox, style: TextStyle) {
+        let text = fit(&name_box.whole, name_box.width, style);
+        self.runs(x, y, vec![Run { text, style, gap: 0.0, name_box: Some(name_box) }]);
     }
 
     /// Draws differently styled runs of text in sequence, independent of font metrics.
@@ -179,13 +179,13 @@ impl Painter {
             text: text.into(),
             style,
             gap: if i == 0 { 0.0 } else { gap },
-            room: None,
+            name_box: None,
         });
         self.runs(x, y, runs.collect());
     }
 
     fn runs(&mut self, x: f64, y: f64, mut runs: Vec<Run>) {
-        // A line break in a user's value would take room that the layout doesn't have.
+        // A line break in a user's value would take space that the layout doesn't have.
         for run in runs.iter_mut().filter(|run| run.text.contains('\n')) {
             run.text = run.text.replace('\n', " ");
         }
@@ -252,8 +252,8 @@ impl Shape {
             };
             let width = (wide(run) - excess).max(0.0);
             run.text = fit(&run.text, width, run.style);
-            if let Some(room) = &mut run.room {
-                room.width = width;
+            if let Some(name_box) = &mut run.name_box {
+                name_box.width = width;
             }
         }
     }

@@ -83,7 +83,9 @@ impl Scene {
         };
         let is_name = |shape: &&Shape| {
             let Shape::Text { runs, .. } = shape else { return false };
-            runs.iter().any(|run| run.room.as_ref().is_some_and(|room| room.whole == shown_name))
+            runs.iter().any(|run| {
+                run.name_box.as_ref().is_some_and(|name_box| name_box.whole == shown_name)
+            })
         };
         let Some([left, top, right, bottom]) =
             figure.shapes.iter().find(is_name).and_then(Shape::text_box)

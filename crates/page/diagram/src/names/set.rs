@@ -10,11 +10,11 @@ pub struct Name<'a> {
     pub whole: &'a str,
     /// The kind of its object. A label should rule out the other objects of that kind.
     pub kind: Option<Kind>,
-    /// Returns whether there is room for a label.
+    /// Returns whether a label fits.
     pub fits: Box<dyn Fn(&str) -> bool + 'a>,
 }
 
-/// Returns the label of each name. It's empty if there is no room for one that differs from the rest.
+/// Returns the label of each name. It's empty if there is no space for one that differs from the rest.
 /// `neighbors` has further names, which only show what prefixes and suffixes are shared.
 pub fn labels(names: &[Name<'_>], neighbors: &[&str]) -> Vec<String> {
     let mut set = NameSet::of(names, neighbors);
@@ -36,7 +36,7 @@ struct NameSet<'a> {
     stems: BTreeSet<&'a str>,
     /// The name that each label stands for.
     owners: BTreeMap<String, &'a str>,
-    /// How the labels of similar names in equal room start. Replicas then look alike, and hundreds of
+    /// How the labels of similar names in equal space start. Replicas then look alike, and hundreds of
     /// them need only one search.
     starts: BTreeMap<(Option<Kind>, &'a str, usize), String>,
 }

@@ -1,7 +1,7 @@
 //! Text that is placed by its vertical middle and fitted to a width, and the headings of objects.
 
 use crate::area::{Area, Point};
-use crate::painter::{NameRoom, Painter};
+use crate::painter::{NameBox, Painter};
 use crate::style::{T12, T13, T15, T18, T24, TextStyle};
 use crate::text::{begin, lines, name_pitch, width_of};
 
@@ -88,8 +88,8 @@ impl Painter {
         name: &str,
         style: TextStyle,
     ) {
-        let room = NameRoom { whole: name.into(), width: width + 0.01, lines };
-        self.in_room(x, y + style.size() * BASELINE, room, style);
+        let name_box = NameBox { whole: name.into(), width: width + 0.01, lines };
+        self.name_in_box(x, y + style.size() * BASELINE, name_box, style);
     }
 
     /// Like [`Painter::label`], for a caption that is left out rather than cut. Returns whether it
