@@ -97,3 +97,39 @@ fn the_command_line_replays_with_the_early_shell() {
     .unwrap();
     assert_eq!(differences, Some(Vec::new()));
 }
+
+#[test]
+fn only_an_early_command_leaves_the_files_of_a_deleted_volume() {
+    let create = "kubectl apply -f - <<EOF
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: writer}
+spec:
+  nodeSelector: {kubernetes.io/hostname: node-1}
+  restartPolicy: Never
+  volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+  containers:
+  - {name: writer, image: busybox, command: [touch, /data/a], volumeMounts: [{name: data, mountPath: /data}]}
+EOF";
+    let log = [(60, create), (100, "kubectl delete pod/writer pvc/data")].map(|(at, line)| Entry {
+        at: Instant::START + Duration::secs(at),
+        command: Input::Terminal(line.into()),
+    });
+
+    for (typed_commands, code) in [(usize::MAX, 0), (0, 1)] {
+        let share = Share {
+            log: write_log(&log).into(),
+            moment: Some(Duration::secs(140)),
+            standing: Some(LessonProgress { typed_commands, ..Default::default() }),
+            ..saved_lesson()
+        };
+        let mut page = Page::open(Start::Share(share.to_fragment()));
+        page.finish("ssh node-1 'cat /var/local-path-provisioner/*/a'");
+        assert_eq!(page.code, Some(code), "{typed_commands} early commands");
+    }
+}
