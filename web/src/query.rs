@@ -8,7 +8,8 @@ pub fn param(name: &str) -> Option<String> {
 
 /// Returns whether the page is embedded in another site as a figure.
 pub fn is_figure() -> bool {
-    param("embed").is_some()
+    // Native tests have no URL.
+    cfg!(target_arch = "wasm32") && param("embed").is_some()
 }
 
 /// Returns the value of the parameter `name` in a query string.

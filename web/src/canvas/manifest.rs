@@ -35,11 +35,10 @@ use pointing::use_pointing;
 
 /// The ID of the field's sentence, which describes the focused line.
 const TIP_ID: &str = "field-tip";
-/// The corner of the canvas that the sentence usually covers, in pixels.
-const TIP_W: f64 = 500.0;
-const TIP_H: f64 = 90.0;
-/// The space that scrolling leaves around a line or a shape, for the heading above it.
-const SCROLL_MARGIN: f64 = 56.0;
+/// The space that scrolling leaves around a line, for the heading above it.
+const LINE_MARGIN: f64 = 56.0;
+/// The space that scrolling leaves around a shape, for its ring.
+const SHAPE_MARGIN: f64 = 12.0;
 /// The corner radius of a shape that is only a part of its figure.
 const CONTROL_RADIUS: f64 = 8.0;
 
@@ -49,9 +48,10 @@ pub fn manifest_button(state: Option<&ShownManifest>, bus: &Bus) -> Html {
     STYLE.call_once(|| deferred::add_style(include_str!("../../styles/manifest.css")));
 
     let Some(state) = state else { return Html::default() };
+    let is_visible = state.is_open && !state.is_displaced;
     let onclick = bus.act.reform(|_| Action::Layout(LayoutAction::ToggleManifest));
     html! {
-        <button type="button" class="button manifest-button" aria-expanded={state.is_open.to_string()}
+        <button type="button" class="button manifest-button" aria-expanded={is_visible.to_string()}
             aria-label={t!("web-manifest")} title={t!("web-manifest-hint")} {onclick}>
             { icon(icon::FILE) }<span>{ t!("web-manifest") }</span>
         </button>
@@ -122,16 +122,20 @@ pub fn ManifestPane(props: &ManifestPaneProps) -> Html {
 
     use_effect_with(pointed.clone(), |pointed| {
         let Some((origin, _)) = pointed else { return };
+        // When the pointer leaves a field, the held one returns. That must not scroll what is under it.
         if *origin != Origin::Pane {
-            reveal(".manifest-pane", ".manifest-line.linked");
+            reveal(".manifest-pane:not(:hover)", ".manifest-line.linked", LINE_MARGIN);
         }
         if *origin != Origin::Diagram {
             // If not all shapes fit, the line's own one stays in view.
-            reveal(".has-manifest > .canvas", ".field-ring.linked:last-child");
-            reveal(".has-manifest > .canvas", ".field-ring.linked");
+            for ring in [".field-ring.linked:last-child", ".field-ring.linked"] {
+                reveal(".has-manifest > .canvas:not(:hover)", ring, SHAPE_MARGIN);
+            }
         }
     });
-    use_effect_with(changed_lines(&manifest), |_| reveal(".manifest-pane", ".added, .removed"));
+    use_effect_with((changed_lines(&manifest), state.is_displaced), |_| {
+        reveal(".manifest-pane", ".added, .removed", LINE_MARGIN)
+    });
 
     let documents = manifest.documents.iter().enumerate().map(|(index, document)| {
         html! {
@@ -142,15 +146,15 @@ pub fn ManifestPane(props: &ManifestPaneProps) -> Html {
     });
     let canvas = props.canvas.as_ref().and_then(NodeRef::cast::<Element>);
     let more = manifest.more;
-    // For a line, the canvas scrolls so that there is space above its shape.
-    let scrolled = match (&pointed, &canvas) {
-        (Some((Origin::Diagram, _)), Some(canvas)) => f64::from(canvas.scroll_top()),
-        _ => 0.0,
-    };
+    let class = classes!(
+        "manifest-pane",
+        is_editing.then_some("edited"),
+        state.is_displaced.then_some("displaced")
+    );
 
     html! {
         <>
-            <section class={classes!("manifest-pane", is_editing.then_some("edited"))} aria-label={t!("web-manifest")}>
+            <section {class} aria-label={t!("web-manifest")}>
                 <div>{ for documents }</div>
                 if state.content.is_none() {
                     <p>{ i18n::t!("web-loading") }</p>
@@ -161,7 +165,7 @@ pub fn ManifestPane(props: &ManifestPaneProps) -> Html {
                 }
                 <div class="preview-error" role="status">{ &manifest.preview_error }</div>
             </section>
-            { tip(&highlights, scrolled) }
+            { tip(&highlights) }
             if let Some(canvas) = canvas {
                 { create_portal(rings(&highlights), canvas) }
             }
@@ -243,11 +247,11 @@ fn changed_lines(manifest: &Manifest) -> Vec<String> {
 }
 
 /// Scrolls a container to the first of its elements that matches a selector.
-fn reveal(container: &str, selector: &str) {
+fn reveal(container: &str, selector: &str, margin: f64) {
     if let Some(container) = found(container)
         && let Ok(Some(element)) = container.query_selector(selector)
     {
-        scroll_into_view(&container, &element, SCROLL_MARGIN);
+        scroll_into_view(&container, &element, margin);
     }
 }
 
@@ -268,18 +272,16 @@ fn rings(highlights: &Highlights<'_>) -> Html {
     }
 }
 
-/// Renders the field's sentence, at the bottom if it would cover a highlighted shape.
-fn tip(highlights: &Highlights<'_>, scrolled: f64) -> Html {
+/// Renders the field's sentence. Its place is always reserved, so that it covers and moves nothing.
+fn tip(highlights: &Highlights<'_>) -> Html {
     let (name, about) = match (highlights.described, highlights.unwritten) {
         (Some(line), _) => (line.name.as_str(), line.about.clone()),
         (None, Some(path)) => (path, t!("web-manifest-unwritten")),
-        (None, None) => return Html::default(),
+        (None, None) => return html! { <div class="field-note">{ t!("web-manifest-point") }</div> },
     };
-    let is_covered = |Area { x, y, .. }| x < TIP_W && y - scrolled < TIP_H;
-    let is_low = highlights.shapes.iter().any(|shape| is_covered(shape.area));
 
     html! {
-        <div id={TIP_ID} role="tooltip" class={classes!(is_low.then_some("low"))}>
+        <div id={TIP_ID} role="tooltip" class="field-note">
             <code>{ name }</code>{ " " }{ about }
         </div>
     }

@@ -12,6 +12,8 @@ use super::{BottomTab, MobilePanel, Page, Phase, Screen, WindowSize};
 pub struct ShownManifest {
     /// Whether the pane is open.
     pub is_open: bool,
+    /// Whether a phone's panel has the pane's place for now. The highlights stay.
+    pub is_displaced: bool,
     /// The worker's last answer.
     pub content: Option<Rc<Manifest>>,
     /// The command of the handle that the user is about to use.
@@ -28,6 +30,7 @@ impl PartialEq for ShownManifest {
         self.content.as_ref().map(Rc::as_ptr) == other.content.as_ref().map(Rc::as_ptr)
             && self.preview == other.preview
             && self.is_open == other.is_open
+            && self.is_displaced == other.is_displaced
             && self.has_editor == other.has_editor
             && self.can_edit == other.can_edit
     }
@@ -47,6 +50,7 @@ impl Page {
         let hides_causes = self.allowed().diagnosis.is_off();
         Some(ShownManifest {
             is_open: self.layout.shows_manifest && !is_presenting,
+            is_displaced: self.is_manifest_displaced(),
             content: self.run.manifest.clone().filter(|it| it.query.hides_causes == hides_causes),
             preview: self.run.previewed_command.clone(),
             has_editor: self.layout.has_editor && self.shows(BottomTab::Editor),
@@ -55,17 +59,38 @@ impl Page {
     }
 
     pub(super) fn toggle_manifest(&mut self) {
-        self.layout.shows_manifest = !self.layout.shows_manifest;
-        self.run.manifest = None;
+        // A displaced pane looks closed, so its button brings it back.
+        if !(self.layout.shows_manifest && self.is_manifest_displaced()) {
+            self.layout.shows_manifest = !self.layout.shows_manifest;
+            self.run.manifest = None;
+        }
         self.make_room_for_manifest();
     }
 
+    /// Shows an open pane again after the user chose a diagram, unless the terminal is in use.
+    pub(super) fn return_to_manifest(&mut self) {
+        let is_open = self.manifest().is_some_and(|manifest| manifest.is_open);
+        if is_open && self.layout.sheet != MobilePanel::BottomTab {
+            self.make_room_for_manifest();
+        }
+    }
+
     /// On a phone, lets an open pane take the place of the panel below the diagram.
-    pub(super) fn make_room_for_manifest(&mut self) {
-        if self.layout.panels.window == WindowSize::Phone && !self.is_workbench() {
+    fn make_room_for_manifest(&mut self) {
+        if self.has_one_panel() {
             self.layout.sheet = MobilePanel::Why;
             self.layout.is_side_lent = self.layout.shows_manifest;
         }
+    }
+
+    fn is_manifest_displaced(&self) -> bool {
+        let has_panel = self.layout.sheet != MobilePanel::Why || self.needs_side_panel();
+        has_panel && self.has_one_panel() && !crate::query::is_figure()
+    }
+
+    /// Returns whether only one panel fits below the diagram.
+    fn has_one_panel(&self) -> bool {
+        self.layout.panels.window == WindowSize::Phone && !self.is_workbench()
     }
 }
 
@@ -75,6 +100,33 @@ mod tests {
 
     use super::*;
     use crate::page::{Activity, test_support};
+
+    #[test]
+    fn a_phone_shows_the_manifest_or_the_panel_that_was_opened_last() {
+        let is_visible =
+            |page: &Page| page.manifest().is_some_and(|it| it.is_open && !it.is_displaced);
+        let mut page = Page::default();
+        page.open_run(None, None);
+        page.layout.panels.window = WindowSize::Phone;
+        page.show(View::Service);
+        page.toggle_manifest();
+        assert!(is_visible(&page));
+
+        page.show_mobile_panel(MobilePanel::BottomTab);
+        page.return_to_manifest();
+        assert!(!is_visible(&page));
+        page.toggle_manifest();
+        assert!(is_visible(&page));
+
+        page.show_mobile_panel(MobilePanel::Diagrams);
+        assert!(!is_visible(&page));
+        page.return_to_manifest();
+        assert!(is_visible(&page));
+
+        page.toggle_manifest();
+        page.return_to_manifest();
+        assert!(!is_visible(&page));
+    }
 
     #[test]
     fn an_answer_with_causes_disappears_once_they_are_hidden() {

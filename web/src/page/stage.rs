@@ -178,9 +178,7 @@ impl Page {
                 self.show(view);
                 self.focus_on_problem();
                 self.continue_from_tab(previous);
-                if self.manifest().is_some_and(|manifest| manifest.is_open) {
-                    self.make_room_for_manifest();
-                }
+                self.return_to_manifest();
             }
             StageAction::Open(view, focus) => self.open(view, focus),
             StageAction::Click(key) => self.click(key),
