@@ -281,6 +281,7 @@ fn last_known(seen: Inspection, before: Option<&Inspection>) -> Inspection {
             title: before.title.clone(),
             summary: before.summary.clone(),
             yaml: before.yaml.clone(),
+            masked_yaml: before.masked_yaml.clone(),
             events: before.events.clone(),
             logs: before.logs.clone(),
             ..seen

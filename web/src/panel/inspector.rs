@@ -233,6 +233,11 @@ fn ObjectDetails(props: &ObjectDetailsProps) -> Html {
         _ => {}
     });
     let inspection = &props.inspection;
+
+    let revealed = use_state_eq(|| None::<Key>);
+    let set_revealed = revealed.setter();
+    use_effect_with(inspection.key.clone(), move |_| set_revealed.set(None));
+
     let mut tabs = vec![(Tab::Why, t!("web-inspector-why").to_owned())];
     if !inspection.summary.is_empty() {
         tabs.push((Tab::Summary, t!("web-inspector-summary").into()));
@@ -251,7 +256,7 @@ fn ObjectDetails(props: &ObjectDetailsProps) -> Html {
         Tab::Why if props.diagnosis.is_off() => html! { props.diagnosis.off_text() },
         Tab::Why => why::why(inspection, &bus),
         Tab::Summary => summary(inspection, &bus),
-        Tab::Yaml => yaml(inspection, &bus),
+        Tab::Yaml => yaml(inspection, &revealed, &bus),
         Tab::Events if inspection.events.is_empty() => html! { t!("web-problems-no-events") },
         Tab::Events => events(inspection),
         Tab::Log => html! {
@@ -384,15 +389,36 @@ fn summary(inspection: &Inspection, bus: &Bus) -> Html {
     }
 }
 
-fn yaml(inspection: &Inspection, bus: &Bus) -> Html {
+/// Renders the YAML tab. `revealed` is the Secret whose values the user has asked for.
+fn yaml(inspection: &Inspection, revealed: &UseStateHandle<Option<Key>>, bus: &Bus) -> Html {
+    let is_revealed = revealed.as_deref() == Some(inspection.key.as_str());
+    let masked = if is_revealed { None } else { inspection.masked_yaml.as_deref() };
+    let (set_revealed, key) = (revealed.setter(), inspection.key.clone());
+    let toggle_values =
+        Callback::from(move |_: MouseEvent| set_revealed.set((!is_revealed).then(|| key.clone())));
+
     let (act, text) = (bus.act.clone(), inspection.yaml.clone());
     let onclick = Callback::from(move |_: MouseEvent| act.emit(Action::Edit(text.clone())));
     html! {
         <>
-            <p><button type="button" class="button soft" {onclick}>{ t!("web-inspector-edit") }</button></p>
-            <pre class="yaml" onkeydown={Callback::from(move_focus)}>
-                { for inspection.yaml.lines().enumerate().map(|(at, text)| written_line(at, text, inspection, bus)) }
-            </pre>
+            <p>
+                if inspection.masked_yaml.is_some() {
+                    <button type="button" class="button soft" onclick={toggle_values}>
+                        { if is_revealed { t!("web-hide-values") } else { t!("web-show-values") } }
+                    </button>
+                    { " " }
+                }
+                if masked.is_none() {
+                    <button type="button" class="button soft" {onclick}>{ t!("web-inspector-edit") }</button>
+                }
+            </p>
+            if let Some(masked) = masked {
+                <pre class="yaml" tabindex="0">{ masked }</pre>
+            } else {
+                <pre class="yaml" onkeydown={Callback::from(move_focus)}>
+                    { for inspection.yaml.lines().enumerate().map(|(at, text)| written_line(at, text, inspection, bus)) }
+                </pre>
+            }
             if !inspection.managed.is_empty() {
                 <details><summary class="more">{ "managedFields" }</summary><pre class="said">{ &inspection.managed }</pre></details>
             }

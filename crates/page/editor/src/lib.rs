@@ -25,7 +25,7 @@ pub use clean::clean;
 pub use compare::{immutable_pod_field, live_differences};
 pub use completion::complete;
 pub use lines::{Line, excerpt, fields_of_file};
-pub use listing::{Listing, ListingSource};
+pub use listing::{Listing, ListingSource, MASK, is_masked, masked_yaml};
 pub use pairs::{Pair, is_from_template, link_copies, pairs};
 pub use structure::{Level, levels};
 pub use syntax::syntax_problems;

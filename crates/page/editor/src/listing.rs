@@ -10,7 +10,10 @@ use crate::clean::LAST_APPLIED;
 use crate::lines::{self, Line};
 use crate::structure;
 
-const MASK: &str = "••••••";
+/// What stands in for a Secret's value.
+pub const MASK: &str = "••••••";
+/// A Secret's values, and its annotations, in which tools keep copies of them.
+const MASKED_MAPS: [&[&str]; 2] = [&["data"], &["metadata", "annotations"]];
 
 /// Everything that a [`Listing`] depends on, so that equal sources needn't be listed twice.
 #[derive(Clone, Debug, PartialEq)]
@@ -160,10 +163,23 @@ fn lines_of(manifest: &Json) -> Vec<Line> {
     if manifest.is_null() { Vec::new() } else { lines::read(&lines::write(manifest), manifest) }
 }
 
-/// Masks a Secret's values, and its annotations, in which tools keep copies of them. A value that differs
-/// from the one in `before` says so.
+/// Returns a Secret as `kubectl get -o yaml` prints it, but with its values masked.
+#[inline(never)]
+pub fn masked_yaml(secret: &Object) -> String {
+    let mut json = secret.to_json();
+    json.entry("metadata").remove("managedFields");
+    hide_values(&mut json, None);
+    manifest::to_yaml(&json)
+}
+
+/// Returns whether the field at `path` in an object of this kind can hold a Secret's value.
+pub fn is_masked(kind: &str, path: &str) -> bool {
+    kind == "Secret" && MASKED_MAPS.iter().any(|map| path.starts_with(&map.join(".")))
+}
+
+/// Masks a Secret's values. A value that differs from the one in `before` says so.
 fn hide_values(secret: &mut Json, before: Option<&Json>) {
-    for path in [&["data"][..], &["metadata", "annotations"]] {
+    for path in MASKED_MAPS {
         let Some(map) = path.iter().try_fold(&mut *secret, |value, key| value.get_mut(key)) else {
             continue;
         };

@@ -146,6 +146,8 @@ pub struct Inspection {
     pub summary: Vec<Section>,
     /// The object as YAML. Empty for a component that is not an API object.
     pub yaml: String,
+    /// For a Secret, what to show instead of `yaml` until the user asks. It's never edited or applied.
+    pub masked_yaml: Option<String>,
     /// The object's `managedFields` as YAML. Kept separate because kubectl also hides them by
     /// default.
     pub managed: String,

@@ -82,6 +82,24 @@ pub fn describe(command: &Command) -> String {
     text.chars().take(DESCRIPTION_CHARS_MAX).collect()
 }
 
+/// Describes the command with this number as a cause, without the values of Secrets.
+pub fn quote(cluster: &Cluster, number: u32) -> Option<String> {
+    let mut text = describe(cluster.command_of(number)?);
+
+    // A short or encoded value can't be recognized, so stop where the command's values may begin.
+    let is_secret_write = |write: &WriteRecord| {
+        write.cause.trigger == Trigger::Command(number)
+            && write.kind.kind == "Secret"
+            && !write.key.name.starts_with("sh.helm.")
+    };
+    if let Some(start) = text.find(['=', '\'', '"', '{'])
+        && cluster.server().writes().take(LOOK_BACK).any(is_secret_write)
+    {
+        text.replace_range(start + 1.., editor::MASK);
+    }
+    Some(cluster.hide_secrets(&text, &api::Key::new("", "")))
+}
+
 /// Returns all user actions that are still covered by the API server's record of recent writes.
 pub fn all(cluster: &Cluster) -> Vec<UserAction> {
     let command =

@@ -118,8 +118,10 @@ fn rows(found: &history::Comparison) -> Vec<Differs> {
 
     let fields = found.differ.first.iter().flat_map(|object| {
         object.fields.iter().filter(|field| is_listed(field)).map(|field| {
-            let values = [&field.before, &field.after].map(|value| shown(value.as_ref()));
-            row(object.kind, &object.key, field.path.to_string(), values)
+            let path = field.path.to_string();
+            let values = [&field.before, &field.after]
+                .map(|value| shown(object.kind.kind, &path, value.as_ref()));
+            row(object.kind, &object.key, path, values)
         })
     });
     only_displayed.chain(only_other).chain(fields).take(DIFFERENCES_MAX).collect()

@@ -12,7 +12,7 @@ use cluster::{Body, Cluster, ComponentKind};
 use protocol::Verdict;
 use viewmodel::{Infra, Source, Write};
 
-use crate::actions::describe;
+use crate::actions::quote;
 use crate::feed::{infra, write};
 
 /// Maximum number of recent API writes to search.
@@ -66,7 +66,7 @@ impl Source for ClusterSource<'_> {
     }
 
     fn command(&self, number: u32) -> Option<String> {
-        self.0.command_of(number).map(describe)
+        quote(self.0, number)
     }
 
     fn infra(&self) -> Infra {

@@ -11,7 +11,7 @@ use protocol::{Cause, Key, Value, Written};
 use scenario::short;
 use viewmodel::{key_of, who};
 
-use crate::actions::describe;
+use crate::actions::quote;
 use crate::feed::micros;
 use crate::run::Run;
 use crate::values;
@@ -109,7 +109,11 @@ fn title(cluster: &Cluster, asked: &FieldRef, first: &Link) -> String {
         None if !is_written => t!("provenance-title-object", name),
         Some(after) if is_whole(after) => t!("provenance-title-whole", field = field_of(first)),
         after => {
-            t!("provenance-title-value", field = field_of(first), value = shown(after.as_ref()))
+            t!(
+                "provenance-title-value",
+                field = field_of(first),
+                value = shown_in(first, after.as_ref())
+            )
         }
     }
 }
@@ -168,8 +172,8 @@ fn lines(cluster: &Cluster, link: &Link) -> Vec<Cause> {
         (CauseKind::Healthy, _) => t!("provenance-no-problem").into(),
         (CauseKind::Unknown, _) => t!("provenance-cause-unknown").into(),
     };
-    let command = link.command().and_then(|number| cluster.command_of(number));
-    add(end.at, text, command.map(describe).unwrap_or_default());
+    let command = link.command().and_then(|number| quote(cluster, number));
+    add(end.at, text, command.unwrap_or_default());
     rows
 }
 
@@ -182,7 +186,7 @@ fn describe_write(link: &Link) -> String {
         true => t!("provenance-actor-command").into(),
         false => who(&link.who),
     };
-    let (field, value) = (field_of(link), shown(link.after.as_ref()));
+    let (field, value) = (field_of(link), shown_in(link, link.after.as_ref()));
     match (&link.before, &link.after) {
         _ if field.is_empty() => match link.verb {
             "create" => t!("provenance-created", actor, object),
@@ -200,7 +204,14 @@ fn describe_write(link: &Link) -> String {
         (None, None) => t!("provenance-left-unset", actor, object, field),
         (None, Some(_)) => t!("provenance-set", actor, object, field, value),
         (Some(before), Some(_)) => {
-            t!("provenance-changed", actor, object, field, value, previous = shown(Some(before)))
+            t!(
+                "provenance-changed",
+                actor,
+                object,
+                field,
+                value,
+                previous = shown_in(link, Some(before))
+            )
         }
     }
 }
@@ -227,7 +238,14 @@ fn field_of(link: &Link) -> String {
     }
 }
 
-/// Formats a value for display, truncated to `VALUE_MAX` characters.
-pub fn shown(value: Option<&Json>) -> String {
+fn shown_in(link: &Link, value: Option<&Json>) -> String {
+    shown(link.place.kind.kind, &link.place.path.to_string(), value)
+}
+
+/// Formats a field's value for display, truncated to `VALUE_MAX` characters. A Secret's is masked.
+pub fn shown(kind: &str, path: &str, value: Option<&Json>) -> String {
+    if value.is_some() && editor::is_masked(kind, path) {
+        return editor::MASK.into();
+    }
     value.map_or_else(|| t!("provenance-unset").into(), |value| short(value, VALUE_MAX))
 }

@@ -190,6 +190,7 @@ fn empty(key: &str, kind: Kind, title: String) -> Inspection {
         gone: false,
         summary: Vec::new(),
         yaml: String::new(),
+        masked_yaml: None,
         managed: String::new(),
         events: Vec::new(),
         causes: Vec::new(),

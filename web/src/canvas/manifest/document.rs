@@ -71,7 +71,7 @@ pub fn Document(props: &DocumentProps) -> Html {
                     }
                     if document.has_hidden_values || is_revealed {
                         <button type="button" onclick={toggle_values}>
-                            { if is_revealed { t!("web-manifest-hide-values") } else { t!("web-manifest-show-values") } }
+                            { if is_revealed { i18n::t!("web-hide-values") } else { i18n::t!("web-show-values") } }
                         </button>
                     }
                 </div>

@@ -132,6 +132,10 @@ impl Host {
                 let fixes =
                     feed::ClusterFacts(&run.feed, &run.cluster).fixes(object.kind, &object.key);
                 seen.answer.help.splice(0..0, fixes);
+
+                if object.kind.kind == "Secret" {
+                    seen.masked_yaml = object.get(&run.cluster).as_ref().map(editor::masked_yaml);
+                }
             }
 
             if self.state.inspection.as_ref() != Some(&seen) {

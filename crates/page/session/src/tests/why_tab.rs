@@ -62,3 +62,28 @@ fn only_a_deleted_object_is_called_deleted() {
     page.finish("kubectl delete service ext");
     assert_eq!(heading(&mut page, "service/default/ext"), "ext was deleted");
 }
+
+#[test]
+fn only_the_yaml_to_edit_has_a_secrets_values() {
+    let key = "secret/default/db";
+    let manifest = "{apiVersion: v1, kind: Secret, metadata: {name: db}, data: {pin: Wlpa}}";
+    for line in [
+        "kubectl create secret generic db --from-literal=pin=ZZZ".to_owned(),
+        format!("echo '{manifest}' | kubectl apply -f -"),
+    ] {
+        let mut page = running();
+        page.finish(&line);
+        page.send(Command::Inspect(Some(key.into())));
+        page.pass(300.0);
+        let value = Value::Field("data.pin".into());
+        page.send(Command::Time(TimeCommand::Who { key: key.into(), value }));
+
+        let mut inspection = page.inspection.clone().expect("the Secret exists");
+        let yaml = std::mem::take(&mut inspection.yaml);
+        assert!(yaml.contains("pin: Wlpa") && !yaml.contains(editor::MASK), "{yaml}");
+        assert!(inspection.masked_yaml.as_ref().is_some_and(|it| it.contains(editor::MASK)));
+
+        let shown = format!("{inspection:?} {:?}", page.written.take().expect("it has a cause"));
+        assert!(!shown.contains("ZZZ") && !shown.contains("Wlpa"), "{shown}");
+    }
+}
