@@ -201,7 +201,7 @@ fn use_editor_marks(marks: String) {
 /// Moves the editor's cursor to the subject after Edit, because its file can have other objects too.
 #[hook]
 fn use_editor_cursor(manifest: &Manifest, is_editing: bool) {
-    let subject = manifest.documents.first().map(|document| &document.key);
+    let subject = manifest.documents.first().map(|document| document.edited_key());
     let is_subject = |field: &Option<Field>| field.as_ref().map(|it| &it.object) == subject;
     let line = manifest.editor_fields.iter().position(is_subject);
 

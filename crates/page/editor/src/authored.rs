@@ -116,6 +116,18 @@ impl Authored {
         self.defaulted(document) == self.defaulted(fields)
     }
 
+    /// Returns whether a file has nothing but what was last applied to the object, not even a comment.
+    pub fn was_applied_from(&self, text: &str) -> bool {
+        if self.last_applied.is_null() || text.contains('#') {
+            return false;
+        }
+
+        let fields = without_server_fields(self.last_applied.clone());
+        let applied = Authored { kind: self.kind, fields, last_applied: Json::Null };
+        let documents = manifest::parse(text).unwrap_or_default();
+        matches!(&documents[..], [only] if applied.matches(&only.value))
+    }
+
     fn defaulted(&self, manifest: Json) -> Json {
         let mut object = Object::decode(self.kind, manifest, &mut Decode::new());
         apiserver::defaults::apply(&mut object);

@@ -69,6 +69,8 @@ pub enum FileCommand {
     ShowSolution,
     /// Makes the edit with this index among the actions of the last [`crate::Solution`].
     MakeChange(u32),
+    /// Shows the file with an object's manifest, and adds one if there is none.
+    OpenObject(crate::Key),
 }
 
 /// What the worker reports about the file tree.

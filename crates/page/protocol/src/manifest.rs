@@ -55,6 +55,15 @@ pub struct ManifestDocument {
     pub text: Option<String>,
     /// Whether this is a Secret whose values are hidden.
     pub has_hidden_values: bool,
+    /// The key and title of the workload to edit instead, if the object comes from its template.
+    pub workload: Option<(Key, String)>,
+}
+
+impl ManifestDocument {
+    /// Returns the object that Edit opens.
+    pub fn edited_key(&self) -> &Key {
+        self.workload.as_ref().map_or(&self.key, |(key, _)| key)
+    }
 }
 
 /// One line of YAML.

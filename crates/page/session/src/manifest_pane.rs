@@ -6,7 +6,7 @@ mod links;
 use std::rc::Rc;
 
 use api::Object;
-use base::{BTreeMap, Str};
+use base::BTreeMap;
 use diagnosis::FieldRef;
 use editor::{Authored, Listing, ListingSource, Pair};
 use i18n::t;
@@ -260,12 +260,13 @@ impl Documents<'_> {
         ManifestDocument {
             key,
             kind: viewmodel::kind_of(place.kind),
-            title: format!("{} {}", place.kind.kind, place.key.name),
+            title: title(place),
             file: listing.file.clone(),
             defaults: lines.split_off(written),
             lines,
             text: if is_subject { listing.text.clone() } else { None },
             has_hidden_values,
+            workload: object.and_then(|object| self.workload(object)),
         }
     }
 
@@ -284,19 +285,30 @@ impl Documents<'_> {
             other: other.clone(),
             current,
             is_preview,
-            files: if place == self.subject { self.files_naming(place) } else { Vec::new() },
+            files: if place == self.subject {
+                self.workspace.files_naming(place, self.run)
+            } else {
+                Vec::new()
+            },
             hides_values: place.kind.kind == "Secret"
                 && self.query.revealed != Some(place.object()),
         }
     }
 
-    fn files_naming(&self, place: &FieldRef) -> Vec<(Str, Str)> {
-        // While a draft differs from the object, the file on the disk can still match.
-        let files = self.workspace.files(self.run).into_iter().chain(self.run.cluster.home_files());
-        let yaml = files.filter(|(path, _)| path.ends_with(".yaml") || path.ends_with(".yml"));
-        yaml.filter(|(_, text)| text.contains(place.kind.kind) && text.contains(&*place.key.name))
-            .collect()
+    /// Returns the key and title of the workload whose template an object comes from.
+    fn workload(&self, object: Object) -> Option<(Key, String)> {
+        if !editor::is_from_template(&object) {
+            return None;
+        }
+
+        let own = FieldRef::of(&object, "");
+        let top = FieldRef::of(&diagnosis::lookup::top_controller(&self.run.cluster, object), "");
+        (top != own).then(|| (top.object(), title(&top)))
     }
+}
+
+fn title(place: &FieldRef) -> String {
+    format!("{} {}", place.kind.kind, place.key.name)
 }
 
 fn describe(lines: &[editor::Line], place: &FieldRef) -> Vec<ManifestLine> {

@@ -18,6 +18,7 @@ mod editor_requests;
 mod export;
 mod handover;
 mod lifecycle;
+mod object_files;
 #[cfg(test)]
 mod privacy_tests;
 mod private_files;
@@ -70,6 +71,8 @@ pub(crate) struct Workspace {
     left_behind: BTreeMap<BranchId, Vec<FileDraft>>,
     /// The solution that the page was last sent.
     solution: Vec<solution::Action>,
+    /// The manifests that [`Workspace::open_object`] last wrote, by path.
+    generated: BTreeMap<String, String>,
     last_edit: u32,
     sent: view::Sent,
 }

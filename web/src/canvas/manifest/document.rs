@@ -96,12 +96,18 @@ fn actions(
 ) -> Html {
     let document = &props.manifest.documents[props.index];
 
+    let (edit_label, edit_hint) = match &document.workload {
+        Some((_, workload)) => (
+            t!("web-manifest-edit-workload", workload),
+            Some(t!("web-manifest-edit-workload-hint", workload)),
+        ),
+        None => (t!("web-manifest-edit"), None),
+    };
     let edit = props.set_editing.clone().map(|editing| {
-        let (bus, file, text) = (bus.clone(), document.file.clone(), text.to_owned());
+        let (bus, key) = (bus.clone(), document.edited_key().clone());
         move |_| {
             editing.set(true);
-            let Some(file) = file.clone() else { return bus.act.emit(Action::Edit(text.clone())) };
-            bus.send.emit(Command::Files(FileCommand::Open(file)));
+            bus.send.emit(Command::Files(FileCommand::OpenObject(key.clone())));
             bus.act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Editor)));
             focus(".editor .rich");
         }
@@ -128,7 +134,7 @@ fn actions(
     html! {
         <>
             if let Some(onclick) = edit {
-                <button type="button" {onclick}>{ t!("web-manifest-edit") }</button>
+                <button type="button" title={edit_hint} {onclick}>{ edit_label }</button>
             }
             <button type="button" onclick={copy_text}>
                 { if copied.as_deref() == Some(text) { i18n::t!("web-copied") } else { i18n::t!("web-copy") } }

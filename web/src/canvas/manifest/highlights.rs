@@ -232,6 +232,7 @@ mod tests {
             defaults: Vec::new(),
             text: None,
             has_hidden_values: false,
+            workload: None,
         }
     }
 

@@ -33,6 +33,11 @@ impl Host {
                     workspace.request_file(name);
                 }
             }
+            FileCommand::OpenObject(key) => {
+                if let Some(notice) = workspace.open_object(&key, run) {
+                    self.notice(&notice);
+                }
+            }
             FileCommand::Add { name, text } => workspace.add(&name, text, run),
             FileCommand::Replace { name, text } => {
                 if let Some(notice) = workspace.replace(&name, text, run) {

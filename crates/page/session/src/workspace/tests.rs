@@ -545,3 +545,33 @@ fn a_build_gets_drafts_and_folders_but_no_file_that_it_ignores() {
     page.prints("docker build -t folder app");
     assert_eq!(page.reloaded().prints("docker run folder cat /app/a /app/b"), "opened edited");
 }
+
+#[test]
+fn an_object_has_one_file_that_follows_it_unless_edits_would_be_lost() {
+    let path = "configmap-paint.yaml";
+    let edit = |page: &mut Page| {
+        page.file(FileCommand::OpenObject("configmap/default/paint".into()));
+        assert_eq!(page.front().path, path);
+        page.front().text
+    };
+    let mut page = scenario();
+    page.prints("kubectl create configmap paint --from-literal=color=blue");
+    edit(&mut page);
+
+    page.prints("kubectl label configmap paint coat=first");
+    let text = edit(&mut page).replace("blue", "green");
+    assert!(text.contains("coat: first"), "{text}");
+
+    page.writes(path, &text);
+    assert_eq!(edit(&mut page), text);
+    assert!(!page.notice.contains("differs"), "{}", page.notice);
+
+    page.prints("kubectl label configmap paint coat=second --overwrite");
+    assert_eq!(edit(&mut page), text);
+    assert!(page.notice.contains("differs"), "{}", page.notice);
+
+    page.prints("kubectl apply -f configmap-paint.yaml");
+    page.prints("kubectl label configmap paint coat=third --overwrite");
+    let text = edit(&mut page);
+    assert!(text.contains("coat: third") && text.contains("green"), "{text}");
+}

@@ -159,6 +159,18 @@ fn a_secrets_values_are_hidden_until_asked_for() {
     assert_eq!(demo.page.manifest(query).documents[0].text.as_deref(), Some(file));
 }
 
+#[test]
+fn a_pod_is_edited_through_its_workload() {
+    let key = "deployment/default/web";
+    let mut demo = Demo::new(&WEB, View::Deployment, Some(key));
+    assert_eq!(open(&mut demo.page).documents[0].workload, None);
+
+    let items = demo.page.boards.values().flat_map(|board| board.items());
+    let selected = items.map(|item| item.key.clone()).find(|it| it.starts_with("pod/default/web"));
+    let manifest = demo.page.manifest(ManifestQuery { selected, ..ManifestQuery::default() });
+    assert_eq!(manifest.documents[0].workload, Some((key.into(), "Deployment web".into())));
+}
+
 /// `MANIFESTS=1` with `--nocapture` prints each example's pane.
 #[test]
 fn a_copied_manifest_applies_unchanged() {

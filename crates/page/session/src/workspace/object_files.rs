@@ -1,0 +1,69 @@
+//! Finds or adds the file in which the user edits a live object.
+
+use base::Str;
+use diagnosis::FieldRef;
+use editor::{Authored, ListingSource};
+use i18n::t;
+
+use super::Workspace;
+use crate::run::Run;
+
+impl Workspace {
+    /// Opens the file that matches an object, or else the one named after it. That one is brought up to
+    /// date unless the user's text would be lost, in which case this returns a notice.
+    #[inline(never)]
+    pub(super) fn open_object(&mut self, key: &str, run: &Run) -> Option<String> {
+        let place = FieldRef::read(&run.cluster, key, "").ok()?;
+        let object = Authored::of(&place.get(&run.cluster)?);
+        let source = ListingSource {
+            current: Some(object.clone()),
+            other: Some(object.clone()),
+            is_preview: false,
+            files: self.files_naming(&place, run),
+            hides_values: false,
+        };
+        let listing = source.list();
+        if let Some(path) = &listing.file {
+            self.open(path);
+            return None;
+        }
+
+        let text = listing.text?;
+        let path = file_name(&place);
+        let Some(existing) = self.read(&path, run) else {
+            self.add(&path, text.clone(), run);
+            self.generated.insert(self.editor.front.clone(), text);
+            return None;
+        };
+
+        self.open(&path);
+        match self.generated.get(&path).cloned() {
+            Some(generated) if generated == existing || object.was_applied_from(&existing) => {
+                self.edit(&path, &existing, text.clone(), run);
+                self.generated.insert(path, text);
+                None
+            }
+            // The user's edits are based on the object as it still is.
+            Some(generated) if generated == text => None,
+            _ => Some(t!("file-differs-from-object", path)),
+        }
+    }
+
+    /// Returns the paths and contents of the files that may hold an object.
+    pub fn files_naming(&self, place: &FieldRef, run: &Run) -> Vec<(Str, Str)> {
+        // While a draft differs from the object, the file on the disk can still match.
+        let files = self.files(run).into_iter().chain(run.cluster.home_files());
+        let yaml = files.filter(|(path, _)| path.ends_with(".yaml") || path.ends_with(".yml"));
+        yaml.filter(|(_, text)| text.contains(place.kind.kind) && text.contains(&*place.key.name))
+            .collect()
+    }
+}
+
+/// Returns `service-web.yaml`, or `service-web_shop.yaml` in the namespace `shop`.
+fn file_name(place: &FieldRef) -> String {
+    let stem = format!("{}-{}", place.kind.singular, place.key.name);
+    match place.key.namespace.as_str() {
+        "" | "default" => format!("{stem}.yaml"),
+        namespace => format!("{stem}_{namespace}.yaml"),
+    }
+}
