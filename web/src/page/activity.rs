@@ -78,7 +78,7 @@ impl Diagnosis {
     }
 
     fn in_lesson(lesson: &LessonState) -> Diagnosis {
-        if lesson.steps.last().is_some_and(|step| step.hide_diagnosis) {
+        if lesson.is_diagnosing() {
             Diagnosis::Hidden
         } else if lesson.card.incident {
             Diagnosis::OnRequest

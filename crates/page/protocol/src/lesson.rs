@@ -216,6 +216,11 @@ pub struct LessonState {
 }
 
 impl LessonState {
+    /// Returns whether the current step is a diagnosis that the learner has yet to solve.
+    pub fn is_diagnosing(&self) -> bool {
+        self.steps.last().is_some_and(|step| step.hide_diagnosis)
+    }
+
     /// Returns the number of steps that were completed, and not skipped.
     pub fn steps_earned(&self) -> u32 {
         let passed = (0..).zip(&self.steps).filter(|(index, step)| *index < self.at || step.done);

@@ -10,6 +10,7 @@ mod branch;
 mod browser;
 mod classroom;
 mod comparison;
+mod conceal;
 mod course_files;
 mod crash_record;
 mod decisions;

@@ -6,6 +6,7 @@ use cluster::{Cluster, Invocation, TerminalOutput};
 use protocol::{Key, Message, Subject};
 use viewmodel::Views;
 
+use crate::conceal::hides_causes;
 use crate::host::CommandContext;
 use crate::source::LOOK_BACK;
 
@@ -42,11 +43,14 @@ impl CommandContext<'_> {
         let has_sent_request = run.decisions.has_new_request(&run.cluster);
         let request = has_sent_request.then_some(Subject { key: None, is_request: true });
         let lesson = run.branch_state.session.as_ref();
+        let now = run.cluster.now();
         let written = written_by(&run.cluster, input.number);
         let subject = match named_by(&run.cluster, &run.views, input.number, &written) {
-            // Where a manifest's objects end up can be the very cause that the learner has to find.
-            None if lesson.is_some_and(hides_causes) => request,
-            None => main_object(written, &output.reports).or(request),
+            None => match main_object(written, &output.reports) {
+                // Where a manifest's objects end up can be the very cause that the learner has to find.
+                Some(_) if lesson.is_some_and(|it| hides_causes(&it.state(now))) => request,
+                main => main.or(request),
+            },
             named => named,
         };
         if let Some(mut subject) = subject {
@@ -73,12 +77,6 @@ impl CommandContext<'_> {
         let key = self.run.views.addressed(&[url.into()], namespace);
         self.out.push(Message::Subject(Subject { key, is_request: true }));
     }
-}
-
-/// Returns whether the current step is a diagnosis, an incident or an exam task.
-fn hides_causes(lesson: &scenario::LessonSession) -> bool {
-    let steps = &lesson.scenario().steps;
-    steps.len() == 1 || steps.get(lesson.at()).is_some_and(|step| step.hide_diagnosis)
 }
 
 /// Returns what a log entry's commands have named last, unless a later one has changed other objects.

@@ -1,6 +1,6 @@
 //! Tests what sets the page's subject, and what the diagrams show for it.
 
-use protocol::{Command, Subject, Subscription, View};
+use protocol::{Command, Start, Subject, Subscription, View};
 
 use super::page::{Page, running};
 
@@ -69,12 +69,41 @@ fn a_command_sets_the_subject_if_it_names_or_changes_an_object() {
 
 #[test]
 fn a_diagnosis_doesnt_show_where_a_manifest_has_put_its_objects() {
-    let mut page = Page::open(protocol::Start::Share("#lesson/namespace/7".into()));
+    let mut page = Page::open(Start::Share("#lesson/namespace/7".into()));
     page.finish("kubectl apply -f cart.yaml");
     assert_eq!((page.code, &page.subject.key), (Some(0), &None));
 
     page.finish("kubectl get deploy web -n shop-dev");
     assert_eq!(page.subject.key.as_deref(), Some("deployment/shop-dev/web"));
+}
+
+#[test]
+fn a_lesson_with_one_step_hides_causes_only_as_an_incident_or_exam_task() {
+    const LESSON: &str = "apiVersion: orrery.dev/v1
+kind: Lesson
+metadata: {name: one-map, title: One map}
+cluster: {nodes: 1, provider: none, addons: []}
+steps:
+- name: first
+  text: Create the ConfigMap a.
+  checks: [{expect: {kind: ConfigMap, metadata: {name: a}}}]
+  hints: [{after: 5m, text: Use kubectl create.}]
+  solution: [kubectl create configmap a]
+";
+    const MAP: &str = "{apiVersion: v1, kind: ConfigMap, metadata: {name: b, namespace: default}}";
+
+    for (start, subject) in [
+        (Start::File(LESSON.into()), Some("configmap/default/b")),
+        (Start::Lesson("connection-refused".into()), None),
+        (Start::Lesson("exam-deployment".into()), None),
+    ] {
+        let mut page = Page::open(start);
+        page.until("the lesson", |page| page.lesson.is_some());
+        page.pass(1_000.0);
+
+        page.finish(&format!("echo '{MAP}' | kubectl apply -f -"));
+        assert_eq!((page.code, page.subject.key.as_deref()), (Some(0), subject));
+    }
 }
 
 #[test]

@@ -1,9 +1,9 @@
 //! Answers the editor's requests, from its language service and the run's files.
 
 use protocol::{Ask, EditorReply, LessonState};
-use scenario::catalog;
 
 use super::Workspace;
+use crate::conceal::hides_diagnosis;
 use crate::folder::{Folder, Revision};
 use crate::run::Run;
 
@@ -47,10 +47,4 @@ impl Workspace {
         let files = run.map(|run| self.files(run)).unwrap_or_default();
         folder.as_in(&files).render(folder.relative(path).unwrap_or_default(), revision)
     }
-}
-
-/// An exam's task hides it throughout, because notes that reappeared would say that it's solved.
-fn hides_diagnosis(lesson: &LessonState) -> bool {
-    lesson.steps.last().is_some_and(|step| step.hide_diagnosis)
-        || catalog::task_names().any(|name| lesson.card.name == name)
 }
