@@ -6,7 +6,6 @@ mod family;
 use api::object::Key;
 use protocol::View;
 
-use crate::canvas::Canvas;
 use crate::diagrams::{Entry, Subject, is_referenced, is_system};
 use crate::item::key_of_subject;
 use crate::world::World;
@@ -100,24 +99,18 @@ pub fn follows_pods(view: View) -> bool {
     matches!(view, View::Scheduler | View::Kubelet | View::Controllers)
 }
 
-/// Marks the item of the subject, or else of an owner, of one of its Pods or of its binding.
-#[inline(never)]
-pub fn mark(world: &World, key: &str, with_owners: &[Subject], canvas: &mut Canvas) {
-    if let Some(item) = canvas.item_of(key).or(canvas.subject()) {
-        return canvas.mark_subject(Some(item.clone()));
-    }
-
+/// Returns what to mark if the subject isn't drawn, the best first: an owner, a Pod or a binding.
+pub fn stand_ins(world: &World, with_owners: &[Subject], view: View) -> Vec<protocol::Key> {
     let mut relatives = with_owners.to_vec();
     if let Some(subject) = with_owners.iter().find(|it| world.contains(it)) {
         let family = Family::of(world, subject);
         relatives.extend(family.nearest("Pod").iter().flat_map(|pod| lineage(world, pod)));
-        if canvas.view() == View::Rbac {
+        if view == View::Rbac {
             relatives.extend(family.nearest("RoleBinding"));
             relatives.extend(family.nearest("ClusterRoleBinding"));
         }
     }
-    let item = relatives.iter().find_map(|it| canvas.item_of(&key_of_subject(it)?));
-    canvas.mark_subject(item.cloned());
+    relatives.iter().filter_map(key_of_subject).collect()
 }
 
 fn is_cluster_wide(object: &Subject) -> bool {

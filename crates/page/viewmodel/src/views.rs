@@ -1,5 +1,7 @@
 //! Keeps the subscribed diagrams up to date and produces their frames.
 
+mod open;
+
 use std::ops::Range;
 
 use api::Object;
@@ -8,16 +10,15 @@ use api::object::Key;
 use api::wire::{Change, WatchEvent};
 use base::{BTreeSet, Instant};
 use network::{Outcome, Trace};
-use protocol::{Answer, Choice, Found, GridOptions, LogLine, Subscription, Tone, View, ViewFrame};
+use protocol::{Choice, Found, GridOptions, LogLine, Subscription, Tone, View, ViewFrame};
 
-use crate::absence::Absence;
+use self::open::Open;
 use crate::activity_log::ActivityLog;
-use crate::canvas::Canvas;
 use crate::diagrams::inside::{Cursor, DecisionSource};
 use crate::diagrams::lost_node::mark_last_reports;
 use crate::diagrams::{
-    CLIENTS, Diagram, DiagramContext, Entry, Subject, client_key, entry, is_referenced,
-    is_sent_from_outside, request_pulse, settings_shown,
+    CLIENTS, DiagramContext, Subject, client_key, is_referenced, is_sent_from_outside,
+    request_pulse,
 };
 use crate::facts::Facts;
 use crate::infra::Infra;
@@ -29,10 +30,9 @@ use crate::probes::Probed;
 use crate::problems::Problems;
 use crate::resources::{Resources, TableSource};
 use crate::scale_up::ScaleUp;
-use crate::subject::{self, Resolution, Showing};
 use crate::traffic::Traffic;
 use crate::world::World;
-use crate::{changes, examples, external, write_markers};
+use crate::{changes, examples, external, subject, write_markers};
 
 /// The maximum number of API writes animated per frame.
 const WRITES_MAX: usize = 512;
@@ -64,28 +64,6 @@ pub struct HistorySnapshot {
     pod_lifecycles: PodLifecycles,
 }
 
-/// A subscribed diagram.
-struct Open {
-    entry: &'static Entry,
-    diagram: Box<dyn Diagram>,
-    canvas: Canvas,
-    /// The focus that the page requested.
-    focus: Option<Subject>,
-    /// That focus, or the object that the page's subject has led to since.
-    wanted: Option<Subject>,
-    /// Whether the diagram has found its object for the subject, and keeps it while it exists.
-    is_settled: bool,
-    grid_options: GridOptions,
-    about: Subject,
-    /// When `wanted` was last known to exist.
-    wanted_seen: Option<Instant>,
-    /// Set while `wanted` doesn't exist.
-    absence: Option<Absence>,
-    answer: Option<Answer>,
-    dirty: bool,
-    drawn: Instant,
-}
-
 impl Views {
     /// Applies a watch event.
     pub fn change(&mut self, now: Instant, event: &WatchEvent) {
@@ -104,7 +82,7 @@ impl Views {
             _ => self.activity.add(changes::of_others(now, before.as_ref(), after)),
         }
         for open in &mut self.open {
-            open.diagram.touched(&touched);
+            open.touched(&touched);
             open.dirty |= open.entry.hears(&open.about, &touched);
             // An object in any namespace can end the offer of an example.
             let has_offer = open.answer.as_ref().is_some_and(|answer| answer.example.is_some());
@@ -261,7 +239,7 @@ impl Views {
             let event = WatchEvent { change, object, revision: 0 };
             if let Some((touched, _)) = self.world.apply(now, &event) {
                 self.problems.touched(&self.world, &touched);
-                self.open.iter_mut().for_each(|open| open.diagram.touched(&touched));
+                self.open.iter_mut().for_each(|open| open.touched(&touched));
             }
         }
 
@@ -417,14 +395,8 @@ impl Views {
         self.world.subject = subject.clone();
         self.lineage = subject.key.as_deref().and_then(subject_of).into_iter().collect();
 
-        let is_cleared = *subject == protocol::Subject::default();
         for open in &mut self.open {
-            open.is_settled = false;
-            open.dirty = true;
-            open.canvas.mark_subject(None);
-            if is_cleared || (open.focus.is_some() && open.focus.as_ref() == self.lineage.first()) {
-                open.return_to_focus();
-            }
+            open.subject_changed(&self.world, self.lineage.first());
         }
     }
 
@@ -437,28 +409,7 @@ impl Views {
         }
 
         for open in self.open.iter_mut().filter(|open| open.is_due(self.now)) {
-            let is_gone = open.wanted.as_ref().is_some_and(|wanted| !world.contains(wanted));
-            if open.is_settled && !is_gone {
-                continue;
-            }
-
-            let key = world.subject.key.as_deref().unwrap_or_default();
-            let has_subject = !is_gone && open.canvas.item_of(key).is_some();
-            let showing = Showing { entry: open.entry, object: open.object(), has_subject };
-            match subject::resolve(world, &self.lineage, &showing) {
-                Resolution::Stay => open.is_settled = true,
-                Resolution::Show(object) => {
-                    open.is_settled = !subject::follows_pods(open.entry.view);
-                    self.choices_changed |= open.wanted.as_ref() != Some(&object);
-                    open.wanted = Some(object);
-                }
-                // A relative that is gone leaves no placeholder, because nobody has asked for it.
-                Resolution::Unrelated if is_gone && open.wanted != open.focus => {
-                    open.return_to_focus();
-                    self.choices_changed = true;
-                }
-                Resolution::Unrelated => {}
-            }
+            self.choices_changed |= open.follow_subject(world, &self.lineage);
         }
     }
 
@@ -558,7 +509,7 @@ impl Views {
                     mark_last_reports(&self.world, &mut open.canvas, &mut summary);
                 }
                 if let Some(key) = &self.world.subject.key {
-                    subject::mark(&self.world, key, &self.lineage, &mut open.canvas);
+                    open.mark_subject(&self.world, key, &self.lineage);
                 }
 
                 summary.text = with_short_names(&summary.text);
@@ -610,102 +561,4 @@ fn empty(view: View) -> ViewFrame {
 
 fn choice(subject: &Subject) -> Option<Choice> {
     Some(Choice { key: key_of_subject(subject)?, label: subject.key.to_string() })
-}
-
-impl Open {
-    fn new(view: View, wanted: Option<Subject>, grid_options: GridOptions) -> Open {
-        let entry = entry(view);
-        Open {
-            entry,
-            diagram: entry.draws.open(),
-            canvas: Canvas::new(view, None),
-            focus: wanted.clone(),
-            wanted,
-            is_settled: false,
-            grid_options,
-            about: Subject::default(),
-            wanted_seen: None,
-            absence: None,
-            answer: None,
-            dirty: true,
-            drawn: Instant::START,
-        }
-    }
-
-    fn is_due(&self, now: Instant) -> bool {
-        self.dirty || self.entry.ticks.is_some_and(|every| now.since(self.drawn) >= every)
-    }
-
-    /// Returns the object that the diagram is about, or is asked to be.
-    fn object(&self) -> Option<&Subject> {
-        if self.about.kind.is_empty() { self.wanted.as_ref() } else { Some(&self.about) }
-    }
-
-    /// Forgets where the subject has led.
-    fn return_to_focus(&mut self) {
-        if self.wanted != self.focus {
-            self.wanted.clone_from(&self.focus);
-            self.wanted_seen = None;
-        }
-        self.is_settled = false;
-        self.dirty = true;
-    }
-
-    /// Chooses the diagram's focus: the best fit for the requested object, else the current focus,
-    /// else a default. No other object takes the place of a requested one that doesn't exist.
-    fn choose(&mut self, world: &World, list: &[Subject], now: Instant) {
-        let fitting = self.wanted.as_ref().and_then(|asked| self.entry.fitting(world, asked));
-        if fitting.is_some() {
-            self.wanted_seen = Some(now);
-        }
-
-        let absent = self
-            .wanted
-            .clone()
-            .filter(|asked| fitting.is_none() && self.entry.about.contains(&asked.kind));
-        // In the past, the object may not have been created yet.
-        let was_seen = self.wanted_seen.is_some_and(|seen| seen <= now);
-        // An example that is on its way, or was undone, leaves the diagram to its offer.
-        let absent = absent.filter(|asked| !examples::is_example(self.entry.view, asked));
-        let absence =
-            absent.as_ref().map(|_| if was_seen { Absence::Deleted } else { Absence::Missing });
-
-        let kept = || Some(&self.about).filter(|about| list.contains(about)).cloned();
-        let about =
-            fitting.or(absent).or_else(kept).or_else(|| largest(world, list)).unwrap_or_default();
-        if about != self.about || absence != self.absence {
-            let key = choice(&about).map(|choice| choice.key);
-            *self = Open {
-                canvas: Canvas::new(self.entry.view, key),
-                about,
-                absence,
-                focus: self.focus.take(),
-                is_settled: self.is_settled,
-                wanted_seen: self.wanted_seen,
-                ..Open::new(self.entry.view, self.wanted.take(), self.grid_options)
-            };
-        }
-    }
-}
-
-/// Returns the default focus: a ConfigMap or Secret that Pods use, the largest Deployment, the
-/// namespace of a sizable application, or the first object of another kind.
-fn largest(world: &World, list: &[Subject]) -> Option<Subject> {
-    if let Some(settings) = settings_shown(world, list) {
-        return Some(settings.clone());
-    }
-    type Deployment = api::apps::v1::Deployment;
-    /// A namespace with fewer Pods doesn't replace the first one as the default.
-    const APPLICATION_PODS: usize = 8;
-    let size = |subject: &Subject| {
-        if subject.kind == "Namespace" && !subject.key.name.starts_with("kube-") {
-            let pods = world.within::<api::core::v1::Pod>(&subject.key.name).take(1_000).count();
-            return if pods < APPLICATION_PODS { 0 } else { pods as i32 };
-        }
-        let deployment = world.get::<Deployment>(&subject.key);
-        let deployment = deployment.filter(|_| subject.kind == "Deployment");
-        deployment.and_then(|deployment| deployment.spec.replicas).unwrap_or(0)
-    };
-    let others = list.iter().filter(|subject| !subject.key.namespace.starts_with("kube-"));
-    others.rev().max_by_key(|subject| size(subject)).or_else(|| list.first()).cloned()
 }

@@ -273,3 +273,26 @@ fn config_maps_in_use_are_shown_first() {
     let idle = opens_on(&made, "kube-system/coredns");
     assert_eq!(idle.as_deref(), Some("configmap/default/a"), "user objects come first");
 }
+
+/// Adds an object that has only a namespace and a name.
+fn add_named(views: &mut Views, version: &str, kind: &str, key: &str) {
+    let (namespace, name) = key.split_once('/').unwrap();
+    let meta = format!(r#"{{"name":"{name}","namespace":"{namespace}"}}"#);
+    let text = format!(r#"{{"apiVersion":"{version}","kind":"{kind}","metadata":{meta}}}"#);
+    change(views, Change::Added, object(&text));
+}
+
+#[test]
+fn a_relative_that_appears_later_is_marked() {
+    let subject = protocol::Subject::object(Some("replicaset/default/web-abc".into()));
+    let mut views = Views::default();
+    views.subscribe(&[Subscription { subject, ..Subscription::new(View::Cluster, None) }]);
+    change(&mut views, Change::Added, node("node-1"));
+    add_named(&mut views, "apps/v1", "ReplicaSet", "default/web-abc");
+    views.frame(&NoFacts);
+    assert!(!views.drawn(View::Cluster).any(|item| item.is_subject));
+
+    change(&mut views, Change::Added, owned("a", "web-abc"));
+    views.frame(&NoFacts);
+    assert!(views.drawn(View::Cluster).any(|item| item.is_subject && item.key == "pod/default/a"));
+}

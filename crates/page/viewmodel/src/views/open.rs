@@ -1,0 +1,198 @@
+//! A subscribed diagram, and the object that it shows as the subject and the cluster change.
+
+use base::Instant;
+use protocol::{Answer, GridOptions, View};
+
+use crate::absence::Absence;
+use crate::canvas::Canvas;
+use crate::diagrams::{Diagram, Entry, Subject, entry, settings_shown};
+use crate::examples;
+use crate::item::key_of_subject;
+use crate::subject::{self, Resolution, Showing};
+use crate::world::{ChangedObject, World};
+
+/// A subscribed diagram.
+pub(super) struct Open {
+    pub entry: &'static Entry,
+    pub diagram: Box<dyn Diagram>,
+    pub canvas: Canvas,
+    /// The focus that the page requested.
+    pub focus: Option<Subject>,
+    /// That focus, or the object that the page's subject has led to since.
+    pub wanted: Option<Subject>,
+    /// Whether the diagram has found its object for the subject, and keeps it while it exists.
+    is_settled: bool,
+    /// The result of [`subject::stand_ins`], until the subject or any object changes.
+    stand_ins: Option<Vec<protocol::Key>>,
+    pub grid_options: GridOptions,
+    pub about: Subject,
+    /// When `wanted` was last known to exist.
+    wanted_seen: Option<Instant>,
+    /// Set while `wanted` doesn't exist.
+    pub absence: Option<Absence>,
+    pub answer: Option<Answer>,
+    pub dirty: bool,
+    pub drawn: Instant,
+}
+
+impl Open {
+    pub fn new(view: View, wanted: Option<Subject>, grid_options: GridOptions) -> Open {
+        let entry = entry(view);
+        Open {
+            entry,
+            diagram: entry.draws.open(),
+            canvas: Canvas::new(view, None),
+            focus: wanted.clone(),
+            wanted,
+            is_settled: false,
+            stand_ins: None,
+            grid_options,
+            about: Subject::default(),
+            wanted_seen: None,
+            absence: None,
+            answer: None,
+            dirty: true,
+            drawn: Instant::START,
+        }
+    }
+
+    pub fn is_due(&self, now: Instant) -> bool {
+        self.dirty || self.entry.ticks.is_some_and(|every| now.since(self.drawn) >= every)
+    }
+
+    /// Notes that an object has changed.
+    pub fn touched(&mut self, touched: &ChangedObject) {
+        self.diagram.touched(touched);
+        self.stand_ins = None;
+    }
+
+    /// Notes that the page has another subject. `object` is that subject, if it's an object.
+    pub fn subject_changed(&mut self, world: &World, object: Option<&Subject>) {
+        self.is_settled = false;
+        self.stand_ins = None;
+        self.dirty = true;
+        self.canvas.mark_subject(None);
+
+        let is_cleared = world.subject == protocol::Subject::default();
+        if is_cleared || (self.focus.is_some() && self.focus.as_ref() == object) {
+            self.return_to_focus();
+        }
+    }
+
+    /// Points the diagram at the subject or a relative. Returns whether it has to choose again.
+    pub fn follow_subject(&mut self, world: &World, lineage: &[Subject]) -> bool {
+        let is_gone = self.wanted.as_ref().is_some_and(|wanted| !world.contains(wanted));
+        if self.is_settled && !is_gone {
+            return false;
+        }
+
+        let key = world.subject.key.as_deref().unwrap_or_default();
+        let has_subject = !is_gone && self.canvas.item_of(key).is_some();
+        let showing = Showing { entry: self.entry, object: self.object(), has_subject };
+        match subject::resolve(world, lineage, &showing) {
+            Resolution::Stay => {
+                self.is_settled = true;
+                false
+            }
+            Resolution::Show(object) => {
+                let is_other = self.wanted.as_ref() != Some(&object);
+                self.is_settled = !subject::follows_pods(self.entry.view);
+                self.wanted = Some(object);
+                is_other
+            }
+            // A relative that is gone leaves no placeholder, because nobody has asked for it.
+            Resolution::Unrelated if is_gone && self.wanted != self.focus => {
+                self.return_to_focus();
+                true
+            }
+            Resolution::Unrelated => false,
+        }
+    }
+
+    /// Marks the item of the subject `key`, or else that of a relative.
+    #[inline(never)]
+    pub fn mark_subject(&mut self, world: &World, key: &str, lineage: &[Subject]) {
+        let canvas = &self.canvas;
+        let mut item = canvas.item_of(key).or(canvas.subject()).cloned();
+        if item.is_none() {
+            let stand_ins = self
+                .stand_ins
+                .get_or_insert_with(|| subject::stand_ins(world, lineage, canvas.view()));
+            item = stand_ins.iter().find_map(|relative| canvas.item_of(relative)).cloned();
+        }
+        self.canvas.mark_subject(item);
+    }
+
+    /// Returns the object that the diagram is about, or is asked to be.
+    fn object(&self) -> Option<&Subject> {
+        if self.about.kind.is_empty() { self.wanted.as_ref() } else { Some(&self.about) }
+    }
+
+    /// Forgets where the subject has led.
+    pub fn return_to_focus(&mut self) {
+        if self.wanted != self.focus {
+            self.wanted.clone_from(&self.focus);
+            self.wanted_seen = None;
+        }
+        self.is_settled = false;
+        self.dirty = true;
+    }
+
+    /// Chooses the diagram's focus: the best fit for the requested object, else the current focus,
+    /// else a default. No other object takes the place of a requested one that doesn't exist.
+    pub fn choose(&mut self, world: &World, list: &[Subject], now: Instant) {
+        let fitting = self.wanted.as_ref().and_then(|asked| self.entry.fitting(world, asked));
+        if fitting.is_some() {
+            self.wanted_seen = Some(now);
+        }
+
+        let absent = self
+            .wanted
+            .clone()
+            .filter(|asked| fitting.is_none() && self.entry.about.contains(&asked.kind));
+        // In the past, the object may not have been created yet.
+        let was_seen = self.wanted_seen.is_some_and(|seen| seen <= now);
+        // An example that is on its way, or was undone, leaves the diagram to its offer.
+        let absent = absent.filter(|asked| !examples::is_example(self.entry.view, asked));
+        let absence =
+            absent.as_ref().map(|_| if was_seen { Absence::Deleted } else { Absence::Missing });
+
+        let kept = || Some(&self.about).filter(|about| list.contains(about)).cloned();
+        let about =
+            fitting.or(absent).or_else(kept).or_else(|| largest(world, list)).unwrap_or_default();
+        if about != self.about || absence != self.absence {
+            let key = key_of_subject(&about);
+            *self = Open {
+                canvas: Canvas::new(self.entry.view, key),
+                about,
+                absence,
+                focus: self.focus.take(),
+                is_settled: self.is_settled,
+                wanted_seen: self.wanted_seen,
+                ..Open::new(self.entry.view, self.wanted.take(), self.grid_options)
+            };
+        }
+    }
+}
+
+/// Returns the default focus: a ConfigMap or Secret that Pods use, the largest Deployment, the
+/// namespace of a sizable application, or the first object of another kind.
+fn largest(world: &World, list: &[Subject]) -> Option<Subject> {
+    if let Some(settings) = settings_shown(world, list) {
+        return Some(settings.clone());
+    }
+    type Deployment = api::apps::v1::Deployment;
+    /// A namespace with fewer Pods doesn't replace the first one as the default.
+    const APPLICATION_PODS: usize = 8;
+    let size = |subject: &Subject| {
+        if subject.kind == "Namespace" && !subject.key.name.starts_with("kube-") {
+            let pods = world.within::<api::core::v1::Pod>(&subject.key.name).take(1_000).count();
+            return if pods < APPLICATION_PODS { 0 } else { pods as i32 };
+        }
+        let deployment = world.get::<Deployment>(&subject.key);
+        let deployment = deployment.filter(|_| subject.kind == "Deployment");
+        deployment.and_then(|deployment| deployment.spec.replicas).unwrap_or(0)
+    };
+    let others = list.iter().filter(|subject| !subject.key.namespace.starts_with("kube-"));
+    others.rev().max_by_key(|subject| size(subject)).or_else(|| list.first()).cloned()
+}
