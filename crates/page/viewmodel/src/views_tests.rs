@@ -296,3 +296,35 @@ fn a_relative_that_appears_later_is_marked() {
     views.frame(&NoFacts);
     assert!(views.drawn(View::Cluster).any(|item| item.is_subject && item.key == "pod/default/a"));
 }
+
+#[test]
+fn an_application_without_config_maps_does_not_show_the_systems() {
+    assert_eq!(
+        opens_on(&["default/kube-root-ca.crt", "kube-system/coredns"], "default/kube-root-ca.crt"),
+        None
+    );
+}
+
+#[test]
+fn a_system_object_gives_way_to_the_users_unless_it_was_picked() {
+    for (view, version, kind) in [
+        (View::ConfigMap, "v1", "ConfigMap"),
+        (View::Service, "v1", "Service"),
+        (View::DaemonSet, "apps/v1", "DaemonSet"),
+    ] {
+        let system = format!("{}/kube-system/a", kind.to_lowercase());
+        let users = format!("{}/shop/web", kind.to_lowercase());
+
+        for (focus, expected) in [(None, &users), (Some(system.clone()), &system)] {
+            let mut views = Views::default();
+            views.subscribe(&[Subscription::new(view, focus)]);
+            add_named(&mut views, version, kind, "kube-system/a");
+            views.frame(&NoFacts);
+            assert_eq!(views.shown(view).as_ref(), Some(&system));
+
+            add_named(&mut views, version, kind, "shop/web");
+            views.frame(&NoFacts);
+            assert_eq!(views.shown(view).as_ref(), Some(expected));
+        }
+    }
+}

@@ -545,7 +545,7 @@ const LOOKED_AT_MAX: usize = 5_000;
 
 /// Returns a sort key for subjects: 0 for user objects, 1 for system objects, and 2 for built-in
 /// ones that are rarely of interest.
-fn system_rank(world: &World, subject: &Subject) -> u8 {
+pub(crate) fn system_rank(world: &World, subject: &Subject) -> u8 {
     let key = &subject.key;
     let node = || world.get::<api::core::v1::Node>(key);
     match subject.kind {

@@ -5,7 +5,7 @@ use protocol::{Answer, GridOptions, View};
 
 use crate::absence::Absence;
 use crate::canvas::Canvas;
-use crate::diagrams::{Diagram, Entry, Subject, entry, settings_shown};
+use crate::diagrams::{Diagram, Entry, Subject, entry, is_system, settings_shown, system_rank};
 use crate::examples;
 use crate::item::key_of_subject;
 use crate::subject::{self, Resolution, Showing};
@@ -157,9 +157,7 @@ impl Open {
         let absence =
             absent.as_ref().map(|_| if was_seen { Absence::Deleted } else { Absence::Missing });
 
-        let kept = || Some(&self.about).filter(|about| list.contains(about)).cloned();
-        let about =
-            fitting.or(absent).or_else(kept).or_else(|| largest(world, list)).unwrap_or_default();
+        let about = fitting.or(absent).or_else(|| self.fallback(world, list)).unwrap_or_default();
         if about != self.about || absence != self.absence {
             let key = key_of_subject(&about);
             *self = Open {
@@ -172,6 +170,25 @@ impl Open {
                 ..Open::new(self.entry.view, self.wanted.take(), self.grid_options)
             };
         }
+    }
+
+    /// Returns the object to show if none is requested. A system object gives way to the user's.
+    fn fallback(&self, world: &World, list: &[Subject]) -> Option<Subject> {
+        let has_users_object = system_rank(world, list.first()?) == 0;
+
+        // Beside an application, CoreDNS's configuration would pass for that application's.
+        if !has_users_object
+            && matches!(self.entry.view, View::ConfigMap | View::Secret)
+            && world.keys("Pod").any(|pod| !is_system(&pod.namespace))
+        {
+            return None;
+        }
+
+        if list.contains(&self.about) && (!has_users_object || system_rank(world, &self.about) == 0)
+        {
+            return Some(self.about.clone());
+        }
+        largest(world, list)
     }
 }
 
@@ -194,5 +211,6 @@ fn largest(world: &World, list: &[Subject]) -> Option<Subject> {
         deployment.and_then(|deployment| deployment.spec.replicas).unwrap_or(0)
     };
     let others = list.iter().filter(|subject| !subject.key.namespace.starts_with("kube-"));
-    others.rev().max_by_key(|subject| size(subject)).or_else(|| list.first()).cloned()
+    let best = others.rev().max_by_key(|subject| (system_rank(world, subject) == 0, size(subject)));
+    best.or_else(|| list.first()).cloned()
 }
