@@ -182,7 +182,7 @@ impl Page {
         if is_shown { self.run.side.problems.clone() } else { Rc::default() }
     }
 
-    /// Points the diagram at the problem behind its badge. A relative of the subject comes first.
+    /// Points the diagram at a problem, in case it can show no relative of the subject.
     pub(super) fn focus_on_problem(&mut self) {
         let (view, list) = (self.view, self.shown_problems());
         let mut keys = list.problems.iter().filter_map(|problem| match view {
@@ -192,6 +192,25 @@ impl Page {
         // The map's focus is its namespace filter.
         let is_free = self.run.side.selected.is_none() && view != View::Application;
         self.run.stage.focus.extend(keys.next().filter(|_| is_free).map(|key| (view, key.clone())));
+    }
+
+    /// Shows the diagram's worst problem, or that of the subject if it has one.
+    pub(super) fn make_problem_the_subject(&mut self) {
+        let view = self.view;
+        let list = self.shown_problems();
+        let stage = &mut self.run.stage;
+
+        let mut problems = list.problems.iter().filter(|problem| problem.view == view);
+        let of_subject = stage.subject.key.as_ref().and_then(|key| {
+            problems.clone().find(|it| it.key == *key || it.evidence.as_ref() == Some(key))
+        });
+        let Some(problem) = of_subject.or_else(|| problems.next()) else { return };
+
+        match view {
+            // The map's focus is its namespace filter, and a component can't be the subject.
+            View::Application | View::Cluster => stage.select(&problem.key),
+            _ => stage.set_focus(view, Some(problem.key.clone())),
+        }
     }
 
     /// Opens a tab of the right panel, and reveals the panel.
@@ -293,6 +312,50 @@ fn last_known(seen: Inspection, before: Option<&Inspection>) -> Inspection {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::page::{Activity, StageAction, test_support};
+
+    /// Checks the subject after an action, while the Jobs `worst` and `bad` have problems.
+    fn check_subject(activity: Activity, before: &str, action: StageAction, after: &str) {
+        let key = |name: &str| format!("job/default/{name}");
+        let problems = Vec::from(["worst", "bad"].map(|name| protocol::ClusterProblem {
+            id: name.into(),
+            mark: protocol::StatusIcon::Failed,
+            title: String::new(),
+            key: key(name),
+            object: String::new(),
+            evidence: None,
+            since: 0,
+            cause: String::new(),
+            impacts: Vec::new(),
+            more_impacts: 0,
+            view: View::Job,
+        }));
+        let mut page = Page { activity, ..Page::default() };
+        page.select(Some(key(before)));
+        page.run.side.set_problems(ProblemList { total: 2, problems, ..ProblemList::default() });
+
+        page.apply_stage(action);
+        assert_eq!(page.view, View::Job);
+        assert_eq!(page.run.stage.subject.key, Some(key(after)));
+    }
+
+    #[test]
+    fn a_badge_leads_to_the_object_that_has_the_problem() {
+        check_subject(Activity::Playground, "fine", StageAction::ShowProblem(View::Job), "worst");
+        check_subject(Activity::Playground, "bad", StageAction::ShowProblem(View::Job), "bad");
+    }
+
+    #[test]
+    fn a_problem_never_becomes_the_subject_unasked_or_in_an_exam() {
+        let lesson: Rc<protocol::LessonState> = Rc::from(test_support::lesson("job"));
+        check_subject(
+            Activity::Lesson(lesson.clone()),
+            "fine",
+            StageAction::Show(View::Job),
+            "fine",
+        );
+        check_subject(Activity::Exam(lesson), "fine", StageAction::ShowProblem(View::Job), "fine");
+    }
 
     #[test]
     fn the_panel_opens_for_a_selection_and_closes_with_it() {
@@ -332,7 +395,7 @@ mod tests {
         let pod = Some("pod/default/web".to_owned());
         Rc::make_mut(page.run.stage.boards.entry(View::Pod).or_default()).focus.clone_from(&pod);
 
-        page.apply_stage(crate::page::StageAction::Show(View::PodTimeline));
+        page.apply_stage(StageAction::Show(View::PodTimeline));
         assert_eq!(page.subscriptions()[1].focus, pod);
     }
 

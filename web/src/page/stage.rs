@@ -47,6 +47,8 @@ pub struct StageState {
 pub enum StageAction {
     /// Switches to a diagram.
     Show(View),
+    /// Switches to a diagram, and makes the object behind its problem badge the subject.
+    ShowProblem(View),
     /// Switches to a diagram with this focus, or else with the subject.
     Open(View, Option<Key>),
     /// Opens a component that the user has clicked, or selects any other item.
@@ -179,6 +181,10 @@ impl Page {
                 self.focus_on_problem();
                 self.continue_from_tab(previous);
                 self.return_to_manifest();
+            }
+            StageAction::ShowProblem(view) => {
+                self.apply_stage(StageAction::Show(view));
+                self.make_problem_the_subject();
             }
             StageAction::Open(view, focus) => self.open(view, focus),
             StageAction::Click(key) => self.click(key),

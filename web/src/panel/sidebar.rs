@@ -10,7 +10,7 @@ use yew::prelude::*;
 use crate::app::close_menus;
 use crate::canvas::{chooser, focus};
 use crate::icon::icon;
-use crate::page::{Action, Bus, Page, Pane, PanelLayout, SideAction};
+use crate::page::{Action, Bus, Page, Pane, PanelLayout, SideAction, StageAction};
 use crate::panel::workbench::maximize;
 use crate::status_icon::Symbol;
 pub use groups::{Destination, diagram_for_digit, groups};
@@ -65,7 +65,7 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
             is_open: group.contains(navigation.current),
             is_failing: failing.is_some(),
         };
-        html! { <li>{ entry.render(bus.act.reform(move |_| destination.action())) }</li> }
+        html! { <li>{ entry.render(&bus, || ()) }</li> }
     };
     let start_tour = bus.act.reform(|_: MouseEvent| {
         focus("#inspector");
@@ -105,11 +105,8 @@ pub fn ViewTabs(navigation: &Navigation) -> Html {
             label: destination.tab_title(),
             ..Entry::of(destination, navigation)
         };
-        entry.render(bus.act.reform(move |_| {
-            // Resources and the Resilience test replace the diagram together with its tabs.
-            focus(".view-tabs .open");
-            destination.action()
-        }))
+        // Resources and the Resilience test replace the diagram together with its tabs.
+        entry.render(&bus, || focus(".view-tabs .open"))
     };
     html! {
         <div class="tabs view-tabs" role="group" aria-label={t!("web-tabs-label", title = group.title.text())}>
@@ -153,13 +150,12 @@ pub fn DiagramMenu(props: &DiagramMenuProps) -> Html {
     };
 
     let item = |destination: Destination| {
-        let onclick = bus.act.reform(move |_| {
+        let button = Entry::of(destination, &props.navigation).render(&bus, || {
             close_menus();
             // The menu's buttons disappear with it.
             focus("#diagrams > summary");
-            destination.action()
         });
-        html! { <li>{ Entry::of(destination, &props.navigation).render(onclick) }</li> }
+        html! { <li>{ button }</li> }
     };
     let section = |groups: &&[Group]| {
         html! { <ul>{ for groups.iter().flat_map(Group::tabs).map(item) }</ul> }
@@ -209,7 +205,16 @@ impl Entry {
         }
     }
 
-    fn render(self, onclick: Callback<MouseEvent>) -> Html {
+    fn render(self, bus: &Bus, before_opening: fn()) -> Html {
+        let Entry { destination, is_failing, .. } = self;
+        let onclick = bus.act.reform(move |_: MouseEvent| {
+            before_opening();
+            match destination.view() {
+                Some(view) if is_failing => Action::Stage(StageAction::ShowProblem(view)),
+                _ => destination.action(),
+            }
+        });
+
         html! {
             <button type="button" class={classes!(self.class, self.is_open.then_some("open"))} {onclick}
                 title={self.destination.question()} aria-pressed={self.is_open.to_string()}
