@@ -87,3 +87,20 @@ fn only_the_yaml_to_edit_has_a_secrets_values() {
         assert!(!shown.contains("ZZZ") && !shown.contains("Wlpa"), "{shown}");
     }
 }
+
+#[test]
+fn a_pending_pod_is_not_said_to_have_a_config_maps_values() {
+    let mut page = running();
+    page.finish("kubectl create configmap settings --from-literal=A=1");
+    page.finish(
+        "echo '{apiVersion: v1, kind: Pod, metadata: {name: app}, spec: {nodeSelector: {disk: fast}, \
+         containers: [{name: app, image: nginx, envFrom: [{configMapRef: {name: settings}}]}]}}' | kubectl apply -f -",
+    );
+    page.send(Command::Inspect(Some("configmap/default/settings".into())));
+    page.pass(2_000.0);
+
+    assert_eq!(
+        page.inspection.expect("the ConfigMap exists").answer.text,
+        "Pod app refers to this data, but its containers haven't all started."
+    );
+}
