@@ -15,6 +15,7 @@ macro_rules! t {
 mod document;
 mod highlights;
 mod pointing;
+mod scrolling;
 
 use std::rc::Rc;
 
@@ -32,6 +33,7 @@ use crate::page::{Action, Bus, LayoutAction, ShownManifest};
 use document::Document;
 use highlights::{Highlights, NAME, Origin, Shape};
 use pointing::use_pointing;
+use scrolling::{Diff, LINKED};
 
 /// The ID of the field's sentence, which describes the focused line.
 const TIP_ID: &str = "field-tip";
@@ -124,7 +126,7 @@ pub fn ManifestPane(props: &ManifestPaneProps) -> Html {
         let Some((origin, _)) = pointed else { return };
         // When the pointer leaves a field, the held one returns. That must not scroll what is under it.
         if *origin != Origin::Pane {
-            reveal(".manifest-pane:not(:hover)", ".manifest-line.linked", LINE_MARGIN);
+            reveal(".manifest-pane:not(:hover)", LINKED, LINE_MARGIN);
         }
         if *origin != Origin::Diagram {
             // If not all shapes fit, the line's own one stays in view.
@@ -133,8 +135,18 @@ pub fn ManifestPane(props: &ManifestPaneProps) -> Html {
             }
         }
     });
-    use_effect_with((changed_lines(&manifest), state.is_displaced), |_| {
-        reveal(".manifest-pane", ".added, .removed", LINE_MARGIN)
+
+    let last_diff = use_mut_ref(Diff::default);
+    let origin = pointed.as_ref().map(|(origin, _)| *origin);
+    use_effect_with((Diff::of(&manifest), state.is_displaced), move |(diff, is_displaced)| {
+        let target = diff.scroll_target(&mut last_diff.borrow_mut(), origin);
+        if let Some(selector) = target {
+            reveal(".manifest-pane", selector, LINE_MARGIN);
+        }
+        // A hidden pane can't scroll, so its diff is still new when it returns.
+        if *is_displaced {
+            *last_diff.borrow_mut() = Diff::default();
+        }
     });
 
     let documents = manifest.documents.iter().enumerate().map(|(index, document)| {
@@ -239,11 +251,6 @@ fn shapes(scene: &Scene, zoom: f64) -> Vec<Shape> {
         }
     }
     shapes
-}
-
-fn changed_lines(manifest: &Manifest) -> Vec<String> {
-    let lines = manifest.documents.iter().flat_map(|document| &document.lines);
-    lines.filter(|line| line.change.is_some()).map(|line| line.text()).collect()
 }
 
 /// Scrolls a container to the first of its elements that matches a selector.
