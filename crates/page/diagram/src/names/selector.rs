@@ -5,8 +5,8 @@ use crate::text::{begin, width_of};
 
 /// Returns as many whole pairs of a selector as fit a width, and counts the rest: `app=web +2`.
 ///
-/// If not even the first pair fits, it loses the prefix of its key, then the first words of its value,
-/// which an application's labels tend to share, and only then its end.
+/// If not even the first pair fits, it loses the prefix of its key, then the rest of its key, then the
+/// first words of its value, which an application's labels tend to share, and only then its end.
 pub fn fit_selector(selector: &str, width: f64, style: TextStyle) -> String {
     let width = width + 0.01;
     let ends = pair_ends(selector);
@@ -22,13 +22,30 @@ pub fn fit_selector(selector: &str, width: f64, style: TextStyle) -> String {
         }
     }
 
-    let first = without_prefix(&selector[..ends[0]]);
-    let width = width - width_of(&rest(1), style);
-    let (key, value) = first.split_once('=').unwrap_or_default();
-    let shorter = value.match_indices('-').map(|(at, _)| format!("{key}=…{}", &value[at + 1..]));
-    let fitting =
-        [first.clone()].into_iter().chain(shorter).find(|it| width_of(it, style) <= width);
-    fitting.unwrap_or_else(|| begin(&first, width, style)) + &rest(1)
+    fit_pair(&selector[..ends[0]], width - width_of(&rest(1), style), style) + &rest(1)
+}
+
+/// Shortens one pair. A key that has lost anything has an ellipsis.
+fn fit_pair(pair: &str, width: f64, style: TextStyle) -> String {
+    let pair = without_prefix(pair);
+    let Some((key, value)) = pair.split_once('=') else { return begin(&pair, width, style) };
+    let (key, operator) = key.strip_suffix('!').map_or((key, "="), |key| (key, "!="));
+
+    let name = key.trim_start_matches("…/");
+    let mut keys = vec![key.to_owned()];
+    keys.extend(name.char_indices().rev().map(|(at, _)| format!("{}…", &name[..at])));
+    let mut values = vec![value.to_owned()];
+    values.extend(value.match_indices('-').map(|(at, _)| format!("…{}", &value[at + 1..])));
+
+    for value in &values {
+        for key in &keys {
+            let text = format!("{key}{operator}{value}");
+            if width_of(&text, style) <= width {
+                return text;
+            }
+        }
+    }
+    begin(&format!("…{operator}{value}"), width, style)
 }
 
 /// Shortens `app.kubernetes.io/name=web` to `…/name=web`.
@@ -77,9 +94,16 @@ mod tests {
     #[test]
     fn a_pair_that_is_too_long_shows_where_it_is_cut() {
         check(HELM, "…/component=server +2");
-        check(HELM, "…/component=se… +2");
+        check(HELM, "…=se… +2");
         check("app=recipe-library-frontnd", "app=…library-frontnd");
         check("app=recipe-library-frontnd", "app=…frontnd");
         check("!example.com/canary", "!…/canary");
+    }
+
+    #[test]
+    fn a_key_is_shortened_before_its_value() {
+        check(HELM, "compo…=server +2");
+        check(HELM, "…=server +2");
+        check("environment!=pre-prod", "env…!=pre-prod");
     }
 }
