@@ -3,7 +3,9 @@
 use protocol::{Item, Kind, Op, State, StatusIcon};
 
 use super::{check, check_still, item, up};
-use crate::diagrams::View;
+use crate::diagrams::{TOP, View, layout};
+use crate::sample::board;
+use crate::scene::Size;
 
 const INGRESS: &str = "ingress/default/a-shop-with-quite-a-long-name";
 
@@ -56,4 +58,14 @@ fn a_path_that_replaces_another_moves_nothing() {
         ops.extend([format!("{INGRESS}#1"), "service/default/storefront#1".into()].map(Op::Remove));
         check_still(View::Ingress, ops, item(&key, Kind::Rule, Some(INGRESS)));
     }
+}
+
+#[test]
+fn the_card_takes_the_free_width_above_its_backends() {
+    let board = board(ingress(2, 0, 0));
+    let card_w = |w: f64| {
+        let scene = layout(View::Ingress, &board, Size { w, h: 474.0 + TOP });
+        scene.figure(INGRESS).expect("it is drawn").w
+    };
+    assert_eq!([760.0, 820.0, 1202.0].map(card_w), [430.0; 3]);
 }
