@@ -21,9 +21,12 @@ use crate::shapes::{Card, Control, Look, REGION_RADIUS};
 use crate::style::{Ink, T12, T13, T15, T18, T20, T28, TextStyle};
 use crate::text::{fitting_style, width_of};
 
-/// From this width, or this height of the stacked parts, there is space for the workload.
+/// From this width, the workload is beside the chart instead of above it.
 const WORKLOAD_FROM_W: f64 = 850.0;
-const WORKLOAD_FROM_H: f64 = 340.0;
+/// From this height of both together, a workload above the chart shows its Pods.
+const PODS_FROM_H: f64 = 238.0;
+/// The height of a workload that shows only its name.
+const NAME_H: f64 = 30.0;
 /// The width of the calculation, and its height when stacked.
 const CALCULATION_W: f64 = 204.0;
 const CALCULATION_H: f64 = 92.0;
@@ -53,11 +56,14 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 
     let kinds = [Kind::Deployment, Kind::StatefulSet, Kind::ReplicaSet];
     let workload = kinds.into_iter().find_map(|kind| children(board, Some(&hpa.key), kind).next());
-    let has_space = if is_stacked { body.h >= WORKLOAD_FROM_H } else { area.w >= WORKLOAD_FROM_W };
-    if let Some(workload) = workload.filter(|_| has_space) {
+    if let Some(workload) = workload {
         let region;
-        if is_stacked {
-            (region, chart) = chart.split_top(chart.h * 0.48, GAP);
+        if area.w < WORKLOAD_FROM_W {
+            (region, chart) = if chart.h >= PODS_FROM_H {
+                chart.split_top(chart.h * 0.48, GAP)
+            } else {
+                chart.split_top(NAME_H, GAP / 2.0)
+            };
         } else {
             let (_, rest) = chart.split_left(ARROW_GAP - GAP, 0.0);
             (region, chart) = rest.split_left((rest.w * 0.45).max(WORKLOAD_W_MIN), GAP);
@@ -69,7 +75,9 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         scene.painter().shows_of(region, &hpa.key, "spec.scaleTargetRef");
     }
 
-    let chart = chart.at_least(CHART_H_MIN);
+    if is_stacked {
+        chart = chart.at_least(CHART_H_MIN);
+    }
     chart::draw(&mut scene, board, hpa, &model, chart);
     area.finish(scene, board, chart.bottom())
 }
@@ -175,7 +183,7 @@ fn draw_workload(
     } else if area.h >= 160.0 {
         42.0
     } else {
-        30.0
+        NAME_H
     };
     let captions = [hpa.target_kind.as_str()];
     let glyph = glyph_of(workload.kind);
@@ -185,6 +193,8 @@ fn draw_workload(
         painter.card_contents(Area { h: title_h, ..area.inset(12.0) }, card);
     });
 
-    let pods = area.padded(9.0, 9.0).below(area.y + title_h);
-    PodGrid::of_children(board, workload, &hpa.selector).draw(scene, pods);
+    if area.h > NAME_H {
+        let pods = area.padded(9.0, 9.0).below(area.y + title_h);
+        PodGrid::of_children(board, workload, &hpa.selector).draw(scene, pods);
+    }
 }
