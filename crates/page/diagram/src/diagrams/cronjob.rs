@@ -193,8 +193,8 @@ fn place<'a>(board: &Board, all: &[Run<'a>], body: Area, is_stacked: bool) -> Ve
     shown.into_iter().zip(areas).collect()
 }
 
-/// Orders runs by how much they deserve space: the next run and the latest Job, then the latest run
-/// without a Job, then running and failed Jobs, then the rest from the newest to the oldest.
+/// Orders runs by how much they deserve space: the subject, the next run and the latest Job, then the
+/// latest run without a Job, then running and failed Jobs, then the rest from the newest to the oldest.
 fn by_importance<'a>(all: &[Run<'a>]) -> Vec<Run<'a>> {
     let (mut jobs, mut skipped) = (0, 0);
     let rank = |run: &Run<'a>| {
@@ -218,7 +218,7 @@ fn by_importance<'a>(all: &[Run<'a>]) -> Vec<Run<'a>> {
     };
 
     let mut ranked: Vec<(u8, Run<'a>)> = all.iter().filter_map(rank).collect();
-    base::sort::by_key(&mut ranked, |(rank, _)| *rank);
+    base::sort::by_key(&mut ranked, |(rank, run)| (!run.item.is_subject, *rank));
     ranked.into_iter().map(|(_, run)| run).collect()
 }
 

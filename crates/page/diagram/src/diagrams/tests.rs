@@ -5,6 +5,7 @@ mod ingress;
 mod race;
 mod reach;
 mod storage;
+mod workloads;
 
 use super::*;
 use crate::sample::{board, item};

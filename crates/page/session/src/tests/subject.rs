@@ -200,3 +200,40 @@ fn the_subject_is_never_folded_away() {
     }
     assert_eq!(folded, []);
 }
+
+/// Opens a diagram of the default namespace, and returns whether the worker sends an object.
+fn is_sent(page: &mut Page, view: View, key: &str) -> bool {
+    show(page, view, Some("namespace/default"));
+    page.host.run().unwrap().views.drawn(view).any(|item| item.key == key)
+}
+
+#[test]
+fn the_subject_is_sent_beyond_a_limit() {
+    let mut page = running();
+    for number in 10..52 {
+        page.finish(&format!("kubectl expose deployment web --port=80 --name=s{number}"));
+        page.finish(&format!("kubectl create configmap c{number}"));
+    }
+
+    for (view, key) in
+        [(View::Cluster, "service/default/s51"), (View::Namespace, "configmap/default/c51")]
+    {
+        page.subject = Subject::default();
+        assert!(!is_sent(&mut page, view, key), "{key}");
+        page.subject = Subject::object(Some(key.into()));
+        assert!(is_sent(&mut page, view, key), "{key}");
+    }
+}
+
+#[test]
+fn old_versions_of_a_config_map_give_way_to_other_ones() {
+    let mut page = running();
+    for name in ["code-a", "code-b", "code-c", "code-d", "code-e", "sale"] {
+        page.finish(&format!("kubectl create configmap {name}"));
+    }
+    page.finish(&format!("echo '{}' | kubectl apply -f -", SHOP.replace("settings", "code-f")));
+    page.pass(2_000.0);
+
+    page.subject = Subject::default();
+    assert!(is_sent(&mut page, View::Namespace, "configmap/default/sale"));
+}

@@ -109,7 +109,7 @@ impl Diagram for Application {
             }
             pulses.into_iter().for_each(|pulse| canvas.pulse(pulse));
         }
-        canvas.replace(items(nodes, wiring));
+        canvas.replace(items(cx, nodes, wiring));
         answer
     }
 }
@@ -187,10 +187,15 @@ struct Totals {
     overflow: Overflow,
 }
 
-/// Converts nodes to items. If there are too many, those with a problem are kept.
-fn items(mut nodes: Vec<Node>, mut wiring: Option<Wiring>) -> Vec<Item> {
+/// Converts nodes to items. If there are too many, the subject and those with a problem are kept.
+fn items(cx: &DiagramContext<'_>, mut nodes: Vec<Node>, mut wiring: Option<Wiring>) -> Vec<Item> {
     if nodes.len() > CARDS_MAX {
-        base::sort::by_key(&mut nodes, |node| !node.card.is_failing());
+        let subject = cx.world.subject.key.as_deref().and_then(crate::subject_of);
+        let owners = subject.map(|it| crate::subject::lineage(cx.world, &it)).unwrap_or_default();
+        let keys: Vec<_> = owners.iter().filter_map(crate::item::key_of_subject).collect();
+        base::sort::by_key(&mut nodes, |node| {
+            (!keys.contains(&node.item.key), !node.card.is_failing())
+        });
     }
 
     let mut namespaces: BTreeMap<String, usize> = BTreeMap::new();

@@ -2,14 +2,16 @@
 
 use api::core::v1::Pod;
 use api::meta::v1::LabelSelector;
+use api::object::Key;
 use api::selector::Selector;
 use i18n::t;
 use protocol::model::cluster::PlacedPod;
 use protocol::{Item, Kind, Listing, Model, Overflow, StatusIcon};
 
 use super::ADDON;
-use crate::item::{of_pod, plain};
+use crate::item::{key_of, of_pod, plain};
 use crate::status::{is_failing, pod_problem};
+use crate::world::World;
 
 /// Returns whether a "+N more" button counts an object with this status as failing.
 pub fn has_problem(mark: StatusIcon) -> bool {
@@ -21,43 +23,83 @@ pub fn none_of(kind: &str, namespace: &str) -> Overflow {
     Overflow { listing: listing(kind, namespace, ""), ..Overflow::default() }
 }
 
-/// Shortens `all` to `most` entries in their original order, dropping healthy ones first. Returns
-/// what was dropped.
-pub fn truncate<T>(all: &mut Vec<T>, most: usize, is_failing: impl Fn(&T) -> bool) -> Overflow {
+/// Returns whether an object is the page's subject.
+pub fn is_subject(world: &World, object: &dyn api::Resource) -> bool {
+    // Comparing the name first saves formatting a key for each of thousands of Pods.
+    let name = object.meta().name.as_str();
+    world.subject.key.as_deref().is_some_and(|key| key.ends_with(name))
+        && world.is_subject(&key_of(object.info(), &Key::of(object.meta())))
+}
+
+/// Shortens `all` to `most` entries in their original order. Keeps the first that has the subject,
+/// then failing ones. Returns what was dropped.
+pub fn truncate<T>(
+    all: &mut Vec<T>,
+    most: usize,
+    has_subject: impl Fn(&T) -> bool,
+    is_failing: impl Fn(&T) -> bool,
+) -> Overflow {
     if all.len() <= most {
         return Overflow::default();
     }
-    let flags: Vec<bool> = all.iter().map(is_failing).collect();
-    let failing = flags.iter().filter(|flag| **flag).count();
     let hidden = (all.len() - most) as u32;
+    let subject = if most == 0 { None } else { all.iter().position(has_subject) };
+    let places = most - usize::from(subject.is_some());
 
-    let mut failing_left = most;
-    let mut healthy_left = most.saturating_sub(failing);
-    let mut flags = flags.into_iter();
+    let mut flags: Vec<bool> = all.iter().map(is_failing).collect();
+    if let Some(at) = subject {
+        flags[at] = false;
+    }
+    let failing = flags.iter().filter(|flag| **flag).count();
+
+    let mut failing_left = places;
+    let mut healthy_left = places.saturating_sub(failing);
+    let mut flags = flags.into_iter().enumerate();
     all.retain(|_| {
-        let left = if flags.next() == Some(true) { &mut failing_left } else { &mut healthy_left };
+        let left = match flags.next() {
+            Some((at, _)) if Some(at) == subject => return true,
+            Some((_, true)) => &mut failing_left,
+            _ => &mut healthy_left,
+        };
         let is_kept = *left > 0;
         *left = left.saturating_sub(1);
         is_kept
     });
-    Overflow { hidden, failing: failing.saturating_sub(most) as u32, ..Overflow::default() }
+    Overflow { hidden, failing: failing.saturating_sub(places) as u32, ..Overflow::default() }
+}
+
+/// Like [`truncate`], for Pods.
+pub fn truncate_pods(world: &World, all: &mut Vec<&Pod>, most: usize) -> Overflow {
+    truncate(all, most, |pod| is_subject(world, *pod), |pod| pod_problem(pod).is_some())
 }
 
 /// Like [`truncate`], but adds what was dropped to `omitted`.
-pub fn keep<T>(all: &mut Vec<T>, most: usize, omitted: &mut Overflow, fails: impl Fn(&T) -> bool) {
-    let dropped = truncate(all, most, fails);
+pub fn keep<T>(
+    all: &mut Vec<T>,
+    most: usize,
+    omitted: &mut Overflow,
+    has_subject: impl Fn(&T) -> bool,
+    fails: impl Fn(&T) -> bool,
+) {
+    let dropped = truncate(all, most, has_subject, fails);
     omitted.hidden += dropped.hidden;
     omitted.failing += dropped.failing;
 }
 
 /// Like [`keep`], for items.
-pub fn keep_items(all: &mut Vec<Item>, most: usize, omitted: &mut Overflow) {
-    keep(all, most, omitted, |item| has_problem(item.state.mark));
+pub fn keep_items(world: &World, all: &mut Vec<Item>, most: usize, omitted: &mut Overflow) {
+    keep(
+        all,
+        most,
+        omitted,
+        |item| world.is_subject(&item.key),
+        |item| has_problem(item.state.mark),
+    );
 }
 
 /// Like [`keep`], for Pods.
-pub fn keep_pods(all: &mut Vec<&Pod>, most: usize, omitted: &mut Overflow) {
-    keep(all, most, omitted, |pod| pod_problem(pod).is_some());
+pub fn keep_pods(world: &World, all: &mut Vec<&Pod>, most: usize, omitted: &mut Overflow) {
+    keep(all, most, omitted, |pod| is_subject(world, *pod), |pod| pod_problem(pod).is_some());
 }
 
 /// Creates the item that counts objects that aren't sent.
@@ -110,10 +152,16 @@ pub fn placed_pod(pod: &Pod, parent: &str) -> Item {
 mod tests {
     use super::*;
 
-    /// Keeps `most` letters, of which the capitals are failing.
+    /// Keeps `most` letters, of which the capitals are failing and `s` is the subject.
     fn check(all: &str, most: usize, want: (&str, u32, u32)) {
         let (mut all, mut omitted) = (all.chars().collect(), Overflow::default());
-        keep(&mut all, most, &mut omitted, char::is_ascii_uppercase);
+        keep(
+            &mut all,
+            most,
+            &mut omitted,
+            |letter: &char| "sS".contains(*letter),
+            char::is_ascii_uppercase,
+        );
         assert_eq!((String::from_iter(all).as_str(), omitted.hidden, omitted.failing), want);
     }
 
@@ -122,5 +170,13 @@ mod tests {
         check("abc", 3, ("abc", 0, 0));
         check("abcD", 2, ("aD", 2, 0));
         check("aBCD", 2, ("BC", 2, 1));
+    }
+
+    #[test]
+    fn the_subject_is_kept_before_failing_objects() {
+        check("abcs", 2, ("as", 2, 0));
+        check("ABCs", 2, ("As", 2, 2));
+        check("abCS", 3, ("aCS", 1, 0));
+        check("aS", 0, ("", 2, 1));
     }
 }

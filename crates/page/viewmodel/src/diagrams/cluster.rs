@@ -14,7 +14,7 @@ use i18n::t;
 use protocol::model::cluster::{CONTROL_PLANE, ClusterNode};
 use protocol::{Answer, Count, Edge, Item, Kind, Model, StatusIcon};
 
-use super::bounded::{has_problem, overflow_item};
+use super::bounded::{has_problem, is_subject, overflow_item, truncate};
 use super::config::spoken;
 use super::lost_node::Timers;
 use super::service_health;
@@ -50,6 +50,10 @@ pub struct Cluster {
     dirty_pods: BTreeSet<Key>,
     dirty_nodes: BTreeSet<Str>,
     services_changed: bool,
+    /// The page's subject at the last drawing.
+    subject: Option<protocol::Key>,
+    /// The number of nodes that were added beyond the limit to show a subject.
+    revealed_nodes: usize,
     /// The first user Service that can't deliver traffic.
     broken_service: Option<(Str, ServiceFault)>,
     infra_changed: bool,
@@ -114,6 +118,8 @@ impl Default for Cluster {
             dirty_pods: BTreeSet::new(),
             dirty_nodes: BTreeSet::new(),
             services_changed: true,
+            subject: None,
+            revealed_nodes: 0,
             broken_service: None,
             infra_changed: true,
             begun: false,
@@ -177,6 +183,10 @@ impl Diagram for Cluster {
         for name in nodes {
             self.update_node(cx, &name, canvas);
         }
+        if self.subject != world.subject.key {
+            self.subject.clone_from(&world.subject.key);
+            self.reveal_subject(cx, canvas);
+        }
 
         let mut by_node = BTreeSet::from([Str::new()]);
         for key in std::mem::take(&mut self.dirty_pods) {
@@ -205,6 +215,30 @@ impl Diagram for Cluster {
 }
 
 impl Cluster {
+    /// Brings back a new subject that a limit has hidden, and the node that it runs on.
+    #[inline(never)]
+    fn reveal_subject(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) {
+        let Some(subject) = self.subject.as_deref().and_then(crate::subject_of) else { return };
+        self.services_changed |= subject.kind == "Service";
+        let node = match (subject.kind, cx.world.get::<Pod>(&subject.key)) {
+            ("Node", _) => subject.key.name.clone(),
+            ("Pod", Some(pod)) => {
+                self.dirty_pods.insert(subject.key.clone());
+                pod.spec.node_name.clone()
+            }
+            _ => return,
+        };
+
+        if self.nodes_hidden.remove(&node) {
+            self.nodes.insert(node.clone());
+            self.revealed_nodes += 1;
+            self.update_node(cx, &node, canvas);
+            if let Some(pods) = self.by_node.get(&node) {
+                self.dirty_pods.extend(pods.keys().cloned());
+            }
+        }
+    }
+
     fn update_node(&mut self, cx: &DiagramContext<'_>, name: &Str, canvas: &mut Canvas) {
         let world = cx.world;
         let key = format!("node/{name}");
@@ -235,7 +269,7 @@ impl Cluster {
         let place = number.filter(|_| self.is_starting).and_then(|number| number.checked_sub(1));
         if !self.nodes.contains(name) {
             // Draw failed nodes beyond the limit, so that users can find and repair them.
-            let more = if is_down(&state) { TROUBLED_MAX } else { 0 };
+            let more = if is_down(&state) { TROUBLED_MAX + self.revealed_nodes } else { 0 };
             let is_far = more == 0 && place.is_some_and(|place| place >= NODES_MAX);
             if is_far || self.nodes.len() >= NODES_MAX + more {
                 self.nodes_hidden.insert(name.clone());
@@ -344,11 +378,13 @@ impl Cluster {
         }
         let limit = self.limit(&now.room);
         let room = self.by_node.entry(now.room.clone()).or_default();
-        let is_full = room.shown.len() >= limit || self.shown >= PODS_MAX;
+        let is_exempt = limit > 0 && is_subject(cx.world, pod);
+        let is_full = !is_exempt && (room.shown.len() >= limit || self.shown >= PODS_MAX);
         let mut replaced = None;
         if is_full && is_failing(now.status.0) && !room.shown.contains(key) {
             let is_ready = |key: &&Key| {
                 self.known.get(*key).is_some_and(|pod| pod.status.0 == StatusIcon::Ready)
+                    && !cx.world.is_subject(&pod_key(key))
             };
             replaced = room.shown.iter().find(is_ready).cloned();
         }
@@ -398,8 +434,15 @@ impl Cluster {
         let order = (0..3).flat_map(|wanted| {
             services.iter().filter(move |(key, _, problem)| rank(key, problem) == wanted)
         });
-        let shown = order.take(SERVICES_MAX);
+        let mut shown: Vec<&(&Key, &Service, Option<ServiceFault>)> = order.collect();
+        let dropped = truncate(
+            &mut shown,
+            SERVICES_MAX,
+            |(_, service, _)| is_subject(cx.world, *service),
+            |(.., problem)| problem.is_some(),
+        );
         let mut shown: Vec<Item> = shown
+            .into_iter()
             .map(|(key, service, problem)| service_item(cx.world, key, service, *problem))
             .collect();
         let balancers = services
@@ -407,10 +450,8 @@ impl Cluster {
             .filter_map(|(key, service, _)| load_balancer_item(cx.world, key, service));
         shown.extend(balancers);
 
-        if services.len() > SERVICES_MAX {
-            let broken = services.iter().filter(|(.., problem)| problem.is_some()).count();
-            let hidden = services.len() - SERVICES_MAX;
-            let failing = broken.saturating_sub(SERVICES_MAX);
+        if dropped.hidden > 0 {
+            let (hidden, failing) = (dropped.hidden as usize, dropped.failing as usize);
             shown.push(overflow_item("omitted/services", hidden, failing));
         }
 

@@ -62,15 +62,19 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let head = source.item();
     let mut keys = source.key_items(&head.key);
     let edges = || items.iter().flat_map(|item| &item.edges);
-    keep(&mut keys, ROWS_MAX, &mut model.omitted_keys, |key| {
-        edges().any(|edge| edge.to == key.key)
-    });
+    keep(
+        &mut keys,
+        ROWS_MAX,
+        &mut model.omitted_keys,
+        |_| false,
+        |key| edges().any(|edge| edge.to == key.key),
+    );
     // Used keys are kept first, but they aren't failing.
     model.omitted_keys.failing = 0;
     items.extend(keys);
 
     let mut others: Vec<&Pod> = users.iter().map(|user| user.pod).collect();
-    keep_pods(&mut others, USERS_MAX, &mut model.omitted_pods);
+    keep_pods(cx.world, &mut others, USERS_MAX, &mut model.omitted_pods);
     items.extend(others.into_iter().map(of_pod));
 
     let deleted = cx.world.memory.deleted_pods(cx.now, DELETED_POD_SHOWN).map(|(pod, _)| pod);
@@ -117,7 +121,7 @@ fn featured_items(source: &Source<'_>, user: &User<'_>, model: &mut ConfigSource
         }
     }
 
-    keep_items(&mut references, ROWS_MAX, &mut model.omitted_references);
+    keep_items(source.cx.world, &mut references, ROWS_MAX, &mut model.omitted_references);
     [pod].into_iter().chain(containers).chain(references).collect()
 }
 

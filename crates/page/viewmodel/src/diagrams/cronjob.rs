@@ -12,7 +12,7 @@ use i18n::t;
 use protocol::model::cronjob::{self as model, Outcome};
 use protocol::{Answer, Item, Kind, Listing, Model, State, StatusIcon};
 
-use super::bounded::{dropped_item, listing, truncate};
+use super::bounded::{dropped_item, is_subject, listing, truncate};
 use super::{DiagramContent, DiagramContext, help, in_namespace, job, marked};
 use crate::changes::micros;
 use crate::item::{fact, of_object, plain, state};
@@ -73,7 +73,11 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let parent = head.key.clone();
     let mut items = vec![head];
 
-    let dropped = truncate(&mut runs, JOBS_MAX, |run| run.failed);
+    let has_subject = |run: &Run<'_>| {
+        let mut pods = cx.world.owned::<Job, api::core::v1::Pod>(run.key);
+        is_subject(cx.world, run.job) || pods.any(|(_, pod)| is_subject(cx.world, pod))
+    };
+    let dropped = truncate(&mut runs, JOBS_MAX, has_subject, |run| run.failed);
     items.extend(runs.iter().flat_map(|run| run.items(cx, &parent)));
     let table = Listing { filter: key.name.to_string(), ..listing("Job", &key.namespace, "") };
     items.extend(dropped_item(Some(&parent), dropped, table));

@@ -11,7 +11,7 @@ use i18n::t;
 use protocol::model::daemonset::{self as model, Exclusion};
 use protocol::{Answer, Edge, Item, Model, State, StatusIcon};
 
-use super::bounded::{dropped_item, has_problem, is_system, listing, truncate};
+use super::bounded::{dropped_item, has_problem, is_subject, is_system, listing, truncate};
 use super::cluster::is_control_plane_node;
 use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
 use crate::item::{fact, of_deleted_pod, of_object, of_pod, pairs, state};
@@ -64,7 +64,10 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         true => other_pods(cx, set),
         false => BTreeMap::new(),
     };
-    let dropped = truncate(&mut nodes, NODES_MAX, |at| {
+    let has_subject = |at: &Placement<'_>| {
+        is_subject(cx.world, at.node) || at.pod.is_some_and(|(pod, _)| is_subject(cx.world, pod))
+    };
+    let dropped = truncate(&mut nodes, NODES_MAX, has_subject, |at| {
         has_problem(at.state.mark) || at.pod.is_some_and(|(_, mark)| has_problem(mark))
     });
 

@@ -105,7 +105,7 @@ impl AllNodes {
             pods.retain(|pod| selected.is_none_or(|selected| !std::ptr::eq(selected, *pod)));
             // Beside a grid, only the first node shows its Pods.
             let limit = if lists_all || rank == 0 { pods_max } else { 0 };
-            keep_pods(&mut pods, limit, &mut listed.omitted);
+            keep_pods(world, &mut pods, limit, &mut listed.omitted);
 
             let parent = item.key.clone();
             items.push(Item { model: Model::ListedNode(listed), ..item });

@@ -10,7 +10,9 @@ use i18n::t;
 use protocol::model::deployment::{Revision, Rollout};
 use protocol::{Answer, Gauge, Item, Model, Overflow, StatusIcon};
 
-use super::bounded::{count, dropped_item, has_problem, listing, selector_text, truncate};
+use super::bounded::{
+    count, dropped_item, has_problem, is_subject, listing, selector_text, truncate,
+};
 use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
 use crate::item::{fact, of_deleted_pod, of_object, of_pod, state};
 use crate::memory::DELETED_POD_SHOWN;
@@ -37,7 +39,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     for (i, (key, set)) in sets.iter().enumerate() {
         let empty = set.status.replicas == 0 && set.spec.replicas.unwrap_or(1) == 0;
         let leaving = cx.world.owned::<ReplicaSet, Pod>(key).next().is_some();
-        if empty && !leaving && i >= SETS_MAX {
+        if empty && !leaving && i >= SETS_MAX && !is_subject(cx.world, *set) {
             dropped.hidden += 1;
             continue;
         }
@@ -335,7 +337,12 @@ fn set_item(key: &Key, set: &ReplicaSet, previous: Option<&ReplicaSet>, version:
 /// Returns the items for a ReplicaSet's Pods, including those that were deleted moments ago.
 fn pod_items(cx: &DiagramContext<'_>, (key, set): (&Key, &ReplicaSet), parent: &str) -> Vec<Item> {
     let mut pods: Vec<&Pod> = cx.world.owned::<ReplicaSet, Pod>(key).map(|(_, pod)| pod).collect();
-    let dropped = truncate(&mut pods, PODS_MAX, |pod| has_problem(pod_state(pod).mark));
+    let dropped = truncate(
+        &mut pods,
+        PODS_MAX,
+        |pod| is_subject(cx.world, *pod),
+        |pod| has_problem(pod_state(pod).mark),
+    );
 
     let deleted = cx.world.memory.deleted_pods(cx.now, DELETED_POD_SHOWN);
     let deleted = deleted.filter(|(pod, _)| {

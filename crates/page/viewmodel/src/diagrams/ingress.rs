@@ -98,10 +98,16 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         Some(result) => result.mark != StatusIcon::Ready,
         None => unserved_reason.is_some(),
     };
+    let has_subject = |i: &usize| {
+        let rule = &path_rules[*i];
+        rule.service
+            .as_ref()
+            .is_some_and(|name| cx.world.is_subject(&format!("service/{}/{name}", rule.namespace)))
+    };
     let mut shown: Vec<usize> = (0..path_rules.len()).collect();
-    let dropped = truncate(&mut shown, PATHS_MAX, is_failing);
+    let dropped = truncate(&mut shown, PATHS_MAX, has_subject, is_failing);
     let mut animated = shown.clone();
-    truncate(&mut animated, PULSES_MAX, is_failing);
+    truncate(&mut animated, PULSES_MAX, has_subject, is_failing);
 
     let mut items = Vec::from_iter(controller);
     let mut pulses = Vec::new();
@@ -136,7 +142,12 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     head.model = Model::Entrypoint(Box::new(model));
     items.extend(dropped_item(Some(&head.key), dropped, rules));
     let mut secrets = certificate::items(&certificates, &head.key);
-    let dropped = truncate(&mut secrets, CERTIFICATES_MAX, |item| has_problem(item.state.mark));
+    let dropped = truncate(
+        &mut secrets,
+        CERTIFICATES_MAX,
+        |item| cx.world.is_subject(&item.key),
+        |item| has_problem(item.state.mark),
+    );
     items.extend(secrets);
     items.extend(dropped_item(Some(&head.key), dropped, listing("Secret", &key.namespace, "")));
     items.extend(

@@ -10,13 +10,12 @@ use protocol::model::labels::Selection;
 use protocol::model::service::Backend;
 use protocol::{Answer, Edge, HandleKind, Help, Item, Kind, Model, StatusIcon};
 
-use super::bounded::{count, dropped_item, listing, truncate};
+use super::bounded::{count, dropped_item, listing, truncate_pods};
 use super::selection::{HASH, LABELED_MAX, PodSelector, selector_handle};
 use super::service::backends;
 use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
 use crate::handles::Target;
 use crate::item::{fact, of_object, of_pod, plain, state, workload_name};
-use crate::status::pod_problem;
 
 /// The key of the item that stands for all of a Service's clients.
 pub const CLIENTS: &str = "client/all";
@@ -144,7 +143,7 @@ fn matching_items(
     replacement: Option<&Str>,
 ) -> Vec<Item> {
     let key = &cx.about.key;
-    let dropped = truncate(&mut pods, PODS_MAX, |pod| pod_problem(pod).is_some());
+    let dropped = truncate_pods(cx.world, &mut pods, PODS_MAX);
     let endpoints = match cx.about.kind {
         "Service" => backends(cx.world, key),
         _ => BTreeMap::new(),
@@ -179,7 +178,7 @@ fn other_items(cx: &DiagramContext<'_>, selector: &PodSelector, mut pods: Vec<&P
         |pod: &Pod| selector.left_at(cx.world, pod).is_some() || is_released(cx, selector, pod);
     // Those that left come first, so that they are the last healthy Pods to be dropped.
     base::sort::by_cached_key(&mut pods, |pod| !has_left(pod));
-    let dropped = truncate(&mut pods, PODS_MAX, |pod| pod_problem(pod).is_some());
+    let dropped = truncate_pods(cx.world, &mut pods, PODS_MAX);
 
     let mut items = Vec::new();
     for pod in &pods {

@@ -16,7 +16,7 @@ use protocol::model::namespace::{NamespaceContents, Tile};
 use protocol::{Answer, Edge, Item, Model, Overflow, StatusIcon};
 
 use super::application::{Application, wiring};
-use super::bounded::{has_problem, is_system, keep, keep_items, none_of};
+use super::bounded::{has_problem, is_system, keep, keep_items, none_of, truncate};
 use super::cluster::is_control_plane_node;
 use super::service_health;
 use super::{Diagram, DiagramContent, DiagramContext, amount, help, marked};
@@ -92,11 +92,11 @@ fn content(cx: &DiagramContext<'_>, calls: &mut Application) -> DiagramContent {
         ("ResourceQuota", quotas),
     ] {
         let mut omitted = none_of(kind, name);
-        keep_items(&mut all, EACH_MAX, &mut omitted);
+        keep_items(world, &mut all, EACH_MAX, &mut omitted);
         contents.omitted.push(omitted);
         items.extend(all);
     }
-    items.extend(workload_items(workloads, name, &mut contents.omitted));
+    items.extend(workload_items(world, workloads, name, &mut contents.omitted));
     for item in items.iter_mut().filter(|item| item.parent.is_none()) {
         item.parent = Some(head.key.clone());
     }
@@ -106,7 +106,7 @@ fn content(cx: &DiagramContext<'_>, calls: &mut Application) -> DiagramContent {
     let namesakes = reuse::compare(cx, &mut items, &mut others);
     base::sort::by_key(&mut others, |item| -item.rank);
     let mut omitted = none_of("Namespace", "");
-    keep(&mut others, OTHERS_MAX, &mut omitted, |other| has_problem(other.state.mark));
+    keep_items(world, &mut others, OTHERS_MAX, &mut omitted);
     contents.omitted.push(omitted);
 
     let neighbor = others.iter().find(|other| reuse::is_compared(other));
@@ -119,6 +119,11 @@ fn content(cx: &DiagramContext<'_>, calls: &mut Application) -> DiagramContent {
         items.extend(config.map(|item| Item { parent: Some(head.key.clone()), ..item }));
         items.extend(wiring.outside);
         contents.wires = Some(wiring.wires);
+    }
+    if let Some(config) = subject_config(world, name)
+        && !items.iter().any(|item| world.is_subject(&item.key))
+    {
+        items.push(Item { parent: Some(head.key.clone()), ..config });
     }
 
     let is_compared_sent = neighbor.is_some();
@@ -151,7 +156,25 @@ fn unused_config(world: &World, name: &str, used: &[Item]) -> Vec<Item> {
     let secrets = world.within::<Secret>(name).filter(|(_, it)| !it.type_.starts_with("helm.sh/"));
     let config_maps = config_maps.map(|(key, config_map)| of_object(config_map, key));
     let all = config_maps.chain(secrets.map(|(key, secret)| of_object(secret, key)));
-    all.filter(|item| used.iter().all(|other| other.key != item.key)).take(UNUSED_MAX).collect()
+    let unused = all.filter(|item| used.iter().all(|other| other.key != item.key));
+    let mut unused: Vec<Item> = unused.take(EACH_MAX).collect();
+
+    // Kustomize leaves a `NAME-HASH` behind with every edit. Those give way to the others.
+    let is_distinct = |item: &Item| {
+        let Some(at) = item.name.rfind('-') else { return true };
+        !used.iter().any(|other| other.name.starts_with(&item.name[..=at]))
+    };
+    truncate(&mut unused, UNUSED_MAX, |item| world.is_subject(&item.key), is_distinct);
+    unused
+}
+
+/// Returns the item of the page's subject, if that is a ConfigMap or Secret in the namespace.
+fn subject_config(world: &World, name: &str) -> Option<Item> {
+    let subject = crate::subject_of(world.subject.key.as_deref()?)?;
+    if !matches!(subject.kind, "ConfigMap" | "Secret") || subject.key.namespace.as_str() != name {
+        return None;
+    }
+    Some(of_object(world.object(subject.kind, &subject.key)?.resource(), &subject.key))
 }
 
 fn cluster_scoped_counts(world: &World) -> Vec<String> {
@@ -170,6 +193,7 @@ fn cluster_scoped_counts(world: &World) -> Vec<String> {
 
 /// Returns the items of the workloads and their Pods, and counts those that aren't sent.
 fn workload_items(
+    world: &World,
     mut all: Vec<Workload<'_>>,
     name: &str,
     omitted: &mut Vec<Overflow>,
@@ -180,9 +204,16 @@ fn workload_items(
     };
     let (before, mut kept) = (totals(&all), Vec::new());
     while let Some(kind) = all.first().map(|first| first.card.kind.clone()) {
-        let mut of_kind = all.extract_if(.., |member| member.card.kind == kind).collect();
+        let mut of_kind: Vec<Workload<'_>> =
+            all.extract_if(.., |member| member.card.kind == kind).collect();
         let mut left_out = none_of(&kind, name);
-        keep(&mut of_kind, EACH_MAX, &mut left_out, |member| has_problem(member.item.state.mark));
+        keep(
+            &mut of_kind,
+            EACH_MAX,
+            &mut left_out,
+            |member| member.has_subject(world),
+            |member| has_problem(member.item.state.mark),
+        );
         omitted.push(left_out);
         kept.append(&mut of_kind);
     }
@@ -190,7 +221,7 @@ fn workload_items(
     let (hidden, failing) = ((before.0 - after.0) as u32, (before.1 - after.1) as u32);
     omitted.push(Overflow { hidden, failing, ..none_of("Pod", name) });
     let each = (PODS_MAX / kept.len().max(1)).clamp(4, 150);
-    kept.into_iter().flat_map(|workload| workload.into_items(each)).collect()
+    kept.into_iter().flat_map(|workload| workload.into_items(world, each)).collect()
 }
 
 fn tile(mut item: Item, kind: &str, (name, detail): (&str, String)) -> Item {

@@ -19,7 +19,7 @@ use network::{HopKind, Outcome, Payload, Trace};
 use protocol::model::network_policy::{Check, Connection, Policy};
 use protocol::{Answer, Edge, Field, Gauge, Help, Item, Kind, Model, Overflow, StatusIcon};
 
-use super::bounded::{dropped_item, has_problem, listing, truncate};
+use super::bounded::{dropped_item, has_problem, is_subject, listing, truncate};
 use super::{DiagramContent, DiagramContext, create, help, in_namespace, marked, says, shortened};
 use crate::item::{fact, of_object, plain, state, subject_of};
 use crate::subject::concerns;
@@ -99,7 +99,8 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     items.extend(namespace_item(cx, &pairs, complete));
 
     let mut policies: Vec<(&Key, &NetworkPolicy)> = cx.world.within(space).collect();
-    let dropped = truncate(&mut policies, POLICIES_MAX, |_| false);
+    let dropped =
+        truncate(&mut policies, POLICIES_MAX, |(_, it)| is_subject(cx.world, *it), |_| false);
     items.extend(policies.into_iter().map(|(key, policy)| policy_item(key, policy)));
     items.extend(dropped_item(None, dropped, listing("NetworkPolicy", space, "")));
     DiagramContent { items, answer: shortened(answer), ..DiagramContent::default() }

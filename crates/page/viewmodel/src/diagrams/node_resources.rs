@@ -70,7 +70,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
 
     let mut omitted = none_of("Pod", "");
     omitted.listing.filter = name.to_string();
-    keep_items(&mut items, PODS_MAX, &mut omitted);
+    keep_items(cx.world, &mut items, PODS_MAX, &mut omitted);
     let is_cordoned = node.spec.unschedulable;
     head.model = Model::NodeCapacity(Box::new(NodeCapacity { resources, is_cordoned, omitted }));
 

@@ -31,10 +31,10 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     omitted.listing.filter = key.name.to_string();
     let mut lanes: Vec<Item> =
         containers_of(pod).map(|container| lane(cx, pod, container, &head.key)).collect();
-    keep_items(&mut lanes, LANES_MAX, &mut omitted);
+    keep_items(cx.world, &mut lanes, LANES_MAX, &mut omitted);
     let mut volumes: Vec<Item> =
         pod.spec.volumes.iter().filter_map(|volume| volume_item(volume, &head.key)).collect();
-    keep_items(&mut volumes, LANES_MAX, &mut omitted);
+    keep_items(cx.world, &mut volumes, LANES_MAX, &mut omitted);
 
     let created = micros(pod.metadata.creation_timestamp.map_or(cx.now, |at| at.instant()));
     let changes = lanes.iter().flat_map(|lane| &lane.spans).map(|span| span.from);

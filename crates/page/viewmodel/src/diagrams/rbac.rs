@@ -88,7 +88,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     };
     let denied = table.denied.clone().unwrap_or_default();
     let mut omitted = none_of("Namespace", "");
-    keep(&mut spaces, NAMESPACES_MAX, &mut omitted, |space| **space == *denied.1);
+    keep(&mut spaces, NAMESPACES_MAX, &mut omitted, |_| false, |space| **space == *denied.1);
     table.namespaces = spaces.iter().map(Str::to_string).collect();
     table.omitted.push(omitted);
     let mut sent = base::BTreeSet::new();
@@ -98,7 +98,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         let (example, mut others): (Vec<_>, Vec<_>) =
             of_kind.partition(|row| row.item.key == denied.0 || world.is_subject(&row.item.key));
         let mut omitted = none_of(kind, "");
-        keep(&mut others, ROWS_MAX, &mut omitted, |row| row.grant.access.is_none());
+        keep(&mut others, ROWS_MAX, &mut omitted, |_| false, |row| row.grant.access.is_none());
         sent.extend(example.iter().chain(&others).map(|row| row.item.key.clone()));
         table.omitted.push(omitted);
     }

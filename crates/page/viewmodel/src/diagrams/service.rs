@@ -12,7 +12,7 @@ use i18n::t;
 use protocol::model::service as model;
 use protocol::{Answer, Edge, Item, Kind, Model, StatusIcon};
 
-use super::bounded::{dropped_item, has_problem, listing, truncate};
+use super::bounded::{dropped_item, has_problem, is_subject, listing, truncate};
 use super::selection::{LABELED_MAX, PodSelector, selector_handle};
 use super::service_health;
 use super::{DiagramContent, DiagramContext, Subject, help, in_namespace, marked};
@@ -50,7 +50,12 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let mut members: Vec<Member<'_>> =
         backends.iter().map(|(ip, end)| Member::Endpoint(ip, end)).collect();
     members.extend(waiting.iter().copied().map(Member::Waiting));
-    let dropped = truncate(&mut members, PODS_MAX, |member| member.is_failing(cx.world));
+    let dropped = truncate(
+        &mut members,
+        PODS_MAX,
+        |member| member.is_subject(cx.world),
+        |member| member.is_failing(cx.world),
+    );
     let mut items = Vec::new();
     for member in members {
         match member {
@@ -100,7 +105,12 @@ fn unselected_items(
 ) -> Vec<Item> {
     let namespace = &cx.about.key.namespace;
     let mut shown: Vec<&NearMatch<'_>> = near.iter().collect();
-    let dropped = truncate(&mut shown, PODS_MAX, |near| has_problem(pod_state(near.pod).mark));
+    let dropped = truncate(
+        &mut shown,
+        PODS_MAX,
+        |near| is_subject(cx.world, near.pod),
+        |near| has_problem(pod_state(near.pod).mark),
+    );
     let mut items: Vec<Item> = shown.into_iter().map(|near| near.item(service)).collect();
 
     let pods = cx.world.within::<Pod>(namespace).take(SCANNED_MAX).map(|(_, pod)| pod);
@@ -165,6 +175,14 @@ enum Member<'a> {
 }
 
 impl Member<'_> {
+    fn is_subject(&self, world: &World) -> bool {
+        let pod = match self {
+            Member::Endpoint(_, end) => end.pod.as_ref().and_then(|pod| world.get::<Pod>(pod)),
+            Member::Waiting(pod) => Some(*pod),
+        };
+        pod.is_some_and(|pod| is_subject(world, pod))
+    }
+
     fn is_failing(&self, world: &World) -> bool {
         let pod = match self {
             Member::Endpoint(_, end) if end.ready => None,

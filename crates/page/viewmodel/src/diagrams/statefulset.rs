@@ -10,7 +10,9 @@ use i18n::t;
 use protocol::model::statefulset::{self as model, Kept, Replacement};
 use protocol::{Answer, Item, Model, Overflow, StatusIcon};
 
-use super::bounded::{count, dropped_item, has_problem, listing, selector_text, truncate};
+use super::bounded::{
+    count, dropped_item, has_problem, is_subject, listing, selector_text, truncate,
+};
 use super::storage::{bound_volume, claim_item, volume_item};
 use super::{DiagramContent, DiagramContext, help, in_namespace, marked};
 use crate::handles::Target;
@@ -53,7 +55,13 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let mut items = vec![head];
 
     let mut shown: Vec<(&u32, &Replica<'_>)> = replicas.iter().collect();
-    truncate(&mut shown, ORDINALS_MAX, |(_, replica)| replica.mark().is_some_and(has_problem));
+    let has_subject = |(_, replica): &(&u32, &Replica<'_>)| {
+        replica.pod.is_some_and(|pod| is_subject(cx.world, pod))
+            || replica.claims.iter().any(|(_, claim)| is_subject(cx.world, *claim))
+    };
+    truncate(&mut shown, ORDINALS_MAX, has_subject, |(_, replica)| {
+        replica.mark().is_some_and(has_problem)
+    });
     let (mut pods, mut claims) = (Overflow::default(), Overflow::default());
     for (ordinal, replica) in &replicas {
         if shown.binary_search_by_key(&ordinal, |(ordinal, _)| ordinal).is_ok() {

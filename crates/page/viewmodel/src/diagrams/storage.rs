@@ -16,7 +16,7 @@ use protocol::model::storage as model;
 use protocol::{Answer, Fit, Item, Kind, Model, StatusIcon, Tag};
 
 use self::focus::Featured;
-use super::bounded::{dropped_item, has_problem, listing, truncate};
+use super::bounded::{dropped_item, has_problem, is_subject, listing, truncate};
 use super::{Diagram, DiagramContext, amount};
 use crate::absence::Absence;
 use crate::canvas::Canvas;
@@ -86,21 +86,33 @@ fn add_others(cx: &DiagramContext<'_>, users: &Users<'_>, items: &mut Vec<Item>)
 
     let mut claims: Vec<(&Key, &PersistentVolumeClaim)> =
         world.all().filter(|(key, _)| is_other(Kind::Claim, key)).collect();
-    let unsent_claims = truncate(&mut claims, CLAIMS_MAX, |(key, claim)| {
-        has_problem(status(world, claim, users.contains_key(key)).0.mark)
-    });
+    let unsent_claims = truncate(
+        &mut claims,
+        CLAIMS_MAX,
+        |(_, claim)| is_subject(world, *claim),
+        |(key, claim)| has_problem(status(world, claim, users.contains_key(key)).0.mark),
+    );
 
     // The PVs of the other PVCs are only counted.
     let mut volumes: Vec<(&Key, &PersistentVolume)> =
         world.all().filter(|(key, _)| is_other(Kind::Volume, key)).collect();
     let other_volumes = volumes.len();
     volumes.retain(|(_, volume)| is_unclaimed(world, volume));
-    let mut unsent_volumes =
-        truncate(&mut volumes, CLAIMS_MAX, |(_, it)| it.status.phase == "Failed");
+    let mut unsent_volumes = truncate(
+        &mut volumes,
+        CLAIMS_MAX,
+        |(_, it)| is_subject(world, *it),
+        |(_, it)| it.status.phase == "Failed",
+    );
     unsent_volumes.hidden = (other_volumes - volumes.len()) as u32;
 
     let mut classes: Vec<(&Key, &StorageClass)> = world.all().collect();
-    let unsent_classes = truncate(&mut classes, CLASSES_MAX, |(_, class)| is_default(class));
+    let unsent_classes = truncate(
+        &mut classes,
+        CLASSES_MAX,
+        |(_, class)| is_subject(world, *class),
+        |(_, class)| is_default(class),
+    );
 
     for (key, claim) in claims {
         items.push(claim_item(cx, key, claim, users.get(key).map_or(0, Vec::len)));

@@ -326,3 +326,19 @@ fn markup_in_a_name_stays_text() {
     let text = crate::svg(&layout(&board, SIZES[0]), &board.answer, "");
     assert!(text.contains("&lt;b&gt;x&lt;/b&gt;") && !text.contains("<b>"));
 }
+
+#[test]
+fn the_subject_keeps_its_name_among_tiles() {
+    let mut workloads = generate(1, 500, 1);
+    workloads.push(Workload {
+        namespace: "space-0".into(),
+        name: "zebra".into(),
+        ..Workload::default()
+    });
+    let marked =
+        items(&workloads).into_iter().map(|it| Item { is_subject: it.name == "zebra", ..it });
+    let board = board(marked.map(Box::new).map(Op::Upsert).collect());
+
+    let scene = crate::layout(protocol::View::Application, &board, SIZES[0]);
+    assert!(scene.texts().iter().any(|(text, _)| text == "zebra"));
+}

@@ -1,5 +1,5 @@
 //! The map of a very large application: one tile per workload, grouped by namespace. Only problems
-//! keep their names.
+//! and the subject keep their names.
 
 use protocol::{Kind, Model, StatusIcon};
 
@@ -8,6 +8,7 @@ use super::{MARGIN_X, MARGIN_Y, TRAY_GAP, TRAY_HEADER, by_namespace, tray};
 use crate::board::Board;
 use crate::diagrams::TOP;
 use crate::marks::mark_name;
+use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::style::{Ink, T12};
 use crate::text::width_of;
@@ -45,9 +46,14 @@ fn namespace(scene: &mut Scene, board: &Board, cards: &[CardView<'_>], [x, y, w]
     let inner = w - 2.0 * PADDING;
     let per_row = (inner / PITCH) as usize;
     let problems_per_row = (w / TRAY_W) as usize;
-    let mut named: Vec<&CardView> = cards.iter().filter(|view| view.card.is_failing()).collect();
+    let mut named: Vec<&CardView> =
+        cards.iter().filter(|view| view.item.is_subject || view.card.is_failing()).collect();
     base::sort::by_key(&mut named, |view| 2 - view.severity());
-    named.truncate(PROBLEM_ROWS * problems_per_row);
+    let most = PROBLEM_ROWS * problems_per_row;
+    if let Some(at) = named.iter().position(|view| view.item.is_subject).filter(|at| *at >= most) {
+        named.swap(at, most - 1);
+    }
+    named.truncate(most);
 
     let more = board.children(Some(&format!("namespace/{name}")), Kind::More).next();
     let tiles_end = y + TRAY_HEADER + PITCH * cards.len().div_ceil(per_row) as f64;
@@ -64,15 +70,12 @@ fn namespace(scene: &mut Scene, board: &Board, cards: &[CardView<'_>], [x, y, w]
             mark => mark,
         };
 
-        let glyph = format!("m-{}", mark_name(mark));
         if named.iter().any(|problem| problem.item.key == view.item.key) {
-            scene.painter().glyph(glyph, left, top, 14.0);
+            tile(scene.painter(), mark, left, top);
             continue;
         }
-        scene.item(view.item, [left, top, 14.0, 14.0, 3.0], "map-part", |painter| match mark {
-            StatusIcon::Ready => painter.rect(1.0, 1.0, 12.0, 12.0, 3.0, "map-tile"),
-            StatusIcon::Plain => painter.rect(1.0, 1.0, 12.0, 12.0, 3.0, "fill-track"),
-            _ => painter.glyph(glyph, 0.0, 0.0, 14.0),
+        scene.item(view.item, [left, top, 14.0, 14.0, 3.0], "map-part", |painter| {
+            tile(painter, mark, 0.0, 0.0)
         });
     }
 
@@ -87,6 +90,14 @@ fn namespace(scene: &mut Scene, board: &Board, cards: &[CardView<'_>], [x, y, w]
         scene.more([x + PADDING, problems_end + 6.0, inner.min(240.0), 22.0], overflow.clone());
     }
     h
+}
+
+fn tile(painter: &mut Painter, mark: StatusIcon, x: f64, y: f64) {
+    match mark {
+        StatusIcon::Ready => painter.rect(x + 1.0, y + 1.0, 12.0, 12.0, 3.0, "map-tile"),
+        StatusIcon::Plain => painter.rect(x + 1.0, y + 1.0, 12.0, 12.0, 3.0, "fill-track"),
+        _ => painter.glyph(format!("m-{}", mark_name(mark)), x, y, 14.0),
+    }
 }
 
 fn problem(scene: &mut Scene, view: &CardView<'_>, [x, y, w]: [f64; 3]) {

@@ -56,6 +56,22 @@ struct Row<'a> {
     attempts: Vec<&'a Rc<Item>>,
 }
 
+impl Row<'_> {
+    /// Returns how many of the oldest attempts are only counted, in the first of `positions` marks.
+    fn counted(&self, positions: usize) -> usize {
+        let earlier = self.attempts.len() - 1;
+        if earlier > positions { earlier - positions + 1 } else { 0 }
+    }
+
+    /// Returns whether the subject would only be counted if the row were drawn in an area.
+    fn hides_subject(&self, area: Area) -> bool {
+        let Some(last) = self.attempts.last() else { return false };
+        let marks_w = area.w - last_pill_w(last, area.h);
+        let positions = count_fitting(marks_w, area.h + ARROW_W, 0.0).max(1);
+        self.attempts[..self.counted(positions)].iter().any(|pod| pod.is_subject)
+    }
+}
+
 impl<'a> Completions<'a> {
     /// Collects the completions of the Job `item`.
     pub fn of(board: &'a Board, item: &Item, job: &'a Job) -> Completions<'a> {
@@ -111,7 +127,7 @@ impl<'a> Completions<'a> {
         }
     }
 
-    /// Returns the largest rows that fit.
+    /// Returns the largest rows that fit and show the subject.
     fn place(&self, area: Area) -> Option<Vec<Area>> {
         if self.unsent.hidden > 0 {
             return None;
@@ -124,7 +140,10 @@ impl<'a> Completions<'a> {
             let least = (self.row_w_min(level.h_min).min(area.w), level.h_min);
             let spec = TileSpec { least, aspect: 4.5, gap: level.gap, always: 0 };
             let h_max = (area.w / 7.0).clamp(52.0, 68.0).min(level.h_max);
-            spec.areas(self.rows.len(), area, (w_max, h_max))
+            let areas = spec.areas(self.rows.len(), area, (w_max, h_max))?;
+            let hides_subject =
+                self.rows.iter().zip(&areas).any(|(row, at)| row.hides_subject(*at));
+            (!hides_subject).then_some(areas)
         })
     }
 
@@ -145,7 +164,7 @@ impl<'a> Completions<'a> {
             return self.draw_vacancy(scene, row.completion, area);
         };
 
-        let pill_w = pill_width(last, area.h.min(LEVELS[1].h_min)).min(NAMED_W_MAX);
+        let pill_w = last_pill_w(last, area.h);
         let mark = area.h;
         let marks_w = |arrow_w: f64| earlier.len() as f64 * (mark + arrow_w);
         let retry = model!(row.completion, Completion).retry;
@@ -192,8 +211,7 @@ impl<'a> Completions<'a> {
     ) -> Area {
         let size = area.h;
         let earlier = row.attempts.len() - 1;
-        // If there are too many, the first position counts the oldest.
-        let counted = if earlier > positions { earlier - positions + 1 } else { 0 };
+        let counted = row.counted(positions);
 
         for position in counted.saturating_sub(1)..earlier {
             let (mark, rest) = area.split_left(size, 0.0);
@@ -297,6 +315,11 @@ impl<'a> Completions<'a> {
             size.ink(color).centered(),
         );
     }
+}
+
+/// Returns the least width of the latest attempt's pill, in a row of height `h`.
+fn last_pill_w(pod: &Item, h: f64) -> f64 {
+    pill_width(pod, h.min(LEVELS[1].h_min)).min(NAMED_W_MAX)
 }
 
 /// Draws the arrow from one attempt to the next, with the time between them if that fits.

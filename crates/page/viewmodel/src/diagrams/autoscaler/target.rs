@@ -9,10 +9,9 @@ use api::selector::Selector;
 use protocol::Item;
 
 use crate::diagrams::DiagramContext;
-use crate::diagrams::bounded::{dropped_item, listing, truncate};
+use crate::diagrams::bounded::{dropped_item, listing, truncate_pods};
 use crate::item::{key_of, of_deleted_pod, of_object, of_pod};
 use crate::memory::DELETED_POD_SHOWN;
-use crate::status::pod_problem;
 
 /// The maximum number of Pods sent.
 const PODS_MAX: usize = 200;
@@ -34,7 +33,7 @@ pub fn items(
     };
     let all = cx.world.within::<Pod>(namespace).map(|(_, pod)| pod);
     let mut pods: Vec<&Pod> = all.filter(is_selected).collect();
-    let dropped = truncate(&mut pods, PODS_MAX, |pod| pod_problem(pod).is_some());
+    let dropped = truncate_pods(cx.world, &mut pods, PODS_MAX);
 
     let deleted = cx.world.memory.deleted_pods(cx.now, DELETED_POD_SHOWN).map(|(pod, _)| pod);
     let deleted = deleted.filter(is_selected).map(|pod| of_deleted_pod(cx.world, pod));

@@ -13,12 +13,11 @@ use protocol::{
 use super::endpoint_counts;
 use super::probe::{ProbeResult, backend_pod};
 use super::routing::PathRule;
-use crate::diagrams::bounded::{dropped_item, listing, truncate};
+use crate::diagrams::bounded::{dropped_item, listing, truncate_pods};
 use crate::diagrams::service_key;
 use crate::external::VISITORS;
 use crate::handles::Target;
 use crate::item::{fact, of_object, of_pod, plain, state};
-use crate::status::pod_problem;
 use crate::world::World;
 
 /// A rule, and what a request for it gets.
@@ -81,7 +80,7 @@ impl Row<'_> {
         // A Pod with two IP addresses is in two EndpointSlices.
         base::sort::by(&mut pods, |a, b| a.metadata.name.cmp(&b.metadata.name));
         pods.dedup_by_key(|pod| pod.metadata.name.clone());
-        let dropped = truncate(&mut pods, pods_max, |pod| pod_problem(pod).is_some());
+        let dropped = truncate_pods(world, &mut pods, pods_max);
 
         let parent = service.key.clone();
         let mut items = vec![service];

@@ -9,7 +9,7 @@ use protocol::model::job::{self as model, Phase};
 use protocol::{Item, Kind, Model, Overflow, StatusIcon};
 
 use crate::diagrams::DiagramContext;
-use crate::diagrams::bounded::{dropped_item, has_problem, listing, truncate};
+use crate::diagrams::bounded::{dropped_item, has_problem, is_subject, listing, truncate};
 use crate::diagrams::config::spoken;
 use crate::item::{fact, of_deleted_pod, of_pod, plain, state};
 use crate::memory::DELETED_POD_SHOWN;
@@ -48,7 +48,12 @@ pub fn items(cx: &DiagramContext<'_>, parent: &Item, job: &model::Job, most: usi
     let key = Key::new(parent.namespace.as_str(), parent.name.as_str());
     let attempts = attempts(cx, &key);
     let mut completions = by_completion(&attempts, job, most);
-    truncate(&mut completions, most, |(_, own)| own.last().is_some_and(|it| it.has_problem()));
+    truncate(
+        &mut completions,
+        most,
+        |(_, own)| own.iter().any(|it| is_subject(cx.world, it.pod)),
+        |(_, own)| own.last().is_some_and(|it| it.has_problem()),
+    );
 
     let retry = next_retry(cx.now, job, &attempts);
     // The Pods of a finished completion may have been deleted.
@@ -78,9 +83,12 @@ pub fn items(cx: &DiagramContext<'_>, parent: &Item, job: &model::Job, most: usi
         let parent = Some(completion.key.clone());
         items.push(completion);
 
-        for position in own.len().saturating_sub(ATTEMPTS_MAX)..own.len() {
-            dropped.hidden -= u32::from(!own[position].is_deleted);
-            dropped.failing -= u32::from(own[position].has_problem());
+        for (position, attempt) in own.iter().enumerate() {
+            if position + ATTEMPTS_MAX < own.len() && !is_subject(cx.world, attempt.pod) {
+                continue;
+            }
+            dropped.hidden -= u32::from(!attempt.is_deleted);
+            dropped.failing -= u32::from(attempt.has_problem());
             items.push(Item { parent: parent.clone(), ..attempt_item(cx, own, position) });
         }
     }

@@ -55,7 +55,7 @@ pub fn items(cx: &DiagramContext<'_>, parent: &str, omitted: &mut Vec<Overflow>)
     let mut items = Vec::new();
     for (kind, mut of_kind) in by_kind {
         let mut overflow = none_of(kind, &of_kind[0].namespace);
-        keep_items(&mut of_kind, EACH_MAX, &mut overflow);
+        keep_items(cx.world, &mut of_kind, EACH_MAX, &mut overflow);
         omitted.push(overflow);
         items.extend(of_kind);
     }

@@ -48,7 +48,7 @@ fn namesakes(cx: &DiagramContext<'_>, other: &Item) -> Vec<Item> {
 
     let with_pods = workloads.into_iter().map(|workload| {
         let most = if workload.pods.len() <= PODS_MAX { PODS_MAX } else { 0 };
-        workload.into_items(most)
+        workload.into_items(cx.world, most)
     });
     let reused = with_pods.filter(|items| is_reused(&items[0]));
     let mut items: Vec<Item> = reused.take(NAMESAKES_MAX).flatten().collect();

@@ -10,7 +10,7 @@ use i18n::t;
 use protocol::model::namespace::WorkloadCard;
 use protocol::{Item, Kind, Model, StatusIcon};
 
-use crate::diagrams::bounded::{keep_pods, none_of};
+use crate::diagrams::bounded::{is_subject, keep_pods, none_of};
 use crate::diagrams::{DiagramContext, Subject};
 use crate::item::{fact, of_deleted_pod, of_object, of_pod, pairs, plain, state, workload_name};
 use crate::memory::DELETED_POD_SHOWN;
@@ -75,9 +75,14 @@ impl<'a> Workload<'a> {
         self.labels.is_some_and(|labels| service.selects(labels))
     }
 
+    /// Returns whether the workload or one of its Pods is the page's subject.
+    pub fn has_subject(&self, world: &World) -> bool {
+        world.is_subject(&self.item.key) || self.pods.iter().any(|pod| is_subject(world, *pod))
+    }
+
     /// Returns the workload's item, then those of at most `most` Pods.
-    pub fn into_items(mut self, most: usize) -> Vec<Item> {
-        keep_pods(&mut self.pods, most, &mut self.card.omitted);
+    pub fn into_items(mut self, world: &World, most: usize) -> Vec<Item> {
+        keep_pods(world, &mut self.pods, most, &mut self.card.omitted);
         let parent = Some(self.item.key.clone());
         let mut items = vec![Item { model: Model::WorkloadCard(self.card), ..self.item }];
         let pods = self.pods.into_iter().map(of_pod).chain(self.deleted);
