@@ -204,6 +204,7 @@ impl Node {
         let mut chips = self.chips(world, workload, references);
         base::sort::by_key(&mut chips, |chip| chip.state.mark == StatusIcon::Plain);
         if chips.len() > CHIPS_MAX {
+            base::sort::by_key(&mut chips, |chip| !world.is_subject(&chip.key));
             let count = chips.len() - CHIPS_MAX;
             self.item.facts.push(fact(t!("map-fact-uses"), t!("shared-view-more", count)));
         }
