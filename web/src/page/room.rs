@@ -59,9 +59,11 @@ impl Page {
         };
     }
 
-    /// Returns whether the diagram shows the stages of a component, or Follow may lead to them.
+    /// Returns whether the diagram shows a manifest or the stages of a component, or Follow may
+    /// lead to those stages.
     pub(super) fn needs_tall_diagram(&self) -> bool {
-        self.view.is_inside() || self.run.time.story().is_some()
+        let has_manifest = self.layout.shows_manifest && self.manifest().is_some();
+        has_manifest || self.view.is_inside() || self.run.time.story().is_some()
     }
 
     /// Makes room for a tall diagram that has just opened.
@@ -129,6 +131,19 @@ mod tests {
             page.fit_panes(true);
             assert_eq!(page.room_name(), "terminal");
         }
+    }
+
+    #[test]
+    fn the_manifest_takes_room_from_the_terminal() {
+        let mut page = Page::default();
+        page.open_run(None, None);
+        page.show(protocol::View::Service);
+        page.open_bottom_tab(BottomTab::Terminal);
+        page.use_pane(PaneUse::Prompt);
+
+        page.toggle_manifest();
+        page.fit_panes(false);
+        assert_eq!(page.room_name(), "component");
     }
 
     #[test]
