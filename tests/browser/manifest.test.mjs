@@ -27,6 +27,37 @@ const line = (page, text, state = "") => page.locator(`.manifest-line${state}`, 
  */
 const described = (page, field) => page.locator("#field-tip code", { hasText: field }).waitFor();
 
+/**
+ * Returns the box of the first element that matches a selector, once the layout has settled.
+ * @param {Page} page
+ * @param {string} selector
+ * @returns {Promise<DOMRect>}
+ */
+async function box(page, selector) {
+  await settled(page);
+  return page.locator(selector).first().evaluate((element) => element.getBoundingClientRect().toJSON());
+}
+
+/**
+ * Points at a line, and checks that its whole sentence appears without covering or moving anything.
+ * @param {Page} page
+ * @param {string} field
+ */
+async function checkSentence(page, field) {
+  const panes = () => Promise.all([box(page, ".canvas"), box(page, ".manifest-pane")]);
+  const before = await panes();
+  await line(page, `${field}:`).hover();
+  await described(page, field);
+  assert.deepEqual(await panes(), before);
+
+  const tip = await box(page, "#field-tip");
+  for (const pane of before) {
+    const gap = Math.max(pane.left - tip.right, tip.left - pane.right, pane.top - tip.bottom, tip.top - pane.bottom);
+    assert.ok(gap > -1, "the sentence covers a pane");
+  }
+  assert.ok(await page.locator("#field-tip").evaluate((tip) => tip.scrollHeight <= tip.clientHeight), "the sentence is cut off");
+}
+
 test("lines, shapes, handles and the editor lead to each other", async () => {
   const opened = await play("", { height: 650 });
   const { page } = opened;
@@ -92,5 +123,50 @@ test("a tap on a shape finds its line below a narrow figure", async () => {
   await devtools.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
   await line(page, "port: 80", ".linked").waitFor();
   assert.deepEqual(await violations(page), []);
+  assertQuiet(opened);
+});
+
+test("on a phone, the manifest takes turns with the diagram list and the terminal", async () => {
+  const opened = await play("", { width: 390, height: 664 });
+  const { page } = opened;
+  await diagram(page, "Deployment");
+  await press(page, "Manifest");
+  await advanceUntil(page, line(page, "kind: Deployment"));
+
+  await diagram(page, "Service");
+  await advanceUntil(page, line(page, "kind: Service"));
+  assert.ok(await page.locator(".rail").isHidden(), "the diagram list stays open");
+  await checkSentence(page, "selector");
+
+  await press(page, "Terminal");
+  await page.locator(".manifest-pane").waitFor({ state: "hidden" });
+  assert.ok((await box(page, ".canvas")).height >= 200);
+
+  await page.getByRole("button", { name: "Manifest", expanded: false }).click();
+  await advanceUntil(page, line(page, "kind: Service"));
+  assert.ok(await page.locator(".dock").isHidden(), "the terminal stays open");
+  assertQuiet(opened);
+});
+
+test("the fix buttons, the field's sentence and the Manifest button fit above the terminal", async () => {
+  const opened = await play("", { height: 650 });
+  const { page } = opened;
+  await diagram(page, "Deployment");
+  await press(page, "Manifest");
+  await type(page, "kubectl set selector service web app=wbe; kubectl set image deployment/web nginx=ngnix:1.27");
+  const fix = '.press[data-run*="rollout undo"]';
+  await advanceUntil(page, page.locator(fix));
+  assert.ok((await box(page, fix)).bottom <= (await box(page, ".canvas")).bottom, "the fix is cut off");
+  await checkSentence(page, "replicas");
+
+  // Without the right panel, the toolbar also counts the problems.
+  await page.locator(".close-side").click();
+  await diagram(page, "Application");
+  await advanceUntil(page, page.locator(".toolbar > .pick"));
+  for (const width of [1024, 920, 800, 390]) {
+    await page.setViewportSize({ width, height: 650 });
+    const [button, summary] = await Promise.all([box(page, ".manifest-button"), box(page, ".toolbar > p")]);
+    assert.ok(button.top < summary.bottom, `the button has its own row at ${width} px`);
+  }
   assertQuiet(opened);
 });
