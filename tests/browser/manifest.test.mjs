@@ -152,8 +152,8 @@ test("the fix buttons, the field's sentence and the Manifest button fit above th
   const opened = await play("", { height: 650 });
   const { page } = opened;
   await diagram(page, "Deployment");
-  await press(page, "Manifest");
   await type(page, "kubectl set selector service web app=wbe; kubectl set image deployment/web nginx=ngnix:1.27");
+  await press(page, "Manifest");
   const fix = '.press[data-run*="rollout undo"]';
   await advanceUntil(page, page.locator(fix));
   assert.ok((await box(page, fix)).bottom <= (await box(page, ".canvas")).bottom, "the fix is cut off");

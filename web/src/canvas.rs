@@ -211,9 +211,8 @@ pub fn Canvas(props: &CanvasProps) -> Html {
         false => (t!("web-diagram"), "stage-summary"),
     };
     let manifest = props.manifest.as_ref().filter(|manifest| manifest.is_open);
-    let has_fixes = !props.board.answer.help.is_empty();
     html! {
-        <section class={classes!("stage", manifest.map(|_| "has-manifest"), has_fixes.then_some("has-fixes"))} aria-label={label}>
+        <section class={classes!("stage", manifest.map(|_| "has-manifest"))} aria-label={label}>
             if !is_second {
                 <SvgDefs />
             }

@@ -104,7 +104,9 @@ pub fn all(world: &World, space: &str) -> (Vec<Peer>, bool) {
                     peer.item.state = state;
                 }
             }
-            None if peers.len() - fixed < GROUPS_MAX + usize::from(world.is_subject(&workload.0)) => {
+            None if peers.len() - fixed
+                < GROUPS_MAX + usize::from(world.is_subject(&workload.0)) =>
+            {
                 let mut peer = group_of(world, space, (key, pod, ip), labels, workload);
                 // The revisions of one workload are separate groups if their labels differ.
                 if peers.iter().any(|other| other.item.key == peer.item.key) {
