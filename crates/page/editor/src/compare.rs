@@ -19,10 +19,19 @@ const VALUE_MAX: usize = 60;
 
 /// Returns a note for each field that differs and each object that doesn't exist yet.
 pub fn live_differences(text: &str, cluster: &Cluster) -> Vec<Problem> {
+    let lines: Vec<&str> = text.lines().collect();
     let mut diagnostics = Vec::new();
     for document in manifest::parse(text).unwrap_or_default() {
-        let notes = differences(&document, cluster).into_iter();
-        diagnostics.extend(notes.map(|(path, note)| diagnostic(&document, &path, note)));
+        for (path, note) in differences(&document, cluster) {
+            let mut found = diagnostic(&document, &path, note);
+
+            // A line in flow style has several fields, so the note says which one it means.
+            let line = lines.get((found.line as usize).saturating_sub(1)).unwrap_or(&"");
+            if line.chars().take((found.column as usize).saturating_sub(1)).any(|it| it == '{') {
+                found.message = format!("{path}: {}", found.message);
+            }
+            diagnostics.push(found);
+        }
     }
     diagnostics
 }
@@ -167,6 +176,11 @@ mod tests {
     fn a_changed_field_shows_the_live_value() {
         check(&WEB.replace("80", "81"), &["9 in the cluster: 80"]);
         check(&WEB.replace("app: web", "tier: web"), &["7 not in the cluster"]);
+    }
+    #[test]
+    fn a_note_on_a_line_in_flow_style_names_its_field() {
+        let text = WEB.replace("\n    app: web", " {app: web, tier: front}");
+        check(&text, &["6 spec.selector.tier: not in the cluster"]);
     }
     #[test]
     fn string_data_is_compared_with_the_stored_data() {
