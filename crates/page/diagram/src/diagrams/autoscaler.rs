@@ -157,7 +157,9 @@ fn draw_dial(painter: &mut Painter, hpa: &Autoscaler, area: Area) {
     }
     let mut words = hpa.resource.clone();
     if target > 0 {
-        painter.line(&[point(target, radius - 10.0), point(target, radius + 12.0)], "dial-target");
+        // On a small dial, a tick across the whole arc would look like a needle.
+        let start = if radius < 3.0 * STROKE { radius + STROKE / 2.0 } else { radius - 10.0 };
+        painter.line(&[point(target, start), point(target, radius + 12.0)], "dial-target");
         words = t!("hpa-label-target", resource = hpa.resource, percent = target);
     }
     painter.label((x, caption.center_y() + 2.0), area.w, &words, T12.quiet().centered());
