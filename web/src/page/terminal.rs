@@ -24,7 +24,9 @@ impl Page {
             // Opening the terminal would shrink or cover the diagram that the command changes.
             let has_only_diagram =
                 self.shows(BottomTab::Diagram) && !self.shows(BottomTab::Terminal);
-            if self.shows_command_bar() || has_only_diagram {
+            // Replacing the editor would move the handle that is under the pointer.
+            let has_editor_instead = !self.is_workbench() && self.shows(BottomTab::Editor);
+            if self.shows_command_bar() || has_only_diagram || has_editor_instead {
                 self.layout.background_command = Some(id);
             } else {
                 self.open_bottom_tab(BottomTab::Terminal);
@@ -228,6 +230,16 @@ mod tests {
 
         assert_eq!(page.view, View::Ingress);
         assert!(page.shows_command_bar());
+    }
+
+    #[test]
+    fn the_editor_gives_way_only_to_an_error() {
+        for code in [0, 1] {
+            let mut page = Page::default();
+            page.open_bottom_tab(BottomTab::Editor);
+            run(&mut page, "one line\n", Some(code));
+            assert_eq!(page.shows(BottomTab::Editor), code == 0);
+        }
     }
 
     #[test]
