@@ -73,6 +73,8 @@ pub(crate) struct Workspace {
     solution: Vec<solution::Action>,
     /// The manifests that [`Workspace::open_object`] last wrote, by path.
     generated: BTreeMap<String, String>,
+    /// The matching file that [`Workspace::open_object`] last opened, by the object's key.
+    matched: BTreeMap<String, String>,
     last_edit: u32,
     sent: view::Sent,
 }

@@ -5,7 +5,7 @@ use diagnosis::FieldRef;
 use editor::{Authored, ListingSource};
 use i18n::t;
 
-use super::Workspace;
+use super::{Workspace, is_visible};
 use crate::run::Run;
 
 impl Workspace {
@@ -25,11 +25,17 @@ impl Workspace {
         let listing = source.list();
         if let Some(path) = &listing.file {
             self.open(path);
+            self.matched.insert(key.into(), path.clone());
             return None;
         }
 
         let text = listing.text?;
-        let path = file_name(&place);
+        // A file that has stopped matching stays the object's file while it has unapplied edits.
+        let has_edits = |path: &&String| {
+            self.editor.drafts.iter().any(|draft| draft.path == **path && is_visible(draft, run))
+        };
+        let edited = self.matched.get(key).filter(has_edits).cloned();
+        let path = edited.unwrap_or_else(|| file_name(&place));
         let Some(existing) = self.read(&path, run) else {
             self.add(&path, text.clone(), run);
             self.generated.insert(self.editor.front.clone(), text);

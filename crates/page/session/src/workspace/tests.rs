@@ -575,3 +575,19 @@ fn an_object_has_one_file_that_follows_it_unless_edits_would_be_lost() {
     let text = edit(&mut page);
     assert!(text.contains("coat: third") && text.contains("green"), "{text}");
 }
+
+#[test]
+fn edit_returns_to_the_users_unapplied_edits_after_the_object_has_changed() {
+    let edit = FileCommand::OpenObject("configmap/default/paint".into());
+    let mut page = scenario();
+    page.prints("kubectl create configmap paint --from-literal=color=blue --dry-run=client -o yaml > own.yaml");
+    page.prints("kubectl apply -f own.yaml");
+    page.file(edit.clone());
+    let text = page.front().text.replace("blue", "green");
+    page.writes("own.yaml", &text);
+
+    page.prints("kubectl label configmap paint coat=first");
+    page.file(edit);
+    assert_eq!(page.front().text, text);
+    assert!(page.notice.starts_with("own.yaml differs"), "{}", page.notice);
+}
