@@ -103,7 +103,7 @@ fn only_an_early_command_leaves_the_files_of_a_deleted_volume() {
     let create = "kubectl apply -f - <<EOF
 apiVersion: v1
 kind: PersistentVolumeClaim
-metadata: {name: data}
+metadata: {name: scratch}
 spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 ---
 apiVersion: v1
@@ -112,13 +112,12 @@ metadata: {name: writer}
 spec:
   nodeSelector: {kubernetes.io/hostname: node-1}
   restartPolicy: Never
-  volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+  volumes: [{name: data, persistentVolumeClaim: {claimName: scratch}}]
   containers:
   - {name: writer, image: busybox, command: [touch, /data/a], volumeMounts: [{name: data, mountPath: /data}]}
 EOF";
-    let log = [(60, create), (100, "kubectl delete pod/writer pvc/data")].map(|(at, line)| Entry {
-        at: Instant::START + Duration::secs(at),
-        command: Input::Terminal(line.into()),
+    let log = [(60, create), (100, "kubectl delete pod/writer pvc/scratch")].map(|(at, line)| {
+        Entry { at: Instant::START + Duration::secs(at), command: Input::Terminal(line.into()) }
     });
 
     for (typed_commands, code) in [(usize::MAX, 0), (0, 1)] {
@@ -126,7 +125,9 @@ EOF";
             log: write_log(&log).into(),
             moment: Some(Duration::secs(140)),
             standing: Some(LessonProgress { typed_commands, ..Default::default() }),
-            ..saved_lesson()
+            trace: Some(1),
+            outcomes: vec![CommandOutcome { status: Some(0), objects: 2 }; 2],
+            ..Share::new(Origin::Lesson("storage".into()))
         };
         let mut page = Page::open(Start::Share(share.to_fragment()));
         page.finish("ssh node-1 'cat /var/local-path-provisioner/*/a'");
