@@ -5,7 +5,7 @@ use diagnosis::FieldRef;
 use editor::{Authored, ListingSource};
 use i18n::t;
 
-use super::{Workspace, is_visible};
+use super::Workspace;
 use crate::run::Run;
 
 impl Workspace {
@@ -30,12 +30,11 @@ impl Workspace {
         }
 
         let text = listing.text?;
-        // A file that has stopped matching stays the object's file while it has unapplied edits.
-        let has_edits = |path: &&String| {
-            self.editor.drafts.iter().any(|draft| draft.path == **path && is_visible(draft, run))
+        // A file that has stopped matching stays the object's file, because it can have unapplied edits.
+        let path = match self.matched.get(key) {
+            Some(path) if source.files.iter().any(|(it, _)| it.as_str() == path) => path.clone(),
+            _ => file_name(&place),
         };
-        let edited = self.matched.get(key).filter(has_edits).cloned();
-        let path = edited.unwrap_or_else(|| file_name(&place));
         let Some(existing) = self.read(&path, run) else {
             self.add(&path, text.clone(), run);
             self.generated.insert(self.editor.front.clone(), text);
