@@ -104,7 +104,7 @@ fn a_rejected_pod_update_points_at_the_changed_line() {
 #[test]
 fn the_editor_does_not_mark_the_fault_in_a_diagnosis() {
     let changed = "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {type: NodePort}}";
-    assert_eq!(notes(&mut open("deployment"), changed), ["in the cluster: ClusterIP"]);
+    assert_eq!(notes(&mut open("deployment"), changed), ["spec.type: in the cluster: ClusterIP"]);
     assert_eq!(notes(&mut open("deployment/5"), changed), [""; 0]);
 }
 
