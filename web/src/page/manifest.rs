@@ -12,7 +12,7 @@ use super::{BottomTab, MobilePanel, Page, Phase, Screen, WindowSize};
 pub struct ShownManifest {
     /// Whether the pane is open.
     pub is_open: bool,
-    /// Whether a phone's panel has the pane's place for now. The highlights stay.
+    /// Whether another panel temporarily hides the pane on a phone. The highlights stay.
     pub is_displaced: bool,
     /// The worker's last answer.
     pub content: Option<Rc<Manifest>>,

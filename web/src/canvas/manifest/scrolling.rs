@@ -1,6 +1,6 @@
 //! Decides where the Manifest pane scrolls when its diff changes.
 //!
-//! The last command's diff comes back after every preview, and with other subjects. That isn't news.
+//! The last command's diff reappears after each preview or change of subject, and then causes no scrolling.
 
 use protocol::{Key, Manifest};
 

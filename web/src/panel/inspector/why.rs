@@ -59,7 +59,7 @@ fn scheduling_link(inspection: &Inspection, bus: &Bus) -> Html {
         return Html::default();
     }
 
-    let pod = inspection.key.split('#').next().map(str::to_owned);
+    let pod = Some(protocol::object_of(&inspection.key).to_owned());
     let onclick =
         bus.act.reform(move |_| Action::Stage(StageAction::Open(View::Scheduler, pod.clone())));
     html! { <p><button type="button" class="button" {onclick}>{ t!("web-inspector-scheduling") }</button></p> }
