@@ -83,7 +83,9 @@ pub fn describe(command: &Command) -> String {
 }
 
 /// Describes the command with this number as a cause, without the values of Secrets.
-pub fn quote(cluster: &Cluster, number: u32) -> Option<String> {
+///
+/// Set `wrote_secret` if that is already known, because only recent writes are searched.
+pub fn quote(cluster: &Cluster, number: u32, wrote_secret: bool) -> Option<String> {
     let mut text = describe(cluster.command_of(number)?);
 
     // A short or encoded value can't be recognized, so stop where the command's values may begin.
@@ -92,8 +94,11 @@ pub fn quote(cluster: &Cluster, number: u32) -> Option<String> {
             && write.kind.kind == "Secret"
             && !write.key.name.starts_with("sh.helm.")
     };
-    if let Some(start) = text.find(['=', '\'', '"', '{'])
-        && cluster.server().writes().take(LOOK_BACK).any(is_secret_write)
+    // Any argument of another program can be a value that is piped to kubectl.
+    let is_kubectl = text.starts_with("kubectl ");
+    let precedes_value = |it: char| "='\"{;|&<(`\n".contains(it) || (it == ' ' && !is_kubectl);
+    if let Some(start) = text.find(precedes_value)
+        && (wrote_secret || cluster.server().writes().take(LOOK_BACK).any(is_secret_write))
     {
         text.replace_range(start + 1.., editor::MASK);
     }

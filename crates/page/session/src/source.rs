@@ -66,7 +66,7 @@ impl Source for ClusterSource<'_> {
     }
 
     fn command(&self, number: u32) -> Option<String> {
-        quote(self.0, number)
+        quote(self.0, number, false)
     }
 
     fn infra(&self) -> Infra {

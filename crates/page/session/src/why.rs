@@ -172,7 +172,8 @@ fn lines(cluster: &Cluster, link: &Link) -> Vec<Cause> {
         (CauseKind::Healthy, _) => t!("provenance-no-problem").into(),
         (CauseKind::Unknown, _) => t!("provenance-cause-unknown").into(),
     };
-    let command = link.command().and_then(|number| quote(cluster, number));
+    let wrote_secret = link.place.kind.kind == "Secret";
+    let command = link.command().and_then(|number| quote(cluster, number, wrote_secret));
     add(end.at, text, command.unwrap_or_default());
     rows
 }

@@ -69,6 +69,7 @@ fn only_the_yaml_to_edit_has_a_secrets_values() {
     let manifest = "{apiVersion: v1, kind: Secret, metadata: {name: db}, data: {pin: Wlpa}}";
     for line in [
         "kubectl create secret generic db --from-literal=pin=ZZZ".to_owned(),
+        "printf ZZZ > pin; kubectl create secret generic db --from-file pin".to_owned(),
         format!("echo '{manifest}' | kubectl apply -f -"),
     ] {
         let mut page = running();
