@@ -9,6 +9,7 @@ mod runner;
 mod scene_menu;
 mod scene_pane;
 mod scroll;
+mod slide_text;
 mod slides;
 mod text;
 
@@ -22,7 +23,8 @@ use crate::panel::terminal::Activity;
 use contents::Contents;
 use outline::Side;
 pub use scene_pane::ScenePane;
-pub use slides::{copy_button, present, present_button, slide_text};
+pub use slide_text::slide_text;
+pub use slides::{copy_button, present, present_button};
 use text::Text;
 
 /// Properties of [`Tutorial`].

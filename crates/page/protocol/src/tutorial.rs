@@ -6,7 +6,9 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-/// A heading of a chapter, and the text up to the next heading of any level.
+use crate::TextNode;
+
+/// A heading of a chapter, and the text up to the next heading of any level. In a deck, it's one slide.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChapterSection {
     /// The heading's text.
@@ -21,6 +23,11 @@ pub struct ChapterSection {
     pub text: Range<usize>,
     /// Whether that text has commands to run.
     pub has_commands: bool,
+    /// Whether it's a slide of a deck. Its title is then its first heading, if any, and its text
+    /// includes all of its headings.
+    pub is_slide: bool,
+    /// A slide's speaker notes, which aren't among the chapter's nodes.
+    pub notes: Vec<TextNode>,
     /// The index of the scene about its topic.
     pub scene: Option<usize>,
 }
@@ -31,9 +38,9 @@ impl ChapterSection {
         self.scene.filter(|_| !self.has_commands)
     }
 
-    /// Returns whether it's more than a heading.
+    /// Returns whether it's a slide, or more than a heading.
     pub fn has_content(&self) -> bool {
-        !self.text.is_empty() || self.scene.is_some()
+        self.is_slide || !self.text.is_empty() || self.scene.is_some()
     }
 }
 

@@ -1,5 +1,6 @@
 //! Divides a chapter into sections, and chooses the scene of each.
 
+mod divide;
 mod heading;
 mod vocabulary;
 
@@ -8,6 +9,7 @@ use i18n::t;
 use protocol::{ChapterSection, SCENES, SceneAddress, TextNode};
 
 use crate::chapter::notice;
+use divide::divide;
 use heading::{CLUSTER, Matcher, Parent, is_component};
 
 /// What an author writes in place of a scene's name, to show none.
@@ -53,45 +55,6 @@ fn report_unknown_scenes(nodes: &mut Vec<TextNode>, names: &SceneNames) {
         nodes.push(node);
         nodes.extend(below);
     }
-}
-
-/// Starts a section at each heading. Text before the first one is a section with the chapter's title.
-fn divide(nodes: &[TextNode], chapter_title: &str) -> Vec<ChapterSection> {
-    let mut sections =
-        vec![ChapterSection { title: chapter_title.into(), ..ChapterSection::default() }];
-    for (index, node) in nodes.iter().enumerate() {
-        let end = index + 1;
-        if let TextNode::Heading { level, anchor, children } = node {
-            let title = TextNode::plain_text(children).trim().to_owned();
-            let anchor = anchor.clone();
-            sections.push(ChapterSection {
-                title,
-                anchor,
-                level: *level,
-                text: end..end,
-                ..ChapterSection::default()
-            });
-        } else if let Some(section) = sections.last_mut() {
-            section.text.end = end;
-            TextNode::visit(std::slice::from_ref(node), &mut |node| {
-                section.has_commands |= matches!(node, TextNode::Commands(_));
-            });
-        }
-    }
-
-    // What precedes the title itself is a logo or a row of links.
-    let is_above_title = sections.get(1).is_some_and(|first| first.title == chapter_title);
-    if sections[0].text.is_empty() || is_above_title {
-        sections.remove(0);
-    }
-
-    let mut open: Vec<usize> = Vec::new();
-    for index in 0..sections.len() {
-        while open.pop_if(|outer| sections[*outer].level >= sections[index].level).is_some() {}
-        sections[index].parent = open.last().copied();
-        open.extend((sections[index].level > 0).then_some(index));
-    }
-    sections
 }
 
 fn choose_scenes(sections: &mut [ChapterSection], names: &SceneNames) {

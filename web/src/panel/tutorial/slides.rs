@@ -1,16 +1,12 @@
 //! Turns a chapter into a lecture, and the built-in lecture into a chapter.
 
-use std::collections::BTreeMap;
-
 use i18n::t;
-use protocol::{ChapterSection, Command, SceneAddress, TextNode, TutorialCommand};
+use protocol::{ChapterSection, Command, SceneAddress, TutorialCommand};
 use yew::prelude::*;
 
-use super::text;
 use crate::autosave;
 use crate::icon::{self, icon};
 use crate::page::{Action, Bus, Deck, Guest, PlaceAction, PresentAction, Slide, TutorialState};
-use crate::panel::learn::prose;
 use crate::panel::lecture_offer;
 
 /// Renders the header's button, which presents the chapter from the section being read.
@@ -79,42 +75,11 @@ fn current_slide(state: &TutorialState) -> usize {
     slides.position(|section| state.section() == Some(section)).unwrap_or_default()
 }
 
-/// Renders a section's text without the reader's buttons, for a slide or the speaker notes.
-pub fn slide_text(slide: &Slide, deck: &Deck) -> Html {
-    /// The longest text that fits on a slide at the full font size.
-    const BYTES_MAX: usize = 500;
-
-    let is_long = TextNode::plain_text(&slide.text).len() > BYTES_MAX;
-    let text = prose::render(&slide.text, &SlideText { images: &deck.images });
-    html! { <div class={classes!("notes-text", is_long.then_some("long"))}>{ text }</div> }
-}
-
-struct SlideText<'a> {
-    images: &'a BTreeMap<String, AttrValue>,
-}
-
-impl prose::Renderer for SlideText<'_> {
-    fn special_node(&self, node: &TextNode) -> Option<Html> {
-        match node {
-            TextNode::Heading { children, .. } => {
-                Some(html! { <p><b>{ prose::render(children, self) }</b></p> })
-            }
-            TextNode::Image(source, description) => {
-                text::downloaded_image(source, description, self.images)
-            }
-            TextNode::MissingImage { name, description } => {
-                Some(text::missing_image(name, description, None))
-            }
-            _ => None,
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use std::rc::Rc;
 
-    use protocol::ChapterText;
+    use protocol::{ChapterText, TextNode};
 
     use super::*;
 
