@@ -199,6 +199,9 @@ pub enum Command {
     Lesson(LessonCommand),
     /// Opens a step of the lecture.
     Scene(crate::SceneCommand),
+    /// Replaces the user's scenes with these files. The answer is
+    /// [`SceneMessage::Outline`](crate::SceneMessage::Outline).
+    UseScenes(Vec<String>),
     /// Draws the tasks of a practice exam.
     DrawExam {
         /// The relative share of each of [`EXAM_DOMAINS`](crate::EXAM_DOMAINS).

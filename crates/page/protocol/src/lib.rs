@@ -105,9 +105,9 @@ pub use reader::{
 pub use resilience::{ResilienceCommand, ResilienceMessage};
 pub use resources::{ResourceQuery, ResourceRow, ResourceTable};
 pub use scene::{
-    COMPONENT_SCENES, LECTURES, PartSelector, Phrase, PredictionRole, SCENE, SCENES, SceneAddress,
-    SceneChoice, SceneCommand, SceneMessage, SceneOutline, SceneStatus, StageCard, StageOutline,
-    StepOutline,
+    COMPONENT_SCENES, FIRST_OWN_SCENE, LECTURES, PartSelector, Phrase, PredictionRole, SCENE,
+    SCENES, SceneAddress, SceneChoice, SceneCommand, SceneMessage, SceneOutline, SceneStatus,
+    StageCard, StageOutline, StepOutline,
 };
 pub use terminal::{Completion, EditorProgram, Mention, Reads, TerminalCommand, TerminalMessage};
 pub use text::{CommandBlock, LinkTarget, TextElement, TextNode};

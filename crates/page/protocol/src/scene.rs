@@ -1,4 +1,4 @@
-//! The built-in lectures: their scenes, their addresses, and the commands that play them.
+//! The built-in scenes and the user's own: their addresses, their text, and the commands that play them.
 
 mod stage;
 
@@ -46,6 +46,9 @@ pub const SCENES: [&str; 28] = [
     "rbac",
 ];
 
+/// The index of the first of the user's own scenes, which follow the built-in ones.
+pub const FIRST_OWN_SCENE: usize = SCENES.len();
+
 /// The indexes of the scenes of each lecture: "How Kubernetes works" and "Running an application".
 pub const LECTURES: [Range<usize>; 2] = [0..20, 20..SCENES.len()];
 
@@ -55,7 +58,7 @@ pub const COMPONENT_SCENES: Range<usize> = 1..8;
 /// A stage of a scene. The indexes start at 0, and are written from 1: `#scene/9/2/3`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SceneAddress {
-    /// The index in [`SCENES`].
+    /// The index in [`SCENES`], or from [`FIRST_OWN_SCENE`] on, one of the user's scenes.
     pub scene: usize,
     /// The index of the step.
     pub step: usize,
@@ -111,13 +114,33 @@ pub enum SceneCommand {
     Restore(SceneAddress),
     /// Asks for [`SceneMessage::Outline`], without opening a scene.
     Outline,
+    /// Asks for [`SceneMessage::File`] of the scene with this index.
+    File(usize),
 }
 
 /// A message about the lecture.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum SceneMessage {
-    /// The text of all scenes, in order. Sent on request, and with a worker's first scene.
+    /// The text of all scenes, in order. Sent on request, with a worker's first scene, and when the
+    /// user's scenes have changed.
     Outline(Vec<SceneOutline>),
+    /// The file of a scene, as it was written.
+    File {
+        /// The scene's index.
+        scene: usize,
+        /// The file's contents.
+        text: String,
+    },
+    /// The times of a stage that is about to open, which replace those in its outline. The outline
+    /// can't know how long the cluster takes to settle.
+    Timed {
+        /// The stage.
+        address: SceneAddress,
+        /// Its [`StageOutline::start`].
+        start: Micros,
+        /// Its [`StageOutline::end`].
+        end: Micros,
+    },
     /// The current run has moved on to another stage, whose status is the default. A stage that
     /// needs a new run is announced by [`Message::Ready`](crate::Message::Ready) instead.
     Continued {
@@ -167,8 +190,13 @@ pub struct SceneOutline {
     pub answer: String,
     /// The answers that the audience chooses from. May be empty.
     pub choices: Vec<SceneChoice>,
-    /// The topic's page on kubernetes.io.
+    /// The HTTP or HTTPS address of a page about the topic. May be empty.
     pub docs: String,
+    /// The URL fragment of a link that opens one of the user's scenes, with its `#`. Empty for a
+    /// built-in scene, an invalid file, or one that is too long for a link.
+    pub link: String,
+    /// Why the file is invalid, or empty. An invalid scene has one step with one empty stage.
+    pub error: String,
     /// The steps.
     pub steps: Vec<StepOutline>,
 }
