@@ -168,7 +168,7 @@ scene:
     - text: With a [readiness probe]('readinessProbe'), the kubelet checks [this path]('/ready') of each Pod [every second]('periodSeconds').
       show: [pod/default/web-*]
       manifest: {lines: 11-16}
-    - text: The [kubelet's probe](part/kubelet/node-1#readiness | part/kubelet/node-1#step-2) of [web-a](container/default/web-a/web) passes, so the Pod is ready.
+    - text: The [kubelet's probe](part/kubelet/node-1#readiness) of [web-a](container/default/web-a/web) passes, so the Pod is ready.
       view: {diagram: inside-kubelet, focus: pod/web-a}
       show: [all]
       point: "'passed' | container/default/web-a/web 'Running'"
@@ -196,7 +196,7 @@ scene:
       checks:
       - expect: {kind: EndpointSlice, endpoints: [{targetRef: {name: web-a}, conditions: {ready: false}}, {targetRef: {name: web-b}, conditions: {ready: true}}]}
     - prediction: answer
-      text: The [container](container/default/web-a/web) gets no requests while the [probe](part/kubelet/node-1#readiness | part/kubelet/node-1#step-2) fails, but it isn't restarted.
+      text: The [container](container/default/web-a/web) gets no requests while the [probe](part/kubelet/node-1#readiness) fails, but it isn't restarted.
       show: [all]
       view: {diagram: inside-kubelet, focus: pod/web-a}
       checks:

@@ -161,6 +161,8 @@ impl<'a> Drawing<'a> {
             let (row, above) = inside.split_bottom(96.0, 4.0);
             self.draw_probe_row(scene, row);
             inside = above;
+        } else if frame.body.h >= ASSIGNED_POD_FROM_H && self.second.is_none() {
+            inside = probes::draw_strip(scene, self, inside);
         }
 
         let bands = Bands::new(inside, 0.45);

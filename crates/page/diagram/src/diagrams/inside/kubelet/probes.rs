@@ -46,13 +46,32 @@ pub fn draw_panel(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) {
         painter.label_if_fits(at, list.w, &panel.state.word, T13.centered().ink(Ink::OnSteel));
     });
 
-    let probes = probes(drawing);
-    let list = list.centered(list.w, 34.0 * probes.len() as f64);
+    let count = probes(drawing).len();
+    let list = list.centered(list.w, 34.0 * count as f64);
+    draw_probes(scene, drawing, list.rows(&vec![1.0; count], 0.0));
+}
+
+/// Draws the probes side by side at the bottom of an area, and returns the rest of it.
+pub fn draw_strip(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) -> Area {
+    let count = probes(drawing).len();
+    if count == 0 {
+        return area;
+    }
+
+    let (strip, above) = area.split_bottom(28.0, 2.0);
+    scene.painter().component_body(strip, true);
+    let list = strip.padded(10.0, 3.0);
+    let list = list.centered(150.0 * count as f64, list.h);
+    draw_probes(scene, drawing, list.columns(&vec![1.0; count], 14.0));
+    above
+}
+
+fn draw_probes(scene: &mut Scene, drawing: &Drawing<'_>, rows: Vec<Area>) {
     let (style, radius) = if drawing.is_roomy { (T13, 8.0) } else { (T12, 6.0) };
     let style = style.ink(Ink::OnSteel);
     let name_w = width_of("readiness", style) + 2.0;
 
-    for ((item, probe), row) in probes.iter().zip(list.rows(&vec![1.0; probes.len()], 0.0)) {
+    for ((item, probe), row) in probes(drawing).into_iter().zip(rows) {
         scene.object(item, row, 6.0, &mut |painter, local| {
             painter.label((0.0, local.center_y()), name_w, &item.label, style);
             draw_results(painter, probe, local.split_left(name_w, 0.0).1, radius);
