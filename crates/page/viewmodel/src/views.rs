@@ -288,6 +288,14 @@ impl Views {
         }
     }
 
+    /// Marks the diagrams that are redrawn at intervals of virtual time, if they show an earlier
+    /// time. Call this while the clock is paused, because their interval won't end.
+    pub fn catch_up(&mut self) {
+        for open in &mut self.open {
+            open.dirty |= open.entry.ticks.is_some() && open.drawn != self.now;
+        }
+    }
+
     /// Returns the Service that the Service diagram shows.
     pub fn service_shown(&self) -> Option<&Key> {
         let open = self.open.iter().find(|open| open.entry.view == View::Service)?;

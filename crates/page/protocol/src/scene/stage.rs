@@ -100,6 +100,8 @@ impl StageCard {
 impl StageOutline {
     /// The number of colors for the parts that a sentence names.
     pub const COLOR_COUNT: usize = 3;
+    /// The longest sentence that fits on one line above the diagram, in characters.
+    pub const LINE_CHARS_MAX: usize = 88;
 
     /// Returns the sentence as plain text.
     pub fn text(&self) -> String {

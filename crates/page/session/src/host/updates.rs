@@ -194,8 +194,16 @@ impl Host {
         }
         self.send_futures();
 
+        let is_paused = !self.state.playback.playing();
+        if is_paused && let Some((second, _)) = self.second_cluster() {
+            second.views.catch_up();
+        }
+
         let branch = self.shown_branch();
         let Some(run) = &mut self.run else { return };
+        if is_paused {
+            run.views.catch_up();
+        }
         run.views.set_wall_clock(wall);
         let lesson = run.branch_state.session.as_ref();
         run.views.withhold_problems(lesson.map_or(&[], |lesson| lesson.later_faults()));

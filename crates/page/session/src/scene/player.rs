@@ -155,11 +155,8 @@ impl Host {
     }
 
     fn finish_stage(&mut self, wall: f64) {
-        let Some(Run { scene: Some(player), views, .. }) = &mut self.run else { return };
+        let Some(player) = self.run.as_mut().and_then(|run| run.scene.as_mut()) else { return };
         player.status.is_finished = true;
-
-        // Some diagrams are redrawn at intervals of virtual time, which is about to stop.
-        self.views.iter().for_each(|shown| views.refresh(shown.view));
 
         // A command that the user has typed in the meantime needs the clock.
         if !player.has_user_input {

@@ -2,15 +2,13 @@
 
 use protocol::{
     Clock, Command, FollowCommand, LECTURES, PredictionRole, SCENES, SceneAddress, SceneCommand,
-    Speed, StageCard, Start, TimeCommand,
+    Speed, StageCard, StageOutline, Start, TimeCommand,
 };
 use scenario::{Scene, TimelineEvent};
 
 use super::scenes;
 use crate::tests::page::Page;
 
-/// The longest sentence that fits on one line above the diagram, in characters.
-const SENTENCE_CHARS_MAX: usize = 88;
 /// The longest choice that fits on its button.
 const CHOICE_CHARS_MAX: usize = 28;
 /// The longest that a stage may take in real time, not counting Follow.
@@ -133,7 +131,10 @@ fn every_scene_has_checked_steps_and_ends_with_its_failure() {
         let closing = ["namespace", "probes", "service-types", "network-policy"];
         let closing_steps = usize::from(closing.contains(&name));
         assert_eq!(failure, Some(texts.len() - 1 - closing_steps), "{name}");
-        assert!(texts.iter().all(|it| it.text.chars().count() <= SENTENCE_CHARS_MAX), "{name}");
+        assert!(
+            texts.iter().all(|it| it.text.chars().count() <= StageOutline::LINE_CHARS_MAX),
+            "{name}"
+        );
         for step in 0..texts.len() {
             let mut stages = scene.stages(0).zip(&scene.steps);
             assert!(stages.any(|((at, _), it)| at.step == step && !it.checks.is_empty()), "{name}");
@@ -155,7 +156,7 @@ fn every_scene_starts_still_and_asks_its_question_before_the_answer() {
         assert_eq!(roles, [PredictionRole::Ask, PredictionRole::Answer], "{name}");
         for choice in &scene.outline.choices {
             assert!(choice.text.chars().count() <= CHOICE_CHARS_MAX, "{}", choice.text);
-            assert!(choice.why.chars().count() <= SENTENCE_CHARS_MAX, "{}", choice.why);
+            assert!(choice.why.chars().count() <= StageOutline::LINE_CHARS_MAX, "{}", choice.why);
         }
     }
 }
@@ -234,6 +235,24 @@ fn only_a_change_counts_as_improvising_and_the_next_step_discards_it() {
     page.finish("kubectl get configmap own");
     assert!(page.terminal.contains("not found"), "{}", page.terminal);
     assert!(!page.scene.is_improvised);
+}
+
+#[test]
+fn a_paused_diagram_shows_the_time_of_the_pause() {
+    let mut page = open("#scene/pod/2");
+    page.until("the stage's end", |page| page.scene.is_finished);
+    page.look_at(protocol::View::Pod);
+    page.pass(100.0);
+
+    page.send(Command::Clock(Clock::Play));
+    page.pass(700.0);
+    page.send(Command::Clock(Clock::Pause));
+    page.pass(100.0);
+    let paused = page.items.clone();
+
+    page.host.run.as_mut().unwrap().views.refresh(protocol::View::Pod);
+    page.pass(100.0);
+    assert_eq!(page.items, paused);
 }
 
 #[test]
