@@ -25,7 +25,7 @@ mod zoom;
 use std::rc::Rc;
 
 use diagram::diagrams::{TOP, application};
-use diagram::{BATCH_FROM, Board, Emphasis, LinkTarget, Scene, Size, at_scale, layout, whole};
+use diagram::{BATCH_FROM, Board, Emphasis, LinkTarget, Scene, Size, whole};
 use i18n::t;
 use protocol::{FollowCommand, GridOptions, Key, Stop, View};
 use wasm_bindgen::JsCast;
@@ -161,17 +161,12 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                 return Scaled { scene, scale, slides: map.slides() };
             }
 
-            let scaled = last_scale.borrow_mut().draw(*view, board, *size, *presenting);
+            let is_stage = *is_scene && *presenting && !*is_whole;
+            let scaled = last_scale.borrow_mut().draw(*view, board, *size, *presenting, is_stage);
             // An audience can't scroll. But a crowded diagram would become too small to read.
-            let is_shown_whole = *is_whole || *presenting && board.len() < BATCH_FROM;
+            let is_shown_whole = *is_whole || *presenting && !is_stage && board.len() < BATCH_FROM;
             let must_shrink = is_shown_whole && !scaled.scene.fits(*size, scaled.scale);
-            let shrink = || {
-                if *is_scene && !*is_whole {
-                    (at_scale(*size, 1.0, &|size| layout(*view, board, size)), 1.0)
-                } else {
-                    whole(*view, board, *size)
-                }
-            };
+            let shrink = || whole(*view, board, *size);
             match must_shrink.then(|| deferred::run(shrink)).flatten() {
                 Some((scene, scale)) => Scaled { scene: Rc::new(scene), scale, slides: false },
                 None => scaled,

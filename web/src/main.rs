@@ -19,6 +19,7 @@ mod figure;
 mod frame_pacing;
 mod icon;
 mod import;
+mod js;
 mod keys;
 mod language;
 mod lms;

@@ -2,8 +2,10 @@
 //!
 //! An embedded figure doesn't load that module, so it finds and saves nothing.
 
-use js_sys::{Array, Function, Reflect};
+use js_sys::{Array, Function};
 use wasm_bindgen::{JsCast, JsValue};
+
+use crate::js::property;
 
 /// An object from `web/storage/`, such as a saved run. The JSDoc types there document its fields.
 pub struct JsRecord(pub JsValue);
@@ -11,24 +13,24 @@ pub struct JsRecord(pub JsValue);
 impl JsRecord {
     /// Returns a text field.
     pub fn text(&self, name: &str) -> String {
-        field(&self.0, name).as_string().unwrap_or_default()
+        property(&self.0, name).as_string().unwrap_or_default()
     }
 
     /// Returns a numeric field.
     pub fn number(&self, name: &str) -> f64 {
-        field(&self.0, name).as_f64().unwrap_or_default()
+        property(&self.0, name).as_f64().unwrap_or_default()
     }
 
     /// Returns a boolean field.
     pub fn flag(&self, name: &str) -> bool {
-        field(&self.0, name).is_truthy()
+        property(&self.0, name).is_truthy()
     }
 }
 
 /// Calls a function of `runs.js`, and returns its result unless that is falsy.
 pub fn call(name: &str, args: &[JsValue]) -> Option<JsRecord> {
     let function: Function =
-        field(&field(&js_sys::global(), "orreryRuns"), name).dyn_into().ok()?;
+        property(&property(&js_sys::global(), "orreryRuns"), name).dyn_into().ok()?;
     let result = function.apply(&JsValue::NULL, &args.iter().collect()).ok()?;
     result.is_truthy().then_some(JsRecord(result))
 }
@@ -42,8 +44,4 @@ pub fn current() -> Option<JsRecord> {
 pub fn list(key: &str) -> Vec<JsRecord> {
     let all = call("list", &[key.into()]).map(|all| all.0.unchecked_into::<Array>());
     all.iter().flat_map(Array::iter).map(JsRecord).collect()
-}
-
-fn field(object: &JsValue, name: &str) -> JsValue {
-    Reflect::get(object, &name.into()).unwrap_or_default()
 }

@@ -1,11 +1,11 @@
 //! Fits the page above an on-screen keyboard, which covers the window without resizing it.
 
 use js_sys::Reflect;
-use wasm_bindgen::JsValue;
 use wasm_bindgen::closure::Closure;
 use yew::prelude::*;
 
 use crate::canvas::found;
+use crate::js::property;
 
 /// A keyboard takes more pixels of height than this, and a browser's own bars take fewer.
 const KEYBOARD_HEIGHT_MIN: f64 = 140.0;
@@ -40,10 +40,6 @@ pub fn use_keyboard() -> Option<String> {
         }
     });
     (*style).clone()
-}
-
-fn property(object: &JsValue, name: &str) -> JsValue {
-    Reflect::get(object, &name.into()).unwrap_or_default()
 }
 
 /// The largest viewport since the device was last turned.

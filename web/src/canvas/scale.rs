@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use diagram::{
     BATCH_FROM, Board, PROJECTED_SCALE, Scene, Size, at_scale, cluster_layout, fill, fill_half,
-    layout, scale_for,
+    fill_stage, layout, scale_for,
 };
 use protocol::View;
 
@@ -27,8 +27,16 @@ pub struct Scaled {
 pub struct LastScale(Option<(View, Size, f64)>);
 
 impl LastScale {
-    /// Lays out a diagram. While the pointer is over it, only a resize changes its scale.
-    pub fn draw(&mut self, view: View, board: &Board, size: Size, presenting: bool) -> Scaled {
+    /// Lays out a diagram. While the pointer is over it, only a resize changes its scale, unless
+    /// it belongs to the stage of a scene and no longer fits.
+    pub fn draw(
+        &mut self,
+        view: View,
+        board: &Board,
+        size: Size,
+        presenting: bool,
+        is_stage: bool,
+    ) -> Scaled {
         let last =
             self.0.filter(|(last_view, last_size, _)| (*last_view, *last_size) == (view, size));
 
@@ -36,29 +44,23 @@ impl LastScale {
         let can_change = (1..BATCH_FROM).contains(&board.len());
         let held = last.filter(|_| can_change && found(".stage .canvas:hover").is_some());
 
+        let lay_out = |size| scene_of(view, board, size);
+        let held = held.map(|(.., scale)| (at_scale(size, scale, &lay_out), scale));
         let (scene, scale) = match held {
-            Some((.., scale)) => {
-                (Rc::new(at_scale(size, scale, &|size| scene_of(view, board, size))), scale)
+            Some((scene, scale)) if !is_stage || scene.fits(size, scale) => (scene, scale),
+            _ if is_stage => fill_stage(board, size, &lay_out),
+            _ if board.is_half => fill_half(board, size, &lay_out),
+            _ if is_projected(presenting) => {
+                fill(board, size, scale_for(size).min(PROJECTED_SCALE), &lay_out)
             }
-            None => drawn(view, board, size, presenting),
+            _ => fill(board, size, 1.0, &lay_out),
         };
+        let scene = Rc::new(scene);
+
         // The scale of an empty diagram says nothing about its contents.
         self.0 = (scene.figures().next().is_some()).then_some((view, size, scale));
         Scaled { scene, scale, slides: last.is_some_and(|(.., last_scale)| last_scale == scale) }
     }
-}
-
-/// Lays out a diagram, and returns the scene and its display scale.
-pub fn drawn(view: View, board: &Board, size: Size, presenting: bool) -> (Rc<Scene>, f64) {
-    if board.is_half {
-        let (scene, scale) = fill_half(board, size, &|size| scene_of(view, board, size));
-        return (Rc::new(scene), scale);
-    }
-
-    let scale_min =
-        if is_projected(presenting) { scale_for(size).min(PROJECTED_SCALE) } else { 1.0 };
-    let (scene, scale) = fill(board, size, scale_min, &|size| scene_of(view, board, size));
-    (Rc::new(scene), scale)
 }
 
 /// Returns whether diagrams are read from a distance.

@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use diagram::{Board, Emphasis};
-use protocol::{Key, Micros, SceneAddress, SceneCommand, StageCard, Subject, Subscription, View};
+use protocol::{
+    Key, Micros, SceneAddress, SceneCommand, StageCard, StageOutline, Subject, Subscription, View,
+};
 
 use super::Page;
 use crate::deferred;
@@ -64,16 +66,19 @@ impl Page {
         self.terminal.tab().entries.iter().rfind(|entry| entry.id == id)
     }
 
-    /// Returns the emphasis of the stage that the worker has opened, while that stage is on screen.
-    fn emphasis(&self) -> Option<Emphasis> {
+    /// Returns the stage that the worker has opened, while that stage is on screen.
+    pub fn emphasized_stage(&self) -> Option<&StageOutline> {
         let scene = self.activity.scene()?;
         let time = &self.run.time;
         let is_live = time.look().is_none() && time.story().is_none() && !time.is_split();
         if scene.status.is_improvised || !is_live || !self.shows_stage_diagram() {
             return None;
         }
+        self.present.lecture.stage_at(scene.address)
+    }
 
-        let stage = self.present.lecture.stage_at(scene.address)?.clone();
+    fn emphasis(&self) -> Option<Emphasis> {
+        let stage = self.emphasized_stage()?.clone();
         let output = match (&stage.card, self.scene_command()) {
             (Some(StageCard::Output), Some(entry)) => {
                 entry.blocks.iter().flat_map(|block| &block.pieces).map(Piece::text).collect()
@@ -81,7 +86,7 @@ impl Page {
             _ => String::new(),
         };
         // A still stage would otherwise be drawn twice.
-        let is_finished = scene.status.is_finished || stage.start == stage.end;
+        let is_finished = self.activity.scene()?.status.is_finished || stage.start == stage.end;
         Some(Emphasis { stage, output, is_finished })
     }
 
@@ -141,7 +146,7 @@ impl Page {
 
 #[cfg(test)]
 mod tests {
-    use protocol::{SceneMessage, SceneOutline, SceneStatus, StageOutline, StepOutline};
+    use protocol::{SceneMessage, SceneOutline, SceneStatus, StepOutline};
 
     use super::*;
     use crate::page::{Move, PresentAction};

@@ -44,6 +44,19 @@ pub fn fill(
     fill_between(board, pane, scale_min..=scale_for(pane), layout)
 }
 
+/// Like [`fill`], for a stage of a scene. An audience can't scroll, so a diagram that doesn't fit at
+/// the projected scale isn't enlarged.
+pub fn fill_stage(board: &Board, pane: Size, layout: &dyn Fn(Size) -> Scene) -> (Scene, f64) {
+    let projected = match board.is_half {
+        true => fill_half(board, pane, layout),
+        false => fill(board, pane, scale_for(pane).min(PROJECTED_SCALE), layout),
+    };
+    match projected {
+        (scene, scale) if scale <= 1.0 || scene.fits(pane, scale) => (scene, scale),
+        _ => (at_scale(pane, 1.0, layout), 1.0),
+    }
+}
+
 /// Like [`fill`], for one of two diagrams that stand side by side. Half a screen has to be as
 /// readable as a whole one, so the layout may get much less space.
 pub fn fill_half(board: &Board, pane: Size, layout: &dyn Fn(Size) -> Scene) -> (Scene, f64) {

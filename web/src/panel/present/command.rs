@@ -59,11 +59,12 @@ pub struct SceneLine {
 /// Returns what the open scene changes about the command line.
 pub fn scene_line(page: &Page, bus: &Bus) -> Option<SceneLine> {
     let address = page.activity.scene()?.address;
-    let emphasis = page.picture().emphasis;
     Some(SceneLine {
         address,
         command: page.scene_command().map(|entry| entry.id),
-        has_output_card: emphasis.is_some_and(|it| it.stage.card == Some(StageCard::Output)),
+        has_output_card: page
+            .emphasized_stage()
+            .is_some_and(|it| it.card == Some(StageCard::Output)),
         choices: choices::choices(page, bus),
         warning: warning(page),
     })

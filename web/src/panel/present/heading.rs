@@ -79,6 +79,5 @@ pub(super) fn described_stage(page: &Page) -> Option<&StageOutline> {
 
 /// Returns whether a sentence needs two lines, and so smaller type.
 fn is_long(sentence: &str) -> bool {
-    const LINE_CHARS_MAX: usize = 88;
-    sentence.chars().count() > LINE_CHARS_MAX
+    sentence.chars().count() > StageOutline::LINE_CHARS_MAX
 }

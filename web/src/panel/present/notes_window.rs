@@ -10,7 +10,7 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Document, Element, Window};
 use yew::prelude::*;
 
-use super::projector::property;
+use crate::js::property;
 use crate::storage::storage;
 use crate::window_events::use_window_event;
 

@@ -6,10 +6,11 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use i18n::t;
-use js_sys::{Function, Reflect};
+use js_sys::Function;
 use wasm_bindgen::prelude::{Closure, JsCast, JsValue};
 use yew::prelude::*;
 
+use crate::js::property;
 use crate::page::{Action, Bus, Notice, ToastAction};
 use crate::window_events::use_window_event;
 
@@ -84,9 +85,4 @@ fn call(target: &JsValue, method: &str, argument: &JsValue) -> JsValue {
 
 fn global(object: &str, name: &str) -> JsValue {
     property(&property(&js_sys::global(), object), name)
-}
-
-/// Reads a property. Returns `undefined` if it's missing or belongs to another origin.
-pub fn property(target: &JsValue, name: &str) -> JsValue {
-    Reflect::get(target, &name.into()).unwrap_or(JsValue::UNDEFINED)
 }

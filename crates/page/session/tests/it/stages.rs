@@ -1,6 +1,6 @@
 //! Plays the stages of a scene, and draws them as Present mode does on a projector and on phones.
 
-use diagram::{Board, Emphasis, Emphasized, PROJECTED_SCALE, Scene, Size, fill, layout, scale_for};
+use diagram::{Board, Emphasis, Emphasized, Scene, Size, fill_stage, layout};
 use protocol::{Command, FollowCommand, SceneCommand, StageOutline, Subject, Subscription, View};
 
 use crate::page::Page;
@@ -15,8 +15,6 @@ pub const SCREENS: [Pane; 5] = [
     Pane { name: "844x390", size: Size { w: 844.0, h: 300.0 } },
 ];
 
-/// The longest sentence that fits above the diagram, in characters.
-const SENTENCE_CHARS_MAX: usize = 88;
 /// The longest that a stage may take in real time, not counting Follow.
 const STAGE_MS_MAX: u64 = 30_000;
 /// Out of step with the intervals at which diagrams are redrawn, as a real clock is.
@@ -54,14 +52,9 @@ impl Picture {
     /// Returns the diagram without and with its emphasis, and its scale.
     pub fn draw(&self, screen: Pane) -> (Scene, Emphasized, f64) {
         let Picture { view, board, .. } = self;
-        let scale_min = scale_for(screen.size).min(PROJECTED_SCALE);
-        let lay_out = |size| layout(*view, board, size);
         let (plain, scale) = match view {
             View::Application => screen.draw(*view, board),
-            _ => match fill(board, screen.size, scale_min, &lay_out) {
-                (scene, scale) if scene.fits(screen.size, scale) => (scene, scale),
-                _ => (diagram::at_scale(screen.size, 1.0, &lay_out), 1.0),
-            },
+            _ => fill_stage(board, screen.size, &|size| layout(*view, board, size)),
         };
         let emphasized = plain.emphasize(&self.emphasis, screen.size.h / scale);
         (plain, emphasized, scale)
@@ -88,7 +81,8 @@ impl Picture {
         errors.extend(unmatched.iter().map(|part| format!("nothing matches {part:?}")));
         let length = stage.text().chars().count();
         errors.extend(
-            (length > SENTENCE_CHARS_MAX).then(|| format!("the sentence has {length} characters")),
+            (length > StageOutline::LINE_CHARS_MAX)
+                .then(|| format!("the sentence has {length} characters")),
         );
         errors
     }
