@@ -35,7 +35,7 @@ const CHANGE_MARGIN_PX = 100;
 /**
  * `ShownFile` and `FileView` in `crates/page/protocol/src/files.rs`, and `ScriptState` in `web/src/panel/editor.rs`.
  * @typedef {{path: string, text: string, saved?: string, has_conflict?: boolean, is_locked?: boolean, download?: string, folder?: string,
- *   program?: {vim: boolean, command?: number, rc?: string, commands?: string[]}, callouts?: import("./callouts.js").Callout[]}} ShownFile
+ *   is_scene?: boolean, program?: {vim: boolean, command?: number, rc?: string, commands?: string[]}, callouts?: import("./callouts.js").Callout[]}} ShownFile
  * @typedef {{tabs: {path: string, is_edited: boolean}[], file?: ShownFile, revision: number, last_edit: number}} FileView
  * @typedef {{files: FileView, run: number, problems: import("./mistakes.js").Problem[], language: string}} PageState
  */

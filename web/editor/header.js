@@ -1,5 +1,5 @@
 // @ts-check
-// The editor's header: the open files as tabs, Apply or Save, and the file menu.
+// The editor's header: the open files as tabs, Apply, Play or Save, and the file menu.
 import { openSearchPanel } from "@codemirror/search";
 import { button, make } from "./dom.js";
 import { isBinary } from "./folder-files.js";
@@ -25,9 +25,10 @@ export class Header {
   constructor(editor) {
     this.editor = editor;
     this.apply = button("", () => editor.apply(), { className: "primary" });
+    this.copyLink = button("", () => editor.send({ LinkScene: editor.file.path }));
     this.exit = button("", () => editor.programs.finish());
     this.more = button("⋯", () => this.openMenu(), { className: "more", ariaHasPopup: "dialog" });
-    this.dom = make("div", { className: "files" }, this.tabs, this.exit, this.apply, this.more, this.menu);
+    this.dom = make("div", { className: "files" }, this.tabs, this.exit, this.copyLink, this.apply, this.more, this.menu);
     // The pane can get its size after the tabs are drawn.
     new ResizeObserver(() => this.scrollToFront()).observe(this.tabs);
 
@@ -42,7 +43,9 @@ export class Header {
     const { file, state, programs } = editor;
     const saves = isSystemFile(file.path);
     const saveLabel = programs.isAwaited ? "editor-exit" : "editor-save";
-    const primaryLabel = saves ? saveLabel : "web-editor-apply";
+    const applyLabel = file.is_scene ? "web-editor-play" : "web-editor-apply";
+    const primaryLabel = saves ? saveLabel : applyLabel;
+    this.copyLink.hidden = !file.is_scene;
     this.apply.hidden = isSource(file.path) && !saves;
     this.exit.hidden = !programs.isAwaited || programs.usesVim || programs.editsObject || saves;
 
@@ -52,6 +55,7 @@ export class Header {
     this.drawn = drawn;
 
     this.tabs.ariaLabel = editor.message("web-editor-files");
+    this.copyLink.textContent = editor.message("present-copy-link");
     this.exit.textContent = editor.message("editor-exit");
     this.menu.ariaLabel = this.more.ariaLabel = this.more.title = editor.message("editor-menu");
     this.apply.replaceChildren(editor.message(primaryLabel), make("kbd", { ariaHidden: "true" }, SHORTCUT));

@@ -273,6 +273,28 @@ impl Autosave {
         }
     }
 
+    /// Moves the run that is about to open to the address of a scene, so that it takes no saved
+    /// run's place. Returns the address that named the scene's file, if one did.
+    pub fn redirect(&self, scene: &str) -> Option<String> {
+        let mut state = self.state.borrow_mut();
+        if state.is_suspended || is_figure() {
+            return None;
+        }
+
+        let next = state.booting.pop_front().or_else(|| state.expected.take());
+        let is_latest = state.booting.is_empty();
+        state.booting.push_front(NextRun { key: scene.into(), ..NextRun::default() });
+        drop(state);
+
+        let source = next.filter(|next| !next.is_other).map(|next| next.key);
+        if is_latest && source == Some(hash()) {
+            navigation::replace(&Address::of_run(scene));
+        } else if is_latest {
+            navigation::push(&Address::of_run(scene));
+        }
+        source
+    }
+
     /// Returns what a new worker opens after a crash. A step of the lecture starts again.
     pub fn recovery(&self, report: String) -> Start {
         let state = self.state.borrow();

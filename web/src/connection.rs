@@ -22,7 +22,7 @@ use crate::page::{
 use crate::panel::gate;
 use crate::panel::learn::{self, exam};
 use crate::panel::terminal::TerminalAction;
-use crate::panel::{bookmarks, class, editor};
+use crate::panel::{bookmarks, class, editor, scene_file};
 use crate::presentation;
 use crate::query::{self, is_figure};
 use crate::window_events::use_window_event;
@@ -274,6 +274,11 @@ fn start(
                 Message::Scene(protocol::SceneMessage::Continued { address, .. }) => {
                     autosave.set_scene(Some(*address));
                 }
+                Message::Scene(protocol::SceneMessage::Redirected(to)) => {
+                    if let Some(from) = autosave.redirect(to) {
+                        act.emit(Action::Place(PlaceAction::Redirected { from, to: to.clone() }));
+                    }
+                }
                 // An embedded figure doesn't show the "Opened at" notice.
                 Message::Repeated { same: Some(true) | None, .. } if is_figure() => return,
                 Message::Repeated { moment, same: Some(true) | None, .. }
@@ -305,6 +310,9 @@ fn start(
                     let notify =
                         act.reform(|text| Action::Toast(ToastAction::Show(Notice::of(text))));
                     return crate::panel::remote::fetch(request, notify, send_download.clone());
+                }
+                Message::Files(protocol::FileMessage::SceneLink(link)) => {
+                    crate::deferred::run(|| scene_file::copy_link(link, &reply, &act));
                 }
                 Message::Files(message) => stored_files::handle(message, &autosave, &send_files),
                 Message::Refused { .. } => {

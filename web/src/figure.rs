@@ -55,8 +55,10 @@ fn Figure() -> Html {
     });
 
     let fragment = autosave::hash();
+    let is_known =
+        SceneAddress::parse(&fragment).is_some() || SceneAddress::parse_own(&fragment).is_some();
     let content = match fragment.strip_prefix(SCENE) {
-        Some(name) if SceneAddress::parse(&fragment).is_none() => unknown_scene(name),
+        Some(name) if !is_known => unknown_scene(name),
         _ if page.activity.scene().is_some() => scene(&page, &bus),
         _ => cluster(&page, &bus),
     };
@@ -74,6 +76,7 @@ fn Figure() -> Html {
 /// Renders a scene of the lecture, which has its own command line and clock.
 fn scene(page: &Page, bus: &Bus) -> Html {
     let address = page.activity.scene().map(|scene| scene.address).unwrap_or_default();
+    let address = page.present.lecture.fragment_of(address);
     let slide = page.lecture().and_then(|lecture| lecture.slide());
     let controls = html! {
         <>{ manifest_button(page.manifest().as_ref(), bus) }{ link_to(format!("./{address}")) }</>

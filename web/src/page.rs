@@ -16,6 +16,7 @@ mod lecture;
 mod manifest;
 mod messages;
 mod notice;
+mod own_scene;
 mod place;
 mod present;
 mod room;

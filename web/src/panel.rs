@@ -36,6 +36,7 @@ pub mod question;
 pub mod remote;
 pub mod resilience;
 pub mod resources;
+pub mod scene_file;
 pub mod scene_stage;
 pub mod share;
 pub mod sidebar;

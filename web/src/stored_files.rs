@@ -27,7 +27,7 @@ pub fn handle(message: &FileMessage, autosave: &Autosave, reply: &Callback<FileC
             autosave.files_changed();
             ("saveDownloads", serde_wasm_bindgen::to_value(files))
         }
-        FileMessage::View(_) => return,
+        FileMessage::View(_) | FileMessage::SceneLink(_) => return,
     };
 
     if autosave.is_saving() {

@@ -13,6 +13,7 @@ web-inspector-close = Rechten Bereich schließen
 web-panel-resize = Höhe des unteren Bereichs ändern
 web-panel-resize-hint = Ziehen oder Pfeiltasten verwenden
 
+web-editor-play = Abspielen
 web-editor-apply = Anwenden
 web-editor-download = Herunterladen
 web-editor-lesson-live = Die Lektion wird beim Tippen aktualisiert.

@@ -13,6 +13,12 @@ lecture-number = Vorlesung { $number }
 lecture-give = Vorlesung halten
 lecture-open = Vorlesung öffnen
 lecture-summary = Eine Vorlesung in { $count } Szenen, jede auf einem laufenden Cluster. Halte sie vor einem Kurs oder geh sie selbst durch.
+present-scene-edit = Kopie dieser Szene bearbeiten
+present-scene-link = Link zu dieser Szene kopieren
+present-scene-link-copied = Link kopiert. Er enthält die ganze Szene. Kopiere ihn deshalb nach jeder Änderung erneut.
+present-scene-link-failed = Der Browser hat die Zwischenablage blockiert. Kopiere den Link aus der Adressleiste, während die Szene läuft.
+present-scene-too-long = Diese Szene ist zu lang für einen Link. Veröffentliche ihre Datei und teile stattdessen deren Adresse.
+present-scene-too-dense = Der Link dieser Szene ist zu lang für einen QR-Code, der sich im Raum scannen lässt. Veröffentliche ihre Datei und öffne sie über diese Adresse, oder kopiere den Link im Menü „Mehr“.
 present-embed = Code zum Einbetten dieser Szene kopieren
 present-embed-copied = Kopiert. Füge das HTML in deine Seite ein, um diese Szene einzubetten.
 present-embed-failed = Der Browser hat die Zwischenablage blockiert. Verwende das Attribut scene="{ $name }", um diese Szene einzubetten.

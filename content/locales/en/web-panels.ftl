@@ -13,6 +13,7 @@ web-inspector-close = Close right panel
 web-panel-resize = Resize bottom panel
 web-panel-resize-hint = Drag, or use the arrow keys
 
+web-editor-play = Play
 web-editor-apply = Apply
 web-editor-download = Download
 web-editor-lesson-live = The lesson updates as you type.

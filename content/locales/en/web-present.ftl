@@ -13,6 +13,12 @@ lecture-number = Lecture { $number }
 lecture-give = Give the lecture
 lecture-open = Open the lecture
 lecture-summary = A lecture in { $count } scenes, each on a running cluster. Give it to a class, or step through it yourself.
+present-scene-edit = Edit a copy of this scene
+present-scene-link = Copy link to this scene
+present-scene-link-copied = Link copied. It contains the whole scene, so copy it again after a change.
+present-scene-link-failed = The browser blocked the clipboard. Copy the link from the address bar while the scene plays.
+present-scene-too-long = This scene is too long for a link. Publish its file, and share the file's address instead.
+present-scene-too-dense = This scene's link is too long for a QR code that a room can scan. Publish its file and open it from that address, or copy the link from the More menu.
 present-embed = Copy embed code for this scene
 present-embed-copied = Copied. Paste the HTML into your page to embed this scene.
 present-embed-failed = The browser blocked the clipboard. To embed this scene, use the attribute scene="{ $name }".

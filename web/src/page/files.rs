@@ -61,7 +61,8 @@ impl Page {
             FileMessage::View(view) => self.show_files(view),
             FileMessage::StoreEditor(_)
             | FileMessage::StoreFolders(_)
-            | FileMessage::StoreDownloads(_) => {}
+            | FileMessage::StoreDownloads(_)
+            | FileMessage::SceneLink(_) => {}
         }
     }
 

@@ -136,6 +136,7 @@ impl LectureState {
         let count = self.deck.slides.len();
         match LECTURES.into_iter().find(|range| range.contains(&self.position.slide)) {
             Some(range) if !self.is_from_notes => range.start.min(count)..range.end.min(count),
+            None if self.is_scene_file(self.position.slide) => protocol::FIRST_OWN_SCENE..count,
             _ => 0..count,
         }
     }
@@ -220,6 +221,9 @@ impl LectureState {
 
     fn set_scenes(&mut self, scenes: Vec<SceneOutline>) {
         if !self.is_from_notes {
+            // The user's scene may be another file now.
+            self.picks.remove(&protocol::FIRST_OWN_SCENE);
+
             let slide = |(index, scene): (usize, &SceneOutline)| Slide {
                 group: scene.group.clone(),
                 title: scene.title.clone(),
@@ -261,6 +265,9 @@ impl Page {
         match message {
             SceneMessage::Outline(scenes) => self.present.lecture.set_scenes(scenes),
             SceneMessage::Continued { address, show } => self.continue_scene(address, show),
+            SceneMessage::File { text, .. } => self.present.copied_scene = Some(text.into()),
+            // The connection's message handler changes the address.
+            SceneMessage::Redirected(_) => {}
             SceneMessage::Ran { id, line } => {
                 self.run.scene.last_command = Some(id);
                 let shown = self.shown();

@@ -9,7 +9,7 @@ mod tests;
 
 use i18n::t;
 use protocol::{
-    Address, Assigned, ClassLink, Command, LessonCommand, Mode, SCENE, SceneAddress,
+    Address, Assigned, ClassLink, Command, FROM, LessonCommand, Mode, SCENE, SceneAddress,
     TutorialCommand,
 };
 
@@ -46,6 +46,8 @@ pub struct PlaceState {
     before_lecture: String,
     /// The mode from which a visit began.
     before_visit: Option<Mode>,
+    /// The address of the scene file that was downloaded last, and the `#from/` address that led to it.
+    downloaded_scene: Option<(String, String)>,
 }
 
 /// A step that takes the browser to another place.
@@ -71,6 +73,13 @@ pub enum PlaceAction {
     },
     /// The worker couldn't open a run or file. Holds the address of the run that is still open.
     Refused(Option<String>),
+    /// An address has turned out to name a scene file.
+    Redirected {
+        /// That address.
+        from: String,
+        /// The scene's own address.
+        to: String,
+    },
     /// Presents the tutorial's notes, from the slide with this index.
     Slides(usize),
     /// A tutorial is about to open in the current run.
@@ -88,6 +97,22 @@ impl PlaceState {
     /// Returns whether the run of the address has yet to replace the one on screen.
     pub fn is_opening(&self) -> bool {
         self.held_screen.is_some()
+    }
+
+    /// Returns the `#from/` address of the scene at this address, which is short enough for a QR code.
+    pub fn source_of(&self, scene: &str) -> Option<&str> {
+        let (address, source) = self.downloaded_scene.as_ref()?;
+        (address == scene).then_some(source.as_str())
+    }
+
+    fn redirect(&mut self, from: String, to: String) {
+        if from.starts_with(FROM) {
+            self.downloaded_scene = Some((to, from));
+        } else if self.before_lecture == from {
+            // Exit would only open the scene again.
+            let open_run = self.open_run.as_ref().filter(|run| !run.starts_with(SCENE));
+            self.before_lecture.clone_from(open_run.unwrap_or(&self.home));
+        }
     }
 
     /// Notes that the worker has said which activity the new run has.
@@ -207,6 +232,7 @@ impl Page {
                 }
             }
             PlaceAction::Refused(open_run) => self.cancel_opening(open_run),
+            PlaceAction::Redirected { from, to } => self.place.redirect(from, to),
             PlaceAction::Slides(slide) => self.place.push_mode(Some(Mode::Slide(slide))),
             PlaceAction::ReadHere if self.screen() == Screen::Play && self.visit.is_none() => {
                 self.remember_home();
@@ -223,7 +249,8 @@ impl Page {
         let held_screen = self.place.held_screen.take();
         let Some(run) = open_run else { return };
         // During a lecture, `run` is the step at which it was opened, so use the current step.
-        let run = self.activity.scene().map_or(run, |scene| scene.address.to_string());
+        let lecture = &self.present.lecture;
+        let run = self.activity.scene().map_or(run, |scene| lecture.fragment_of(scene.address));
         self.toasts.retry_at(&self.place.address.run);
         self.place.open_run = Some(run.clone());
 
@@ -317,7 +344,7 @@ impl Page {
         } else {
             let stage =
                 SceneAddress { scene: position.slide, step: position.step, stage: position.stage };
-            self.place.replace(Address::of_run(stage.to_string()));
+            self.place.replace(Address::of_run(self.present.lecture.fragment_of(stage)));
         }
     }
 

@@ -30,6 +30,8 @@ pub struct PresentState {
     pub shows_editor: bool,
     /// Whether the lesson's text is shown beside the diagram.
     pub shows_lesson_text: bool,
+    /// The file of a scene that is about to open in the editor of a new run.
+    pub copied_scene: Option<Rc<str>>,
 }
 
 impl PresentState {
@@ -37,6 +39,7 @@ impl PresentState {
     pub(super) fn close_panels(&mut self) {
         self.spotlight = false;
         self.shows_editor = false;
+        self.copied_scene = None;
     }
 }
 

@@ -78,10 +78,11 @@ pub fn EmbedCode(props: &EmbedCodeProps) -> Html {
     }
 }
 
-/// Returns a click handler that copies the code for the scene with this index.
+/// Returns a click handler that copies the code for the built-in scene with this index.
 pub fn copy_for_scene(scene: usize, bus: &Bus) -> Callback<MouseEvent> {
     bus.act.reform(move |_| {
-        let notice = match copy(&Cleared::without_run(scene_code(&here(), scene))) {
+        let notice = match copy(&Cleared::without_run(scene_code(&here(), "scene", SCENES[scene])))
+        {
             true => Notice::of(t!("present-embed-copied")),
             false => Notice::bad(t!("present-embed-failed", name = SCENES[scene])),
         };
@@ -89,10 +90,10 @@ pub fn copy_for_scene(scene: usize, bus: &Bus) -> Callback<MouseEvent> {
     })
 }
 
-fn scene_code(page: &str, scene: usize) -> String {
-    let name = SCENES[scene];
+/// Returns the code for the scene that an attribute names.
+pub fn scene_code(page: &str, attribute: &str, value: &str) -> String {
     format!(
-        "{}\n<orrery-cluster style=\"display: block; height: 480px\" scene=\"{name}\"></orrery-cluster>",
+        "{}\n<orrery-cluster style=\"display: block; height: 480px\" {attribute}=\"{value}\"></orrery-cluster>",
         script_tag(page)
     )
 }

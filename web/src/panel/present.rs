@@ -28,6 +28,7 @@ use crate::page::{Action, Bus, Move, Overlay, Page, Phase, PresentAction, Screen
 use crate::panel::bookmarks;
 use crate::panel::command_bar::commands_elsewhere;
 use crate::panel::faults::Group;
+use crate::panel::scene_file::OpenCopy;
 use command::CommandLine;
 pub use heading::{colored_sentence, heading, sentence};
 pub use notes::text_slide;
@@ -46,6 +47,9 @@ pub fn footer(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
             </CommandLine>
             { controls::controls(page, faults, bus) }
             <keys::Keys presented={keys::Presented::of(page)}>{ notes::for_window(page) }</keys::Keys>
+            if let Some(text) = page.present.copied_scene.clone() {
+                <OpenCopy {text} />
+            }
             { match page.present.overlay {
                 Some(Overlay::Overview) => overview::overview(page),
                 Some(Overlay::SceneCode) => qr::scene_overlay(page, bus),
@@ -91,7 +95,9 @@ pub fn on_move(bus: &Bus, movement: Move) -> Callback<MouseEvent> {
 pub fn use_present_mode(page: &Page, bus: &Bus) {
     let bus = bus.clone();
     let presentation = page.present.presentation.clone();
-    if let (Some(scene), None) = (page.activity.scene(), &page.visit) {
+    if let (Some(scene), None) = (page.activity.scene(), &page.visit)
+        && scene.address.scene < protocol::FIRST_OWN_SCENE
+    {
         LAST_STEP.set(scene.address);
     }
 

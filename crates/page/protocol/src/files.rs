@@ -71,6 +71,8 @@ pub enum FileCommand {
     MakeChange(u32),
     /// Shows the file with an object's manifest, and adds one if there is none.
     OpenObject(crate::Key),
+    /// Asks for the [`FileMessage::SceneLink`] of a scene file. An invalid one gets its errors.
+    LinkScene(String),
 }
 
 /// What the worker reports about the file tree.
@@ -86,6 +88,8 @@ pub enum FileMessage {
     StoreFolders(Vec<FolderFiles>),
     /// These should be added to the run's [`StoredFiles::downloads`].
     StoreDownloads(Vec<(String, String)>),
+    /// The share link of a scene file. It's empty if the file is too long.
+    SceneLink(String),
 }
 
 /// What the editor shows. Only the file in front comes with its contents.
@@ -123,6 +127,8 @@ pub struct ShownFile {
     pub has_conflict: bool,
     /// Whether it can't be edited: the past is shown and it has a later draft, or it hasn't arrived.
     pub is_locked: bool,
+    /// Whether it's a scene file, which is played instead of applied.
+    pub is_scene: bool,
     /// For a repository's file that hasn't arrived, the progress or the error.
     pub download: Option<String>,
     /// The opened folder that contains it.

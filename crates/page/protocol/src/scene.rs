@@ -1,5 +1,6 @@
 //! The built-in scenes and the user's own: their addresses, their text, and the commands that play them.
 
+mod link;
 mod stage;
 
 use std::fmt;
@@ -124,6 +125,8 @@ pub enum SceneMessage {
     /// The text of all scenes, in order. Sent on request, with a worker's first scene, and when the
     /// user's scenes have changed.
     Outline(Vec<SceneOutline>),
+    /// The next run is a scene file that wasn't opened by its address. Holds that address.
+    Redirected(String),
     /// The file of a scene, as it was written.
     File {
         /// The scene's index.

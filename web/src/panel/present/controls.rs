@@ -17,6 +17,7 @@ use crate::panel::embed_code;
 use crate::panel::faults::{Faults, Group};
 use crate::panel::futures;
 use crate::panel::history::Branches;
+use crate::panel::scene_file;
 use crate::select::Select;
 use crate::timeline::{Slider, play};
 
@@ -25,6 +26,9 @@ pub fn controls(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
     let time = &page.run.time;
     let is_lecture = page.activity.scene().is_some();
     let position = match page.lecture() {
+        Some(lecture) if lecture.is_scene_file(lecture.position.slide) => {
+            t!("present-position", number = 1_usize, count = 1_usize)
+        }
         Some(lecture) => {
             let number = lecture.position.slide + 1;
             t!("present-position", number, count = lecture.slide_range().end)
@@ -68,6 +72,7 @@ fn more(page: &Page, bus: &Bus) -> Html {
     };
     let board = page.board(page.view);
     let present = &page.present;
+    let scene = page.lecture().and_then(|lecture| lecture.slide()?.scene);
     let full_screen = {
         let bus = bus.clone();
         Callback::from(move |_: MouseEvent| projector::enter_full_screen(&bus))
@@ -98,9 +103,15 @@ fn more(page: &Page, bus: &Bus) -> Html {
                     { row("spotlight", t!("web-follow-spotlight"), "", on_click(bus, PresentAction::Spotlight(!present.spotlight))) }
                     if qr::is_reachable() {
                         { row("state-code", t!("present-state-code"), "", qr::show_state(bus)) }
-                        if let Some(scene) = page.activity.scene() {
-                            { row("embed-scene", t!("present-embed"), "", embed_code::copy_for_scene(scene.address.scene, bus)) }
+                        if let Some(link) = scene.and_then(|scene| present.lecture.own_link(scene)) {
+                            { row("link-scene", t!("present-scene-link"), "", scene_file::on_copy_link(link, bus)) }
+                            { row("embed-scene", t!("present-embed"), "", scene_file::on_copy_embed_code(link, bus)) }
+                        } else if let Some(scene) = scene {
+                            { row("embed-scene", t!("present-embed"), "", embed_code::copy_for_scene(scene, bus)) }
                         }
+                    }
+                    if let (Some(scene), false) = (scene, crate::query::is_figure()) {
+                        { row("edit-scene", t!("present-scene-edit"), "", scene_file::on_edit_copy(scene, bus)) }
                     }
                 </ul>
                 <div class="present-options">

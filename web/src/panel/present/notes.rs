@@ -25,14 +25,14 @@ pub fn of_slide(lecture: &LectureState, index: usize, current_step: Option<usize
 
     html! {
         <div class="speaker-notes">
-            <h3>{ index + 1 }{ " " }{ &slide.title }</h3>
+            <h3>{ lecture.number_of(index) }{ " " }{ &slide.title }</h3>
             { if lecture.is_from_notes { slide_text(slide, &lecture.deck) } else { paragraphs(&slide.notes) } }
             if let Some(scene) = scene {
-                if !lecture.is_from_notes {
+                if !lecture.is_from_notes && !scene.question.is_empty() {
                     <aside>
                         <b>{ t!("present-ask") }</b>
                         <p>{ with_code(&scene.question) }</p>
-                        <details>
+                        <details hidden={scene.answer.is_empty() && scene.choices.is_empty()}>
                             <summary>{ t!("present-answer") }</summary>
                             <p>{ with_code(&scene.answer) }</p>
                             { for scene.choices.iter().map(choice) }
@@ -40,10 +40,17 @@ pub fn of_slide(lecture: &LectureState, index: usize, current_step: Option<usize
                     </aside>
                 }
                 <ol>{ for steps }</ol>
-                <a href={scene.docs.clone()} target="_blank" rel="noreferrer">{ t!("present-docs") }</a>
+                if !scene.docs.is_empty() {
+                    <a href={scene.docs.clone()} target="_blank" rel="noreferrer">{ docs_label(&scene.docs) }</a>
+                }
             }
         </div>
     }
+}
+
+/// Returns the text of a scene's link. Another site must not pass for the Kubernetes documentation.
+fn docs_label(url: &str) -> &str {
+    if url.starts_with("https://kubernetes.io/") { t!("present-docs") } else { url }
 }
 
 fn stages(step: &StepOutline, current: usize) -> Html {
@@ -56,8 +63,9 @@ fn stages(step: &StepOutline, current: usize) -> Html {
 fn choice(choice: &SceneChoice) -> Html {
     let verdict =
         if choice.is_right { t!("present-notes-right") } else { t!("present-notes-wrong") };
+    let separator = if choice.why.is_empty() { "" } else { ": " };
     html! {
-        <p class="notes-choice"><b>{ with_code(&choice.text) }</b>{ format!(" ({verdict}): ") }{ with_code(&choice.why) }</p>
+        <p class="notes-choice"><b>{ with_code(&choice.text) }</b>{ format!(" ({verdict}){separator}") }{ with_code(&choice.why) }</p>
     }
 }
 
@@ -142,7 +150,9 @@ pub fn scroll_text_slide(movement: Move) -> bool {
 }
 
 fn paragraphs(text: &str) -> Html {
-    text.split("\n\n").map(|paragraph| html! { <p>{ with_code(paragraph) }</p> }).collect()
+    text.split_terminator("\n\n")
+        .map(|paragraph| html! { <p>{ with_code(paragraph) }</p> })
+        .collect()
 }
 
 /// Renders text in which backticks mark code.

@@ -16,7 +16,7 @@ use crate::page::{Action, Bus, LectureState, Move, Page, Position, PresentAction
 use crate::panel::dialogs::Copy;
 use crate::panel::gate::Cleared;
 use crate::panel::share::here;
-use crate::panel::{lecture_offer, tutorial};
+use crate::panel::{lecture_offer, scene_file, tutorial};
 
 /// The most scenes that fit in two rows of larger cards.
 const SHORT_LECTURE_MAX: usize = 8;
@@ -37,7 +37,10 @@ struct OverviewProps {
 fn Overview(props: &OverviewProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let OverviewProps { lecture, is_open } = props;
-    let previewed = use_state_eq(|| lecture.position.slide);
+    let is_scene_file = lecture.is_scene_file(lecture.position.slide);
+    // Only its address can open a scene file again.
+    let previewed =
+        use_state_eq(|| if is_scene_file && !is_open { 0 } else { lecture.position.slide });
     let (built_in, range) = lecture_around(lecture, *previewed);
     let first = range.start;
     let current = (*is_open && range.contains(&lecture.position.slide)).then_some(lecture.position);
@@ -92,7 +95,7 @@ fn Overview(props: &OverviewProps) -> Html {
                     aria-current={current.filter(|it| it.slide == index).map(|_| "true")} onclick={choose.reform(move |_| index)}
                     onfocus={preview.reform(|_| ())} onpointermove={preview.reform(|_| ())}>
                     { thumbnail(slide.scene) }
-                    <span><i>{ index + 1 }</i>{ " " }<b>{ &slide.title }</b></span>
+                    <span><i>{ lecture.number_of(index) }</i>{ " " }<b>{ &slide.title }</b></span>
                 </button>
             </li>
         }
@@ -100,9 +103,10 @@ fn Overview(props: &OverviewProps) -> Html {
     let current_step = current.filter(|it| it.slide == *previewed).map(|it| it.step);
     let title = match built_in {
         Some(index) => lecture_offer::title(index),
+        None if is_scene_file => lecture.slide().map_or("", |slide| slide.title.as_str()),
         None => lecture.deck.title.as_str(),
     };
-    let is_short = built_in.is_some() && range.len() <= SHORT_LECTURE_MAX;
+    let is_short = !lecture.is_from_notes && range.len() <= SHORT_LECTURE_MAX;
 
     html! {
         <dialog class="lecture-overview" ref={dialog} aria-label={t!("present-overview")} oncancel={close.reform(|_| ())} {onkeydown}>
@@ -110,14 +114,17 @@ fn Overview(props: &OverviewProps) -> Html {
                 <h2>{ title }</h2>
                 <p>{ length(lecture, range.clone()) }</p>
                 { for built_in.map(|index| switch_button(index, lecture.position.slide, previewed.setter())) }
-                if !lecture.is_from_notes && qr::is_reachable() {
+                if built_in.is_some() && qr::is_reachable() {
                     <span class="copy-link"><Copy text={Cleared::without_run(format!("{}{}", here(), SceneAddress::start_of(first)))} label={t!("present-copy-link")} /></span>
                 }
                 if !crate::query::is_figure() {
                     { for built_in.map(|index| tutorial::copy_button(index, &close, &bus)) }
+                    if lecture.is_scene_file(first) {
+                        <button type="button" class="button edit-copy" onclick={scene_file::on_edit_copy(first, &bus)}>{ icon(icon::PENCIL) }{ t!("web-notes-edit-copy") }</button>
+                    }
                 }
                 if let Some(position) = current {
-                    <button type="button" class="button primary" onclick={close.reform(|_| ())}>{ t!("present-resume", number = position.slide + 1) }</button>
+                    <button type="button" class="button primary" onclick={close.reform(|_| ())}>{ t!("present-resume", number = lecture.number_of(position.slide)) }</button>
                 } else {
                     <button type="button" class="button primary" onclick={choose.reform(move |_| first)}>{ t!("present-start") }</button>
                 }
@@ -141,6 +148,7 @@ fn Overview(props: &OverviewProps) -> Html {
 fn lecture_around(lecture: &LectureState, slide: usize) -> (Option<usize>, Range<usize>) {
     match LECTURES.iter().position(|range| range.contains(&slide)) {
         Some(index) if !lecture.is_from_notes => (Some(index), LECTURES[index].clone()),
+        _ if lecture.is_scene_file(slide) => (None, slide..slide + 1),
         _ => (None, 0..lecture.deck.slides.len()),
     }
 }
@@ -163,6 +171,9 @@ fn length(lecture: &LectureState, slides: Range<usize>) -> String {
     let count = slides.len();
     if lecture.scenes.is_empty() {
         return t!("web-loading").into();
+    }
+    if lecture.is_scene_file(slides.start) {
+        return String::new();
     }
     if lecture.is_from_notes {
         return t!("present-slide-count", count);

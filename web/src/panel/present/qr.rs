@@ -33,6 +33,14 @@ pub fn corner(page: &Page, bus: &Bus) -> Html {
         };
     }
 
+    if own_link(page).is_some() {
+        return html! {
+            <button type="button" class="audience button outlined" onclick={on_click(bus, PresentAction::Overlay(Some(Overlay::SceneCode)))}>
+                { icon(icon::QR_CODE) }{ t!("web-share-open-yours") }
+            </button>
+        };
+    }
+
     let Some(link) = scene_link(page) else { return Html::default() };
     html! {
         <button type="button" class="audience" title={t!("present-enlarge")}
@@ -58,7 +66,13 @@ pub fn scene_overlay(page: &Page, bus: &Bus) -> Html {
         return explanation(address, bus);
     }
 
-    let link = scene_link(page).unwrap_or_default();
+    let Some(link) = scene_link(page) else {
+        return link_overlay(
+            own_link(page).unwrap_or_default(),
+            t!("present-scene-too-dense"),
+            bus,
+        );
+    };
     let caption = without_scheme(&link).to_owned();
     overlay(
         html! { <><Code link={Cleared::without_run(link)} modules_max={SCREEN_MODULES_MAX} /><b>{ caption }</b></> },
@@ -74,25 +88,33 @@ pub fn state_overlay(page: &Page, bus: &Bus) -> Html {
 
     match page.present.link.clone() {
         None => overlay(html! { <b>{ t!("web-loading") }</b> }, bus),
-        // The run is too long for a link.
-        Some(fragment) if fragment.is_empty() => overlay(too_dense(), bus),
-        Some(fragment) => html! { <StateCode {fragment} /> },
+        Some(fragment) => link_overlay(&fragment, t!("present-code-too-dense"), bus),
     }
 }
 
+/// Renders the code of a share link, which is empty if its contents were too long for one.
+fn link_overlay(fragment: &str, too_dense: &'static str, bus: &Bus) -> Html {
+    let fallback = html! { <b>{ too_dense }</b> };
+    if fragment.is_empty() {
+        return overlay(fallback, bus);
+    }
+    html! { <LinkCode fragment={fragment.to_owned()} {fallback} /> }
+}
+
 #[derive(Clone, PartialEq, Properties)]
-struct StateCodeProps {
+struct LinkCodeProps {
     fragment: AttrValue,
+    fallback: Html,
 }
 
 #[component]
-fn StateCode(props: &StateCodeProps) -> Html {
+fn LinkCode(props: &LinkCodeProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let gate = use_gate(&bus.send, Some(ExportKind::Link.of(props.fragment.as_str())));
     use_effect_with(gate.cleared.is_some(), |_| crate::canvas::focus("#close-overlay"));
 
     if let Some(fragment) = gate.cleared {
-        let code = html! { <Code link={url(&fragment)} modules_max={SCREEN_MODULES_MAX} fallback={too_dense()} /> };
+        let code = html! { <Code link={url(&fragment)} modules_max={SCREEN_MODULES_MAX} fallback={props.fallback.clone()} /> };
         return overlay(code, &bus);
     }
     html! {
@@ -118,10 +140,6 @@ fn explanation(address: LocalAddress, bus: &Bus) -> Html {
     }
 }
 
-fn too_dense() -> Html {
-    html! { <b>{ t!("present-code-too-dense") }</b> }
-}
-
 fn overlay(content: Html, bus: &Bus) -> Html {
     html! {
         <button type="button" id="close-overlay" class="large-code" title={t!("web-close")} onclick={on_click(bus, PresentAction::Overlay(None))}>
@@ -135,9 +153,19 @@ pub fn is_reachable() -> bool {
     LocalAddress::of(&here()) != Some(LocalAddress::File)
 }
 
+/// Returns the share link of the current scene, unless that is built in.
+fn own_link(page: &Page) -> Option<&str> {
+    let lecture = page.lecture()?;
+    lecture.own_link(lecture.slide()?.scene?)
+}
+
+/// Returns a URL that names the current scene without containing it.
 fn scene_link(page: &Page) -> Option<String> {
     let scene = page.lecture()?.slide()?.scene?;
-    Some(format!("{}{}", here(), SceneAddress::start_of(scene)))
+    let address = page.present.lecture.fragment_of(SceneAddress::start_of(scene));
+    let short =
+        if own_link(page).is_some() { page.place.source_of(&address)? } else { address.as_str() };
+    Some(format!("{}{short}", here()))
 }
 
 fn without_scheme(link: &str) -> &str {

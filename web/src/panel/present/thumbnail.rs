@@ -22,9 +22,10 @@ enum Shape {
 
 use Shape::{Card, Path, Pod, Rect, Volume};
 
-/// Renders the picture of the scene with this index, or of a slide that has only text.
+/// Renders the picture of the scene with this index, or of a slide that has only text. The user's
+/// own scenes get the picture of a cluster.
 pub fn thumbnail(scene: Option<usize>) -> Html {
-    let shapes = match scene.map(|index| SCENES[index]) {
+    let shapes = match scene.map(|index| SCENES.get(index).copied().unwrap_or("cluster")) {
         None => vec![Path("text", "M28 36h96M28 54h96M28 72h96M28 90h56")],
         Some(name) => of_resource(name)
             .or_else(|| of_application(name))
