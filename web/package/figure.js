@@ -1,6 +1,6 @@
 // @ts-check
 // Turns a code fence, with YAML or the name of a scene, into the HTML of a live figure.
-import { lessonLink, scenePicture } from "./headless.js";
+import { isScene, lessonLink, sceneLink, scenePicture } from "./headless.js";
 import { Cluster } from "./index.js";
 import { call } from "./wasm.js";
 
@@ -61,14 +61,15 @@ export const toHtml = (elements) => `${elements.map(serialize).join("")}\n`;
 /**
  * Parses settings such as `show=service at=20 terminal`.
  * @param {string} text
+ * @param {boolean} isSceneFile Whether the block holds a scene file.
  */
-function parseSettings(text) {
+function parseSettings(text, isSceneFile) {
   const words = text.split(/\s+/).filter(Boolean);
   const panels = PANELS.filter((panel) => words.includes(panel));
   const settings = { ...DEFAULTS, panels };
   if (panels.includes("terminal") || panels.includes("lesson")) settings.height = HEIGHT_WITH_TERMINAL;
 
-  if (words.some((word) => word.startsWith("scene="))) {
+  if (isSceneFile || words.some((word) => word.startsWith("scene="))) {
     const other = words.find((word) => !/^(scene|height)=/.test(word));
     if (other) throw new Error(`"${other}" doesn't apply to a scene, whose only other setting is height=PIXELS`);
     settings.height = HEIGHT_OF_SCENE;
@@ -124,34 +125,37 @@ function clusterContent(source, settings) {
 }
 
 /**
- * Plays a scene of the lecture.
+ * Plays the scene of the lecture that the settings name, or else a scene file.
  * @param {string} source
  * @param {Settings} settings
  * @returns {Content}
  */
 function sceneContent(source, settings) {
-  if (source.replace(/^\s*#.*/gm, "").trim()) throw new Error("a scene has its own cluster; remove either the YAML or the scene setting");
-
   const { scene } = settings;
+  if (scene && source.replace(/^\s*#.*/gm, "").trim()) throw new Error("a scene has its own cluster; remove either the YAML or the scene setting");
+
+  /** @type {Record<string, string>} */
+  const attributes = scene ? { scene } : { src: call(() => sceneLink(source)).replace("#", "#scene/") };
   const picture = stillPicture(({ width, height }) => {
-    const drawn = call(() => scenePicture(scene, width, height));
+    const drawn = call(() => scenePicture(scene || source, width, height));
     const { svg, summary } = drawn;
     drawn.free();
     return { svg, summary };
   }, settings);
-  return { attributes: { scene }, picture };
+  return { attributes, picture };
 }
 
 /**
  * Returns an `<orrery-cluster>` element with its still picture.
- * @param {string} source A scenario file or Kubernetes manifests. A first line such as `# orrery: show=service` adds settings.
+ * @param {string} source A scene file, a scenario file or Kubernetes manifests. A first line such as `# orrery: show=service` adds settings.
  * @param {string} words The words after `orrery` in the fence's info string.
  * @param {FigureOptions} [options]
  */
 function figure(source, words, { base = "/orrery/", script = true } = {}) {
   const comment = /^# orrery:(.*)/.exec(source)?.[1] ?? "";
-  const settings = parseSettings(`${comment} ${words}`);
-  const { attributes, picture } = settings.scene ? sceneContent(source, settings) : clusterContent(source, settings);
+  const isSceneFile = call(() => isScene(source));
+  const settings = parseSettings(`${comment} ${words}`, isSceneFile);
+  const { attributes, picture } = isSceneFile || settings.scene ? sceneContent(source, settings) : clusterContent(source, settings);
 
   const loader = element("script", { type: "module", src: `${base.replace(/\/?$/, "/")}embed/orrery.js` });
   const live = element("orrery-cluster", { ...attributes, style: `display:block;height:${settings.height}px` }, picture);
