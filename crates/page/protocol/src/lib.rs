@@ -117,8 +117,8 @@ pub use time::{
 };
 pub use trace::{Hop, Outcome, Trace};
 pub use tutorial::{
-    ChapterEntry, ChapterReport, ChapterSection, ChapterVerdict, CommandReport, CommandResult,
-    Finding,
+    ChapterEntry, ChapterReport, ChapterScene, ChapterSection, ChapterVerdict, CommandReport,
+    CommandResult, Finding,
 };
 pub use view::{Answer, Count, Help, ROWS, Row, TabPlace, View};
 

@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{ChapterEntry, ChapterReport, ChapterSection, TextNode};
+use crate::{ChapterEntry, ChapterReport, ChapterScene, ChapterSection, TextNode};
 
 /// What the student does in a tutorial.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -23,6 +23,8 @@ pub enum TutorialCommand {
     StartCheck,
     /// Stops the check, and discards its results.
     CloseCheck,
+    /// Asks for [`TutorialMessage::CommandScene`], and downloads the files that it needs.
+    CommandScene,
     /// Opens a built-in lecture as a Markdown file, to read and to edit.
     CopyLecture {
         /// The index in [`LECTURES`](crate::LECTURES).
@@ -43,6 +45,8 @@ pub enum TutorialMessage {
     Image(String, String),
     /// The current chapter has been sent, with every image that could be loaded.
     Loaded,
+    /// The scene file that runs the current chapter's commands on its slides.
+    CommandScene(String),
     /// A command that takes the terminal to the current chapter's directory.
     ChangeDirectory(String),
     /// The state of the check, or `None` if it was closed.
@@ -93,6 +97,8 @@ pub struct ChapterText {
     pub nodes: Option<Vec<TextNode>>,
     /// The sections of the text, in order.
     pub sections: Vec<ChapterSection>,
+    /// The chapter's own scenes, from the index [`FIRST_OWN_SCENE`](crate::FIRST_OWN_SCENE).
+    pub scenes: Vec<ChapterScene>,
     /// The inline code of the text that is a command.
     pub inline_commands: Vec<String>,
     /// The commands of its blocks that print until the student stops them.

@@ -28,8 +28,28 @@ pub struct ChapterSection {
     pub is_slide: bool,
     /// A slide's speaker notes, which aren't among the chapter's nodes.
     pub notes: Vec<TextNode>,
-    /// The index of the scene about its topic.
+    /// The index of the scene about its topic: a built-in one, or one of the chapter's own.
     pub scene: Option<usize>,
+    /// The indexes of the steps of that scene that belong to it.
+    pub steps: Vec<usize>,
+    /// Whether its slide plays those steps. A lecture repeats a step only if the author asks for it.
+    pub plays_scene: bool,
+    /// The index of its step in the scene that runs the chapter's commands.
+    pub command_step: Option<usize>,
+    /// Whether its text is speaker notes, as in a copy of a built-in lecture.
+    pub is_text_private: bool,
+    /// Whether it's a bare heading that earlier releases made no slide of. Its slide's address follows
+    /// all the others, so that they keep theirs.
+    pub is_addressed_last: bool,
+}
+
+/// A scene file that a chapter names or contains.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChapterScene {
+    /// The title.
+    pub title: String,
+    /// The file's contents.
+    pub text: String,
 }
 
 impl ChapterSection {
