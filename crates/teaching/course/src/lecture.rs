@@ -33,6 +33,20 @@ pub fn lecture_markdown(title: &str, lecture: usize, scenes: &[SceneOutline]) ->
     blocks.join("\n\n") + "\n"
 }
 
+/// Returns whether a chapter began as such a copy, in any language or release. The text of its scenes
+/// is speaker notes, even if the lecturer has removed the comment that says so.
+pub(crate) fn is_copy(markdown: &str) -> bool {
+    const HELP: [&str; 2] = [
+        "names its scene, and the text is its speaker notes",
+        "nennt ihre Szene, der Text sind die Vortragsnotizen",
+    ];
+    const QUESTIONS: [&str; 2] = ["> **Ask the room:**", "> **Frage ans Publikum:**"];
+
+    let has = |text: &str| markdown.contains(text);
+    HELP.into_iter().any(has)
+        || QUESTIONS.into_iter().any(has) && has("<details><summary>") && has("<!-- scene:")
+}
+
 /// Puts each paragraph on one line, which the editor wraps at its own width.
 fn unwrapped(text: &str) -> String {
     let paragraphs = text.trim().split("\n\n").map(|paragraph| paragraph.replace('\n', " "));

@@ -2,21 +2,34 @@
 
 mod divide;
 mod heading;
+mod playlist;
+mod request;
 mod vocabulary;
 
 use base::BTreeMap;
-use i18n::t;
-use protocol::{ChapterSection, SCENES, SceneAddress, TextNode};
+use protocol::{ChapterScene, ChapterSection, FIRST_OWN_SCENE, TextNode};
 
 use crate::chapter::notice;
+use crate::files::FileIndex;
+use crate::{command_scene, lecture};
 use divide::divide;
 use heading::{CLUSTER, Matcher, Parent, is_component};
+pub(crate) use request::SceneRequest;
+use request::{Resolver, all_steps};
 
 /// What an author writes in place of a scene's name, to show none.
 pub(crate) const NO_SCENE: &str = "none";
 
-/// What the `<!-- scene: NAME -->` comments of a chapter say, by the anchor of their heading.
-pub(crate) type SceneNames = BTreeMap<String, String>;
+/// What the scene comments and fences of a chapter ask for, by the anchor of their section.
+pub(crate) type SceneNames = BTreeMap<String, SceneRequest>;
+
+/// A chapter's file.
+pub(crate) struct Source<'a> {
+    pub path: &'a str,
+    /// The Markdown, as it was written.
+    pub text: &'a str,
+    pub index: &'a FileIndex<'a>,
+}
 
 /// Returns the name in a comment that chooses a scene.
 pub(crate) fn scene_comment(html: &str) -> Option<&str> {
@@ -24,65 +37,192 @@ pub(crate) fn scene_comment(html: &str) -> Option<&str> {
     (key.trim().eq_ignore_ascii_case("scene") && !name.contains("-->")).then(|| name.trim())
 }
 
-/// Returns the sections of a chapter, and adds a message to each that names an unknown scene.
+/// Returns the sections of a chapter and its own scenes. A section whose scene can't be played gets a
+/// message that says why.
 pub(crate) fn sections(
     nodes: &mut Vec<TextNode>,
     title: &str,
-    names: &SceneNames,
-) -> Vec<ChapterSection> {
-    report_unknown_scenes(nodes, names);
-
+    requests: &SceneNames,
+    source: &Source<'_>,
+) -> (Vec<ChapterSection>, Vec<ChapterScene>) {
     let mut sections = divide(nodes, title);
-    choose_scenes(&mut sections, names);
-    sections
+    keep_opening_request(&mut sections, title, requests);
+    let scenes = answer_requests(&mut sections, nodes, requests, source);
+
+    let matcher = Matcher::full();
+    match_headings(&mut sections, &matcher, requests, lecture::is_copy(source.text));
+
+    let with_commands = sections.iter_mut().filter(|section| {
+        !requests.get(&section.anchor).is_some_and(SceneRequest::is_none)
+            && !section.is_text_private
+            && command_scene::has_stages(&nodes[section.text.clone()])
+    });
+    for (step, section) in with_commands.enumerate() {
+        section.command_step = Some(step);
+    }
+
+    playlist::assign_steps(&mut sections, requests);
+    inherit_scenes(&mut sections, &matcher, title, requests);
+    (sections, scenes)
 }
 
-fn report_unknown_scenes(nodes: &mut Vec<TextNode>, names: &SceneNames) {
-    let message = |anchor: &str| {
-        let name = names.get(anchor).filter(|name| !name.eq_ignore_ascii_case(NO_SCENE))?;
-        let text =
-            t!("course-unknown-scene", name, count = SCENES.len(), names = SCENES.join(", "));
-        SceneAddress::find(name).is_none().then(|| notice(&text))
-    };
+/// Adds a section for a scene that is asked for above the first heading, without any text.
+fn keep_opening_request(sections: &mut Vec<ChapterSection>, title: &str, requests: &SceneNames) {
+    let has_section = sections.iter().any(|section| section.anchor.is_empty());
+    if has_section || requests.get("").is_none_or(SceneRequest::is_none) {
+        return;
+    }
 
-    let text = std::mem::take(nodes);
-    nodes.extend(message(""));
-    for node in text {
-        let below = match &node {
-            TextNode::Heading { anchor, .. } => message(anchor),
-            _ => None,
+    for parent in sections.iter_mut().filter_map(|section| section.parent.as_mut()) {
+        *parent += 1;
+    }
+    let opening = ChapterSection {
+        title: title.into(),
+        is_addressed_last: true,
+        ..ChapterSection::default()
+    };
+    sections.insert(0, opening);
+}
+
+/// Gives the sections the scenes that they ask for, and returns those that aren't built in.
+fn answer_requests(
+    sections: &mut [ChapterSection],
+    nodes: &mut Vec<TextNode>,
+    requests: &SceneNames,
+    source: &Source<'_>,
+) -> Vec<ChapterScene> {
+    let mut resolver = Resolver::new(source);
+    let mut added = 0;
+    for section in sections {
+        section.text = section.text.start + added..section.text.end + added;
+        let Some(request) = requests.get(&section.anchor).filter(|it| !it.is_none()) else {
+            continue;
         };
-        nodes.push(node);
-        nodes.extend(below);
+
+        match resolver.resolve(request) {
+            Ok(selection) => {
+                section.scene = Some(selection.scene);
+                section.steps = selection.steps;
+            }
+            Err(problems) => {
+                for problem in problems.lines() {
+                    nodes.insert(section.text.end, notice(problem));
+                    section.text.end += 1;
+                    added += 1;
+                }
+            }
+        }
+    }
+    resolver.scenes
+}
+
+/// Gives the other sections the scenes and steps that their headings name.
+fn match_headings(
+    sections: &mut [ChapterSection],
+    matcher: &Matcher,
+    requests: &SceneNames,
+    is_lecture_copy: bool,
+) {
+    let basic_matcher = Matcher::basic();
+    let basic_topics = topics(sections, &basic_matcher, requests, |index, parents| match requests
+        .get(&sections[index].anchor)
+    {
+        Some(request) => request.built_in(),
+        None => basic_matcher.scene(&sections[index].title, parents),
+    });
+    let all_topics = topics(sections, matcher, requests, |index, parents| {
+        let ChapterSection { title, anchor, scene, .. } = &sections[index];
+        if requests.contains_key(anchor) {
+            return scene.filter(|scene| *scene < FIRST_OWN_SCENE);
+        }
+        // More topics make more headings ambiguous, such as "Pods and containers".
+        let scene = matcher.scene(title, parents).or(basic_topics[index]);
+        scene.or_else(|| matcher.scene_after_purpose(title, parents))
+    });
+
+    for index in 0..sections.len() {
+        let (earlier, later) = sections.split_at_mut(index);
+        let section = &mut later[0];
+        if let Some(request) = requests.get(&section.anchor) {
+            section.is_text_private = is_lecture_copy && !request.is_none();
+            continue;
+        }
+        let Some(scene) = all_topics[index] else { continue };
+        section.is_text_private = is_lecture_copy && basic_topics[index].is_some();
+        section.is_addressed_last = !section.has_content() && basic_topics[index].is_none();
+
+        // "How it works" below "CronJob" is about the same steps.
+        let parent = section.parent.map(|parent| &earlier[parent]);
+        let continued =
+            parent.filter(|it| it.scene == Some(scene) && matcher.has_no_topic(&section.title));
+        let steps =
+            matcher.steps(&section.title, scene).or_else(|| continued.map(|it| it.steps.clone()));
+        section.steps = steps.unwrap_or_else(|| all_steps(scene));
+        section.scene = Some(scene);
     }
 }
 
-fn choose_scenes(sections: &mut [ChapterSection], names: &SceneNames) {
-    let matcher = Matcher::new();
-
+/// Returns each section's built-in scene. `topic_of` gets a section's index and the headings above it.
+fn topics(
+    sections: &[ChapterSection],
+    matcher: &Matcher,
+    requests: &SceneNames,
+    topic_of: impl Fn(usize, &[Parent<'_>]) -> Option<usize>,
+) -> Vec<Option<usize>> {
     let mut topics: Vec<Option<usize>> = Vec::new();
-    for section in &*sections {
+    for (index, section) in sections.iter().enumerate() {
         let outer = std::iter::successors(section.parent, |index| sections[*index].parent);
         let parent = |index: usize| Parent { title: &sections[index].title, scene: topics[index] };
         let mut parents: Vec<Parent<'_>> = outer.map(parent).collect();
         parents.reverse();
 
-        let topic = match names.get(&section.anchor) {
-            Some(name) => SceneAddress::find(name),
-            None => matcher.scene(&section.title, &parents),
-        };
+        let topic = topic_of(index, &parents);
         topics.push(topic);
 
         // A component shows whose "Components" or "Architecture" its parent means.
         if let Some(index) = section.parent.filter(|_| topic.is_some_and(is_component))
-            && !names.contains_key(&sections[index].anchor)
+            && !requests.contains_key(&sections[index].anchor)
             && matcher.is_structure(&sections[index].title)
         {
             topics[index].get_or_insert(CLUSTER);
         }
     }
+    topics
+}
 
-    for (section, topic) in sections.iter_mut().zip(topics) {
-        section.scene = topic;
+/// Gives each text without a topic the scene of the nearest heading above it that has a topic.
+fn inherit_scenes(
+    sections: &mut [ChapterSection],
+    matcher: &Matcher,
+    title: &str,
+    requests: &SceneNames,
+) {
+    // A title from the file's name has no section, so the first that inherits its scene plays it.
+    let has_title = sections.iter().any(|section| section.level > 0 && section.title == title);
+    let chapter_scene =
+        if has_title || requests.contains_key("") { None } else { matcher.scene(title, &[]) };
+    let mut is_played = sections.iter().any(|section| section.scene == chapter_scene);
+
+    let has_topic = |section: &ChapterSection| {
+        section.scene.is_some()
+            || requests.contains_key(&section.anchor)
+            || !matcher.has_no_topic(&section.title)
+    };
+    for index in 0..sections.len() {
+        let (earlier, later) = sections.split_at_mut(index);
+        let section = &mut later[0];
+        if section.text.is_empty() || section.has_commands || has_topic(section) {
+            continue;
+        }
+
+        let outer = std::iter::successors(section.parent, |index| earlier[*index].parent);
+        if let Some(parent) = outer.map(|index| &earlier[index]).find(|parent| has_topic(parent)) {
+            section.scene = parent.scene;
+            section.steps.clone_from(&parent.steps);
+        } else if let Some(scene) = chapter_scene {
+            section.scene = Some(scene);
+            section.steps = matcher.steps(title, scene).unwrap_or_else(|| all_steps(scene));
+            section.plays_scene = !std::mem::replace(&mut is_played, true);
+        }
     }
 }

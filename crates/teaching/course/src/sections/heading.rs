@@ -4,10 +4,12 @@
 //! all the words around it are known to leave its meaning alone.
 
 use base::BTreeSet;
+use protocol::{SCENES, SceneAddress};
 
 use super::vocabulary::{
-    ASPECTS, COMPARISONS, CONJUNCTIONS, FILLERS, KUBERNETES, OTHER_SUBJECTS, OTHER_SYSTEMS,
-    STRUCTURE, TOPICS, VERBS,
+    ADDED_CONJUNCTIONS, ADDED_FILLERS, ADDED_STRUCTURE, ADDED_TOPICS, ASPECTS, COMPARISONS,
+    CONJUNCTIONS, FILLERS, KUBERNETES, OTHER_SUBJECTS, OTHER_SYSTEMS, STRUCTURE, SUBTOPICS, TOPICS,
+    Topic, VERBS,
 };
 
 /// The index of the scene that shows the whole cluster.
@@ -34,6 +36,8 @@ enum Meaning {
     Term(usize),
     Detail(usize),
     Companion(usize),
+    /// The index of a scene, and those of some of its steps.
+    Steps(usize, &'static [usize]),
     Structure,
     Kubernetes,
     Conjunction,
@@ -55,8 +59,9 @@ pub(super) struct Matcher {
 }
 
 impl Matcher {
-    pub fn new() -> Matcher {
-        let mut lists = vec![
+    /// Creates a matcher for [`TOPICS`] alone.
+    pub fn basic() -> Matcher {
+        let lists = [
             (STRUCTURE, Meaning::Structure),
             (KUBERNETES, Meaning::Kubernetes),
             (CONJUNCTIONS, Meaning::Conjunction),
@@ -67,29 +72,60 @@ impl Matcher {
             (OTHER_SUBJECTS, Meaning::OtherSubject),
             (OTHER_SYSTEMS, Meaning::OtherSystem),
         ];
-        for (scene, topic) in TOPICS.iter().enumerate() {
-            debug_assert_eq!(topic.scene, protocol::SCENES[scene]);
-            lists.extend([
-                (topic.names, Meaning::Name(scene)),
-                (topic.terms, Meaning::Term(scene)),
-                (topic.details, Meaning::Detail(scene)),
-                (topic.companions, Meaning::Companion(scene)),
-            ]);
+
+        let mut matcher = Matcher { meanings: base::BTreeMap::new() };
+        for (list, meaning) in lists {
+            matcher.add(list, meaning);
+        }
+        for topic in &TOPICS {
+            matcher.add_topic(topic);
+        }
+        matcher
+    }
+
+    /// Creates a matcher for the whole vocabulary.
+    pub fn full() -> Matcher {
+        let mut matcher = Matcher::basic();
+        for topic in ADDED_TOPICS {
+            let lists = [topic.names, topic.terms, topic.details];
+            for phrase in lists.into_iter().flat_map(str::split_whitespace) {
+                let meanings = matcher.meanings_mut(phrase);
+                meanings.retain(|it| matches!(it, Meaning::Companion(_) | Meaning::OtherSystem));
+            }
+            matcher.add_topic(topic);
         }
 
-        let mut meanings = base::BTreeMap::<String, Vec<Meaning>>::new();
-        for (list, meaning) in lists {
-            for phrase in list.split_whitespace() {
-                meanings.entry(phrase.replace('-', "")).or_default().push(meaning);
-            }
+        for &(scene, list, steps) in SUBTOPICS {
+            matcher.add(list, Meaning::Steps(index_of(scene), steps));
         }
-        Matcher { meanings }
+        matcher.add(ADDED_STRUCTURE, Meaning::Structure);
+        matcher.add(ADDED_CONJUNCTIONS, Meaning::Conjunction);
+        matcher.add(ADDED_FILLERS, Meaning::Filler);
+        matcher
+    }
+
+    fn add_topic(&mut self, topic: &Topic) {
+        let scene = index_of(topic.scene);
+        self.add(topic.names, Meaning::Name(scene));
+        self.add(topic.terms, Meaning::Term(scene));
+        self.add(topic.details, Meaning::Detail(scene));
+        self.add(topic.companions, Meaning::Companion(scene));
+    }
+
+    fn add(&mut self, list: &str, meaning: Meaning) {
+        for phrase in list.split_whitespace() {
+            self.meanings_mut(phrase).push(meaning);
+        }
+    }
+
+    fn meanings_mut(&mut self, phrase: &str) -> &mut Vec<Meaning> {
+        self.meanings.entry(phrase.replace('-', "")).or_default()
     }
 
     /// Returns the scene of a heading. `parents` are the headings above it, from the outermost.
     pub fn scene(&self, title: &str, parents: &[Parent<'_>]) -> Option<usize> {
         let whole = self.phrases(title);
-        if whole.len() > WORDS_MAX || has(&whole, Meaning::OtherSubject) {
+        if whole.len() > WORDS_MAX || has_other_subject(&whole) {
             return None;
         }
 
@@ -106,6 +142,44 @@ impl Matcher {
 
         // Only a name that means nothing else survives in a text about another system.
         scene.filter(|scene| !context.is_other_system || has(&whole, Meaning::Name(*scene)))
+    }
+
+    /// Reads a heading that gives a purpose and then its means, such as "Running Pods: Deployments".
+    pub fn scene_after_purpose(&self, title: &str, parents: &[Parent<'_>]) -> Option<usize> {
+        let (purpose, means) = title.rsplit_once(':')?;
+        let phrases = self.phrases(purpose);
+        let is_purpose = purpose.split_whitespace().any(|word| word.ends_with("ing"))
+            && phrases
+                .iter()
+                .filter_map(Phrase::scene)
+                .any(|it| matches!(SCENES[it], "pod" | "containers"))
+            && !has(&phrases, Meaning::OtherSubject)
+            && !has(&phrases, Meaning::OtherSystem);
+        self.scene(means, parents).filter(|scene| is_purpose && *scene != CLUSTER)
+    }
+
+    /// Returns the steps of its scene that a heading is about, unless it's about the whole scene.
+    pub fn steps(&self, title: &str, scene: usize) -> Option<Vec<usize>> {
+        let phrases = self.phrases(title);
+        let subtopics = phrases.iter().filter_map(|phrase| phrase.steps(scene));
+        let steps: BTreeSet<usize> = subtopics.flatten().copied().collect();
+
+        // "Deployment rollbacks" is about a part, but "Jobs and CronJobs" is about everything.
+        let is_list = has(&phrases, Meaning::Conjunction) || has(&phrases, Meaning::Comparison);
+        let is_whole =
+            |phrase: &Phrase| phrase.scene() == Some(scene) && phrase.steps(scene).is_none();
+        if steps.is_empty() || is_list && phrases.iter().any(is_whole) {
+            return None;
+        }
+        Some(steps.into_iter().collect())
+    }
+
+    /// Returns whether a heading mentions no topic, operation or system that the vocabulary has.
+    pub fn has_no_topic(&self, title: &str) -> bool {
+        let phrases = self.phrases(title);
+        phrases.iter().all(|phrase| phrase.scene().is_none())
+            && !has(&phrases, Meaning::OtherSubject)
+            && !has(&phrases, Meaning::OtherSystem)
     }
 
     /// Returns whether a heading, such as "Components", announces a structure without saying whose.
@@ -206,7 +280,7 @@ struct Context {
 
 impl Context {
     fn is_in_controller_manager(&self) -> bool {
-        self.parent_scene.is_some_and(|scene| protocol::SCENES[scene] == "controller-manager")
+        self.parent_scene.is_some_and(|scene| SCENES[scene] == "controller-manager")
     }
 
     /// Returns the one topic that these phrases are about.
@@ -214,6 +288,14 @@ impl Context {
         let mut scenes: BTreeSet<usize> = phrases.iter().filter_map(Phrase::scene).collect();
         let is_comparison = has(phrases, Meaning::Comparison);
         let is_list = is_comparison || has(phrases, Meaning::Conjunction);
+
+        // "NodePort Services" and "Pod health checks" are about the narrower topic.
+        let is_narrower = |scene: &usize| {
+            !protocol::LECTURES[0].contains(scene) && phrases.iter().all(|it| it.fits(*scene))
+        };
+        if !is_list && scenes.iter().any(is_narrower) {
+            scenes.retain(is_narrower);
+        }
 
         // "How the kubelet runs Pods" is about the kubelet, but "kubelet and Pods" is about both.
         let is_named = |scene: &usize| has(phrases, Meaning::Name(*scene));
@@ -229,7 +311,10 @@ impl Context {
             return Some(scene);
         }
 
-        let is_in_other_topic = self.parent_scene.is_some_and(|it| ![scene, CLUSTER].contains(&it));
+        let is_in_other_topic = self.parent_scene.is_some_and(|parent| {
+            ![scene, CLUSTER].contains(&parent)
+                && (SCENES[parent], SCENES[scene]) != ("service", "service-types")
+        });
         let is_detail = !has(phrases, Meaning::Term(scene));
         // "Running Pods" is about Pods, but "Pod running" is a step of some other story.
         let is_state = phrases.last().is_some_and(|last| last.0 == [Meaning::Verb]);
@@ -260,6 +345,14 @@ impl Phrase {
         })
     }
 
+    /// Returns the steps of this scene that it names.
+    fn steps(&self, scene: usize) -> Option<&'static [usize]> {
+        self.0.iter().find_map(|meaning| match *meaning {
+            Meaning::Steps(own, steps) if own == scene => Some(steps),
+            _ => None,
+        })
+    }
+
     /// Returns whether it names no subject other than Kubernetes.
     fn is_neutral(&self) -> bool {
         use Meaning::{Aspect, Conjunction, Filler, Kubernetes, Structure};
@@ -273,9 +366,9 @@ impl Phrase {
             Meaning::Name(own) | Meaning::Term(own) | Meaning::Detail(own) => {
                 own == scene || own == CLUSTER && is_component(scene)
             }
-            Meaning::Companion(own) => own == scene,
+            Meaning::Companion(own) | Meaning::Steps(own, _) => own == scene,
             // "Service architecture" and "Deployment architecture" describe an application.
-            Meaning::Structure => !matches!(protocol::SCENES[scene], "service" | "deployment"),
+            Meaning::Structure => !matches!(SCENES[scene], "service" | "deployment"),
             Meaning::Verb => scene != CLUSTER,
             Meaning::Kubernetes | Meaning::Conjunction | Meaning::Filler | Meaning::Aspect => true,
             Meaning::Comparison => true,
@@ -290,6 +383,16 @@ fn names_controller(title: &str) -> bool {
     let is_built_in =
         !["cloud", "ingress", "admission", "custom"].iter().any(|it| title.contains(it));
     is_built_in && title.trim_end_matches([':', 's']).ends_with("controller")
+}
+
+/// Returns whether a word turns a heading to another subject. Beside "RBAC", "authorization" doesn't.
+fn has_other_subject(phrases: &[Phrase]) -> bool {
+    let mut others = phrases.iter().filter(|phrase| phrase.0.contains(&Meaning::OtherSubject));
+    others.any(|other| !phrases.iter().filter_map(Phrase::scene).any(|scene| other.fits(scene)))
+}
+
+fn index_of(scene: &str) -> usize {
+    SceneAddress::find(scene).expect("the vocabulary names built-in scenes")
 }
 
 fn has(phrases: &[Phrase], meaning: Meaning) -> bool {

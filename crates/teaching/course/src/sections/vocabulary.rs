@@ -17,7 +17,8 @@ pub(super) struct Topic {
     pub companions: &'static str,
 }
 
-/// The topics, in the order of their scenes.
+/// The topics of the first lecture. These decide which bare headings count in a slide's address, so new
+/// words go in [`ADDED_TOPICS`].
 pub(super) const TOPICS: [Topic; 20] = [
     Topic {
         scene: "cluster",
@@ -146,6 +147,122 @@ pub(super) const TOPICS: [Topic; 20] = [
         companions: "resource-quota quota default",
     },
 ];
+
+/// More topics and words. A name, term or detail here replaces the phrase's earlier topic. A plural is
+/// listed where the singular says too little.
+pub(super) const ADDED_TOPICS: &[Topic] = &[
+    Topic {
+        scene: "cluster",
+        names: "",
+        terms: "kubernetes-process cluster-process",
+        details: "",
+        companions: "",
+    },
+    Topic { scene: "labels", names: "", terms: "", details: "etiqueta", companions: "" },
+    Topic {
+        scene: "deployment",
+        names: "",
+        terms: "replica-set",
+        details: "rollout rollback rolling-back despliegue",
+        companions: "",
+    },
+    Topic { scene: "service", names: "", terms: "servicio serviço", details: "", companions: "" },
+    Topic {
+        scene: "storage",
+        names: "",
+        terms: "",
+        details: "volumen volúmenes almacenamiento stockage armazenamento",
+        companions: "persistente",
+    },
+    Topic {
+        scene: "containers",
+        names: "",
+        terms: "what-is-a-container container-image",
+        details: "containers contenedores conteneurs",
+        companions: "image vm virtual-machine",
+    },
+    Topic {
+        scene: "manifests",
+        names: "",
+        terms: "kubernetes-manifest k8s-manifest kubernetes-yaml kubectl-apply spec-and-status \
+            declarative-configuration declarative-management",
+        details: "manifests manifiestos manifeste declarative",
+        companions: "file writing structure imperative",
+    },
+    Topic {
+        scene: "probes",
+        names: "liveness-probe readiness-probe startup-probe",
+        terms: "probe health-check liveness readiness",
+        details: "",
+        companions: "self-healing health startup container pod application type configure \
+            configuring",
+    },
+    Topic {
+        scene: "resources",
+        names: "requests-and-limit limits-and-request request-and-limit",
+        terms: "resource-request resource-limit resource-management resource-requirement \
+            compute-resource resources-and-limit requests-vs-limit cpu-request cpu-limit \
+            memory-request memory-limit oom-killed",
+        details: "",
+        companions: "request limit cpu memory container pod setting",
+    },
+    Topic {
+        scene: "service-types",
+        names: "",
+        terms: "service-type types-of-service types-of-kubernetes-service tipos-de-service \
+            tipos-de-servicio cluster-ip node-port load-balancer-service \
+            type-load-balancer",
+        details: "load-balancer",
+        companions: "service type external-name",
+    },
+    Topic {
+        scene: "autoscaling",
+        names: "hpa horizontal-pod-autoscaler horizontal-pod-autoscaling",
+        terms: "horizontal-autoscaling",
+        details: "autoscaling autoscaler autoescalado",
+        companions: "pod deployment application workload scaling",
+    },
+    Topic {
+        scene: "network-policy",
+        names: "network-policy network-policies",
+        terms: "",
+        details: "",
+        companions: "security securing",
+    },
+    Topic {
+        scene: "rbac",
+        names: "role-binding cluster-role cluster-role-binding",
+        terms: "rbac role-based-access-control",
+        details: "",
+        companions: "security authorization permission access-control service-account",
+    },
+];
+
+/// The phrases that mean only some steps of a scene, with the indexes of those steps.
+pub(super) const SUBTOPICS: &[(&str, &str, &[usize])] = &[
+    ("deployment", "replica-set", &[0]),
+    ("deployment", "rolling-update rollout", &[1, 3]),
+    ("deployment", "rollback rolling-back", &[2]),
+    ("job", "cron-job", &[1, 2]),
+    ("probes", "readiness readiness-probe", &[0, 1]),
+    ("probes", "liveness liveness-probe", &[2]),
+    ("probes", "startup startup-probe", &[3, 4]),
+    ("service-types", "service-type types-of-service types-of-kubernetes-service", &[0, 1, 2]),
+    ("service-types", "cluster-ip", &[0]),
+    ("service-types", "node-port", &[1]),
+    ("service-types", "load-balancer load-balancer-service type-load-balancer", &[2]),
+];
+
+/// More words like [`STRUCTURE`].
+pub(super) const ADDED_STRUCTURE: &str =
+    "arquitectura arquitetura architektur komponenten composant";
+
+/// More words like [`CONJUNCTIONS`].
+pub(super) const ADDED_CONJUNCTIONS: &str = "y et";
+
+/// More words like [`FILLERS`].
+pub(super) const ADDED_FILLERS: &str = "one two three four five six seven eight nine ten de del en el \
+    la le los un una qué que es son sobre con básica básico introducción consideraciones von mit dans";
 
 /// Words for the structure of something, which is the cluster only where the context says so.
 pub(super) const STRUCTURE: &str = "architecture arch architectural component anatomy internal \
