@@ -15,7 +15,16 @@ course-unlisted-solution = sie Lösungen oder Hinweise sind
 course-includes-too-many = { $path } bindet mehr als { $max } Dateien ein, deshalb wurden die weiteren ausgelassen. Teile die Datei in mehrere Kapitel auf.
 course-includes-too-deep = { $file } wurde ausgelassen, weil Einbindungen höchstens { $max } Ebenen tief verschachtelt sein können. Binde die Datei direkt im Kapitel ein.
 course-file-unread = { $path } wurde nicht gelesen. { $reason }
-course-unknown-scene = Es gibt keine Szene namens „{ $name }“. Erlaubt sind im Szenenkommentar none, eine Zahl von 1 bis { $count } oder einer dieser Namen: { $names }.
+course-unknown-scene = Es gibt keine Szene namens „{ $name }“. Erlaubt sind im Szenenkommentar none, der Pfad einer Szenendatei, eine Zahl von 1 bis { $count } oder einer dieser Namen: { $names }.
+course-scene-place = { $path }, Zeile { $line }
+course-scene-steps = „{ $steps }“ wählt keine Schritte der Szene „{ $name }“ aus. Erlaubt sind eine Zahl von 1 bis { $count } oder ein Bereich wie 1-{ $count }.
+course-scene-no-file = Die Szenendatei „{ $name }“ liegt weder neben diesem Kapitel noch im Kursordner. Bitte den Ordner mit beiden Dateien öffnen.
+course-scene-unread = Die Szenendatei „{ $name }“ konnte nicht gelesen werden.
+course-scene-limit = Ein Kapitel kann höchstens { $max } eigene Szenen haben. Diese gehört in ein anderes Kapitel.
+course-scene-second = Ein Abschnitt kann nur eine Szene haben, daher entfällt die vorige. Jede Szene braucht eine eigene Überschrift oder Folie.
+course-scene-commands = Befehle
+course-scene-commands-text = Jeder Tastendruck führt einen Befehl der Folie aus.
+course-scene-file-left-out = Folien können { $path } nicht nutzen: Sie fassen 100 Textdateien bis 64 KiB mit einfachen ASCII-Namen.
 
 course-lecture-help =
     Abschnitte ändern, umstellen oder entfernen, dann „Notizen präsentieren“ wählen.

@@ -15,7 +15,16 @@ course-unlisted-solution = they are solutions or hints
 course-includes-too-many = { $path } includes more than { $max } files, so the later ones were left out. Split it into several chapters.
 course-includes-too-deep = { $file } was left out, because includes can be nested only { $max } deep. Include it from the chapter itself.
 course-file-unread = { $path } wasn't read. { $reason }
-course-unknown-scene = There is no scene named "{ $name }". In the scene comment, write none, a number from 1 to { $count } or one of these names: { $names }.
+course-unknown-scene = There is no scene named "{ $name }". In the scene comment, write none, the path of a scene file, a number from 1 to { $count } or one of these names: { $names }.
+course-scene-place = { $path }, line { $line }
+course-scene-steps = "{ $steps }" doesn't select steps of the scene "{ $name }". Write a number from 1 to { $count }, or a range such as 1-{ $count }.
+course-scene-no-file = The scene file "{ $name }" isn't beside this chapter or in the course's folder. Open the folder that has both files.
+course-scene-unread = The scene file "{ $name }" couldn't be read.
+course-scene-limit = A chapter can have at most { $max } scenes of its own. Move this one to another chapter.
+course-scene-second = A section can have only one scene, so the one above is left out. Give each scene its own heading or slide.
+course-scene-commands = Commands
+course-scene-commands-text = Each press runs one of the slide's commands.
+course-scene-file-left-out = Slides can't use { $path }: they hold 100 text files of up to 64 KiB, with plain ASCII names.
 
 course-lecture-help =
     Edit, reorder or remove sections, then choose Present these notes.

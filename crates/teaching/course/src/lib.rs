@@ -8,6 +8,7 @@
 
 mod chapter;
 mod check;
+mod command_scene;
 pub mod commands;
 mod files;
 mod folder;
@@ -25,6 +26,7 @@ i18n::catalog!("../../..", "course");
 
 pub use chapter::{Chapter, chapter, notice};
 pub use check::{Check, saved_path};
+pub use command_scene::{CommandScene, command_scene};
 pub use files::{Files, MemoryFiles, is_markdown};
 pub use folder::home_folder;
 pub use lecture::lecture_markdown;
