@@ -13,7 +13,7 @@ import { fieldLinks } from "./fields.js";
 import { Rendering } from "./folder.js";
 import { decode, isArchive, isBinary, readFolder } from "./folder-files.js";
 import { Header } from "./header.js";
-import { isSource, syntaxOf } from "./languages.js";
+import { isSource, syntaxOf, typedPath } from "./languages.js";
 import { showApplied } from "./mistakes.js";
 import { asking, offsetOf } from "./model.js";
 import { Programs } from "./programs.js";
@@ -34,7 +34,7 @@ const CHANGE_MARGIN_PX = 100;
 
 /**
  * `ShownFile` and `FileView` in `crates/page/protocol/src/files.rs`, and `ScriptState` in `web/src/panel/editor.rs`.
- * @typedef {{path: string, text: string, saved?: string, has_conflict?: boolean, is_locked?: boolean, download?: string, folder?: string,
+ * @typedef {{path: string, text: string, saved?: string, has_conflict?: boolean, is_locked?: boolean, is_markdown?: boolean, download?: string, folder?: string,
  *   is_scene?: boolean, program?: {vim: boolean, command?: number, rc?: string, commands?: string[]}, callouts?: import("./callouts.js").Callout[]}} ShownFile
  * @typedef {{tabs: {path: string, is_edited: boolean}[], file?: ShownFile, revision: number, last_edit: number}} FileView
  * @typedef {{files: FileView, run: number, problems: import("./mistakes.js").Problem[], language: string}} PageState
@@ -232,14 +232,14 @@ export class Editor {
   /** @param {string} doc */
   createState(doc) {
     const { path, folder } = this.file;
-    const label = () => ({ "aria-label": folder || isSource(path) ? path : "YAML", "aria-description": this.message("web-editor-keys"), tabindex: "0" });
+    const label = () => ({ "aria-label": folder || isSource(typedPath(this.file)) ? path : "YAML", "aria-description": this.message("web-editor-keys"), tabindex: "0" });
     const extensions = [
       keySlot.of([]),
       lockSlot.of([]),
       basics,
       callouts,
       fieldLinks(this.link.host),
-      syntaxOf(path),
+      syntaxOf(typedPath(this.file)),
       searchPhrases((id) => this.message(id)),
       // Vim's document lacks the last line ending, which is part of a block scalar's value.
       manifestSupport(path, (request) => this.ask("Compare" in request ? { Compare: { text: this.view.state.toText(this.file.text).toString() } } : request)),
@@ -276,7 +276,7 @@ export class Editor {
   async apply() {
     const { path, text, folder } = this.file;
     if (isSystemFile(path)) return this.programs.isAwaited ? this.programs.finish() : void this.programs.save();
-    if (!path || isSource(path)) return;
+    if (!path || isSource(typedPath(this.file))) return;
     if (this.programs.editsObject && this.programs.isAwaited) return this.programs.finish();
 
     const yaml = folder ? (await this.rendering.render()).yaml : text;

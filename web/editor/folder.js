@@ -5,7 +5,7 @@ import { EditorView } from "@codemirror/view";
 import { changeTo } from "./document.js";
 import { button, make } from "./dom.js";
 import { basics, commonKeys } from "./extensions.js";
-import { isSource, yamlSyntax } from "./languages.js";
+import { isSource, typedPath, yamlSyntax } from "./languages.js";
 
 const RENDER_AFTER_MS = 200;
 
@@ -29,7 +29,7 @@ export class Rendering {
   draw() {
     const { editor } = this;
     const { path, folder } = editor.file;
-    const isHidden = !folder || isSource(path);
+    const isHidden = !folder || isSource(typedPath(editor.file));
     this.dom.hidden = this.status.hidden = isHidden;
     clearTimeout(this.timer);
     if (isHidden) {

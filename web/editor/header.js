@@ -3,7 +3,7 @@
 import { openSearchPanel } from "@codemirror/search";
 import { button, make } from "./dom.js";
 import { isBinary } from "./folder-files.js";
-import { isSource } from "./languages.js";
+import { isSource, typedPath } from "./languages.js";
 import { isSystemFile } from "./system-files.js";
 
 const SHORTCUT = /Mac|iP/.test(navigator.platform) ? "⌘↩" : "Ctrl+Enter";
@@ -46,7 +46,7 @@ export class Header {
     const applyLabel = file.is_scene ? "web-editor-play" : "web-editor-apply";
     const primaryLabel = saves ? saveLabel : applyLabel;
     this.copyLink.hidden = !file.is_scene;
-    this.apply.hidden = isSource(file.path) && !saves;
+    this.apply.hidden = isSource(typedPath(file)) && !saves;
     this.exit.hidden = !programs.isAwaited || programs.usesVim || programs.editsObject || saves;
 
     const tabs = state.files.tabs.length > 0 ? state.files.tabs : [{ path: file.path || editor.message("web-loading"), is_edited: false }];

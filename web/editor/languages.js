@@ -39,6 +39,12 @@ const sourceOf = (path) => (/\.ya?ml$/i.test(path) ? undefined : SOURCES.find(({
 export const isSource = (path) => sourceOf(path) !== undefined;
 
 /**
+ * Returns a file's path with an extension that fits its contents.
+ * @param {{path: string, is_markdown?: boolean}} file
+ */
+export const typedPath = ({ path, is_markdown }) => (is_markdown ? `${path}.md` : path);
+
+/**
  * Returns the highlighting and indentation for a file.
  * @param {string} path
  */

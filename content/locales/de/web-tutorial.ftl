@@ -1,5 +1,6 @@
 ## The Tutorial panel
 
+web-tutorial-as-manifests = Als Manifeste öffnen
 web-tutorial-open = Als Tutorial lesen
 web-tutorial-contents = Kursinhalt
 web-tutorial-chapters = Kapitel

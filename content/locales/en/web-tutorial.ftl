@@ -1,5 +1,6 @@
 ## The Tutorial panel
 
+web-tutorial-as-manifests = Open as manifests
 web-tutorial-open = Read as a tutorial
 web-tutorial-contents = Course contents
 web-tutorial-chapters = Chapters

@@ -101,8 +101,7 @@ pub fn Editor(props: &EditorProps) -> Html {
     let lines = props.applied.as_ref().map_or(&[][..], |applied| &applied.lines);
     let problems = props.applied.as_ref().map_or(&[][..], |applied| &applied.problems);
     let is_lesson = props.files.file.as_ref().is_some_and(|file| file.text.contains(LESSON));
-    let path = props.files.file.as_ref().map(|file| file.path.clone());
-    let markdown_file = path.filter(|path| path.contains('/') && path.ends_with(".md"));
+    let markdown_file = props.files.file.as_ref().and_then(|file| file.tutorial.clone());
 
     html! {
         <div class="editor">

@@ -172,7 +172,7 @@ pub fn NewCluster() -> Html {
                 <span class="quiet">{ t!("web-cluster-largest-note") }</span>
             </p>
             <label class="fileline">{ t!("web-cluster-open-file") }{ " " }
-                <input type="file" accept=".yaml,.yml,.json,.txt,text/yaml,text/plain" {onchange} />
+                <input type="file" {onchange} />
             </label>
         </>
     }

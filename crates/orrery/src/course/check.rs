@@ -95,7 +95,8 @@ fn select(name: &str, chapters: &[ChapterEntry], files: &dyn Files) -> Result<Ch
         chapters.iter().find(|entry| entry.path == path).or_else(numbered).or_else(in_folder);
 
     let unlisted = || {
-        let exists = course::is_markdown(path) && files.paths().iter().any(|known| known == path);
+        let exists =
+            course::may_be_markdown(path) && files.paths().iter().any(|known| known == path);
         exists
             .then(|| ChapterEntry { path: path.into(), title: course::chapter(path, files).title })
     };

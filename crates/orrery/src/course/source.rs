@@ -4,7 +4,7 @@ use std::path::Path;
 
 use anyhow::{Context as _, Result, anyhow, ensure};
 use course::site::{SKIPPED_FOLDERS, Selection};
-use course::{MemoryFiles, SETTINGS_FILES, is_markdown};
+use course::{MemoryFiles, SETTINGS_FILES, TextKind, is_markdown, may_be_markdown, text_kind};
 
 use super::repository;
 use crate::files::read_bytes;
@@ -24,7 +24,7 @@ pub fn read(path: &Path) -> Result<MemoryFiles> {
 
     let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
     let bytes = read_bytes(path)?;
-    if is_markdown(&name) {
+    if holds_markdown(&name, &bytes) {
         return Ok([(name, manifest::decode(&bytes))].into_iter().collect());
     }
 
@@ -54,11 +54,16 @@ pub fn read_files(directory: &Path, names: &[String]) -> Result<MemoryFiles> {
 
 /// Converts the files that Orrery reads from any encoding, and keeps the bytes of the others.
 fn decode(name: &str, bytes: &[u8]) -> String {
-    if is_markdown(name) || SETTINGS_FILES.contains(&name) {
+    if holds_markdown(name, bytes) || SETTINGS_FILES.contains(&name) {
         manifest::decode(bytes)
     } else {
         base::bytes::text(bytes)
     }
+}
+
+fn holds_markdown(name: &str, bytes: &[u8]) -> bool {
+    let is_prose = |text: String| text_kind(name, &text) == TextKind::Markdown;
+    is_markdown(name) || may_be_markdown(name) && manifest::read_text(bytes).is_ok_and(is_prose)
 }
 
 /// Returns the paths of a directory's files that aren't ignored, and prints what it left out.

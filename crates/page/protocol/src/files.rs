@@ -137,6 +137,10 @@ pub struct ShownFile {
     pub program: Option<EditorProgram>,
     /// The lines that the current lesson step explains.
     pub callouts: Vec<Callout>,
+    /// Whether it's Markdown, whatever its name.
+    pub is_markdown: bool,
+    /// What could be read as a tutorial: this file, or a page of its folder.
+    pub tutorial: Option<String>,
 }
 
 /// A numbered marker on a line of a file, which a lesson's text refers to.

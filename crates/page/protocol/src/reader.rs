@@ -32,6 +32,8 @@ pub enum TutorialCommand {
         /// The title of the copy.
         title: String,
     },
+    /// Closes the tutorial, and shows its folder's manifests in the editor.
+    OpenInEditor,
 }
 
 /// What the worker reports about the tutorial.

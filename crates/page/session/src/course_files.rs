@@ -47,7 +47,7 @@ impl<'a> CourseFiles<'a> {
     pub fn with_edits(workspace: &'a Workspace, folder: &'a str, run: &'a Run) -> CourseFiles<'a> {
         let CourseFiles { paths, lookup } = CourseFiles::new(workspace, folder);
         let lookup = move |path: &str| {
-            let edited = course::is_markdown(path).then(|| workspace.edited(folder, path, run));
+            let edited = course::may_be_markdown(path).then(|| workspace.edited(folder, path, run));
             edited.flatten().map_or_else(|| lookup(path), Fetched::Text)
         };
         CourseFiles { paths, lookup: Box::new(lookup) }

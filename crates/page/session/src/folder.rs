@@ -5,6 +5,7 @@
 mod ignored;
 #[cfg(test)]
 mod ignored_tests;
+mod manifests;
 mod operands;
 mod reach;
 
@@ -37,6 +38,35 @@ pub(crate) struct Folder {
     ignored: Ignored,
 }
 
+/// What Apply sends for a folder.
+struct Rendering {
+    yaml: String,
+    count: usize,
+    /// The command that does the same in the terminal.
+    command: String,
+    /// The YAML files, charts and kustomizations that aren't among the plain manifests.
+    left_out: Vec<String>,
+}
+
+impl Rendering {
+    /// Describes the output of Helm or Kustomize.
+    fn generated(yaml: String, command: String) -> Rendering {
+        let count = yaml.lines().filter(|line| line.starts_with("kind:")).count();
+        Rendering { yaml, count, command, left_out: Vec::new() }
+    }
+
+    fn status(&self) -> String {
+        let summary: String = match self.count {
+            0 => t!("folder-no-objects").into(),
+            count => t!("folder-rendered", count, command = self.command.as_str()),
+        };
+        if self.left_out.is_empty() {
+            return summary;
+        }
+        t!("folder-left-out", paths = list_paths(&self.left_out)) + " " + &summary
+    }
+}
+
 impl From<FolderFiles> for Folder {
     #[inline(never)]
     fn from(FolderFiles { name, files }: FolderFiles) -> Folder {
@@ -52,6 +82,16 @@ fn split(path: &str) -> (&str, &str) {
     path.split_at(path.rfind('/').map_or(0, |at| at + 1))
 }
 
+/// Converts a file's bytes to text, whatever its encoding.
+fn decode(contents: &str) -> String {
+    manifest::decode(&base::bytes::bytes(contents))
+}
+
+/// Returns whether a file's name is that of an archive, which opens as a folder.
+pub(crate) fn is_archive(path: &str) -> bool {
+    [".tgz", ".gz", ".tar", ".zip"].iter().any(|end| path.ends_with(end))
+}
+
 fn is_yaml(path: &str) -> bool {
     path.ends_with(".yaml") || path.ends_with(".yml")
 }
@@ -61,10 +101,10 @@ impl Folder {
     #[inline(never)]
     pub fn open(dropped: FolderFiles) -> Result<(Folder, String), String> {
         let mut folder = Folder::from(dropped);
-        let archive = folder.files.first_key_value().filter(|(path, _)| {
-            folder.files.len() == 1
-                && [".tgz", ".gz", ".tar", ".zip"].iter().any(|end| path.ends_with(end))
-        });
+        let archive = folder
+            .files
+            .first_key_value()
+            .filter(|(path, _)| folder.files.len() == 1 && is_archive(path));
         if let Some((path, packed)) = archive {
             match archive::unpack_as_folder(&base::bytes::bytes(packed)) {
                 Ok(files) => {
@@ -82,25 +122,31 @@ impl Folder {
         let name = folder.name.to_lowercase().replace(|c: char| !c.is_ascii_alphanumeric(), "-");
         let name = name[..name.len().min(40)].trim_matches('-');
 
-        // Opening a file counts as naming it, so an ignored one comes last.
-        let allowed = folder.ignored.allowed(&folder.files, &[]);
-        let rank = |path: &&Str| {
-            let known = ["values.yaml", "Chart.yaml"].iter().chain(&KUSTOMIZATIONS);
-            let rank = known.into_iter().position(|known| split(path).1 == *known);
-            (
-                !allowed.contains_key(*path),
-                rank.is_none(),
-                !is_yaml(path),
-                path.matches('/').count(),
-                rank,
-            )
-        };
-        let Some(first) = folder.files.keys().min_by_key(rank).map(ToString::to_string) else {
+        let Some(first) = folder.first_file() else {
             return Err(t!("folder-empty").into());
         };
 
         folder.name = if name.is_empty() { "app" } else { name }.into();
         Ok((folder, first))
+    }
+
+    /// Returns the file that the editor shows first, which decides what is rendered.
+    pub fn first_file(&self) -> Option<String> {
+        // Opening a file counts as naming it, so an ignored one comes last.
+        let allowed = self.unignored_files();
+        let depth = |path: &str| path.matches('/').count();
+        let rank = |path: &&Str| {
+            let known = ["values.yaml", "Chart.yaml"].iter().chain(&KUSTOMIZATIONS);
+            let rank = known.into_iter().position(|known| split(path).1 == *known);
+            (!allowed.contains_key(*path), rank.is_none(), !is_yaml(path), depth(path), rank)
+        };
+        let first = self.files.keys().min_by_key(rank)?.as_str();
+
+        // A chart below plain manifests is only a part of the application.
+        let manifest = self.first_manifest(&allowed);
+        let is_package = self.package_of(first).is_some();
+        let manifest = manifest.filter(|path| !is_package || depth(path) < depth(first));
+        Some(manifest.unwrap_or(first).to_owned())
     }
 
     /// Returns the folder in the form that the browser stores.
@@ -140,6 +186,18 @@ impl Folder {
     /// Renders the chart or kustomization that a file belongs to, or else the plain manifests.
     #[inline(never)]
     pub(super) fn render(&self, path: &str, revision: Revision) -> EditorReply {
+        let text = self.files.get(path).map(|contents| decode(contents)).unwrap_or_default();
+        if scenario::is_scenario(&text) && course::text_kind(path, &text) == course::TextKind::Other
+        {
+            let status = t!("folder-scenario").into();
+            return EditorReply::Rendered {
+                yaml: Some(text),
+                status,
+                file: String::new(),
+                line: 0,
+            };
+        }
+
         // Apply puts the result into the run, so it leaves out ignored files like a command that
         // names the open file and its chart.
         let chart = self.chart_of(path).unwrap_or_default().trim_end_matches('/');
@@ -157,15 +215,24 @@ impl Folder {
                     ..error
                 }),
             (_, Some(root)) => kubectl::kustomize(&self.files, &format!("./{root}"))
-                .map(|yaml| (yaml, format!("kubectl apply -k {}", self.in_terminal(root))))
+                .map(|yaml| {
+                    Rendering::generated(
+                        yaml,
+                        format!("kubectl apply -k {}", self.in_terminal(root)),
+                    )
+                })
                 .map_err(helm::Error::from),
             _ => self.join_manifests(&files, split(path).0),
         };
         match rendered {
-            Ok((yaml, command)) => {
-                let count = yaml.lines().filter(|line| line.starts_with("kind:")).count();
-                let status = t!("folder-rendered", count, command);
-                EditorReply::Rendered { yaml: Some(yaml), status, file: String::new(), line: 0 }
+            Ok(rendering) => {
+                let status = rendering.status();
+                EditorReply::Rendered {
+                    yaml: Some(rendering.yaml),
+                    status,
+                    file: String::new(),
+                    line: 0,
+                }
             }
             Err(helm::Error { message, file, line, .. }) => {
                 EditorReply::Rendered { yaml: None, status: message, file: file.to_string(), line }
@@ -174,15 +241,23 @@ impl Folder {
     }
 
     fn in_terminal(&self, root: &str) -> String {
-        format!("./{}/{root}", self.name).trim_end_matches('/').into()
+        let path = format!("./{}/{root}", self.name);
+        let path = path.trim_end_matches('/');
+        let is_plain = path.chars().all(|c| c.is_alphanumeric() || "/._-".contains(c));
+        if is_plain { path.into() } else { base::words::shell_quote(path) }
     }
 
     /// Returns the folders around a file that contain one of these files, outermost first.
     fn marked<'a>(&self, path: &'a str, markers: &[&str]) -> Vec<&'a str> {
-        let folders = [""].into_iter().chain(path.match_indices('/').map(|(at, _)| &path[..=at]));
+        let folders = manifests::folders(path);
         let has =
             |folder: &str, marker| self.files.contains_key(format!("{folder}{marker}").as_str());
         folders.filter(|folder| markers.iter().any(|marker| has(folder, marker))).collect()
+    }
+
+    /// Returns the folder of the chart or kustomization that a file is in.
+    fn package_of<'a>(&self, path: &'a str) -> Option<&'a str> {
+        self.chart_of(path).or_else(|| self.kustomization_of(path))
     }
 
     fn chart_of<'a>(&self, path: &'a str) -> Option<&'a str> {
@@ -201,7 +276,7 @@ impl Folder {
         root: &str,
         open: &str,
         revision: Revision,
-    ) -> Result<(String, String), helm::Error> {
+    ) -> Result<Rendering, helm::Error> {
         let files = archive::below(files, root);
         let mut values = Values::default();
         let chart = Chart::load(&helm::Ignore::apply(&files))?;
@@ -221,26 +296,7 @@ impl Folder {
         let mut rendered = helm::render(&chart, &values, &options)?;
         // Applying a test, or a hook for deletion, would run it at the wrong time.
         rendered.hooks.retain(|hook| hook.runs_at("pre-install") || hook.runs_at("post-install"));
-        Ok((rendered.template_output(true), command))
-    }
-
-    fn join_manifests(&self, files: &Files, root: &str) -> Result<(String, String), helm::Error> {
-        let mut yaml = String::new();
-        for (path, text) in files.iter() {
-            if split(path).0 == root && is_yaml(path) && text.contains("apiVersion") {
-                manifest::parse(text).map_err(|error| helm::Error {
-                    message: error.in_file(path),
-                    file: path.clone(),
-                    line: error.position().map_or(0, |at| at.line as u32),
-                    is_gap: false,
-                })?;
-                yaml += &format!(
-                    "---\n# Source: {path}\n{}\n",
-                    text.trim_end().trim_start_matches("---\n")
-                );
-            }
-        }
-        Ok((yaml, format!("kubectl apply -f {}", self.in_terminal(root))))
+        Ok(Rendering::generated(rendered.template_output(true), command))
     }
 
     /// Returns the files that `line` doesn't get, because they're ignored and it doesn't name them.

@@ -4,6 +4,7 @@
 mod tests;
 
 use cluster::download::is_folder_address;
+use course::{TextKind, is_course, text_kind};
 use i18n::t;
 use manifest::DecodeError;
 use protocol::{
@@ -15,20 +16,21 @@ use crate::Host;
 use crate::course_files::CourseFiles;
 use crate::folder::Folder;
 use crate::run::{DEFAULT, Run};
-use crate::tutorial::is_course;
 
 impl Host {
     /// Opens a local file, or pasted text if `name` is empty. Manifests and other files open in the editor.
     #[inline(never)]
     pub(crate) fn open_local(&mut self, name: String, bytes: &[u8], wall: f64) {
+        if crate::folder::is_archive(&name) {
+            let folder =
+                FolderFiles { name: String::new(), files: vec![(name, base::bytes::text(bytes))] };
+            return self.waiting.push_back(Command::Files(FileCommand::OpenFolder(folder)));
+        }
+
         let Some(text) = self.decode(bytes) else { return };
         match classify(&text) {
-            // The manifests in a tutorial don't make it one.
-            kind if course::is_markdown(&name)
-                && !matches!(kind, InputKind::Link(_) | InputKind::Run) =>
-            {
-                let stem = name.rsplit_once('.').unwrap_or_default().0.to_owned();
-                let folder = FolderFiles { name: stem, files: vec![(name, text)] };
+            kind if is_notes(&name, &text, kind) => {
+                let folder = notes_folder(&name, text);
                 self.waiting.push_back(Command::Files(FileCommand::OpenFolder(folder)));
             }
             InputKind::Link(fragment) => self.out.push(Message::OpenLink(fragment.into())),
@@ -58,6 +60,9 @@ impl Host {
 
         let Some(text) = self.decode(&file.bytes) else { return };
         match classify(&text) {
+            kind if is_requested && is_notes(&file_name(&file.url), &text, kind) => {
+                self.open_remote_notes(notes_folder(&file_name(&file.url), text), wall);
+            }
             InputKind::Course => self.open_course(&text, &file.url, is_requested),
             // A site without a course may answer with anything.
             _ if !is_requested => {}
@@ -67,6 +72,17 @@ impl Host {
                 self.boot(&Start::File(text), wall);
             }
         }
+    }
+
+    /// Opens Markdown whose address didn't say what it is, in the run that the address stands for.
+    #[inline(never)]
+    fn open_remote_notes(&mut self, notes: FolderFiles, wall: f64) {
+        let Ok((folder, first)) = Folder::open(notes) else { return };
+        let scenario = course::scenario(&CourseFiles::of_map(&folder.files));
+
+        self.boot(&scenario.map_or_else(|_| empty_cluster(), Start::File), wall);
+        self.files(FileCommand::Restore(self.boots, Default::default()), wall);
+        self.add_opened_folder(folder, &first);
     }
 
     /// Restarts the default cluster without its sample workloads, unless the user has worked in it.
@@ -83,7 +99,7 @@ impl Host {
         let files = CourseFiles::of_map(&folder.files);
         let has_settings =
             course::SETTINGS_FILES.iter().any(|name| folder.files.contains_key(*name));
-        if !has_settings && !is_course(&files, false) {
+        if !has_settings && !is_course(&files) {
             return self.leave_sample(wall);
         }
 
@@ -178,6 +194,28 @@ impl Host {
             Err(error) => self.out.push(Message::Refused { reason: t!("open-file-error", error) }),
         }
     }
+}
+
+/// Returns whether a text opens as a tutorial. The manifests and scenes inside it don't change that.
+fn is_notes(name: &str, text: &str, kind: InputKind<'_>) -> bool {
+    !matches!(kind, InputKind::Link(_) | InputKind::Run)
+        && text_kind(name, text) == TextKind::Markdown
+}
+
+/// Returns a folder with one Markdown file, whose name gets the extension `.md` if it lacks one.
+pub(crate) fn notes_folder(name: &str, text: String) -> FolderFiles {
+    let stem = match name.rsplit_once('.') {
+        Some((stem, ending)) if ending.chars().all(|c| c.is_ascii_alphabetic()) => stem,
+        _ if name.is_empty() => "notes",
+        _ => name,
+    };
+    let path = if course::is_markdown(name) { name.to_owned() } else { format!("{stem}.md") };
+    FolderFiles { name: stem.into(), files: vec![(path, text)] }
+}
+
+fn file_name(url: &str) -> String {
+    let path = base::url::percent_decode(base::Url::parse(url).path, false);
+    path.rsplit('/').next().unwrap_or_default().replace(char::is_control, "")
 }
 
 fn empty_cluster() -> Start {

@@ -22,11 +22,10 @@ use protocol::{
 
 use crate::course_files::CourseFiles;
 use crate::downloads::{class_address, opened_course};
+use crate::folder::Folder;
+use crate::import::notes_folder;
 use crate::run::Run;
 use crate::workspace::{Fetched, Workspace};
-
-/// A folder with fewer chapters than this is taken for an application with a README.
-const CHAPTERS_MIN: usize = 3;
 
 /// The reader's state for the current run.
 #[derive(Default)]
@@ -78,7 +77,17 @@ impl Tutorial {
     ) {
         self.revision = None;
         match (command, &mut self.reader) {
-            (TutorialCommand::Open(path), _) => self.open_markdown(&path, workspace, out),
+            (TutorialCommand::Open(path), _) => {
+                let copy = run.and_then(|run| copy_to_folder(&path, workspace, run));
+                if copy.is_some() {
+                    out.push(workspace.store_folders());
+                }
+                self.open_markdown(&copy.unwrap_or(path), workspace, out);
+            }
+            (TutorialCommand::OpenInEditor, Some(reader)) => {
+                workspace.open_first_file(&reader.progress.folder);
+                self.close(workspace, out);
+            }
             (TutorialCommand::CopyLecture { lecture, title }, _) => {
                 self.copy_lecture(lecture, &title, workspace, run, out)
             }
@@ -394,15 +403,23 @@ impl Reader {
 }
 
 /// Returns whether a folder should open as a tutorial rather than in the editor.
-pub(crate) fn is_course(files: &CourseFiles<'_>, is_from_address: bool) -> bool {
-    let has_file = |name: &str| files.paths.iter().any(|path| path == name);
-    let chapters = course::outline(files).chapters.len();
-    let other_files = files.paths.iter().filter(|path| images::media_type(path).is_none());
+fn is_course(files: &CourseFiles<'_>, is_from_address: bool) -> bool {
+    if is_from_address {
+        !course::outline(files).chapters.is_empty()
+    } else {
+        course::is_course(files)
+    }
+}
 
-    let is_only_text = other_files.count() == chapters;
-    let has_many_chapters = chapters >= CHAPTERS_MIN && !has_file("Chart.yaml");
-    let has_settings = course::SETTINGS_FILES.into_iter().any(has_file);
-    chapters > 0 && (is_from_address || is_only_text || has_many_chapters || has_settings)
+/// Copies a file that is in no opened folder to a new one, and returns the copy's path.
+fn copy_to_folder(path: &str, workspace: &mut Workspace, run: &Run) -> Option<String> {
+    if workspace.folder_names().iter().any(|folder| path.starts_with(&format!("{folder}/"))) {
+        return None;
+    }
+
+    let notes = notes_folder(base::path::base_name(path), workspace.read(path, run)?);
+    let (folder, file) = Folder::open(notes).ok()?;
+    Some(format!("{}/{file}", workspace.add_folder(folder, &file, run)))
 }
 
 /// Returns whether a run has terminal commands other than the clone with which a course opens.

@@ -6,6 +6,8 @@ use base::BTreeMap;
 use base::path::base_name;
 use i18n::t;
 
+use crate::detect::{TextKind, has_plain_name, may_be_markdown, text_kind};
+
 /// The names of a folder's own page, without the extension, in lowercase.
 const INDEX_NAMES: [&str; 3] = ["readme", "index", "_index"];
 
@@ -92,6 +94,19 @@ impl<'a> FileIndex<'a> {
         self.paths.binary_search(&path).is_ok()
     }
 
+    /// Returns whether a file is Markdown, by its name or else by its text, if that has been downloaded.
+    pub fn is_page(&self, path: &str) -> bool {
+        if has_plain_name(path) {
+            self.peek(path).is_some_and(|text| text_kind(path, &text) == TextKind::Markdown)
+        } else {
+            is_markdown(path) && self.has_file(path)
+        }
+    }
+
+    pub fn is_unreadable(&self, path: &str) -> bool {
+        self.files.failure(path).is_some()
+    }
+
     pub fn has_folder(&self, folder: &str) -> bool {
         !self.below(folder).is_empty()
     }
@@ -105,7 +120,8 @@ impl<'a> FileIndex<'a> {
 
     /// Returns a folder's own page, such as its README.
     pub fn index_of(&self, folder: &str) -> Option<&'a str> {
-        self.below(folder).iter().copied().find(|path| parent(path) == folder && is_index(path))
+        let mut paths = self.below(folder).iter().copied();
+        paths.find(|path| parent(path) == folder && is_index(path) && self.is_page(path))
     }
 
     /// Reads a file that the result depends on. If it isn't downloaded yet, it becomes wanted.
@@ -162,7 +178,7 @@ pub(crate) fn has_extension(path: &str, extensions: &[&str]) -> bool {
 
 /// Returns whether a file is its folder's own page.
 pub(crate) fn is_index(path: &str) -> bool {
-    is_markdown(path) && INDEX_NAMES.iter().any(|name| stem(path).eq_ignore_ascii_case(name))
+    INDEX_NAMES.iter().any(|name| stem(path).eq_ignore_ascii_case(name)) && may_be_markdown(path)
 }
 
 /// Returns the folder of a path, which is empty at the top.

@@ -5,6 +5,7 @@ mod gaps;
 mod inferences;
 mod numbering;
 mod sequence;
+mod sidebar;
 mod tables;
 mod unlisted;
 
@@ -17,8 +18,9 @@ use crate::generator::Generator;
 use crate::markdown::Templates;
 use crate::settings::Settings;
 use crate::{chapter, platform};
+pub(crate) use file_order::is_housekeeping;
 pub(crate) use inferences::{Inferences, site_inferences};
-pub(crate) use tables::is_sidebar;
+pub(crate) use sidebar::is_sidebar;
 
 const CHAPTERS_MAX: usize = 300;
 /// The most pages that are compared with a table of contents, which takes quadratic time.

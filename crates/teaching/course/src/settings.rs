@@ -7,7 +7,7 @@ use manifest::Document;
 use protocol::ChapterEntry;
 use scenario::{Addon, Scenario};
 
-use crate::files::{FileIndex, Files, describe_failure, is_markdown, join};
+use crate::files::{FileIndex, Files, describe_failure, join};
 use crate::front_matter::{parse_yaml, scalar};
 use crate::platform;
 
@@ -239,7 +239,7 @@ impl Settings {
 
         let path = written.as_str().and_then(|path| join("", path));
         let path = path.map(|path| index.index_of(&path).map_or(path, str::to_owned));
-        match path.filter(|path| is_markdown(path) && index.has_file(path)) {
+        match path.filter(|path| crate::may_be_markdown(path) && index.has_file(path)) {
             Some(path) => self.chapters.push(ChapterEntry { path, title }),
             None => self.mistakes.push(t!("course-settings-chapter", path = written.to_string())),
         }

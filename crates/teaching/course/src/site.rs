@@ -8,7 +8,7 @@ use scenario::credentials::is_credential_file;
 use sha2::{Digest as _, Sha256};
 use terminal::hidden_files::visible_copy;
 
-use crate::files::{Files, MemoryFiles, has_extension, is_markdown};
+use crate::files::{Files, MemoryFiles, has_extension};
 use crate::outline::{is_sidebar, site_inferences};
 pub use selection::{OuterRules, Selection};
 
@@ -62,7 +62,7 @@ impl Listing {
         file.set("size", Json::Int(content.len() as i64));
         self.files.push(file);
 
-        let is_read = is_markdown(path)
+        let is_read = crate::may_be_markdown(path)
             || has_extension(path, &["yaml", "yml", "toml", "json"])
             || is_sidebar(path);
         self.texts.add(path, Ok(if is_read { manifest::decode(content) } else { String::new() }));

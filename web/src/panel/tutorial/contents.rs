@@ -9,7 +9,7 @@ use super::file_tree::FileTree;
 use super::outline::outline;
 use super::{Place, send};
 use crate::canvas::found;
-use crate::page::{Bus, TutorialState};
+use crate::page::{Action, BottomTab, Bus, LayoutAction, TutorialState};
 use crate::panel::dialogs::Copy;
 use crate::panel::gate::Cleared;
 use crate::panel::share::here;
@@ -55,6 +55,15 @@ pub fn Contents(props: &ContentsProps) -> Html {
             onclose.emit(());
         }
     };
+    let open_in_editor = {
+        let (open, act) = (send(&bus, TutorialCommand::OpenInEditor), bus.act.clone());
+        move |event| {
+            open.emit(event);
+            act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Editor)));
+        }
+    };
+    let has_yaml =
+        contents.files.iter().any(|path| path.ends_with(".yaml") || path.ends_with(".yml"));
     let site = here();
 
     html! {
@@ -76,6 +85,9 @@ pub fn Contents(props: &ContentsProps) -> Html {
                 <p>{ t!("web-tutorial-third-party") }</p>
                 <p>
                     <button type="button" class="button" title={t!("web-tutorial-check-hint")} onclick={start_check}>{ t!("web-tutorial-check") }</button>
+                    if contents.address.is_empty() && has_yaml {
+                        <button type="button" class="button" onclick={open_in_editor}>{ t!("web-tutorial-as-manifests") }</button>
+                    }
                     if !contents.address.is_empty() && site.starts_with("http") {
                         <Copy text={Cleared::without_run(format!("{site}{FROM}{}", contents.address))} label={t!("web-tutorial-copy-link")} />
                     }

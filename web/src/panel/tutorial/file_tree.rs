@@ -39,7 +39,8 @@ pub fn FileTree(props: &FileTreeProps) -> Html {
         let onclick = if is_directory {
             let (open, path) = (open.clone(), path.to_owned());
             Callback::from(move |_| open.set(&*open ^ &BTreeSet::from([path.clone()])))
-        } else if path.ends_with(".md") {
+        } else if path.ends_with(".md") || props.contents.chapters.iter().any(|it| it.path == path)
+        {
             let place = (path.to_owned(), String::new());
             props.onnavigate.reform(move |_| place.clone())
         } else {

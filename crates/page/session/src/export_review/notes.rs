@@ -57,7 +57,7 @@ pub(crate) fn receive(mut stored: StoredFiles, run: &Run) -> StoredFiles {
     if let Some(path) = last_version(POINTER, run)
         && let Some(text) = last_version(path, run)
         && let Some((folder, chapter)) = path.split_once('/')
-        && course::is_markdown(chapter)
+        && course::may_be_markdown(chapter)
         && scenario::is_relative_path(path)
         && stored.folders.iter().all(|other| other.name != folder)
     {

@@ -1,6 +1,6 @@
 //! Opens files at every entry point of the page. `orrery`'s tests do the same for the binary.
 
-use protocol::LinkCommand;
+use protocol::{LinkCommand, StoredFiles, TutorialCommand};
 
 use super::*;
 use crate::tests::page::{Page, running};
@@ -145,4 +145,69 @@ fn a_saved_run_opens_even_if_it_is_larger_than_any_manifest() {
     page.send(dropped(page.saved.as_bytes()));
     page.until("the replay", |page| page.repeated.is_some());
     assert!(page.host.run().unwrap().cluster.log()[0].command == file);
+}
+
+const NOTES: &str = "# Grüße\n\nApply this.\n\n```yaml\napiVersion: v1\nkind: Pod\n```\n";
+
+fn page_after(command: Command) -> Page {
+    let mut page = Page::with_files(Start::File(EMPTY.into()), StoredFiles::default());
+    page.send(command);
+    page.pass(300.0);
+    page
+}
+
+/// Chooses "Read as a tutorial" in the editor.
+fn read_as_tutorial(page: &mut Page) {
+    assert_eq!(page.contents(), None);
+    let path = page.files.file.clone().unwrap().tutorial.expect("the editor offers it");
+    page.send(Command::Tutorial(TutorialCommand::Open(path)));
+    page.pass(300.0);
+}
+
+#[test]
+fn markdown_opens_as_a_tutorial_under_a_plain_name_wherever_it_enters() {
+    let [utf8, _, windows, _, utf16, _] = ways_to_save(NOTES);
+    let url = "https://a.example/raw/?id=7".to_owned();
+    let files = vec![("a.txt".into(), base::bytes::text(&utf16)), ("b.yaml".into(), EMPTY.into())];
+
+    for command in [
+        pasted(&utf8),
+        Command::Import { name: "notes.txt".into(), bytes: windows },
+        Command::Open(RemoteFile { address: url.clone(), url, bytes: utf16 }),
+        Command::Files(FileCommand::UploadAll(files)),
+    ] {
+        assert_eq!(page_after(command).contents().unwrap().title, "Grüße");
+    }
+}
+
+#[test]
+fn a_lesson_opens_under_any_name() {
+    for name in ["a.md", "a.txt", "a"] {
+        let bytes = format!("# My lesson\n{LESSON}").into_bytes();
+        assert!(
+            page_after(Command::Import { name: name.into(), bytes }).lesson.is_some(),
+            "{name}"
+        );
+    }
+}
+
+#[test]
+fn unclear_text_in_the_editor_can_be_read_as_a_tutorial() {
+    let file = FileCommand::Upload { name: "a.txt".into(), text: "# Fruit\n- apple\n".into() };
+    let mut page = page_after(Command::Files(file));
+    read_as_tutorial(&mut page);
+    assert_eq!(page.contents().unwrap().title, "Fruit");
+}
+
+#[test]
+fn a_small_course_switches_to_its_manifests_and_back() {
+    let files = vec![("lab.txt".into(), NOTES.into()), ("map.yaml".into(), CONFIG_MAP.into())];
+    let mut page = page_after(Command::Files(FileCommand::UploadAll(files)));
+
+    page.send(Command::Tutorial(TutorialCommand::OpenInEditor));
+    page.pass(300.0);
+    assert_eq!(page.files.file.as_ref().unwrap().path, "app/map.yaml");
+
+    read_as_tutorial(&mut page);
+    assert_eq!(page.contents().unwrap().progress.chapter, "lab.txt");
 }

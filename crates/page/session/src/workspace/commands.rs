@@ -1,6 +1,7 @@
 //! Executes the editor's commands.
 
 use cluster::{Command as Input, EditRequest};
+use course::is_course;
 use i18n::t;
 use protocol::{
     Command, EditorProgram, FileCommand, FileDraft, FolderFiles, Start, TerminalCommand,
@@ -13,7 +14,6 @@ use crate::Host;
 use crate::course_files::CourseFiles;
 use crate::folder::Folder;
 use crate::run::Run;
-use crate::tutorial::is_course;
 
 impl Host {
     /// Handles a command from the editor.
@@ -102,9 +102,15 @@ impl Host {
         }
     }
 
-    /// Opens several files for editing, and names those that can't be opened in one notice.
+    /// Opens several files for editing, and names those that can't be opened in one notice. Notes and
+    /// the files that go with them open as a tutorial.
     #[inline(never)]
     fn upload_all(&mut self, files: &[(String, String)], wall: f64) {
+        let together = FolderFiles { name: String::new(), files: files.to_vec() };
+        if is_course(&CourseFiles::of_map(&Folder::from(together.clone()).files)) {
+            return self.open_folder(together, wall);
+        }
+
         let mut failures = Vec::new();
         for (name, contents) in files {
             let result = decode_upload(contents).and_then(|text| self.add_upload(name, text, wall));
@@ -148,15 +154,20 @@ impl Host {
         folder.name = expected_name.unwrap_or(folder.name);
 
         self.boot_for_folder(&folder, wall);
+        self.add_opened_folder(folder, &first);
+    }
+
+    /// Adds a folder to the current run, and opens its file `first` unless it's a course.
+    pub(crate) fn add_opened_folder(&mut self, folder: Folder, first: &str) {
         let Some(run) = &self.run else { return };
 
-        let is_course = is_course(&CourseFiles::of_map(&folder.files), false);
+        let is_course = is_course(&CourseFiles::of_map(&folder.files));
         // A course doesn't replace the lesson, so the user has to be told how to read it.
         let is_course_during_lesson = is_course && run.branch_state.session.is_some();
 
         let workspace = &mut self.state.workspace;
         let is_revised = is_course && workspace.folder_names().contains(&folder.name);
-        let name = workspace.add_folder(folder, &first, run);
+        let name = workspace.add_folder(folder, first, run);
         if is_revised {
             self.state.tutorial.read_again(name, workspace);
         }

@@ -26,6 +26,29 @@ impl Workspace {
             .is_some_and(|progress| progress.folder == folder && !progress.is_closed)
     }
 
+    /// Opens a dropped folder in the editor, as if it weren't a course.
+    pub fn open_first_file(&mut self, name: &str) {
+        let folder = self.folders.iter().find(|folder| folder.name == name);
+        if let Some(first) = folder.and_then(|folder| folder.first_file()) {
+            self.open(&format!("{name}/{first}"));
+        }
+    }
+
+    /// Returns the page at which the folder around a file would open as a tutorial, unless it's open.
+    pub(super) fn start_page(&self, path: &str) -> Option<String> {
+        let folder = self.folder_of(path).filter(|folder| !self.is_tutorial(&folder.name))?;
+        let page = match self.tutorial_progress().filter(|it| it.folder == folder.name) {
+            Some(progress) => progress.chapter.as_str(),
+            None => {
+                let pages = folder.files.keys().filter(|page| course::is_markdown(page));
+                let rank =
+                    |page: &str| (!page.eq_ignore_ascii_case("README.md"), page.starts_with('.'));
+                pages.min_by_key(|page| rank(page))?.as_str()
+            }
+        };
+        Some(format!("{}/{page}", folder.name))
+    }
+
     /// Stores the progress with the run. Unlike drafts, it's the same on every branch.
     pub fn set_tutorial_progress(&mut self, progress: &TutorialProgress) {
         for editor in self.other_branches.values_mut().chain([&mut self.editor]) {

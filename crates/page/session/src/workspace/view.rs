@@ -1,5 +1,6 @@
 //! Tells the page what the editor shows, and what to store with the run.
 
+use course::TextKind;
 use helm::Files;
 use i18n::t;
 use protocol::{EditorState, FileMessage, FileView, LessonState, Message, ShownFile};
@@ -112,8 +113,17 @@ impl Workspace {
         let folder = self.folder_of(path).map(|folder| folder.name.clone());
         let text = self.read(path, run).unwrap_or_default();
         let lesson = run.branch_state.session.as_ref();
+
+        // A lesson's own files are for its tasks.
+        let is_task = lesson.is_some() && !path.contains('/');
+        let kind = if is_task { TextKind::Other } else { course::text_kind(path, &text) };
+        let tutorial =
+            if kind == TextKind::Other { self.start_page(path) } else { Some(path.clone()) };
+
         ShownFile {
             path: path.clone(),
+            is_markdown: kind == TextKind::Markdown,
+            tutorial,
             callouts: lesson.map(|lesson| lesson.callouts(path, &text)).unwrap_or_default(),
             text,
             saved: self.saved(path, &run.cluster),

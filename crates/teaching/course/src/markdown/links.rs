@@ -32,7 +32,7 @@ pub(crate) fn resolve_link(index: &FileIndex<'_>, from: &str, link: &str) -> Opt
         find_file(index, from, &address).or_else(|| find_page(index, from, &address))?
     };
 
-    Some(if is_markdown(&path) {
+    Some(if is_markdown(&path) || index.is_page(&path) {
         LinkTarget::Chapter(path, percent_decode(anchor, false).to_lowercase())
     } else {
         LinkTarget::File(path)

@@ -7,6 +7,7 @@ use protocol::ChapterEntry;
 use super::gaps::{child_name, insert_all, is_within};
 use super::numbering::{Numbering, first_word, is_unit};
 use super::{sequence, tables};
+use crate::detect::has_plain_name;
 use crate::files::{FileIndex, is_among, is_index, is_markdown, page_path, parent, stem};
 use crate::generator::Generator;
 use crate::markdown::Templates;
@@ -49,11 +50,26 @@ const TITLED_PAGES: std::ops::RangeInclusive<usize> = 3..=40;
 const SECTION_ENTRIES_MIN: usize = 3;
 /// The most such pages that are downloaded.
 const SECTIONS_MAX: usize = 12;
+/// The most files that are downloaded only to see whether they are Markdown.
+const PLAIN_FILES_MAX: usize = 40;
 
 /// Returns the Markdown files below a folder that could be chapters.
 pub(super) fn pages<'a>(index: &FileIndex<'a>, folder: &str) -> Vec<&'a str> {
     let mut pages = index.below(folder).to_vec();
-    pages.retain(|path| is_markdown(path));
+    pages.retain(|path| {
+        is_markdown(path) || has_plain_name(path) && !is_housekeeping(path) && !is_auxiliary(path)
+    });
+
+    // Files such as `notes.txt` are worth downloading if no name promises a chapter.
+    let has_chapter = pages.iter().any(|path| is_markdown(path) && !page_path(path).is_empty());
+    if !has_chapter && pages.len() <= PLAIN_FILES_MAX {
+        for path in pages.iter().filter(|path| !is_markdown(path)) {
+            if !index.is_unreadable(path) {
+                index.require(path);
+            }
+        }
+    }
+    pages.retain(|path| index.is_page(path));
 
     // A single file is a course, whatever its name.
     if pages.len() > 1 {
@@ -70,7 +86,7 @@ pub(super) fn entry(path: &str) -> ChapterEntry {
     ChapterEntry { path: path.into(), title: String::new() }
 }
 
-pub(super) fn is_housekeeping(path: &str) -> bool {
+pub(crate) fn is_housekeeping(path: &str) -> bool {
     let name = stem(path).to_lowercase();
     let is_template = name == "template" || name.ends_with("template") && parent(path).is_empty();
     let is_hidden = |part: &str| part.starts_with('.') || is_among(part, HOUSEKEEPING_FOLDERS);

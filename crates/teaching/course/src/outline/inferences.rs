@@ -4,6 +4,7 @@ use base::url::percent_decode;
 use protocol::ChapterEntry;
 
 use super::Outline;
+use crate::detect::has_plain_name;
 use crate::files::{FileIndex, Files, is_markdown};
 use crate::platform::Guess;
 use crate::settings::{SETTINGS_FILES, Settings};
@@ -58,7 +59,7 @@ pub(crate) fn site_inferences(files: &dyn Files) -> Option<String> {
 
     let pages = numbered_pages(&FileIndex::new(files));
     let write_title = |entry: &ChapterEntry| {
-        let position = pages.binary_search(&entry.path.as_str()).ok()?;
+        let position = pages.iter().position(|page| *page == entry.path)?;
         let title = entry.title.replace('%', "%25").replace('&', "%26").replace('|', "%7C");
         Some(format!("{position}:{title}"))
     };
@@ -72,7 +73,7 @@ fn write(files: &dyn Files) -> String {
     let mut text = String::new();
     if outline::declared_contents(&index).is_none() {
         let pages = numbered_pages(&index);
-        let position = |path: &str| pages.binary_search(&path).ok();
+        let position = |path: &str| pages.iter().position(|page| *page == path);
         let positions = chapters.iter().filter_map(|entry| position(&entry.path));
         text += &format!("chapters={}&", write_ranges(positions));
     }
@@ -145,8 +146,10 @@ impl Files for StartFiles<'_> {
     }
 }
 
+/// Files such as `notes.txt` come last, because the positions in earlier links don't count them.
 fn numbered_pages<'a>(index: &FileIndex<'a>) -> Vec<&'a str> {
-    index.paths().iter().copied().filter(|path| is_markdown(path)).collect()
+    let named = index.paths().iter().filter(|path| is_markdown(path));
+    named.chain(index.paths().iter().filter(|path| has_plain_name(path))).copied().collect()
 }
 
 /// Returns whether a name is that of a visible directory, and needs no escaping in a URL.

@@ -2,6 +2,7 @@
 
 mod blocks;
 mod check;
+mod detect;
 mod limits;
 mod outline;
 mod sections;
