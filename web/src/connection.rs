@@ -446,6 +446,16 @@ pub fn use_commands(page: &UseReducerHandle<Page>, bus: &Bus) {
         });
     }
     {
+        // A deck's own scenes reach each new worker before any request for one of their stages.
+        let (send, files) = (bus.send.clone(), page.present.lecture.deck.scene_files.clone());
+        let is_alive = running || page.simulator.phase == Phase::Starting;
+        use_effect_with((is_alive, files), move |(is_alive, files)| {
+            if *is_alive && !files.is_empty() {
+                send.emit(Command::UseScenes(files.to_vec()));
+            }
+        });
+    }
+    {
         let send = bus.send.clone();
         use_effect_with(page.present.lecture.request, move |request| {
             request.iter().for_each(|request| send.emit(Command::Scene(*request)));

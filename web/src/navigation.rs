@@ -141,7 +141,8 @@ fn use_visits(page: &Page, bus: &Bus) {
     let notes = page.activity.tutorial().filter(|notes| notes.is_loaded).cloned();
 
     let bus = bus.clone();
-    use_effect_with((mode, notes.is_some()), move |_| match (mode, notes) {
+    let has_commands = notes.as_ref().map(|notes| notes.command_scene.is_some());
+    use_effect_with((mode, has_commands), move |_| match (mode, notes) {
         (Some(Mode::Slide(slide)), Some(notes)) => {
             deferred::run(|| tutorial::present(&notes, slide, &bus));
         }

@@ -139,8 +139,8 @@ pub fn stage(page: &Page, bus: &Bus) -> Html {
             if !page.run.stage.shows_diagram() || time.is_split() {
                 <div class="view-bar"><ViewTabs ..navigation.clone() /></div>
             }
-            if page.activity.tutorial().is_some() {
-                { deferred::html(|| html! { <ScenePane {scene} /> }) }
+            if let Some(state) = page.activity.tutorial() {
+                { deferred::html(|| html! { <ScenePane {scene} state={state.clone()} /> }) }
             }
             // A scene has the page's only diagram, so that shortcuts and IDs lead to it.
             if scene.is_none() {

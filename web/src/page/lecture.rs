@@ -22,6 +22,8 @@ pub struct Deck {
     pub slides: Vec<Slide>,
     /// The `data:` URL of each image in the slides' text, by path.
     pub images: Rc<BTreeMap<String, yew::AttrValue>>,
+    /// The files of its own scenes, from the index [`protocol::FIRST_OWN_SCENE`].
+    pub scene_files: Rc<Vec<String>>,
 }
 
 /// One topic of a lecture.
@@ -31,12 +33,29 @@ pub struct Slide {
     pub group: String,
     /// The title.
     pub title: String,
-    /// The index of its scene. A slide without one shows `text` instead of a diagram.
+    /// The index that its address has, in a tutorial's notes.
+    pub address: usize,
+    /// The index of its scene.
     pub scene: Option<usize>,
+    /// The indexes of the steps of that scene that it plays. Empty for all of them.
+    pub steps: Vec<usize>,
     /// The speaker notes: paragraphs, with code in backticks.
     pub notes: String,
-    /// The text of a tutorial's section, which takes the place of `notes`.
+    /// The text of a tutorial's section, which the room sees before the scene.
     pub text: Vec<protocol::TextNode>,
+    /// Whether that text is a slide of a deck, which includes its headings.
+    pub is_slide: bool,
+    /// The speaker notes of a tutorial's section, which take the place of `notes`.
+    pub speaker_notes: Vec<protocol::TextNode>,
+}
+
+impl Slide {
+    /// Returns the index in the scene of the step at a position, or `None` where the text is shown.
+    pub fn scene_step(&self, position: usize) -> Option<usize> {
+        self.scene?;
+        let index = position.checked_sub(usize::from(!self.text.is_empty()))?;
+        Some(self.steps.get(index).copied().unwrap_or(index))
+    }
 }
 
 /// A stage of a slide. All indexes start at 0.
@@ -44,7 +63,7 @@ pub struct Slide {
 pub struct Position {
     /// The index of the slide.
     pub slide: usize,
-    /// The index of the step.
+    /// The index among the slide's steps. Its text counts as the first.
     pub step: usize,
     /// The index of the stage within the step.
     pub stage: usize,
@@ -111,14 +130,38 @@ impl LectureState {
         self.scenes.get(self.deck.slides.get(slide)?.scene?)
     }
 
-    /// Returns the steps of the slide with this index. A slide without a scene has none.
-    pub fn steps_of(&self, slide: usize) -> &[StepOutline] {
-        self.scene_of(slide).map_or(&[], |scene| &scene.steps)
+    /// Returns how many steps the slide with this index has. A slide without a scene has none.
+    pub fn step_count(&self, index: usize) -> usize {
+        let Some(slide) = self.deck.slides.get(index).filter(|it| it.scene.is_some()) else {
+            return 0;
+        };
+        let played = match slide.steps.len() {
+            0 => self.scene_of(index).map_or(1, |scene| scene.steps.len()),
+            count => count,
+        };
+        usize::from(!slide.text.is_empty()) + played
+    }
+
+    /// Returns a step of a slide, unless that step is the slide's text.
+    pub fn step_at(&self, slide: usize, step: usize) -> Option<&StepOutline> {
+        self.scene_of(slide)?.steps.get(self.deck.slides[slide].scene_step(step)?)
     }
 
     /// Returns the current step.
     pub fn step(&self) -> Option<&StepOutline> {
-        self.steps_of(self.position.slide).get(self.position.step)
+        self.step_at(self.position.slide, self.position.step)
+    }
+
+    /// Returns the current slide while the room sees its text.
+    pub fn text_slide(&self) -> Option<&Slide> {
+        self.slide().filter(|slide| slide.scene_step(self.position.step).is_none())
+    }
+
+    /// Returns the address of the current stage, unless the room sees a text.
+    pub(super) fn address(&self) -> Option<SceneAddress> {
+        let slide = self.slide()?;
+        let step = slide.scene_step(self.position.step)?;
+        Some(SceneAddress { scene: slide.scene?, step, stage: self.position.stage })
     }
 
     /// Returns the current stage.
@@ -158,7 +201,7 @@ impl LectureState {
 
         let target = match movement {
             Move::Next if stage + 1 < stage_count => Position { slide, step, stage: stage + 1 },
-            Move::Next if step + 1 < self.steps_of(slide).len() => {
+            Move::Next if step + 1 < self.step_count(slide) => {
                 Position { slide, step: step + 1, stage: 0 }
             }
             Move::Next | Move::NextSlide => Position::start_of(slide + 1),
@@ -179,9 +222,10 @@ impl LectureState {
 
     /// Returns the nearest stage that exists, so that the worker's answer matches the request.
     fn nearest(&self, position: Position) -> Position {
-        let steps = self.steps_of(position.slide);
-        let step = position.step.min(steps.len().saturating_sub(1));
-        let last_stage = steps.get(step).map_or(0, |step| step.stages.len().saturating_sub(1));
+        let step = position.step.min(self.step_count(position.slide).saturating_sub(1));
+        let last_stage = self
+            .step_at(position.slide, step)
+            .map_or(0, |step| step.stages.len().saturating_sub(1));
         Position { step, stage: position.stage.min(last_stage), ..position }
     }
 
@@ -189,8 +233,7 @@ impl LectureState {
         let Some(target) = self.target(movement) else { return };
         self.position = target;
 
-        let Some(scene) = self.slide().and_then(|slide| slide.scene) else { return };
-        let address = SceneAddress { scene, step: target.step, stage: target.stage };
+        let Some(address) = self.address() else { return };
         self.request = Some(match movement {
             Move::Previous => SceneCommand::Restore(address),
             _ => SceneCommand::Play(address),
@@ -201,7 +244,28 @@ impl LectureState {
     pub(super) fn use_notes(&mut self, deck: Rc<Deck>, slide: usize) {
         self.deck = deck;
         self.is_from_notes = true;
-        self.position = Position::start_of(slide);
+        self.picks.clear();
+        self.go(Move::To(Position::start_of(slide)));
+    }
+
+    /// Drops a request for the start of a built-in scene, which a deck's new worker opens by itself.
+    pub(super) fn leave_start_to_worker(&mut self) {
+        let is_start = |it: SceneAddress| it.scene < protocol::FIRST_OWN_SCENE && it.step == 0;
+        if self.address().is_some_and(is_start) {
+            self.request = None;
+        }
+    }
+
+    /// Returns the state for a new worker, which can't start in a deck's own scene.
+    pub(super) fn restarted(self) -> LectureState {
+        let own =
+            self.address().filter(|it| self.is_from_notes && it.scene >= protocol::FIRST_OWN_SCENE);
+        LectureState { request: own.map(SceneCommand::Play), ..self }
+    }
+
+    fn stage_mut(&mut self, address: SceneAddress) -> Option<&mut StageOutline> {
+        let scene = Rc::make_mut(&mut self.scenes).get_mut(address.scene)?;
+        scene.steps.get_mut(address.step)?.stages.get_mut(address.stage)
     }
 
     /// Handles the worker's report that it has opened a stage.
@@ -229,7 +293,7 @@ impl LectureState {
                 title: scene.title.clone(),
                 scene: Some(index),
                 notes: scene.notes.clone(),
-                text: Vec::new(),
+                ..Slide::default()
             };
             let slides = scenes.iter().enumerate().map(slide).collect();
             self.deck =
@@ -268,6 +332,11 @@ impl Page {
             SceneMessage::File { text, .. } => self.present.copied_scene = Some(text.into()),
             // The connection's message handler changes the address.
             SceneMessage::Redirected(_) => {}
+            SceneMessage::Timed { address, start, end } => {
+                if let Some(stage) = self.present.lecture.stage_mut(address) {
+                    (stage.start, stage.end) = (start, end);
+                }
+            }
             SceneMessage::Ran { id, line } => {
                 self.run.scene.last_command = Some(id);
                 let shown = self.shown();
@@ -357,6 +426,25 @@ mod tests {
         assert_eq!(lecture.position, Position::start_of(1));
         lecture.opened(address(1, 0));
         assert_eq!(lecture.request, None);
+    }
+
+    #[test]
+    fn a_slide_shows_its_text_and_then_its_own_steps() {
+        let text = vec![protocol::TextNode::Text("Mine".into())];
+        let slides = vec![Slide { scene: Some(1), steps: vec![0, 2], text, ..Slide::default() }];
+        let mut lecture = lecture();
+        lecture.use_notes(Rc::new(Deck { slides, ..Deck::default() }), 0);
+        assert!(lecture.text_slide().is_some() && lecture.request.is_none());
+
+        for step in [0, 2] {
+            lecture.go(Move::Next);
+            assert_eq!(lecture.request, Some(SceneCommand::Play(address(1, step))));
+        }
+        assert_eq!(lecture.target(Move::Next), None);
+
+        lecture.go(Move::Previous);
+        lecture.go(Move::Previous);
+        assert!(lecture.text_slide().is_some());
     }
 
     #[test]

@@ -59,6 +59,8 @@ pub enum Overlay {
 pub enum PresentAction {
     /// Moves through the lecture.
     Move(Move),
+    /// Goes on to the slide's cluster, if its text covers one.
+    ShowCluster,
     /// Picks the choice with this index for the scene's question.
     Pick(usize),
     /// Presents these slides, from the one with this index.
@@ -105,9 +107,17 @@ impl Page {
                 self.record_slide();
             }
             PresentAction::Move(_) => {}
+            PresentAction::ShowCluster => {
+                if self.present.lecture.text_slide().is_some_and(|slide| slide.scene.is_some()) {
+                    self.present.lecture.go(Move::Next);
+                }
+            }
             PresentAction::Pick(choice) => self.present.lecture.pick(choice),
             PresentAction::Deck(deck, slide) => {
                 self.present.lecture.use_notes(deck, slide);
+                if self.activity.scene().is_none() {
+                    self.present.lecture.leave_start_to_worker();
+                }
                 self.record_slide();
             }
             PresentAction::Overlay(overlay) => {

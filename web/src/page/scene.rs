@@ -39,6 +39,8 @@ pub(super) struct Transition {
     picture: Option<Picture>,
     /// The time at which the stage opens.
     at: Micros,
+    /// Whether that picture belongs to another scene.
+    is_from_other_scene: bool,
 }
 
 impl SceneState {
@@ -58,6 +60,13 @@ impl Page {
 
         let emphasis = deferred::run(|| self.emphasis().map(Rc::new)).flatten();
         Picture { view: self.view, board: self.board(self.view), emphasis }
+    }
+
+    /// Returns whether the picture is still that of another scene than the slide's.
+    pub fn shows_other_scene(&self) -> bool {
+        let wanted = self.present.lecture.slide().and_then(|slide| slide.scene);
+        self.activity.scene().is_some_and(|open| Some(open.address.scene) != wanted)
+            || self.run.scene.transition.as_ref().is_some_and(|it| it.is_from_other_scene)
     }
 
     /// Returns the last command that the scene ran itself.
@@ -106,7 +115,9 @@ impl Page {
             (Some(stage), _) => stage.start,
             (None, _) => 0,
         };
-        Transition { picture: self.activity.scene().map(|_| self.picture()), at }
+        let open = self.activity.scene();
+        let is_from_other_scene = open.is_some_and(|it| it.address.scene != address.scene);
+        Transition { picture: open.map(|_| self.picture()), at, is_from_other_scene }
     }
 
     /// Records that the current diagram is that of a stage that has just opened.

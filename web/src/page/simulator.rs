@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use i18n::t;
 
-use super::{EditorState, LayoutState, LectureState, Notice, Page, PresentState};
+use super::{EditorState, LayoutState, Notice, Page, PresentState};
 use crate::notice_action::NoticeAction;
 use crate::panel::crash::{REPORTS_MAX, Report};
 
@@ -74,7 +74,7 @@ impl Page {
             editor: EditorState { draft: old.editor.draft, ..Default::default() },
             present: PresentState {
                 presentation: old.present.presentation,
-                lecture: LectureState { request: None, ..old.present.lecture },
+                lecture: old.present.lecture.restarted(),
                 ..Default::default()
             },
             guide: old.guide,

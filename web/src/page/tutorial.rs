@@ -27,6 +27,10 @@ pub struct TutorialState {
     pub anchor: AttrValue,
     /// The scenes that the student chose in this chapter, by anchor. `None` is their own cluster.
     pub chosen_scenes: Rc<BTreeMap<String, Option<usize>>>,
+    /// The files of the chapter's own scenes.
+    pub scene_files: Rc<Vec<String>>,
+    /// The scene file that runs the chapter's commands, from its arrival until the slides open.
+    pub command_scene: Option<AttrValue>,
 }
 
 /// What the student does in the text of a chapter.
@@ -65,6 +69,8 @@ impl TutorialState {
             self.anchor = AttrValue::default();
             self.chosen_scenes = Rc::default();
         }
+        self.scene_files = Rc::new(text.scenes.iter().map(|scene| scene.text.clone()).collect());
+        self.command_scene = None;
         self.text = Rc::new(text);
     }
 }
@@ -116,6 +122,7 @@ impl Page {
 
         match message {
             TutorialMessage::Contents(None) => self.enter(Activity::Playground),
+            TutorialMessage::CommandScene(text) => tutorial.command_scene = Some(text.into()),
             TutorialMessage::Loaded => tutorial.is_loaded = true,
             TutorialMessage::Contents(Some(contents)) => tutorial.contents = contents.into(),
             TutorialMessage::Chapter(text) => {

@@ -73,6 +73,11 @@ impl Page {
         }
 
         if let Some(guest) = guest {
+            // The files of a deck's commands may change before it's presented again.
+            if let super::Activity::Tutorial(tutorial) = &mut self.activity {
+                tutorial.command_scene = None;
+            }
+
             let home = Rc::new(std::mem::take(self));
             self.layout = LayoutState::new(home.layout.panels);
             self.simulator.version.clone_from(&home.simulator.version);

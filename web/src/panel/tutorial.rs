@@ -94,7 +94,7 @@ pub fn Tutorial(props: &TutorialProps) -> Html {
                     <button type="button" class="quiet path" title={t!("web-notes-edit-file", path = &text.path)}
                         onclick={edit(&bus, FileCommand::Open(format!("{}/{}", contents.progress.folder, text.path)))}>{ &text.path }</button>
                     if props.state.section().is_some_and(|section| props.state.scene_of(section).is_none()) {
-                        { scene_menu::scene_menu(None, &bus) }
+                        { scene_menu::scene_menu(None, &text.scenes, &bus) }
                     }
                 }
             </div>

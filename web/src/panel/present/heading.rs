@@ -11,11 +11,12 @@ use crate::panel::futures;
 /// Renders the area.
 pub fn heading(page: &Page, bus: &Bus) -> Html {
     let sentence = sentence(page);
+    let has_own_title = page.present.lecture.text_slide().is_some_and(|slide| slide.is_slide);
 
     html! {
         <header class="present-heading">
             <div>
-                <h1>{ if page.run.time.futures().is_some() { t!("futures-heading", title = title(page)) } else { title(page) } }</h1>
+                <h1 class={classes!(has_own_title.then_some("unseen"))}>{ if page.run.time.futures().is_some() { t!("futures-heading", title = title(page)) } else { title(page) } }</h1>
                 <p id="told" role="status" class={classes!(is_long(&sentence).then_some("long"))}>{ colored_sentence(page) }</p>
             </div>
             { qr::corner(page, bus) }
@@ -34,7 +35,7 @@ pub(super) fn title(page: &Page) -> String {
 
 /// Returns the caption: it describes a Follow hop, a scene's stage, or else the whole diagram.
 pub fn sentence(page: &Page) -> String {
-    if page.lecture().and_then(|lecture| lecture.slide()).is_some_and(|it| it.scene.is_none()) {
+    if page.lecture().and_then(|lecture| lecture.text_slide()).is_some() {
         return String::new();
     }
     if let Some(story) = page.run.time.story() {

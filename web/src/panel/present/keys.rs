@@ -133,7 +133,10 @@ impl KeyState {
             KeyAction::Close => close(self.presented.get(), bus),
             KeyAction::Press(button) => press(button),
             KeyAction::Notes => open_notes(),
-            KeyAction::CommandLine => focus(COMMAND_LINE),
+            KeyAction::CommandLine => {
+                bus.act.emit(Action::Present(PresentAction::ShowCluster));
+                focus(COMMAND_LINE);
+            }
             KeyAction::Faults => open_faults(),
         }
         event.prevent_default();

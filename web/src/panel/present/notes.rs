@@ -5,14 +5,24 @@ use protocol::{SceneChoice, StepOutline};
 use yew::prelude::*;
 
 use super::heading;
-use crate::page::{LectureState, Move, Page, Slide};
-use crate::panel::tutorial::slide_text;
+use crate::page::{LectureState, Move, Page};
+use crate::panel::tutorial::{slide_notes, slide_text};
 
-/// Renders the notes of the slide with this index.
-pub fn of_slide(lecture: &LectureState, index: usize, current_step: Option<usize>) -> Html {
+/// Renders the notes of the slide with this index. `is_private` says that the room can't see them.
+pub fn of_slide(
+    lecture: &LectureState,
+    index: usize,
+    current_step: Option<usize>,
+    is_private: bool,
+) -> Html {
     let Some(slide) = lecture.deck.slides.get(index) else { return Html::default() };
     let scene = lecture.scene_of(index);
-    let steps = lecture.steps_of(index).iter().enumerate().map(|(index, step)| {
+    // In a deck, the author's words replace those of a built-in scene.
+    let has_own_notes =
+        is_private && lecture.is_from_notes && slide.scene >= Some(protocol::FIRST_OWN_SCENE);
+    let steps = (0..lecture.step_count(index))
+        .filter_map(|step| Some((step, lecture.step_at(index, step)?)));
+    let steps = steps.map(|(index, step)| {
         html! {
             <li class={classes!(step.is_failure.then_some("failure"))} aria-current={(current_step == Some(index)).then_some("step")}>
                 <b>{ &step.name }</b><span>{ &step.text }</span>
@@ -26,9 +36,12 @@ pub fn of_slide(lecture: &LectureState, index: usize, current_step: Option<usize
     html! {
         <div class="speaker-notes">
             <h3>{ lecture.number_of(index) }{ " " }{ &slide.title }</h3>
-            { if lecture.is_from_notes { slide_text(slide, &lecture.deck) } else { paragraphs(&slide.notes) } }
+            { if lecture.is_from_notes { slide_notes(slide, &lecture.deck, is_private) } else { paragraphs(&slide.notes) } }
             if let Some(scene) = scene {
-                if !lecture.is_from_notes && !scene.question.is_empty() {
+                if has_own_notes {
+                    { paragraphs(&scene.notes) }
+                }
+                if (has_own_notes || !lecture.is_from_notes) && !scene.question.is_empty() {
                     <aside>
                         <b>{ t!("present-ask") }</b>
                         <p>{ with_code(&scene.question) }</p>
@@ -74,7 +87,7 @@ fn cue(lecture: &LectureState) -> Html {
     let Some(current) = lecture.stage() else { return Html::default() };
     let next = lecture
         .target(Move::Next)
-        .and_then(|next| lecture.steps_of(next.slide).get(next.step)?.stages.get(next.stage));
+        .and_then(|next| lecture.step_at(next.slide, next.step)?.stages.get(next.stage));
 
     html! {
         <div class="notes-cue">
@@ -96,7 +109,7 @@ pub fn for_window(page: &Page) -> Html {
     html! {
         <>
             { cue(lecture) }
-            { of_slide(lecture, position.slide, Some(position.step)) }
+            { of_slide(lecture, position.slide, Some(position.step), true) }
             if let Some(title) = next {
                 <p class="up-next">{ t!("present-up-next", title) }</p>
             }
@@ -126,15 +139,20 @@ fn bookmarks(page: &Page) -> Html {
     }
 }
 
-/// Renders the text that stands in for the diagram on a slide without a scene.
+/// Renders what covers the diagram: a slide's text, or a message until its scene has opened.
 pub fn text_slide(page: &Page) -> Html {
     // The text needn't wait for the worker.
     let lecture = &page.present.lecture;
-    match lecture.slide() {
-        Some(slide @ Slide { scene: None, .. }) => html! {
+    match lecture.text_slide() {
+        Some(slide) => html! {
             <article class="text-slide" key={lecture.position.slide} tabindex="0">{ slide_text(slide, &lecture.deck) }</article>
         },
-        _ => Html::default(),
+        None if lecture.is_from_notes && page.shows_other_scene() => {
+            let error = lecture.scene_of(lecture.position.slide).map(|scene| scene.error.as_str());
+            let text = error.filter(|error| !error.is_empty()).unwrap_or(t!("web-loading"));
+            html! { <p class="slide-waiting quiet">{ text }</p> }
+        }
+        None => Html::default(),
     }
 }
 

@@ -137,7 +137,7 @@ fn Overview(props: &OverviewProps) -> Html {
                         <h2>{ t!("present-notes") }</h2>
                         <button type="button" onclick={|_| keys::open_notes()}>{ t!("present-own-window") }{ icon(icon::EXTERNAL) }</button>
                     </header>
-                    <div class="scroll" tabindex="0">{ notes::of_slide(lecture, *previewed, current_step) }</div>
+                    <div class="scroll" tabindex="0">{ notes::of_slide(lecture, *previewed, current_step, false) }</div>
                 </section>
             </div>
         </dialog>

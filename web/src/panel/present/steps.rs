@@ -41,6 +41,7 @@ pub fn steps(page: &Page, bus: &Bus) -> Html {
 /// Returns the steps being presented: Follow's hops, a scene's steps, or else the bookmarks.
 pub fn current(page: &Page, bus: &Bus) -> Steps {
     match (page.run.time.story(), page.lecture()) {
+        (_, Some(lecture)) if lecture.text_slide().is_some() => scene_steps(lecture, bus),
         (Some(story), lecture) => hops(story, lecture, bus),
         (None, Some(lecture)) => scene_steps(lecture, bus),
         (None, None) => bookmark_steps(page, bus),
@@ -82,10 +83,19 @@ pub fn render(steps: &Steps) -> Html {
 fn scene_steps(lecture: &LectureState, bus: &Bus) -> Steps {
     let Position { slide, step: current, stage } = lecture.position;
     let stage_count = lecture.step().map_or(1, |step| step.stages.len().max(1));
-    let all = lecture.steps_of(slide).iter().enumerate().map(|(step, outline)| Step {
-        name: outline.name.clone(),
-        is_failure: outline.is_failure,
-        onclick: on_move(bus, Move::To(Position { slide, step, stage: 0 })),
+    let all = (0..lecture.step_count(slide)).map(|step| {
+        let outline = lecture.step_at(slide, step);
+        let is_text = lecture.slide().is_some_and(|slide| slide.scene_step(step).is_none());
+        let name = if is_text {
+            t!("present-slide-step")
+        } else {
+            outline.map_or("…", |it| it.name.as_str())
+        };
+        Step {
+            name: name.into(),
+            is_failure: outline.is_some_and(|it| it.is_failure),
+            onclick: on_move(bus, Move::To(Position { slide, step, stage: 0 })),
+        }
     });
 
     Steps {

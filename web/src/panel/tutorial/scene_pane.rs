@@ -7,17 +7,18 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use i18n::t;
-use protocol::{Clock, Command, SceneAddress, Start};
+use protocol::{ChapterText, Clock, Command, FIRST_OWN_SCENE, Start};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::scene_menu::scene_menu;
+use super::slides::start_link;
 use crate::canvas::focus;
 use crate::connection::{use_commands, use_secondary_bus};
 use crate::keys::{undoes, wants_terminal};
-use crate::page::{Action, Bus, Move, Page, Phase, Position, PresentAction};
+use crate::page::{Action, Bus, Deck, Page, Phase, PresentAction, Slide, TutorialState};
 use crate::panel::scene_stage::scene_stage;
-use crate::panel::toast::use_notice_expiry;
+use crate::panel::toast::{toasts, use_notice_expiry};
 use crate::timeline::Timeline;
 use crate::window_events::use_window_capture;
 
@@ -29,6 +30,8 @@ const SETTLE_MS: u32 = 150;
 pub struct ScenePaneProps {
     /// The index of the scene, or `None` while the student's own cluster is shown.
     pub scene: Option<usize>,
+    /// The open tutorial.
+    pub state: TutorialState,
 }
 
 /// Renders the pane. Its worker starts with the first scene, and ends with the tutorial.
@@ -46,12 +49,25 @@ pub fn ScenePane(props: &ScenePaneProps) -> Html {
     // A new key replaces the worker, which then has the page's language.
     let key = format!("{}/{}", *attempt, bus.language);
     let onretry = Callback::from(move |_| attempt.set(*attempt + 1));
-    html! { <><Player {key} scene={props.scene} {onretry} /></> }
+    let deck = props.scene.map(|scene| Rc::new(deck_of(scene, &props.state)));
+    html! { <><Player {key} {deck} text={props.state.text.clone()} {onretry} /></> }
+}
+
+/// Returns a deck whose only slide plays the current section's steps of a scene.
+fn deck_of(scene: usize, state: &TutorialState) -> Deck {
+    let section = state.section().filter(|section| section.scene == Some(scene));
+    let steps = section.map(|section| section.steps.clone()).unwrap_or_default();
+    Deck {
+        slides: vec![Slide { scene: Some(scene), steps, ..Slide::default() }],
+        scene_files: state.scene_files.clone(),
+        ..Deck::default()
+    }
 }
 
 #[derive(Clone, PartialEq, Properties)]
 struct PlayerProps {
-    scene: Option<usize>,
+    deck: Option<Rc<Deck>>,
+    text: Rc<ChapterText>,
     onretry: Callback<MouseEvent>,
 }
 
@@ -60,20 +76,22 @@ fn Player(props: &PlayerProps) -> Html {
     let outer_bus = use_context::<Bus>().expect("the app provides the bus");
     let page = use_reducer(Page::default);
 
-    let link = SceneAddress::start_of(props.scene.unwrap_or_default()).to_string();
-    let bus = use_secondary_bus(&page, Start::Share(link));
+    let scene = props.deck.as_ref().and_then(|deck| deck.slides.first()?.scene);
+    let bus = use_secondary_bus(&page, Start::Share(start_link(scene)));
     let bus = Bus { language: outer_bus.language.clone(), ..bus };
     use_commands(&page, &bus);
     use_notice_expiry(&page, &bus);
-    use_scene(props.scene, &page, &bus);
-    use_shortcuts(props.scene.is_some(), &bus);
+    use_scene(props.deck.clone(), &page, &bus);
+    use_shortcuts(scene.is_some(), &bus);
 
-    if props.scene.is_none() {
+    if scene.is_none() {
         return Html::default();
     }
 
-    let menu = scene_menu(props.scene, &outer_bus);
+    let menu = scene_menu(scene, &props.text.scenes, &outer_bus);
     let time = &page.run.time;
+    // The worker starts in a built-in scene, which has nothing to do with the chapter's own.
+    let is_waiting = scene >= Some(FIRST_OWN_SCENE) && page.shows_other_scene();
     let has_failed = match page.simulator.phase {
         Phase::Starting => false,
         // A worker that can't open its first scene starts the default cluster.
@@ -90,6 +108,8 @@ fn Player(props: &PlayerProps) -> Html {
                     <button type="button" class="button outlined" onclick={&props.onretry}>{ t!("web-tutorial-retry") }</button>
                     { menu }
                 </div>
+            } else if is_waiting {
+                <div class="scene-failure"><p class="quiet">{ t!("web-loading") }</p>{ menu }{ toasts(&page, &bus) }</div>
             } else {
                 <ContextProvider<Bus> context={bus.clone()}>
                     { scene_stage(&page, &bus, menu) }
@@ -103,25 +123,32 @@ fn Player(props: &PlayerProps) -> Html {
 
 /// Plays a scene from its start whenever it appears, and pauses the worker while none is shown.
 #[hook]
-fn use_scene(scene: Option<usize>, page: &Page, bus: &Bus) {
+fn use_scene(deck: Option<Rc<Deck>>, page: &Page, bus: &Bus) {
     let bus = bus.clone();
-    let is_ready = page.lecture().is_some_and(|lecture| !lecture.scenes.is_empty());
-    // The worker opens its first scene by itself.
-    let first = use_memo((), |()| Cell::new(scene));
+    let show = bus.act.reform(|deck: Rc<Deck>| Action::Present(PresentAction::Deck(deck, 0)));
+    let is_ready = page.activity.scene().is_some();
 
-    use_effect_with(is_ready.then_some(scene), move |wanted| {
-        let timer = match *wanted {
+    // The first scene doesn't wait for the worker, or for the scrolling to end.
+    let first = use_memo((), |()| Cell::new(deck.clone()));
+    {
+        let (deck, show) = (deck.clone(), show.clone());
+        use_effect_with((), move |()| {
+            if let Some(deck) = deck {
+                show.emit(deck);
+            }
+        });
+    }
+
+    use_effect_with(is_ready.then_some(deck), move |wanted| {
+        let timer = match wanted.clone() {
             None => None,
             Some(None) => {
                 first.take();
                 bus.send.emit(Command::Clock(Clock::Pause));
                 None
             }
-            Some(Some(slide)) if first.take() == Some(slide) => None,
-            Some(Some(slide)) => {
-                let play = PresentAction::Move(Move::To(Position::start_of(slide)));
-                Some(Timeout::new(SETTLE_MS, move || bus.act.emit(Action::Present(play))))
-            }
+            Some(deck) if first.take() == deck => None,
+            Some(Some(deck)) => Some(Timeout::new(SETTLE_MS, move || show.emit(deck))),
         };
         move || drop(timer)
     });

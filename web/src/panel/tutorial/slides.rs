@@ -1,7 +1,9 @@
 //! Turns a chapter into a lecture, and the built-in lecture into a chapter.
 
+use std::rc::Rc;
+
 use i18n::t;
-use protocol::{ChapterSection, Command, SceneAddress, TutorialCommand};
+use protocol::{ChapterSection, Command, FIRST_OWN_SCENE, SceneAddress, TutorialCommand};
 use yew::prelude::*;
 
 use crate::autosave;
@@ -22,16 +24,30 @@ pub fn present_button(state: &TutorialState, bus: &Bus) -> Html {
     }
 }
 
-/// Presents the chapter from the slide with this index. Its scenes run in another worker, and the
+/// Presents the chapter from the slide with this address. Its scenes run in another worker, and the
 /// user's cluster waits until they leave.
-pub fn present(state: &TutorialState, slide: usize, bus: &Bus) {
+///
+/// A chapter with commands first asks for their scene. Call this again when that has arrived.
+pub fn present(state: &TutorialState, address: usize, bus: &Bus) {
+    let has_commands = state.text.sections.iter().any(|section| section.command_step.is_some());
+    if has_commands && state.command_scene.is_none() {
+        return bus.send.emit(Command::Tutorial(TutorialCommand::CommandScene));
+    }
+
     let deck = deck(state);
     // The notes may have become shorter since the address was made.
-    let slide = slide.min(deck.slides.len().saturating_sub(1));
-    let scene = deck.slides.get(slide).and_then(|slide| slide.scene).unwrap_or_default();
+    let slide = deck.slides.iter().position(|slide| slide.address == address);
+    let slide = slide.unwrap_or(deck.slides.len().saturating_sub(1));
 
-    bus.visit.emit(Some((Guest::Notes, SceneAddress::start_of(scene).to_string())));
+    bus.visit
+        .emit(Some((Guest::Notes, start_link(deck.slides.get(slide).and_then(|it| it.scene)))));
     bus.act.emit(Action::Present(PresentAction::Deck(deck.into(), slide)));
+}
+
+/// Returns the link that starts a worker for a scene. A deck's own scenes reach it only afterward.
+pub(super) fn start_link(scene: Option<usize>) -> String {
+    let built_in = scene.filter(|scene| *scene < FIRST_OWN_SCENE);
+    SceneAddress::start_of(built_in.unwrap_or_default()).to_string()
 }
 
 /// Renders the overview's button, which opens a copy of the lecture with this index in a new run.
@@ -53,35 +69,89 @@ pub fn copy_button(lecture: usize, onclose: &Callback<()>, bus: &Bus) -> Html {
 fn deck(state: &TutorialState) -> Deck {
     let sections = &state.text.sections;
     let nodes = state.text.nodes.as_deref().unwrap_or_default();
-    let slide = |section: &ChapterSection| Slide {
-        group: section.parent.map(|index| sections[index].title.clone()).unwrap_or_default(),
-        title: section.title.clone(),
-        scene: state.scene_of(section).or(section.scene),
-        text: nodes[section.text.clone()].to_vec(),
-        ..Slide::default()
+    let slide = |(address, section): (usize, &ChapterSection)| {
+        let mut text = nodes[section.text.clone()].to_vec();
+        let mut speaker_notes = section.notes.clone();
+        if section.is_text_private {
+            speaker_notes.append(&mut text);
+        }
+
+        let (scene, steps) = played(state, section);
+        Slide {
+            group: section.parent.map(|index| sections[index].title.clone()).unwrap_or_default(),
+            title: section.title.clone(),
+            address,
+            scene,
+            steps,
+            text,
+            is_slide: section.is_slide,
+            speaker_notes,
+            ..Slide::default()
+        }
     };
+
+    let mut scene_files = state.scene_files.to_vec();
+    scene_files.extend(state.command_scene.as_deref().map(str::to_owned));
 
     let contents = &state.contents;
     let chapter = contents.chapters.iter().find(|entry| entry.path == state.text.path);
     Deck {
         title: chapter.map_or(&contents.title, |entry| &entry.title).clone(),
-        slides: sections.iter().filter(|section| section.has_content()).map(slide).collect(),
+        slides: addressed(sections).map(slide).collect(),
         images: state.images.clone(),
+        scene_files: Rc::new(scene_files),
     }
 }
 
+/// Returns the scene of a section's slide, and its [`Slide::steps`].
+fn played(state: &TutorialState, section: &ChapterSection) -> (Option<usize>, Vec<usize>) {
+    let chosen = state.scene_of(section);
+    if chosen.is_some() && chosen != section.scene {
+        (chosen, Vec::new())
+    } else if section.plays_scene {
+        (section.scene, section.steps.clone())
+    } else if let Some(step) = section.command_step {
+        (Some(FIRST_OWN_SCENE + state.scene_files.len()), vec![step])
+    } else {
+        (None, Vec::new())
+    }
+}
+
+/// Returns the sections that have a slide, in order, each after its address.
+fn addressed(sections: &[ChapterSection]) -> impl Iterator<Item = (usize, &ChapterSection)> {
+    let slides = sections.iter().filter(|section| section.has_content());
+    let mut next = 0;
+    let mut next_last = slides.clone().filter(|section| !section.is_addressed_last).count();
+    slides.map(move |section| {
+        let counter = if section.is_addressed_last { &mut next_last } else { &mut next };
+        *counter += 1;
+        (*counter - 1, section)
+    })
+}
+
+/// Returns the address of the slide of the section being read.
 fn current_slide(state: &TutorialState) -> usize {
-    let mut slides = state.text.sections.iter().filter(|section| section.has_content());
-    slides.position(|section| state.section() == Some(section)).unwrap_or_default()
+    let current = state.section().map(|section| &section.anchor);
+    let slide =
+        addressed(&state.text.sections).find(|(_, section)| current == Some(&section.anchor));
+    slide.map_or(0, |(address, _)| address)
 }
 
 #[cfg(test)]
 mod tests {
-    use std::rc::Rc;
-
     use protocol::{ChapterText, TextNode};
 
     use super::*;
+
+    #[test]
+    fn a_heading_that_became_a_slide_moves_no_address() {
+        let sections = [false, true, false].map(|is_addressed_last| ChapterSection {
+            scene: Some(0),
+            is_addressed_last,
+            ..ChapterSection::default()
+        });
+        assert_eq!(Vec::from_iter(addressed(&sections).map(|(address, _)| address)), [0, 2, 1]);
+    }
 
     #[test]
     fn a_deck_has_a_slide_for_each_section_with_content() {
@@ -91,6 +161,7 @@ mod tests {
             parent: (title != "Workloads").then_some(0),
             text,
             scene,
+            plays_scene: true,
             ..ChapterSection::default()
         };
         let sections = vec![
