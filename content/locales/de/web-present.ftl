@@ -25,6 +25,7 @@ present-embed-failed = Der Browser hat die Zwischenablage blockiert. Verwende da
 present-position = { $number } von { $count }
 present-scenes = Vorlesung
 present-steps = Schritte
+present-slide-step = Folie
 present-choices = Mögliche Antworten
 present-choice-right = Richtig
 present-choice-wrong = Falsch

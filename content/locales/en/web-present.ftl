@@ -25,6 +25,7 @@ present-embed-failed = The browser blocked the clipboard. To embed this scene, u
 present-position = { $number } of { $count }
 present-scenes = Lecture
 present-steps = Steps
+present-slide-step = Slide
 present-choices = Possible answers
 present-choice-right = Correct
 present-choice-wrong = Incorrect

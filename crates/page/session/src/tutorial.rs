@@ -63,6 +63,8 @@ struct Reader {
     sent_chapter: Option<ChapterText>,
     /// Whether the page knows that it has all of that chapter.
     is_loaded: bool,
+    /// Whether the page waits for the scene of that chapter's commands.
+    wants_command_scene: bool,
 }
 
 impl Tutorial {
@@ -99,6 +101,7 @@ impl Tutorial {
                     reader.progress.ran.push(block);
                 }
             }
+            (TutorialCommand::CommandScene, Some(reader)) => reader.wants_command_scene = true,
             (TutorialCommand::Leave, Some(_)) => self.close(workspace, out),
             (TutorialCommand::StartCheck, Some(_)) => self.start_check(workspace, out),
             (TutorialCommand::CloseCheck, _) => self.close_check(out),
@@ -297,6 +300,7 @@ impl Reader {
             }
         }
         messages.extend(self.enter_directory(run));
+        messages.extend(self.command_scene(&files, workspace, run));
         messages.extend(images::take_arrived(&mut self.missing_images, &files));
         drop(files);
 
@@ -362,6 +366,7 @@ impl Reader {
                     text.watches = commands_with(Interaction::Watch, &chapter.nodes);
                     text.tunnels = commands_with(Interaction::Tunnel, &chapter.nodes);
                     text.sections = chapter.sections;
+                    text.scenes = chapter.scenes;
                     (text.nodes, text.directory) = (Some(chapter.nodes), chapter.folder);
                 }
             }
@@ -370,6 +375,28 @@ impl Reader {
             Fetched::Failed(_) | Fetched::Pending => {}
         }
         text
+    }
+
+    /// Returns the scene that the page has asked for, once its files have arrived.
+    fn command_scene(
+        &mut self,
+        files: &CourseFiles<'_>,
+        workspace: &Workspace,
+        run: &Run,
+    ) -> Option<TutorialMessage> {
+        if !self.wants_command_scene {
+            return None;
+        }
+
+        let chapter = course::chapter(&self.progress.chapter, files);
+        let scene = course::command_scene(&chapter, files, &run.scenario_text());
+        if !scene.wanted.iter().all(|path| self.has_failed(workspace, path)) {
+            self.included.extend(scene.wanted);
+            return None;
+        }
+
+        self.wants_command_scene = false;
+        Some(TutorialMessage::CommandScene(scene.text))
     }
 
     /// Returns the `cd` to the chapter's directory, once, unless the terminal is there already.
