@@ -3,6 +3,8 @@ export function initSync(options: { module: Uint8Array }): unknown;
 export function readDataWith(reader: (name: string) => string): void;
 
 export function lessonLink(source: string): string;
+export function isScene(source: string): boolean;
+export function sceneLink(source: string): string;
 export function scenePicture(scene: string, width: number, height: number): { svg: string; summary: string; free(): void };
 export function validateCourse(paths: string[], texts: string[]): string | undefined;
 

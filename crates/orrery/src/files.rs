@@ -58,6 +58,17 @@ impl StartFile {
         Ok(StartFile { scenario, path: path.to_owned(), origin })
     }
 
+    /// Returns the file's scene with all of its times, if it has one.
+    pub fn scene(&self) -> Result<Option<scenario::Scene>> {
+        match &self.origin {
+            Origin::File(text) if scenario::is_scene(text) => {
+                let scene = scenario::Scene::parse(text)?.timed();
+                scene.map(Some).map_err(|error| anyhow!("{}: {error}", self.path.display()))
+            }
+            _ => Ok(None),
+        }
+    }
+
     /// Converts the errors of `kubectl apply` into one that names the file and says how to fix it.
     pub fn rejection(&self, rejection: &ApplyError) -> anyhow::Error {
         let name = self.path.display().to_string();

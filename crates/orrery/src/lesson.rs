@@ -27,9 +27,9 @@ pub struct Args {
 
 #[derive(Subcommand)]
 enum Action {
-    /// Validate lessons by running their solutions. Exits with code 1 if any lesson is invalid.
+    /// Validate lessons by running their solutions, and scenes by playing them. Exits with code 1 if any is invalid.
     Check {
-        /// Lesson files, or directories to search for them.
+        /// Lesson or scene files, or directories to search for them.
         #[arg(required = true)]
         paths: Vec<PathBuf>,
         /// Print the results as JSON.
@@ -135,7 +135,7 @@ fn collect(path: &Path, files: &mut Vec<File>) -> Result<()> {
             // If the `base` file is missing, the file's own `kind` still shows whether it is a
             // lesson.
             let known = text.as_ref().cloned().or_else(|_| read(&path));
-            if known.ok().is_none_or(|text| may_be_lesson(&text)) {
+            if known.ok().is_none_or(|text| may_be_lesson(&text) || scenario::is_scene(&text)) {
                 files.push((path, text));
             }
         }
@@ -187,6 +187,14 @@ fn check_file(path: PathBuf, text: Result<String>, depth: Depth) -> Checked {
             return Checked { path, validation, mutation: None, warnings: Vec::new() };
         }
     };
+
+    if scenario::is_scene(&text) {
+        let (validation, warnings) = match session::check_scene(&text) {
+            Ok(check) => (Ok(check.validation), check.warnings),
+            Err(error) => (Err(error), Vec::new()),
+        };
+        return Checked { path, validation, mutation: None, warnings };
+    }
 
     let mut validation = validate_file(&path, &text, depth.quick);
     let variants = if depth.quick { Variants::First } else { Variants::Covering };

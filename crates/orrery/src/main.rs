@@ -100,7 +100,11 @@ fn run_command() -> ExitCode {
 }
 
 fn link(file: &Path) -> Result<ExitCode> {
-    println!("{}", fragment(file)?);
+    let fragment = fragment(file)?;
+    if let Err(error) = scenario::parse_fragment(&fragment) {
+        anyhow::bail!("{}: a link to this file wouldn't open: {error}", file.display());
+    }
+    println!("{fragment}");
     Ok(ExitCode::SUCCESS)
 }
 

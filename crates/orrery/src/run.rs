@@ -20,12 +20,12 @@ const REPLAY_TAIL: Duration = Duration::secs(60);
 /// Arguments of `orrery run`.
 #[derive(clap::Args)]
 pub struct Args {
-    /// Scenario file, lesson file, Kubernetes manifests or Markdown script (.md). Optional if the --replay file includes
+    /// Scenario, scene or lesson file, Kubernetes manifests or Markdown script (.md). Optional if the --replay file includes
     /// its scenario.
     #[arg(required_unless_present = "replay")]
     file: Option<PathBuf>,
     /// Simulated time to run for, such as 90s, 5m or 1h30m [default: 5m, or 1m past the end of the
-    /// replayed log if that's later].
+    /// replayed log if that's later, or the end of a scene].
     #[arg(long, value_parser = span)]
     until: Option<Duration>,
     /// Output format of the final state.
@@ -78,8 +78,18 @@ pub fn main(args: Args) -> Result<ExitCode> {
         None => Scenario::parse(&report.scenario).context("the scenario in the log")?,
     };
 
+    // A recorded run of a scene has the scene's commands already.
+    let scene = match &file {
+        Some(start) if args.replay.is_none() => start.scene()?,
+        _ => None,
+    };
+    let log = match &scene {
+        Some(scene) => scene.log_before(scene.steps.len()),
+        None => cluster::read_log(&report.log)?,
+    };
+    let scene_end = scene.map(|scene| scene.start_of(scene.steps.len()) - Instant::START);
+
     // A bare log has nothing to compare with, and its names are taken as they are.
-    let log = cluster::read_log(&report.log)?;
     let seen = report.seen;
     let replayer = seen.map(|_| Replayer::new(&report.to_share())).unwrap_or_default();
 
@@ -94,7 +104,7 @@ pub fn main(args: Args) -> Result<ExitCode> {
 
     // The comparison replays up to the recorded moment, even if that is after `until`.
     let seen = seen.filter(|seen| seen.at <= Report::RUN_MAX);
-    let until = args.until.unwrap_or_else(|| UNTIL.max(length + REPLAY_TAIL));
+    let until = args.until.or(scene_end).unwrap_or_else(|| UNTIL.max(length + REPLAY_TAIL));
     let mut compare = |checkpoint| print_comparison(checkpoint, &report.build);
     let outcome =
         scenario::replay(&scenario, &log, replayer, until, seen, &mut compare).map_err(explain)?;

@@ -33,7 +33,20 @@ pub fn lesson_link(source: &str) -> Result<String, String> {
     Ok(Share::new(Origin::File(source.into())).to_fragment())
 }
 
-/// Draws the scene of the lecture with this number or name.
+/// Returns whether a text is meant to be a scene file.
+#[wasm_bindgen(js_name = isScene)]
+pub fn is_scene(source: &str) -> bool {
+    scenario::is_scene(source)
+}
+
+/// Returns the URL fragment of a link that plays a scene file.
+#[wasm_bindgen(js_name = sceneLink)]
+pub fn scene_link(source: &str) -> Result<String, String> {
+    let scene = scenario::Scene::parse(source).map_err(|error| error.to_string())?;
+    scene.link().ok_or_else(|| "the scene is too long for a link; publish its file instead".into())
+}
+
+/// Draws the scene of the lecture with this number or name, or the scene file with this text.
 #[wasm_bindgen(js_name = scenePicture)]
 pub fn scene_picture(scene: &str, w: f64, h: f64) -> Result<Picture, String> {
     picture::draw_scene(scene, Size { w, h })

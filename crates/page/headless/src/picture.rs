@@ -16,8 +16,14 @@ pub fn draw(fragment: String, diagram: &str, size: Size) -> Result<Picture, Stri
     Ok(picture(row.view, &board, size))
 }
 
-/// Draws the scene of the lecture with this number or name, at the end of its first step.
+/// Draws the scene with this number, name or file text, at the end of its first step.
 pub fn draw_scene(scene: &str, size: Size) -> Result<Picture, String> {
+    let mut board = Board::default();
+    if scenario::is_scene(scene) {
+        let view = session::still::scene_file(scene, &mut |it| board.apply(it))?;
+        return Ok(picture(view, &board, size));
+    }
+
     let Some(mut address) = SceneAddress::parse(&format!("{SCENE}{scene}")) else {
         let (count, names) = (SCENES.len(), SCENES.join(", "));
         return Err(format!(
@@ -31,7 +37,6 @@ pub fn draw_scene(scene: &str, size: Size) -> Result<Picture, String> {
         address.stage = usize::MAX;
     }
 
-    let mut board = Board::default();
     let view = session::still::scene(address, &mut |it| board.apply(it))?;
     Ok(picture(view, &board, size))
 }

@@ -33,8 +33,7 @@ fn main() -> Result<(), Box<dyn Error>> {
 
     let text = std::fs::read_to_string(file)?;
     let scene = scenario::Scene::parse(&text).map_err(|invalid| invalid.to_string())?;
-    session::use_scenes(vec![scene.clone()]);
-    let results = scene.verify()?.into_iter().zip(stages::play(&scene, 0));
+    let results = scene.verify()?.into_iter().zip(stages::play(&scene, protocol::FIRST_OWN_SCENE));
 
     let mut html = sheet::head();
     let mut listed = Vec::new();
@@ -42,7 +41,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     for ((address, stage), (report, (picture, errors))) in scene.stages(0).zip(results) {
         let number = format!("{}/{}", address.step + 1, address.stage + 1);
         println!("## {number} {}\n{}", stage.text(), report.transcript.trim_end());
-        for problem in report.problems.iter().chain(&errors) {
+        for problem in report.problems.iter().chain(&report.guesses).chain(&errors) {
             println!("PROBLEM in {number}: {problem}");
             problem_count += 1;
         }

@@ -219,6 +219,7 @@ impl Host {
             // Teaching.
             Command::Lesson(command) => self.control_lesson(command, wall),
             Command::Scene(command) => self.scene(command, wall),
+            Command::UseScenes(texts) => self.lecture.use_scenes(&texts, &mut self.out),
             Command::Author(command) => self.author(command, wall),
             Command::Tutorial(command) => {
                 let run = self.run.as_ref();

@@ -59,7 +59,7 @@ mod workspace;
 
 pub use crash_record::CrashRecord;
 pub use host::{Host, Next};
-pub use scene::use_scenes;
+pub use scene::{SceneCheck, check_scene};
 
 i18n::catalog!(
     "../../..",

@@ -70,7 +70,12 @@ impl Host {
     /// Returns the run that `start` describes, and the attachments that belong to its workspace.
     fn create_run(&mut self, mut start: Start) -> Result<(Run, Attachments), StartError> {
         let mut attachments = Attachments::take_from(&mut start)?;
-        let mut run = match (&start, self.expected.take()) {
+        let expected = self.expected.take();
+        if let Some(run) = self.lecture.open(&start) {
+            return Ok((run?, attachments));
+        }
+
+        let mut run = match (&start, expected) {
             (Start::Student { lesson, name }, _) => {
                 Run::for_student(self.downloads.assignment(lesson, &mut self.out), lesson, name)?
             }
@@ -162,6 +167,7 @@ pub(crate) fn needs_open_run(command: &Command) -> bool {
         Command::Boot { .. }
         | Command::Lesson(LessonCommand::Start(_) | LessonCommand::Anew)
         | Command::Scene(_)
+        | Command::UseScenes(_)
         | Command::Open(_)
         | Command::Fetched(_)
         | Command::Import { .. }

@@ -140,7 +140,7 @@ pub(crate) fn show(spec: &ViewSpec) -> Result<Subscription, String> {
 pub type StartError = String;
 
 impl Run {
-    /// Creates the run that `start` describes.
+    /// Creates the run that `start` describes. Of a scene file, this opens only the cluster.
     pub fn new(start: &Start) -> Result<Run, StartError> {
         match start {
             Start::Default | Start::Bench { .. } => Ok(Run::default_cluster()),
@@ -160,9 +160,6 @@ impl Run {
             Start::File(text) => Run::file(text),
             Start::Report(text) => Run::from_saved(text),
             Start::Share(text) if Report::is_saved(text) => Run::from_saved(text),
-            Start::Share(fragment) if fragment.starts_with(protocol::SCENE) => {
-                Run::of_scene_link(fragment)
-            }
             Start::Share(fragment) => match parse_fragment(fragment) {
                 Ok(Fragment::Nothing) => Ok(Run::default_cluster()),
                 Ok(Fragment::Lesson { address, step }) => Run::lesson(&address, step),
@@ -478,6 +475,10 @@ impl Run {
 
     /// Returns the URL fragment of a link to the start of this run.
     pub fn link_to_start(&self) -> String {
+        if let Some(player) = self.scene.as_ref().filter(|player| !player.link.is_empty()) {
+            return player.link.clone();
+        }
+
         let step =
             self.branch_state.lesson(self.cluster.now()).map(|session| session.at() as u32 + 1);
         let share = Share { step, ..Share::new(self.origin.clone()) };

@@ -1,32 +1,38 @@
-//! Plays the scenes of the built-in lectures.
+//! Plays the scenes of the built-in lectures, and the user's own.
 //!
 //! The clock stops at the end of each stage, and the next stage continues the same run. After a jump
 //! or an improvisation, a new run replays the earlier commands. So a stage starts in the same state
 //! however it's reached.
 
+mod check;
+#[cfg(test)]
+mod file_tests;
+mod library;
 mod player;
 mod preload;
 #[cfg(test)]
 mod tests;
 
-use std::cell::OnceCell;
-use std::rc::Rc;
-
+use base::Str;
 use history::BranchId;
 use i18n::t;
 use protocol::{
-    Message, SCENES, SceneAddress, SceneCommand, SceneMessage, SceneStatus, Speed, Subject,
-    Subscription, View,
+    FIRST_OWN_SCENE, Message, SCENES, SceneAddress, SceneCommand, SceneMessage, SceneStatus, Speed,
+    Start, Subject, Subscription, View,
 };
-use scenario::{Origin, Scene};
+use scenario::{Fragment, Origin, Scene};
 
 use crate::Host;
+use crate::feed::micros;
 use crate::run::{Run, StartError, show};
+pub use check::{SceneCheck, check_scene};
+use library::{Library, SceneFile};
 pub(crate) use player::{COMMAND_ID_MIN, ScenePlayer};
 
 /// What the host keeps of the lecture from one step to the next.
 #[derive(Default)]
 pub(crate) struct Lecture {
+    pub(crate) library: Library,
     /// The run of the next scene.
     preloaded: Option<Run>,
     is_outline_sent: bool,
@@ -34,45 +40,23 @@ pub(crate) struct Lecture {
     sent_status: SceneStatus,
 }
 
-thread_local! {
-    static LOADED: OnceCell<Rc<[Scene]>> = const { OnceCell::new() };
-}
-
-/// Makes this thread play these scenes in place of the built-in ones, to try out a scene file.
-/// Returns false if it has already loaded any.
-pub fn use_scenes(scenes: Vec<Scene>) -> bool {
-    LOADED.with(|loaded| loaded.set(scenes.into()).is_ok())
-}
-
-/// Returns the scenes, which are downloaded and parsed on first use.
-fn scenes() -> Result<Rc<[Scene]>, StartError> {
-    LOADED.with(|loaded| {
-        if let Some(scenes) = loaded.get() {
-            return Ok(scenes.clone());
-        }
-        let scenes = Scene::lecture().ok_or(t!("open-lecture-download"))?;
-        Ok(loaded.get_or_init(|| scenes.into()).clone())
-    })
-}
-
-/// Returns the text of the scenes, or `None` if they can't be downloaded.
+/// Returns the text of the built-in scenes, or `None` if they can't be downloaded.
 pub(crate) fn outlines() -> Option<Vec<protocol::SceneOutline>> {
-    Some(scenes().ok()?.iter().map(|scene| scene.outline.clone()).collect())
+    Library::default().outlines().ok()
+}
+
+/// Returns the file in a link to the start of a run.
+fn linked_file(fragment: &str) -> Option<Str> {
+    let Ok(Fragment::Share(share)) = scenario::parse_fragment(fragment) else { return None };
+    match &share.origin {
+        Origin::File(text) if share.log.is_empty() && share.moment.is_none() => Some(text.clone()),
+        _ => None,
+    }
 }
 
 impl Run {
-    /// Creates the run for a URL fragment that starts with [`protocol::SCENE`].
-    pub(crate) fn of_scene_link(fragment: &str) -> Result<Run, StartError> {
-        let address = SceneAddress::parse(fragment);
-        Run::of_scene(address.ok_or_else(|| t!("open-unknown-scene", count = SCENES.len()))?)
-    }
-
-    /// Creates a run that opens at the start of a stage.
-    fn of_scene(address: SceneAddress) -> Result<Run, StartError> {
-        let scenes = scenes()?;
-        let scene = scenes.get(address.scene);
-        let scene = scene.ok_or_else(|| t!("open-unknown-scene", count = scenes.len()))?;
-
+    /// Creates a run that opens at the start of a stage, whose times must be known.
+    fn of_scene(scene: &Scene, address: SceneAddress) -> Result<Run, StartError> {
         let (address, index) = scene.locate(address);
 
         let mut run = Run::of(&scene.scenario, Origin::File(scene.scenario_text.clone()))?;
@@ -110,6 +94,14 @@ impl Run {
     }
 }
 
+/// Returns the times of a stage of the user's. The built-in files state all of theirs.
+fn times_of(player: &ScenePlayer) -> Option<Message> {
+    let address = player.address;
+    let times =
+        SceneMessage::Timed { address, start: micros(player.start), end: micros(player.end) };
+    (address.scene >= FIRST_OWN_SCENE).then_some(Message::Scene(times))
+}
+
 /// Subscribes to a stage's diagram before the page does, so that the first frame includes it.
 fn show_diagram(run: &Run, views: &mut Vec<Subscription>) {
     if views.is_empty() {
@@ -123,6 +115,53 @@ fn show_diagram(run: &Run, views: &mut Vec<Subscription>) {
 }
 
 impl Lecture {
+    /// Creates the run for a scene's address, file or link. Returns `None` for anything else.
+    pub(crate) fn open(&mut self, start: &Start) -> Option<Result<Run, StartError>> {
+        let text = match start {
+            Start::Share(fragment) if fragment.starts_with(protocol::SCENE) => {
+                return Some(self.open_address(fragment));
+            }
+            Start::Share(fragment) => linked_file(fragment)?,
+            Start::File(text) => text.as_str().into(),
+            _ => return None,
+        };
+        scenario::is_scene(&text).then(|| self.open_file(&text, SceneAddress::default()))
+    }
+
+    /// Creates the run for a URL fragment that starts with [`protocol::SCENE`].
+    fn open_address(&mut self, fragment: &str) -> Result<Run, StartError> {
+        let address = SceneAddress::parse(fragment);
+        self.run_at(address.ok_or_else(|| t!("open-unknown-scene", count = SCENES.len()))?)
+    }
+
+    /// Creates the run for a stage of a file, which replaces the user's scenes if it opens.
+    #[inline(never)]
+    pub(crate) fn open_file(
+        &mut self,
+        text: &str,
+        address: SceneAddress,
+    ) -> Result<Run, StartError> {
+        let address = SceneAddress { scene: FIRST_OWN_SCENE, ..address };
+        let mut file = SceneFile::parse(text);
+        let run = Run::of_scene(file.scene_at(address)?, address)?;
+
+        self.library.own = vec![file];
+        self.is_outline_sent = false;
+        Ok(run)
+    }
+
+    /// Replaces the user's scenes, and sends the text of all.
+    #[inline(never)]
+    pub(crate) fn use_scenes(&mut self, texts: &[String], out: &mut Vec<Message>) {
+        self.library.set_own(texts);
+        self.is_outline_sent = false;
+        self.send_outline(out);
+    }
+
+    fn run_at(&mut self, address: SceneAddress) -> Result<Run, StartError> {
+        Run::of_scene(self.library.scene_at(address)?, address)
+    }
+
     /// Updates the lecture's state for a run that is about to replace the current one. `views` are
     /// the page's subscriptions.
     pub(crate) fn enter(
@@ -132,25 +171,34 @@ impl Lecture {
         out: &mut Vec<Message>,
     ) {
         self.sent_status = SceneStatus::default();
-        if run.scene.is_none() {
+        let Some(player) = &run.scene else {
             self.preloaded = None;
             return;
-        }
+        };
 
         if !self.is_outline_sent {
             self.send_outline(out);
         }
+        out.extend(times_of(player));
 
         show_diagram(run, views);
     }
 
     fn send_outline(&mut self, out: &mut Vec<Message>) {
-        let Some(outline) = outlines() else {
-            return out.push(Message::Notice { text: t!("open-lecture-download").into() });
+        let outline = match self.library.outlines() {
+            Ok(outline) => outline,
+            Err(text) => return out.push(Message::Notice { text }),
         };
 
         out.push(Message::Scene(SceneMessage::Outline(outline)));
         self.is_outline_sent = true;
+    }
+
+    fn send_file(&mut self, scene: usize, out: &mut Vec<Message>) {
+        out.push(match self.library.text(scene) {
+            Ok(text) => Message::Scene(SceneMessage::File { scene, text: text.to_string() }),
+            Err(text) => Message::Notice { text },
+        });
     }
 
     /// Returns the state of the open stage, if it has changed.
@@ -166,6 +214,7 @@ impl Host {
     pub(crate) fn scene(&mut self, command: SceneCommand, wall: f64) {
         let address = match command {
             SceneCommand::Outline => return self.lecture.send_outline(&mut self.out),
+            SceneCommand::File(scene) => return self.lecture.send_file(scene, &mut self.out),
             SceneCommand::Play(address) | SceneCommand::Restore(address) => address,
         };
 
@@ -174,7 +223,7 @@ impl Host {
         }
 
         let preloaded = self.lecture.take_preloaded(address);
-        let mut run = match preloaded.map_or_else(|| Run::of_scene(address), Ok) {
+        let mut run = match preloaded.map_or_else(|| self.lecture.run_at(address), Ok) {
             Ok(run) => run,
             Err(reason) => return self.out.push(Message::Refused { reason }),
         };
@@ -186,8 +235,7 @@ impl Host {
 
     /// Goes to a stage within the current run. Returns `None` if that needs a new run.
     fn continue_scene(&mut self, to: SceneAddress, command: SceneCommand, wall: f64) -> Option<()> {
-        let scenes = scenes().ok()?;
-        let scene = scenes.get(to.scene)?;
+        let scene = self.lecture.library.scene_at(to).ok()?;
         let (address, index) = scene.locate(to);
         let show = scene.view_of(index).map(show).transpose().ok()?;
 
@@ -200,10 +248,13 @@ impl Host {
             SceneCommand::Restore(_) => player.can_return_to(scene, index),
             _ => index == player.index + 1,
         };
-        if !is_reachable {
+        // Another file may have taken the index of the one that this run plays.
+        if !is_reachable || player.file != scene.text {
             return None;
         }
         player.go_to(scene, address, now);
+        let start = player.start;
+        self.out.extend(times_of(player));
 
         run.show = show.clone();
         show_diagram(run, &mut self.views);
@@ -213,7 +264,7 @@ impl Host {
         self.release_decision();
 
         // After an early press, the rest of the previous stage passes at once.
-        let speed = if now < scene.start_of(index) { Speed::Max } else { Speed::Times(1.0) };
+        let speed = if now < start { Speed::Max } else { Speed::Times(1.0) };
         self.state.playback.set_speed(speed, wall, now);
         self.state.playback.play(true, wall, now);
         self.perform_cues(wall);

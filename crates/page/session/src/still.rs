@@ -1,7 +1,8 @@
 //! Runs a session without a page, to take a still image of one of its diagrams.
 
 use protocol::{
-    Command, Message, SceneAddress, SceneCommand, Start, Subscription, View, ViewFrame,
+    Command, FIRST_OWN_SCENE, Message, SceneAddress, SceneCommand, Start, Subscription, View,
+    ViewFrame,
 };
 
 use crate::{Host, Next};
@@ -18,22 +19,32 @@ pub fn play(
     seconds: f64,
     apply: &mut dyn FnMut(&ViewFrame),
 ) -> Result<View, String> {
-    record(Command::Boot { start }, view, seconds, apply)
+    record(vec![Command::Boot { start }], view, seconds, apply)
 }
 
 /// Like [`play`], for the end of a scene's step and that step's diagram.
 pub fn scene(address: SceneAddress, apply: &mut dyn FnMut(&ViewFrame)) -> Result<View, String> {
-    record(Command::Scene(SceneCommand::Restore(address)), None, SCENE_SECONDS, apply)
+    record(vec![Command::Scene(SceneCommand::Restore(address))], None, SCENE_SECONDS, apply)
+}
+
+/// Like [`scene`], for the end of the first step of a scene file.
+pub fn scene_file(text: &str, apply: &mut dyn FnMut(&ViewFrame)) -> Result<View, String> {
+    let address = SceneAddress { scene: FIRST_OWN_SCENE, step: 0, stage: usize::MAX };
+    let open =
+        vec![Command::UseScenes(vec![text.into()]), Command::Scene(SceneCommand::Restore(address))];
+    record(open, None, SCENE_SECONDS, apply)
 }
 
 fn record(
-    open: Command,
+    open: Vec<Command>,
     view: Option<View>,
     seconds: f64,
     apply: &mut dyn FnMut(&ViewFrame),
 ) -> Result<View, String> {
     let mut host = Host::default();
-    host.handle(open, &|| 0.0, &|| 0.0);
+    for command in open {
+        host.handle(command, &|| 0.0, &|| 0.0);
+    }
 
     let mut shown = Subscription::new(view.unwrap_or(View::Cluster), None);
     for message in host.take() {

@@ -11,6 +11,7 @@ use protocol::{Key, Mention, Message, Reads, TerminalCommand, TerminalMessage};
 
 use crate::host::CommandContext;
 use crate::run::OutputTarget;
+use crate::scene::COMMAND_ID_MIN;
 use crate::values;
 
 /// The command that crashes the simulator on purpose, to test crash reporting.
@@ -75,17 +76,7 @@ impl CommandContext<'_> {
             (Some(input), TerminalCommand::Run { id, line }) => {
                 let notices = self.workspace.hand_over(&line, self.run);
                 self.out.extend(notices.into_iter().map(|text| Message::Notice { text }));
-
-                let session = self.run.cluster.sessions();
-                self.run.running_commands.insert(session, OutputTarget::Line(id));
-                self.run.decisions.skip_earlier(&self.run.cluster);
-                self.change(input, Some(id));
-                // A scene's step has a subject of its own.
-                if id < crate::scene::COMMAND_ID_MIN {
-                    self.expect_subject(session);
-                }
-                self.printed();
-                self.send_prompt();
+                self.start_line(id, input);
             }
             (_, TerminalCommand::Interrupt { id }) => {
                 self.send_to_session(id, |_, session| Input::Interrupt(session))
@@ -107,6 +98,20 @@ impl CommandContext<'_> {
             }
             _ => {}
         }
+    }
+
+    /// Starts a command line, whose output goes to the terminal command `id`.
+    pub(crate) fn start_line(&mut self, id: u32, input: Input) {
+        let session = self.run.cluster.sessions();
+        self.run.running_commands.insert(session, OutputTarget::Line(id));
+        self.run.decisions.skip_earlier(&self.run.cluster);
+        self.change(input, Some(id));
+        // A scene's step has a subject of its own.
+        if id < COMMAND_ID_MIN {
+            self.expect_subject(session);
+        }
+        self.printed();
+        self.send_prompt();
     }
 
     /// Sends an input to the shell session of terminal command `id`.
@@ -135,7 +140,9 @@ impl CommandContext<'_> {
     pub(crate) fn send_edits(&mut self) {
         for request in self.run.cluster.take_edits() {
             let EditRequest { session, waits, .. } = request;
-            let Some(&OutputTarget::Line(id)) = self.run.running_commands.get(&session) else {
+            let Some(&OutputTarget::Line(id @ ..COMMAND_ID_MIN)) =
+                self.run.running_commands.get(&session)
+            else {
                 continue;
             };
             // A copy of the past is discarded, so its commands can't wait.

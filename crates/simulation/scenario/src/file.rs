@@ -17,13 +17,14 @@ use network::outside::Host;
 
 use crate::check::Check;
 use crate::read::{Fields, Invalid, Problem, Reader};
+use crate::scene::{self, Section};
 
 pub(crate) use checks::check;
 pub use course::parse_course;
 pub use environment::{Image, ViewSpec};
 pub use lesson::AcceptedChange;
-pub(crate) use lesson::step_view;
 pub use lesson::{Failed, Feedback, Hint, Predict, PredictionAnswer, Quiz, Step, WrongSolution};
+pub(crate) use lesson::{solution_actions, step_view};
 pub use spec::{Addon, ClusterSpec};
 pub(crate) use spec::{PROXY_DELAY_MAX, REPLICAS_MAX, bare_text, groups_of};
 pub use starter_files::{STARTER_BYTES_MAX, STARTER_FILES_MAX, is_relative_path};
@@ -95,7 +96,8 @@ const OPENS: Duration = Duration::secs(20);
 const OPENS_MAX: Duration = Duration::secs(3_600);
 
 impl Scenario {
-    /// Parses a file. The error lists every problem with its position.
+    /// Parses a file. The error lists every problem with its position. A `scene` section must be
+    /// valid, but only [`Scene::parse`](crate::Scene::parse) returns it.
     pub fn parse(text: &str) -> Result<Scenario, Invalid> {
         Scenario::read(text, None)
     }
@@ -106,27 +108,25 @@ impl Scenario {
     }
 
     fn read(text: &str, number: Option<u64>) -> Result<Scenario, Invalid> {
-        let mut document = single(text, "a scenario file")?;
+        let document = single(text, "a scenario file")?;
+        Ok(Scenario::read_document(text, document, number)?.0)
+    }
+
+    /// Reads the document of the file `text`, and its `scene` section if it has one.
+    pub(crate) fn read_document(
+        text: &str,
+        mut document: Document,
+        number: Option<u64>,
+    ) -> Result<(Scenario, Option<Section>), Invalid> {
+        if document.value.get(scene::SECTION).is_some() {
+            scene::check_size(text)?;
+        }
+
         let variant = Variant::draw(&document.value, number);
         variant.fill(&mut document.value);
         let reader = Reader::new(&document);
-        let scenario = scenario(reader.root(), &document, variant);
-        reader.finish(scenario).map_err(|invalid| paste::explain(text, invalid))
-    }
-
-    /// Parses a file that has one more top-level section, which `read_section` reads.
-    pub(crate) fn parse_with<T>(
-        text: &str,
-        section: &'static str,
-        read_section: fn(Fields<'_>) -> Option<T>,
-    ) -> Result<(Scenario, T), Invalid> {
-        let document = single(text, "a scenario file")?;
-        let reader = Reader::new(&document);
-        let root = reader.root();
-
-        let extra = root.required_object(section).and_then(read_section);
-        let scenario = scenario(root, &document, Variant::default());
-        reader.finish(scenario.zip(extra))
+        let contents = scenario(reader.root(), &document, variant);
+        reader.finish(contents).map_err(|invalid| paste::explain(text, invalid))
     }
 
     /// Creates a scenario with only a cluster, a seed and manifests.
@@ -158,7 +158,7 @@ impl Scenario {
 }
 
 /// Parses YAML that must be a single mapping. `what` names the file type in errors.
-fn single(text: &str, what: &str) -> Result<Document, Invalid> {
+pub(crate) fn single(text: &str, what: &str) -> Result<Document, Invalid> {
     let invalid = |position, message: String| Invalid(vec![Problem { position, message }]);
     let mut documents =
         manifest::parse(text).map_err(|e| Invalid(vec![paste::syntax_error(text, &e)]))?;
@@ -171,7 +171,11 @@ fn single(text: &str, what: &str) -> Result<Document, Invalid> {
     }
 }
 
-fn scenario(root: Fields<'_>, document: &Document, variant: Variant) -> Option<Scenario> {
+fn scenario(
+    root: Fields<'_>,
+    document: &Document,
+    variant: Variant,
+) -> Option<(Scenario, Option<Section>)> {
     root.required_word("apiVersion", &[("orrery.dev/v1", ())]);
     let kind = root.required_word("kind", KINDS);
     let metadata = root.required_object("metadata");
@@ -205,7 +209,12 @@ fn scenario(root: Fields<'_>, document: &Document, variant: Variant) -> Option<S
     let images = environment::images(&root);
     let outside = root.objects("outside").into_iter().filter_map(environment::host).collect();
     let timeline = root.objects("timeline").into_iter().filter_map(timeline::event).collect();
-    let view = root.object("view").and_then(environment::view);
+    // A scenario opens without an unknown diagram, but a scene's sentences need theirs.
+    let view = if root.has(scene::SECTION) {
+        step_view(&root)
+    } else {
+        root.object("view").and_then(environment::view)
+    };
 
     let next = root.text("next").unwrap_or_default();
     let checks = root.objects("checks").into_iter().filter_map(checks::check).collect();
@@ -217,10 +226,15 @@ fn scenario(root: Fields<'_>, document: &Document, variant: Variant) -> Option<S
     if handles.is_some() && kind == Some(Kind::Scenario) {
         root.report_error("handles", "only a Lesson can set \"handles\"");
     }
+
+    let section = root.object(scene::SECTION).map(Section::read);
+    if section.is_some() && kind == Some(Kind::Lesson) {
+        root.report_error("kind", "a Lesson can't have a scene; set \"kind: Scenario\"");
+    }
     root.finish();
 
     let Head { name, title, minutes, concepts } = head??;
-    Some(Scenario {
+    let scenario = Scenario {
         kind: kind?,
         name,
         title,
@@ -242,7 +256,8 @@ fn scenario(root: Fields<'_>, document: &Document, variant: Variant) -> Option<S
         symptom,
         glossary,
         handles,
-    })
+    };
+    Some((scenario, section))
 }
 
 /// Reports a syntax error in the embedded manifests, with its line number in the outer file.

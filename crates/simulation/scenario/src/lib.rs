@@ -66,7 +66,10 @@ pub use outcome::{Checkpoint, HistoryRecorder, Outcome, assumptions, is_high_chu
 pub use read::{Invalid, Problem};
 pub use replayer::{Difference, Replayer, Verification};
 pub use report::{Report, ReportError, Seen};
-pub use scene::{Scene, SceneStep, Skip, StepFuture, StepFutures, StepReport, without_change};
+pub use scene::{
+    Interrupt, Scene, SceneStep, SceneTimer, Skip, StepFuture, StepFutures, StepReport, Timing,
+    is_scene, without_change,
+};
 pub use script::{Script, ScriptError, ScriptOutput};
 pub use session::{
     LessonProgress, LessonSession, ReplacedCommand, Session, SkipRecord, object_named_by,

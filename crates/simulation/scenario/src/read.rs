@@ -121,6 +121,11 @@ impl<'r> Fields<'r> {
         self.reader.report_error(&self.below(key), message.into());
     }
 
+    /// Returns whether further errors would only be counted.
+    pub fn has_too_many_errors(&self) -> bool {
+        self.reader.0.omitted.get() > 0
+    }
+
     /// Returns the whole document, for fields that depend on another section.
     pub fn file(&self) -> &'r Json {
         &self.reader.0.document.value
@@ -143,6 +148,11 @@ impl<'r> Fields<'r> {
     /// Returns whether the field is set and not `null`.
     pub fn has(&self, key: &str) -> bool {
         self.value.get(key).is_some_and(|value| !value.is_null())
+    }
+
+    /// Returns whether the field is a list.
+    pub fn has_list(&self, key: &str) -> bool {
+        self.value.get(key).is_some_and(|value| value.as_array().is_some())
     }
 
     /// Returns the spelling of a renamed field that this object uses: `old` if only that is set, otherwise `key`.

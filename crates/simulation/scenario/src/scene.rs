@@ -1,32 +1,44 @@
-//! The scenes of the built-in lectures, which are the files in `content/lecture/`.
+//! Scene files: the user's own, and those of the built-in lectures in `content/lecture/`.
 //!
-//! A scene is a scenario file with a `scene` section. Each of its stages has a timeline and a fixed
-//! duration, so a stage always starts at the same time and in the same state.
+//! A scene is a scenario file with a `scene` section. Each of its stages has a timeline and a
+//! duration, so a stage always starts at the same time and in the same state. [`SceneTimer`]
+//! measures the times that the file leaves out.
 
+mod commands;
 mod excerpt;
 mod futures;
+mod section;
 mod stage;
+#[cfg(test)]
+mod tests;
+mod timing;
 mod verify;
 
+use api::Json;
 use base::{Duration, Instant, Str};
-use cluster::Entry;
-use protocol::{SceneAddress, SceneOutline, StageOutline, StepOutline};
+use cluster::{Command, Entry};
+use protocol::{SceneAddress, SceneOutline, StageOutline};
 
 use crate::check::Check;
 use crate::file::{self, Event, Scenario, ViewSpec};
-use crate::read::{Fields, Invalid};
+use crate::read::{Invalid, Problem};
+use crate::{Origin, Share};
 pub use futures::{StepFuture, StepFutures, without_change};
+pub(crate) use section::Section;
+pub use timing::SceneTimer;
 pub use verify::StepReport;
 
 /// The name of the section that a scene adds to a scenario file.
-const SECTION: &str = "scene";
+pub(crate) const SECTION: &str = "scene";
 
 /// A prepared cluster, and the steps that show one idea on it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scene {
     /// The cluster.
     pub scenario: Scenario,
-    /// The file without its `scene` section, which is what a share link stores.
+    /// The whole file, with Unix line endings.
+    pub text: Str,
+    /// The file without its `scene` section, which is what a link to a moment stores.
     pub scenario_text: Str,
     /// The text for the lecturer and the audience.
     pub outline: SceneOutline,
@@ -41,6 +53,10 @@ pub struct SceneStep {
     pub view: Option<ViewSpec>,
     /// The commands and faults, in order.
     pub timeline: Vec<Event>,
+    /// Which of the times still have to be measured.
+    pub timing: Timing,
+    /// The commands that have to be interrupted, in order.
+    pub interrupts: Vec<Interrupt>,
     /// The waits that the clock runs through quickly, in order.
     pub skips: Vec<Skip>,
     /// The time until the step's sentence is true, and the next step starts.
@@ -57,6 +73,31 @@ pub struct SceneStep {
     pub checks: Vec<Check>,
 }
 
+/// Which of a step's times are known.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Timing {
+    /// All of them.
+    Fixed,
+    /// Those of the actions. The step ends when the cluster has settled.
+    OpenEnded,
+    /// None. Each action starts when the cluster has settled after the previous one.
+    Sequence {
+        /// The time from the last action to the end, in place of the wait for the cluster.
+        last: Option<Duration>,
+    },
+}
+
+/// Ctrl-C for a step's latest command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Interrupt {
+    /// The time.
+    pub at: Duration,
+    /// The command's shell session, in a run without other input.
+    pub session: usize,
+    /// Whether the command isn't meant to end by itself, like a watch.
+    pub is_expected: bool,
+}
+
 /// A wait within a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Skip {
@@ -67,6 +108,17 @@ pub struct Skip {
 }
 
 impl Scene {
+    /// The size of the largest file.
+    pub const BYTES_MAX: usize = 512 << 10;
+    /// The most stages in all steps together.
+    pub const STAGES_MAX: usize = 1_000;
+    /// The most commands and faults in one stage.
+    pub const ACTIONS_MAX: usize = 50;
+    /// The longest sentence, not counting the parts that it names.
+    pub const TEXT_CHARS_MAX: usize = 500;
+    /// The longest `duration`, and the latest `at`.
+    pub const DURATION_MAX: Duration = Duration::secs(3_600);
+
     /// Loads the scenes of the lecture, in the order of [`protocol::SCENES`]. Returns `None` if they
     /// can't be downloaded.
     pub fn lecture() -> Option<Vec<Scene>> {
@@ -76,21 +128,35 @@ impl Scene {
 
     /// Parses a file. The error lists every problem with its position.
     pub fn parse(text: &str) -> Result<Scene, Invalid> {
-        let (scenario, (outline, steps)) = Scenario::parse_with(text, SECTION, read_section)?;
+        check_size(text)?;
+        let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+        let document = file::single(&text, "a scene file")?;
+        let scenario_text = without_section(&text, &document.value).into();
+
+        let (scenario, section) = Scenario::read_document(&text, document, None)?;
+        let Section { outline, steps } =
+            section.ok_or_else(|| invalid(format!("{SECTION:?} is missing")))?;
 
         let title = scenario.title.to_string();
         let outline = SceneOutline { title, minutes: scenario.minutes, ..outline };
-        let scenario_text = lessons::without_field(text, SECTION).into();
-        let mut scene = Scene { scenario, scenario_text, outline, steps };
+        let mut scene = Scene { scenario, text: text.into(), scenario_text, outline, steps };
+        scene.update_outline_times();
+        Ok(scene)
+    }
 
-        let mut time = scene.scenario.opens.as_micros().unsigned_abs();
-        let stages = scene.outline.steps.iter_mut().flat_map(|step| &mut step.stages);
-        for (stage, step) in stages.zip(&scene.steps) {
+    fn update_outline_times(&mut self) {
+        let mut time = self.scenario.opens.as_micros().unsigned_abs();
+        let stages = self.outline.steps.iter_mut().flat_map(|step| &mut step.stages);
+        for (stage, step) in stages.zip(&self.steps) {
             stage.start = time;
             time += step.duration.as_micros().unsigned_abs();
             stage.end = time;
         }
-        Ok(scene)
+    }
+
+    /// Returns the URL fragment of a link that plays the scene, or `None` if it would be too long.
+    pub fn link(&self) -> Option<String> {
+        Share::new(Origin::File(self.text.clone())).to_link()
     }
 
     /// Returns the address and the text of each of [`Scene::steps`], if this is the scene with the
@@ -113,7 +179,8 @@ impl Scene {
         (SceneAddress { step, stage, ..address }, earlier + stage)
     }
 
-    /// Returns the time at which the step with this index starts, and the previous one ends.
+    /// Returns the time at which the step with this index starts, and the previous one ends. The
+    /// earlier steps must have been [measured](SceneTimer).
     pub fn start_of(&self, step: usize) -> Instant {
         let opening = Instant::START + self.scenario.opens;
         self.steps.iter().take(step).fold(opening, |start, earlier| start + earlier.duration)
@@ -124,12 +191,22 @@ impl Scene {
         (0..step).flat_map(|earlier| self.log_of(earlier)).collect()
     }
 
-    fn log_of(&self, step: usize) -> impl Iterator<Item = Entry> {
-        let start = self.start_of(step);
-        let events = self.steps[step].timeline.iter();
-        events.filter_map(move |event| {
-            Some(Entry { at: start + event.at, command: event.what.command()? })
-        })
+    fn log_of(&self, index: usize) -> Vec<Entry> {
+        let start = self.start_of(index);
+        let step = &self.steps[index];
+
+        let mut log = Vec::new();
+        for event in &step.timeline {
+            log.extend(event.what.command().map(|command| Entry { at: start + event.at, command }));
+        }
+        for interrupt in &step.interrupts {
+            log.push(Entry {
+                at: start + interrupt.at,
+                command: Command::Interrupt(interrupt.session),
+            });
+        }
+        base::sort::by_key(&mut log, |entry| entry.at);
+        log
     }
 
     /// Returns the diagram of the step with this index.
@@ -138,101 +215,40 @@ impl Scene {
     }
 }
 
-fn read_section(fields: Fields<'_>) -> Option<(SceneOutline, Vec<SceneStep>)> {
-    // The reader refuses a file once an error has been reported, so the default is never used.
-    let text = |key| fields.required_text(key).map(|it| it.trim().to_owned()).unwrap_or_default();
-    let mut outline = SceneOutline {
-        group: text("group"),
-        notes: text("notes"),
-        question: text("question"),
-        answer: text("answer"),
-        choices: stage::read_choices(&fields),
-        docs: text("docs"),
-        ..SceneOutline::default()
-    };
-
-    let mut steps = Vec::new();
-    let all = fields.objects("steps").into_iter();
-    outline.steps = all.filter_map(|step| read_step(step, &outline, &mut steps)).collect();
-    if steps.is_empty() {
-        fields.report_error("steps", "a scene needs at least one step");
-    }
-    fields.finish();
-    Some((outline, steps))
-}
-
-/// Reads a step, and adds its stages to `played`.
-fn read_step(
-    fields: Fields<'_>,
-    scene: &SceneOutline,
-    played: &mut Vec<SceneStep>,
-) -> Option<StepOutline> {
-    let name = fields.required_text("name");
-    let is_failure = fields.flag("failure");
-    let own_stages = fields.objects("stages");
-
-    let mut stages = Vec::new();
-    let text = if own_stages.is_empty() {
-        played.push(read_actions(&fields, None, is_failure));
-        stages.push(stage::read(&fields, scene, &[]));
-        Some(stages[0].text())
-    } else {
-        let (view, hidden) = (file::step_view(&fields), stage::read_parts(&fields, "hide"));
-        for fields in own_stages {
-            played.push(read_actions(&fields, view.as_ref(), is_failure));
-            stages.push(stage::read(&fields, scene, &hidden));
-            fields.finish();
-        }
-        fields.required_text("text").map(|text| text.trim().into())
-    };
-    fields.finish();
-
-    Some(StepOutline { name: name?.to_string(), text: text?, is_failure, stages })
-}
-
-fn read_actions(fields: &Fields<'_>, view: Option<&ViewSpec>, is_failure: bool) -> SceneStep {
-    let step = SceneStep {
-        view: file::step_view(fields).or_else(|| view.cloned()),
-        timeline: fields.objects("timeline").into_iter().filter_map(file::event).collect(),
-        skips: fields.objects("skip").into_iter().filter_map(read_skip).collect(),
-        duration: fields.span("duration").unwrap_or_default(),
-        follows: fields.flag("follow"),
-        pauses: fields.flag("pause"),
-        may_fail: fields.flag("fails") || is_failure,
-        futures: fields.object("futures").and_then(futures::read),
-        checks: fields.objects("checks").into_iter().filter_map(file::check).collect(),
-    };
-    check_times(fields, &step);
-    step
-}
-
-fn read_skip(fields: Fields<'_>) -> Option<Skip> {
-    let from = fields.required_span("from");
-    let to = fields.required_span("to");
-    fields.finish();
-    Some(Skip { from: from?, to: to? })
-}
-
-fn check_times(fields: &Fields<'_>, step: &SceneStep) {
-    let is_inside = step.timeline.iter().all(|event| event.at < step.duration);
-    if !is_inside || !step.timeline.is_sorted_by_key(|event| event.at) {
-        fields.report_error("timeline", "the actions must be in order, and within \"duration\"");
+/// Returns whether `text` is meant to be a scene file. It may still be invalid.
+pub fn is_scene(text: &str) -> bool {
+    if !text.contains(SECTION) || !crate::is_scenario(text) {
+        return false;
     }
 
-    let edges = step.skips.iter().flat_map(|skip| [skip.from, skip.to]);
-    if !edges.chain([step.duration]).is_sorted() {
-        fields.report_error("skip", "the waits must be in order, and within the step");
+    match manifest::parse(text) {
+        Ok(documents) => documents.iter().any(|document| document.value.get(SECTION).is_some()),
+        Err(_) => text.lines().any(|line| line.starts_with("scene:")),
     }
+}
 
-    // The counts of two futures hold only at the step's end, and Follow shows one cluster.
-    if step.futures.is_some() && (step.timeline.is_empty() || !step.pauses || step.follows) {
-        let message =
-            "a step with \"futures\" needs an action and \"pause: true\", and no \"follow\"";
-        fields.report_error("futures", message);
+/// Refuses a file that is too large for a scene.
+pub(crate) fn check_size(text: &str) -> Result<(), Invalid> {
+    if text.len() <= Scene::BYTES_MAX {
+        return Ok(());
     }
+    let most = Scene::BYTES_MAX >> 10;
+    Err(invalid(format!("a scene file can have at most {most} KiB; split it into several scenes")))
+}
 
-    // Follow moves the clock on, so a later action would run late.
-    if step.follows && step.timeline.len() != 1 {
-        fields.report_error("follow", "a step with \"follow: true\" needs exactly one action");
+fn invalid(message: String) -> Invalid {
+    Invalid(vec![Problem { position: None, message }])
+}
+
+/// Returns a file without its `scene` section. `root` is its parsed document.
+fn without_section(text: &str, root: &Json) -> String {
+    let others = root.fields().iter().filter(|(name, _)| name.as_str() != SECTION);
+    let expected = Json::Object(others.cloned().collect());
+
+    // Removing lines keeps the comments, but fails for flow style, quoted keys and some aliases.
+    let shortened = lessons::without_field(text, SECTION);
+    match manifest::parse(&shortened).as_deref() {
+        Ok([document]) if document.value == expected => shortened,
+        _ => manifest::to_yaml(&expected),
     }
 }

@@ -69,7 +69,7 @@ const LAYERS: &[(&str, u8)] = &[
     ("worker", 10),
     ("headless", 10),
     ("selftest", 10),
-    ("orrery", 9),
+    ("orrery", 10),
     ("web", 9),
     ("xtask", 9),
     ("fuzz", 9),
@@ -84,6 +84,7 @@ const WITHIN_LAYER: &[(&str, &str)] = &[
     ("runtime", "software"),
     ("runtime", "nodejs"),
     ("terminal", "docker"),
+    ("scenario", "diagnosis"),
 ];
 
 /// The crates that `web` may depend on. None contains Kubernetes logic.

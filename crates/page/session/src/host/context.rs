@@ -87,7 +87,9 @@ impl CommandContext<'_> {
                 Some(OutputTarget::Line(id)) => {
                     let id = *id;
                     self.out.push(terminal::printed(&self.run.cluster, id, &output));
-                    self.out.extend(terminal::paged(&output));
+                    if id < crate::scene::COMMAND_ID_MIN {
+                        self.out.extend(terminal::paged(&output));
+                    }
                     output.asked.into_iter().for_each(|asked| self.asked(id, *asked));
                     self.link_decisions(id);
                 }

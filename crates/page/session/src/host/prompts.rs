@@ -5,6 +5,7 @@ use protocol::{Completion, Message, TerminalMessage};
 
 use super::CommandContext;
 use crate::run::{OutputTarget, Run};
+use crate::scene::COMMAND_ID_MIN;
 
 impl CommandContext<'_> {
     /// Sends the tab completions for a line of a running command's shell.
@@ -55,8 +56,9 @@ impl Run {
         }
 
         self.running_commands.iter().find_map(|(session, target)| {
-            let OutputTarget::Line(id) = target else { return None };
-            Some((*id, self.cluster.presence_report(*session)?))
+            // A scene's commands run as they do in a replay, without a user.
+            let OutputTarget::Line(id @ ..COMMAND_ID_MIN) = *target else { return None };
+            Some((id, self.cluster.presence_report(*session)?))
         })
     }
 

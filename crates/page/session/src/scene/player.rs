@@ -2,10 +2,10 @@
 
 use std::collections::VecDeque;
 
-use base::{Duration, Instant};
+use base::{Duration, Instant, Str};
+use cluster::Command as Input;
 use protocol::{
-    FollowCommand, Message, SceneAddress, SceneMessage, SceneStatus, Speed, TerminalCommand,
-    TerminalMessage,
+    FollowCommand, Message, SceneAddress, SceneMessage, SceneStatus, Speed, TerminalMessage,
 };
 use scenario::{Scene, StepFutures, TimelineEvent};
 
@@ -23,6 +23,14 @@ pub(crate) struct ScenePlayer {
     pub(super) address: SceneAddress,
     /// The stage's index in [`Scene::steps`].
     pub(super) index: usize,
+    /// The scene's file.
+    pub(super) file: Str,
+    /// See [`protocol::SceneOutline::link`].
+    pub(crate) link: String,
+    /// The shell session of the scene's latest command.
+    session: usize,
+    /// The time at which the stage starts.
+    pub(super) start: Instant,
     /// The time at which the stage ends.
     pub(super) end: Instant,
     /// Whether its sentence is only true at that time.
@@ -38,6 +46,8 @@ pub(crate) struct ScenePlayer {
 enum Cue {
     /// Runs a command or injects a fault.
     Perform(TimelineEvent),
+    /// Interrupts the latest command.
+    Interrupt,
     /// Opens two futures.
     Fork(Box<StepFutures>),
     /// Makes the last action the change between them.
@@ -60,6 +70,10 @@ impl ScenePlayer {
         let mut player = ScenePlayer {
             address,
             index,
+            file: scene.text.clone(),
+            link: scene.outline.link.clone(),
+            session: 0,
+            start: Instant::START,
             end: Instant::START,
             needs_pause: false,
             has_user_input: false,
@@ -83,11 +97,12 @@ impl ScenePlayer {
     /// Plays what is left of a stage at the time `now`, after the actions that are still pending.
     pub(super) fn go_to(&mut self, scene: &Scene, address: SceneAddress, now: Instant) {
         (self.address, self.index) = scene.locate(address);
+        self.start = scene.start_of(self.index);
         self.end = scene.start_of(self.index + 1);
         self.needs_pause = scene.steps[self.index].pauses;
         self.status = SceneStatus::default();
 
-        self.cues.retain(|(_, cue)| matches!(cue, Cue::Perform(_)));
+        self.cues.retain(|(_, cue)| matches!(cue, Cue::Perform(_) | Cue::Interrupt));
         self.cues.extend(cues_of(scene, self.index).into_iter().filter(|(at, _)| *at >= now));
     }
 }
@@ -105,7 +120,8 @@ fn cues_of(scene: &Scene, index: usize) -> Vec<(Instant, Cue)> {
         cues.extend(is_change.then_some((start + event.at, Cue::MarkChange)));
         cues.extend(step.follows.then_some((start + event.at, Cue::Follow)));
     }
-    for skip in &step.skips {
+    cues.extend(step.interrupts.iter().map(|interrupt| (start + interrupt.at, Cue::Interrupt)));
+    for skip in step.skips.iter().filter(|skip| skip.from < skip.to) {
         cues.push((start + skip.from, Cue::BeginSkip(skip.to - skip.from)));
         cues.push((start + skip.to, Cue::EndSkip));
     }
@@ -141,6 +157,7 @@ impl Host {
         while let Some(cue) = self.run.as_mut().and_then(Run::take_due_cue) {
             match cue {
                 Cue::Perform(action) => self.perform(&action),
+                Cue::Interrupt => self.interrupt_scene_command(),
                 Cue::Fork(futures) => self.open_futures(Some(*futures)),
                 Cue::MarkChange => self.mark_change(Author::Step),
                 // A step that is being restored shows only its result.
@@ -164,17 +181,32 @@ impl Host {
         }
     }
 
-    /// Performs an action as if the lecturer had typed it.
+    fn interrupt_scene_command(&mut self) {
+        let Some(mut context) = self.context() else { return };
+        let Some(session) = context.run.scene.as_ref().map(|player| player.session) else { return };
+
+        context.run.cluster.run_until(context.run.cluster.now());
+        context.change(Input::Interrupt(session), None);
+        context.printed();
+    }
+
+    /// Performs an action and shows it in the terminal.
+    ///
+    /// A scene may come from a stranger. Like an entry of a scenario's timeline, its command only
+    /// reaches the cluster: it gets no downloads, none of the user's files and no editor.
     fn perform(&mut self, action: &TimelineEvent) {
         let Some(mut context) = self.context() else { return };
         // Simulator events with the same timestamp come first, as in a replay of the log.
         context.run.cluster.run_until(context.run.cluster.now());
 
+        if let Some(player) = &mut context.run.scene {
+            player.session = context.run.cluster.sessions();
+        }
+
         if let TimelineEvent::Run(line) = action {
             let id = COMMAND_ID_MIN + context.run.cluster.log().len() as u32;
-            let line = line.to_string();
-            context.out.push(Message::Scene(SceneMessage::Ran { id, line: line.clone() }));
-            context.terminal(TerminalCommand::Run { id, line });
+            context.out.push(Message::Scene(SceneMessage::Ran { id, line: line.to_string() }));
+            context.start_line(id, Input::Terminal(line.clone()));
         } else if let Some(input) = action.command() {
             let line = format!("# {}", scenario::remedy(action).text);
             context.out.push(Message::Terminal(TerminalMessage::Echo { line }));

@@ -1,6 +1,6 @@
 //! Starts the next scene's cluster in the background, so that it opens at once.
 
-use protocol::{LECTURES, SceneAddress};
+use protocol::{FIRST_OWN_SCENE, LECTURES, SceneAddress};
 
 use super::Lecture;
 use crate::run::Run;
@@ -14,13 +14,14 @@ impl Lecture {
     /// Works on the scene that follows `open`, for one time slice. Returns whether work remains.
     pub(crate) fn preload_after(&mut self, open: SceneAddress, clock: &dyn Fn() -> f64) -> bool {
         let next = SceneAddress::start_of(open.scene + 1);
-        if LECTURES.iter().any(|lecture| lecture.end == next.scene) {
+        if open.scene >= FIRST_OWN_SCENE || LECTURES.iter().any(|lecture| lecture.end == next.scene)
+        {
             return false;
         }
 
         let Some(run) = self.preloaded.as_mut().filter(|run| run.scene_address() == Some(next))
         else {
-            self.preloaded = Run::of_scene(next).ok();
+            self.preloaded = self.run_at(next).ok();
             return self.preloaded.is_some();
         };
         if run.cluster.now() >= run.preload_end() {

@@ -1,12 +1,11 @@
 //! Plays every stage of the lectures, forward and back.
 
 use protocol::{
-    Clock, Command, FollowCommand, LECTURES, PredictionRole, SCENES, SceneAddress, SceneCommand,
-    Speed, StageCard, StageOutline, Start, TimeCommand,
+    Clock, Command, FIRST_OWN_SCENE, FollowCommand, LECTURES, PredictionRole, SCENES, SceneAddress,
+    SceneCommand, Speed, StageCard, StageOutline, Start, TimeCommand,
 };
-use scenario::{Scene, TimelineEvent};
+use scenario::{Scene, TimelineEvent, Timing};
 
-use super::scenes;
 use crate::tests::page::Page;
 
 /// The longest choice that fits on its button.
@@ -15,13 +14,17 @@ const CHOICE_CHARS_MAX: usize = 28;
 const STEP_MS_MAX: u32 = 30_000;
 const TICK_MS: u32 = 100;
 
+fn scenes() -> Option<Vec<Scene>> {
+    Scene::lecture()
+}
+
 fn open(fragment: &str) -> Page {
     Page::open(Start::Share(fragment.into()))
 }
 
 /// Opens a stage and waits for its end.
 #[track_caller]
-fn finish(page: &mut Page, command: SceneCommand) {
+pub(super) fn finish(page: &mut Page, command: SceneCommand) {
     page.send(Command::Scene(command));
     for _ in 0..STEP_MS_MAX / TICK_MS {
         page.tick(f64::from(TICK_MS));
@@ -40,16 +43,27 @@ fn state_at_end(page: &Page, scene: &Scene, step: usize) -> (u64, usize) {
     (seek.finish().trace_hash(), run.live().log().len())
 }
 
-/// Checks that each stage's claims are true, and that the page's commands lead to that same state.
 fn check(name: &str) {
     let index = SceneAddress::find(name).unwrap();
     let scene = &scenes().unwrap()[index];
+    // Measuring would start a second cluster, and the page takes these times from the outline.
+    assert!(scene.steps.iter().all(|step| step.timing == Timing::Fixed));
+    check_playing(open(&format!("#scene/{name}")), scene, index);
+}
+
+pub(super) fn check_file(text: &str) {
+    let scene = Scene::parse(text).unwrap().timed().unwrap();
+    check_playing(Page::open(Start::File(text.into())), &scene, FIRST_OWN_SCENE);
+}
+
+/// Checks that each stage's claims are true, and that the page's commands lead to that same state.
+fn check_playing(mut page: Page, scene: &Scene, index: usize) {
     let reports = scene.verify().unwrap();
     for ((_, stage), report) in scene.stages(index).zip(&reports) {
         assert_eq!(report.problems, [""; 0], "{}\n{}", stage.text(), report.transcript);
+        assert_eq!(report.guesses, [""; 0], "{}", stage.text());
     }
 
-    let mut page = open(&format!("#scene/{name}"));
     let address = |step| scene.stages(index).nth(step).unwrap().0;
     let steps = 0..scene.steps.len();
     let forward = steps.clone().map(|step| (step, SceneCommand::Play(address(step))));
@@ -207,8 +221,7 @@ fn early_presses_continue_the_run_and_reach_the_same_state() {
 #[test]
 fn a_released_scene_file_with_a_followed_step_still_plays() {
     let file = include_str!("../../../../../tests/compat/f14bd5c7/scenes/01-cluster.yaml");
-    assert!(super::use_scenes(vec![Scene::parse(file).unwrap()]));
-    check("cluster");
+    check_file(file);
 }
 
 #[test]

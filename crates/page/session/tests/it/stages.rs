@@ -92,6 +92,9 @@ impl Picture {
 /// on the way forward, and its errors in both directions.
 pub fn play(scene: &scenario::Scene, index: usize) -> Vec<(Picture, Vec<String>)> {
     let mut page = Page::default();
+    if index == protocol::FIRST_OWN_SCENE {
+        page.send(Command::UseScenes(vec![scene.text.to_string()]));
+    }
     let stages: Vec<_> = scene.stages(index).collect();
 
     let mut results = Vec::new();

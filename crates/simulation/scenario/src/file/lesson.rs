@@ -207,7 +207,7 @@ pub(crate) fn step_view(step: &Fields<'_>) -> Option<ViewSpec> {
     Some(view)
 }
 
-fn solution_actions(entries: Vec<Entry<'_>>) -> Vec<TimelineEvent> {
+pub(crate) fn solution_actions(entries: Vec<Entry<'_>>) -> Vec<TimelineEvent> {
     entries.into_iter().filter_map(solution_action).collect()
 }
 

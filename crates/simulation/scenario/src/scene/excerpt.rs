@@ -9,6 +9,9 @@ use crate::read::Fields;
 
 type Line = (Option<LineChange>, String);
 
+/// The largest file that a card takes lines from.
+const FILE_BYTES_MAX: usize = 32 << 10;
+
 /// Reads a stage's `manifest` field.
 pub(super) fn read(fields: Fields<'_>) -> Option<StageCard> {
     let root = fields.file();
@@ -20,6 +23,19 @@ pub(super) fn read(fields: Fields<'_>) -> Option<StageCard> {
     let manifests = root.get("manifests").and_then(Json::as_str).unwrap_or_default();
     let (file, text) = text_of("file").unwrap_or(("", manifests));
     let earlier = text_of("from").map(|(_, text)| text);
+
+    if text.len().max(earlier.map_or(0, str::len)) > FILE_BYTES_MAX {
+        let most = FILE_BYTES_MAX >> 10;
+        fields.report_error(
+            "",
+            format!("a card can only show lines of a file of at most {most} KiB"),
+        );
+        return None;
+    }
+    // Comparing files that differ too much for a card is slow.
+    if fields.has_too_many_errors() {
+        return None;
+    }
 
     let count = text.lines().count();
     let wanted = format!("line numbers up to {count}, such as \"2, 5-9\"");
@@ -44,7 +60,8 @@ fn parse_ranges(text: &str, line_count: usize) -> Option<Vec<RangeInclusive<usiz
         let (first, last) = (first.trim().parse().ok()?, last.trim().parse().ok()?);
         [1, first, last, line_count].is_sorted().then_some(first..=last)
     };
-    text.split(',').map(parse).collect()
+    let ranges: Vec<_> = text.split(',').map(parse).collect::<Option<_>>()?;
+    (ranges.len() <= StageCard::LINES_MAX).then_some(ranges)
 }
 
 /// Returns all lines of both texts, with those that differ marked.

@@ -4,34 +4,37 @@ use protocol::{
     Field, PartSelector, Phrase, PredictionRole, SceneChoice, SceneOutline, StageCard, StageOutline,
 };
 
-use super::excerpt;
+use super::{Scene, excerpt};
 use crate::read::Fields;
 
 const ROLES: &[(&str, PredictionRole)] =
     &[("ask", PredictionRole::Ask), ("answer", PredictionRole::Answer)];
 const PART_EXAMPLES: &str = "such as pod/default/web or 'Pending'";
+/// The longest sentence with its parts, and the longest list of parts.
+const MARKUP_BYTES_MAX: usize = 4_000;
 
-/// Reads a stage of a scene. `hidden` are the parts that its step hides by default.
-pub(super) fn read(
-    fields: &Fields<'_>,
-    scene: &SceneOutline,
-    hidden: &[PartSelector],
-) -> StageOutline {
+/// Reads a stage of a scene. `step` has the defaults for its sentence and its hidden parts.
+pub(super) fn read(fields: &Fields<'_>, scene: &SceneOutline, step: &StageOutline) -> StageOutline {
     let prediction = fields.word("prediction", ROLES);
     let right = scene.choices.iter().find(|choice| choice.is_right);
     if prediction.is_some() && right.is_none() {
         fields.report_error("prediction", "a prediction needs the scene's \"choices\"");
     }
 
-    let text = match prediction.filter(|_| !fields.has("text")) {
-        Some(PredictionRole::Ask) => Some(scene.question.replace('`', "")),
-        Some(PredictionRole::Answer) => right.map(|choice| choice.why.clone()),
-        None => fields.required_text("text").map(|text| text.to_string()),
+    let text = match (fields.text("text"), prediction, right) {
+        (Some(text), ..) => text.to_string(),
+        (None, Some(PredictionRole::Ask), _) => scene.question.replace('`', ""),
+        (None, Some(PredictionRole::Answer), Some(right)) if right.why.is_empty() => {
+            right.text.clone()
+        }
+        (None, Some(PredictionRole::Answer), Some(right)) => right.why.clone(),
+        _ => String::new(),
     };
-    let sentence = parse_sentence(text.unwrap_or_default().trim()).unwrap_or_else(|| {
-        fields.report_error("text", format!("in [words](PART), use a part {PART_EXAMPLES}"));
-        Vec::new()
-    });
+    let inherits = text.is_empty() && !fields.has("text");
+    let sentence = if inherits { step.sentence.clone() } else { read_sentence(fields, &text) };
+    if inherits && sentence.is_empty() {
+        fields.report_error("", "\"text\" is missing: write the sentence that the audience sees");
+    }
 
     let manifest = fields.object("manifest").and_then(excerpt::read);
     let output = fields.flag("output").then_some(StageCard::Output);
@@ -46,7 +49,7 @@ pub(super) fn read(
     StageOutline {
         sentence,
         show: read_parts(fields, "show"),
-        hide: if fields.has("hide") { read_parts(fields, "hide") } else { hidden.to_vec() },
+        hide: if fields.has("hide") { read_parts(fields, "hide") } else { step.hide.clone() },
         point: point.unwrap_or_default(),
         decision: fields.integer("decision", 0, 9).map(|step| step as u8),
         card: manifest.or(output),
@@ -55,13 +58,32 @@ pub(super) fn read(
     }
 }
 
+/// Parses a sentence, and reports its errors at the field `text`.
+pub(super) fn read_sentence(fields: &Fields<'_>, text: &str) -> Vec<Phrase> {
+    let most = Scene::TEXT_CHARS_MAX;
+    let length =
+        |sentence: &[Phrase]| sentence.iter().flat_map(|phrase| phrase.text.chars()).count();
+
+    let parsed = (text.len() <= MARKUP_BYTES_MAX).then(|| parse_sentence(text.trim()));
+    let message = match parsed {
+        Some(Some(sentence)) if length(&sentence) <= most => return sentence,
+        Some(None) => format!("in [words](PART), use a part {PART_EXAMPLES}"),
+        _ => format!(
+            "a sentence can have at most {most} characters, and {MARKUP_BYTES_MAX} bytes with its parts"
+        ),
+    };
+    fields.report_error("text", message);
+    Vec::new()
+}
+
 /// Reads the choices of a scene's question.
 pub(super) fn read_choices(scene: &Fields<'_>) -> Vec<SceneChoice> {
     let read_choice = |fields: Fields<'_>| {
-        let text = |key| fields.required_text(key).map(|text| text.trim().to_owned());
-        let (text, why, is_right) = (text("text"), text("why"), fields.flag("right"));
+        let text = fields.required_text("text");
+        let why = fields.text("why").unwrap_or_default();
+        let is_right = fields.flag("right");
         fields.finish();
-        Some(SceneChoice { text: text?, why: why?, is_right })
+        Some(SceneChoice { text: text?.trim().into(), why: why.trim().into(), is_right })
     };
     let choices: Vec<_> = scene.objects("choices").into_iter().filter_map(read_choice).collect();
 
@@ -75,7 +97,19 @@ pub(super) fn read_choices(scene: &Fields<'_>) -> Vec<SceneChoice> {
 /// Reads a list of parts.
 pub(super) fn read_parts(fields: &Fields<'_>, key: &'static str) -> Vec<PartSelector> {
     let wanted = format!("a list of parts {PART_EXAMPLES}");
-    fields.each(key, &wanted, |value| parse_parts(value.as_str()?)).concat()
+    let entries = fields.each(key, &wanted, |value| {
+        let text = value.as_str()?;
+        Some((text.len(), parse_parts(text)?))
+    });
+
+    if entries.iter().map(|(length, _)| length).sum::<usize>() > MARKUP_BYTES_MAX {
+        fields.report_error(
+            key,
+            format!("{key:?} can have at most {MARKUP_BYTES_MAX} bytes; use * in a key"),
+        );
+        return Vec::new();
+    }
+    entries.into_iter().flat_map(|(_, parts)| parts).collect()
 }
 
 /// Splits a sentence at each `[words](PART)`. Any other bracket is ordinary text.

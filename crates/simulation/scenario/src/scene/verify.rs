@@ -3,13 +3,15 @@
 use base::{Duration, Instant};
 use cluster::{Cluster, Command, Entry};
 
-use super::{Scene, StepFuture, without_change};
+use super::{Scene, SceneStep, StepFuture, without_change};
 use crate::check::Check;
 use crate::{CheckContext, HistoryRecorder, TimelineEvent, Verdict, assumptions, format_span};
 
 /// The ages after a step's end at which its sentence must still be true, because the lecturer may
 /// let the clock run on.
 const TALKING_TIMES: [Duration; 3] = [Duration::secs(10), Duration::secs(60), Duration::secs(180)];
+
+const FAILS_ADVICE: &str = "set \"fails: true\" if that is intended";
 
 /// The result of playing one step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -18,6 +20,8 @@ pub struct StepReport {
     pub transcript: String,
     /// The false claims and unexpected results. Empty if the step is right.
     pub problems: Vec<String>,
+    /// What the simulator has had to guess so far.
+    pub guesses: Vec<String>,
     /// The trace hash at the step's end.
     pub trace: u64,
     /// The same for the side without the change, if the step shows two futures.
@@ -32,17 +36,18 @@ struct Player {
 }
 
 impl Scene {
-    /// Plays all steps. Fails if the manifests are rejected.
+    /// Plays all steps. Fails if the manifests are rejected, or the times can't be measured.
     pub fn verify(&self) -> Result<Vec<StepReport>, String> {
+        let scene = self.timed()?;
         let (cluster, recorder) = HistoryRecorder::start(&self.scenario)?;
         let mut player = Player { cluster, recorder };
         player.run_until(self.start_of(0));
 
-        Ok((0..self.steps.len()).map(|step| self.verify_step(step, &mut player)).collect())
+        Ok((0..self.steps.len()).map(|step| scene.verify_step(step, &mut player)).collect())
     }
 
     fn verify_step(&self, index: usize, player: &mut Player) -> StepReport {
-        let mut log: Vec<Entry> = self.log_of(index).collect();
+        let mut log = self.log_of(index);
         let Some(futures) = &self.steps[index].futures else {
             return self.play(index, &log, &[], player);
         };
@@ -56,6 +61,7 @@ impl Scene {
 
         report.transcript.push_str(&unchanged.transcript);
         report.problems.extend(unchanged.problems);
+        report.guesses.extend(unchanged.guesses);
         StepReport { unchanged_trace: Some(unchanged.trace), ..report }
     }
 
@@ -95,36 +101,40 @@ impl Scene {
     ) -> StepReport {
         let step = &self.steps[index];
         let end = self.start_of(index + 1);
-        let may_fail = step.may_fail;
         let mut report = StepReport::default();
 
         for entry in log {
             player.run_until(entry.at);
-            player.collect_output(may_fail, &mut report);
-            report.transcript.push_str(&format!("$ {}\n", words(&entry.command)));
+            player.collect_output(step, &mut report);
+            if !matches!(entry.command, Command::Interrupt(_)) {
+                report.transcript.push_str(&format!("$ {}\n", words(&entry.command)));
+            }
             player.cluster.command(entry.command.clone());
         }
         player.run_until(end);
-        player.collect_output(may_fail, &mut report);
+        player.collect_output(step, &mut report);
         report.trace = player.cluster.trace_hash();
-
-        let guesses = assumptions(&player.cluster).into_iter();
-        report.problems.extend(guesses.map(|guess| format!("the simulator guessed: {guess}")));
+        report.guesses = assumptions(&player.cluster);
+        if !step.may_fail && step.interrupts.iter().any(|interrupt| !interrupt.is_expected) {
+            report
+                .problems
+                .push(format!("a command didn't end and was interrupted; {FAILS_ADVICE}"));
+        }
 
         let mut later = player.clone();
+        let mut checks: Vec<&Check> = step.checks.iter().chain(more_checks).collect();
         let talking_times =
             TALKING_TIMES.into_iter().filter(|_| !step.pauses && !step.checks.is_empty());
         for age in [Duration::ZERO].into_iter().chain(talking_times) {
             later.run_until(end + age);
             let world = CheckContext { cluster: &later.cluster, history: &later.recorder.history };
-            for check in step.checks.iter().chain(more_checks) {
-                if let Verdict::False(why) = check.verdict(&world, self.start_of(index)) {
-                    let age = format_span(age);
-                    report
-                        .problems
-                        .push(format!("{age} after the end: {}: {why}", check.describe()));
-                }
-            }
+            checks.retain(|check| {
+                let Verdict::False(why) = check.verdict(&world, self.start_of(index)) else {
+                    return true;
+                };
+                report.problems.push(false_claim(&format!("{}: {why}", check.describe()), age));
+                false
+            });
         }
         report
     }
@@ -136,14 +146,35 @@ impl Player {
         self.recorder.follow(&mut self.cluster);
     }
 
-    fn collect_output(&mut self, may_fail: bool, report: &mut StepReport) {
+    fn collect_output(&mut self, step: &SceneStep, report: &mut StepReport) {
         for output in self.cluster.take_printed() {
             report.transcript.push_str(&output.text);
-            if let Some(code) = output.done.filter(|code| *code != 0 && !may_fail) {
-                report.problems.push(format!("a command exited with code {code}"));
+
+            let is_interrupted = step.interrupts.iter().any(|it| it.session == output.session);
+            if let Some(code) = output.done
+                && code != 0
+                && !step.may_fail
+                && !is_interrupted
+            {
+                let line = report.transcript.trim_end().lines().next_back().unwrap_or_default();
+                let line = protocol::output::plain_text(line);
+                report
+                    .problems
+                    .push(format!("a command exited with code {code} ({line}); {FAILS_ADVICE}"));
             }
         }
     }
+}
+
+/// Describes a check that first fails at this `age` after its step's end.
+fn false_claim(failure: &str, age: Duration) -> String {
+    if age == Duration::ZERO {
+        return format!("a check fails: {failure}");
+    }
+    let age = format_span(age);
+    format!(
+        "a check passes at the end, but needs \"pause: true\" because it fails {age} later: {failure}"
+    )
 }
 
 fn words(command: &Command) -> String {

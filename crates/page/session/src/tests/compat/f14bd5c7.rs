@@ -40,6 +40,7 @@ fn check_scene(file: &str) -> Scene {
     let scene = Scene::parse(file).unwrap_or_else(|why| panic!("{why}"));
     for report in scene.verify().expect("the manifests are accepted") {
         assert_eq!(report.problems, [""; 0], "{}", report.transcript);
+        assert_eq!(report.guesses, [""; 0]);
     }
     scene
 }

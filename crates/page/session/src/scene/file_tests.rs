@@ -1,0 +1,110 @@
+//! Plays and checks the user's own scene files.
+
+use protocol::{
+    Command, FIRST_OWN_SCENE, FileCommand, FolderFiles, SceneAddress, SceneCommand, Start,
+};
+
+use super::check_scene;
+use super::tests::{check_file, finish};
+use crate::Host;
+use crate::tests::page::Page;
+
+fn file(steps: &[&str]) -> String {
+    let head =
+        "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: own}\ncluster: {nodes: 2}";
+    format!("{head}\nscene:\n  steps:\n  - {{{}}}\n", steps.join("}\n  - {"))
+}
+
+fn play(step: usize) -> SceneCommand {
+    SceneCommand::Play(SceneAddress { scene: FIRST_OWN_SCENE, step, stage: 0 })
+}
+
+#[test]
+fn a_measured_stage_ends_in_the_same_state_however_it_is_reached() {
+    check_file(&file(&[
+        "text: A, run: [kubectl create deploy web --image=nginx, kubectl get pods]",
+        "text: B, stages: [{run: kubectl get pods -w}, {run: [{fail: {node: node-1}}]}, {}]",
+        "text: C, run: [touch a; rm -i a, kubectl edit deploy web], fails: true",
+        "text: D, run: kubectl scale deploy web --replicas=2, duration: 6m",
+        "text: E, timeline: [{at: 0, run: kubectl delete deploy web}]",
+    ]));
+}
+
+#[test]
+fn a_link_to_the_start_plays_the_scene_and_a_link_to_a_moment_does_not() {
+    let mut page = Page::open(Start::File(file(&["text: A, run: kubectl get nodes"])));
+    page.until("the end", |page| page.scene.is_finished);
+
+    for from_start in [true, false] {
+        page.send(Command::Share { from_start });
+        let student = Page::open(Start::Share(page.fragment.clone()));
+        assert_eq!(student.refused, "");
+        assert_eq!(student.host.run().unwrap().scene.is_some(), from_start);
+    }
+}
+
+#[test]
+fn an_invalid_file_keeps_its_index_and_is_refused_with_its_line() {
+    let mut page = Page::open(Start::Default);
+    page.send(Command::UseScenes(vec![file(&["run: ls"]), file(&["text: A"])]));
+    page.send(Command::Scene(play(0)));
+    assert!(page.refused.contains("7:"), "{}", page.refused);
+
+    finish(&mut page, SceneCommand::Play(SceneAddress::start_of(FIRST_OWN_SCENE + 1)));
+}
+
+#[test]
+fn a_changed_file_does_not_continue_the_old_run() {
+    let steps = |name: &str| {
+        file(&[
+            &format!("text: A, run: kubectl create cm {name}"),
+            "text: B, run: kubectl get cm -o name",
+        ])
+    };
+    let mut page = Page::open(Start::File(steps("old")));
+    page.until("the end", |page| page.scene.is_finished);
+
+    page.send(Command::UseScenes(vec![steps("new")]));
+    finish(&mut page, play(1));
+    assert!(page.terminal.contains("configmap/new"), "{}", page.terminal);
+}
+
+#[test]
+fn the_commands_of_a_scene_reach_only_the_cluster() {
+    let text = file(&[
+        "text: A",
+        "text: B, run: cat own/a.txt; sleep 1; cat own/a.txt",
+        "text: C, run: 'kubectl apply -f https://files.example/a.yaml'",
+        "text: D, run: orrery crash",
+        "text: E, run: kubectl edit namespace default",
+    ]);
+    let mut page = Page::open_on(Host::default().with_downloads(), Start::File(text));
+    page.until("the first step", |page| page.scene.is_finished);
+    let files = vec![("a.txt".into(), "private words".into())];
+    page.send(Command::Files(FileCommand::OpenFolder(FolderFiles { name: "own".into(), files })));
+
+    for step in 1..5 {
+        finish(&mut page, play(step));
+    }
+    assert!(!page.terminal.contains("private words"), "{}", page.terminal);
+    assert!(page.fetches.is_empty() && page.edited.is_empty());
+    assert_eq!(page.host.run().unwrap().live().log().len(), 4);
+
+    page.finish("cat own/a.txt");
+    assert!(page.terminal.contains("private words"), "{}", page.terminal);
+}
+
+#[test]
+fn the_check_reports_false_claims_failing_commands_and_missing_parts() {
+    let text = file(&[
+        "text: 'A [Pod](pod/default/a) starts.', run: kubectl run a --image=nginx",
+        "text: 'The [Pod](pod/default/a) is deleted.', run: kubectl delete pod a",
+        "text: 'A [typo](pod/default/b)'",
+        "text: D, run: kubectl get pod a",
+        "text: E, checks: [{script: kubectl get pod a}]",
+    ]);
+
+    let findings = check_scene(&text).unwrap().validation.findings;
+    let steps = Vec::from_iter(findings.iter().map(|finding| finding.step.as_str()));
+    assert_eq!(steps, ["3", "4", "5"], "{findings:?}");
+}

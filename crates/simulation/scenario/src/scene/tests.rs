@@ -1,0 +1,127 @@
+//! Tests the format's defaults and limits, and the times that are measured.
+
+use protocol::StageCard;
+
+use super::*;
+
+const HEAD: &str =
+    "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: own}\ncluster: {nodes: 2}\n";
+
+/// Returns a file whose steps start on line 7.
+fn file(steps: &[&str]) -> String {
+    format!("{HEAD}scene:\n  steps:\n  - {{{}}}\n", steps.join("}\n  - {"))
+}
+
+fn timed(steps: &[&str]) -> Scene {
+    Scene::parse(&file(steps)).unwrap().timed().unwrap()
+}
+
+fn problems(scene: &Scene) -> String {
+    let reports = scene.verify().unwrap();
+    Vec::from_iter(reports.into_iter().flat_map(|report| report.problems)).join("\n")
+}
+
+#[track_caller]
+fn check_error(text: &str, start: &str, words: &str) {
+    let error = Scene::parse(text).unwrap_err();
+    assert_eq!(Scenario::parse(text).unwrap_err(), error);
+    let error = error.to_string();
+    assert!(error.starts_with(start) && error.contains(words), "{error}");
+}
+
+#[test]
+fn only_the_text_is_required() {
+    let steps =
+        ["text: A", "text: B, stages: [{run: kubectl get pods}, {run: kubectl delete pod a}]"];
+    let scene = Scene::parse(&file(&steps)).unwrap();
+
+    let stages = Vec::from_iter(scene.stages(0).map(|(_, it)| (it.text(), it.card.clone())));
+    let expected = [("A", None), ("B", Some(StageCard::Output)), ("B", None)];
+    assert_eq!(stages, expected.map(|(text, card)| (text.to_owned(), card)));
+    assert_eq!(scene.outline.steps[1].name, "2");
+}
+
+#[test]
+fn an_error_names_its_line() {
+    for (step, words) in [
+        ("run: ls", "\"text\" is missing"),
+        ("text: A, rnu: ls", "did you mean \"run\""),
+        ("text: A, run: 5", "a command or a list"),
+        ("text: A, run: ls, timeline: [{at: 1s, run: ls}]", "not both"),
+        ("text: A, run: ls, duration: 0", "within \"duration\""),
+        ("text: A, duration: 2000000000h", "at most 1h"),
+        ("text: A, run: ls, skip: [{from: 1s, to: 9s}]", "needs a \"duration\""),
+    ] {
+        check_error(&file(&[step]), "7:", words);
+    }
+    check_error(&(file(&["text: A"]) + "  docs: javascript:alert(1)\n"), "8:", "https://");
+}
+
+#[test]
+fn a_file_past_a_limit_is_refused() {
+    check_error(&file(&["text: A"; 1_001]), "", "at most 1000 stages");
+    check_error(&file(&["text: A, duration: 1h"; 25]), "", "at most 24h");
+    check_error(&file(&[&format!("text: {}", "a".repeat(501))]), "7:", "500 characters");
+    check_error(&file(&[&format!("text: A, run: [{}]", ["ls"; 51].join(","))]), "7:", "50 actions");
+    check_error(&(file(&["text: A"]) + &"#".repeat(Scene::BYTES_MAX)), "", "512 KiB");
+}
+
+#[test]
+fn every_spelling_of_a_file_has_the_same_scenario() {
+    let plain = file(&["text: A"]);
+    let json = manifest::parse(&plain).unwrap()[0].value.pretty();
+    let windows = format!("\u{feff}{}", plain.replace('\n', "\r\n"));
+
+    for text in [json, windows, plain.replace("scene:", "'scene':"), plain] {
+        let scene = Scene::parse(&text).unwrap();
+        assert!(is_scene(&text) && !is_scene(&scene.scenario_text), "{text}");
+        assert_eq!(Scenario::parse(&scene.scenario_text), Scenario::parse(HEAD));
+    }
+}
+
+#[test]
+fn each_command_waits_for_the_effects_of_the_previous_one() {
+    let scene = timed(&[
+        "text: A, run: [kubectl create deploy web --image=nginx, kubectl exec deploy/web -- ls]",
+    ]);
+    assert_eq!(problems(&scene), "");
+    assert!(scene.steps[0].duration < Duration::secs(30));
+}
+
+#[test]
+fn a_pod_that_never_starts_delays_only_its_own_stage() {
+    let scene =
+        timed(&["text: A, run: kubectl run a --image=ngnix", "text: B, run: kubectl create cm b"]);
+    assert!(scene.steps[0].duration < Duration::secs(80));
+    assert!(scene.steps[1].duration < Duration::secs(5));
+}
+
+#[test]
+fn a_fault_lasts_until_it_is_noticed_and_the_wait_is_skipped() {
+    let scene = timed(&[
+        "text: A, run: [{fail: {node: node-1}}], checks: [{script: kubectl get nodes | grep NotReady}]",
+    ]);
+    assert_eq!(problems(&scene), "");
+    assert!(!scene.steps[0].skips.is_empty());
+}
+
+#[test]
+fn only_a_watch_is_expected_to_be_interrupted() {
+    let watch = timed(&["text: A, run: kubectl get pods -w"]);
+    assert_eq!(problems(&watch), "");
+    assert!(watch.steps[0].duration < Duration::secs(12));
+
+    assert!(problems(&timed(&["text: A, run: sleep 9999"])).contains("didn't end"));
+}
+
+#[test]
+fn later_stages_are_measured_only_when_needed() {
+    let mut scene = Scene::parse(&file(&["text: A, run: sleep 3"; 3])).unwrap();
+    let whole = scene.timed().unwrap();
+
+    let mut timer = SceneTimer::default();
+    timer.measure(&mut scene, 0).unwrap();
+    assert_ne!(scene.steps[1].timing, Timing::Fixed);
+    timer.measure(&mut scene, 2).unwrap();
+    assert_eq!(scene, whole);
+}

@@ -1,0 +1,298 @@
+//! Measures the times that a scene file leaves out, by playing it on a cluster of its own.
+//!
+//! That cluster gets no other input, so the times don't depend on how a stage is reached. A measured
+//! stage has a fixed timeline like any other.
+
+use api::wire::{Change, WatchSpec};
+use base::{BTreeSet, Duration, Instant, Str};
+use cluster::{Cluster, Command};
+use diagnosis::lookup::is_settled;
+
+use super::{Interrupt, Scene, SceneStep, Skip, Timing, commands};
+use crate::{Scenario, Share, TimelineEvent, is_high_churn};
+
+/// The interval between two looks at the cluster.
+const TICK: Duration = Duration::millis(250);
+/// The time before a stage's first command, in which the audience sees the earlier state.
+const LEAD_IN: Duration = Duration::millis(500);
+/// The time before each further command, and on both sides of a skipped wait.
+const READING_TIME: Duration = Duration::millis(1_500);
+/// How long a command may run before it's interrupted.
+const COMMAND_MAX: Duration = Duration::secs(120);
+/// The same for a watch, or a command that waits for input.
+const WATCH_TIME: Duration = Duration::secs(10);
+/// How long no object may change, for the cluster to count as settled.
+const QUIET_TIME: Duration = Duration::secs(2);
+/// The longest wait for the cluster to settle. It's enough for a node to become NotReady.
+const SETTLE_MAX: Duration = Duration::secs(75);
+/// The longest time without a change that passes in real time.
+const IDLE_MAX: Duration = Duration::secs(7);
+/// How long the audience watches the effects of one action, before the rest is skipped.
+const WATCHED_MAX: Duration = Duration::secs(15);
+/// The most simulator events for measuring one scene. A worker can do nothing else meanwhile.
+const EVENTS_MAX: u64 = 5_000_000;
+
+/// Measures the stages of one scene, in order, and only as far as they are needed.
+#[derive(Default)]
+pub struct SceneTimer {
+    /// The cluster at the start of the stage `next`, once a stage has needed it.
+    trial: Option<Box<Trial>>,
+    next: usize,
+    /// Why the stage `next` can't be measured.
+    error: Option<String>,
+}
+
+impl Scene {
+    /// Returns the scene with all of its times measured.
+    pub fn timed(&self) -> Result<Scene, String> {
+        let mut scene = self.clone();
+        SceneTimer::default().measure(&mut scene, self.steps.len() - 1)?;
+        Ok(scene)
+    }
+}
+
+impl SceneTimer {
+    /// Fixes the times of [`Scene::steps`] up to and including `index`. Fails if the manifests are
+    /// rejected, or the scene exceeds a limit.
+    pub fn measure(&mut self, scene: &mut Scene, index: usize) -> Result<(), String> {
+        while scene.steps[..=index].iter().any(|step| step.timing != Timing::Fixed) {
+            if let Some(error) = &self.error {
+                return Err(error.clone());
+            }
+            self.error = self.play_next(scene).err();
+        }
+        Ok(())
+    }
+
+    #[inline(never)]
+    fn play_next(&mut self, scene: &mut Scene) -> Result<(), String> {
+        let mut trial = match self.trial.take() {
+            Some(trial) => trial,
+            None => Box::new(Trial::start(&scene.scenario)?),
+        };
+
+        scene.steps[self.next] = trial.play(&scene.steps[self.next])?;
+        scene.update_outline_times();
+        self.trial = Some(trial);
+        self.next += 1;
+        Ok(())
+    }
+}
+
+/// A cluster that plays a scene, and what has happened in it since the latest action.
+#[derive(Clone)]
+struct Trial {
+    cluster: Cluster,
+    watches: Vec<apiserver::WatchId>,
+    /// The UIDs of the objects that haven't reached their desired state.
+    unsettled: BTreeSet<Str>,
+    /// Those that hadn't before the action. Their retries don't count as changes.
+    stuck: BTreeSet<Str>,
+    /// The times of the action and of the changes after it.
+    changes: Vec<Instant>,
+    /// The simulator events that were spent on looking ahead.
+    discarded_events: u64,
+}
+
+impl Trial {
+    fn start(scenario: &Scenario) -> Result<Trial, String> {
+        let mut cluster = Cluster::new(scenario.config());
+        cluster.apply_start(&scenario.manifests)?;
+        let kinds = api::KINDS.iter().filter(|kind| !is_high_churn(kind.kind));
+        let watches = kinds.filter_map(|kind| cluster.watch(WatchSpec::all(kind))).collect();
+
+        let mut trial = Trial {
+            cluster,
+            watches,
+            unsettled: BTreeSet::new(),
+            stuck: BTreeSet::new(),
+            changes: Vec::new(),
+            discarded_events: 0,
+        };
+        trial.run_until(Instant::START + scenario.opens)?;
+        Ok(trial)
+    }
+
+    /// Plays a stage, and returns it with fixed times.
+    fn play(&mut self, step: &SceneStep) -> Result<SceneStep, String> {
+        let start = self.cluster.now();
+        let mut timed = SceneStep { timing: Timing::Fixed, ..step.clone() };
+        let mut waits = Vec::new();
+        self.changes = vec![start];
+
+        for (index, event) in step.timeline.iter().enumerate() {
+            self.run_until(match step.timing {
+                Timing::Sequence { .. } if index == 0 => start + LEAD_IN,
+                Timing::Sequence { .. } => self.cluster.now() + READING_TIME,
+                Timing::Fixed | Timing::OpenEnded => start + event.at,
+            })?;
+            waits.extend(self.take_waits(start));
+            timed.timeline[index].at = self.cluster.now() - start;
+
+            let session = self.perform(&event.what);
+            let is_last = index + 1 == step.timeline.len();
+            match step.timing {
+                Timing::Fixed => {}
+                Timing::OpenEnded if !is_last => {}
+                Timing::Sequence { last: Some(duration) } if is_last => self.run_for(duration)?,
+                Timing::OpenEnded | Timing::Sequence { .. } => {
+                    if let Some(session) = session {
+                        timed.interrupts.extend(self.await_exit(&event.what, session, start)?);
+                    }
+                    self.settle(&event.what)?;
+                }
+            }
+        }
+
+        if step.timing == Timing::Fixed {
+            self.run_until(start + step.duration)?;
+        } else if step.skips.is_empty() {
+            waits.extend(self.take_waits(start));
+            timed.skips = waits;
+        }
+        timed.duration = self.cluster.now() - start;
+        Ok(timed)
+    }
+
+    /// Starts an action. Returns its shell session, if it has one.
+    fn perform(&mut self, action: &TimelineEvent) -> Option<usize> {
+        self.stuck = self.unsettled.clone();
+        self.cluster.take_printed();
+
+        let session = self.cluster.sessions();
+        self.cluster.command(action.command()?);
+        (self.cluster.sessions() > session).then_some(session)
+    }
+
+    /// Waits until a command has exited, or else interrupts it. `start` is that of the stage.
+    fn await_exit(
+        &mut self,
+        action: &TimelineEvent,
+        session: usize,
+        start: Instant,
+    ) -> Result<Option<Interrupt>, String> {
+        let mut is_expected =
+            matches!(action, TimelineEvent::Run(line) if commands::is_watch(line));
+        let mut deadline = self.cluster.now() + if is_expected { WATCH_TIME } else { COMMAND_MAX };
+
+        while self.cluster.now() < deadline {
+            self.run_for(TICK)?;
+            for output in
+                self.cluster.take_printed().iter().filter(|output| output.session == session)
+            {
+                if output.done.is_some() {
+                    return Ok(None);
+                }
+                if output.reads {
+                    is_expected = true;
+                    deadline = deadline.min(self.cluster.now() + WATCH_TIME);
+                }
+            }
+        }
+
+        let at = self.cluster.now() - start;
+        self.cluster.command(Command::Interrupt(session));
+        self.run_for(TICK)?;
+        Ok(Some(Interrupt { at, session, is_expected }))
+    }
+
+    /// Runs until every object has reached its desired state. If one doesn't, stops after the last
+    /// change instead.
+    fn settle(&mut self, action: &TimelineEvent) -> Result<(), String> {
+        if matches!(action, TimelineEvent::Run(line) if commands::only_reads(line)) {
+            return Ok(());
+        }
+
+        // After a fault, all objects look settled until the control plane notices it.
+        let is_fault = matches!(action, TimelineEvent::Fail(_) | TimelineEvent::Fix(_));
+        let deadline = self.cluster.now() + SETTLE_MAX;
+        let mut ahead = self.clone();
+        while ahead.cluster.now() < deadline {
+            if !is_fault && ahead.unsettled.is_empty() && ahead.cluster.now() >= ahead.quiet_at() {
+                *self = ahead;
+                return Ok(());
+            }
+            ahead.run_for(TICK)?;
+        }
+
+        self.discarded_events += ahead.cluster.events_done() - self.cluster.events_done();
+        self.run_until(ahead.quiet_at().clamp(self.cluster.now(), deadline))
+    }
+
+    fn quiet_at(&self) -> Instant {
+        self.changes.last().copied().unwrap_or_default() + QUIET_TIME
+    }
+
+    fn run_for(&mut self, span: Duration) -> Result<(), String> {
+        self.run_until(self.cluster.now() + span)
+    }
+
+    fn run_until(&mut self, end: Instant) -> Result<(), String> {
+        if end > Instant::START + Share::RUN_MAX {
+            return Err("the stages together must last at most 24h".into());
+        }
+
+        loop {
+            self.cluster.run_until(end.min(self.cluster.now() + TICK));
+            self.observe();
+            if self.cluster.events_done() + self.discarded_events > EVENTS_MAX {
+                return Err("the cluster is too busy to measure how long the stages take; give each one a \"timeline\" and a \"duration\"".into());
+            }
+            if self.cluster.now() >= end {
+                return Ok(());
+            }
+        }
+    }
+
+    fn observe(&mut self) {
+        let mut has_changed = false;
+        for watch in &self.watches {
+            for event in self.cluster.take_watched(*watch) {
+                if event.change == Change::Bookmark {
+                    continue;
+                }
+
+                let uid = &event.object.meta().uid;
+                if event.change == Change::Deleted || is_settled(&event.object) {
+                    self.unsettled.remove(uid);
+                    has_changed = true;
+                } else {
+                    self.unsettled.insert(uid.clone());
+                    has_changed |= !self.stuck.contains(uid);
+                }
+            }
+        }
+
+        if has_changed {
+            self.changes.push(self.cluster.now());
+        }
+    }
+
+    /// Returns the waits to skip since the latest action, and starts over for the next one.
+    fn take_waits(&mut self, start: Instant) -> Vec<Skip> {
+        let now = self.cluster.now();
+        let changes = std::mem::replace(&mut self.changes, vec![now]);
+        let times: Vec<Duration> =
+            changes.into_iter().chain([now]).map(|time| time - start).collect();
+        waits_between(&times)
+    }
+}
+
+/// Chooses what to skip, given the times of an action, of its effects, and of the end.
+fn waits_between(times: &[Duration]) -> Vec<Skip> {
+    let end = times.last().copied().unwrap_or_default();
+    let mut waits = Vec::new();
+    let mut watched = Duration::ZERO;
+
+    for (&from, &next) in times.iter().zip(times.iter().skip(1)) {
+        let to = if watched < WATCHED_MAX { next } else { end };
+        if to - from > IDLE_MAX {
+            waits.push(Skip { from: from + READING_TIME, to: to - READING_TIME });
+        }
+        if to == end {
+            break;
+        }
+        watched = watched + (to - from).min(IDLE_MAX);
+    }
+    waits
+}
