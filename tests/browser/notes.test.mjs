@@ -36,7 +36,11 @@ test("a section's scene leaves the reader's cluster alone, and notes can be pres
   await press(page, "Present these notes");
   await page.locator(".present-heading h1", { hasText: "Lab" }).waitFor();
   await page.locator(".text-slide").getByText("kubectl get configmap").waitFor();
+  await page.keyboard.press("PageDown");
+  await page.locator(".present-last", { hasText: "kubectl get configmap from-scene" }).waitFor();
   await page.keyboard.press("Shift+PageUp");
+  await page.locator(".text-slide").getByText("One agent on each node").waitFor();
+  await page.keyboard.press("PageDown");
   await page.locator("#told", { hasText: "Each node needs an agent" }).waitFor();
   await page.locator("#leave").click();
   await page.locator(".terminal").getByText("NotFound").waitFor();

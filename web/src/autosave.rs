@@ -299,6 +299,10 @@ impl Autosave {
     pub fn recovery(&self, report: String) -> Start {
         let state = self.state.borrow();
         match (state.is_suspended, state.visited_scene, state.scene) {
+            // A deck sends its own scenes to the new worker, and then asks for the stage again.
+            (true, Some(scene), _) if scene.scene >= protocol::FIRST_OWN_SCENE => {
+                Start::Share(SceneAddress::default().to_string())
+            }
             (true, Some(scene), _) => Start::Share(scene.to_string()),
             (false, _, Some(_)) => saved_run().map_or_else(start_from_url, Start::Share),
             _ => {

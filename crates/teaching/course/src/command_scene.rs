@@ -13,7 +13,8 @@ use crate::commands::{self, Interaction};
 use crate::files::{FileIndex, Files, ancestors, has_extension, is_among, is_markdown, join};
 
 /// The fields of a scenario file that describe its cluster.
-const CLUSTER_FIELDS: &str = "apiVersion cluster seed manifests files images outside view";
+const CLUSTER_FIELDS: &str =
+    "apiVersion cluster seed opens timeline manifests files images outside view";
 /// The most of a command that its sentence repeats.
 const SENTENCE_CHARS_MAX: usize = 160;
 /// Files that a command doesn't need just because it names their folder.
@@ -30,7 +31,7 @@ pub struct CommandScene {
 /// Returns the scene of a chapter's commands. `scenario` is the file of the cluster to run them on.
 pub fn command_scene(chapter: &Chapter, files: &dyn Files, scenario: &str) -> CommandScene {
     let mut file = crate::front_matter::parse_yaml(scenario).unwrap_or_else(Json::object);
-    // The reader's run may have begun as a lesson or a demo, of which only the cluster matters.
+    // The reader's run may have begun as a lesson, of which only the cluster matters.
     file.fields_mut().retain(|(key, _)| is_among(key, CLUSTER_FIELDS));
     file.set("kind", "Scenario");
     file.entry("metadata").set("name", "slides");

@@ -98,6 +98,8 @@ impl Matcher {
         for &(scene, list, steps) in SUBTOPICS {
             matcher.add(list, Meaning::Steps(index_of(scene), steps));
         }
+        // As a companion of RBAC, this phrase hides the word "account".
+        matcher.add("service-account", Meaning::OtherSubject);
         matcher.add(ADDED_STRUCTURE, Meaning::Structure);
         matcher.add(ADDED_CONJUNCTIONS, Meaning::Conjunction);
         matcher.add(ADDED_FILLERS, Meaning::Filler);

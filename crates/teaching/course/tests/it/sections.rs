@@ -48,7 +48,7 @@ fn the_longest_name_decides() {
 
 #[test]
 fn a_label_or_a_description_may_accompany_the_topic() {
-    check("service", &["Lab 3: Services", "Services: exposing Pods", "Service (ClusterIP)"]);
+    check("service", &["Lab 3: Services", "Services: exposing Pods", "Service (headless)"]);
     check("etcd", &["etcd – the cluster's memory", "Control plane: etcd"]);
     check("pod", &["Pods are ephemeral"]);
     check("-", &["Protocols: on the nodes", "Node – Pod affinity"]);
@@ -58,7 +58,7 @@ fn a_label_or_a_description_may_accompany_the_topic() {
 #[test]
 fn another_subject_selects_nothing() {
     check("-", &["Service Accounts", "Service Mesh", "Managed Services", "Cluster services"]);
-    check("-", &["Pod Security", "Pod Disruption Budgets", "Horizontal Pod Autoscaler"]);
+    check("-", &["Pod Security", "Pod Disruption Budgets", "Vertical Pod Autoscaler"]);
     check("-", &["Deployment options", "Create a cluster", "Installing etcd", "Sealed Secrets"]);
     check("-", &["Docker volumes", "Linux namespaces", "Node affinity", "Pod running"]);
 }
@@ -87,7 +87,7 @@ fn parents_disambiguate() {
 
 #[test]
 fn only_a_subheading_that_continues_its_parent_shares_its_scene() {
-    check("service", &["Services > How it works", "Services > LoadBalancer"]);
+    check("service", &["Services > How it works", "Services > Endpoints"]);
     check("-", &["Services > Homework", "Services > Further reading", "How it works"]);
 }
 
@@ -106,9 +106,9 @@ fn an_author_can_name_a_scene_or_none() {
 }
 
 #[test]
-fn only_a_comment_selects_a_scene_of_the_second_lecture() {
+fn a_comment_or_a_heading_selects_a_scene_of_the_second_lecture() {
     let text = "# Health\n<!-- scene: probes -->\nText\n## Architecture\nText\n# RBAC\nText";
-    assert_eq!(scenes(text), ["probes", "probes", "-"]);
+    assert_eq!(scenes(text), ["probes", "probes", "rbac"]);
 }
 
 #[test]
@@ -132,4 +132,125 @@ fn an_unknown_scene_is_reported_in_its_section() {
 fn text_without_a_heading_is_a_section_named_after_its_file() {
     let chapter = course::chapter("03-pods.md", &files(&[("03-pods.md", "Text")]));
     assert_eq!(chapter.sections[0].scene.map(|index| SCENES[index]), Some("pod"));
+}
+
+#[test]
+fn headings_select_the_scenes_of_the_second_lecture() {
+    check("containers", &["Containers", "What is a container?", "Containers vs. VMs"]);
+    check("manifests", &["Day Two - Kubernetes Manifests", "Writing YAML manifests"]);
+    check("probes", &["Probes and Self Healing", "Pod health checks", "Pods > Liveness probes"]);
+    check("resources", &["Resource requests and limits", "Requests & Limits", "CPU limits"]);
+    check("service-types", &["Service types", "Service (ClusterIP)", "Services > LoadBalancer"]);
+    check("autoscaling", &["Horizontal Pod Autoscaler", "HPA", "Autoscaling"]);
+    check("network-policy", &["Network Policies", "Security: NetworkPolicy"]);
+    check("rbac", &["RBAC", "RBAC authorization", "Roles and RoleBindings"]);
+
+    check("-", &["Resources", "Kubernetes Resources", "Container runtimes", "Cluster Autoscaler"]);
+    check("-", &["Azure RBAC", "Docker > Health checks", "Production readiness", "Rate limits"]);
+    check("pod", &["Pods and containers", "Pods > Containers", "Pod manifests"]);
+}
+
+#[test]
+fn a_purpose_a_subtopic_or_another_language_selects_a_scene() {
+    check("deployment", &["Running Pods: Deployments", "ReplicaSet"]);
+    check("cluster", &["Kubernetes Processes", "Arquitectura básica de Kubernetes"]);
+    check("storage", &["Volúmenes en Kubernetes"]);
+    check("service", &["Exposing Pods: Services", "Los servicios"]);
+}
+
+/// Checks what each section's slide plays: a scene with its step numbers, `run` or `-`.
+#[track_caller]
+fn check_played(text: &str, expected: &str) {
+    let describe = |section: &protocol::ChapterSection| match section.scene {
+        Some(scene) if section.plays_scene => {
+            let steps: String = section.steps.iter().map(|step| (step + 1).to_string()).collect();
+            format!("{}/{steps}", SCENES.get(scene).unwrap_or(&"own"))
+        }
+        _ if section.command_step.is_some() => "run".to_owned(),
+        _ => "-".to_owned(),
+    };
+    assert_eq!(Vec::from_iter(chapter(text).sections.iter().map(describe)).join(" "), expected);
+}
+
+#[test]
+fn a_step_plays_once_unless_a_comment_asks_again() {
+    check_played("# Pods\n# What is a Pod?\n# Again\n<!-- scene: pod -->", "pod/1234 - pod/1234");
+    check_played("# Job\n# CronJob", "job/14 job/23");
+    check_played("# Jobs and CronJobs", "job/1234");
+    check_played("# A\n<!-- scene: 11/3 -->\n# Deployments", "deployment/3 deployment/124");
+    check_played("# A\n<!-- scene: deployment/2-3 -->", "deployment/23");
+}
+
+#[test]
+fn a_section_without_a_topic_inherits_a_scene_but_does_not_repeat_it() {
+    let text = "# etcd\nText\n## Odds and ends\nText\n## Homework\nText\n# Next\nText";
+    assert_eq!(scenes(text), ["etcd", "etcd", "-", "-"]);
+    check_played(text, "etcd/1234 - - -");
+}
+
+#[test]
+fn commands_replace_only_a_guessed_scene() {
+    let block = "```sh\nkubectl get pods\n```";
+    check_played(&format!("# Pods\n{block}"), "run");
+    check_played(&format!("# Pods\n<!-- scene: pod/1 -->\n{block}"), "pod/1");
+    check_played(&format!("# Pods\n<!-- scene: none -->\n{block}"), "-");
+}
+
+#[test]
+fn only_a_bare_heading_with_an_added_topic_is_addressed_last() {
+    let sections = chapter("# Pods\n# RBAC\n# Probes\nText").sections;
+    assert_eq!(
+        Vec::from_iter(sections.iter().map(|it| it.is_addressed_last)),
+        [false, true, false]
+    );
+}
+
+#[test]
+fn the_text_of_a_lecture_copy_is_private() {
+    let text = include_str!("../../../../../tests/compat/f14bd5c7/lecture.md");
+    for text in [text, &text.replace("speaker notes", "")] {
+        assert_eq!(chapter(text).sections.iter().filter(|it| it.is_text_private).count(), 20);
+    }
+    assert!(!chapter("# A\n<!-- scene: pod -->\nText").sections[0].is_text_private);
+}
+
+const SCENARIO: &str = "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: mine}\n";
+const STEPS: &str = "scene:\n  steps:\n  - text: One\n  - text: Two\n";
+
+#[test]
+fn a_file_or_a_fence_is_an_own_scene() {
+    let scene = format!("{SCENARIO}{STEPS}");
+    check_played(&format!("# Pods\n```orrery\n{scene}```"), "own/12");
+    check_played(&format!("```orrery\n{scene}```"), "own/12");
+
+    let text = "# A\n<!-- scene: s/hpa.yaml/1 -->\n# B\n<!-- scene: s/hpa.yaml/2 -->";
+    let chapter = course::chapter("a/b.md", &files(&[("a/b.md", text), ("a/s/hpa.yaml", &scene)]));
+    assert_eq!(chapter.scenes.len(), 1);
+    assert_eq!(chapter.sections[1].scene, Some(protocol::FIRST_OWN_SCENE));
+    assert_eq!(chapter.sections[1].steps, [1]);
+}
+
+#[test]
+fn a_mistake_names_its_line() {
+    let fence = format!("```orrery\n{SCENARIO}{STEPS}    rnu: x\n```");
+    for (request, line) in
+        [("<!-- scene: 11/9 -->", 3), ("<!-- scene: a.yaml -->", 3), (&fence, 11)]
+    {
+        let shown = render(&chapter(&format!("# A\n\n{request}")).nodes);
+        assert!(shown.contains(&format!("notes.md, line {line}: ")), "{shown}");
+    }
+}
+
+#[test]
+fn the_commands_of_all_slides_are_one_scene_with_their_files() {
+    let text = "# A\n```sh\nkubectl apply -f web.yaml\nkubectl logs <pod>\nkubectl get pods\n```\n\
+        # B\n```yaml\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: shown}\n```\n\
+        # C\n```sh\nkubectl apply -f shown.yaml\n```";
+    let files = files(&[("day 1/a.md", text), ("day 1/web.yaml", "a: b"), ("day 1/b.yaml", "")]);
+    let file = course::command_scene(&course::chapter("day 1/a.md", &files), &files, SCENARIO).text;
+
+    let scene = scenario::Scene::parse(&file).unwrap();
+    assert_eq!(Vec::from_iter(scene.outline.steps.iter().map(|it| it.stages.len())), [2, 1]);
+    assert_eq!(Vec::from_iter(scene.scenario.files.iter().map(|(name, _)| &**name)), ["web.yaml"]);
+    assert!(file.contains("{name: shown}"), "{file}");
 }
