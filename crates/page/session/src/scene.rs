@@ -84,11 +84,16 @@ impl Run {
         Some(SceneStatus { is_improvised, has_run_on, ..player.status })
     }
 
+    /// Returns whether all of the run's commands come from a scene.
+    pub(crate) fn is_scripted(&self) -> bool {
+        self.scene.as_ref().is_some_and(|player| !player.has_user_input)
+    }
+
     /// Returns whether the run still matches the scene's timeline, with no user input or comparison.
     fn follows_script(&self) -> bool {
         let is_on_time = self.scene_status().is_some_and(|it| !it.is_improvised && !it.has_run_on);
         is_on_time
-            && self.scene.as_ref().is_some_and(|player| !player.has_user_input)
+            && self.is_scripted()
             && !self.is_fast_forwarding()
             && self.beside.futures().is_none()
     }

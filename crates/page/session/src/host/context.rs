@@ -149,7 +149,7 @@ impl CommandContext<'_> {
         }
         if !is_done {
             self.run.created_workloads.insert(session, created);
-        } else if created > 1 {
+        } else if created > 1 && !self.run.is_scripted() {
             self.out.push(Message::WorkloadsCreated);
         }
     }

@@ -136,8 +136,7 @@ impl Host {
         let was_fast_forwarding = run.is_fast_forwarding();
         let end = run.copy_ends().unwrap_or(NO_END);
 
-        let is_scripted = run.scene.as_ref().is_some_and(|player| !player.has_user_input);
-        if !was_fast_forwarding && !is_scripted {
+        if !was_fast_forwarding && !run.is_scripted() {
             // A running command must not reach a file of the user's before the disk has it.
             let (limit, notices) = self.state.workspace.hand_over_ahead(run);
             self.out.extend(notices.into_iter().map(|text| Message::Notice { text }));
