@@ -65,6 +65,19 @@ test("Share lists the link's files and Secrets, without the files that the chart
   assertQuiet(opened);
 });
 
+test("a small course opens as a tutorial, and switches to its manifests and back", async () => {
+  const opened = await play();
+  const { page } = opened;
+  const map = (name) => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`;
+  await drop(page, { "lab.txt": "# Paint\n\nMix two colors.\n", "red.yaml": map("red"), "more/blue.yaml": map("blue") });
+
+  await press(page, "Open as manifests");
+  await page.getByText("2 objects. In the terminal: kubectl apply -R -f ./app").waitFor();
+  await press(page, "Read as a tutorial");
+  await page.getByText("Mix two colors.").waitFor();
+  assertQuiet(opened);
+});
+
 test("several dropped files all open", async () => {
   const opened = await play();
   const { page } = opened;

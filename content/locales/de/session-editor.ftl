@@ -7,7 +7,7 @@ folder-empty = Es gibt keine Dateien zum Öffnen.
 folder-ignored = Wegen .gitignore oder .helmignore ausgelassen: { $paths }. Um eine solche Datei zu verwenden, nenne sie in einem Befehl. Geteilte Links enthalten sie dann.
 folder-left-out = Nicht enthalten: { $paths }.
 folder-no-objects = Es gibt keine Objekte zum Anwenden.
-folder-scenario = Diese Datei ist ein Szenario, eine Szene oder eine Lektion. Anwenden öffnet sie in einem neuen Cluster.
+folder-scenario = Diese Datei ist ein Szenario, eine Szene oder eine Lektion und startet deshalb einen neuen Cluster.
 folder-rendered =
     { $count ->
         [one] 1 Objekt. Im Terminal: { $command }

@@ -7,7 +7,7 @@ folder-empty = There are no files to open.
 folder-ignored = Left out because of .gitignore or .helmignore: { $paths }. To use such a file, name it in a command. Share links will then contain it.
 folder-left-out = Not included: { $paths }.
 folder-no-objects = There are no objects to apply.
-folder-scenario = This file is a scenario, scene or lesson. Apply opens it in a new cluster.
+folder-scenario = This file is a scenario, scene or lesson, so it starts a new cluster.
 folder-rendered =
     { $count ->
         [one] 1 object. In the terminal: { $command }

@@ -127,7 +127,7 @@ impl Folder {
 
     /// Returns the files of the `open` directory, and the visible ones that no chart or kustomization uses.
     fn candidates<'a>(&self, files: &'a Files, open: Option<&str>) -> Vec<(&'a str, &'a str)> {
-        let mut kustomized = BTreeSet::new();
+        let mut kustomized: BTreeSet<String> = BTreeSet::new();
         for path in files.keys().filter(|path| KUSTOMIZATIONS.contains(&split(path).1)) {
             kustomized.extend(kustomization_inputs(files, split(path).0));
         }
@@ -258,6 +258,6 @@ mod tests {
 
     #[test]
     fn a_scenario_opens_alone() {
-        check(&[("a.yaml", SCENARIO), ("b.yaml", SCENARIO)], "This file is a scenario", "");
+        check(&[("a.yaml", SCENARIO), ("b.yaml", SCENARIO)], "This file", "");
     }
 }

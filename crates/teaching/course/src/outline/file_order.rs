@@ -61,12 +61,10 @@ pub(super) fn pages<'a>(index: &FileIndex<'a>, folder: &str) -> Vec<&'a str> {
     });
 
     // Files such as `notes.txt` are worth downloading if no name promises a chapter.
-    let has_chapter = pages.iter().any(|path| is_markdown(path) && !page_path(path).is_empty());
+    let has_chapter = pages.iter().any(|path| is_markdown(path) && !is_housekeeping(path));
     if !has_chapter && pages.len() <= PLAIN_FILES_MAX {
-        for path in pages.iter().filter(|path| !is_markdown(path)) {
-            if !index.is_unreadable(path) {
-                index.require(path);
-            }
+        for path in pages.iter().filter(|path| !is_markdown(path) && !index.is_unreadable(path)) {
+            index.require(path);
         }
     }
     pages.retain(|path| index.is_page(path));
