@@ -11,6 +11,7 @@ open-local-course = This file is a course, which finds its lessons by their addr
 open-import-error = Can't import these objects: { $error }.
 open-manifests-error = Can't apply the scenario's manifests: { $error }
 open-lms-work-mismatch = The work saved on your learning platform is damaged or belongs to another version of this lesson, so the lesson starts from the beginning. Your score is kept.
+open-link-without-scene = This link contains no scene. To open its cluster, remove scene/ from the address.
 open-unknown-scene = The lecture has no such scene. Use an address from #scene/1 to #scene/{ $count }.
 open-lecture-download = The lecture couldn't be downloaded. Check your connection and try again.
 open-unknown-lesson = There is no lesson named "{ $name }".

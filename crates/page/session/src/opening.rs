@@ -63,6 +63,7 @@ impl Host {
                 (Run::default_cluster(), Attachments::default())
             }
         };
+        self.out.extend(crate::scene::redirect(start, &run));
         self.replace_run(run, wall);
         self.out.extend(self.state.workspace.open_attached(attachments));
     }

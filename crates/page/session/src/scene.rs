@@ -8,6 +8,7 @@ mod check;
 #[cfg(test)]
 mod file_tests;
 mod library;
+mod link;
 mod player;
 mod preload;
 #[cfg(test)]
@@ -27,6 +28,7 @@ use crate::feed::micros;
 use crate::run::{Run, StartError, show};
 pub use check::{SceneCheck, check_scene};
 use library::{Library, SceneFile};
+pub(crate) use link::{link_or_problems, redirect};
 pub(crate) use player::{COMMAND_ID_MIN, ScenePlayer};
 
 /// What the host keeps of the lecture from one step to the next.
@@ -135,6 +137,10 @@ impl Lecture {
 
     /// Creates the run for a URL fragment that starts with [`protocol::SCENE`].
     fn open_address(&mut self, fragment: &str) -> Result<Run, StartError> {
+        if let Some((address, link)) = SceneAddress::parse_own(fragment) {
+            return self.open_link(link, address);
+        }
+
         let address = SceneAddress::parse(fragment);
         self.run_at(address.ok_or_else(|| t!("open-unknown-scene", count = SCENES.len()))?)
     }

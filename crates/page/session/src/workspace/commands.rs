@@ -68,6 +68,10 @@ impl Host {
                 workspace.close(&path);
                 self.end_editor(command);
             }
+            FileCommand::LinkScene(path) => {
+                let text = workspace.read(&path, run).unwrap_or_default();
+                self.out.push(crate::scene::link_or_problems(&text));
+            }
             FileCommand::ShowSolution => self.out.extend(workspace.show_solution(run)),
             FileCommand::MakeChange(index) => {
                 if let Err(reason) = workspace.make_change(index as usize, run) {

@@ -59,6 +59,8 @@ impl Workspace {
     pub fn carried_by(&self, command: &Command, run: &Run) -> Option<Workspace> {
         match command {
             Command::Lesson(LessonCommand::Start(_)) => None,
+            // The file stays in this run, to which the scene's Exit returns.
+            Command::Apply { yaml } if scenario::is_scene(yaml) => None,
             // An author goes on editing the file that the new cluster comes from.
             Command::Apply { .. } | Command::Lesson(LessonCommand::Anew) => {
                 let path = &self.editor.front;

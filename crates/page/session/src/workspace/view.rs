@@ -120,6 +120,7 @@ impl Workspace {
         let tutorial =
             if kind == TextKind::Other { self.start_page(path) } else { Some(path.clone()) };
 
+        let is_scene = scenario::is_scene(&text);
         ShownFile {
             path: path.clone(),
             is_markdown: kind == TextKind::Markdown,
@@ -130,8 +131,9 @@ impl Workspace {
             has_conflict: !is_locked
                 && draft.is_some_and(|draft| self.has_conflict(draft, &run.cluster)),
             is_locked,
+            is_scene,
             download,
-            folder: folder.filter(|folder| !self.is_tutorial(folder)),
+            folder: folder.filter(|folder| !is_scene && !self.is_tutorial(folder)),
             program: self.programs.get(path).cloned(),
         }
     }
