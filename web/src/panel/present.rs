@@ -30,7 +30,7 @@ use crate::panel::command_bar::commands_elsewhere;
 use crate::panel::faults::Group;
 use crate::panel::scene_file::OpenCopy;
 use command::CommandLine;
-pub use heading::{colored_sentence, heading, sentence};
+pub use heading::{colored_sentence, has_long_text, heading, sentence};
 pub use notes::text_slide;
 
 thread_local! {

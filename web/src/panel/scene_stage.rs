@@ -12,7 +12,7 @@ use crate::icon::{self, icon};
 use crate::page::{Bus, Move, Page, Picture};
 use crate::panel::compare;
 use crate::panel::present::command::{self, CommandLine};
-use crate::panel::present::{colored_sentence, on_move, sentence, steps};
+use crate::panel::present::{colored_sentence, has_long_text, on_move, sentence, steps};
 use crate::panel::toast::toasts;
 use crate::timeline::play;
 
@@ -30,7 +30,7 @@ pub fn scene_stage(page: &Page, bus: &Bus, controls: Html) -> Html {
 
     html! {
         <div class="scene-stage">
-            <header>
+            <header class={classes!(has_long_text(page).then_some("grows"))}>
                 <p id="told" role="status" title={text}>{ for is_open.then(|| colored_sentence(page)) }</p>
                 <div class="scene-controls">
                     { controls }

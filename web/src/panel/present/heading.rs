@@ -14,7 +14,7 @@ pub fn heading(page: &Page, bus: &Bus) -> Html {
     let has_own_title = page.present.lecture.text_slide().is_some_and(|slide| slide.is_slide);
 
     html! {
-        <header class="present-heading">
+        <header class={classes!("present-heading", has_long_text(page).then_some("grows"))}>
             <div>
                 <h1 class={classes!(has_own_title.then_some("unseen"))}>{ if page.run.time.futures().is_some() { t!("futures-heading", title = title(page)) } else { title(page) } }</h1>
                 <p id="told" role="status" class={classes!(is_long(&sentence).then_some("long"))}>{ colored_sentence(page) }</p>
@@ -76,6 +76,13 @@ pub(super) fn described_stage(page: &Page) -> Option<&StageOutline> {
         return None;
     }
     page.prepared_stage()
+}
+
+/// Returns whether one of the user's scenes has more text than a heading of the usual height can hold.
+pub fn has_long_text(page: &Page) -> bool {
+    let is_own =
+        page.activity.scene().is_some_and(|it| it.address.scene >= protocol::FIRST_OWN_SCENE);
+    is_own && described_stage(page).is_some() && is_long(&sentence(page))
 }
 
 /// Returns whether a sentence needs two lines, and so smaller type.
