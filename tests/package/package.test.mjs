@@ -114,12 +114,12 @@ test("a fence's settings add panels or a whole lesson", () => {
 });
 
 test("a fence embeds a scene of the lecture with its picture, in both plugins", () => {
-  const render = (settings) => {
+  const render = (settings, source = "") => {
     const script = `
       import remark from "orrery-playground/remark";
       import markdownIt from "orrery-playground/markdown-it";
-      const node = { type: "code", lang: "orrery", meta: "${settings}", value: "" };
-      const token = { type: "fence", info: "orrery ${settings}", content: "", map: null };
+      const node = { type: "code", lang: "orrery", meta: "${settings}", value: ${JSON.stringify(source)} };
+      const token = { type: "fence", info: "orrery ${settings}", content: node.value, map: null };
       remark()(node, {});
       markdownIt({ core: { ruler: { push: (_, rule) => rule({ tokens: [token] }) } } });
       console.log(JSON.stringify([node.value, token.content]));`;
@@ -131,6 +131,10 @@ test("a fence embeds a scene of the lecture with its picture, in both plugins", 
     assert.match(atob(/<img [^>]*base64,([^"]+)/.exec(html)[1]), /web-a/);
   }
   assert.throws(() => render("scene=29"), /there is no scene "29"; use a number from 1 to 28/);
+
+  const file = "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: own}\nscene: {steps: [{text: A cluster.}]}";
+  for (const html of render("", file)) assert.match(html, /<orrery-cluster src="#scene\/\d+\.[^"]+" style="[^"]*height:480px"/);
+  assert.throws(() => render("terminal", file), /doesn't apply to a scene/);
 });
 
 test("the command builds a course's site without ignored files", () => {

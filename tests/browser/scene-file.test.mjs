@@ -1,0 +1,64 @@
+// @ts-check
+// The wiring of a scene file: its address, and the way to the editor and back.
+
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { advanceUntil } from "./clock.mjs";
+import { replaceText } from "./editor-text.mjs";
+import { autosaved, drop, keys, storedRuns } from "./hands.mjs";
+import { assertQuiet, close, open, play, type } from "./harness.mjs";
+
+after(close);
+
+const FILE = `apiVersion: orrery.dev/v1
+kind: Scenario
+metadata: {name: tea}
+scene:
+  steps:
+  - text: The cluster is empty.
+  - {text: A Pod starts., run: kubectl run tea --image=nginx}
+`;
+
+/**
+ * @param {import("playwright-core").Page} page
+ * @param {string} sentence
+ */
+const says = (page, sentence) => advanceUntil(page, page.locator("#told", { hasText: sentence }));
+
+test("a dropped scene has an address for each step, and leaves the user's run as it was", async () => {
+  const opened = await play();
+  const { page } = opened;
+  await type(page, "kubectl create configmap mine");
+  await autosaved(page, "mine");
+
+  await drop(page, { "tea.yaml": FILE });
+  await says(page, "The cluster is empty.");
+  await keys(page, "PageDown");
+  await advanceUntil(page, () => /#scene\/\d+\..+\/2$/.test(page.url()));
+  await page.reload();
+  await says(page, "A Pod starts.");
+
+  await page.goBack();
+  await advanceUntil(page, page.locator("#dock-terminal").getByText("configmap/mine"));
+  assert.equal((await storedRuns(page)).length, 1);
+  assertQuiet(opened);
+});
+
+test("a copy of a scene plays from the editor, and Exit returns to its text", async () => {
+  const opened = await open("#scene/9");
+  const { page } = opened;
+  await says(page, "label");
+  await page.locator("#present-more summary").click();
+  await page.locator("#edit-scene").click();
+
+  const playButton = page.locator(".editor").getByRole("button", { name: "Play" });
+  const editor = page.locator(".cm-content");
+  await advanceUntil(page, playButton);
+  await replaceText(editor, FILE);
+  await playButton.click();
+  await says(page, "The cluster is empty.");
+
+  await page.locator("#leave").click();
+  await advanceUntil(page, editor.getByText("The cluster is empty."));
+  assertQuiet(opened);
+});
