@@ -6,13 +6,14 @@
 //!
 //! `actions` plans a chapter, `attempt` opens and closes it, and `steps` walks through it. `execution` runs
 //! each command with `player` and `student`. `result` says how a command ended, `finding` what that means,
-//! and `verdict` whether the chapter works.
+//! and `verdict` whether the chapter works. `labs` asks that for each lab of a chapter with several.
 
 mod actions;
 mod attempt;
 mod command_kind;
 mod execution;
 mod finding;
+mod labs;
 mod missing_file;
 mod output;
 mod player;

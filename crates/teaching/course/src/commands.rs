@@ -76,7 +76,7 @@ impl PendingCommand {
 }
 
 /// Returns whether a word names a well-known program.
-fn is_program(word: &str) -> bool {
+pub(crate) fn is_program(word: &str) -> bool {
     paste::is_known(word) || is_among(word, OTHER_PROGRAMS) || shell::commands::knows(word)
 }
 

@@ -53,9 +53,20 @@ pub(super) struct Step {
     pub action: Action,
     pub role: Role,
     pub expectation: Expectation,
+    /// Whether the text shows a table as its output.
+    pub shows_table: bool,
+    /// Whether **Run** enters it right after the command before it.
+    pub continues_block: bool,
+    /// The index of the chapter's top-level node that it's in.
+    pub node: usize,
 }
 
 impl Step {
+    fn new(action: Action, role: Role, node: usize) -> Step {
+        let expectation = Expectation::Success;
+        Step { action, role, expectation, shows_table: false, continues_block: false, node }
+    }
+
     /// Returns whether the chapter can work even if this step doesn't.
     pub fn is_optional(&self) -> bool {
         matches!(self.role, Role::Optional | Role::Cleanup)
@@ -78,6 +89,8 @@ pub(super) struct Plan {
     pub alternative_blocks: u32,
     /// Whether the commands are in another order than in the text.
     pub is_reordered: bool,
+    /// The names that the lookup replaced in commands, with their paths.
+    pub found_files: Vec<(String, String)>,
     /// The Markdown files that the text links to.
     pub linked_pages: Vec<String>,
     /// Whether the text sends the student to an application's page.
@@ -93,7 +106,10 @@ pub(super) struct Plan {
 /// Returns a chapter's plan.
 pub(super) fn plan(nodes: &[TextNode]) -> Plan {
     let mut reader = Reader::default();
-    reader.read(nodes);
+    for (index, node) in nodes.iter().enumerate() {
+        reader.node = index;
+        reader.read(std::slice::from_ref(node));
+    }
     reader.end_passage(false);
 
     let mut plan = reader.plan;
@@ -110,6 +126,8 @@ pub(super) fn plan(nodes: &[TextNode]) -> Plan {
 #[derive(Default)]
 struct Reader {
     plan: Plan,
+    /// The index of the current top-level node.
+    node: usize,
     /// The level and the role of each heading above the current text.
     headings: Vec<(u8, Role)>,
     heading: String,
@@ -152,6 +170,7 @@ impl Reader {
                     }
                 }
                 TextNode::CodeBlock(code) => {
+                    self.note_tables(code);
                     self.plan.unplayed_blocks += u32::from(code.contains("kubectl "));
                     self.plan.prose.extend([code.replace('\n', " ").as_str(), "\n"]);
                 }
@@ -232,7 +251,7 @@ impl Reader {
     }
 
     fn push(&mut self, action: Action) {
-        self.plan.steps.push(Step { action, role: self.role, expectation: Expectation::Success });
+        self.plan.steps.push(Step::new(action, self.role, self.node));
     }
 
     fn begin_section(&mut self, level: u8, title: &[TextNode]) {
@@ -278,6 +297,21 @@ impl Reader {
         introduction
     }
 
+    /// Marks the listings of the last block, if its sample output has a table for each of them.
+    fn note_tables(&mut self, sample: &str) {
+        let Some(start) = self.last_block else { return };
+        let is_listing = |step: &&mut Step| step.command().is_some_and(|it| it.contains(" get "));
+        let listings: Vec<&mut Step> =
+            self.plan.steps[start..].iter_mut().filter(is_listing).collect();
+
+        let tables = sample.lines().filter(|line| line.trim_start().starts_with("NAME")).count();
+        if tables >= listings.len() && !output::is_empty_list(sample) {
+            for step in listings {
+                step.shows_table = true;
+            }
+        }
+    }
+
     fn add_block(&mut self, block: &CommandBlock) {
         let introduction = self.end_passage(true);
         if wording::asks_for_edit(&introduction, false) {
@@ -298,8 +332,9 @@ impl Reader {
         self.last_block = Some(self.plan.steps.len());
 
         let mut rest = block.script.as_str();
-        for command in &block.commands {
-            let (before, after) = rest.split_once(command.as_str()).unwrap_or(("", rest));
+        let written_commands = commands::split(&block.script);
+        for (index, (command, written)) in block.commands.iter().zip(written_commands).enumerate() {
+            let (before, after) = rest.split_once(written.as_str()).unwrap_or(("", rest));
             rest = after;
 
             let above = before.rsplit("\n\n").next().unwrap_or_default();
@@ -319,8 +354,11 @@ impl Reader {
             } else {
                 Expectation::Success
             };
-            self.plan.steps.push(Step { action: Action::Run(command.clone()), role, expectation });
+            let step = Step::new(Action::Run(command.clone()), role, self.node);
+            self.plan.steps.push(Step { expectation, continues_block: index > 0, ..step });
         }
+        self.note_tables(&block.output);
+        self.plan.found_files.extend_from_slice(&block.found_files);
 
         let comments = block.script.lines().filter_map(|line| Some(line.split_once("# ")?.1));
         for line in comments.chain(block.output.lines()) {
@@ -367,8 +405,7 @@ fn promote(steps: &mut Vec<Step>) {
 
         // Such a chapter describes the rest of its work in words too.
         if steps.iter().any(|step| step.command().is_some()) {
-            let expectation = Expectation::Success;
-            steps.insert(0, Step { action: Action::Edit, role: Role::Main, expectation });
+            steps.insert(0, Step::new(Action::Edit, Role::Main, 0));
         }
     }
 

@@ -6,7 +6,9 @@ use protocol::{ChapterEntry, ChapterReport, ChapterVerdict, Finding};
 
 use super::actions::{self, Action, Plan, Step};
 use super::command_kind::changes_state;
+use super::labs::{self, Lab};
 use super::player::Player;
+use super::stand_in::exposing_services;
 use super::{Check, add_new, prerequisite, starter, verdict, wording};
 use crate::commands;
 use crate::files::{is_index, parent, stem};
@@ -23,8 +25,15 @@ pub(super) struct Attempt {
     pub position: usize,
     /// Whether the text has left a change to the student, which the check didn't make.
     pub has_open_task: bool,
-    /// The stand-ins that earlier chapters left.
+    /// The stand-ins from before the current command.
     pub earlier_stand_ins: Vec<Str>,
+    /// The UIDs of the Services that selected those.
+    pub earlier_services: Vec<Str>,
+    pub labs: Vec<Lab>,
+    /// The [`Step::node`] of each command so far.
+    pub command_nodes: Vec<usize>,
+    /// A copy of the cluster on which the current block runs at the pace of its **Run** button.
+    pub hurried: Option<Box<Player>>,
     /// The index of the command after which each Pod was first stuck.
     pub stuck_pods: Vec<(Str, usize)>,
     pub observations: verdict::Observations,
@@ -77,14 +86,28 @@ impl Check {
         let describe = |name: &String| t!("course-check-missing-include", name);
         add_new(&mut report.assumptions, chapter.missing_includes.iter().map(describe).collect());
 
+        let describe = |(name, path): &(String, String)| t!("course-check-looked-up", name, path);
+        add_new(&mut report.assumptions, plan.found_files.iter().map(describe).collect());
+
+        let mut preparation = None;
         if plan.steps.iter().any(|step| step.action != Action::BeginSection) {
-            report.assumptions.extend(self.player.begin_chapter(&chapter.folder));
+            preparation = self.player.begin_chapter(&chapter.folder);
+            report.assumptions.extend(preparation.clone());
+        }
+        if let Some(retry) = &self.retry {
+            preparation = Some(retry.note.into());
         }
 
         self.reports.push(report);
         self.student.unused.clear();
-        let earlier_stand_ins = self.player.stand_ins();
-        self.attempt = Some(Attempt { plan, earlier_stand_ins, ..Attempt::default() });
+        self.attempt = Some(Attempt {
+            labs: labs::find(&chapter.nodes, &plan),
+            plan,
+            earlier_stand_ins: self.player.stand_ins(),
+            earlier_services: exposing_services(&self.player),
+            observations: verdict::Observations { preparation, ..verdict::Observations::default() },
+            ..Attempt::default()
+        });
     }
 
     /// Returns whether a page is for looking things up. Its commands would only disturb later chapters.
@@ -110,10 +133,12 @@ impl Check {
     pub(super) fn close(&mut self, mut attempt: Attempt) {
         let Some(mut report) = self.reports.pop() else { return };
 
-        attempt.observations.stuck_pod = self.unexpected_stuck_pod(&attempt, &report);
-        attempt.observations.has_stand_in |=
+        add_new(&mut report.assumptions, std::mem::take(&mut self.student.notes));
+        attempt.observations.stuck_pods = self.unexpected_stuck_pods(&attempt, &report);
+        attempt.observations.shows_stand_in =
             starter::has_unknown_image(self, &attempt.plan.viewed_manifests);
         if report.verdict.is_none() {
+            report.labs = labs::conclude(self, &report, &attempt);
             verdict::conclude(&mut report, &attempt.plan, &attempt.observations);
         }
 
@@ -147,14 +172,14 @@ impl Check {
         self.reports.push(report);
     }
 
-    /// Finds the first Pod that is still stuck although the text doesn't expect that. Returns the index of
+    /// Finds the Pods that are still stuck although the text doesn't expect that. Each has the index of
     /// the command after which it got stuck, what that means, and a message.
-    fn unexpected_stuck_pod(
+    fn unexpected_stuck_pods(
         &self,
         attempt: &Attempt,
         report: &ChapterReport,
-    ) -> Option<(usize, Finding, String)> {
-        attempt.stuck_pods.iter().find_map(|(name, index)| {
+    ) -> Vec<(usize, Finding, String)> {
+        let pods = attempt.stuck_pods.iter().filter_map(|(name, index)| {
             let pod = self.player.stuck_pods.iter().find(|pod| pod.name == *name)?;
             let inherited = pod
                 .missing
@@ -169,6 +194,7 @@ impl Check {
                 None => t!("course-verdict-stuck-pod", name, status = pod.status),
             };
             is_unexpected.then_some((*index, inherited.unwrap_or(Finding::Failure), message))
-        })
+        });
+        pods.collect()
     }
 }

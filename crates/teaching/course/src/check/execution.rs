@@ -85,6 +85,16 @@ impl Check {
             return (Judgment::new(CommandResult::Ran, detail), finding);
         }
 
+        if judgment.result == CommandResult::Ran
+            && step.shows_table
+            && output::is_empty_list(&self.output)
+        {
+            return (
+                Judgment::new(CommandResult::Ran, t!("course-check-empty-list")),
+                Finding::Unclear,
+            );
+        }
+
         let context = finding::Context {
             reports: &self.reports,
             files: &self.files,

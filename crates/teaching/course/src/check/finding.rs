@@ -10,7 +10,8 @@ use super::command_kind::{NETWORK_CLIENTS, has_word, is_dispensable, needs_cloud
 use super::player::Player;
 use super::result::Judgment;
 use super::stand_in::reads_stand_in;
-use super::{output, prerequisite};
+use super::wording::has_name;
+use super::{output, prerequisite, typo};
 use crate::commands;
 use crate::files::Files;
 use failure::of_failure;
@@ -44,6 +45,12 @@ pub(super) fn of(
             }
         }
         _ if needs_download(&words, judgment, printed, context) => Finding::Download,
+        _ if judgment.is_gap
+            && !needs_cloud(command)
+            && typo::has_unknown_word(&words, &judgment.kind) =>
+        {
+            Finding::Unclear
+        }
         _ if judgment.is_gap => Finding::RealCluster,
         _ => of_failure(&words, step, judgment, printed, context, player),
     }
@@ -111,10 +118,19 @@ fn needs_download(
                 && prerequisite::lacks_download(api_version, context.earlier_chapters());
     }
 
+    // Students can allow the download of a repository only if the course gives its address.
+    if judgment.kind == ErrorKind::MissingRepository {
+        let alias = output::missing_repository(&judgment.detail);
+        let adds = |line: &str| {
+            line.contains("repo add ") && alias.is_none_or(|alias| has_name(line, alias))
+        };
+        let mut texts = context.files.paths().iter().filter_map(|path| context.files.read(path));
+        return texts.any(|text| text.lines().any(adds));
+    }
+
     let names_download =
         words.iter().any(|word| word.starts_with("github.com/") || word.contains("/Downloads/"));
-    let uses_repository = judgment.kind == ErrorKind::MissingRepository
-        || matches!(words, ["helm", "repo" | "search" | "dependency", ..])
+    let uses_repository = matches!(words, ["helm", "repo" | "search" | "dependency", ..])
         || words.iter().any(|word| word.starts_with("oci://"));
 
     output::lacks_internet(printed)

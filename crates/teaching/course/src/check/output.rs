@@ -58,6 +58,16 @@ pub(super) fn missing_release(error: &str) -> Option<&str> {
     error.strip_suffix("\" has no deployed releases")?.rsplit('"').next()
 }
 
+/// Returns the name of the Helm repository that was never added.
+pub(super) fn missing_repository(error: &str) -> Option<&str> {
+    Some(error.split_once("repo ")?.1.split_once(" not found")?.0)
+}
+
+/// Returns whether kubectl had nothing to list.
+pub(super) fn is_empty_list(output: &str) -> bool {
+    output.contains("No resources found")
+}
+
 /// Returns the Secret or ConfigMap that a waiting container lacks, from the kubelet's message.
 pub(super) fn missing_configuration(message: &str) -> Option<&str> {
     message.strip_suffix("\" not found")?.rsplit('"').next()

@@ -25,6 +25,8 @@ const WATCH_TIME: Duration = Duration::secs(20);
 const PROMPT_TIME: Duration = Duration::secs(45);
 /// The time between two commands.
 const READING_TIME: Duration = Duration::secs(3);
+/// The time that **Run** leaves between the commands of a block.
+const BLOCK_PAUSE: Duration = Duration::millis(500);
 /// How long to wait for a Pod to become ready or to terminate.
 const SETTLE_MAX: Duration = Duration::secs(75);
 /// How long a Pod may fail to start before it counts as stuck.
@@ -96,8 +98,10 @@ pub(super) struct Player {
     inner_shells: usize,
     /// The section's last `ssh`, until its `exit`. The student keeps that login in a second terminal.
     login: Option<String>,
-    /// The login that was repeated since the assumptions were last taken.
-    repeated_login: Option<String>,
+    /// What was done in the student's place since the caller last emptied this list.
+    pub notes: Vec<String>,
+    /// Whether it goes on without waiting for Pods, as **Run** does within a block.
+    pub is_hurried: bool,
     chapter_start: Instant,
     /// The chapter's Pods that got stuck and never became ready, including deleted ones.
     pub stuck_pods: Vec<StuckPod>,
@@ -133,7 +137,8 @@ impl Player {
             context: String::new(),
             inner_shells: 0,
             login: None,
-            repeated_login: None,
+            notes: Vec::new(),
+            is_hurried: false,
             chapter_start: cluster.now(),
             stuck_pods: Vec::new(),
             cluster,
@@ -306,6 +311,9 @@ impl Player {
     /// Runs a command, and waits for the cluster to settle.
     pub fn run(&mut self, command: &str, interaction: Option<Interaction>) -> Outcome {
         if is_local(command) {
+            if self.is_in_shell() {
+                self.notes.push(t!("course-check-ran-first", command = "exit"));
+            }
             self.leave_shell();
         }
 
@@ -317,7 +325,7 @@ impl Player {
             && let Some(login) = self.login.clone()
         {
             self.run_in_terminal(&login, Some(Interaction::Shell), COMMAND_MAX);
-            self.repeated_login = Some(login);
+            self.notes.push(t!("course-check-ran-first", command = login));
         }
 
         let is_endless = matches!(interaction, Some(Interaction::Watch | Interaction::Tunnel));
@@ -369,9 +377,6 @@ impl Player {
     pub fn take_assumptions(&mut self) -> Vec<String> {
         let mut assumptions = scenario::assumptions(&self.cluster);
         assumptions.retain(|assumption| self.reported_assumptions.insert(assumption.clone()));
-        if let Some(command) = self.repeated_login.take() {
-            assumptions.push(t!("course-check-ran-first", command));
-        }
         assumptions
     }
 
@@ -544,6 +549,11 @@ impl Player {
 
     /// Runs the cluster until every Pod is ready, has finished or has had its time.
     fn settle(&mut self) {
+        if self.is_hurried {
+            self.cluster.run_for(BLOCK_PAUSE);
+            return;
+        }
+
         let deadline = self.cluster.now() + SETTLE_MAX;
         loop {
             self.cluster.run_for(READING_TIME);

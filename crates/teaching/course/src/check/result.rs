@@ -22,12 +22,20 @@ pub(super) struct Judgment {
     pub kind: ErrorKind,
     /// Whether it's a program, an add-on or a feature that Orrery lacks.
     pub is_gap: bool,
+    /// Whether it was still running at the time limit.
+    pub has_timed_out: bool,
 }
 
 impl Judgment {
     /// Creates the judgment of a command that has no error of its own.
     pub fn new(result: CommandResult, detail: &str) -> Judgment {
-        Judgment { result, detail: detail.into(), kind: ErrorKind::Other, is_gap: false }
+        Judgment {
+            result,
+            detail: detail.into(),
+            kind: ErrorKind::Other,
+            is_gap: false,
+            has_timed_out: false,
+        }
     }
 }
 
@@ -43,7 +51,7 @@ pub(super) fn judge(command: &str, outcome: &Outcome) -> Judgment {
         let mut lines = outcome.output.lines();
         detail = lines.find(|line| line.starts_with("from server for:")).map_or(detail, shorten);
     }
-    Judgment { result, detail, kind, is_gap }
+    Judgment { result, detail, kind, is_gap, has_timed_out: outcome.end == End::TimedOut }
 }
 
 fn result_of(command: &str, outcome: &Outcome) -> (CommandResult, String) {

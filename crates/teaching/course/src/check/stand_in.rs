@@ -1,5 +1,10 @@
 //! Recognizes commands that involve a stand-in: a container whose program the simulator doesn't run.
 
+use api::Kind as _;
+use api::core::v1::{Pod, Service};
+use api::wire::WatchSpec;
+use base::Str;
+
 use super::command_kind::has_word;
 use super::output;
 use super::player::Player;
@@ -30,6 +35,25 @@ pub(super) fn reads_stand_in(words: &[&str], printed: &str, player: &Player) -> 
     output::shows_stand_in(printed)
         || has_word(words, "logs port-forward") && names_stand_in(words, player)
         || has_word(words, "curl wget") && is_filtered && !player.stand_ins().is_empty()
+}
+
+/// Returns the UIDs of the Services that select a stand-in.
+pub(super) fn exposing_services(player: &Player) -> Vec<Str> {
+    let server = player.cluster().server();
+    let list = |spec: WatchSpec| server.list(&spec).map(|list| list.items).unwrap_or_default();
+    let pods = list(WatchSpec::all(Pod::INFO));
+    let services = list(WatchSpec::all(Service::INFO));
+
+    let selects_stand_in = |service: &&Service| {
+        pods.iter().any(|pod| {
+            pod.meta().namespace == service.metadata.namespace
+                && service.selects(&pod.meta().labels)
+                && server.assumptions_of(pod).iter().any(|it| output::assumes_stand_in(&it.message))
+        })
+    };
+    let exposing =
+        services.iter().filter_map(|object| object.get::<Service>()).filter(selects_stand_in);
+    exposing.map(|service| service.metadata.uid.clone()).collect()
 }
 
 /// Returns `web` for `deploy/web`, `app=web` and `web:/tmp/a`.

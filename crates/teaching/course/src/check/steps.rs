@@ -3,13 +3,13 @@
 use base::Str;
 use base::path::base_name;
 use i18n::t;
-use protocol::{CommandReport, Finding};
+use protocol::{CommandReport, CommandResult, Finding};
 
 use super::actions::{Action, Role, Step};
 use super::attempt::Attempt;
 use super::command_kind::{changes_state, views_application};
-use super::result::Judgment;
-use super::stand_in::names_stand_in;
+use super::result::{self, Judgment};
+use super::stand_in::{exposing_services, names_stand_in};
 use super::{Check, MEDIA_EXTENSIONS, add_new, output, starter, typo, wording};
 use crate::commands;
 use crate::files::{Files, has_extension};
@@ -45,14 +45,24 @@ impl Check {
             attempt.uncleaned = Some(Box::new(self.player.clone()));
         }
 
+        if !step.continues_block {
+            let next = attempt.plan.steps.get(attempt.position);
+            let is_block = next.is_some_and(|next| next.continues_block);
+            attempt.hurried = is_block.then(|| Box::new(self.player.clone()));
+        }
+
         let unread_inputs = self.player.unread_inputs(command);
         let (judgment, mut finding) = self.play(command, step, unread_inputs.first(), attempt);
         attempt.has_open_task |=
             finding == Finding::Student && !step.is_optional() && changes_state(command);
-        self.observe_stand_ins(command, finding, attempt);
 
-        let mut assumptions = self.media_assumptions(command);
-        assumptions.append(&mut self.student.notes);
+        let index = attempt.command_nodes.len();
+        attempt.command_nodes.push(step.node);
+        self.observe_stand_ins(command, index, finding, attempt);
+
+        let mut assumptions = self.take_help(command, step, judgment.result, attempt);
+        attempt.observations.help.extend(assumptions.first().map(|note| (index, note.clone())));
+        assumptions.extend(self.media_assumptions(command));
         assumptions.extend(self.player.take_assumptions());
         if finding == Finding::None
             && assumptions.iter().any(|it| output::assumes_idle_operator(it))
@@ -87,8 +97,43 @@ impl Check {
         add_new(&mut report.omissions, unread_inputs);
     }
 
+    /// Returns what the check did for the last command that its **Run** button wouldn't have done.
+    fn take_help(
+        &mut self,
+        command: &str,
+        step: &Step,
+        result: CommandResult,
+        attempt: &mut Attempt,
+    ) -> Vec<String> {
+        let mut help = std::mem::take(&mut self.student.notes);
+        help.append(&mut self.player.notes);
+        if matches!(step.action, Action::Mention(_)) {
+            help.push(t!("course-check-ran-mention", command));
+        }
+
+        if let Some(mut player) = attempt.hurried.take()
+            && help.is_empty()
+            && result != CommandResult::NotRun
+        {
+            player.is_hurried = true;
+            let outcome = player.run(command, commands::interaction(command));
+            if result == CommandResult::Ran && result::judge(command, &outcome).result != result {
+                help.push(t!("course-check-waited", command));
+            } else {
+                attempt.hurried = Some(player);
+            }
+        }
+        help
+    }
+
     /// Notes whether a command gives the chapter a stand-in, and whether the student would see it.
-    fn observe_stand_ins(&self, command: &str, finding: Finding, attempt: &mut Attempt) {
+    fn observe_stand_ins(
+        &self,
+        command: &str,
+        index: usize,
+        finding: Finding,
+        attempt: &mut Attempt,
+    ) {
         let words = commands::words(command);
         let is_new = |name: &Str| !attempt.earlier_stand_ins.contains(name);
         let is_exposed = words.contains(&"expose") || views_application(&words);
@@ -100,11 +145,25 @@ impl Check {
                 && starter::has_unknown_image(self, &manifest)
         });
 
-        attempt.observations.has_stand_in |= starts_later
-            || self.player.stand_ins().iter().any(is_new)
-            || is_exposed && names_stand_in(&words, &self.player);
-        attempt.plan.opens_browser |= finding == Finding::Student && views_application(&words)
-            || matches!(words[..], ["minikube", "service", ..]);
+        let stand_ins = self.player.stand_ins();
+        let services = exposing_services(&self.player);
+        let has_new_service = services.iter().any(|uid| !attempt.earlier_services.contains(uid));
+        if starts_later
+            || has_new_service
+            || stand_ins.iter().any(is_new)
+            || is_exposed && names_stand_in(&words, &self.player)
+        {
+            attempt.observations.stand_ins.push(index);
+        }
+        if has_new_service
+            || finding == Finding::Student && views_application(&words)
+            || matches!(words[..], ["minikube", "service", ..])
+        {
+            attempt.observations.views.push(index);
+        }
+
+        attempt.earlier_stand_ins = stand_ins;
+        attempt.earlier_services = services;
     }
 
     /// Returns a note for each image or other media file that a command names.
@@ -133,10 +192,8 @@ impl Check {
         }
 
         self.student_files.remove(base_name(name));
-        if !self.player.has_file(name)
-            && let Some(report) = self.reports.last_mut()
-        {
-            add_new(&mut report.assumptions, vec![t!("course-check-saved-file", name)]);
+        if self.player.read_file(name).is_none_or(|old| old.trim() != text.trim()) {
+            self.student.notes.push(t!("course-check-saved-file", name));
         }
         self.player.save(name, &text);
     }

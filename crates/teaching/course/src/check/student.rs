@@ -1,7 +1,7 @@
 //! Does what any student would do between the commands of a text, without having to think.
 //!
 //! That is filling in the name of a Pod, setting a variable from the setup page, or finding a file
-//! in another folder. Each such step is reported as an assumption.
+//! in another folder. Each such step is reported as an assumption, and as help that the Run buttons don't give.
 
 mod file_search;
 mod git_clone;

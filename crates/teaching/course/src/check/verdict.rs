@@ -5,7 +5,7 @@ use protocol::{ChapterReport, ChapterVerdict, CommandReport, CommandResult, Find
 
 use super::actions::{Action, Plan};
 use super::command_kind::{changes_state, is_reading, views_application};
-use crate::commands;
+use crate::commands::{self, Interaction};
 
 /// A failed look at the cluster is a slip if there are this many working commands for each one.
 const RAN_PER_SLIP_MIN: usize = 8;
@@ -13,24 +13,56 @@ const RAN_PER_SLIP_MIN: usize = 8;
 /// What the check saw in the cluster during a chapter.
 #[derive(Default)]
 pub(super) struct Observations {
-    /// The command after which a Pod got stuck although the text doesn't expect that, what that
+    /// Each command after which a Pod got stuck although the text doesn't expect that, what that
     /// means, and a message.
-    pub stuck_pod: Option<(usize, Finding, String)>,
-    /// Whether the chapter has a container whose program isn't run.
-    pub has_stand_in: bool,
+    pub stuck_pods: Vec<(usize, Finding, String)>,
+    /// The indexes of the commands that start or use a container whose program isn't run.
+    pub stand_ins: Vec<usize>,
+    /// Whether the text has the student view such a container, from a manifest without a command.
+    pub shows_stand_in: bool,
+    /// The indexes of the commands that let the student see an application.
+    pub views: Vec<usize>,
+    /// What the check did to the cluster before the first command.
+    pub preparation: Option<String>,
+    /// The commands that got help that their **Run** buttons don't give, and what that was.
+    pub help: Vec<(usize, String)>,
     /// The indexes of the commands that verify the chapter's result.
     pub verifications: Vec<usize>,
     /// The indexes of the commands that would fail without an earlier cause too.
     pub usage_errors: Vec<usize>,
 }
 
+impl Observations {
+    /// Returns what concerns the commands with these sorted indexes, numbered anew from 0.
+    pub fn of_commands(&self, indexes: &[usize]) -> Observations {
+        let position = |index: &usize| indexes.binary_search(index).ok();
+        let positions = |list: &[usize]| list.iter().filter_map(position).collect::<Vec<_>>();
+        let stuck_pods = self.stuck_pods.iter().filter_map(|(index, finding, message)| {
+            Some((position(index)?, *finding, message.clone()))
+        });
+        let help =
+            self.help.iter().filter_map(|(index, note)| Some((position(index)?, note.clone())));
+
+        Observations {
+            stuck_pods: stuck_pods.collect(),
+            stand_ins: positions(&self.stand_ins),
+            shows_stand_in: false,
+            views: positions(&self.views),
+            preparation: self.preparation.clone(),
+            help: help.collect(),
+            verifications: positions(&self.verifications),
+            usage_errors: positions(&self.usage_errors),
+        }
+    }
+}
+
 /// Sets a finished chapter's verdict and first cause, and marks the consequences of that cause.
 pub(super) fn conclude(report: &mut ChapterReport, plan: &Plan, observations: &Observations) {
     excuse_first_attempts(&mut report.commands);
-    let slip = excuse_slips(&mut report.commands, &observations.verifications);
+    excuse_slips(&mut report.commands, &observations.verifications);
 
     let blocker = first_blocker(&report.commands);
-    let stuck_pod = observations.stuck_pod.as_ref();
+    let stuck_pod = observations.stuck_pods.first();
     let (verdict, cause, reason) = match (blocker, stuck_pod) {
         (_, Some((index, finding, message))) if blocker.is_none_or(|first| *index < first) => {
             let is_open =
@@ -48,8 +80,9 @@ pub(super) fn conclude(report: &mut ChapterReport, plan: &Plan, observations: &O
         _ => without_blocker(report, plan, observations),
     };
 
-    let is_blocked = !matches!(verdict, ChapterVerdict::Works | ChapterVerdict::WorksWithStandIn);
-    if is_blocked && let Some(index) = cause {
+    if !verdict.is_working()
+        && let Some(index) = cause
+    {
         for (later, command) in report.commands.iter_mut().enumerate().skip(index + 1) {
             if is_failure(command) && !observations.usage_errors.contains(&later) {
                 command.finding = Finding::Consequence;
@@ -59,10 +92,7 @@ pub(super) fn conclude(report: &mut ChapterReport, plan: &Plan, observations: &O
 
     report.verdict = Some(verdict);
     report.cause = cause.map(|index| index as u32);
-    report.reason = match slip.filter(|_| verdict == ChapterVerdict::Works) {
-        Some(detail) => t!("course-verdict-slip", detail),
-        None => reason,
-    };
+    report.reason = reason;
 }
 
 fn is_failure(command: &CommandReport) -> bool {
@@ -98,10 +128,10 @@ fn excuse_first_attempts(commands: &mut [CommandReport]) {
 }
 
 /// Lets a chapter pass in which only a rare `kubectl get` or `cat` fails, since a student goes on,
-/// unless that command verifies the result. Returns the first such error.
-fn excuse_slips(commands: &mut [CommandReport], verifications: &[usize]) -> Option<String> {
+/// unless that command verifies the result.
+fn excuse_slips(commands: &mut [CommandReport], verifications: &[usize]) {
     if verifications.iter().any(|index| commands[*index].finding == Finding::Failure) {
-        return None;
+        return;
     }
 
     let ran = count_ran(commands);
@@ -111,15 +141,15 @@ fn excuse_slips(commands: &mut [CommandReport], verifications: &[usize]) -> Opti
         .collect();
 
     let is_slip = |it: &&mut CommandReport| {
-        let lacks_match = it.finding == Finding::Unclear && it.command.contains("grep ");
+        let lacks_match = it.finding == Finding::Unclear
+            && (it.result != CommandResult::Failed || it.command.contains("grep "));
         is_failure(it) && !lacks_match && is_reading(&commands::words(&it.command))
     };
     if problems.len() * RAN_PER_SLIP_MIN > ran || !problems.iter().all(is_slip) {
-        return None;
+        return;
     }
 
     problems.iter_mut().for_each(|problem| problem.finding = Finding::Harmless);
-    problems.first().map(|problem| problem.detail.clone())
 }
 
 /// Returns the index of the first command that keeps the chapter from working.
@@ -160,6 +190,9 @@ fn of_blocker(commands: &[CommandReport], index: usize) -> (ChapterVerdict, Opti
             (ChapterVerdict::NeedsRealCluster, t!("course-verdict-stand-in-ignores").into())
         }
         Finding::RealCluster => (ChapterVerdict::NeedsRealCluster, detail),
+        Finding::Unclear if commands[index].result == CommandResult::NeedsRealCluster => {
+            (ChapterVerdict::CantTell, t!("course-verdict-unknown", detail))
+        }
         Finding::Unclear => (ChapterVerdict::CantTell, t!("course-verdict-unclear", detail)),
         _ => (ChapterVerdict::Fails, detail),
     };
@@ -211,9 +244,55 @@ fn without_blocker(
     }
 
     let reader = commands.iter().position(|it| !it.is_optional && it.finding == Finding::StandIn);
-    if reader.is_some() || observations.has_stand_in && plan.opens_browser {
+    let has_stand_in = observations.shows_stand_in || !observations.stand_ins.is_empty();
+    let is_viewed = plan.opens_browser || !observations.views.is_empty();
+    let sees_stand_in = reader.is_some() || has_stand_in && is_viewed;
+
+    if let Some((cause, mut reason)) = first_help(commands, plan, observations) {
+        if sees_stand_in {
+            reason = [t!("course-verdict-stand-in"), reason.as_str()].join(" ");
+        }
+        (ChapterVerdict::WorksWithHelp, cause, reason)
+    } else if sees_stand_in {
         (ChapterVerdict::WorksWithStandIn, reader, t!("course-verdict-stand-in").into())
     } else {
         (ChapterVerdict::Works, None, String::new())
+    }
+}
+
+/// Returns the first reason why pressing each **Run** in order isn't enough, and the command it's about.
+fn first_help(
+    commands: &[CommandReport],
+    plan: &Plan,
+    observations: &Observations,
+) -> Option<(Option<usize>, String)> {
+    if let Some(note) = &observations.preparation {
+        return Some((None, note.clone()));
+    } else if plan.is_reordered {
+        return Some((None, t!("course-check-reordered").into()));
+    }
+
+    let skipped = commands.iter().position(was_passed_over).map(|index| {
+        (index, t!("course-verdict-passed-over", detail = commands[index].detail.as_str()))
+    });
+    let first = skipped
+        .into_iter()
+        .chain(observations.help.first().cloned())
+        .min_by_key(|(index, _)| *index);
+    first.map(|(index, reason)| (Some(index), reason))
+}
+
+/// Returns whether the check went on after a command whose **Run** button wouldn't succeed.
+fn was_passed_over(report: &CommandReport) -> bool {
+    match report.result {
+        CommandResult::Ran => false,
+        CommandResult::Failed | CommandResult::NeedsRealCluster => {
+            report.finding != Finding::Expected
+        }
+        // The page has **Fill in** for a placeholder, and an editor.
+        CommandResult::NotRun => !matches!(
+            commands::interaction(&report.command),
+            Some(Interaction::Placeholder | Interaction::Editor)
+        ),
     }
 }

@@ -77,7 +77,8 @@ impl Transcript {
             // A lone word below a command is more likely its result than another program.
             let is_lone_word = !line.trim().contains([' ', '/', '=', '$', '('])
                 && script.last().is_some_and(|last| !is_blank(last) && !last.starts_with('#'));
-            is_in_output |= is_lone_word;
+            is_in_output |=
+                is_lone_word || script.last().is_some_and(|last| is_printed_by(line, last));
 
             // An author may leave the prompt off a command in a paragraph of its own.
             has_prompts &= !(line.starts_with("kubectl ") && starts_paragraph);
@@ -130,6 +131,18 @@ fn with_documents(code: &str) -> String {
         text.push('\n');
     }
     text
+}
+
+/// Returns whether a line can be part of the file that the command above it prints. With options,
+/// shell syntax or that file's name, it's more likely another command.
+fn is_printed_by(line: &str, command: &str) -> bool {
+    let words = super::words(command);
+    let prints_file =
+        words.iter().any(|word| is_among(word, "cat head tail")) && !command.contains(['>', '|']);
+    let is_argument = |word: &str| word.starts_with(['-', '/', '~']) || words.last() == Some(&word);
+    prints_file
+        && !line.contains(['=', '$', '|', ';', '(', '\\'])
+        && !line.split_whitespace().any(is_argument)
 }
 
 fn is_blank(line: &&str) -> bool {
@@ -188,7 +201,7 @@ pub(crate) fn is_output(line: &str) -> bool {
     let is_spaced_command = is_program(first) && !code.contains("   ");
     let is_table_row = columns > 2 && !code.contains(" -") && !is_spaced_command
         || columns > 1 && !is_program(first);
-    let is_label = first.ends_with([':', ',']) || first.contains("://");
+    let is_label = first.ends_with([':', ',', '/']) || first.contains("://");
     !starts_like_program || is_label || is_table_row || is_result(&words)
 }
 

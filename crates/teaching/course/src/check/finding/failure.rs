@@ -50,6 +50,7 @@ pub(super) fn of_failure(
         || output::already_exists(&judgment.detail)
         || has("delete uninstall rm kill pkill")
             && !misses_target
+            && !judgment.has_timed_out
             && !matches!(judgment.kind, ErrorKind::UnknownFlag(_))
             && (is_missing || reason.is_empty() || name == "default")
     {

@@ -1,4 +1,4 @@
-//! Finds the file or folder that a command means: in the text, in a solution or elsewhere in the course.
+//! Supplies a file that `lookup` couldn't: from the text, from a solution, or as the likeliest of several.
 
 use base::path::base_name;
 use base::words::shell_quote;
@@ -9,9 +9,8 @@ use crate::check::actions::Action;
 use crate::check::player::Player;
 use crate::check::wording::has_name;
 use crate::commands;
-use crate::files::{Files, is_among, is_yaml, parent, stem};
-
-const SOLUTION_FOLDERS: &str = "done solution solutions solved answer answers final complete";
+use crate::files::{Files, is_yaml, parent, stem};
+use crate::lookup::{is_in_solution, location, trimmed};
 
 impl Student {
     /// Supplies a missing file from the text, from a solution or from another folder of the course.
@@ -100,26 +99,11 @@ impl Student {
 }
 
 /// Returns the files and folders of the course whose paths end with a relative path.
-pub(super) fn locations(relative: &str, files: &dyn Files) -> Vec<String> {
-    let wanted = format!("/{}/", trimmed(relative));
-    let mut found: Vec<String> = Vec::new();
-    for path in files.paths().iter().filter(|_| !relative.starts_with('/')) {
-        if let Some(start) = format!("/{path}/").find(&wanted) {
-            found.push(path[..start + wanted.len() - 2].to_owned());
-        }
-    }
-
+fn locations(relative: &str, files: &dyn Files) -> Vec<String> {
+    let found = files.paths().iter().filter_map(|path| location(relative, path));
+    let mut found: Vec<String> = found.map(String::from).collect();
     found.dedup();
     found
-}
-
-/// Returns a path without its leading `./`, `../` or `~/` and its trailing slash.
-pub(super) fn trimmed(path: &str) -> &str {
-    path.trim_start_matches(['.', '/', '~']).trim_end_matches('/')
-}
-
-fn is_in_solution(path: &str) -> bool {
-    path.split('/').any(|part| is_among(part, SOLUTION_FOLDERS))
 }
 
 /// Returns the words and numbers of a path, in which `004` is the same as `4`.

@@ -4,11 +4,10 @@ use base::path::base_name;
 use i18n::t;
 
 use super::Student;
-use super::file_search::{locations, trimmed};
 use crate::check::actions::Step;
 use crate::check::player::Player;
 use crate::commands;
-use crate::files::{Files, is_markdown};
+use crate::files::{FileIndex, Files, is_markdown, join};
 
 impl Student {
     /// Copies the course to where a command would clone it. Returns false for any other command.
@@ -25,12 +24,18 @@ impl Student {
         let mut operands = arguments.iter().skip_while(|word| !word.contains(':'));
         let Some(url) = operands.next() else { return false };
         let address = url.trim_end_matches('/').trim_end_matches(".git");
-        if !is_own_address(address, later_steps, files) {
+        let target = operands.next().filter(|word| word.starts_with(|c: char| !"-&;".contains(c)));
+        let folder = target.copied().unwrap_or(base_name(address));
+
+        let lines = [command].into_iter().chain(later_steps.iter().filter_map(Step::command));
+        let is_own = match first_path_in(folder, lines) {
+            Some(path) => has_path(&FileIndex::new(files), &path),
+            None => is_own_address(address, files),
+        };
+        if !is_own {
             return false;
         }
 
-        let target = operands.next().filter(|word| word.starts_with(|c: char| !"-&;".contains(c)));
-        let folder = target.copied().unwrap_or(base_name(address));
         for path in files.paths().iter().filter(|path| !is_markdown(path)) {
             player.save(&format!("{folder}/{path}"), &files.read(path).unwrap_or_default());
         }
@@ -40,19 +45,34 @@ impl Student {
     }
 }
 
-/// Returns whether a repository's address is that of the course itself.
-fn is_own_address(address: &str, later_steps: &[Step], files: &dyn Files) -> bool {
-    let name = base_name(address);
-    let is_in_course = |path: &str| {
-        let path = path.strip_prefix(name).unwrap_or(path);
-        !is_markdown(path) && !locations(trimmed(path), files).is_empty()
-    };
+/// Returns the first path inside a clone that the commands change to or apply.
+fn first_path_in<'a>(clone: &str, lines: impl Iterator<Item = &'a str>) -> Option<String> {
+    let prefix = join("", clone)? + "/";
+    let mut directory = String::new();
+    for command in lines.flat_map(|line| line.split("&&")) {
+        let path = if let ["cd", folder] = commands::words(command)[..] {
+            directory = join(&directory, folder)?;
+            Some(directory.clone())
+        } else {
+            commands::applied_path(command).and_then(|path| join(&directory, path))
+        };
 
-    let mut commands = later_steps.iter().filter_map(Step::command);
-    let uses_course_file = commands.any(|command| match commands::words(command)[..] {
-        ["cd", folder] => folder.starts_with(name) && is_in_course(folder),
-        _ => commands::applied_path(command).is_some_and(is_in_course),
-    });
+        if let Some((_, inside)) = path.unwrap_or_default().split_once(&prefix) {
+            return Some(inside.into());
+        }
+    }
+    None
+}
+
+fn has_path(index: &FileIndex<'_>, path: &str) -> bool {
+    !path.is_empty() && !is_markdown(path) && (index.has_file(path) || index.has_folder(path))
+}
+
+/// Returns whether the course's files give a repository's address as their own.
+fn is_own_address(address: &str, files: &dyn Files) -> bool {
+    let name = base_name(address);
+    let index = FileIndex::new(files);
+    let is_in_course = |path: &str| has_path(&index, path.trim_end_matches('/'));
 
     // A site's configuration has the address, and links to the repository have paths of the course.
     let repository = address.rsplit(['/', ':']).nth(1).map(|owner| format!("{owner}/{name}"));
@@ -67,5 +87,5 @@ fn is_own_address(address: &str, later_steps: &[Step], files: &dyn Files) -> boo
     };
 
     let mut pages = files.paths().iter().filter(|path| is_markdown(path) || !path.contains('/'));
-    uses_course_file || pages.any(names_course)
+    pages.any(names_course)
 }
