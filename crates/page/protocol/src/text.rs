@@ -183,8 +183,10 @@ pub struct CommandBlock {
     pub index: u32,
     /// The commands and their comments.
     pub script: String,
-    /// The complete commands of `script`, in order.
+    /// The complete commands of `script`, in order, with the paths of `found_files`.
     pub commands: Vec<String>,
+    /// The files that the course has in another folder: each one's name in `script`, and its path.
+    pub found_files: Vec<(String, String)>,
     /// The sample output that the course shows for them. May be empty.
     pub output: String,
     /// Whether the student has to fill something in, such as `<pod-name>`, before running them.

@@ -92,6 +92,21 @@ pub struct ChapterReport {
     pub reason: String,
     /// How many code blocks mention kubectl, but weren't read as commands or are in another tab.
     pub unplayed_blocks: u32,
+    /// The verdict of each lab, if the chapter has several.
+    pub labs: Vec<LabReport>,
+}
+
+/// The verdict of one of several labs in a chapter.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LabReport {
+    /// The lab's heading.
+    pub title: String,
+    /// Whether the lab works.
+    pub verdict: ChapterVerdict,
+    /// The index of the verdict's first cause among the chapter's commands.
+    pub cause: Option<u32>,
+    /// Why the lab has that verdict. Empty if there is nothing to explain.
+    pub reason: String,
 }
 
 impl ChapterReport {
@@ -108,6 +123,8 @@ pub enum ChapterVerdict {
     Works,
     /// Nothing stops the student, but they see a stand-in's responses or logs instead of a program's.
     WorksWithStandIn,
+    /// It works, but the student has to do more than press each **Run** in order.
+    WorksWithHelp,
     /// It needs a file from the internet, which the check doesn't download.
     NeedsDownload,
     /// It needs a program, an add-on or a feature that Orrery doesn't have.
@@ -124,9 +141,10 @@ pub enum ChapterVerdict {
 
 impl ChapterVerdict {
     /// Every verdict, in the order of a report's totals.
-    pub const ALL: [ChapterVerdict; 8] = [
+    pub const ALL: [ChapterVerdict; 9] = [
         ChapterVerdict::Works,
         ChapterVerdict::WorksWithStandIn,
+        ChapterVerdict::WorksWithHelp,
         ChapterVerdict::NeedsDownload,
         ChapterVerdict::NeedsRealCluster,
         ChapterVerdict::Fails,
@@ -135,11 +153,17 @@ impl ChapterVerdict {
         ChapterVerdict::NoCommands,
     ];
 
+    /// Returns whether a student can get to the end.
+    pub fn is_working(self) -> bool {
+        matches!(self, Self::Works | Self::WorksWithStandIn | Self::WorksWithHelp)
+    }
+
     /// Returns the name in JSON, in messages and in the style sheet.
     pub fn name(self) -> &'static str {
         match self {
             ChapterVerdict::Works => "works",
             ChapterVerdict::WorksWithStandIn => "worksWithStandIn",
+            ChapterVerdict::WorksWithHelp => "worksWithHelp",
             ChapterVerdict::NeedsDownload => "needsDownload",
             ChapterVerdict::NeedsRealCluster => "needsRealCluster",
             ChapterVerdict::Fails => "fails",
