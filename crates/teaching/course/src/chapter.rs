@@ -7,6 +7,7 @@ use protocol::{ChapterSection, TextElement, TextNode};
 
 use crate::files::{FileIndex, Files, join};
 use crate::generator::Generator;
+use crate::lookup::Lookup;
 use crate::markdown::{self, Templates};
 use crate::outline::title_from_path;
 use crate::settings::Settings;
@@ -67,9 +68,11 @@ pub fn chapter(path: &str, files: &dyn Files) -> Chapter {
     let folder =
         if is_copied { String::new() } else { folder::working_folder(&index, path, &mut nodes) };
     complete_blocks(&mut nodes);
+    let lookup = Lookup::new(&index, path, &folder, &nodes);
     saved_files::name(&mut nodes, &|name| {
-        join(&folder, name).is_some_and(|to| index.has_file(&to))
+        join(&folder, name).is_some_and(|to| index.has_file(&to)) || lookup.is_linked(name)
     });
+    lookup.complete(&mut nodes);
 
     let missing_includes = templates.missing_includes.take();
     Chapter { title, nodes, sections, folder, wanted: index.wanted(), omissions, missing_includes }
