@@ -14,6 +14,7 @@ web-tutorial-finished = Du hast { $done } von { $count } Kapiteln abgeschlossen.
 web-tutorial-third-party = Dieser Kurs gehört nicht zu Orrery. Deine Änderungen bleiben in diesem Browser.
 web-tutorial-copy-link = Kurslink kopieren
 web-tutorial-retry = Erneut versuchen
+web-tutorial-found-file = Verwendet { $path } für { $name }.
 web-tutorial-uses-file = Verwendet { $name }. „Im Editor öffnen“ speichert diese Datei.
 web-tutorial-expected = Erwartete Ausgabe
 web-tutorial-fill-in = Ausfüllen
@@ -45,6 +46,7 @@ web-tutorial-check-unplayed = Nicht abgespielte Blöcke mit kubectl: { $count }
 web-tutorial-check-verdict = { $verdict ->
     [works] Funktioniert
     [worksWithStandIn] Funktioniert mit Ersatz
+    [worksWithHelp] Funktioniert mit Hilfe
     [needsDownload] Braucht einen Download
     [needsRealCluster] Braucht einen echten Cluster
     [fails] Schlägt fehl

@@ -14,6 +14,7 @@ web-tutorial-finished = You've finished { $done } of { $count } chapters.
 web-tutorial-third-party = This course isn't part of Orrery. Your edits stay in this browser.
 web-tutorial-copy-link = Copy class link
 web-tutorial-retry = Try again
+web-tutorial-found-file = Uses { $path } for { $name }.
 web-tutorial-uses-file = Uses { $name }, which "Open in editor" saves.
 web-tutorial-expected = Expected output
 web-tutorial-fill-in = Fill in
@@ -45,6 +46,7 @@ web-tutorial-check-unplayed = Blocks with kubectl that weren't played: { $count 
 web-tutorial-check-verdict = { $verdict ->
     [works] Works
     [worksWithStandIn] Works with a stand-in
+    [worksWithHelp] Works with help
     [needsDownload] Needs a download
     [needsRealCluster] Needs a real cluster
     [fails] Fails
