@@ -1,7 +1,7 @@
 //! Shows a trainer what happened when a course's commands were played.
 
 use i18n::t;
-use protocol::{ChapterReport, ChapterVerdict, CommandReport, CourseCheck, FileCommand};
+use protocol::{ChapterReport, ChapterVerdict, CommandReport, CourseCheck, FileCommand, LabReport};
 use yew::prelude::*;
 
 use super::{Place, edit};
@@ -87,6 +87,7 @@ fn chapter(report: &ChapterReport, onnavigate: &Callback<Place>) -> Html {
                 if !report.omissions.is_empty() {
                     <small class="outcome failed">{ t!("web-tutorial-check-partial") }</small>
                 }
+                { for report.labs.iter().map(lab) }
             </summary>
             <button type="button" class="link" onclick={onnavigate.reform(move |_| place.clone())}>{ &report.chapter.path }</button>
             <p>
@@ -105,6 +106,18 @@ fn chapter(report: &ChapterReport, onnavigate: &Callback<Place>) -> Html {
                 }) }
             </ul>
         </details>
+    }
+}
+
+fn lab(report: &LabReport) -> Html {
+    html! {
+        <small class="lab-verdict">
+            <span>{ &report.title }</span>
+            <b class={classes!("verdict", report.verdict.name())}>{ verdict_label(report.verdict) }</b>
+            if !report.reason.is_empty() {
+                <span class="quiet">{ &report.reason }</span>
+            }
+        </small>
     }
 }
 

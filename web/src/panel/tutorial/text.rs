@@ -215,6 +215,9 @@ impl ChapterText<'_> {
                     <pre>{ for block.script.lines().map(command_line) }</pre>
                     <button type="button" {title} aria-description={block.script.clone()} {onclick}>{ label }</button>
                 </div>
+                { for block.found_files.iter().map(|(name, path)| html! {
+                    <p>{ t!("web-tutorial-found-file", name, path) }</p>
+                }) }
                 if let Some(name) = self.shown_file(block) {
                     <p>{ t!("web-tutorial-uses-file", name) }</p>
                 }
@@ -279,7 +282,9 @@ fn run(block: &CommandBlock, onrun: &Callback<Rc<[String]>>, bus: &Bus) {
     bus.act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Terminal)));
     bus.send.emit(Command::Tutorial(TutorialCommand::Ran(block.index)));
 
-    if block.has_placeholder {
+    if block.has_placeholder && !block.found_files.is_empty() {
+        fill_prompt(&block.commands.join("\n"));
+    } else if block.has_placeholder {
         fill_prompt(block.script.trim());
     } else {
         onrun.emit(block.commands.as_slice().into());
