@@ -1,6 +1,7 @@
 //! A presentation: bookmarks in a run that are shown one after another.
 
-use protocol::{Key, Micros, View};
+pub use protocol::SceneBookmark as Bookmark;
+use protocol::View;
 
 use crate::autosave;
 use crate::storage;
@@ -13,21 +14,6 @@ const NAME_MAX: usize = 80;
 const STORAGE_KEY: &str = "tour";
 /// The URL fragment prefix of a presentation link.
 const MARK: &str = "#tour/";
-
-/// A named point in the run, and the diagram to show there.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Bookmark {
-    /// The branch ID.
-    pub branch: u32,
-    /// The simulated time.
-    pub at: Micros,
-    /// The diagram to show.
-    pub view: View,
-    /// The object that the diagram focuses on.
-    pub focus: Option<Key>,
-    /// The name shown to the audience.
-    pub name: String,
-}
 
 /// The bookmarks of a presentation and the current position in them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -171,7 +157,7 @@ fn unescape(text: &str) -> Option<String> {
 mod tests {
     use super::*;
 
-    fn named(at: Micros, name: &str) -> Bookmark {
+    fn named(at: protocol::Micros, name: &str) -> Bookmark {
         Bookmark {
             branch: 0,
             at,

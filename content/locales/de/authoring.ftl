@@ -80,3 +80,17 @@ suggest-mount = { $name } hat einen Mount unter { $path }, mit { $details }
 suggest-no-field = { $name } hat { $field } nicht mehr
 suggest-field-is = { $name } setzt { $field } auf { $value }
 suggest-field-has = { $name } konfiguriert { $field } mit { $value }
+
+## Recorded scenes
+
+record-title = Meine Szene
+record-unnamed = Beschreibe den Schritt.
+record-no-bookmarks = Dieser Zweig hat keine Lesezeichen. Setze eines oder wechsle zu dem Zweig, der sie enthält.
+record-too-large = Eine Aufzeichnung darf höchstens { $hours } Stunden simulierte Zeit und { $count } Pods oder Nodes umfassen. Wiederhole die Demo auf einem neuen, kleinen Cluster.
+record-invalid = Die Demo überschreitet ein Limit für Szenendateien. Korrigiere die markierten Zeilen oder setze mehr Lesezeichen und speichere erneut.
+record-omitted = Schritt { $step } lässt „{ $action }“ aus, weil eine Szene das nicht wiederholen kann.
+record-password = Schritt { $step } lässt „{ $command }“ aus, weil du dort ein Passwort eingegeben hast.
+record-download = Schritt { $step } lässt einen Download aus, weil eine Szene nichts herunterlädt. Trage die Datei unter „files“ ein und verwende ihren Namen im Befehl.
+record-api-client = Schritt { $step } lässt die Anfragen eines Clients außerhalb des Terminals aus.
+record-other-exit = In Schritt { $step } endet „{ $command }“ anders als in deiner Demo.
+record-other-state = Am Ende von Schritt { $step } weicht { $object } von deinem Lesezeichen ab.

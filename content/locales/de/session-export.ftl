@@ -3,3 +3,11 @@
 export-hidden-input = Eingabe bei einer Passwortabfrage
 export-applied-text = Text, den du angewendet oder einem Befehl übergeben hast
 export-terminal-output = Die Ausgabe des Terminals
+
+## Save as a scene
+
+export-scene-incomplete = Die Szene weicht von deiner Demo ab. Die ersten Zeilen der Datei nennen die Unterschiede.
+export-scene-other-branch = { $count ->
+    [one] Die Szene lässt 1 Lesezeichen aus, das auf einem anderen Zweig liegt.
+   *[other] Die Szene lässt { $count } Lesezeichen aus, die auf anderen Zweigen liegen.
+    }

@@ -95,4 +95,5 @@ web-bookmark-left-out = { $count ->
         [one] Im Link fehlt 1 Lesezeichen, das auf einem anderen Zweig liegt.
        *[other] Im Link fehlen { $count } Lesezeichen, die auf anderen Zweigen liegen.
     }
+web-bookmark-record = Als Szene speichern
 web-bookmark-copy = Link zur Vorführung kopieren

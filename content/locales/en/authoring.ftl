@@ -80,3 +80,17 @@ suggest-mount = { $name } has a mount at { $path }, with { $details }
 suggest-no-field = { $name } no longer has { $field }
 suggest-field-is = { $name } sets { $field } to { $value }
 suggest-field-has = { $name } configures { $field } with { $value }
+
+## Recorded scenes
+
+record-title = My scene
+record-unnamed = Describe this step.
+record-no-bookmarks = This branch has no bookmarks. Add one, or switch to the branch that has them.
+record-too-large = A recording can have at most { $hours } hours of simulated time, and { $count } Pods or nodes. Repeat the demo on a new, small cluster.
+record-invalid = The demo exceeds a limit of scene files. Fix the marked lines, or add more bookmarks and save again.
+record-omitted = Step { $step } leaves out "{ $action }", which a scene can't repeat.
+record-password = Step { $step } leaves out "{ $command }", because you typed a password into it.
+record-download = Step { $step } leaves out a download, because a scene makes none. Add the file under "files", and use its name in the command.
+record-api-client = Step { $step } leaves out the requests of a client outside the terminal.
+record-other-exit = In step { $step }, "{ $command }" ends differently than in your demo.
+record-other-state = At the end of step { $step }, { $object } differs from your bookmark.

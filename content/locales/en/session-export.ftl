@@ -3,3 +3,11 @@
 export-hidden-input = Input at a password prompt
 export-applied-text = Text that you applied or gave to a command
 export-terminal-output = The terminal's output
+
+## Save as a scene
+
+export-scene-incomplete = The scene differs from your demo. The first lines of the file say how.
+export-scene-other-branch = { $count ->
+    [one] The scene leaves out 1 bookmark, which is on another branch.
+   *[other] The scene leaves out { $count } bookmarks, which are on other branches.
+    }

@@ -98,4 +98,5 @@ web-bookmark-left-out = { $count ->
         [one] The link leaves out 1 bookmark, which is on another branch.
        *[other] The link leaves out { $count } bookmarks, which are on other branches.
     }
+web-bookmark-record = Save as a scene
 web-bookmark-copy = Copy presentation link

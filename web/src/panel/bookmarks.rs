@@ -3,12 +3,14 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Clock, Command, DecisionCommand, Micros, TerminalCommand, TimeCommand};
+use protocol::{
+    Clock, Command, DecisionCommand, FileCommand, Micros, TerminalCommand, TimeCommand,
+};
 use yew::prelude::*;
 
 use crate::display::minutes;
 use crate::field::Field;
-use crate::page::{Action, Bus, Notice, PresentAction, ToastAction};
+use crate::page::{Action, Bus, Notice, PresentAction, Screen, ToastAction};
 use crate::panel::{gate, share};
 use crate::presentation::Presentation;
 use crate::track::Track;
@@ -89,6 +91,14 @@ pub fn BookmarksMenu(props: &BookmarksMenuProps) -> Html {
         }
     };
     let copy = use_link_copying(props, &bus);
+    let record = {
+        let (bus, presentation) = (bus.clone(), presentation.clone());
+        Callback::from(move |_: MouseEvent| {
+            go(&bus, &presentation, None);
+            bus.act.emit(Action::Screen(Screen::Play));
+            bus.send.emit(Command::Files(FileCommand::RecordScene(presentation.bookmarks.clone())));
+        })
+    };
     let left_out = presentation
         .bookmarks
         .iter()
@@ -108,7 +118,10 @@ pub fn BookmarksMenu(props: &BookmarksMenuProps) -> Html {
                     <button type="button" class="button" onclick={act(Action::Present(PresentAction::BookmarkAll))}>{ t!("web-bookmark-add-all") }</button>
                 </p>
                 if !presentation.bookmarks.is_empty() {
-                    <p class="row"><button type="button" class="button" onclick={copy}>{ t!("web-bookmark-copy") }</button></p>
+                    <p class="row">
+                        <button type="button" class="button" onclick={copy}>{ t!("web-bookmark-copy") }</button>
+                        <button type="button" class="button" onclick={record}>{ t!("web-bookmark-record") }</button>
+                    </p>
                 }
                 if left_out > 0 {
                     <p class="quiet">{ t!("web-bookmark-left-out", count = left_out) }</p>

@@ -5,7 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::EditorProgram;
+use crate::{EditorProgram, Key, Micros, View};
 
 /// What the editor does with the file tree. A bare string is a path.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -65,6 +65,8 @@ pub enum FileCommand {
     OpenFolder(FolderFiles),
     /// Removes an opened folder, except for the files that commands have used.
     RemoveFolder(String),
+    /// Writes a scene file with a step for each bookmark, and shows it.
+    RecordScene(Vec<SceneBookmark>),
     /// Asks for the current lesson step's [`crate::Solution`].
     ShowSolution,
     /// Makes the edit with this index among the actions of the last [`crate::Solution`].
@@ -211,4 +213,19 @@ pub struct FolderFiles {
     pub name: String,
     /// Relative paths with their contents.
     pub files: Vec<(String, String)>,
+}
+
+/// A named point in the run, and the diagram to show there.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SceneBookmark {
+    /// The branch ID.
+    pub branch: u32,
+    /// The simulated time.
+    pub at: Micros,
+    /// The diagram to show.
+    pub view: View,
+    /// The object that the diagram focuses on.
+    pub focus: Option<Key>,
+    /// The name shown to the audience.
+    pub name: String,
 }

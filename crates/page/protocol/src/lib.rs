@@ -70,7 +70,7 @@ pub use export::{Export, ExportKind, LinkChoices, LinkContents, Review};
 pub use field::Field;
 pub use files::{
     Callout, EditorState, FileCommand, FileDraft, FileMessage, FileTab, FileView, FolderFiles,
-    ShownFile, StoredFiles,
+    SceneBookmark, ShownFile, StoredFiles,
 };
 pub use follow::{FollowCommand, FollowState, Stop, StopInside};
 pub use futures::{FutureSide, Futures, FuturesCommand};

@@ -41,6 +41,7 @@ mod resume;
 mod run;
 mod saving;
 mod scene;
+mod scene_recording;
 mod second_cluster;
 mod sliced_seek;
 mod source;

@@ -61,7 +61,7 @@ pub use link::{
 };
 pub use markdown::blocks;
 pub use markdown::yaml::highlight as highlight_yaml;
-pub use names::{generated_names, places};
+pub use names::{Names, generated_names, places};
 pub use outcome::{Checkpoint, HistoryRecorder, Outcome, assumptions, is_high_churn, replay, run};
 pub use read::{Invalid, Problem};
 pub use replayer::{Difference, Replayer, Verification};

@@ -3,7 +3,7 @@
 //! A [`Draft`] is a lesson file as a JSON tree, so fields that the editor doesn't know survive.
 //! [`record`] turns the author's input log into a solution. [`Draft::suggest_checks`] plays that
 //! solution on a new cluster and derives checks from its effects, so they never depend on the
-//! author's own run.
+//! author's own run. [`record_scene`] turns a run and its bookmarks into a scene file.
 
 mod chapter;
 mod commands;
@@ -11,6 +11,7 @@ mod draft;
 mod problems;
 mod recording;
 mod run_specific;
+mod scene;
 pub mod scorm;
 mod start;
 mod suggest;
@@ -25,6 +26,7 @@ pub use commands::{stdin, written_file};
 pub use draft::Draft;
 pub use problems::validate;
 pub use recording::record;
+pub use scene::{Moment, RecordedScene, SceneSource, record_scene};
 pub use unstated::unstated_requirements;
 
 use api::json::Json;

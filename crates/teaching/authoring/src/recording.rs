@@ -80,7 +80,7 @@ impl<'a> Recorder<'a> {
             Command::Terminal(line) => self.add_line(index, line.trim()),
             Command::Apply(manifests) if has_written => {
                 let file = self.unwritten.iter().find(|(_, text)| *text == manifests.as_str());
-                match file.map(|(name, _)| self.path(name)) {
+                match file.map(|(name, _)| path(name, self.invocations)) {
                     Some(path) => self.run(index, &format!("kubectl apply -f {path}")),
                     None => self.solution.push(TimelineEvent::Apply(manifests.clone())),
                 }
@@ -88,15 +88,7 @@ impl<'a> Recorder<'a> {
             Command::Input { text, .. } if has_written && text == cluster::EDITOR_CLOSED => {
                 self.add_edit(index);
             }
-            Command::Request { from, url } => {
-                let client = match from.split_once('/') {
-                    Some((namespace, pod)) => {
-                        format!("kubectl exec{} {pod} -- wget -qO- -T 3", namespace_flag(namespace))
-                    }
-                    None => "curl -s".into(),
-                };
-                self.run(index, &format!("{client} {}", quote(url)));
-            }
+            Command::Request { from, url } => self.run(index, &request_command(from, url)),
             Command::Fault(_) => self.solution.extend(TimelineEvent::of(&entry.command)),
             _ => {}
         }
@@ -166,29 +158,15 @@ impl<'a> Recorder<'a> {
         }
 
         if !script.is_empty() {
-            let line = line.replace(" -it", " -i").replace(" -ti", " -i").replace(" --tty", "");
-            self.run(index, &with_stdin(&line, &script));
+            self.run(index, &with_stdin(&without_tty(line), &script));
         }
     }
 
     /// Adds the patches of the `kubectl edit` whose editor closed at `index`.
     fn add_edit(&mut self, index: usize) -> Option<()> {
-        // Files that the rest of the line reads may come between the edit and its end.
-        let earlier = self.log[..index].iter().rev().map(|entry| &entry.command);
-        let edited =
-            earlier.take_while(|command| !is_editor_opening(command)).find_map(|command| {
-                match command {
-                    Command::File { name, text } if is_kubectl_edit(name) => Some(text),
-                    _ => None,
-                }
-            })?;
         let cluster = (self.before)(index)?;
-        let edited = manifest::parse(edited).ok()?.pop()?.value;
-
-        for object in edited.get("items").map_or(std::slice::from_ref(&edited), Json::items) {
-            if let Some(line) = patch_command(&cluster, object) {
-                self.run(index, &line);
-            }
+        for line in edit_patches(&self.log[..index], &cluster)? {
+            self.run(index, &line);
         }
         Some(())
     }
@@ -235,22 +213,9 @@ impl<'a> Recorder<'a> {
 
     fn write_files(&mut self) {
         for (name, text) in std::mem::take(&mut self.unwritten) {
-            let command = match (name.split_once(":/"), name.rsplit_once('/')) {
-                (Some((node, path)), _) => format!("ssh {node} sudo tee /{}", quote(path)),
-                (None, Some((directory, _))) if !directory.is_empty() => {
-                    format!("mkdir -p {} && cat > {}", self.path(directory), self.path(name))
-                }
-                _ => format!("cat > {}", self.path(name)),
-            };
-            self.solution.push(TimelineEvent::Run(with_stdin(&command, text).into()));
+            let command = write_command(name, text, self.invocations);
+            self.solution.push(TimelineEvent::Run(command.into()));
         }
-    }
-
-    /// Returns the shell word for a file, whose name is absolute or relative to the home directory.
-    fn path(&self, name: &str) -> String {
-        let has_left_home = self.invocations.all().any(|record| record.invocation.program == "cd");
-        let home = if has_left_home && !name.starts_with('/') { "~/" } else { "" };
-        format!("{home}{}", quote(name))
     }
 
     fn without_generated_names(&self, index: usize, line: &str) -> String {
@@ -271,7 +236,60 @@ impl<'a> Recorder<'a> {
     }
 }
 
-fn is_kubectl_edit(path: &str) -> bool {
+/// Returns the command that writes a file from a here-document.
+pub(crate) fn write_command(name: &str, text: &str, invocations: &InvocationLog) -> String {
+    let file = path(name, invocations);
+    let command = match (name.split_once(":/"), name.rsplit_once('/')) {
+        (Some((node, path)), _) => format!("ssh {node} sudo tee /{}", quote(path)),
+        (None, Some((directory, _))) if !directory.is_empty() => {
+            format!("mkdir -p {} && cat > {file}", path(directory, invocations))
+        }
+        _ => format!("cat > {file}"),
+    };
+    with_stdin(&command, text)
+}
+
+/// Returns the shell word for a file, whose name is absolute or relative to the home directory.
+fn path(name: &str, invocations: &InvocationLog) -> String {
+    let has_left_home = invocations.all().any(|record| record.invocation.program == "cd");
+    let home = if has_left_home && !name.starts_with('/') { "~/" } else { "" };
+    format!("{home}{}", quote(name))
+}
+
+/// Returns the command that stands for a [`Command::Request`].
+pub(crate) fn request_command(from: &str, url: &str) -> String {
+    let client = match from.split_once('/') {
+        Some((namespace, pod)) => {
+            format!("kubectl exec{} {pod} -- wget -qO- -T 3", namespace_flag(namespace))
+        }
+        None => "curl -s".into(),
+    };
+    format!("{client} {}", quote(url))
+}
+
+/// Makes an interactive command read its standard input instead of a terminal.
+pub(crate) fn without_tty(line: &str) -> String {
+    line.replace(" -it", " -i").replace(" -ti", " -i").replace(" --tty", "")
+}
+
+/// Returns the patches of the `kubectl edit` whose editor closes after `log`.
+pub(crate) fn edit_patches(log: &[Entry], cluster: &Cluster) -> Option<Vec<String>> {
+    // Files that the rest of the line reads may come between the edit and its end.
+    let earlier = log.iter().rev().map(|entry| &entry.command);
+    let edited =
+        earlier.take_while(|command| !is_editor_opening(command)).find_map(
+            |command| match command {
+                Command::File { name, text } if is_kubectl_edit(name) => Some(text),
+                _ => None,
+            },
+        )?;
+    let edited = manifest::parse(edited).ok()?.pop()?.value;
+
+    let objects = edited.get("items").map_or(std::slice::from_ref(&edited), Json::items);
+    Some(objects.iter().filter_map(|object| patch_command(cluster, object)).collect())
+}
+
+pub(crate) fn is_kubectl_edit(path: &str) -> bool {
     path.contains("/tmp/kubectl-edit-")
 }
 

@@ -12,7 +12,7 @@ const WIDTH: usize = 110;
 const KEY_ORDER: [(&str, &str); 8] = [
     (
         "",
-        "apiVersion kind metadata cluster seed opens view handles variant variants glossary images outside files \
+        "apiVersion kind metadata cluster seed opens view scene handles variant variants glossary images outside files \
          manifests timeline symptom checks steps next",
     ),
     ("metadata", "name title minutes concepts"),

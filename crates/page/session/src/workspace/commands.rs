@@ -80,6 +80,7 @@ impl Host {
                 }
             }
             FileCommand::OpenFolder(dropped) => self.open_folder(dropped, wall),
+            FileCommand::RecordScene(bookmarks) => self.record_scene(&bookmarks),
             FileCommand::RemoveFolder(name) => {
                 workspace.remove_folder(&name);
                 self.out.push(self.state.workspace.store_folders());
