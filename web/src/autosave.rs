@@ -428,14 +428,23 @@ impl Autosave {
 
     /// Stores a run that the worker serialized. The LMS gets only its `actions`, if there are any.
     /// Returns false the first time that it's too long for the LMS.
-    pub fn keep(&self, text: &str, actions: Option<&str>, title: &str, detail: &str) -> bool {
+    pub fn keep(
+        &self,
+        text: &str,
+        actions: Option<&str>,
+        title: &str,
+        detail: &str,
+        has_progressed: bool,
+    ) -> bool {
         let mut state = self.state.borrow_mut();
         if !state.is_edited {
             return true;
         }
         call("save", &[text.into(), title.into(), detail.into()]);
-        let is_due = std::mem::take(&mut state.is_lms_due) && class::link().is_some();
-        !(is_due && is_open(&key()))
+
+        // A save that was already under way at the last action has cleared the flag, but lacked that action.
+        let is_due = std::mem::take(&mut state.is_lms_due) || has_progressed;
+        !(is_due && class::link().is_some() && is_open(&key()))
             || lms::save_run(actions.unwrap_or(text))
             || std::mem::replace(&mut state.has_warned_of_lms, true)
     }

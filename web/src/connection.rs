@@ -295,8 +295,15 @@ fn start(
                 }
                 // A worker also saves unasked, and a student's run must not replace the teacher's.
                 Message::Time(TimeMessage::Kept { .. }) if is_guest => return,
-                Message::Time(TimeMessage::Kept { fragment, actions, title, detail }) => {
-                    let fits = autosave.keep(fragment, actions.as_deref(), title, detail);
+                Message::Time(TimeMessage::Kept {
+                    fragment,
+                    actions,
+                    title,
+                    detail,
+                    has_progressed,
+                }) => {
+                    let fits =
+                        autosave.keep(fragment, actions.as_deref(), title, detail, *has_progressed);
                     follow_up = (!fits).then(|| Notice::bad(t!("web-notice-too-long-for-lms")));
                     autosave.leave_refused_address();
                 }

@@ -204,6 +204,7 @@ mod tests {
                 actions: None,
                 title: String::new(),
                 detail: String::new(),
+                has_progressed: false,
             })
         };
         let notice = || Message::Notice { text: "x".into() };

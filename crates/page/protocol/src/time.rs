@@ -303,6 +303,8 @@ pub enum TimeMessage {
         title: String,
         /// A description of the last action.
         detail: String,
+        /// Whether the number of actions or the lesson's progress differs from the previous one's.
+        has_progressed: bool,
     },
     /// The live run has advanced since the page last asked for it.
     Elapsed {

@@ -11,7 +11,9 @@ mod tests;
 use base::{Duration, Instant};
 use i18n::t;
 use protocol::{Annotations, Message, StoredFiles, TimeMessage};
-use scenario::{Fragment, LessonSession, Origin, Report, Share, ViewSpec, parse_fragment};
+use scenario::{
+    Fragment, LessonProgress, LessonSession, Origin, Report, Share, ViewSpec, parse_fragment,
+};
 
 use crate::feed::micros;
 use crate::run::{Run, StartError};
@@ -48,6 +50,8 @@ struct SentRun {
     entry_count: usize,
     moment: Option<Duration>,
     is_file: bool,
+    step: Option<u32>,
+    progress: Option<LessonProgress>,
 }
 
 impl SaveReports {
@@ -81,7 +85,17 @@ impl SaveReports {
         let Some(live) = link.or_else(file) else { return };
         let fragment = Attachments::of(run, &share.log).join(&live);
         let actions = package.and_then(|package| package.actions(&share));
-        self.sent = SentRun { bytes: fragment.len(), entry_count, moment: share.moment, is_file };
+        let has_progressed = entry_count != self.sent.entry_count
+            || share.step != self.sent.step
+            || share.standing != self.sent.progress;
+        self.sent = SentRun {
+            bytes: fragment.len(),
+            entry_count,
+            moment: share.moment,
+            is_file,
+            step: share.step,
+            progress: share.standing,
+        };
 
         out.push(Message::Time(TimeMessage::Kept {
             actions: actions.or((live != fragment).then_some(live)),
@@ -93,6 +107,7 @@ impl SaveReports {
                 run.title.to_string()
             },
             detail: last.unwrap_or_default().chars().take(DETAIL_CHARS_MAX).collect(),
+            has_progressed,
         }));
         if is_too_long {
             self.warn_too_long(out);

@@ -199,3 +199,24 @@ fn solved_lesson_files_fit_in_suspend_data() {
         assert_eq!(Share::from_actions(&saved, &file), Some(run), "{name}");
     }
 }
+
+#[test]
+fn a_save_says_whether_it_has_more_than_the_one_before() {
+    let has_progressed = |page: &mut Page| {
+        page.host.handle(Command::Time(TimeCommand::Keep), &|| 0.0, &|| 0.0);
+        page.host.take().into_iter().any(|message| {
+            matches!(message, Message::Time(TimeMessage::Kept { has_progressed: true, .. }))
+        })
+    };
+
+    let mut page = launch(&link_to(LESSON), None);
+    page.finish("kubectl create configmap a --from-file=note.txt");
+    page.until("the step is done", open_step);
+    assert!(has_progressed(&mut page));
+
+    page.pass(2_000.0);
+    assert!(!has_progressed(&mut page));
+
+    page.send(Command::Lesson(LessonCommand::Next));
+    assert!(has_progressed(&mut page));
+}
