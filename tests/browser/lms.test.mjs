@@ -53,6 +53,9 @@ test("a failed commit is shown and retried, the actions resume elsewhere, and a 
   await advance(page, 0);
   await warning.waitFor({ state: "detached" });
 
+  const besideOpenTab = await launch(school, ANNA, 1);
+  assert.equal((await exit(besideOpenTab.page))["cmi.core.score.raw"], "0");
+
   const record = await exit(page);
   assert.equal(record["cmi.core.score.raw"], "50");
   assert.match(record["cmi.suspend_data"], /^\d+ actions\./);

@@ -20,7 +20,7 @@ function launch(lms, storage = new Map(), api = stubApi(lms)) {
   const warnings = [];
   const globals = {
     window: { parent: { API: api } },
-    location: { hash: "LESSON" },
+    location: { hash: "LESSON", pathname: lms.path ?? "/1/index.html" },
     localStorage: { getItem: (key) => storage.get(key) ?? null, setItem: (key, value) => storage.set(key, value) },
     Event,
     addEventListener: (name, listener) => (listeners[name] = listener),
@@ -162,6 +162,9 @@ test("a retake starts afresh in an LMS that resets only the status", () =>
   checkFresh({ steps: 2, change: (lms) => delete lms.record["cmi.core.lesson_status"] }));
 test("a retake starts afresh in an LMS that marks it incomplete at launch", () =>
   checkFresh({ steps: 2, entry: "ab-initio", change: (lms) => (erase(lms)["cmi.core.lesson_status"] = "incomplete") }));
+
+test("another activity starts afresh after a crash", () =>
+  checkFresh({ steps: 1, crashes: true, change: (lms) => Object.assign(lms, enrolled(), { path: "/2/index.html" }) }));
 
 test("a reload resumes", () => checkResumed({}));
 for (const entry of ["ab-initio", ""]) {

@@ -232,6 +232,9 @@ function legacyRuns() {
 
 /** Reads all runs, and imports those of earlier releases once. They stay in local storage for other sites on this origin. */
 export async function load() {
+  // In a SCORM package, the student's attempt decides which run resumes.
+  await Reflect.get(globalThis, "orreryLmsReady");
+
   const legacy = [...legacyRuns().values()];
   const outcome = await transact((store, imported) => {
     imported.getAllKeys().onsuccess = ({ target }) => {

@@ -23,6 +23,7 @@
  * @property {string[]} unsent The elements whose commit failed.
  * @property {boolean} isRecorded Whether a commit has ever succeeded.
  * @property {boolean} isOpen Whether the page hasn't been closed in an orderly way.
+ * @property {string} [path] The path of the package's page, which tells an LMS's activities apart. Earlier releases didn't store it.
  */
 
 /**
@@ -30,7 +31,7 @@
  * @param {ScormApi} api An initialized LMS.
  * @param {string} lesson The lesson's class link.
  */
-function trackAttempt(api, lesson) {
+async function trackAttempt(api, lesson) {
   /** The size limit of `cmi.suspend_data` in SCORM 1.2, in characters. */
   const SUSPEND_DATA_MAX = 4096;
   const RETRY_MS_MIN = 2_000;
@@ -102,6 +103,29 @@ function trackAttempt(api, lesson) {
   }
 
   /**
+   * Returns the attempt that the LMS may have lost: it has no record of one whose commits all failed, and may have dropped one of this
+   * activity that ended in a crash.
+   */
+  function lostAttempt() {
+    const [last] = storedAttempts();
+    if (!last?.isRecorded) return last;
+
+    const isSameActivity = (last.path ?? location.pathname) === location.pathname;
+    return last.isOpen && !isPass(last.status) && isSameActivity ? last : undefined;
+  }
+
+  /** A page holds its attempt's lock for as long as it lives. Browsers have no locks over plain HTTP. */
+  const locks = globalThis.navigator?.locks;
+  /** @type {(attempt: Attempt) => string} */
+  const lockName = (attempt) => `scorm-attempt\t${id}\t${attempt.id}`;
+
+  /** @param {Attempt} attempt */
+  async function isOpenInAnotherTab(attempt) {
+    const state = await locks.query().catch(() => undefined);
+    return state?.held?.some(({ name }) => name === lockName(attempt));
+  }
+
+  /**
    * @param {boolean} isNew
    * @returns {Attempt}
    */
@@ -110,11 +134,7 @@ function trackAttempt(api, lesson) {
     const [last] = attempts;
     const empty = { savedAt: 0, suspendData: "", score: 0, status: "incomplete", unsent: [], isRecorded: false, isOpen: true };
 
-    if (isNew) {
-      // The LMS has no record of an attempt whose commits all failed, and may have dropped one that ended in a crash.
-      const isLost = last && (!last.isRecorded || (last.isOpen && !isPass(last.status)));
-      return isLost ? last : { ...empty, id: `${Date.now()}-${attempts.length + 1}` };
-    }
+    if (isNew) return { ...empty, id: `${Date.now()}-${attempts.length + 1}` };
 
     const attemptId = confirmed["core.lesson_location"] || (last?.id ?? "");
     const savedAt = attemptId ? 0 : Number(readStored(SAVED_AT_KEY)) || 0;
@@ -131,8 +151,12 @@ function trackAttempt(api, lesson) {
   }
 
   const isNew = isNewInLms();
-  const attempt = findAttempt(isNew);
-  attempt.isOpen = true;
+  let lost = isNew ? lostAttempt() : undefined;
+  if (lost?.isOpen && locks && (await isOpenInAnotherTab(lost))) lost = undefined;
+
+  const attempt = lost ?? findAttempt(isNew);
+  Object.assign(attempt, { isOpen: true, path: location.pathname });
+  locks?.request(lockName(attempt), { mode: "shared" }, () => new Promise(() => {})).catch(() => {});
   if (!isNew) {
     attempt.isRecorded = true;
     attempt.score = Math.max(attempt.score, Number(confirmed["core.score.raw"]) || 0);
@@ -279,4 +303,10 @@ function trackAttempt(api, lesson) {
   );
 }
 
-Object.assign(globalThis, { orreryTrackAttempt: trackAttempt });
+Object.assign(globalThis, {
+  /**
+   * `web/storage/runs.js` waits for `orreryLmsReady`, so the page starts only once the attempt is known.
+   * @param {Parameters<typeof trackAttempt>} parameters
+   */
+  orreryTrackAttempt: (...parameters) => Object.assign(globalThis, { orreryLmsReady: trackAttempt(...parameters).catch(console.error) }),
+});
