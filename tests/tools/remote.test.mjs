@@ -32,9 +32,9 @@ function mockHost(t, answers, random = 0) {
   storage.clear();
   t.mock.timers.enable({ apis: ["setTimeout", "Date"], now: START_SECONDS * 1000 });
   t.mock.method(Math, "random", () => random);
-  t.mock.method(globalThis, "fetch", async (_, { cache }) => {
+  t.mock.method(globalThis, "fetch", async (_, { cache, signal }) => {
     requests.push({ cache, at: Math.round(Date.now() / 1000 - START_SECONDS) });
-    return answers[Math.min(requests.length, answers.length) - 1]();
+    return answers[Math.min(requests.length, answers.length) - 1](signal);
   });
 
   const finish = async (promise) => {
@@ -121,4 +121,32 @@ test("a file that opens by address is retried until its dialog closes", async (t
 
   await finish(remote.download(RAW, true, ({ seconds }) => seconds === 2 && remote.cancel()));
   assert.deepEqual(times(requests), [0, 1]);
+});
+
+/** Sends a byte after each of the pauses, which are in seconds. */
+const trickle = (...pauses) => (signal) => {
+  const left = [...pauses];
+  const start = (stream) => signal.addEventListener("abort", () => stream.error(signal.reason));
+  const pull = async (stream) => {
+    if (left.length === 0) return stream.close();
+    await new Promise((resolve) => setTimeout(resolve, left.shift() * 1000));
+    stream.enqueue(new Uint8Array(1));
+  };
+  return new Response(new ReadableStream({ start, pull }));
+};
+
+test("a download that keeps arriving has no time limit", async (t) => {
+  const { requests, finish, get } = mockHost(t, [trickle(15, 15, 15, 15)]);
+  assert.deepEqual([(await finish(get(RAW))).bytes.length, requests.length], [4, 1]);
+});
+
+test("a download that stalls is retried twice", async (t) => {
+  const { requests, finish, get } = mockHost(t, [trickle(5, 1000)]);
+  assert.equal((await finish(get(RAW))).state, "slow");
+  assert.deepEqual(times(requests), [0, 26, 53]);
+});
+
+test("a built site's own file is retried after a lost connection and a 503", async (t) => {
+  const { finish, get } = mockHost(t, [networkError, refusal(503), success]);
+  assert.equal((await finish(get("https://orrery.example/course/lab.md", false))).state, "done");
 });

@@ -9,6 +9,7 @@
  * @property {Uint8Array} [bytes] The file, which the worker decodes and classifies.
  * @property {number} [status] The HTTP status of a failed request.
  * @property {number} [seconds] The time to wait before another request, if the host has stated it.
+ * @property {boolean} [isInterrupted] Whether the connection stalled or broke, as opposed to a possible refusal.
  */
 
 /**
@@ -19,7 +20,9 @@
 const BYTES_MAX = 3_000_000;
 /** A saved run holds the files that its commands used, so it has the same limit as when it is dropped on the page. */
 const RUN_BYTES_MAX = 256 * 1024 * 1024;
-const DURATION_MS_MAX = 20_000;
+/** How long a request may receive nothing. A download that keeps arriving has no time limit. */
+const STALL_MS_MAX = 20_000;
+const INTERRUPTED_RETRIES_MAX = 2;
 /** The shortest wait before each retry. Together they outlast a limit that counts requests per minute. */
 const BACKOFF_SECONDS = [1, 2, 4, 8, 16, 32];
 /** The most that one request waits in all, before jitter. For a longer limit, the user is told when to try again. */
@@ -148,15 +151,17 @@ function ask(host, texts) {
  * Reads a response, and stops as soon as it exceeds the size limit.
  * @param {Response} response
  * @param {number} [bytesMax] Without it, the response must be a file that the page opens.
+ * @param {() => void} [onChunk]
  * @returns {Promise<Result>}
  */
-async function readBody({ body }, bytesMax) {
+async function readBody({ body }, bytesMax, onChunk) {
   const reader = body?.getReader();
   const chunks = [];
   let size = 0;
   let head = "";
 
   for (let chunk; (chunk = (await reader?.read())?.value); ) {
+    onChunk?.();
     if (size < 1024) head += String.fromCharCode(...chunk.subarray(0, 1024));
     size += chunk.length;
     if (size > (bytesMax ?? (head.includes("orrery run --replay") ? RUN_BYTES_MAX : BYTES_MAX))) return { state: "large" };
@@ -204,22 +209,32 @@ function describeError(url, { status, headers }) {
 async function send(url, { bytesMax, cache, signal }) {
   const controller = new AbortController();
   const abort = () => controller.abort();
-  const timer = setTimeout(abort, DURATION_MS_MAX);
   signal?.addEventListener("abort", abort);
+
+  let timer = setTimeout(abort, STALL_MS_MAX);
+  let hasAnswered = false;
+  const onProgress = () => {
+    hasAnswered = true;
+    clearTimeout(timer);
+    timer = setTimeout(abort, STALL_MS_MAX);
+  };
 
   let isBlocked = false;
   const blocked = (/** @type {SecurityPolicyViolationEvent} */ event) => (isBlocked ||= event.effectiveDirective === "connect-src");
   document.addEventListener("securitypolicyviolation", blocked);
   try {
     const response = await fetch(url, { credentials: "omit", referrerPolicy: "no-referrer", cache, signal: controller.signal });
-    const result = response.ok ? await readBody(response, bytesMax) : describeError(url, response);
+    onProgress();
+    const result = response.ok ? await readBody(response, bytesMax, onProgress) : describeError(url, response);
     if (result.state !== "done") abort();
     return { ...result, url: response.url || url.href };
   } catch {
-    if (controller.signal.aborted) return { state: "slow" };
+    if (controller.signal.aborted) return { state: "slow", isInterrupted: true };
     // The browser reports a violation of the policy in a later task, and hides whether anything else was a CORS failure.
     await sleep(0.1);
-    return { state: isBlocked ? "off" : isGitHub(url) ? "unanswered" : "cors" };
+    if (isBlocked) return { state: "off" };
+    if (hasAnswered || url.origin === location.origin) return { state: "unanswered", isInterrupted: true };
+    return { state: isGitHub(url) ? "unanswered" : "cors" };
   } finally {
     clearTimeout(timer);
     signal?.removeEventListener("abort", abort);
@@ -237,8 +252,8 @@ const sleep = (seconds) => new Promise((resolve) => setTimeout(resolve, seconds 
  */
 function isTemporary(url, { state, status = 0, seconds }) {
   // A refusal without a CORS header can't be told from a lost connection.
-  if (state === "unanswered") return navigator.onLine;
-  if (state === "status") return status >= 502 && status <= 504 && (isGitHub(url) || seconds !== undefined);
+  if (state === "unanswered" || state === "slow") return navigator.onLine;
+  if (state === "status") return status >= 502 && status <= 504 && (isGitHub(url) || url.origin === location.origin || seconds !== undefined);
   return state === "limited" || state === "throttled";
 }
 
@@ -263,7 +278,7 @@ async function pause({ state, host, seconds }, onWait) {
 }
 
 /**
- * Sends a request, and repeats it while the host refuses it for a short time.
+ * Sends a request, and repeats it while the host refuses it for a short time, or if the connection fails.
  * @param {URL} url
  * @param {OnWait} onWait
  * @param {{ bytesMax?: number, isImmutable?: boolean, signal?: AbortSignal }} options
@@ -276,10 +291,12 @@ async function request(url, onWait, { bytesMax, isImmutable = false, signal }) {
   /** @type {RequestCache} */
   let cache = !isImmutable ? "no-cache" : session(failedKey) ? "reload" : "force-cache";
   let waitedSeconds = 0;
+  let interruptions = 0;
 
   for (let retries = 0; ; retries++) {
     const result = await send(url, { bytesMax, cache, signal });
-    if (!["status", "limited", "throttled", "unanswered", "cors"].includes(result.state)) return result;
+    if (signal?.aborted || !["status", "limited", "throttled", "unanswered", "cors", "slow"].includes(result.state)) return result;
+    if (result.isInterrupted && ++interruptions > INTERRUPTED_RETRIES_MAX) return result;
     if (isImmutable) session(failedKey, "yes");
 
     const seconds = Math.max(result.seconds ?? 0, BACKOFF_SECONDS[retries] ?? Infinity);

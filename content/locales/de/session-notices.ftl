@@ -33,7 +33,7 @@ download-reason = { $state ->
     [off] Diese Website öffnet keine Dateien von { $host }. Lade die Dateien selbst herunter und zieh sie auf die Seite.
     [status] Der Server hat mit Status { $status } geantwortet. Prüfe die Adresse und ob sie öffentlich ist.
     [large] Erlaubt sind höchstens 3 MB für eine Datei und 32 MiB für ein Archiv.
-    [slow] { $host } hat nicht innerhalb von 20 Sekunden geliefert. Versuche es später erneut.
+    [slow] { $host } hat 20 Sekunden lang nichts gesendet. Versuche es später erneut.
     [cors] Entweder ist { $host } nicht erreichbar, oder der Host erlaubt anderen Websites das Lesen nicht (CORS); dafür muss er den Header „Access-Control-Allow-Origin: *“ senden. Du kannst die Dateien selbst herunterladen und auf die Seite ziehen.
     [raw] GitHub erlaubt anderen Websites nicht, Release-Dateien zu lesen (CORS). Lade die Datei selbst herunter und zieh sie auf die Seite.
     [repository] Das ist weder ein GitHub-Repository noch ein zip- oder tar.gz-Archiv oder eine Liste im Format von orrery-files.json.

@@ -43,6 +43,7 @@ web-remote-badge = Badge kopieren
 web-remote-waiting =
     { $state ->
         [unanswered] { $host } ist nicht erreichbar oder begrenzt die Anfragen aus deinem Netzwerk.
+        [slow] Der Download von { $host } stockt.
         [status] { $host } ist vorübergehend nicht verfügbar.
        *[other] { $host } begrenzt die Anfragen aus deinem Netzwerk.
     } Neuer Versuch in { $seconds } s …
@@ -60,7 +61,7 @@ web-remote-error = { $state ->
     [off] Diese Website öffnet keine Dateien von { $host }. Lade die Datei selbst herunter und zieh sie auf die Seite.
     [status] { $host } hat mit Status { $status } geantwortet. Prüfe die Adresse und ob die Datei öffentlich ist.
     [large] Die Datei ist größer als die erlaubten 3 MB.
-    [slow] { $host } hat die Datei nicht innerhalb von 20 Sekunden geliefert. Versuche es später erneut.
+    [slow] { $host } hat 20 Sekunden lang nichts gesendet. Versuche es später erneut.
     [raw] Diese Adresse bezeichnet keine einzelne Rohdatei. Öffne die Datei auf GitHub, wähle „Raw“ und verwende diese Adresse.
     [html] Diese Adresse ist eine Webseite und keine YAML-Datei. Verwende die Adresse der Rohdatei.
     [cors] Der Browser konnte die Datei nicht lesen. Entweder ist { $host } nicht erreichbar, oder der Host erlaubt anderen Websites das Lesen nicht (CORS); dafür muss er den Header „Access-Control-Allow-Origin: *“ senden. Du kannst die Datei selbst herunterladen und auf die Seite ziehen.

@@ -33,7 +33,7 @@ download-reason = { $state ->
     [off] This site doesn't open files from { $host }. Download the files yourself and drop them on the page.
     [status] The server answered with status { $status }. Check the address, and that it's public.
     [large] It's larger than the limit of 3 MB for a file, or 32 MiB for an archive.
-    [slow] { $host } didn't deliver it within 20 seconds. Try again later.
+    [slow] { $host } sent nothing for 20 seconds. Try again later.
     [cors] Either { $host } is unreachable, or it doesn't allow other sites to read it (CORS), for which it must send the header "Access-Control-Allow-Origin: *". You can download the files yourself and drop them on the page.
     [raw] GitHub doesn't allow other sites to read its release assets (CORS). Download the file yourself and drop it on the page.
     [repository] It isn't a GitHub repository, a zip or tar.gz archive, or an orrery-files.json listing.

@@ -43,6 +43,7 @@ web-remote-badge = Copy badge
 web-remote-waiting =
     { $state ->
         [unanswered] { $host } is unreachable, or is limiting requests from your network.
+        [slow] The download from { $host } has stalled.
         [status] { $host } is temporarily unavailable.
        *[other] { $host } is limiting requests from your network.
     } Trying again in { $seconds } s…
@@ -60,7 +61,7 @@ web-remote-error = { $state ->
     [off] This site doesn't open files from { $host }. Download the file yourself and drop it on the page.
     [status] { $host } answered with status { $status }. Check the address, and that the file is public.
     [large] The file is larger than the limit of 3 MB.
-    [slow] { $host } didn't deliver the file within 20 seconds. Try again later.
+    [slow] { $host } sent nothing for 20 seconds. Try again later.
     [raw] This address doesn't name one raw file. Open the file on GitHub, choose Raw, and use that address.
     [html] This address is a web page, not a YAML file. Use the address of the raw file.
     [cors] The browser couldn't read the file. Either { $host } is unreachable, or it doesn't allow other sites to read it (CORS), for which it must send the header "Access-Control-Allow-Origin: *". You can download the file yourself and drop it on the page.

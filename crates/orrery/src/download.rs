@@ -8,8 +8,9 @@ use base::Url;
 use cluster::Cluster;
 use cluster::download::{DownloadError, Preparation, Request, Resolver, Unresolved};
 
-const SECONDS_MAX: &str = "20";
-/// curl's exit code when `--max-time` has passed.
+/// How long a request may receive nothing.
+const STALL_SECONDS_MAX: &str = "20";
+/// curl's exit code when that time has passed.
 const TIMED_OUT: i32 = 28;
 /// The digits of the status, which curl writes after the body.
 const STATUS_BYTES: usize = 3;
@@ -68,7 +69,9 @@ pub fn send(request: &Request) -> Result<Vec<u8>, DownloadError> {
     // `--disable` skips `~/.curlrc`, which may add credentials.
     let mut curl = Command::new("curl")
         .args(["--disable", "--silent", "--globoff", "--location", "--proto-redir", "=https"])
-        .args(["--max-time", SECONDS_MAX, "--write-out", "%{http_code}", "--url", &request.url])
+        .args(["--connect-timeout", STALL_SECONDS_MAX])
+        .args(["--speed-limit", "1", "--speed-time", STALL_SECONDS_MAX])
+        .args(["--write-out", "%{http_code}", "--url", &request.url])
         .stdin(Stdio::null())
         .stdout(Stdio::piped())
         .spawn()
