@@ -13,6 +13,7 @@ web-tutorial-finish = Kapitel abschließen
 web-tutorial-finished = Du hast { $done } von { $count } Kapiteln abgeschlossen.
 web-tutorial-third-party = Dieser Kurs gehört nicht zu Orrery. Deine Änderungen bleiben in diesem Browser.
 web-tutorial-copy-link = Kurslink kopieren
+web-tutorial-link-limit = GitHub lässt pro Stunde höchstens 60 Personen aus einem Netzwerk diesen Link öffnen. Veröffentliche für mehr eine Website mit „orrery course build“.
 web-tutorial-retry = Erneut versuchen
 web-tutorial-found-file = Verwendet { $path } für { $name }.
 web-tutorial-uses-file = Verwendet { $name }. „Im Editor öffnen“ speichert diese Datei.

@@ -13,6 +13,7 @@ web-tutorial-finish = Finish chapter
 web-tutorial-finished = You've finished { $done } of { $count } chapters.
 web-tutorial-third-party = This course isn't part of Orrery. Your edits stay in this browser.
 web-tutorial-copy-link = Copy class link
+web-tutorial-link-limit = GitHub lets at most 60 students an hour open this link from one network. For more, publish a site with "orrery course build".
 web-tutorial-retry = Try again
 web-tutorial-found-file = Uses { $path } for { $name }.
 web-tutorial-uses-file = Uses { $name }, which "Open in editor" saves.

@@ -32,6 +32,7 @@ pub struct ContentsProps {
 pub fn Contents(props: &ContentsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let TutorialState { contents, text, anchor, .. } = &props.state;
+    let shows_limit = use_state(|| false);
     let shows_files = use_state_eq(|| false);
 
     use_effect_with((text.path.clone(), anchor.clone(), props.is_open), |_| {
@@ -65,6 +66,11 @@ pub fn Contents(props: &ContentsProps) -> Html {
     let has_yaml =
         contents.files.iter().any(|path| path.ends_with(".yaml") || path.ends_with(".yml"));
     let site = here();
+    let show_limit = {
+        let shows_limit = shows_limit.clone();
+        let is_on_github = contents.address.starts_with("https://github.com/");
+        move |_: MouseEvent| shows_limit.set(is_on_github)
+    };
 
     html! {
         <nav id="contents" class={classes!(props.is_open.then_some("open"))} aria-label={t!("web-tutorial-contents")}
@@ -82,14 +88,16 @@ pub fn Contents(props: &ContentsProps) -> Html {
                 }
             </div>
             <div class="about">
-                <p>{ t!("web-tutorial-third-party") }</p>
+                <p aria-live="polite">{ if *shows_limit { t!("web-tutorial-link-limit") } else { t!("web-tutorial-third-party") } }</p>
                 <p>
                     <button type="button" class="button" title={t!("web-tutorial-check-hint")} onclick={start_check}>{ t!("web-tutorial-check") }</button>
                     if contents.address.is_empty() && has_yaml {
                         <button type="button" class="button" onclick={open_in_editor}>{ t!("web-tutorial-as-manifests") }</button>
                     }
                     if !contents.address.is_empty() && site.starts_with("http") {
-                        <Copy text={Cleared::without_run(format!("{site}{FROM}{}", contents.address))} label={t!("web-tutorial-copy-link")} />
+                        <span onclick={show_limit}>
+                            <Copy text={Cleared::without_run(format!("{site}{FROM}{}", contents.address))} label={t!("web-tutorial-copy-link")} />
+                        </span>
                     }
                 </p>
             </div>
