@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // @ts-check
 // The `orrery-playground` command.
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
@@ -9,13 +9,19 @@ import sirv from "sirv";
 import { buildCourse } from "./course.js";
 import { figureAt, toHtml } from "./figure.js";
 import { copySite, siteDirectory } from "./index.js";
+import { checkLessons, linkTo } from "./lesson.js";
+import { newCourse } from "./new-course.js";
 import { ALL_ADDRESSES, LOOPBACK, listen, onlyFilesIn } from "./server.js";
 
 const USAGE = `Usage:
   orrery-playground serve [--port N]             Serve the page on 127.0.0.1 (default port: 8080)
   orrery-playground serve --host [ADDRESS]       Serve it to the room, on all of this computer's IP addresses or on one
+  orrery-playground serve SITE                   Serve a site from "course build" instead
   orrery-playground copy DIR                     Copy the page into a directory
+  orrery-playground course new DIR               Write a small course with a deck, a scene, a lab and a Pages workflow
   orrery-playground course build DIR --out SITE  Build a static site that opens a course in Markdown
+  orrery-playground lesson check PATH...         Play scenes and lessons, and test their checks
+  orrery-playground link FILE [--base URL]       Print the link that opens a scene, lesson or scenario in the page at URL
   orrery-playground figures DIR [--base URL]     Turn each <pre class="orrery"> in a built site into a live figure`;
 
 /** @type {Record<string, string>} */
@@ -30,9 +36,13 @@ const unescape = (html) =>
 /**
  * @param {string} host
  * @param {string} port
+ * @param {string} [site]
  */
-async function serve(host, port) {
-  const server = createServer(onlyFilesIn(siteDirectory, sirv(siteDirectory, { etag: true })));
+async function serve(host, port, site = siteDirectory) {
+  if (!existsSync(join(site, "files.json"))) throw new Error(`${site} isn't a built site; name the directory that "course build --out" wrote`);
+
+  // With `dev`, sirv looks each file up again, so a course can be rebuilt while it's served.
+  const server = createServer(onlyFilesIn(site, sirv(site, { etag: true, dev: site !== siteDirectory })));
   const { origin, advice } = await listen(server, host, port);
   console.log(`Orrery is at ${origin}/ (press Ctrl-C to stop)\n${advice}`);
 }
@@ -77,8 +87,11 @@ try {
   });
   const [command, operand, course] = positionals;
   if (values.help) console.log(USAGE);
-  else if (command === "serve") await serve(values.host, values.port);
+  else if (command === "serve") await serve(values.host, values.port, operand);
   else if (command === "copy" && operand) copySite(operand);
+  else if (command === "link" && operand) console.log(linkTo(operand, values.base));
+  else if (command === "lesson" && operand === "check" && positionals.length > 2) process.exitCode = checkLessons(positionals.slice(2)) ? 0 : 1;
+  else if (command === "course" && operand === "new" && course) newCourse(course);
   else if (command === "figures" && operand) replaceBlocks(operand, values.base);
   else if (command === "course" && operand === "build" && course && values.out) {
     console.log(`${values.out}: the page and ${buildCourse(course, values.out)} course files`);

@@ -54,7 +54,7 @@ export function buildCourse(directory, out) {
  * private files outside it.
  * @param {string} root
  */
-function listEntries(root) {
+export function listEntries(root) {
   /** @type {{ files: string[], irregular: string[] }} */
   const entries = { files: [], irregular: [] };
   const prefixes = [""];

@@ -6,6 +6,7 @@ export function lessonLink(source: string): string;
 export function isScene(source: string): boolean;
 export function sceneLink(source: string): string;
 export function scenePicture(scene: string, width: number, height: number): { svg: string; summary: string; free(): void };
+export function courseTemplate(): string[];
 export function validateCourse(paths: string[], texts: string[]): string | undefined;
 
 export class CourseSelection {
@@ -21,6 +22,15 @@ export class CourseListing {
   warnings(): string[];
   siteFiles(page: string): string[];
   free(): void;
+}
+
+export class LessonFile {
+  constructor(bytes: Uint8Array);
+  base(): string | undefined;
+  inherit(bytes: Uint8Array): void;
+  hasSteps(): boolean;
+  check(): { problems: string[]; warnings: string[] };
+  link(): string;
 }
 
 export class Simulator {

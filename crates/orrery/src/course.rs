@@ -1,7 +1,8 @@
-//! `orrery course`: checks and publishes a course in plain Markdown.
+//! `orrery course`: starts, checks and publishes a course in plain Markdown.
 
 mod build;
 mod check;
+mod new;
 mod repository;
 mod source;
 
@@ -19,6 +20,8 @@ pub struct Args {
 
 #[derive(Subcommand)]
 enum Action {
+    /// Write a small course to start from, with a deck, a scene, a lab and a GitHub Pages workflow.
+    New(new::Args),
     /// Run a course's commands on a simulated cluster, and report the results by chapter. Exits with
     /// code 1 if a command fails, or if a part of the course exceeds a limit.
     Check(check::Args),
@@ -29,6 +32,7 @@ enum Action {
 /// Runs the subcommand.
 pub fn main(args: &Args) -> Result<ExitCode> {
     match &args.action {
+        Action::New(args) => new::main(args),
         Action::Check(args) => check::main(args),
         Action::Build(args) => build::main(args),
     }

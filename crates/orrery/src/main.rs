@@ -47,7 +47,7 @@ enum Command {
     Drill(Box<drill::Args>),
     /// Validate, grade, import and package lessons.
     Lesson(lesson::Args),
-    /// Check a course in plain Markdown, or build a static site from it.
+    /// Start or check a course in plain Markdown, or build a static site from it.
     Course(course::Args),
     /// Export a scenario or lesson for a real cluster, with its checks as a shell script.
     Export(export::Args),

@@ -146,3 +146,22 @@ fn build_applies_the_ignore_files_up_to_the_repositorys_root() {
     names.sort();
     assert_eq!(names, [".npmrc", "a.md", "dot-.npmrc", "kept.log", "orrery-files.json"]);
 }
+
+#[test]
+fn a_new_course_passes_its_checks_and_builds() {
+    let dir = directory("new");
+    check(&dir, "course new fresh", 0, "a deck, a scene and a lab");
+    check(&dir, "course check fresh --verdicts", 0, "Chapters: 1 works");
+    check(&dir, "lesson check fresh", 0, "self-healing.yaml: valid");
+
+    check(&dir, "course build fresh --out site", 0, "left out (ignored): .github/");
+    assert!(dir.join("site/course/scenes/self-healing.yaml").is_file());
+}
+
+#[test]
+fn new_writes_nothing_if_one_of_its_files_exists() {
+    let dir = directory("new-taken");
+    check(&dir, "course new shop", 2, "shop already has .gitignore");
+    assert_eq!(std::fs::read_to_string(dir.join("shop/.gitignore")).unwrap(), "*.key");
+    assert!(!dir.join("shop/README.md").exists());
+}

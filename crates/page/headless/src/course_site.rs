@@ -43,6 +43,13 @@ pub fn validate(paths: Vec<String>, texts: Vec<String>) -> Result<Option<String>
     course::site::validate(&paths.into_iter().zip(texts).collect::<MemoryFiles>())
 }
 
+/// Returns the files of a new course, as alternating paths and texts.
+#[wasm_bindgen(js_name = courseTemplate)]
+pub fn template() -> Vec<String> {
+    let files = course::template::FILES.into_iter();
+    files.flat_map(|(path, text)| [path.to_owned(), text.to_owned()]).collect()
+}
+
 /// The listing of a course's files.
 #[wasm_bindgen]
 #[derive(Default)]

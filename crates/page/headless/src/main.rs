@@ -5,6 +5,7 @@
 
 pub mod course_site;
 pub mod data;
+pub mod lesson_file;
 mod picture;
 
 use base::{Duration, Instant};

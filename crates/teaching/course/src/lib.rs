@@ -24,6 +24,7 @@ pub mod report;
 mod sections;
 mod settings;
 pub mod site;
+pub mod template;
 
 i18n::catalog!("../../..", "course");
 

@@ -1,0 +1,75 @@
+//! Bindings for `web/package/lesson.js`, which checks lesson and scene files and makes their links.
+
+use scenario::{InputKind, Kind, Origin, Scenario, Share};
+use wasm_bindgen::prelude::wasm_bindgen;
+
+/// The text of a lesson, scene or scenario file.
+#[wasm_bindgen]
+pub struct LessonFile(String);
+
+/// The result of [`LessonFile::check`].
+#[wasm_bindgen(getter_with_clone)]
+pub struct LessonReport {
+    /// What makes the file invalid.
+    pub problems: Vec<String>,
+    /// What its author should look at anyway.
+    pub warnings: Vec<String>,
+}
+
+#[wasm_bindgen]
+impl LessonFile {
+    /// Decodes a file.
+    #[wasm_bindgen(constructor)]
+    pub fn new(bytes: &[u8]) -> Result<LessonFile, String> {
+        manifest::read_text(bytes).map(LessonFile).map_err(|error| error.to_string())
+    }
+
+    /// Returns the relative path in the file's `base` field.
+    pub fn base(&self) -> Option<String> {
+        lessons::join(&self.0, |path| Err(path.to_owned())).err()
+    }
+
+    /// Merges in the file that [`LessonFile::base`] names.
+    pub fn inherit(&mut self, bytes: &[u8]) -> Result<(), String> {
+        self.0 = lessons::join(&self.0, |_| LessonFile::new(bytes).map(|file| file.0))?;
+        Ok(())
+    }
+
+    /// Returns whether the file is meant to be a lesson or a scene.
+    #[wasm_bindgen(js_name = hasSteps)]
+    pub fn has_steps(&self) -> bool {
+        scenario::is_scene(&self.0) || matches!(scenario::classify(&self.0), InputKind::Lesson)
+    }
+
+    /// Plays a scene, or a lesson's solutions.
+    pub fn check(&self) -> Result<LessonReport, String> {
+        let (validation, warnings) = if scenario::is_scene(&self.0) {
+            let check = session::check_scene(&self.0)?;
+            (check.validation, check.warnings)
+        } else if self.parse()?.kind == Kind::Lesson {
+            (scenario::validate(&self.0).map_err(|error| error.to_string())?, Vec::new())
+        } else {
+            return Err(
+                "this scenario has no \"scene\" section, so there is nothing to check".into()
+            );
+        };
+
+        Ok(LessonReport {
+            problems: validation.findings.iter().map(ToString::to_string).collect(),
+            warnings: warnings.iter().map(ToString::to_string).collect(),
+        })
+    }
+
+    /// Returns the URL fragment of a link that opens the file.
+    pub fn link(&self) -> Result<String, String> {
+        self.parse()?;
+        let link = Share::new(Origin::File(self.0.as_str().into())).to_link();
+        link.ok_or_else(|| {
+            "the file is too long for a link; publish it and open it by address".into()
+        })
+    }
+
+    fn parse(&self) -> Result<Scenario, String> {
+        Scenario::parse(&self.0).map_err(|error| error.to_string())
+    }
+}
