@@ -118,7 +118,7 @@ pub use time::{
 pub use trace::{Hop, Outcome, Trace};
 pub use tutorial::{
     ChapterEntry, ChapterReport, ChapterScene, ChapterSection, ChapterVerdict, CommandReport,
-    CommandResult, Finding,
+    CommandResult, Finding, LabReport,
 };
 pub use view::{Answer, Count, Help, ROWS, Row, TabPlace, View};
 
