@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import sirv from "sirv";
 import { buildCourse } from "./course.js";
+import { checkCourse } from "./course-check.js";
 import { figureAt, toHtml } from "./figure.js";
 import { copySite, siteDirectory } from "./index.js";
 import { checkLessons, linkTo } from "./lesson.js";
@@ -19,6 +20,7 @@ const USAGE = `Usage:
   orrery-playground serve SITE                   Serve a site from "course build" instead
   orrery-playground copy DIR                     Copy the page into a directory
   orrery-playground course new DIR               Write a small course with a deck, a scene, a lab and a Pages workflow
+  orrery-playground course check DIR [--json]    Play a course's commands. With --verdicts, exit with 1 only if a chapter fails
   orrery-playground course build DIR --out SITE  Build a static site that opens a course in Markdown
   orrery-playground lesson check PATH...         Play scenes and lessons, and test their checks
   orrery-playground link FILE [--base URL]       Print the link that opens a scene, lesson or scenario in the page at URL
@@ -82,6 +84,8 @@ try {
       port: { type: "string", default: "8080" },
       base: { type: "string" },
       out: { type: "string" },
+      json: { type: "boolean" },
+      verdicts: { type: "boolean" },
       help: { type: "boolean", short: "h" },
     },
   });
@@ -93,6 +97,7 @@ try {
   else if (command === "lesson" && operand === "check" && positionals.length > 2) process.exitCode = checkLessons(positionals.slice(2)) ? 0 : 1;
   else if (command === "course" && operand === "new" && course) newCourse(course);
   else if (command === "figures" && operand) replaceBlocks(operand, values.base);
+  else if (command === "course" && operand === "check" && course) process.exitCode = checkCourse(course, values);
   else if (command === "course" && operand === "build" && course && values.out) {
     console.log(`${values.out}: the page and ${buildCourse(course, values.out)} course files`);
   } else fail(USAGE);

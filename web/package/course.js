@@ -18,17 +18,8 @@ const TEXT_FILE = /\.(md|markdown|mdx|ya?ml|toml|json)$/i;
  */
 export function buildCourse(directory, out) {
   const source = realpathSync(directory);
-  /** @type {(paths: string[], pattern: RegExp) => string[]} */
-  const texts = (paths, pattern) => paths.map((path) => (pattern.test(path) ? readFileSync(join(source, path), "utf8") : ""));
-
-  const { files, irregular } = listEntries(source);
-  const outer = outerRules(source);
-  const selection = call(() => new CourseSelection(files, texts(files, /ignore$/), outer.map(({ prefix }) => prefix), outer.map(({ text }) => text)));
-  const published = selection.published();
-  for (const note of selection.notes(irregular)) console.error(note);
-  selection.free();
-
-  const warning = call(() => validateCourse(published, texts(published, TEXT_FILE)));
+  const published = publishedFiles(source);
+  const warning = call(() => validateCourse(published, texts(source, published, TEXT_FILE)));
   if (warning) console.error(warning);
 
   const site = prepare(out, source);
@@ -47,6 +38,30 @@ export function buildCourse(directory, out) {
   listing.free();
   for (let index = 0; index < siteFiles.length; index += 2) write(join(site, siteFiles[index]), siteFiles[index + 1]);
   return paths.length;
+}
+
+/**
+ * Returns the paths of a directory's files that aren't ignored, and prints what it left out.
+ * @param {string} source The directory's real path.
+ */
+export function publishedFiles(source) {
+  const { files, irregular } = listEntries(source);
+  const outer = outerRules(source);
+  const selection = call(() => new CourseSelection(files, texts(source, files, /ignore$/), outer.map(({ prefix }) => prefix), outer.map(({ text }) => text)));
+  const published = selection.published();
+  for (const note of selection.notes(irregular)) console.error(note);
+  selection.free();
+  return published;
+}
+
+/**
+ * Returns the text of each file that matches a pattern, and an empty string for the others.
+ * @param {string} source
+ * @param {string[]} paths
+ * @param {RegExp} pattern
+ */
+function texts(source, paths, pattern) {
+  return paths.map((path) => (pattern.test(path) ? readFileSync(join(source, path), "utf8") : ""));
 }
 
 /**

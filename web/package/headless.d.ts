@@ -16,6 +16,15 @@ export class CourseSelection {
   free(): void;
 }
 
+export class CourseCheck {
+  constructor();
+  omitIfTooLarge(path: string, sizeBytes: number): boolean;
+  add(path: string, content: Uint8Array): void;
+  play(isJson: boolean): string;
+  hasPassed(byVerdicts: boolean): boolean;
+  free(): void;
+}
+
 export class CourseListing {
   constructor();
   add(path: string, content: Uint8Array): string[];

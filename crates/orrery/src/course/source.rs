@@ -3,18 +3,15 @@
 use std::path::Path;
 
 use anyhow::{Context as _, Result, anyhow, ensure};
+use course::MemoryFiles;
+use course::disk::{decode, holds_markdown, size_error};
 use course::site::{SKIPPED_FOLDERS, Selection};
-use course::{MemoryFiles, SETTINGS_FILES, TextKind, is_markdown, may_be_markdown, text_kind};
 
 use super::repository;
 use crate::files::read_bytes;
 
 /// A directory with more files than this is probably not the one that was meant.
 const FILES_MAX: usize = 100_000;
-/// Larger files aren't read, because the terminal's disk couldn't hold many of them.
-const FILE_MIB_MAX: u64 = 4;
-/// The same for Markdown, most of which may be inline images.
-const MARKDOWN_MIB_MAX: u64 = 32;
 
 /// Reads the files that a student would get.
 pub fn read(path: &Path) -> Result<MemoryFiles> {
@@ -41,29 +38,12 @@ pub fn read_files(directory: &Path, names: &[String]) -> Result<MemoryFiles> {
     for name in names {
         let path = directory.join(name);
         let size = path.metadata().with_context(|| format!("reading {}", path.display()))?.len();
-        let mib_max = if is_markdown(name) { MARKDOWN_MIB_MAX } else { FILE_MIB_MAX };
-
-        if size <= mib_max << 20 {
-            files.add(name, Ok(decode(name, &read_bytes(&path)?)));
-        } else {
-            files.add(name, Err(format!("The file is larger than the limit of {mib_max} MiB.")));
+        match size_error(name, size) {
+            Some(reason) => files.add(name, Err(reason)),
+            None => files.add(name, Ok(decode(name, &read_bytes(&path)?))),
         }
     }
     Ok(files)
-}
-
-/// Converts the files that Orrery reads from any encoding, and keeps the bytes of the others.
-fn decode(name: &str, bytes: &[u8]) -> String {
-    if holds_markdown(name, bytes) || SETTINGS_FILES.contains(&name) {
-        manifest::decode(bytes)
-    } else {
-        base::bytes::text(bytes)
-    }
-}
-
-fn holds_markdown(name: &str, bytes: &[u8]) -> bool {
-    let is_prose = |text: String| text_kind(name, &text) == TextKind::Markdown;
-    is_markdown(name) || may_be_markdown(name) && manifest::read_text(bytes).is_ok_and(is_prose)
 }
 
 /// Returns the paths of a directory's files that aren't ignored, and prints what it left out.

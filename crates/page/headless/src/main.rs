@@ -3,6 +3,7 @@
 //! Every call is synchronous, and virtual time passes only inside a call. `web/package/index.js`
 //! wraps these bindings in the public API.
 
+pub mod course_check;
 pub mod course_site;
 pub mod data;
 pub mod lesson_file;

@@ -11,6 +11,7 @@ mod check;
 mod command_scene;
 pub mod commands;
 mod detect;
+pub mod disk;
 mod files;
 mod folder;
 mod front_matter;
