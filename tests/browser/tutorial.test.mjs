@@ -63,6 +63,16 @@ test("a chapter runs its commands, opens its files, loads nothing else and keeps
   await page.getByRole("heading", { name: "Pods" }).waitFor();
 });
 
+test("Run uses the file that the chapter links to, and says so", async () => {
+  const { page } = await play();
+  const text = `# Bookshop\n\nUse [it](files/tea.yaml).\n\n${fence("sh", "kubectl apply -f tea.yaml")}`;
+  await drop(page, { ...COURSE, "README.md": text, "files/tea.yaml": COURSE["map.yaml"] });
+
+  await page.getByText("Uses files/tea.yaml for tea.yaml.").waitFor();
+  await press(page, "Run");
+  await advanceUntil(page, page.locator(".terminal").getByText("created"));
+});
+
 test("a block goes on after its watch is stopped", async () => {
   const opened = await play();
   const { page } = opened;

@@ -54,6 +54,16 @@ fn check_reports_by_chapter() {
 }
 
 #[test]
+fn the_exit_code_can_follow_the_verdicts() {
+    let dir = directory("verdicts");
+    check(&dir, "course check shop --verdicts", 1, "1 fails");
+
+    write(&dir, "shop/labs/2.md", "This will fail:\n```\nkubectl get pod web\n```");
+    check(&dir, "course check shop", 1, "Chapters: 2 work\n");
+    check(&dir, "course check shop --verdicts", 0, "Chapters: 2 work\n");
+}
+
+#[test]
 fn check_reads_an_archive() {
     let dir = directory("archive");
     let files = [("a.md".into(), "`kubectl get ns`".into())].into_iter().collect();

@@ -63,6 +63,9 @@ fn output_without_prompts_is_recognized() {
         "Run(kubectl get ns => NAME   AGE\ndefault   1d)",
     );
     check("sh", "curl web\nversion-1", "Run(curl web => version-1)");
+    check("sh", "cat a.conf\nnameserver 10.0.0.1", "Run(cat a.conf => nameserver 10.0.0.1)");
+    check("sh", "cat a.conf\nmytool a.conf", "Run(cat a.conf\nmytool a.conf)");
+    check_not_runnable("console", "/shop/\n  Dockerfile\n  html/");
 }
 
 #[test]

@@ -4,6 +4,7 @@ mod blocks;
 mod check;
 mod detect;
 mod limits;
+mod lookup;
 mod outline;
 mod sections;
 mod settings;

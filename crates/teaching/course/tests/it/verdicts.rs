@@ -3,7 +3,7 @@
 use course::Check;
 use protocol::ChapterVerdict::{
     self, CantTell, Fails, NeedsDownload, NeedsRealCluster, NoCommands, Reference, Works,
-    WorksWithStandIn,
+    WorksWithHelp, WorksWithStandIn,
 };
 use protocol::{ChapterReport, CommandResult, Finding};
 
@@ -46,7 +46,7 @@ fn a_solution_comes_before_its_verification_and_cleanup_last() {
         "# Tides\n## Verify\n$ kubectl get ns tides\n## Cleanup\n$ kubectl delete ns tides\n\
          <details><summary>Solution</summary>\n$ kubectl create ns tides\n</details>\n\n\
          ## Bonus\n$ kubectl label ns tides a=b",
-        Works,
+        WorksWithHelp,
     );
     let verbs: Vec<_> =
         report.commands.iter().filter_map(|it| it.command.split(' ').nth(1)).collect();
@@ -86,14 +86,14 @@ fn a_typo_is_not_a_consequence() {
 fn a_saved_file_is_reported() {
     let text =
         format!("Save this as `map.yaml`:\n\n```yaml\n{MAP}```\n$ kubectl apply -f map.yaml");
-    let report = check(&text, Works);
+    let report = check(&text, WorksWithHelp);
     assert!(report.assumptions.iter().any(|it| it.contains("Open in editor")), "{report:#?}");
 }
 
 #[test]
 fn optional_parts_and_installations_do_not_count() {
-    check("$ brew install helm\n$ helm version\n## Going further\n$ terraform plan", Works);
-    check("$ kubectl get nodes\nIf you use AWS, run:\n$ eksctl get cluster", Works);
+    check("$ brew install helm\n$ helm version\n## Going further\n$ terraform plan", WorksWithHelp);
+    check("$ kubectl get nodes\nIf you use AWS, run:\n$ eksctl get cluster", WorksWithHelp);
 }
 
 #[test]
@@ -148,23 +148,23 @@ fn what_depends_on_the_student_is_not_guessed() {
 fn obvious_steps_are_taken() {
     check(
         "$ kubectl run web --image=nginx\n$ kubectl label pod <pod-name> a=b\n$ kubectl cordon worker-7",
-        Works,
+        WorksWithHelp,
     );
-    check(&format!("```yaml\n{MAP}```\n$ kubectl get configmap tides"), Works);
+    check(&format!("```yaml\n{MAP}```\n$ kubectl get configmap tides"), WorksWithHelp);
 
-    check("$ kubectl create cm a -n <namespace>\n$ kubectl get cm a -n <namespace>", Works);
+    check("$ kubectl create cm a -n <namespace>\n$ kubectl get cm a -n <namespace>", WorksWithHelp);
 
     let lab = ("lab.md", "$ kubectl create namespace $TEAM");
-    check_course(&[lab, ("setup.sh", "export TEAM=blue")], &[Works]);
+    check_course(&[lab, ("setup.sh", "export TEAM=blue")], &[WorksWithHelp]);
 
     let lab = ("lab.md", "$ kubectl apply -f start/map.yaml");
-    check_course(&[lab, ("start/map.yaml", "kind:"), ("done/map.yaml", MAP)], &[Works]);
+    check_course(&[lab, ("start/map.yaml", "kind:"), ("done/map.yaml", MAP)], &[WorksWithHelp]);
 }
 
 #[test]
 fn a_course_that_clones_itself_finds_its_files() {
     let text = "$ git clone https://git.example.net/me/harbor.git\n$ cd harbor/k8s\n$ kubectl apply -f map.yaml";
-    check_course(&[("lab.md", text), ("k8s/map.yaml", MAP)], &[Works]);
+    check_course(&[("lab.md", text), ("k8s/map.yaml", MAP)], &[WorksWithHelp]);
     check(text, NeedsDownload);
 }
 
@@ -184,14 +184,15 @@ fn earlier_chapters_do_not_spoil_later_ones() {
         check_course(&[("1.md", &format!("# Cheat sheet\n{quota}")), lab], &[Reference, Works]);
     assert_eq!(reports[1].assumptions, [""; 0]);
 
-    let reports = check_course(&[("1.md", quota), lab], &[Works, Works]);
+    let reports = check_course(&[("1.md", quota), lab], &[Works, WorksWithHelp]);
     assert!(reports[1].assumptions[0].contains("fresh cluster"), "{reports:#?}");
 }
 
 #[test]
 fn a_chapter_may_need_what_the_last_one_cleaned_up() {
     let first = ("1.md", "$ kubectl create cm a\n## Cleanup\n$ kubectl delete cm a");
-    let reports = check_course(&[first, ("2.md", "$ kubectl label cm a b=c")], &[Works, Works]);
+    let reports =
+        check_course(&[first, ("2.md", "$ kubectl label cm a b=c")], &[Works, WorksWithHelp]);
     assert!(reports[1].assumptions[0].contains("without that cleanup"), "{reports:#?}");
 }
 
@@ -200,14 +201,15 @@ fn a_login_stays_open_while_kubectl_runs_elsewhere() {
     let lab = "$ ssh node-1\n$ systemctl stop kubelet\n$ kubectl get nodes\n$ systemctl start kubelet\n\
                $ kubectl wait node/node-1 --for=condition=Ready --timeout=60s\n$ sleep 90\n\
                $ kubectl wait node/node-1 --for=condition=Ready --timeout=1s";
-    let report = check_course(&[("lab.md", lab), ("orrery.yaml", "cluster: {nodes: 1}")], &[Works]);
+    let report =
+        check_course(&[("lab.md", lab), ("orrery.yaml", "cluster: {nodes: 1}")], &[WorksWithHelp]);
     assert!(report[0].commands.iter().all(|it| it.finding == Finding::None), "{report:#?}");
 }
 
 #[test]
 fn a_sentence_can_name_the_folder() {
     let lab = ("lab.md", "Run `cd ../b` first.\n$ kubectl apply -f map.yaml");
-    check_course(&[lab, ("k8s/a/map.yaml", "kind:"), ("k8s/b/map.yaml", MAP)], &[Works]);
+    check_course(&[lab, ("k8s/a/map.yaml", "kind:"), ("k8s/b/map.yaml", MAP)], &[WorksWithHelp]);
 }
 
 #[test]
@@ -220,13 +222,13 @@ fn the_reason_is_the_meaningful_line() {
 fn a_missing_object_is_harmless_only_in_a_cleanup() {
     check("$ kubectl create cm a\n$ kubectl delete secret a", Fails);
     check("$ kubectl create cm a\n$ kubectl delete secret b", CantTell);
-    check("$ kubectl create cm a\n## Cleanup\n$ kubectl delete secret a", Works);
+    check("$ kubectl create cm a\n## Cleanup\n$ kubectl delete secret a", WorksWithHelp);
 }
 
 #[test]
 fn an_empty_search_counts_if_the_text_speaks_of_its_match() {
     check("$ kubectl get ns | grep -i tides\nTides has its own namespace.", CantTell);
-    check("$ kubectl get ns\n$ kubectl get ns | grep -i tides", Works);
+    check("$ kubectl get ns\n$ kubectl get ns | grep -i tides", WorksWithHelp);
 }
 
 #[test]
@@ -239,7 +241,7 @@ fn a_cloud_tool_needs_a_real_cluster() {
 #[test]
 fn a_namespace_is_created_only_if_the_course_says_so() {
     check("$ kubectl create cm a -n tides", CantTell);
-    check("Create the namespace tides.\n$ kubectl create cm a -n tides", Works);
+    check("Create the namespace tides.\n$ kubectl create cm a -n tides", WorksWithHelp);
 }
 
 #[test]
@@ -249,7 +251,7 @@ fn the_manifest_on_the_page_comes_before_a_solution() {
     let solution = MAP.replace("tides", "later");
     for page in [format!("{shown}{commands}"), format!("{commands}{shown}")] {
         let page = page + "$ kubectl get cm tides";
-        check_course(&[("lab.md", &page), ("solutions/tides.yaml", &solution)], &[Works]);
+        check_course(&[("lab.md", &page), ("solutions/tides.yaml", &solution)], &[WorksWithHelp]);
     }
 }
 
@@ -261,14 +263,14 @@ fn a_command_that_is_broken_everywhere_fails() {
 
 #[test]
 fn a_deletion_with_an_unknown_flag_is_not_harmless() {
-    check("$ kubectl delete configmap a", Works);
+    check("$ kubectl delete configmap a", WorksWithHelp);
     check("$ kubectl delete configmap a --export", Fails);
 }
 
 #[test]
 fn a_found_path_replaces_only_its_own_word() {
     let lab = ("lab.md", "$ cd /tmp\n$ kubectl apply -f app");
-    check_course(&[lab, ("k8s/app/map.yaml", MAP)], &[Works]);
+    check_course(&[lab, ("k8s/app/map.yaml", MAP)], &[WorksWithHelp]);
 }
 
 #[test]
@@ -276,7 +278,8 @@ fn a_second_try_has_the_assumptions_of_the_first() {
     let first = ("1.md", "$ kubectl create quota none --hard=configmaps=0");
     let second = ("2.md", "$ kubectl run shop --image=example.com/shop:1\n$ kubectl create cm a");
 
-    let assumptions = check_course(&[first, second], &[Works, Works])[1].assumptions.join("\n");
+    let assumptions =
+        check_course(&[first, second], &[Works, WorksWithHelp])[1].assumptions.join("\n");
     for expected in ["fresh cluster", "doesn't run the program"] {
         assert!(assumptions.contains(expected), "{assumptions}");
     }
@@ -324,7 +327,9 @@ fn real_errors_are_not_excused() {
     check("```\nubectl get nodes\n```", Fails);
 
     let work = "$ kubectl get nodes\n".repeat(8);
-    assert!(check(&format!("{work}$ kubectl get cm a"), Works).reason.contains("not found"));
+    assert!(
+        check(&format!("{work}$ kubectl get cm a"), WorksWithHelp).reason.contains("not found")
+    );
     check(&format!("{work}## Verify\n$ kubectl get cm b"), Fails);
 }
 
@@ -384,7 +389,7 @@ fn examples_and_placeholders_are_not_taken_literally() {
     check(
         "$ kubectl config set-credentials ann --token=s3cr3t\n$ kubectl config set-context ann --user=ann\n\
          $ kubectl config use-context ann\n$ kubectl get nodes",
-        Works,
+        WorksWithHelp,
     );
 
     let map = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: << yours >>}";
@@ -402,4 +407,89 @@ fn a_path_may_start_with_the_folder_of_the_clone() {
 fn a_remote_base_of_a_kustomization_is_a_download() {
     let base = ("app/kustomization.yaml", "resources: ['github.com/harbor/buoys//deploy?ref=v1']");
     check_course(&[("lab.md", "$ kubectl apply -k app"), base], &[NeedsDownload]);
+}
+
+#[test]
+fn a_linked_file_needs_no_help() {
+    let lab = ("one/tea.md", "Use [tea.yaml](files/tea.yaml).\n$ kubectl apply -f tea.yaml");
+    let reports = check_course(&[lab, ("one/files/tea.yaml", MAP), ("two/tea.yaml", "")], &[Works]);
+    assert_eq!(reports[0].commands[0].command, "kubectl apply -f one/files/tea.yaml");
+}
+
+#[test]
+fn waiting_within_a_block_and_leaving_a_shell_are_help() {
+    let run = "kubectl run web --image=nginx";
+    let exec = "kubectl exec web -- ls";
+    check(&format!("```sh\n{run}\n{exec}\n```"), WorksWithHelp);
+    check(&format!("```sh\n{run}\nkubectl wait pod/web --for=condition=Ready\n{exec}\n```"), Works);
+
+    let shell = format!("$ {run}\n$ kubectl exec -it web -- sh");
+    check(&format!("{shell}\n$ kubectl get pods"), WorksWithHelp);
+    check(&format!("{shell}\n$ exit\n$ kubectl get pods"), Works);
+}
+
+#[test]
+fn only_what_is_known_to_exist_needs_a_real_cluster() {
+    for command in [
+        "frobnicate now",
+        "minikube enable addons ingress",
+        "kubectl list pods",
+        "kubectl get tides",
+    ] {
+        check(&format!("$ {command}"), CantTell);
+    }
+    check("$ kubectl krew list", NeedsRealCluster);
+}
+
+#[test]
+fn an_exposed_stand_in_counts_in_any_language() {
+    for (image, expected) in [("example/shop", WorksWithStandIn), ("nginx", Works)] {
+        let expose = "$ kubectl expose deploy shop --name=tienda --port=80 --type=NodePort";
+        check(
+            &format!("$ kubectl create deploy shop --image={image}\n{expose}\nAbre el navegador."),
+            expected,
+        );
+    }
+}
+
+#[test]
+fn an_empty_list_is_not_the_table_in_the_text() {
+    let get = "$ kubectl get deployments -n kube-public";
+    check(get, Works);
+    for lead in ["", "La salida es:\n"] {
+        check(&format!("{get}\n{lead}```\nNAME   READY\nweb    1/1\n```"), CantTell);
+    }
+}
+
+#[test]
+fn a_deletion_that_never_ends_is_not_harmless() {
+    let patch = r#"$ kubectl patch cm a -p '{"metadata":{"finalizers":["a.io/b"]}}'"#;
+    check(&format!("$ kubectl create cm a\n{patch}\n$ kubectl delete cm a"), Fails);
+}
+
+#[test]
+fn a_chart_is_a_download_only_if_the_course_adds_its_repository() {
+    let install = "$ helm install tea nowhere/tea";
+    check(install, Fails);
+    let add = ("1.md", "$ helm repo add nowhere https://charts.example.net");
+    check_course(&[add, ("2.md", install)], &[NeedsDownload, NeedsDownload]);
+}
+
+#[test]
+fn another_repository_is_not_taken_for_the_course() {
+    let text = "$ git clone https://github.com/example/other\n$ cd other/labs/tea\n$ kubectl apply -f map.yaml";
+    check_course(&[("lab.md", text), ("tea/map.yaml", MAP)], &[NeedsDownload]);
+}
+
+#[test]
+fn each_lab_of_a_file_has_its_own_verdict() {
+    let text = "# Labs\n## Lab 1\n$ terraform plan\n## Lab 2\n### Step 1\n$ kubectl get ns\n\
+                ## Lab 3\n$ kubectl label cm a b=c\n## Lab 4\n$ kubectl get ns --export";
+    let report = check(text, NeedsRealCluster);
+    let labs: Vec<_> = report.labs.iter().map(|lab| (lab.verdict, lab.cause)).collect();
+    assert_eq!(
+        labs,
+        [(NeedsRealCluster, Some(0)), (Works, None), (CantTell, Some(2)), (Fails, Some(3))]
+    );
+    assert!(!course::report::verdicts_pass(&[report]));
 }
