@@ -1,8 +1,8 @@
-//! Keeps the JSON Schema for lesson files in step with the parser, and validates the built-in
-//! lessons against it.
+//! Keeps the JSON Schema for lesson and scene files in step with the parser, and validates the
+//! built-in ones against it.
 
 use api::json::Json;
-use scenario::Scenario;
+use scenario::{Scenario, Scene};
 
 const SCHEMA: &str = include_str!("../../../../../web/site/lesson.schema.json");
 /// The schema that the entries of `images` refer to. The `images` crate compares it with its parser.
@@ -106,6 +106,27 @@ fn every_built_in_lesson_is_valid() {
 }
 
 #[test]
+fn every_built_in_scene_is_valid() {
+    for scene in Scene::lecture().unwrap() {
+        assert_eq!(check(&scene.text), Ok(()), "{}", scene.scenario.name);
+    }
+}
+
+#[test]
+fn the_scene_in_the_manual_is_valid_and_true() {
+    let manual = include_str!("../../../../../docs/teaching/scenes.md");
+    let (text, _) = manual.split_once("```yaml\n").unwrap().1.split_once("```").unwrap();
+    assert_eq!(check(text), Ok(()));
+    assert_eq!(
+        check(&text.replace("fails:", "fail:")).unwrap_err(),
+        ".scene.steps.fail: unknown field"
+    );
+
+    let reports = Scene::parse(text).unwrap().verify().unwrap();
+    assert!(reports.iter().all(|report| report.problems.is_empty()), "{reports:?}");
+}
+
+#[test]
 fn every_built_in_image_is_valid() {
     let root = Json::parse(IMAGE_SCHEMA.as_bytes()).expect("the schema is JSON");
     for file in images::catalog::FILES {
@@ -169,6 +190,7 @@ fn compare(root: &Json, schema: &Json, template: &str) -> usize {
     let is_compared = |key: &str| !matches!(key, "expect" | "all" | "any");
     for (key, rule) in properties.fields().iter().filter(|(key, _)| is_compared(key)) {
         let template = template.replace('*', &format!("{key}: *"));
+        let rule = resolve(root, rule);
         compare_values(list(rule, "anyOf").first().unwrap_or(rule), &template);
         count += compare(root, rule, &template);
     }
