@@ -3,6 +3,10 @@
 course-no-chapters = Der Kurs enthält keine Markdown-Dateien.
 course-details = Details
 course-overview = Überblick
+course-deck-slide = Folie { $number }
+course-deck-notes = Notizen
+course-deck-missing-file = Diese Folie importiert { $name }, aber die Datei fehlt. Öffne den ganzen Ordner des Foliensatzes.
+course-deck-truncated = { $path } hat mehr als { $slides } Folien oder mit Vorlagen und Importen mehr als { $max } MiB, deshalb wurde der Rest ausgelassen. Teile die Datei in mehrere Foliensätze auf.
 course-chapter-truncated = { $path } ist zu lang, deshalb wurde der Text nach den ersten { $max } KiB ausgelassen. Teile die Datei in mehrere Kapitel auf oder öffne sie, um den Rest zu lesen.
 course-chapters-too-many = Der Kurs hat { $count } Kapitel, erlaubt sind { $max }. Die Kapitel ab { $path } wurden deshalb ausgelassen. Teile den Kurs auf oder wähle seine Kapitel in orrery.yaml aus.
 course-unlisted = Diese Dateien enthalten Befehle, sind aber keine Kapitel, weil { $reason }: { $names }. Um eine aufzunehmen, liste die Kapitel in orrery.yaml auf.

@@ -3,6 +3,10 @@
 course-no-chapters = The course has no Markdown files.
 course-details = Details
 course-overview = Overview
+course-deck-slide = Slide { $number }
+course-deck-notes = Notes
+course-deck-missing-file = This slide imports { $name }, which is missing. Open the deck's whole folder.
+course-deck-truncated = { $path } has more than { $slides } slides, or more than { $max } MiB with its templates and imports, so the rest was left out. Split it into several decks.
 course-chapter-truncated = { $path } is too long, so the text after its first { $max } KiB was left out. Split it into several chapters, or open the file to read the rest.
 course-chapters-too-many = The course has { $count } chapters and the limit is { $max }, so those from { $path } on were left out. Split the course, or choose its chapters in orrery.yaml.
 course-unlisted = These files have commands but aren't chapters, because { $reason }: { $names }. To add one, list the chapters in orrery.yaml.

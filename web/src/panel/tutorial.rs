@@ -23,7 +23,7 @@ use crate::panel::terminal::Activity;
 use contents::Contents;
 use outline::Side;
 pub use scene_pane::ScenePane;
-pub use slide_text::slide_text;
+pub use slide_text::{slide_notes, slide_text};
 pub use slides::{copy_button, present, present_button};
 use text::Text;
 

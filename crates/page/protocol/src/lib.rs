@@ -110,7 +110,7 @@ pub use scene::{
     StageCard, StageOutline, StepOutline,
 };
 pub use terminal::{Completion, EditorProgram, Mention, Reads, TerminalCommand, TerminalMessage};
-pub use text::{CommandBlock, LinkTarget, TextElement, TextNode};
+pub use text::{CommandBlock, ImageSize, LinkTarget, TextElement, TextNode};
 pub use time::{
     ATTACHMENTS, Annotations, Branch, Compared, Difference, Differs, Look, Milestone, Requests,
     Sort, TimeCommand, TimeMessage, Value, Written, current_branch, parted,

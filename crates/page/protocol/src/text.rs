@@ -161,6 +161,19 @@ pub enum TextElement {
     Rule,
     /// A tab that is an alternative to the one that is shown. A check doesn't play it.
     OtherTab,
+    /// An image with the size that its author gave it.
+    Sized(ImageSize),
+}
+
+/// One dimension of an image. The other follows from its proportions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ImageSize {
+    /// The width in CSS pixels.
+    Width(u16),
+    /// The height in CSS pixels.
+    Height(u16),
+    /// The width as a percentage of the text's.
+    Percent(u16),
 }
 
 /// Where a link leads.

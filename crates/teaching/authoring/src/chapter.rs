@@ -201,6 +201,7 @@ impl Writer<'_> {
             TextElement::Strong => format!("**{text}**"),
             TextElement::Emphasis => format!("*{text}*"),
             TextElement::Strikethrough => format!("~~{text}~~"),
+            TextElement::Sized(_) => text,
             TextElement::LineBreak => " ".into(),
             TextElement::Cell | TextElement::HeaderCell => {
                 format!(" {} |", text.trim().replace('\n', " ").replace('|', "\\|"))

@@ -8,7 +8,7 @@ use protocol::{ChapterSection, TextElement, TextNode};
 use crate::files::{FileIndex, Files, join};
 use crate::generator::Generator;
 use crate::lookup::Lookup;
-use crate::markdown::{self, Templates};
+use crate::markdown::{self, Parsed, Templates};
 use crate::outline::title_from_path;
 use crate::settings::Settings;
 use crate::{commands, folder, front_matter, sections};
@@ -44,7 +44,8 @@ pub fn chapter(path: &str, files: &dyn Files) -> Chapter {
     let text = index.require(path).unwrap_or_default();
     let (fields, body) = front_matter::split(&text);
 
-    let body = markdown::without_image_data(body);
+    let head = &text[..text.len() - body.len()];
+    let body = markdown::with_hugo_notes(head, markdown::without_image_data(body));
     let mut source = templates.expand(truncate(&body), path);
     if body.len() > BYTES_MAX || source.len() > BYTES_MAX {
         index.omit(t!("course-chapter-truncated", path, max = BYTES_MAX >> 10));
@@ -56,8 +57,9 @@ pub fn chapter(path: &str, files: &dyn Files) -> Chapter {
     let has_own_title = markdown::headings(&source).first().is_some_and(|(level, _)| *level == 1);
     let heading = Some(&*title).filter(|_| fields.get("title").is_some() && !has_own_title);
 
-    let (mut nodes, scene_names) = markdown::parse(&source, heading, path, &index);
-    let sections = sections::sections(&mut nodes, &title, &scene_names);
+    let Parsed { mut nodes, slides, scene_names } =
+        markdown::parse(head, &source, heading, path, &index);
+    let sections = sections::sections(&mut nodes, slides, &title, &scene_names);
     let omissions = index.omissions();
     nodes.extend(omissions.iter().map(|message| notice(message)));
 

@@ -36,6 +36,6 @@ pub use detect::{TextKind, is_course, may_be_markdown, text_kind};
 pub use files::{Files, MemoryFiles, is_markdown};
 pub use folder::home_folder;
 pub use lecture::lecture_markdown;
-pub use markdown::{announces_output, killercoda_action};
+pub use markdown::{announces_output, is_deck, killercoda_action};
 pub use outline::{Outline, outline};
 pub use settings::{SETTINGS_FILES, scenario};

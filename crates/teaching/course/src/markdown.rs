@@ -1,7 +1,8 @@
 //! Converts a course's Markdown to text nodes.
 //!
 //! [`Templates`] expands shortcodes and variables, `components` and `dialects` rewrite the syntax of
-//! site generators as CommonMark and HTML, and `tree` builds the nodes. No HTML is passed on.
+//! site generators as CommonMark and HTML, `deck` does so for slides, and `tree` builds the nodes.
+//! No HTML is passed on.
 //!
 //! Known deviations:
 //! - A course's own shortcodes and components aren't run. Their content is shown without them.
@@ -10,12 +11,14 @@
 
 mod code;
 mod components;
+mod deck;
 mod dialects;
 mod elements;
 mod exercises;
 mod fence;
 mod file_names;
 mod html;
+mod image_size;
 mod inline;
 mod inline_images;
 mod links;
@@ -24,10 +27,12 @@ mod tabs;
 mod templates;
 mod tree;
 
-use protocol::TextNode;
+use protocol::{ChapterSection, TextNode};
 use pulldown_cmark::{Event, Parser};
 
 pub use code::announces_output;
+pub use deck::is_deck;
+pub(crate) use deck::with_hugo_notes;
 pub(crate) use exercises::{has_exercises, only_exercises};
 pub(crate) use html::is_html_element;
 pub use inline::killercoda_action;
@@ -39,14 +44,29 @@ use crate::files::FileIndex;
 use crate::sections::SceneNames;
 use fence::{Fences, Line};
 
-/// Converts the Markdown of the file at `path`, below a main heading if there is one to add.
+/// The content of a Markdown file.
+pub(crate) struct Parsed {
+    pub nodes: Vec<TextNode>,
+    /// A section for each slide, if the file is a deck.
+    pub slides: Vec<ChapterSection>,
+    pub scene_names: SceneNames,
+}
+
+/// Converts the Markdown of the file at `path`, below a main heading if there is one to add. `head` is
+/// its front matter.
 pub(crate) fn parse(
+    head: &str,
     source: &str,
     heading: Option<&str>,
     path: &str,
     index: &FileIndex<'_>,
-) -> (Vec<TextNode>, SceneNames) {
-    tree::build(&dialects::normalize(&components::normalize(source)), heading, path, index)
+) -> Parsed {
+    match deck::read(&format!("{head}{source}"), path, index) {
+        Some(deck) => tree::build_deck(&deck, heading, path, index),
+        None => {
+            tree::build(&dialects::normalize(&components::normalize(source)), heading, path, index)
+        }
+    }
 }
 
 /// Returns the level and the Markdown of each heading. This is much faster than parsing.

@@ -41,11 +41,12 @@ pub(crate) fn scene_comment(html: &str) -> Option<&str> {
 /// message that says why.
 pub(crate) fn sections(
     nodes: &mut Vec<TextNode>,
+    slides: Vec<ChapterSection>,
     title: &str,
     requests: &SceneNames,
     source: &Source<'_>,
 ) -> (Vec<ChapterSection>, Vec<ChapterScene>) {
-    let mut sections = divide(nodes, title);
+    let mut sections = divide(nodes, slides, title);
     keep_opening_request(&mut sections, title, requests);
     let scenes = answer_requests(&mut sections, nodes, requests, source);
 

@@ -1,11 +1,11 @@
 //! Renders the text of lessons and tutorials, including buttons for the commands and faults in it.
 //!
 //! Every node becomes an element that this module chooses, with no attribute from the text except
-//! a link's `http` or `https` URL and an image's `data:` URL.
+//! a link's `http` or `https` URL and an image's `data:` URL and size.
 
 use base::url::is_web_url;
 use i18n::t;
-use protocol::{LinkTarget, Remedy, TextElement, TextNode, UserAction, YamlToken};
+use protocol::{ImageSize, LinkTarget, Remedy, TextElement, TextNode, UserAction, YamlToken};
 use yew::prelude::*;
 
 use crate::canvas::focus;
@@ -113,6 +113,14 @@ fn element(element: TextElement, children: Html) -> Html {
         // A table scrolls if it's wider than the text.
         TextElement::Table => {
             return html! { <div class="wide-table" tabindex="0"><table><tbody>{ children }</tbody></table></div> };
+        }
+        TextElement::Sized(size) => {
+            let (class, length) = match size {
+                ImageSize::Width(length) => ("image-width", length),
+                ImageSize::Height(length) => ("image-height", length),
+                ImageSize::Percent(length) => ("image-percent", length),
+            };
+            return html! { <span {class} style={format!("--length: {length}")}>{ children }</span> };
         }
         TextElement::OtherTab => "div",
         TextElement::Paragraph => "p",

@@ -16,7 +16,7 @@ pub fn heading(page: &Page, bus: &Bus) -> Html {
     html! {
         <header class={classes!("present-heading", has_long_text(page).then_some("grows"))}>
             <div>
-                <h1 class={classes!(has_own_title.then_some("unseen"))}>{ if page.run.time.futures().is_some() { t!("futures-heading", title = title(page)) } else { title(page) } }</h1>
+                <h1 class={classes!("present-title", has_own_title.then_some("unseen"))}>{ if page.run.time.futures().is_some() { t!("futures-heading", title = title(page)) } else { title(page) } }</h1>
                 <p id="told" role="status" class={classes!(is_long(&sentence).then_some("long"))}>{ colored_sentence(page) }</p>
             </div>
             { qr::corner(page, bus) }

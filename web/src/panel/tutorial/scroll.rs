@@ -84,7 +84,7 @@ fn scroll_to(body: &Element, anchor: &str) {
 
 /// Returns the anchor of the last section that starts above an offset.
 fn section_above(body: &Element, line: f64) -> String {
-    let sections = headings(body, "article > [data-anchor]");
+    let sections = headings(body, "article > [data-anchor]:not(.subheading)");
     let passed = sections.take_while(|(_, heading)| offset_in(body, heading) < line);
     passed.last().map(|(anchor, _)| anchor).unwrap_or_default()
 }

@@ -36,8 +36,18 @@ pub fn Text(props: &TextProps) -> Html {
 
     match (&text.nodes, &text.error) {
         (Some(nodes), _) => {
-            let block = |(index, node)| {
+            let block = |(index, node): (usize, &TextNode)| {
                 let number = text.sections.partition_point(|section| section.text.start <= index);
+                // The rule above a slide without a heading stands in for one.
+                if let Some(next) = text.sections.get(number)
+                    && number > 0
+                    && next.is_slide
+                    && next.level == 0
+                    && next.text.start == index + 1
+                {
+                    return html! { <hr data-anchor={next.anchor.clone()} /> };
+                }
+
                 let section = text.sections[..number].last();
                 prose::render(
                     std::slice::from_ref(node),
@@ -57,7 +67,7 @@ pub fn Text(props: &TextProps) -> Html {
 }
 
 /// Renders an image that was downloaded. `images` has their `data:` URLs.
-pub fn downloaded_image(
+fn downloaded_image(
     source: &LinkTarget,
     description: &str,
     images: &BTreeMap<String, AttrValue>,
@@ -109,8 +119,11 @@ impl prose::Renderer for ChapterText<'_> {
             }
             TextNode::Heading { level, anchor, children } => {
                 let is_current = state.section().is_some_and(|section| section.anchor == *anchor);
+                let is_subheading = self
+                    .section
+                    .is_some_and(|section| section.is_slide && section.anchor != *anchor);
                 html! {
-                    <@{prose::heading_tag(*level)} data-anchor={anchor.clone()} class={is_current.then_some("current")}>
+                    <@{prose::heading_tag(*level)} data-anchor={anchor.clone()} class={classes!(is_current.then_some("current"), is_subheading.then_some("subheading"))}>
                         { prose::render(children, self) }
                     </@>
                 }

@@ -1,5 +1,5 @@
 //! Rewrites the block syntax of site generators as CommonMark and HTML: the admonitions and tabs of
-//! MkDocs, Docusaurus and GitHub, remark's slides, and Killercoda's actions.
+//! MkDocs, Docusaurus and GitHub, and Killercoda's actions.
 
 use super::fence::{Fences, Line, indentation};
 use super::inline::{after_attributes, killercoda_action};
@@ -10,7 +10,6 @@ use crate::sections::scene_comment;
 pub(super) const RUN_MARKER: &str = "orrery-run";
 const ADMONITIONS: &str =
     "alert note notice info tip hint warning caution danger important callout admonition pageinfo";
-const SLIDE_PROPERTIES: &str = "class name layout template count exclude background-image";
 /// The deepest indentation that is added to lines, which would otherwise multiply a text's size.
 pub(super) const MARGIN_MAX: usize = 40;
 /// What separates two groups of tabs.
@@ -58,39 +57,13 @@ pub(super) fn is_admonition(name: &str) -> bool {
 
 /// Returns CommonMark with the same meaning as `source`.
 pub(super) fn normalize(source: &str) -> String {
-    let mut rewriter = Rewriter { is_slides: is_slides(source), ..Rewriter::default() };
+    let mut rewriter = Rewriter::default();
     let mut following = source;
     for line in source.lines() {
         following = following.split_once('\n').unwrap_or_default().1;
         rewriter.read(line, following);
     }
     rewriter.lines.join("\n") + "\n"
-}
-
-/// Returns whether a text is a slide deck for remark. Other texts may have a line that looks like its
-/// syntax, so a property counts only at the top of a slide, and notes only if several slides have some.
-fn is_slides(source: &str) -> bool {
-    let mut fences = Fences::default();
-    let mut separators = 0;
-    let mut notes = 0;
-    let mut has_property = false;
-    let mut is_at_top = true;
-
-    for line in source.lines().filter(|line| fences.classify(line) == Line::Prose) {
-        if slide_class(line.trim()) == Some("") {
-            return true;
-        }
-
-        has_property |= is_at_top && line.starts_with("class: ");
-        is_at_top = line == "---" || is_at_top && (line.is_empty() || is_slide_property(line));
-        separators += usize::from(line == "---");
-        notes += usize::from(line == "???");
-    }
-    has_property && separators + notes > 0 || notes > 1 && separators + 1 >= notes
-}
-
-fn is_slide_property(line: &str) -> bool {
-    line.split_once(": ").is_some_and(|(key, _)| is_among(key, SLIDE_PROPERTIES))
 }
 
 #[derive(Default)]
@@ -103,10 +76,8 @@ struct Rewriter {
     indented: Vec<(String, Container)>,
     /// The open `:::` blocks.
     delimited: Vec<Option<Container>>,
-    is_slides: bool,
     /// What ends the open comment.
     comment_end: Option<&'static str>,
-    is_in_notes: bool,
 }
 
 impl Rewriter {
@@ -121,7 +92,6 @@ impl Rewriter {
                 self.opening_fence = self.lines.len();
                 self.lines.push(line.into());
             }
-            Line::Code if self.is_slides => self.lines.push(without_highlights(line)),
             Line::Code => self.lines.push(line.into()),
             Line::Closing => {
                 let (fence, action) = line.split_at(line.find("{{").unwrap_or(line.len()));
@@ -167,16 +137,15 @@ impl Rewriter {
         line
     }
 
-    /// Leaves out speaker notes, and comments, which may contain fences. One that names a scene stays.
+    /// Leaves out comments, which may contain fences. One that names a scene stays.
     fn visible_part(&mut self, line: &str, following: &str) -> Option<String> {
         if self.fences.is_open() {
             return Some(line.into());
         }
 
-        self.is_in_notes = (self.is_in_notes || self.is_slides && line == "???") && line != "---";
         let is_comment = line.trim_start().starts_with("<!--");
         if is_comment && self.comment_end.is_none() && scene_comment(line).is_some() {
-            return (!self.is_in_notes).then(|| line.trim_start().into());
+            return Some(line.trim_start().into());
         }
 
         let mut visible = String::new();
@@ -197,7 +166,7 @@ impl Rewriter {
             self.comment_end = Some(end);
         }
 
-        let is_hidden = self.is_in_notes || self.comment_end.is_some() && visible.is_empty();
+        let is_hidden = self.comment_end.is_some() && visible.is_empty();
         (!is_hidden).then_some(visible)
     }
 
@@ -228,8 +197,6 @@ impl Rewriter {
             );
         } else if let Some((kind, title)) = github_alert(text) {
             self.push_block(margin, &format!("> **{}** {title}\n>", capitalize(kind)));
-        } else if self.is_slides {
-            self.read_slide_line(line);
         } else {
             self.end_html_block(line);
             self.lines.push(line.into());
@@ -263,21 +230,6 @@ impl Rewriter {
         };
         self.push_block(margin, &container.map(|it| it.opening(&title)).unwrap_or_default());
         self.delimited.push(container);
-    }
-
-    fn read_slide_line(&mut self, line: &str) {
-        let text = line.trim();
-        let content = match slide_class(text) {
-            _ if is_slide_property(line) || text == "--" || line.trim_end() == "]" => "",
-            // Directly below text, three dashes would make it a heading.
-            _ if text == "---" => "\n***",
-            Some(content) if content.matches(']').count() > content.matches('[').count() => {
-                content.strip_suffix(']').unwrap_or(content)
-            }
-            Some(content) => content,
-            None => line,
-        };
-        self.lines.push(content.into());
     }
 
     /// Adds a blank line between a tag and the Markdown below it, which CommonMark would read as HTML.
@@ -357,28 +309,6 @@ fn mkdocs_marker(text: &str) -> Option<(Container, String)> {
 fn github_alert(text: &str) -> Option<(&str, &str)> {
     let (kind, title) = text.strip_prefix('>')?.trim_start().strip_prefix("[!")?.split_once(']')?;
     kind.chars().all(|c| c.is_ascii_alphabetic()).then_some((kind, title))
-}
-
-/// Returns what follows a content class of remark, such as `.small[`.
-pub(super) fn slide_class(text: &str) -> Option<&str> {
-    let (class, content) = text.strip_prefix('.')?.split_once('[')?;
-    let is_name = class.chars().all(|c| c.is_ascii_alphanumeric() || "-.".contains(c));
-    (is_name && class.starts_with(char::is_alphabetic)).then_some(content)
-}
-
-/// Removes the backticks with which remark highlights code. Highlighted capitals are a placeholder.
-fn without_highlights(line: &str) -> String {
-    if !line.matches('`').count().is_multiple_of(2) {
-        return line.into();
-    }
-
-    let rewrite = |(position, part): (usize, &str)| {
-        let is_name = part.len() > 1
-            && part.starts_with(char::is_uppercase)
-            && part.chars().all(|c| c.is_uppercase() || "-_".contains(c));
-        if position % 2 == 1 && is_name { format!("<{part}>") } else { part.to_owned() }
-    };
-    line.split('`').enumerate().map(rewrite).collect()
 }
 
 fn capitalize(word: &str) -> String {

@@ -1,6 +1,6 @@
 //! Tells the exercises of a remark slide deck from the commands that only illustrate a slide.
 
-use super::dialects::slide_class;
+use super::deck::class_opening;
 use super::fence::{Fences, Line};
 use crate::files::is_among;
 
@@ -27,7 +27,7 @@ pub(crate) fn only_exercises(source: &str) -> String {
             Line::Opening => is_yaml = content.ends_with("yaml") || content.ends_with("yml"),
             Line::Prose if content == "---" => depth = 0,
             Line::Prose if depth == 0 => depth = usize::from(is_among(content, OPENINGS)),
-            Line::Prose if slide_class(content) == Some("") => depth += 1,
+            Line::Prose if class_opening(content) == Some(content) => depth += 1,
             Line::Prose if content == "]" => depth -= 1,
             _ => {}
         }

@@ -150,7 +150,7 @@ pub(super) fn is_inline(node: &TextNode) -> bool {
         TextNode::Text(_) | TextNode::Code(_) | TextNode::Link(..) | TextNode::Image(..) => true,
         TextNode::MissingImage { .. } => true,
         TextNode::Element(element, _) => {
-            matches!(element, Strong | Emphasis | Strikethrough | LineBreak)
+            matches!(element, Strong | Emphasis | Strikethrough | LineBreak | TextElement::Sized(_))
         }
         _ => false,
     }

@@ -5,14 +5,15 @@
 
 use base::BTreeMap;
 use i18n::t;
-use protocol::{LinkTarget, TextElement, TextNode};
+use protocol::{ChapterSection, LinkTarget, TextElement, TextNode};
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag};
 
+use super::deck::Deck;
 use super::elements::{finish_element, image, paragraphs, slug, summary_line, without_blanks};
 use super::html::{self, Arguments, Token};
 use super::inline::{self, is_blank, is_inline};
 use super::tabs::{self, Tab};
-use super::{code, plain_text, resolve_link};
+use super::{Parsed, code, dialects, image_size, plain_text, resolve_link};
 use crate::files::{FileIndex, is_among, is_yaml};
 use crate::sections::{SceneNames, scene_comment};
 
@@ -25,36 +26,63 @@ pub(super) fn build(
     heading: Option<&str>,
     path: &str,
     index: &FileIndex<'_>,
-) -> (Vec<TextNode>, SceneNames) {
-    let mut builder = Builder {
-        index,
-        path,
-        root: Frame::new(Kind::Group, None),
-        stack: Vec::new(),
-        skipped_depth: 0,
-        is_in_indented_block: false,
-        anchors: BTreeMap::new(),
-        introduction: String::new(),
-        section_anchor: String::new(),
-        section_scene: None,
-        scene_names: SceneNames::new(),
-    };
-    if let Some(title) = heading {
-        builder.open(Kind::Heading(1, None), None);
-        builder.push_text(title);
-        builder.close();
-    }
-
-    builder.read_markdown(source);
-    while !builder.stack.is_empty() {
-        builder.close();
-    }
-    builder.end_tabs();
+) -> Parsed {
+    let mut builder = Builder::new(heading, path, index);
+    let nodes = builder.read_blocks(source);
     builder.end_section();
+    Parsed { nodes, slides: Vec::new(), scene_names: builder.scene_names }
+}
 
-    let mut nodes = paragraphs(builder.root.children);
-    inline::decorate(&mut nodes);
-    (nodes, builder.scene_names)
+/// Converts a deck to nodes, with a rule between two slides.
+pub(super) fn build_deck(
+    deck: &Deck,
+    heading: Option<&str>,
+    path: &str,
+    index: &FileIndex<'_>,
+) -> Parsed {
+    let mut builder = Builder::new(heading, path, index);
+    builder.is_deck = true;
+    let mut nodes = builder.read_blocks("");
+    let mut slides = Vec::new();
+
+    for (number, slide) in (1_usize..).zip(&deck.slides) {
+        if number > 1 {
+            nodes.push(TextNode::Element(TextElement::Rule, Vec::new()));
+        }
+        let start = nodes.len();
+        nodes.extend(builder.read_blocks(&dialects::normalize(&slide.text)));
+
+        let mut section = ChapterSection {
+            is_slide: true,
+            text: start..nodes.len(),
+            ..ChapterSection::default()
+        };
+        let first_heading =
+            nodes[start..].iter().find(|node| matches!(node, TextNode::Heading { .. }));
+        if let Some(TextNode::Heading { level, anchor, children }) = first_heading {
+            section.title = TextNode::plain_text(children).trim().replace('\n', " ");
+            section.anchor.clone_from(anchor);
+            section.level = *level;
+        } else {
+            section.anchor = builder.unique_anchor(format!("slide-{number}"));
+        }
+        if section.title.is_empty() {
+            section.title = t!("course-deck-slide", number);
+        }
+
+        // If the file is no deck after all, its reader needs this text. It stays outside the slide.
+        section.notes = builder.read_blocks(&dialects::normalize(&slide.notes));
+        if deck.is_guess && !section.notes.is_empty() {
+            let summary = vec![TextNode::Text(t!("course-deck-notes").into())];
+            nodes.push(TextNode::Details { summary, children: section.notes.clone() });
+        }
+        section.notes.extend(builder.read_blocks(&dialects::normalize(&slide.comments)));
+
+        builder.section_anchor.clone_from(&section.anchor);
+        builder.end_section();
+        slides.push(section);
+    }
+    Parsed { nodes, slides, scene_names: builder.scene_names }
 }
 
 /// What an open element becomes.
@@ -124,10 +152,49 @@ struct Builder<'a> {
     section_anchor: String,
     /// The scene that a comment in or below that heading names.
     section_scene: Option<String>,
+    /// Whether a section ends with its slide, instead of at the next heading.
+    is_deck: bool,
     scene_names: SceneNames,
 }
 
-impl Builder<'_> {
+impl<'a> Builder<'a> {
+    fn new(heading: Option<&str>, path: &'a str, index: &'a FileIndex<'a>) -> Builder<'a> {
+        let mut builder = Builder {
+            index,
+            path,
+            root: Frame::new(Kind::Group, None),
+            stack: Vec::new(),
+            skipped_depth: 0,
+            is_in_indented_block: false,
+            anchors: BTreeMap::new(),
+            introduction: String::new(),
+            section_anchor: String::new(),
+            section_scene: None,
+            is_deck: false,
+            scene_names: SceneNames::new(),
+        };
+        if let Some(title) = heading {
+            builder.open(Kind::Heading(1, None), None);
+            builder.push_text(title);
+            builder.close();
+        }
+
+        builder
+    }
+
+    /// Reads a text to its end, closes what it leaves open, and takes the nodes so far.
+    fn read_blocks(&mut self, source: &str) -> Vec<TextNode> {
+        self.read_markdown(source);
+        while !self.stack.is_empty() {
+            self.close();
+        }
+        self.end_tabs();
+
+        let mut nodes = paragraphs(std::mem::take(&mut self.root.children));
+        inline::decorate(&mut nodes);
+        nodes
+    }
+
     fn read_markdown(&mut self, source: &str) {
         let options = Options::ENABLE_TABLES
             | Options::ENABLE_STRIKETHROUGH
@@ -203,7 +270,12 @@ impl Builder<'_> {
     }
 
     fn resolve(&self, link: &str) -> Option<LinkTarget> {
-        resolve_link(self.index, self.path, link)
+        let target = resolve_link(self.index, self.path, link);
+        // Slidev serves the folder `public` beside a deck as the site's root.
+        if target.is_none() && self.is_deck && link.starts_with('/') {
+            return resolve_link(self.index, self.path, &format!("public{link}"));
+        }
+        target
     }
 
     fn read_html(&mut self, source: &str) {
@@ -229,7 +301,8 @@ impl Builder<'_> {
             "img" => {
                 let description = html::decode(arguments.get(&["alt"]).unwrap_or_default());
                 let address = arguments.get(&["src"]).unwrap_or_default();
-                return self.push(image(address, target("src"), description));
+                let image = image(address, target("src"), description);
+                return self.push(image_size::sized(image, image_size::of_tag(arguments)));
             }
             "tabs" => return self.end_tabs(),
             "tabitem" | "tab" => {
@@ -284,6 +357,7 @@ impl Builder<'_> {
         }
 
         match kind {
+            Kind::Heading(..) if self.is_deck => self.introduction.clear(),
             Kind::Heading(..) => self.end_section(),
             // A tab's label may name its file.
             Kind::Tab(ref label, _) if is_yaml(label) => self.introduction += &format!("\n{label}"),
@@ -330,7 +404,9 @@ impl Builder<'_> {
             Kind::Link(Some(target)) => vec![TextNode::Link(target, children)],
             Kind::Link(None) => children,
             Kind::Image(address) => {
-                vec![image(&address, self.resolve(&address), TextNode::plain_text(&children))]
+                let (description, size) =
+                    image_size::split_description(&TextNode::plain_text(&children));
+                vec![image_size::sized(image(&address, self.resolve(&address), description), size)]
             }
             Kind::Details => {
                 let default = || vec![TextNode::Text(t!("course-details").into())];

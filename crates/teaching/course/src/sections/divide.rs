@@ -2,8 +2,32 @@
 
 use protocol::{ChapterSection, TextNode};
 
+/// Returns a deck's slides, or else a section for each heading, nested by the levels of their titles.
+pub(super) fn divide(
+    nodes: &[TextNode],
+    slides: Vec<ChapterSection>,
+    chapter_title: &str,
+) -> Vec<ChapterSection> {
+    let mut sections = if slides.is_empty() { at_headings(nodes, chapter_title) } else { slides };
+    for section in &mut sections {
+        TextNode::visit(&nodes[section.text.clone()], &mut |node| {
+            section.has_commands |= matches!(node, TextNode::Commands(_));
+        });
+    }
+
+    let mut open: Vec<usize> = Vec::new();
+    for index in 0..sections.len() {
+        // A slide without a title continues the one before it.
+        let level = sections[index].level;
+        while level > 0 && open.pop_if(|outer| sections[*outer].level >= level).is_some() {}
+        sections[index].parent = open.last().copied();
+        open.extend((level > 0).then_some(index));
+    }
+    sections
+}
+
 /// Starts a section at each heading. Text before the first one is a section with the chapter's title.
-pub(super) fn divide(nodes: &[TextNode], chapter_title: &str) -> Vec<ChapterSection> {
+fn at_headings(nodes: &[TextNode], chapter_title: &str) -> Vec<ChapterSection> {
     let mut sections =
         vec![ChapterSection { title: chapter_title.into(), ..ChapterSection::default() }];
     for (index, node) in nodes.iter().enumerate() {
@@ -20,9 +44,6 @@ pub(super) fn divide(nodes: &[TextNode], chapter_title: &str) -> Vec<ChapterSect
             });
         } else if let Some(section) = sections.last_mut() {
             section.text.end = end;
-            TextNode::visit(std::slice::from_ref(node), &mut |node| {
-                section.has_commands |= matches!(node, TextNode::Commands(_));
-            });
         }
     }
 
@@ -32,11 +53,5 @@ pub(super) fn divide(nodes: &[TextNode], chapter_title: &str) -> Vec<ChapterSect
         sections.remove(0);
     }
 
-    let mut open: Vec<usize> = Vec::new();
-    for index in 0..sections.len() {
-        while open.pop_if(|outer| sections[*outer].level >= sections[index].level).is_some() {}
-        sections[index].parent = open.last().copied();
-        open.extend((sections[index].level > 0).then_some(index));
-    }
     sections
 }

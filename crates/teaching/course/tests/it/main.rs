@@ -2,6 +2,7 @@
 
 mod blocks;
 mod check;
+mod decks;
 mod detect;
 mod limits;
 mod lookup;

@@ -1,0 +1,169 @@
+//! The slides and speaker notes of decks for Marp, reveal.js, remark and Slidev.
+
+use protocol::{ChapterSection, SCENES, TextNode};
+
+use crate::{files, render};
+
+const MARP: &str = "---\nmarp: true\n---\n";
+const SLIDEV: &str = "---\ntheme: default\nmdc: true\n---\n";
+
+fn chapter(text: &str) -> course::Chapter {
+    let more = "# X\n---\n# Y\n---\n# Z";
+    course::chapter("a.md", &files(&[("a.md", text), ("more.md", more), ("p.png", "")]))
+}
+
+fn words(nodes: &[TextNode]) -> String {
+    let mut words = Vec::new();
+    TextNode::visit(nodes, &mut |node| match node {
+        TextNode::Text(text) | TextNode::Code(text) | TextNode::CodeBlock(text) => {
+            words.extend(text.split_whitespace())
+        }
+        TextNode::Commands(_) => words.push("RUN"),
+        TextNode::Image(..) => words.push("IMAGE"),
+        _ => {}
+    });
+    words.join(" ")
+}
+
+/// Checks the words of each slide, with its notes in parentheses.
+#[track_caller]
+fn check(text: &str, expected: &str) {
+    for text in [text.to_owned(), format!("\u{feff}{}", text.replace('\n', "\r\n"))] {
+        let chapter = chapter(&text);
+        let slide = |section: &ChapterSection| {
+            format!("{} ({})", words(&chapter.nodes[section.text.clone()]), words(&section.notes))
+        };
+        let slides: Vec<String> = chapter.sections.iter().map(slide).collect();
+        assert_eq!(slides.join(" | ").replace(" ()", ""), expected);
+        assert!(course::is_deck(&text));
+    }
+}
+
+#[test]
+fn marp_has_notes_in_comments() {
+    check(
+        &format!("{MARP}<!-- _class: lead -->\n# <!-- fit --> A\n<!-- a\n---\nb -->\n***\nNote: c"),
+        "A (a b) | Note: c",
+    );
+    check(
+        &format!("{MARP}A\n---\n- a\n---\n<style>\n\nb {{}}\n</style>\n![bg fit](p.png)"),
+        "A a | IMAGE",
+    );
+    check("<!-- headingDivider: 2 -->\n# A\n## B\n### C\n---\n## D", "A | B C | D");
+    check("\n---\nmarp: true\nfooter: a: b\n---\n# A", "A");
+}
+
+#[test]
+fn reveal_has_vertical_slides_and_two_kinds_of_notes() {
+    check(
+        "# A\nNote: a\n\nb\n\n---\n# B\n\n----\nc\n\nNotes:\n# d\n\n--\n# E",
+        "A (a b) | B | c (d) | E",
+    );
+    check("# A\n<aside class='notes'>\n\n    a\n</aside>\nb\n\n---\nc", "A b (a) | c");
+    check(
+        "---\nseparator: <!--n-->\nnotesSeparator: '^Say:'\n---\na\nSay: b\n<!--n-->\nc",
+        "a (b) | c",
+    );
+    check("# A\nNote: a\n\n\n\n# B\nNote: b\n\n\n\n# C", "A (a) | B (b) | C");
+    check("# A\n---\n<!-- .slide: data-visibility=\"hidden\" -->\n# B\n---\n# C", "A | C");
+}
+
+#[test]
+fn remark_has_increments_templates_and_classes() {
+    check(
+        "class: center\n# A\n???\na\n--\nb .red[c [d]] `.e[0]`\n---\nexclude: true\nf",
+        "A b c [d] .e[0] (a)",
+    );
+    check(
+        "layout: true\n# T\n---\nname: n\na\n---\nlayout: false\nb\n---\ntemplate: n\nc",
+        "T a | b | T a c",
+    );
+    check("---\nclass: center\n#A\n---\n.small[```go\nb\n```]\n???\nc", "A | b (c)");
+}
+
+#[test]
+fn slidev_has_front_matter_slots_and_components() {
+    check(
+        "# A\n---\nlayout: two-cols\n---\na\n::right::\nb\n<!-- c -->\n---\nhide: true\n---\nd",
+        "A | a b (c)",
+    );
+    check(
+        &format!(
+            "{SLIDEV}<div\n  @click=\"a > b\">\n  <v-clicks>\n\n    - **a** <pod> <mdi:up/>\n  </v-clicks>\n</div>"
+        ),
+        "a <pod>",
+    );
+    check(&format!("{SLIDEV}# A\n---\nsrc: ./more.md#2-3\n---\n\n---\n# B"), "A | Y | Z | B");
+}
+
+#[test]
+fn code_has_no_separators_or_notes() {
+    check(
+        &format!("{MARP}```go\n---\n<!-- a -->\n```\n`<!--`\n\n---\nb"),
+        "--- <!-- a --> <!-- | b",
+    );
+}
+
+#[test]
+fn what_a_slide_leaves_open_ends_with_it() {
+    check(&format!("{MARP}<b>a\n<!-- b\n\n---\n```go\nc\n<!-- d -->\n---\ne"), "a (b) | c (d) | e");
+}
+
+#[test]
+fn links_are_defined_for_all_slides() {
+    check(&format!("{MARP}![][p]\n\n---\na\n\n[p]: p.png"), "IMAGE | a");
+}
+
+#[test]
+fn commands_in_notes_are_no_steps() {
+    let text = "# A\nNote:\n```sh\nkubectl get pods\n```\n---\n# B";
+    check(text, "A (RUN) | B");
+
+    let chapter = chapter(text);
+    assert!(!chapter.sections[0].has_commands && chapter.sections[0].command_step.is_none());
+    assert!(render(&chapter.nodes).contains("Details(Notes: Run("));
+}
+
+#[test]
+fn a_scene_comment_belongs_to_its_slide() {
+    let text = format!("{MARP}<!-- scene: job -->\n# A\n## B\n---\n<!-- scene: etcd -->\nc");
+    check(&text, "A B | c");
+
+    let scenes = chapter(&text).sections.into_iter().map(|it| SCENES[it.scene.unwrap()]);
+    assert_eq!(scenes.collect::<Vec<_>>(), ["job", "etcd"]);
+}
+
+#[test]
+fn ordinary_notes_are_no_deck() {
+    for text in [
+        "# A\na\n## B\nNote: b\n\n---\n## C\nc\n## D\nd",
+        "A\n---\na\n\nB\n---\nb\n\nC\n---\nc\n\nD\n---\nd",
+        "---\nslides: false\n---\n# A\n---\n# B\n---\n# C\n---\n# D",
+        &"## Step\n```sh\nls\n```\n\n---\n".repeat(6),
+        &"apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n---\n".repeat(6),
+    ] {
+        assert!(!course::is_deck(text), "{text}");
+    }
+}
+
+#[test]
+fn a_deck_has_limits() {
+    let slides = format!("{MARP}{}", "# A\n---\n".repeat(2_100));
+    assert!(chapter(&slides).omissions[0].contains("several decks"));
+    assert!(!chapter(&format!("{SLIDEV}# A\n---\nsrc: a.md\n---\n")).omissions.is_empty());
+}
+
+#[test]
+fn an_image_keeps_its_size() {
+    for (text, size) in [
+        ("<img src=p.png width=\"106px\">", "Width(106)"),
+        ("<img src=p.png style='border: 0; height: 2em'>", "Height(32)"),
+        ("![w:300](p.png)", "Width(300)"),
+        ("![:scale 50%](p.png)", "Percent(50)"),
+    ] {
+        assert_eq!(
+            render(&chapter(text).nodes),
+            format!("Paragraph(Sized({size})(![](file p.png)))")
+        );
+    }
+}
