@@ -38,7 +38,9 @@ pub(super) fn recognize(
     }
 
     let known = declared_tool(head).or_else(|| evident_tool(rows));
-    let has_remark_notes = rows.iter().any(|row| row.prose() == "???");
+    let count = |marker: &str| rows.iter().filter(|row| row.prose().starts_with(marker)).count();
+    let has_remark_notes = rows.iter().any(|row| row.prose() == "???")
+        && count("???") >= count("Note:") + count("Notes:");
     let tool = known.unwrap_or(if has_remark_notes { Tool::Remark } else { Tool::Reveal });
     let is_guess = known.is_none() && !head.is_true("slides");
 

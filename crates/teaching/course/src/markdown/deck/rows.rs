@@ -104,11 +104,10 @@ fn fenced_code<'a>(opening: &str, text: &'a str) -> Option<(String, &'a str)> {
     }
 
     // A forgotten fence must not put the notes and the following slides on screen.
-    let (code, after) = slide_end(text);
-    let is_code =
-        |line: &&str| !["???", "Note:", "Notes:", "<!--"].iter().any(|it| line.starts_with(it));
-    let length: usize = code.split_inclusive('\n').take_while(is_code).map(str::len).sum();
-    Some((closed(&text[..length]), if length < code.len() { &text[length..] } else { after }))
+    let ends = ["---", "???", "Note:", "Notes:", "<!--", "<aside"];
+    let is_code = |line: &&str| !ends.iter().any(|end| line.starts_with(end));
+    let length: usize = text.split_inclusive('\n').take_while(is_code).map(str::len).sum();
+    Some((closed(&text[..length]), &text[length..]))
 }
 
 /// Splits a text before its first separator.
