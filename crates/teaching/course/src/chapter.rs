@@ -3,7 +3,7 @@
 mod saved_files;
 
 use i18n::t;
-use protocol::{ChapterSection, TextElement, TextNode};
+use protocol::{ChapterScene, ChapterSection, TextElement, TextNode};
 
 use crate::files::{FileIndex, Files, join};
 use crate::generator::Generator;
@@ -26,6 +26,8 @@ pub struct Chapter {
     pub nodes: Vec<TextNode>,
     /// The sections of the text, with their scenes.
     pub sections: Vec<ChapterSection>,
+    /// The scene files that the text names or contains.
+    pub scenes: Vec<ChapterScene>,
     /// The directory that the commands expect to run in. Empty for the course's own.
     pub folder: String,
     /// The unread files that the text needs, such as those that it includes. Download them and ask again.
@@ -59,7 +61,8 @@ pub fn chapter(path: &str, files: &dyn Files) -> Chapter {
 
     let Parsed { mut nodes, slides, scene_names } =
         markdown::parse(head, &source, heading, path, &index);
-    let sections = sections::sections(&mut nodes, slides, &title, &scene_names);
+    let file = sections::Source { path, text: &text, index: &index };
+    let (sections, scenes) = sections::sections(&mut nodes, slides, &title, &scene_names, &file);
     let omissions = index.omissions();
     nodes.extend(omissions.iter().map(|message| notice(message)));
 
@@ -77,7 +80,16 @@ pub fn chapter(path: &str, files: &dyn Files) -> Chapter {
     lookup.complete(&mut nodes);
 
     let missing_includes = templates.missing_includes.take();
-    Chapter { title, nodes, sections, folder, wanted: index.wanted(), omissions, missing_includes }
+    Chapter {
+        title,
+        nodes,
+        sections,
+        scenes,
+        folder,
+        wanted: index.wanted(),
+        omissions,
+        missing_includes,
+    }
 }
 
 /// Returns a block that tells the reader of a chapter what was left out.

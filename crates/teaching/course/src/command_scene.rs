@@ -110,6 +110,10 @@ impl Stage<'_> {
         stage.set("text", sentence);
         stage.set("run", run);
         stage.set("fails", true);
+        // A fixed duration leaves the command running, for the later ones that use its port.
+        if commands::interaction(self.command) == Some(Interaction::Tunnel) {
+            stage.set("duration", "3s");
+        }
         stage
     }
 }

@@ -15,7 +15,7 @@ use super::inline::{self, is_blank, is_inline};
 use super::tabs::{self, Tab};
 use super::{Parsed, code, dialects, image_size, plain_text, resolve_link};
 use crate::files::{FileIndex, is_among, is_yaml};
-use crate::sections::{SceneNames, scene_comment};
+use crate::sections::{SceneNames, SceneRequest, scene_comment};
 
 /// Deeper elements are reduced to their content, so that no consumer can run out of stack.
 const DEPTH_MAX: usize = 24;
@@ -150,8 +150,8 @@ struct Builder<'a> {
     introduction: String,
     /// The anchor of the last heading.
     section_anchor: String,
-    /// The scene that a comment in or below that heading names.
-    section_scene: Option<String>,
+    /// The scene that a comment or a fence in or below that heading asks for.
+    section_scene: Option<SceneRequest>,
     /// Whether a section ends with its slide, instead of at the next heading.
     is_deck: bool,
     scene_names: SceneNames,
@@ -280,7 +280,7 @@ impl<'a> Builder<'a> {
 
     fn read_html(&mut self, source: &str) {
         if let Some(name) = scene_comment(source) {
-            self.section_scene = Some(name.to_owned());
+            self.request_scene(SceneRequest::Name(name.to_owned()));
         }
 
         for token in html::tokens(source) {
@@ -377,6 +377,17 @@ impl<'a> Builder<'a> {
         if !frame.tabs.is_empty() {
             frame.children.extend(tabs::arrange(std::mem::take(&mut frame.tabs)));
         }
+    }
+
+    fn request_scene(&mut self, request: SceneRequest) {
+        if self
+            .section_scene
+            .as_ref()
+            .is_some_and(|earlier| !earlier.is_none() && *earlier != request)
+        {
+            self.push(crate::notice(t!("course-scene-second")));
+        }
+        self.section_scene = Some(request);
     }
 
     fn end_section(&mut self) {
@@ -478,7 +489,9 @@ impl<'a> Builder<'a> {
     fn push_code(&mut self, info: &str, code: &str) {
         self.end_tabs();
         let introduction = std::mem::take(&mut self.introduction);
-        if !code.trim().is_empty() {
+        if let Some(request) = SceneRequest::of_fence(info, code) {
+            self.request_scene(request);
+        } else if !code.trim().is_empty() {
             code::push(&mut self.top().children, info, code, &introduction);
         }
     }
