@@ -6,7 +6,7 @@ import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
 import { replaceText } from "./editor-text.mjs";
 import { autosaved, drop, keys, storedRuns } from "./hands.mjs";
-import { assertQuiet, close, open, play, type } from "./harness.mjs";
+import { assertQuiet, close, open, play, press, type } from "./harness.mjs";
 
 after(close);
 
@@ -60,5 +60,21 @@ test("a copy of a scene plays from the editor, and Exit returns to its text", as
 
   await page.locator("#leave").click();
   await advanceUntil(page, editor.getByText("The cluster is empty."));
+  assertQuiet(opened);
+});
+
+test("bookmarks become a scene that plays from the editor", async () => {
+  const opened = await play();
+  const { page } = opened;
+  await type(page, "kubectl create configmap recorded");
+  await press(page, "Present");
+  await page.locator("#moments > summary").click();
+  await press(page, "Add bookmark");
+  await page.locator("#moments input").fill("The ConfigMap exists.");
+  await press(page, "Save as a scene");
+
+  await page.locator(".editor").getByRole("button", { name: "Play" }).click();
+  await says(page, "The ConfigMap exists.");
+  await advanceUntil(page, page.locator(".present-last", { hasText: "configmap/recorded created" }));
   assertQuiet(opened);
 });
