@@ -71,7 +71,8 @@ fn block(key: &str, value: &Json, indent: usize, out: &mut String) {
 /// Ends the line with a scalar or a flow collection. Returns false if the value needs a block.
 fn inline(key: &str, value: &Json, indent: usize, column: usize, out: &mut String) -> bool {
     let is_leaf = value.fields().is_empty() && value.items().is_empty();
-    let fits = |text: &String| is_leaf || !is_among(key, BLOCK_KEYS) && column + text.len() < WIDTH;
+    let may_flow = !is_among(key, BLOCK_KEYS) || key == "timeline" && value.is_object();
+    let fits = |text: &String| is_leaf || may_flow && column + text.len() < WIDTH;
     let text = match value {
         Json::Str(text) => Some(one_line(text, false).unwrap_or_else(|| multiline(text))),
         _ => flow(key, value).filter(fits),

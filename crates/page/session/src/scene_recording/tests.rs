@@ -201,7 +201,7 @@ fn kubectl_edit_becomes_a_patch() {
     let mut teacher = Teacher::on(running());
     teacher.page.run("kubectl edit deployment web");
     teacher.wait(5);
-    let path = teacher.page.stored_files.editor.front.clone();
+    let path = teacher.page.files.file.clone().unwrap().path;
     let before = teacher.page.edited.clone();
     let text = before.replacen("replicas: 3", "replicas: 2", 1);
     let edit = FileCommand::Edit { path: path.clone(), before, text, number: 1 };

@@ -49,7 +49,11 @@ pub(super) fn read(fields: &Fields<'_>, scene: &SceneOutline, step: &StageOutlin
     StageOutline {
         sentence,
         show: read_parts(fields, "show"),
-        hide: if fields.has("hide") { read_parts(fields, "hide") } else { step.hide.clone() },
+        hide: if fields.any("hide").is_some() {
+            read_parts(fields, "hide")
+        } else {
+            step.hide.clone()
+        },
         point: point.unwrap_or_default(),
         decision: fields.integer("decision", 0, 9).map(|step| step as u8),
         card: manifest.or(output),

@@ -19,6 +19,8 @@ const QUIET_MAX: Duration = Duration::secs(10);
 const BUSY_MAX: Duration = Duration::secs(30);
 /// The shortest wait that is worth skipping.
 const SKIP_MIN: Duration = Duration::secs(4);
+/// The age at which a new cluster has metrics, and its nodes have reported their images.
+const WARM_UP: Duration = Duration::mins(1);
 /// The latest time at which a scenario can open.
 const OPENS_MAX: Duration = Duration::mins(60);
 
@@ -53,6 +55,16 @@ pub(super) struct Step {
     pub shows_output: bool,
 }
 
+impl Step {
+    /// Skips a wait, unless it's short.
+    fn skip(&mut self, from: Duration, to: Duration) {
+        let skip = Skip { from: whole_seconds(from), to: whole_seconds(to) };
+        if skip.to >= skip.from + SKIP_MIN {
+            self.skips.push(skip);
+        }
+    }
+}
+
 impl Rehearsal {
     pub fn play(scenario: &Scenario, demo: &Demo, pace: Pace) -> Result<Rehearsal, String> {
         let first = &demo.steps[0];
@@ -71,7 +83,8 @@ impl Rehearsal {
         };
 
         let latest = whole_seconds(begin.max(Instant::START) - Instant::START).min(OPENS_MAX);
-        let opens = player.interval(Instant::START + latest, scenario.opens).min(latest);
+        let opens =
+            player.interval(Instant::START + latest, scenario.opens.max(WARM_UP)).min(latest);
         player.cluster.run_until(Instant::START + opens);
         player.position = Instant::START + latest;
 
@@ -103,7 +116,13 @@ impl Player<'_> {
         for action in &recorded.actions {
             let Some(command) = action.what.command() else { continue };
             let interval = self.interval(action.at, shortest);
-            self.wait(interval, start, &mut step);
+            if step.timeline.is_empty() {
+                // Whatever happened while the author was still talking isn't the step's subject.
+                self.cluster.run_for(interval);
+                step.skip(Duration::ZERO, interval);
+            } else {
+                self.wait(interval, start, &mut step);
+            }
             self.position = action.at;
             self.busy_until = self.busy_until.max(action.interrupted.unwrap_or(action.at));
 
@@ -188,11 +207,7 @@ impl Player<'_> {
 
         // A change near the end is what the author waited for.
         let awaited = changes.iter().find(|at| **at > quiet && end - **at <= QUIET_MAX);
-        let from = whole_seconds(quiet - start);
-        let to = whole_seconds(awaited.map_or(end, |at| *at - LEAD_IN).max(start) - start);
-        if to >= from + SKIP_MIN {
-            step.skips.push(Skip { from, to });
-        }
+        step.skip(quiet - start, awaited.map_or(end, |at| *at - LEAD_IN) - start);
     }
 
     /// Replaces the generated names of the author's run by those of this one.

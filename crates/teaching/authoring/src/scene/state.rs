@@ -9,8 +9,9 @@ use scenario::is_high_churn;
 use crate::run_specific::has_run_specific;
 use crate::{is_among, text_at};
 
-/// The fields that mention times or revisions, or record how an object was written.
-const IGNORED_FIELDS: &str = "annotations managedFields resourceVersion message containerID";
+/// The fields that mention times or revisions, or record how an object was written. A node
+/// reports its `images` with a later heartbeat.
+const IGNORED_FIELDS: &str = "annotations managedFields resourceVersion message containerID images";
 /// The kinds that only repeat the state of Pods, in the order of their names or IP addresses.
 const DERIVED_KINDS: &str = "Endpoints EndpointSlice";
 
