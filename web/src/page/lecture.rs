@@ -33,8 +33,6 @@ pub struct Slide {
     pub group: String,
     /// The title.
     pub title: String,
-    /// The index that its address has, in a tutorial's notes.
-    pub address: usize,
     /// The index of its scene.
     pub scene: Option<usize>,
     /// The indexes of the steps of that scene that it plays. Empty for all of them.

@@ -340,8 +340,7 @@ impl Page {
     pub(super) fn record_slide(&mut self) {
         let position = self.present.lecture.position;
         if self.present.lecture.is_from_notes {
-            let slide = self.present.lecture.slide().map_or(0, |slide| slide.address);
-            self.place.replace(self.place.address.with_mode(Some(Mode::Slide(slide))));
+            self.place.replace(self.place.address.with_mode(Some(Mode::Slide(position.slide))));
         } else {
             let stage =
                 SceneAddress { scene: position.slide, step: position.step, stage: position.stage };

@@ -38,9 +38,6 @@ pub struct ChapterSection {
     pub command_step: Option<usize>,
     /// Whether its text is speaker notes, as in a copy of a built-in lecture.
     pub is_text_private: bool,
-    /// Whether it's a bare heading that earlier releases made no slide of. Its slide's address follows
-    /// all the others, so that they keep theirs.
-    pub is_addressed_last: bool,
 }
 
 /// A scene file that a chapter names or contains.

@@ -56,3 +56,25 @@ fn unwrapped(text: &str) -> String {
 fn heading(marker: &str, title: &str, scene: &str) -> String {
     format!("{marker} {title}\n<!-- scene: {scene} -->")
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_copy_is_recognized_by_the_help_or_the_question_of_each_language() {
+        for catalog in [
+            include_str!("../../../../content/locales/en/course.ftl"),
+            include_str!("../../../../content/locales/de/course.ftl"),
+        ] {
+            assert!(is_copy(catalog));
+
+            let question =
+                catalog.lines().find_map(|line| line.strip_prefix("course-lecture-question = "));
+            assert!(is_copy(&format!(
+                "<!-- scene: 1 -->\n> **{}**\n<details><summary>",
+                question.unwrap()
+            )));
+        }
+    }
+}

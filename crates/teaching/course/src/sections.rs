@@ -50,7 +50,7 @@ pub(crate) fn sections(
     keep_opening_request(&mut sections, title, requests);
     let scenes = answer_requests(&mut sections, nodes, requests, source);
 
-    let matcher = Matcher::full();
+    let matcher = Matcher::new();
     match_headings(&mut sections, &matcher, requests, lecture::is_copy(source.text));
 
     let with_commands = sections.iter_mut().filter(|section| {
@@ -77,11 +77,7 @@ fn keep_opening_request(sections: &mut Vec<ChapterSection>, title: &str, request
     for parent in sections.iter_mut().filter_map(|section| section.parent.as_mut()) {
         *parent += 1;
     }
-    let opening = ChapterSection {
-        title: title.into(),
-        is_addressed_last: true,
-        ..ChapterSection::default()
-    };
+    let opening = ChapterSection { title: title.into(), ..ChapterSection::default() };
     sections.insert(0, opening);
 }
 
@@ -124,33 +120,15 @@ fn match_headings(
     requests: &SceneNames,
     is_lecture_copy: bool,
 ) {
-    let basic_matcher = Matcher::basic();
-    let basic_topics = topics(sections, &basic_matcher, requests, |index, parents| match requests
-        .get(&sections[index].anchor)
-    {
-        Some(request) => request.built_in(),
-        None => basic_matcher.scene(&sections[index].title, parents),
-    });
-    let all_topics = topics(sections, matcher, requests, |index, parents| {
-        let ChapterSection { title, anchor, scene, .. } = &sections[index];
-        if requests.contains_key(anchor) {
-            return scene.filter(|scene| *scene < FIRST_OWN_SCENE);
-        }
-        // More topics make more headings ambiguous, such as "Pods and containers".
-        let scene = matcher.scene(title, parents).or(basic_topics[index]);
-        scene.or_else(|| matcher.scene_after_purpose(title, parents))
-    });
-
-    for index in 0..sections.len() {
+    for (index, topic) in topics(sections, matcher, requests).into_iter().enumerate() {
         let (earlier, later) = sections.split_at_mut(index);
         let section = &mut later[0];
         if let Some(request) = requests.get(&section.anchor) {
             section.is_text_private = is_lecture_copy && !request.is_none();
             continue;
         }
-        let Some(scene) = all_topics[index] else { continue };
-        section.is_text_private = is_lecture_copy && basic_topics[index].is_some();
-        section.is_addressed_last = !section.has_content() && basic_topics[index].is_none();
+        let Some(scene) = topic else { continue };
+        section.is_text_private = is_lecture_copy;
 
         // "How it works" below "CronJob" is about the same steps.
         let parent = section.parent.map(|parent| &earlier[parent]);
@@ -163,21 +141,24 @@ fn match_headings(
     }
 }
 
-/// Returns each section's built-in scene. `topic_of` gets a section's index and the headings above it.
+/// Returns each section's built-in scene.
 fn topics(
     sections: &[ChapterSection],
     matcher: &Matcher,
     requests: &SceneNames,
-    topic_of: impl Fn(usize, &[Parent<'_>]) -> Option<usize>,
 ) -> Vec<Option<usize>> {
     let mut topics: Vec<Option<usize>> = Vec::new();
-    for (index, section) in sections.iter().enumerate() {
+    for section in sections {
         let outer = std::iter::successors(section.parent, |index| sections[*index].parent);
         let parent = |index: usize| Parent { title: &sections[index].title, scene: topics[index] };
         let mut parents: Vec<Parent<'_>> = outer.map(parent).collect();
         parents.reverse();
 
-        let topic = topic_of(index, &parents);
+        let topic = if requests.contains_key(&section.anchor) {
+            section.scene.filter(|scene| *scene < FIRST_OWN_SCENE)
+        } else {
+            matcher.scene(&section.title, &parents)
+        };
         topics.push(topic);
 
         // A component shows whose "Components" or "Architecture" its parent means.

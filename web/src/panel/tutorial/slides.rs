@@ -24,11 +24,11 @@ pub fn present_button(state: &TutorialState, bus: &Bus) -> Html {
     }
 }
 
-/// Presents the chapter from the slide with this address. Its scenes run in another worker, and the
+/// Presents the chapter from the slide with this index. Its scenes run in another worker, and the
 /// user's cluster waits until they leave.
 ///
 /// A chapter with commands first asks for their scene. Call this again when that has arrived.
-pub fn present(state: &TutorialState, address: usize, bus: &Bus) {
+pub fn present(state: &TutorialState, slide: usize, bus: &Bus) {
     let has_commands = state.text.sections.iter().any(|section| section.command_step.is_some());
     if has_commands && state.command_scene.is_none() {
         return bus.send.emit(Command::Tutorial(TutorialCommand::CommandScene));
@@ -36,8 +36,7 @@ pub fn present(state: &TutorialState, address: usize, bus: &Bus) {
 
     let deck = deck(state);
     // The notes may have become shorter since the address was made.
-    let slide = deck.slides.iter().position(|slide| slide.address == address);
-    let slide = slide.unwrap_or(deck.slides.len().saturating_sub(1));
+    let slide = slide.min(deck.slides.len().saturating_sub(1));
 
     bus.visit
         .emit(Some((Guest::Notes, start_link(deck.slides.get(slide).and_then(|it| it.scene)))));
@@ -69,7 +68,7 @@ pub fn copy_button(lecture: usize, onclose: &Callback<()>, bus: &Bus) -> Html {
 fn deck(state: &TutorialState) -> Deck {
     let sections = &state.text.sections;
     let nodes = state.text.nodes.as_deref().unwrap_or_default();
-    let slide = |(address, section): (usize, &ChapterSection)| {
+    let slide = |section: &ChapterSection| {
         let mut text = nodes[section.text.clone()].to_vec();
         let mut speaker_notes = section.notes.clone();
         if section.is_text_private {
@@ -80,7 +79,6 @@ fn deck(state: &TutorialState) -> Deck {
         Slide {
             group: section.parent.map(|index| sections[index].title.clone()).unwrap_or_default(),
             title: section.title.clone(),
-            address,
             scene,
             steps,
             text,
@@ -97,7 +95,7 @@ fn deck(state: &TutorialState) -> Deck {
     let chapter = contents.chapters.iter().find(|entry| entry.path == state.text.path);
     Deck {
         title: chapter.map_or(&contents.title, |entry| &entry.title).clone(),
-        slides: addressed(sections).map(slide).collect(),
+        slides: sections.iter().filter(|section| section.has_content()).map(slide).collect(),
         images: state.images.clone(),
         scene_files: Rc::new(scene_files),
     }
@@ -117,24 +115,9 @@ fn played(state: &TutorialState, section: &ChapterSection) -> (Option<usize>, Ve
     }
 }
 
-/// Returns the sections that have a slide, in order, each after its address.
-fn addressed(sections: &[ChapterSection]) -> impl Iterator<Item = (usize, &ChapterSection)> {
-    let slides = sections.iter().filter(|section| section.has_content());
-    let mut next = 0;
-    let mut next_last = slides.clone().filter(|section| !section.is_addressed_last).count();
-    slides.map(move |section| {
-        let counter = if section.is_addressed_last { &mut next_last } else { &mut next };
-        *counter += 1;
-        (*counter - 1, section)
-    })
-}
-
-/// Returns the address of the slide of the section being read.
 fn current_slide(state: &TutorialState) -> usize {
-    let current = state.section().map(|section| &section.anchor);
-    let slide =
-        addressed(&state.text.sections).find(|(_, section)| current == Some(&section.anchor));
-    slide.map_or(0, |(address, _)| address)
+    let mut slides = state.text.sections.iter().filter(|section| section.has_content());
+    slides.position(|section| state.section() == Some(section)).unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -142,16 +125,6 @@ mod tests {
     use protocol::{ChapterText, TextNode};
 
     use super::*;
-
-    #[test]
-    fn a_heading_that_became_a_slide_moves_no_address() {
-        let sections = [false, true, false].map(|is_addressed_last| ChapterSection {
-            scene: Some(0),
-            is_addressed_last,
-            ..ChapterSection::default()
-        });
-        assert_eq!(Vec::from_iter(addressed(&sections).map(|(address, _)| address)), [0, 2, 1]);
-    }
 
     #[test]
     fn a_deck_has_a_slide_for_each_section_with_content() {

@@ -7,9 +7,8 @@ use base::BTreeSet;
 use protocol::{SCENES, SceneAddress};
 
 use super::vocabulary::{
-    ADDED_CONJUNCTIONS, ADDED_FILLERS, ADDED_STRUCTURE, ADDED_TOPICS, ASPECTS, COMPARISONS,
-    CONJUNCTIONS, FILLERS, KUBERNETES, OTHER_SUBJECTS, OTHER_SYSTEMS, STRUCTURE, SUBTOPICS, TOPICS,
-    Topic, VERBS,
+    ASPECTS, COMPARISONS, CONJUNCTIONS, FILLERS, KUBERNETES, OTHER_SUBJECTS, OTHER_SYSTEMS,
+    STRUCTURE, SUBTOPICS, TOPICS, VERBS,
 };
 
 /// The index of the scene that shows the whole cluster.
@@ -59,9 +58,8 @@ pub(super) struct Matcher {
 }
 
 impl Matcher {
-    /// Creates a matcher for [`TOPICS`] alone.
-    pub fn basic() -> Matcher {
-        let lists = [
+    pub fn new() -> Matcher {
+        let mut lists = vec![
             (STRUCTURE, Meaning::Structure),
             (KUBERNETES, Meaning::Kubernetes),
             (CONJUNCTIONS, Meaning::Conjunction),
@@ -72,56 +70,27 @@ impl Matcher {
             (OTHER_SUBJECTS, Meaning::OtherSubject),
             (OTHER_SYSTEMS, Meaning::OtherSystem),
         ];
+        for (scene, topic) in TOPICS.iter().enumerate() {
+            debug_assert_eq!(topic.scene, SCENES[scene]);
+            lists.extend([
+                (topic.names, Meaning::Name(scene)),
+                (topic.terms, Meaning::Term(scene)),
+                (topic.details, Meaning::Detail(scene)),
+                (topic.companions, Meaning::Companion(scene)),
+            ]);
+        }
+        for &(name, list, steps) in SUBTOPICS {
+            let scene = SceneAddress::find(name).expect("a subtopic names a built-in scene");
+            lists.push((list, Meaning::Steps(scene, steps)));
+        }
 
-        let mut matcher = Matcher { meanings: base::BTreeMap::new() };
+        let mut meanings = base::BTreeMap::<String, Vec<Meaning>>::new();
         for (list, meaning) in lists {
-            matcher.add(list, meaning);
-        }
-        for topic in &TOPICS {
-            matcher.add_topic(topic);
-        }
-        matcher
-    }
-
-    /// Creates a matcher for the whole vocabulary.
-    pub fn full() -> Matcher {
-        let mut matcher = Matcher::basic();
-        for topic in ADDED_TOPICS {
-            let lists = [topic.names, topic.terms, topic.details];
-            for phrase in lists.into_iter().flat_map(str::split_whitespace) {
-                let meanings = matcher.meanings_mut(phrase);
-                meanings.retain(|it| matches!(it, Meaning::Companion(_) | Meaning::OtherSystem));
+            for phrase in list.split_whitespace() {
+                meanings.entry(phrase.replace('-', "")).or_default().push(meaning);
             }
-            matcher.add_topic(topic);
         }
-
-        for &(scene, list, steps) in SUBTOPICS {
-            matcher.add(list, Meaning::Steps(index_of(scene), steps));
-        }
-        // As a companion of RBAC, this phrase hides the word "account".
-        matcher.add("service-account", Meaning::OtherSubject);
-        matcher.add(ADDED_STRUCTURE, Meaning::Structure);
-        matcher.add(ADDED_CONJUNCTIONS, Meaning::Conjunction);
-        matcher.add(ADDED_FILLERS, Meaning::Filler);
-        matcher
-    }
-
-    fn add_topic(&mut self, topic: &Topic) {
-        let scene = index_of(topic.scene);
-        self.add(topic.names, Meaning::Name(scene));
-        self.add(topic.terms, Meaning::Term(scene));
-        self.add(topic.details, Meaning::Detail(scene));
-        self.add(topic.companions, Meaning::Companion(scene));
-    }
-
-    fn add(&mut self, list: &str, meaning: Meaning) {
-        for phrase in list.split_whitespace() {
-            self.meanings_mut(phrase).push(meaning);
-        }
-    }
-
-    fn meanings_mut(&mut self, phrase: &str) -> &mut Vec<Meaning> {
-        self.meanings.entry(phrase.replace('-', "")).or_default()
+        Matcher { meanings }
     }
 
     /// Returns the scene of a heading. `parents` are the headings above it, from the outermost.
@@ -137,7 +106,11 @@ impl Matcher {
         } else if has(&whole, Meaning::Comparison) {
             context.subject(&whole)
         } else if whole.iter().any(|phrase| phrase.scene().is_some()) {
-            context.subject(&whole).or_else(|| self.subject_of_parts(title, &context))
+            context
+                .subject(&whole)
+                .or_else(|| self.subject_of_parts(title, &context))
+                .or_else(|| self.scene_after_purpose(title, parents))
+                .or_else(|| context.accompanied_parent(&whole))
         } else {
             context.implied_subject(&whole)
         };
@@ -147,7 +120,7 @@ impl Matcher {
     }
 
     /// Reads a heading that gives a purpose and then its means, such as "Running Pods: Deployments".
-    pub fn scene_after_purpose(&self, title: &str, parents: &[Parent<'_>]) -> Option<usize> {
+    fn scene_after_purpose(&self, title: &str, parents: &[Parent<'_>]) -> Option<usize> {
         let (purpose, means) = title.rsplit_once(':')?;
         let phrases = self.phrases(purpose);
         let is_purpose = purpose.split_whitespace().any(|word| word.ends_with("ing"))
@@ -194,7 +167,8 @@ impl Matcher {
         let parent = parents.last();
         let is_general = |parent: &Parent<'_>| {
             let phrases = self.phrases(parent.title);
-            phrases.iter().all(Phrase::is_neutral)
+            parent.scene.is_none_or(|scene| scene == CLUSTER)
+                && phrases.iter().all(Phrase::is_neutral)
         };
 
         // The nearest heading that names a system decides.
@@ -291,12 +265,13 @@ impl Context {
         let is_comparison = has(phrases, Meaning::Comparison);
         let is_list = is_comparison || has(phrases, Meaning::Conjunction);
 
-        // "NodePort Services" and "Pod health checks" are about the narrower topic.
-        let is_narrower = |scene: &usize| {
-            !protocol::LECTURES[0].contains(scene) && phrases.iter().all(|it| it.fits(*scene))
-        };
-        if !is_list && scenes.iter().any(is_narrower) {
-            scenes.retain(is_narrower);
+        // The second lecture's topics are aspects of the first's. "NodePort Services" is about the
+        // narrower one, and "Services and NodePorts" about the wider one.
+        if scenes.iter().any(|scene| protocol::LECTURES[1].contains(scene)) {
+            let fitting =
+                scenes.iter().copied().filter(|scene| phrases.iter().all(|it| it.fits(*scene)));
+            let chosen = if is_list { fitting.min() } else { fitting.max() };
+            scenes.retain(|scene| chosen.is_none_or(|chosen| chosen == *scene));
         }
 
         // "How the kubelet runs Pods" is about the kubelet, but "kubelet and Pods" is about both.
@@ -322,6 +297,13 @@ impl Context {
         let is_state = phrases.last().is_some_and(|last| last.0 == [Meaning::Verb]);
         let is_clear = !is_state && phrases.iter().all(|phrase| phrase.fits(scene));
         (is_clear && !(is_detail && is_in_other_topic)).then_some(scene)
+    }
+
+    /// Returns the parent's topic, if the heading only accompanies it, as "Containers" does below "Pods".
+    fn accompanied_parent(&self, phrases: &[Phrase]) -> Option<usize> {
+        let scene = self.parent_scene?;
+        let fits = phrases.iter().all(|phrase| phrase.fits(scene));
+        (fits && has(phrases, Meaning::Companion(scene))).then_some(scene)
     }
 
     /// Returns the topic of a heading that names none, such as "Architecture" or "How it works".
@@ -391,10 +373,6 @@ fn names_controller(title: &str) -> bool {
 fn has_other_subject(phrases: &[Phrase]) -> bool {
     let mut others = phrases.iter().filter(|phrase| phrase.0.contains(&Meaning::OtherSubject));
     others.any(|other| !phrases.iter().filter_map(Phrase::scene).any(|scene| other.fits(scene)))
-}
-
-fn index_of(scene: &str) -> usize {
-    SceneAddress::find(scene).expect("the vocabulary names built-in scenes")
 }
 
 fn has(phrases: &[Phrase], meaning: Meaning) -> bool {

@@ -41,14 +41,6 @@ impl SceneRequest {
     pub fn is_none(&self) -> bool {
         matches!(self, SceneRequest::Name(name) if name.eq_ignore_ascii_case(NO_SCENE))
     }
-
-    /// Returns the index of the built-in scene that it asks for as a whole.
-    pub fn built_in(&self) -> Option<usize> {
-        match self {
-            SceneRequest::Name(name) => SceneAddress::find(name),
-            SceneRequest::Fence(_) => None,
-        }
-    }
 }
 
 /// Some steps of a scene, by their indexes.

@@ -17,15 +17,15 @@ pub(super) struct Topic {
     pub companions: &'static str,
 }
 
-/// The topics of the first lecture. These decide which bare headings count in a slide's address, so new
-/// words go in [`ADDED_TOPICS`].
-pub(super) const TOPICS: [Topic; 20] = [
+/// The topics, in the order of their scenes. A plural is listed where the singular says too little.
+pub(super) const TOPICS: [Topic; protocol::SCENES.len()] = [
     Topic {
         scene: "cluster",
         names: "kubernetes-architecture k8s-architecture",
-        terms: "control-plane control-plane-node master-node master-server worker-node worker-plane \
-            master-component node-component worker-component how-kubernetes-work \
-            how-does-kubernetes-work kubernetes-master kubernetes-component",
+        terms: "control-plane control-plane-node master-node master-server worker-node \
+            worker-plane master-component node-component worker-component how-kubernetes-work \
+            how-does-kubernetes-work kubernetes-master kubernetes-component kubernetes-process \
+            cluster-process",
         details: "cluster node master worker minion data-plane",
         companions: "high-level big-picture whole server machine what-run",
     },
@@ -77,7 +77,7 @@ pub(super) const TOPICS: [Topic; 20] = [
         scene: "labels",
         names: "",
         terms: "label-selector labels-and-selector",
-        details: "label selector labeling",
+        details: "label selector labeling etiqueta",
         companions: "annotation equality-based set-based",
     },
     Topic {
@@ -85,13 +85,14 @@ pub(super) const TOPICS: [Topic; 20] = [
         names: "",
         terms: "pod init-container sidecar-container",
         details: "",
-        companions: "container multi-container single-container lifecycle phase sidecar",
+        companions: "container containers multi-container single-container lifecycle phase \
+            sidecar",
     },
     Topic {
         scene: "deployment",
         names: "",
-        terms: "deployment",
-        details: "rolling-update",
+        terms: "deployment replica-set",
+        details: "rolling-update rollout rollback rolling-back despliegue",
         companions: "replica-set rollout rollback update updating strategy strategies scaling",
     },
     Topic {
@@ -112,10 +113,10 @@ pub(super) const TOPICS: [Topic; 20] = [
     Topic {
         scene: "service",
         names: "",
-        terms: "service",
-        details: "cluster-ip node-port",
-        companions: "type discovery endpoint endpoint-slice load-balancer load-balancing headless \
-            external-name network networking",
+        terms: "service servicio serviço",
+        details: "",
+        companions: "type discovery endpoint endpoint-slice load-balancer load-balancing \
+            headless external-name network networking cluster-ip node-port service-type",
     },
     Topic {
         scene: "ingress",
@@ -136,8 +137,10 @@ pub(super) const TOPICS: [Topic; 20] = [
         scene: "storage",
         names: "persistent-volume persistent-volume-claim pvc",
         terms: "pv persistent-storage volume-claim",
-        details: "volume storage storage-class",
-        companions: "claim type persistence access-mode reclaim-policy empty-dir host-path",
+        details: "volume storage storage-class volumen volúmenes almacenamiento stockage \
+            armazenamento",
+        companions: "claim type persistence access-mode reclaim-policy empty-dir host-path \
+            persistente",
     },
     Topic {
         scene: "namespace",
@@ -145,34 +148,6 @@ pub(super) const TOPICS: [Topic; 20] = [
         terms: "namespace",
         details: "",
         companions: "resource-quota quota default",
-    },
-];
-
-/// More topics and words. A name, term or detail here replaces the phrase's earlier topic. A plural is
-/// listed where the singular says too little.
-pub(super) const ADDED_TOPICS: &[Topic] = &[
-    Topic {
-        scene: "cluster",
-        names: "",
-        terms: "kubernetes-process cluster-process",
-        details: "",
-        companions: "",
-    },
-    Topic { scene: "labels", names: "", terms: "", details: "etiqueta", companions: "" },
-    Topic {
-        scene: "deployment",
-        names: "",
-        terms: "replica-set",
-        details: "rollout rollback rolling-back despliegue",
-        companions: "",
-    },
-    Topic { scene: "service", names: "", terms: "servicio serviço", details: "", companions: "" },
-    Topic {
-        scene: "storage",
-        names: "",
-        terms: "",
-        details: "volumen volúmenes almacenamiento stockage armazenamento",
-        companions: "persistente",
     },
     Topic {
         scene: "containers",
@@ -210,8 +185,7 @@ pub(super) const ADDED_TOPICS: &[Topic] = &[
         scene: "service-types",
         names: "",
         terms: "service-type types-of-service types-of-kubernetes-service tipos-de-service \
-            tipos-de-servicio cluster-ip node-port load-balancer-service \
-            type-load-balancer",
+            tipos-de-servicio cluster-ip node-port load-balancer-service type-load-balancer",
         details: "load-balancer",
         companions: "service type external-name",
     },
@@ -253,38 +227,30 @@ pub(super) const SUBTOPICS: &[(&str, &str, &[usize])] = &[
     ("service-types", "load-balancer load-balancer-service type-load-balancer", &[2]),
 ];
 
-/// More words like [`STRUCTURE`].
-pub(super) const ADDED_STRUCTURE: &str =
-    "arquitectura arquitetura architektur komponenten composant";
-
-/// More words like [`CONJUNCTIONS`].
-pub(super) const ADDED_CONJUNCTIONS: &str = "y et";
-
-/// More words like [`FILLERS`].
-pub(super) const ADDED_FILLERS: &str = "one two three four five six seven eight nine ten de del en el \
-    la le los un una qué que es son sobre con básica básico introducción consideraciones von mit dans";
-
 /// Words for the structure of something, which is the cluster only where the context says so.
 pub(super) const STRUCTURE: &str = "architecture arch architectural component anatomy internal \
-    under-the-hood made-of made-up-of consist-of";
+    under-the-hood made-of made-up-of consist-of arquitectura arquitetura architektur \
+    komponenten composant";
 
 /// The names of Kubernetes.
 pub(super) const KUBERNETES: &str = "kubernetes k8s kube kubernetes-architecture k8s-architecture \
     kubernetes-component";
 
 /// Words that join two subjects.
-pub(super) const CONJUNCTIONS: &str = "and or und";
+pub(super) const CONJUNCTIONS: &str = "and or und y et";
 
 /// Words that compare two subjects.
 pub(super) const COMPARISONS: &str = "vs versus compared comparison difference between";
 
 /// Words that say nothing about the subject.
 pub(super) const FILLERS: &str = "a an the of in to on for with about is are do does we you it \
-    they them need needed your our my first i ii iii iv v vi vii viii ix x s part chapter section \
-    module lesson day week step unit lab topic core key main basic fundamental concept object \
-    resource understanding understand exploring explained explanation deep-dive closer look \
-    detail detailed depth quick brief simple common manifest yaml spec note more getting-started \
-    meet learn learning was ist sind ein eine der die das";
+    they them need needed your our my first i ii iii iv v vi vii viii ix x s part chapter \
+    section module lesson day week step unit lab topic core key main basic fundamental concept \
+    object resource understanding understand exploring explained explanation deep-dive closer \
+    look detail detailed depth quick brief simple common manifest yaml spec note more \
+    getting-started meet learn learning was ist sind ein eine der die das one two three four \
+    five six seven eight nine ten de del en el la le los un una qué que es son sobre con básica \
+    básico introducción consideraciones von mit dans manifests";
 
 /// Words that ask about a subject. A subheading of only these continues its parent's topic.
 pub(super) const ASPECTS: &str = "what why how when overview introduction intro definition \
@@ -299,8 +265,8 @@ pub(super) const VERBS: &str = "create creating use using used define defining m
 pub(super) const OTHER_SUBJECTS: &str = "without alternative install installing installation \
     setup set-up setting-up bootstrap bootstrapping upgrade upgrading backup back-up backing-up \
     restore restoring security secure securing hardening certificate tls encryption encrypting \
-    authentication authorization rbac audit monitoring metric troubleshooting debugging operator \
-    account mesh network-policy network-policies extension aggregated quiz homework";
+    authentication authorization audit monitoring metric troubleshooting debugging operator \
+    account mesh extension aggregated quiz homework service-account";
 
 /// Other systems, which have their own volumes, services, jobs, namespaces and architecture.
 pub(super) const OTHER_SYSTEMS: &str = "docker compose swarm podman linux kernel systemd istio \

@@ -197,12 +197,15 @@ fn commands_replace_only_a_guessed_scene() {
 }
 
 #[test]
-fn only_a_bare_heading_with_an_added_topic_is_addressed_last() {
-    let sections = chapter("# Pods\n# RBAC\n# Probes\nText").sections;
-    assert_eq!(
-        Vec::from_iter(sections.iter().map(|it| it.is_addressed_last)),
-        [false, true, false]
-    );
+fn a_slide_does_not_run_what_sets_up_a_computer() {
+    for script in
+        ["sudo apt install kubectl", "git clone a.git\ncd a", "gcloud init", "terraform apply"]
+    {
+        check_played(&format!("# A\n```sh\n{script}\n```"), "-");
+    }
+    for script in ["export NAME=web", "kubectl exec a -- cat /etc/hosts"] {
+        check_played(&format!("# A\n```sh\n{script}\n```"), "run");
+    }
 }
 
 #[test]
