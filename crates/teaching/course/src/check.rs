@@ -10,7 +10,7 @@
 
 mod actions;
 mod attempt;
-mod command_kind;
+pub(crate) mod command_kind;
 mod execution;
 mod finding;
 mod labs;

@@ -9,12 +9,18 @@ use protocol::{TextElement, TextNode, YamlToken};
 use scenario::{STARTER_BYTES_MAX, STARTER_FILES_MAX, Scene, is_relative_path};
 
 use crate::Chapter;
+use crate::check::command_kind::{NETWORK_CLIENTS, has_word, is_dispensable, needs_cloud};
 use crate::commands::{self, Interaction};
 use crate::files::{FileIndex, Files, ancestors, has_extension, is_among, is_markdown, join};
 
 /// The fields of a scenario file that describe its cluster.
 const CLUSTER_FIELDS: &str =
     "apiVersion cluster seed opens timeline manifests files images outside view";
+/// Programs that work with the cluster or its images.
+const CLUSTER_TOOLS: &str =
+    "kubectl k helm kustomize kubens minikube docker podman crictl etcdctl ssh";
+/// Commands and redirections whose effect a later slide may need.
+const PREPARATIONS: &str = "cd mkdir cp mv sed export alias source openssl tee > >>";
 /// The most of a command that its sentence repeats.
 const SENTENCE_CHARS_MAX: usize = 160;
 /// Files that a command doesn't need just because it names their folder.
@@ -69,10 +75,12 @@ pub fn command_scene(chapter: &Chapter, files: &dyn Files, scenario: &str) -> Co
     CommandScene { text: manifest::to_yaml(&file), wanted: index.wanted() }
 }
 
-/// Returns whether a section's text has a command that a slide can run.
+/// Returns whether a section's text has a command that is worth a press.
 pub(crate) fn has_stages(nodes: &[TextNode]) -> bool {
     visible_blocks(nodes).into_iter().any(|node| match node {
-        TextNode::Commands(block) => unattended(&commands::split(&block.script)).next().is_some(),
+        TextNode::Commands(block) => {
+            unattended(&commands::split(&block.script)).any(concerns_cluster)
+        }
         _ => false,
     })
 }
@@ -161,12 +169,38 @@ fn visible_blocks(nodes: &[TextNode]) -> Vec<&TextNode> {
 /// Returns the commands of a block that need no person. Those after a shell are meant for that shell.
 fn unattended(block: &[String]) -> impl Iterator<Item = &str> {
     let outside = block.iter().map(String::as_str).take_while(|it| !commands::opens_shell(it));
-    outside.filter(|command| {
-        !matches!(
-            commands::interaction(command),
-            Some(Interaction::Placeholder | Interaction::Editor)
-        )
+    let has_clone = block.iter().any(|command| command.starts_with("git clone"));
+    outside.filter(move |command| {
+        let interaction = commands::interaction(command);
+        let needs_person =
+            matches!(interaction, Some(Interaction::Placeholder | Interaction::Editor));
+        let enters_clone = has_clone && command.starts_with("cd ");
+        !(needs_person || enters_clone || is_installation(command))
     })
+}
+
+/// Returns whether a command sets up a computer or a cluster, which the slides have already.
+fn is_installation(command: &str) -> bool {
+    let words = commands::words(command);
+    match words[..] {
+        ["kubectl" | "k", ..] => false,
+        ["git", "clone", ..] | ["minikube", "start", ..] => true,
+        ["kind", "create", ..] | ["k3d", "cluster", "create", ..] => true,
+        _ => is_dispensable(&words) || needs_cloud(command),
+    }
+}
+
+/// Returns whether a command uses the cluster, or prepares a variable or a file for one that does.
+fn concerns_cluster(command: &str) -> bool {
+    let is_assignment = commands::words(command).is_empty();
+    let words: Vec<&str> =
+        command.split(|c: char| c.is_whitespace() || "(|;".contains(c)).collect();
+    is_assignment
+        || command.starts_with("./")
+        || command.contains("<<")
+        || [CLUSTER_TOOLS, NETWORK_CLIENTS, PREPARATIONS]
+            .into_iter()
+            .any(|list| has_word(&words, list))
 }
 
 /// Returns a command that writes a file. A later slide may show another version of it.

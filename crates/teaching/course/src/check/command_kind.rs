@@ -6,7 +6,7 @@ use cluster::Invocation;
 use crate::commands;
 use crate::files::is_among;
 
-pub(super) const NETWORK_CLIENTS: &str = "curl wget nc nslookup dig ping telnet http";
+pub(crate) const NETWORK_CLIENTS: &str = "curl wget nc nslookup dig ping telnet http";
 /// Programs of the student's desktop, which show something and change nothing.
 const DESKTOP_PROGRAMS: &str =
     "open xdg-open start explorer firefox chrome pbcopy xclip clear history man tree bat k9s su";
@@ -38,14 +38,14 @@ pub(super) fn views_application(words: &[&str]) -> bool {
 }
 
 /// Returns whether a command needs a cloud account for more than the cluster's kubeconfig.
-pub(super) fn needs_cloud(command: &str) -> bool {
+pub(crate) fn needs_cloud(command: &str) -> bool {
     let words = commands::words(command);
     matches!(words[..], [program, _, ..] if is_among(program, CLOUD_TOOLS))
         && !has_word(&words, "get-credentials update-kubeconfig")
 }
 
 /// Returns whether a student can skip a command, such as one that installs kubectl.
-pub(super) fn is_dispensable(words: &[&str]) -> bool {
+pub(crate) fn is_dispensable(words: &[&str]) -> bool {
     let program = words.first().copied().unwrap_or_default();
     let names_tool = |word: &&str| {
         let is_tool = |part: &str| {
@@ -68,6 +68,6 @@ pub(super) fn is_dispensable(words: &[&str]) -> bool {
 }
 
 /// Returns whether a command has one of the words in a space-separated list.
-pub(super) fn has_word(words: &[&str], list: &str) -> bool {
+pub(crate) fn has_word(words: &[&str], list: &str) -> bool {
     words.iter().any(|word| is_among(word, list))
 }
