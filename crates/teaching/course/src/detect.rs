@@ -52,7 +52,7 @@ pub(crate) fn has_plain_name(path: &str) -> bool {
     let ending = name.rsplit_once('.').unwrap_or_default().1;
     let is_extension =
         ending.starts_with(|c: char| c.is_ascii_alphabetic()) && !ending.contains([' ', '-']);
-    let is_for_tool = name.starts_with('.')
+    let is_for_tool = path.split('/').any(|part| part.starts_with('.'))
         || is_among(&name, TOOL_FILES)
         || path.ends_with("templates/NOTES.txt");
 
@@ -82,7 +82,13 @@ pub fn is_course(files: &dyn Files) -> bool {
     }
 
     let text_of = |path: &str| files.read(path).unwrap_or_default();
-    if chapters.len() >= MANY_CHAPTERS || chapters.iter().any(|path| is_deck(&text_of(path))) {
+    let is_readme = |path: &str| is_index(path) && parent(path).is_empty();
+    let has_slides = |path: &str| {
+        // Many a README has rules between its sections, so it needs front matter too.
+        let text = text_of(path);
+        (!is_readme(path) || text.starts_with("---")) && is_deck(&text)
+    };
+    if chapters.len() >= MANY_CHAPTERS || chapters.iter().any(|path| has_slides(path)) {
         return true;
     }
 
@@ -91,7 +97,6 @@ pub fn is_course(files: &dyn Files) -> bool {
         let may_be_yaml = is_yaml(path) || has_extension(path, &["json"]) || may_be_markdown(path);
         may_be_yaml && scenario::is_scenario(&text_of(path))
     });
-    let is_readme = |path: &str| is_index(path) && parent(path).is_empty();
     let has_notes = chapters.iter().any(|path| !is_readme(path) && !is_housekeeping(path));
     let has_chart = others.iter().any(|path| base_name(path) == "Chart.yaml");
     let is_application = has_chart || others.len() > FILES_PER_CHAPTER_MAX * chapters.len();
