@@ -68,7 +68,7 @@ pub use replayer::{Difference, Replayer, Verification};
 pub use report::{Report, ReportError, Seen};
 pub use scene::{
     Interrupt, Scene, SceneStep, SceneTimer, Skip, StepFuture, StepFutures, StepReport, Timing,
-    is_scene, without_change,
+    is_query, is_scene, plain_sentence, without_change,
 };
 pub use script::{Script, ScriptError, ScriptOutput};
 pub use session::{

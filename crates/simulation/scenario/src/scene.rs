@@ -23,8 +23,10 @@ use crate::check::Check;
 use crate::file::{self, Event, Scenario, ViewSpec};
 use crate::read::{Invalid, Problem};
 use crate::{Origin, Share};
+pub use commands::is_query;
 pub use futures::{StepFuture, StepFutures, without_change};
 pub(crate) use section::Section;
+pub use stage::plain_sentence;
 pub use timing::SceneTimer;
 pub use verify::StepReport;
 
@@ -122,16 +124,23 @@ impl Scene {
     /// Loads the scenes of the lecture, in the order of [`protocol::SCENES`]. Returns `None` if they
     /// can't be downloaded.
     pub fn lecture() -> Option<Vec<Scene>> {
-        let parse = |text| Scene::parse(text).expect("the built-in scenes are valid");
+        // These files are in block style, so the result needn't be parsed again to check it.
+        let shorten = |text: &str, _: &Json| lessons::without_field(text, SECTION);
+        let parse = |text| Scene::read(text, shorten).expect("the built-in scenes are valid");
         Some(lessons::lecture()?.split(lessons::SCENE_SEPARATOR).map(parse).collect())
     }
 
     /// Parses a file. The error lists every problem with its position.
     pub fn parse(text: &str) -> Result<Scene, Invalid> {
+        Scene::read(text, without_section)
+    }
+
+    /// Parses a file. `shorten` removes the `scene` section, given the text and its document.
+    fn read(text: &str, shorten: fn(&str, &Json) -> String) -> Result<Scene, Invalid> {
         check_size(text)?;
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
         let document = file::single(&text, "a scene file")?;
-        let scenario_text = without_section(&text, &document.value).into();
+        let scenario_text = shorten(&text, &document.value).into();
 
         let (scenario, section) = Scenario::read_document(&text, document, None)?;
         let Section { outline, steps } =

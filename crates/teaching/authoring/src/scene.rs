@@ -120,8 +120,7 @@ fn write_step(step: &Step, end: &Moment) -> Json {
     if name.chars().count() <= LABEL_CHARS_MAX {
         json.set("name", name);
     }
-    // In a sentence, these two characters would name a part of the diagram.
-    json.set("text", name.replace("](", "] ("));
+    json.set("text", scenario::plain_sentence(name));
 
     let mut view = object(&[("diagram", Json::str(end.view.diagram.clone()))]);
     if let Some(focus) = &step.focus {

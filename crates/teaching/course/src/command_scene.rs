@@ -102,8 +102,7 @@ impl Stage<'_> {
         };
         let words: Vec<&str> =
             sentence.lines().next().unwrap_or_default().split_whitespace().collect();
-        // In a sentence, `](` would name a part of the diagram.
-        let mut sentence = words.join(" ").replace("](", "] (");
+        let mut sentence = scenario::plain_sentence(&words.join(" "));
         if let Some((end, _)) = sentence.char_indices().nth(SENTENCE_CHARS_MAX) {
             sentence.replace_range(end.., "…");
         }

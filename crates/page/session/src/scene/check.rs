@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use diagram::{Board, Emphasis, Missing, PROJECTED_SCALE, Size, fill, layout, scale_for};
+use diagram::{Board, Emphasis, Missing, Size, fill_stage, layout};
 use protocol::{
     Command, FIRST_OWN_SCENE, FollowCommand, Message, PartSelector, SceneAddress, SceneCommand,
     SceneMessage, StageOutline, Subject, Subscription, TerminalMessage, View,
@@ -132,7 +132,7 @@ impl Viewer {
             Emphasis { stage: stage.clone(), output: self.output.clone(), is_finished: true };
         let board: &Board = self.boards.entry(view).or_default();
         let lay_out = |size| layout(view, board, size);
-        let (enlarged, _) = fill(board, CANVAS, scale_for(CANVAS).min(PROJECTED_SCALE), &lay_out);
+        let (enlarged, _) = fill_stage(board, CANVAS, &lay_out);
 
         let mut missing = missing_in(&enlarged, &emphasis);
         for size in [CANVAS, PHONE_CANVAS] {

@@ -11,13 +11,18 @@ pub(super) fn only_reads(line: &str) -> bool {
 }
 
 /// Returns whether a line is run for its output, and not for what the diagram then shows.
-pub(super) fn is_query(line: &str) -> bool {
+pub fn is_query(line: &str) -> bool {
     let asks = |command: &Invocation| {
         command.is_read_only()
             || CLIENTS.contains(&command.program.as_str())
             || command.kubectl_verb() == "exec"
             || ["dry-run", "help", "rm"].iter().any(|flag| command.has(flag))
     };
+
+    let redirects_output = |word: &str| word.starts_with('>');
+    if line.lines().next().unwrap_or_default().split_whitespace().any(redirects_output) {
+        return false;
+    }
 
     let commands = Invocation::all_in(line);
     commands.iter().any(asks) && commands.iter().filter(|command| command.is_api_client()).all(asks)

@@ -116,6 +116,11 @@ pub(super) fn read_parts(fields: &Fields<'_>, key: &'static str) -> Vec<PartSele
     entries.into_iter().flat_map(|(_, parts)| parts).collect()
 }
 
+/// Returns any text as a scene's sentence that names no part of the diagram.
+pub fn plain_sentence(text: &str) -> String {
+    text.replace("](", "] (")
+}
+
 /// Splits a sentence at each `[words](PART)`. Any other bracket is ordinary text.
 fn parse_sentence(mut rest: &str) -> Option<Vec<Phrase>> {
     let plain = |text: &str| Phrase { text: text.into(), parts: Vec::new() };

@@ -125,3 +125,10 @@ fn later_stages_are_measured_only_when_needed() {
     timer.measure(&mut scene, 2).unwrap();
     assert_eq!(scene, whole);
 }
+
+#[test]
+fn a_copy_of_a_built_in_file_is_the_same_scene() {
+    for scene in Scene::lecture().unwrap() {
+        assert_eq!(Scene::parse(&scene.text).unwrap(), scene);
+    }
+}

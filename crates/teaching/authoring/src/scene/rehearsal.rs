@@ -1,7 +1,7 @@
 //! Plays a demo's actions on a new cluster, and compares each step's end with its bookmark.
 
 use base::{Duration, Instant};
-use cluster::{Cluster, Command, Entry, Invocation};
+use cluster::{Cluster, Command, Entry};
 use i18n::t;
 use scenario::{Event, Names, Scenario, Skip, TimelineEvent};
 
@@ -157,7 +157,9 @@ impl Player<'_> {
 
         let printed = self.cluster.take_printed();
         step.has_failure = printed.iter().any(|output| output.done.is_some_and(|code| code != 0));
-        step.shows_output = step.timeline.last().is_some_and(|event| only_reads(&event.what));
+        step.shows_output = step.timeline.last().is_some_and(
+            |event| matches!(&event.what, TimelineEvent::Run(line) if scenario::is_query(line)),
+        );
         step.text = self.rename_text(&recorded.text);
         step.focus = recorded.focus.as_ref().map(|focus| self.rename_text(focus));
         step
@@ -223,12 +225,6 @@ impl Player<'_> {
             _ => text.into(),
         }
     }
-}
-
-/// Returns whether an action was run for its output.
-fn only_reads(action: &TimelineEvent) -> bool {
-    let TimelineEvent::Run(line) = action else { return false };
-    !line.contains('>') && Invocation::first_in(line).is_read_only()
 }
 
 fn whole_seconds(duration: Duration) -> Duration {
