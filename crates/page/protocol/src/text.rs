@@ -194,6 +194,8 @@ pub enum LinkTarget {
 pub struct CommandBlock {
     /// The position among the chapter's command blocks, from 0.
     pub index: u32,
+    /// The block as it was written, with its prompts and sample output.
+    pub source: String,
     /// The commands and their comments.
     pub script: String,
     /// The complete commands of `script`, in order, with the paths of `found_files`.

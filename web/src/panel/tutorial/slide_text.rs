@@ -17,6 +17,8 @@ use crate::window_events::use_window_event;
 const SCALE_MIN: u32 = 30;
 /// Below this scale, long lines of code wrap, and two columns are tried.
 const SCALE_SMALL: u32 = 70;
+/// Below this scale, a block of code or a table may continue in the second column.
+const SCALE_TINY: u32 = 55;
 /// How much larger two columns must make the type.
 const COLUMNS_GAIN: u32 = 10;
 const COLUMNS_WIDTH_MIN: i32 = 768;
@@ -81,6 +83,7 @@ fn fit() {
     for scale in (SCALE_MIN..=100).rev().step_by(5) {
         let is_small = scale < SCALE_SMALL;
         if is_small && is_wide && fits(scale + COLUMNS_GAIN, "columns")
+            || scale < SCALE_TINY && is_wide && fits(scale + 2 * COLUMNS_GAIN, "flowing")
             || fits(scale, if is_small { "wrapped" } else { "plain" })
         {
             return;
@@ -117,9 +120,7 @@ impl prose::Renderer for SlideText<'_> {
             TextNode::MissingImage { name, description } => {
                 text::missing_image(name, description, None)
             }
-            TextNode::Commands(block) if !block.output.is_empty() => html! {
-                <pre tabindex="0">{ &block.script }{ "\n" }<span class="sample-output">{ &block.output }</span></pre>
-            },
+            TextNode::Commands(block) => html! { <pre tabindex="0">{ &block.source }</pre> },
             _ => return None,
         })
     }

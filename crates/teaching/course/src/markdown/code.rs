@@ -28,7 +28,7 @@ pub(super) fn push(siblings: &mut Vec<TextNode>, info: &str, code: &str, introdu
     let code = dedent(code);
     let arguments = Arguments::parse(info.trim_matches(['{', '}', '.', ' ']));
     let label = arguments.positional.first().copied().filter(|label| *label != RUN_MARKER);
-    let language = label.unwrap_or_default().split([',', '{', ':']).next().unwrap_or_default();
+    let language = label.unwrap_or_default().split([',', '{', ':', '[']).next().unwrap_or_default();
     let language = language.to_lowercase();
     let is_announced = announces_output(introduction) || is_among(&language, OUTPUT_LANGUAGES);
 
@@ -157,6 +157,7 @@ fn command_block(
     let is_runnable = is_prompted || is_marked || is_known || is_shell && !is_announced;
     let has_placeholder = commands.iter().any(|command| commands::has_placeholder(command));
     is_runnable.then_some(CommandBlock {
+        source: code.into(),
         script,
         output,
         has_placeholder,
@@ -215,9 +216,11 @@ fn attach_output(siblings: &mut Vec<TextNode>, output: &str) -> bool {
         _ => 0,
     };
     let kept = siblings.len() - label_count;
+    let label = TextNode::plain_text(&siblings[kept..]);
     match siblings[..kept].last_mut() {
         Some(TextNode::Commands(block)) if block.output.is_empty() => {
             block.output = output.to_owned();
+            block.source.extend(["\n\n", format!("{label}\n{output}").trim_start_matches('\n')]);
             siblings.truncate(kept);
             true
         }

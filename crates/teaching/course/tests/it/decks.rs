@@ -110,6 +110,13 @@ fn what_a_slide_leaves_open_ends_with_it() {
 }
 
 #[test]
+fn a_transcript_keeps_its_order() {
+    let code = "$ ls\na\n$ pwd\n/b";
+    let nodes = chapter(&format!("{MARP}```sh\n{code}\n```")).nodes;
+    assert!(matches!(&nodes[..], [TextNode::Commands(block)] if block.source == code));
+}
+
+#[test]
 fn links_are_defined_for_all_slides() {
     check(&format!("{MARP}![][p]\n\n---\na\n\n[p]: p.png"), "IMAGE | a");
 }
