@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{ChapterSection, Command, FIRST_OWN_SCENE, SceneAddress, TutorialCommand};
+use protocol::{ChapterSection, Command, FIRST_OWN_SCENE, SceneAddress, TextNode, TutorialCommand};
 use yew::prelude::*;
 
 use crate::autosave;
@@ -76,13 +76,20 @@ fn deck(state: &TutorialState) -> Deck {
         }
 
         let (scene, steps) = played(state, section);
+        // A heading whose scene plays on another slide would leave the screen empty.
+        let is_divider = scene.is_none() && text.is_empty() && !section.is_slide;
+        if is_divider {
+            let children = vec![TextNode::Text(section.title.clone())];
+            text.push(TextNode::Heading { level: 1, anchor: String::new(), children });
+        }
+
         Slide {
             group: section.parent.map(|index| sections[index].title.clone()).unwrap_or_default(),
             title: section.title.clone(),
             scene,
             steps,
             text,
-            is_slide: section.is_slide,
+            is_slide: section.is_slide || is_divider,
             speaker_notes,
             ..Slide::default()
         }
@@ -122,7 +129,7 @@ fn current_slide(state: &TutorialState) -> usize {
 
 #[cfg(test)]
 mod tests {
-    use protocol::{ChapterText, TextNode};
+    use protocol::ChapterText;
 
     use super::*;
 
