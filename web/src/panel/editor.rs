@@ -101,7 +101,11 @@ pub fn Editor(props: &EditorProps) -> Html {
     let lines = props.applied.as_ref().map_or(&[][..], |applied| &applied.lines);
     let problems = props.applied.as_ref().map_or(&[][..], |applied| &applied.problems);
     let is_lesson = props.files.file.as_ref().is_some_and(|file| file.text.contains(LESSON));
-    let markdown_file = props.files.file.as_ref().and_then(|file| file.tutorial.clone());
+    let markdown_file = props.files.file.as_ref().and_then(|file| {
+        // Below a manifest, the result of applying it needs the space.
+        let has_space = lines.is_empty() && problems.is_empty();
+        file.tutorial.clone().filter(|path| has_space || *path == file.path)
+    });
 
     html! {
         <div class="editor">

@@ -26,7 +26,13 @@ pub fn read(path: &Path) -> Result<MemoryFiles> {
     }
 
     let files = helm::archive::unpack(&bytes).map_err(|error| {
-        anyhow!("{}: {error}; name a directory, a Markdown file or an archive", path.display())
+        let cause = match manifest::read_text(&bytes) {
+            _ if !may_be_markdown(&name) => error.to_string(),
+            Ok(text) if text.trim().is_empty() => "the file is empty".into(),
+            Ok(_) => "the text doesn't look like Markdown (if it is, name it *.md)".into(),
+            Err(_) => format!("{error}, and has bytes that aren't text"),
+        };
+        anyhow!("{}: {cause}; name a directory, a Markdown file or an archive", path.display())
     })?;
     let entries = files.iter().map(|(name, text)| (name.to_string(), base::bytes::bytes(text)));
     Ok(entries.map(|(name, bytes)| (name.clone(), decode(&name, &bytes))).collect())

@@ -57,10 +57,12 @@ pub fn Contents(props: &ContentsProps) -> Html {
         }
     };
     let open_in_editor = {
-        let (open, act) = (send(&bus, TutorialCommand::OpenInEditor), bus.act.clone());
+        let (open, bus) = (send(&bus, TutorialCommand::OpenInEditor), bus.clone());
         move |event| {
             open.emit(event);
-            act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Editor)));
+            // The command below the manifests starts from the home directory.
+            bus.run.emit("cd ~".to_owned());
+            bus.act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Editor)));
         }
     };
     let has_yaml =

@@ -24,13 +24,15 @@ pub(super) struct Evidence {
     bullets: usize,
     /// Fences, tables, HTML, links and bold text.
     markup: usize,
-    /// Paragraphs that start like a sentence.
+    /// Paragraphs and list items that start like a sentence.
     sentences: usize,
     /// Paragraphs that start with a YAML key.
     keys: usize,
     /// Other paragraphs.
     code: usize,
     has_api_version: bool,
+    /// Whether a list item would be the value of a YAML key.
+    is_below_key: bool,
 }
 
 impl Evidence {
@@ -80,6 +82,7 @@ impl Evidence {
             self.subheadings += usize::from(is_heading && line.starts_with("##"));
         } else if line == "---" {
             self.rules += 1;
+            self.is_below_key = false;
         } else if is_row_of('=') || is_row_of('-') {
             self.headings += usize::from(!starts_paragraph);
         } else if let Some(key) = yaml_key(line) {
@@ -88,9 +91,12 @@ impl Evidence {
                 || is_among(key, SLIDE_KEYS)
                 || !key.starts_with(char::is_lowercase);
             self.keys += usize::from(starts_paragraph && !is_neutral);
+            self.is_below_key = key.starts_with(char::is_lowercase) && line.ends_with(':');
         } else if let Some(item) = list_item(line) {
             if yaml_key(item).is_some_and(|key| key.starts_with(char::is_lowercase)) {
                 self.keys += usize::from(starts_paragraph);
+            } else if !self.is_below_key && item.contains(' ') && is_sentence(item) {
+                self.sentences += 1;
             } else {
                 self.bullets += 1;
             }
@@ -98,7 +104,10 @@ impl Evidence {
             self.markup += 1;
         } else if starts_paragraph && is_sentence(line) {
             self.sentences += 1;
-        } else if starts_paragraph && !line.starts_with(['<', '?', ':']) {
+        } else if starts_paragraph
+            && !line.starts_with(['<', '?', ':', '(', ']'])
+            && !is_class(line)
+        {
             self.code += 1;
         }
     }
@@ -138,6 +147,11 @@ fn list_item(line: &str) -> Option<&str> {
     let (marker, item) = line.split_once(' ')?;
     let is_number = marker.strip_suffix(['.', ')']).is_some_and(|it| it.parse::<u8>().is_ok());
     (is_number || matches!(marker, "-" | "*" | "+")).then_some(item)
+}
+
+/// Returns whether a line starts with one of remark's content classes, such as `.center[`.
+fn is_class(line: &str) -> bool {
+    line.starts_with('.') && line.contains('[')
 }
 
 fn is_markup(line: &str) -> bool {

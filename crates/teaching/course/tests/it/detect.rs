@@ -20,6 +20,7 @@ fn check(text: &str, expected: TextKind) {
 #[test]
 fn notes_are_markdown_whatever_their_fences_hold() {
     check(NOTES, TextKind::Markdown);
+    check("# Lab\n\n.lab[\n\n- Create a Pod\n\n]\n", TextKind::Markdown);
     check("Pods\n====\n\nポッドはコンテナを実行します。\n", TextKind::Markdown);
     check(&format!("# Lab\n\n```yaml\n---\n{POD}```\n"), TextKind::Markdown);
     check(&format!("# Lab\n\n```orrery\n{SCENARIO}```\n"), TextKind::Markdown);
@@ -34,6 +35,7 @@ fn a_deck_is_markdown_although_it_is_valid_yaml() {
 #[test]
 fn comments_are_not_headings() {
     check(POD, TextKind::Other);
+    check(&format!("{POD}hints:\n- Look at it.\n- Try again.\n"), TextKind::Other);
     check(&format!("---\n{POD}---\n{POD}"), TextKind::Other);
     check(&format!("{POD}data:\n  a: |\n    ```\n    Read **this**.\n"), TextKind::Other);
     check("## Size\nreplicas: 2\n\n## Ports\nports:\n- 80\n", TextKind::Other);
