@@ -276,7 +276,7 @@ fn label_pairs(text: &str) -> Result<Vec<(&str, &str)>, String> {
 }
 
 /// Quotes a word for the shell, unless it has only characters that need no quotes.
-fn shell_word(word: &str) -> String {
+pub fn shell_word(word: &str) -> String {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_./:=,@+".contains(c);
     if !word.is_empty() && word.chars().all(is_plain) { word.into() } else { shell_quote(word) }
 }

@@ -79,7 +79,9 @@ pub use grades::{
     TranscriptEntry,
 };
 pub use grid::{ColorBy, Grid, GridBlock, GridOptions, Grouping};
-pub use handle::{Effect, Handle, HandleKind, Notch, Program, Step, Syntax, json_string};
+pub use handle::{
+    Effect, Handle, HandleKind, Notch, Program, Step, Syntax, json_string, shell_word,
+};
 pub use inspect::{
     Action, Cause, EventRow, Fact, Found, Hit, Inspection, Log, Section, UserAction, Verdict,
 };

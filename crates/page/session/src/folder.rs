@@ -242,9 +242,7 @@ impl Folder {
 
     fn in_terminal(&self, root: &str) -> String {
         let path = format!("./{}/{root}", self.name);
-        let path = path.trim_end_matches('/');
-        let is_plain = path.chars().all(|c| c.is_alphanumeric() || "/._-".contains(c));
-        if is_plain { path.into() } else { base::words::shell_quote(path) }
+        protocol::shell_word(path.trim_end_matches('/'))
     }
 
     /// Returns the folders around a file that contain one of these files, outermost first.

@@ -413,8 +413,7 @@ impl Reader {
             return None;
         }
 
-        let is_plain = directory.chars().all(|c| c.is_ascii_alphanumeric() || "/._-".contains(c));
-        let word = if is_plain { directory.into() } else { base::words::shell_quote(directory) };
+        let word = protocol::shell_word(directory);
         Some(TutorialMessage::ChangeDirectory(format!("cd ~/{word}")))
     }
 

@@ -1,8 +1,8 @@
 //! Reads and writes the command lines of a solution.
 
 use api::json::Json;
-use base::words::shell_quote;
 use cluster::Invocation;
+pub(crate) use protocol::shell_word as quote;
 
 use crate::is_among;
 
@@ -49,12 +49,6 @@ pub(crate) fn selector(labels: Option<&Json>) -> String {
         }
     }
     pairs.join(",")
-}
-
-/// Quotes a word if the shell would otherwise change it.
-pub(crate) fn quote(word: &str) -> String {
-    let is_plain = word.chars().all(|c| c.is_ascii_alphanumeric() || "/._-:".contains(c));
-    if is_plain { word.into() } else { shell_quote(word) }
 }
 
 /// Passes `text` to a command as a here-document.

@@ -5,8 +5,7 @@
 
 use base::BTreeSet;
 use base::path::base_name;
-use base::words::shell_quote;
-use protocol::{LinkTarget, TextNode};
+use protocol::{LinkTarget, TextNode, shell_word};
 
 use crate::chapter::leaves;
 use crate::commands;
@@ -272,6 +271,5 @@ fn relative(mut folder: &str, path: &str) -> String {
 
 /// Returns a relative path as a shell word that can't be taken for an option.
 fn quoted(path: &str) -> String {
-    let is_plain = path.chars().all(|c| c.is_alphanumeric() || "/._-".contains(c));
-    if is_plain && !path.starts_with('-') { path.into() } else { shell_quote(&format!("./{path}")) }
+    if path.starts_with('-') { shell_word(&format!("./{path}")) } else { shell_word(path) }
 }

@@ -35,7 +35,7 @@ fn the_closest_link_decides() {
 #[test]
 fn a_unique_name_needs_no_link() {
     check("", "k apply --filename=./cup.yaml", "k apply --filename=two/cup.yaml");
-    check("", "cat pot.yaml | k apply -f -", "cat './two/my files/pot.yaml' | k apply -f -");
+    check("", "cat pot.yaml | k apply -f -", "cat 'two/my files/pot.yaml' | k apply -f -");
 }
 
 #[test]
