@@ -201,8 +201,10 @@ fn inline_output(entry: &Entry) -> Option<String> {
     one_line(entry).filter(|it| it.is_empty() || used + it.chars().count() <= LINE_CHARS_MAX)
 }
 
+/// Returns the last line that a command itself printed, even if the scene then interrupted it.
 fn last_line(entry: &Entry) -> String {
-    last_lines(entry).trim_end().lines().next_back().unwrap_or_default().to_owned()
+    let output = last_lines(entry);
+    output.trim_end_matches("^C").trim_end().lines().next_back().unwrap_or_default().to_owned()
 }
 
 fn last_lines(entry: &Entry) -> String {
