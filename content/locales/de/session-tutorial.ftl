@@ -6,3 +6,4 @@ tutorial-during-lesson = Der Kurs wurde im Editor geöffnet, weil gerade eine Le
 tutorial-no-folder = Diese Datei gehört zu keinem geöffneten Ordner oder geklonten Repository. Ziehe sie auf die Seite, um sie als Tutorial zu lesen.
 tutorial-too-many-images = Ein Kapitel zeigt höchstens { $max } Bilder, deshalb wurden die Bilder ab { $path } ausgelassen.
 tutorial-file-replaced = { $path } wurde ersetzt. Der frühere Inhalt steht in { $backup }.
+tutorial-file-saved = { $name } wurde aus dem Text gespeichert.

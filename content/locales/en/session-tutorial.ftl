@@ -6,3 +6,4 @@ tutorial-during-lesson = The course opened in the editor, because a lesson is in
 tutorial-no-folder = This file isn't part of an opened folder or a cloned repository. Drop it on the page to read it as a tutorial.
 tutorial-too-many-images = A chapter shows at most { $max } images, so those from { $path } on were left out.
 tutorial-file-replaced = Replaced { $path }. Its earlier contents are in { $backup }.
+tutorial-file-saved = Saved { $name } from the text.

@@ -15,7 +15,7 @@ pub enum TutorialCommand {
     Show(String),
     /// Marks the current chapter as finished, and shows the next one.
     Finish,
-    /// Records that a command block of the current chapter was run.
+    /// Records that a command block of the current chapter is run, and saves the files shown above it.
     Ran(u32),
     /// Closes the tutorial. The cluster and the folder stay.
     Leave,

@@ -96,6 +96,13 @@ impl Tutorial {
             (TutorialCommand::Show(path), Some(reader)) => reader.show(path),
             (TutorialCommand::Finish, Some(reader)) => reader.finish_chapter(),
             (TutorialCommand::Ran(index), Some(reader)) => {
+                if let Some(run) = run
+                    && let Some(ChapterText { nodes: Some(nodes), .. }) = &reader.sent_chapter
+                {
+                    let notices = workspace.save_shown(&course::ShownFiles::new(nodes), index, run);
+                    out.extend(notices.into_iter().map(|text| Message::Notice { text }));
+                }
+
                 let block = (reader.progress.chapter.clone(), index);
                 if !reader.progress.ran.contains(&block) {
                     reader.progress.ran.push(block);

@@ -67,6 +67,8 @@ pub struct Check {
     output: String,
     /// The names of the files that the student would have written by now.
     student_files: BTreeSet<String>,
+    /// The files that the check has saved and no **Run** button would have.
+    unsaved_files: BTreeSet<String>,
     /// How many commands had each placeholder.
     placeholders: BTreeMap<String, usize>,
     is_finished: bool,
@@ -113,6 +115,7 @@ impl Check {
             reports: Vec::new(),
             output: String::new(),
             student_files: BTreeSet::new(),
+            unsaved_files: BTreeSet::new(),
             placeholders: BTreeMap::new(),
             is_finished: false,
         })

@@ -24,6 +24,7 @@ mod platform;
 pub mod report;
 mod sections;
 mod settings;
+mod shown_files;
 pub mod site;
 pub mod template;
 
@@ -39,3 +40,4 @@ pub use lecture::lecture_markdown;
 pub use markdown::{announces_output, is_deck, killercoda_action};
 pub use outline::{Outline, outline};
 pub use settings::{SETTINGS_FILES, scenario};
+pub use shown_files::ShownFiles;

@@ -309,3 +309,19 @@ fn a_chapter_names_the_commands_that_the_student_stops() {
     let page = open(&[("a.md", "```sh\nkubectl get pods -w\nsleep 9\n```")]);
     assert_eq!(page.chapter().watches, ["kubectl get pods -w"]);
 }
+
+#[test]
+fn run_saves_the_file_above_its_block_but_keeps_the_students_version() {
+    let text =
+        format!("Save as `map.yaml`:\n```yaml\n{CONFIG_MAP}\n```\n`kubectl apply -f map.yaml`");
+    let mut page = open(&[("a.md", &text)]);
+    page.follow_chapter();
+
+    page.read(TutorialCommand::Ran(0));
+    assert!(page.notice.contains("map.yaml"), "{}", page.notice);
+    assert!(page.prints("kubectl apply -f map.yaml").contains("configmap/colors created"));
+
+    page.prints("echo mine > map.yaml");
+    page.read(TutorialCommand::Ran(0));
+    assert!(page.prints("tr a-z A-Z < map.yaml").contains("MINE"));
+}

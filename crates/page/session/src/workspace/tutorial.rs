@@ -1,6 +1,7 @@
 //! What the tutorial reader keeps in the workspace, and the file tree that it shows.
 
 use base::BTreeSet;
+use course::ShownFiles;
 use i18n::t;
 use protocol::TutorialProgress;
 
@@ -61,6 +62,21 @@ impl Workspace {
         let Fetched::Text(original) = self.peek(folder, path) else { return None };
         let text = self.read(&format!("{folder}/{path}"), run)?;
         (text != original && !shell::files::is_placeholder(&text)).then_some(text)
+    }
+
+    /// Saves the files that a chapter shows above a block, unless the student has their own version.
+    /// Returns a notice for each.
+    pub fn save_shown(&mut self, files: &ShownFiles, block: u32, run: &Run) -> Vec<String> {
+        let mut notices = Vec::new();
+        for (name, text) in files.above(block) {
+            let current =
+                self.read(&course::saved_path(&run.cluster, name), run).unwrap_or_default();
+            if current.trim() != text.trim() && files.may_replace(name, &current) {
+                let notice = self.replace(name, text.into(), run);
+                notices.push(notice.unwrap_or_else(|| t!("tutorial-file-saved", name)));
+            }
+        }
+        notices
     }
 
     /// Opens a file that a chapter shows, under the name that its commands use. Returns a notice if

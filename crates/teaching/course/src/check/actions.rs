@@ -87,6 +87,8 @@ pub(super) struct Plan {
     pub unplayed_blocks: u32,
     /// How many blocks with kubectl are in the tabs that the check doesn't follow.
     pub alternative_blocks: u32,
+    /// Whether the commands, if any, are all in sentences.
+    pub has_no_blocks: bool,
     /// Whether the commands are in another order than in the text.
     pub is_reordered: bool,
     /// The names that the lookup replaced in commands, with their paths.
@@ -113,6 +115,7 @@ pub(super) fn plan(nodes: &[TextNode]) -> Plan {
     reader.end_passage(false);
 
     let mut plan = reader.plan;
+    plan.has_no_blocks = plan.steps.iter().all(|step| step.command().is_none());
     promote(&mut plan.steps);
 
     let written = plan.steps.clone();

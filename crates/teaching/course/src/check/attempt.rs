@@ -29,6 +29,7 @@ pub(super) struct Attempt {
     pub earlier_stand_ins: Vec<Str>,
     /// The UIDs of the Services that selected those.
     pub earlier_services: Vec<Str>,
+    pub shown_files: crate::ShownFiles,
     pub labs: Vec<Lab>,
     /// The [`Step::node`] of each command so far.
     pub command_nodes: Vec<usize>,
@@ -101,6 +102,7 @@ impl Check {
         self.reports.push(report);
         self.student.unused.clear();
         self.attempt = Some(Attempt {
+            shown_files: crate::ShownFiles::new(&chapter.nodes),
             labs: labs::find(&chapter.nodes, &plan),
             plan,
             earlier_stand_ins: self.player.stand_ins(),

@@ -22,7 +22,7 @@ impl Check {
             match &step.action {
                 Action::BeginSection => self.player.begin_section(),
                 Action::Edit => attempt.has_open_task |= !step.is_optional(),
-                Action::Save { name, text } => self.save(name, text),
+                Action::Save { name, text } => self.save(name, text, attempt),
                 Action::Mention(command) if !self.can_apply(command) => {
                     self.student.enter_folder(command, &self.files, &mut self.player);
                     self.student.unused.push(step.action.clone());
@@ -107,7 +107,10 @@ impl Check {
     ) -> Vec<String> {
         let mut help = std::mem::take(&mut self.student.notes);
         help.append(&mut self.player.notes);
-        if matches!(step.action, Action::Mention(_)) {
+        for name in self.unsaved_files.iter().filter(|name| command.contains(name.as_str())) {
+            help.push(t!("course-check-saved-file", name));
+        }
+        if matches!(step.action, Action::Mention(_)) || attempt.plan.has_no_blocks {
             help.push(t!("course-check-ran-mention", command));
         }
 
@@ -183,7 +186,7 @@ impl Check {
     }
 
     /// Saves a file that the text shows, unless the student would have to complete it.
-    fn save(&mut self, name: &str, text: &str) {
+    fn save(&mut self, name: &str, text: &str, attempt: &Attempt) {
         self.count_placeholders(text);
         let text = self.student.fill_in_namespace(text, &mut self.player);
         if !commands::named_placeholders(&text).is_empty() {
@@ -192,8 +195,18 @@ impl Check {
         }
 
         self.student_files.remove(base_name(name));
-        if self.player.read_file(name).is_none_or(|old| old.trim() != text.trim()) {
+        let current = self.player.read_file(name).unwrap_or_default();
+        if current.trim() == text.trim() {
+            return;
+        }
+
+        let has_button =
+            attempt.plan.steps[attempt.position..].iter().any(|step| step.command().is_some());
+        if !has_button || !attempt.shown_files.may_replace(name, &current) {
+            self.unsaved_files.insert(name.into());
             self.student.notes.push(t!("course-check-saved-file", name));
+        } else if let Some(report) = self.reports.last_mut() {
+            add_new(&mut report.assumptions, vec![t!("course-check-shown-file", name)]);
         }
         self.player.save(name, &text);
     }

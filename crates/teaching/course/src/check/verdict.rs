@@ -218,6 +218,10 @@ fn without_blocker(
         return (ChapterVerdict::NoCommands, None, String::new());
     }
 
+    if plan.has_no_blocks && !commands.iter().any(|it| changes_state(&it.command)) {
+        return (ChapterVerdict::CantTell, None, t!("course-verdict-only-mentions").into());
+    }
+
     // A step that changes something weighs more than one that only looks.
     let is_left = |it: &CommandReport| !it.is_optional && it.finding == Finding::Student;
     let weight = |it: &CommandReport| if changes_state(&it.command) { 4 } else { 1 };

@@ -86,7 +86,7 @@ fn a_typo_is_not_a_consequence() {
 fn a_saved_file_is_reported() {
     let text =
         format!("Save this as `map.yaml`:\n\n```yaml\n{MAP}```\n$ kubectl apply -f map.yaml");
-    let report = check(&text, WorksWithHelp);
+    let report = check(&text, Works);
     assert!(report.assumptions.iter().any(|it| it.contains("Open in editor")), "{report:#?}");
 }
 
@@ -249,9 +249,11 @@ fn the_manifest_on_the_page_comes_before_a_solution() {
     let commands = "$ kubectl apply -f tides.yaml\n";
     let shown = format!("```yaml\n{MAP}```\n");
     let solution = MAP.replace("tides", "later");
-    for page in [format!("{shown}{commands}"), format!("{commands}{shown}")] {
+    for (page, expected) in
+        [(format!("{shown}{commands}"), Works), (format!("{commands}{shown}"), WorksWithHelp)]
+    {
         let page = page + "$ kubectl get cm tides";
-        check_course(&[("lab.md", &page), ("solutions/tides.yaml", &solution)], &[WorksWithHelp]);
+        check_course(&[("lab.md", &page), ("solutions/tides.yaml", &solution)], &[expected]);
     }
 }
 
@@ -492,4 +494,11 @@ fn each_lab_of_a_file_has_its_own_verdict() {
         [(NeedsRealCluster, Some(0)), (Works, None), (CantTell, Some(2)), (Fails, Some(3))]
     );
     assert!(!course::report::verdicts_pass(&[report]));
+}
+
+#[test]
+fn a_quoted_log_and_commands_in_sentences_prove_nothing() {
+    check("The log shows the error:\n$ node ./server.js", CantTell);
+    check("Deploy the shop, and use `kubectl get pods` to see it.", CantTell);
+    check("Use `kubectl create namespace a` to begin.", WorksWithHelp);
 }

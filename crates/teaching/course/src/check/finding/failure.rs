@@ -88,6 +88,13 @@ pub(super) fn of_failure(
         Expectation::Failure => true,
     };
 
+    // Talk of errors is about the cluster. Another program's line may be part of a quoted log.
+    let is_about_cluster =
+        has("kubectl k helm docker podman ssh") || has(NETWORK_CLIENTS) || player.is_in_shell();
+    if is_announced && step.expectation == Expectation::PossibleFailure && !is_about_cluster {
+        return Finding::Unclear;
+    }
+
     if is_announced
         || is_missing && was_removed && (is_reading(words) || step.role == Role::Verification)
         || is_repeated
