@@ -16,7 +16,7 @@ use crate::window_events::use_window_event;
 /// The smallest scale, in percent. The style sheet also has a smallest type size.
 const SCALE_MIN: u32 = 30;
 /// Below this scale, long lines of code wrap, and two columns are tried.
-const SCALE_SMALL: u32 = 70;
+const SCALE_SMALL: u32 = 80;
 /// Below this scale, a block of code or a table may continue in the second column.
 const SCALE_TINY: u32 = 55;
 /// How much larger two columns must make the type.
@@ -90,8 +90,8 @@ fn fit() {
         }
     }
 
-    // The slide scrolls anyway, so its pictures needn't be tiny.
-    fits(SCALE_SMALL, "wrapped");
+    // The slide scrolls anyway, so it needn't have the smallest scale.
+    fits(SCALE_TINY, "wrapped");
     frame.set_scroll_top(scroll_top);
 }
 
