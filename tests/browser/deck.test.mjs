@@ -19,7 +19,7 @@ test("a slide fits, and its notes stay in their window", async () => {
   assert.equal(await page.locator(".text-slide").evaluate((slide) => slide.scrollHeight - slide.clientHeight), 0);
   assert.deepEqual(await violations(page), []);
 
-  const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
+  const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("s")]);
   await notes.getByText("Speak slowly").waitFor();
   await notes.close();
 
