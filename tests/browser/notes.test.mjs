@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { advanceUntil } from "./clock.mjs";
 import { drop } from "./hands.mjs";
 import { assertQuiet, close, play, press, violations } from "./harness.mjs";
 
@@ -37,7 +38,7 @@ test("a section's scene leaves the reader's cluster alone, and notes can be pres
   await page.locator(".present-heading h1", { hasText: "Lab" }).waitFor();
   await page.locator(".text-slide").getByText("kubectl get configmap").waitFor();
   await page.keyboard.press("PageDown");
-  await page.locator(".present-last", { hasText: "kubectl get configmap from-scene" }).waitFor();
+  await advanceUntil(page, page.locator(".stage").getByText("NotFound").first());
   await page.keyboard.press("Shift+PageUp");
   await page.locator(".text-slide").getByText("One agent on each node").waitFor();
   await page.keyboard.press("PageDown");

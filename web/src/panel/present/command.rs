@@ -74,6 +74,10 @@ fn warning(page: &Page) -> Option<String> {
     let status = page.activity.scene()?.status;
     let lecture = page.lecture()?;
     let Some(next) = lecture.target(Move::Next) else {
+        // The reader's pane plays a deck of one slide, without a visit.
+        if lecture.is_from_notes && page.visit.is_none() {
+            return None;
+        }
         let has_ended = status.is_finished && page.screen() == crate::page::Screen::Present;
         let has_more = lecture.slide_range().end < lecture.deck.slides.len();
         let text = if has_more { t!("present-end-of-first") } else { t!("present-end") };
