@@ -94,7 +94,9 @@ impl Page {
         self.leave_step();
         self.layout.end_comparison();
 
-        if let Some(show) = show {
+        // A scene without a diagram of its own must not keep that of the previous slide.
+        let default = scene.map(|_| Subscription::new(protocol::View::Cluster, None));
+        if let Some(show) = show.or(default) {
             self.show_step(show);
         }
         if transition.is_some() {

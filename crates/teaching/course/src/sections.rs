@@ -152,6 +152,10 @@ fn topics(
         let outer = std::iter::successors(section.parent, |index| sections[*index].parent);
         let parent = |index: usize| Parent { title: &sections[index].title, scene: topics[index] };
         let mut parents: Vec<Parent<'_>> = outer.map(parent).collect();
+        // A deck's title slide says whose "Architecture" a later slide means, whatever their levels.
+        if section.is_slide && !topics.is_empty() && matcher.is_structure(&section.title) {
+            parents.push(Parent { title: &sections[0].title, scene: None });
+        }
         parents.reverse();
 
         let topic = if requests.contains_key(&section.anchor) {

@@ -257,3 +257,10 @@ fn the_commands_of_all_slides_are_one_scene_with_their_files() {
     assert_eq!(Vec::from_iter(scene.scenario.files.iter().map(|(name, _)| &**name)), ["web.yaml"]);
     assert!(file.contains("{name: shown}"), "{file}");
 }
+
+#[test]
+fn a_title_slide_says_whose_architecture_a_deck_means() {
+    let deck = |title: &str| format!("---\nmarp: true\n---\n\n# {title}\n\n---\n\n# Architecture");
+    check_played(&deck("Bookshop"), "- -");
+    check_played(&deck("Kubernetes basics"), "- cluster/1234");
+}
