@@ -73,6 +73,18 @@ test("Run uses the file that the chapter links to, and says so", async () => {
   await advanceUntil(page, page.locator(".terminal").getByText("created"));
 });
 
+test("Run leaves the shell that the previous chapter opened", async () => {
+  const { page } = await play();
+  await drop(page, { ...COURSE, "README.md": `# Bookshop\n\n${fence("sh", "kubectl run box -it --image=busybox -- sh")}` });
+  await press(page, "Run");
+  await advanceUntil(page, page.locator(".terminal .program"));
+
+  await press(page, "Next: Configuration");
+  await page.getByRole("heading", { name: "Inspect it" }).waitFor();
+  await press(page, "Run");
+  await advanceUntil(page, page.locator(".terminal").getByText("kube-root-ca.crt"));
+});
+
 test("a block goes on after its watch is stopped", async () => {
   const opened = await play();
   const { page } = opened;

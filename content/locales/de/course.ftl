@@ -66,6 +66,7 @@ course-check-filled-in = Die Prüfung hat { $value } für { $placeholder } einge
 course-check-found-file = Die Prüfung hat { $path } aus dem Kurs für { $name } verwendet.
 course-check-looked-up = „Ausführen“ und die Prüfung verwenden { $path } für { $name }.
 course-check-ran-mention = Die Prüfung hat einen Befehl aus einem Satz ausgeführt, für den es kein „Ausführen“ gibt: { $command }
+course-check-freed-port = Die Lernenden müssen zuerst den früheren Befehl beenden, der Port { $port } belegt.
 course-check-waited = Die Prüfung hat mitten in einem Block auf den Cluster gewartet, „Ausführen“ tut das nicht. Es hilft ein eigener Block oder kubectl wait vor diesem Befehl: { $command }
 course-check-empty-list = Der Text zeigt eine Tabelle, aber der Befehl hat keine Ressourcen gefunden.
 course-check-shown-file = „Ausführen“ und die Prüfung speichern { $name } aus dem Text, wie „Im Editor öffnen“.

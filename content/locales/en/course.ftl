@@ -66,6 +66,7 @@ course-check-filled-in = The check used { $value } for { $placeholder }.
 course-check-found-file = The check used the course's { $path } for { $name }.
 course-check-looked-up = "Run" and the check use { $path } for { $name }.
 course-check-ran-mention = The check ran a command from a sentence, which has no "Run" button: { $command }
+course-check-freed-port = Students first have to stop the earlier command that listens on port { $port }.
 course-check-waited = The check waited for the cluster in the middle of a block, and "Run" doesn't. Split the block, or add kubectl wait before this: { $command }
 course-check-empty-list = The text shows a table, but the command found no resources.
 course-check-shown-file = "Run" and the check save { $name } from the text, as "Open in editor" does.

@@ -24,11 +24,17 @@ const PAUSE_MS: u32 = 500;
 pub fn use_runner(activity: Activity, text: &ChapterText, bus: &Bus) -> Callback<Rc<[String]>> {
     // The command that was entered last, and those after it.
     let queue = use_state(|| Rc::<[String]>::from([]));
+    let earlier_shell = use_earlier_shell(activity, &text.path);
     let run = {
         let (queue, bus) = (queue.setter(), bus.clone());
         Callback::from(move |commands: Rc<[String]>| {
             if let Some(first) = commands.first() {
-                enter(first, activity, &bus);
+                if earlier_shell == Some(activity) {
+                    enter("exit", activity, &bus);
+                    bus.run.emit(first.clone());
+                } else {
+                    enter(first, activity, &bus);
+                }
             }
             queue.set(commands);
         })
@@ -56,6 +62,19 @@ pub fn use_runner(activity: Activity, text: &ChapterText, bus: &Bus) -> Callback
     } else {
         run
     }
+}
+
+/// Returns the shell that was open when the student came from another chapter. As in the course check,
+/// a chapter's commands start in the terminal.
+#[hook]
+fn use_earlier_shell(activity: Activity, chapter: &str) -> Option<Activity> {
+    let arrival = use_mut_ref(|| (chapter.to_owned(), None::<Activity>));
+    let mut arrival = arrival.borrow_mut();
+    if arrival.0 != chapter {
+        let is_shell = matches!(activity, Activity::Reading(_));
+        *arrival = (chapter.to_owned(), is_shell.then_some(activity));
+    }
+    arrival.1
 }
 
 /// Enters a line at the prompt. After `kubectl exec -it`, that's the container's.

@@ -31,6 +31,8 @@ const BLOCK_PAUSE: Duration = Duration::millis(500);
 const SETTLE_MAX: Duration = Duration::secs(75);
 /// How long a Pod may fail to start before it counts as stuck.
 const STUCK_TIME: Duration = Duration::secs(60);
+/// The default port of `kubectl proxy`.
+const PROXY_PORT: u16 = 8001;
 const OUTPUT_BYTES_MAX: usize = 256 << 10;
 /// Prints the last exit code after [`STATUS_MARKER`]. The quotes keep an echo of the input from matching.
 const STATUS_COMMAND: &str = "echo orrery-'status'=$?";
@@ -107,6 +109,8 @@ pub(super) struct Player {
     pub stuck_pods: Vec<StuckPod>,
     /// The session of the open tunnel.
     tunnel: Option<usize>,
+    /// The local ports of all tunnels so far. In the page, each stays open until the student stops it.
+    tunnel_ports: BTreeSet<u16>,
     /// When each Pod was first seen starting or terminating, by its UID and whether it's terminating.
     unsettled_since: BTreeMap<(Str, bool), Instant>,
     reported_assumptions: BTreeSet<String>,
@@ -145,6 +149,7 @@ impl Player {
             unread_files,
             place: Place::Terminal,
             tunnel: None,
+            tunnel_ports: BTreeSet::new(),
             unsettled_since: BTreeMap::new(),
             reported_assumptions: BTreeSet::new(),
             images: BTreeMap::new(),
@@ -389,6 +394,11 @@ impl Player {
         let is_tunnel = interaction == Some(Interaction::Tunnel);
         if is_tunnel {
             self.close_tunnel();
+            if let Some(port) = local_port(command)
+                && !self.tunnel_ports.insert(port)
+            {
+                self.notes.push(t!("course-check-freed-port", port));
+            }
         }
 
         let (session, mut outcome) = self.execute(command, limit);
@@ -639,6 +649,13 @@ pub(super) fn starts_cluster(command: &str) -> bool {
             | ["kind", "create", "cluster", ..]
             | ["k3d", "cluster", "create", ..]
     )
+}
+
+/// Returns the port on which a tunnel listens.
+fn local_port(command: &str) -> Option<u16> {
+    let named =
+        command.split([' ', '=']).find_map(|word| word.split(':').next()?.parse::<u16>().ok());
+    named.or(command.contains(" proxy").then_some(PROXY_PORT))
 }
 
 fn is_local(command: &str) -> bool {

@@ -502,3 +502,13 @@ fn a_quoted_log_and_commands_in_sentences_prove_nothing() {
     check("Deploy the shop, and use `kubectl get pods` to see it.", CantTell);
     check("Use `kubectl create namespace a` to begin.", WorksWithHelp);
 }
+
+#[test]
+fn freeing_the_port_of_an_earlier_tunnel_is_help() {
+    let entries = [
+        ("1.md", "$ kubectl proxy"),
+        ("2.md", "$ kubectl proxy --port=8002"),
+        ("3.md", "$ kubectl proxy"),
+    ];
+    check_course(&entries, &[Works, Works, WorksWithHelp]);
+}
