@@ -47,7 +47,7 @@ test("a dropped scene has an address for each step, and leaves the user's run as
 test("a copy of a scene plays from the editor, and Exit returns to its text", async () => {
   const opened = await open("#scene/9");
   const { page } = opened;
-  await says(page, "label");
+  await advanceUntil(page, page.getByRole("heading", { name: "Labels and selectors" }));
   await page.locator("#present-more summary").click();
   await page.locator("#edit-scene").click();
 

@@ -140,6 +140,9 @@ impl Lecture {
         if let Some((address, link)) = SceneAddress::parse_own(fragment) {
             return self.open_link(link, address);
         }
+        if fragment.starts_with(&SceneAddress::start_of(FIRST_OWN_SCENE).to_fragment("")) {
+            return Err(t!("open-scene-without-link").into());
+        }
 
         let address = SceneAddress::parse(fragment);
         self.run_at(address.ok_or_else(|| t!("open-unknown-scene", count = SCENES.len()))?)
