@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -148,6 +148,18 @@ test("the command builds a course's site without ignored files", () => {
   const listing = JSON.parse(readFileSync(join(project, "shop-site/course/orrery-files.json"), "utf8"));
   assert.deepEqual(listing.files, [{ path: ".gitignore", size: 5 }, { path: "README.md", size: 6 }]);
   assert.match(readFileSync(join(project, "shop-site/index.html"), "utf8"), /open-course\.js/);
+});
+
+test("a new course builds and passes its checks, and has the package that its workflow installs", () => {
+  const orrery = (line) => run(bin("orrery-playground"), line.split(" "));
+  orrery("course new fresh");
+  assert.match(readdirSync(join(project, "fresh/.github")).join(), /orrery-playground-.*\.tgz/);
+  assert.throws(() => orrery("course new fresh"), /already has README\.md/);
+
+  orrery("course check fresh --verdicts");
+  orrery("course build fresh --out fresh/site");
+  assert.equal(orrery("lesson check fresh"), "fresh/scenes/self-healing.yaml: valid\n");
+  assert.match(orrery("link fresh/scenes/self-healing.yaml --base https://example.org/"), /^https:\/\/example\.org\/#1\S+\n$/);
 });
 
 test("the package and its site have the license notices of the Rust crates", () => {

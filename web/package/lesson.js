@@ -35,11 +35,11 @@ export function linkTo(path, page = "") {
 /** @param {string} directory */
 function lessonsIn(directory) {
   const paths = listEntries(directory).files.map((name) => join(directory, name));
-  // A built site has copies, which may be out of date.
+  // A built site has Orrery's own lessons, and copies that may be out of date.
   const listing = join("course", "orrery-files.json");
-  const copies = paths.filter((path) => path.endsWith(listing)).map((path) => join(dirname(path), "/"));
+  const sites = paths.filter((path) => path.endsWith(listing)).map((path) => join(path, "../../"));
 
-  return paths.sort().filter((path) => /\.(ya?ml|json)$/i.test(path) && !copies.some((folder) => path.startsWith(folder)) && mayHaveSteps(path));
+  return paths.sort().filter((path) => /\.(ya?ml|json)$/i.test(path) && !sites.some((folder) => path.startsWith(folder)) && mayHaveSteps(path));
 }
 
 /**

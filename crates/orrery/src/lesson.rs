@@ -13,6 +13,7 @@ use std::time::Instant;
 use anyhow::{Context as _, Result, ensure};
 use api::Json;
 use clap::Subcommand;
+use course::site::{COURSE_FOLDER, LISTING_FILE, SKIPPED_FOLDERS};
 use mutation::{Scope, Variants};
 use scenario::{Finding, Kind, Scenario, Validation, validate};
 
@@ -127,7 +128,9 @@ fn collect(path: &Path, files: &mut Vec<File>) -> Result<()> {
     paths.sort();
     for path in paths {
         if path.is_dir() {
-            if let Err(error) = collect(&path, files) {
+            if !is_generated(&path)
+                && let Err(error) = collect(&path, files)
+            {
                 files.push((path, Err(error)));
             }
         } else if has_extension(&path, &["yaml", "yml", "json"]) {
@@ -141,6 +144,12 @@ fn collect(path: &Path, files: &mut Vec<File>) -> Result<()> {
         }
     }
     Ok(())
+}
+
+/// Returns whether a folder is a built site or holds installed packages. Both have Orrery's own lessons.
+fn is_generated(folder: &Path) -> bool {
+    SKIPPED_FOLDERS.iter().any(|name| folder.ends_with(name))
+        || folder.join(COURSE_FOLDER).join(LISTING_FILE).is_file()
 }
 
 /// Returns whether a file is a lesson, or has a lesson's steps and a misspelled `kind`.

@@ -164,8 +164,11 @@ fn a_new_course_passes_its_checks_and_builds() {
     check(&dir, "course check fresh --verdicts", 0, "Chapters: 1 works");
     check(&dir, "lesson check fresh", 0, "self-healing.yaml: valid");
 
-    check(&dir, "course build fresh --out site", 0, "left out (ignored): .github/");
-    assert!(dir.join("site/course/scenes/self-healing.yaml").is_file());
+    check(&dir, "course build fresh --out fresh/site", 0, "left out (ignored): .github/");
+    assert!(dir.join("fresh/site/course/scenes/self-healing.yaml").is_file());
+
+    write(&dir, "fresh/site/broken.yaml", "apiVersion: orrery.dev/v1\nkind: Lesson");
+    check(&dir, "lesson check fresh", 0, "1 valid");
 }
 
 #[test]
