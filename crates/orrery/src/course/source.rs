@@ -27,7 +27,7 @@ pub fn read(path: &Path) -> Result<MemoryFiles> {
 
     let files = helm::archive::unpack(&bytes).map_err(|error| {
         let cause = match manifest::read_text(&bytes) {
-            _ if !may_be_markdown(&name) => error.to_string(),
+            _ if !course::may_be_markdown(&name) => error.to_string(),
             Ok(text) if text.trim().is_empty() => "the file is empty".into(),
             Ok(_) => "the text doesn't look like Markdown (if it is, name it *.md)".into(),
             Err(_) => format!("{error}, and has bytes that aren't text"),
