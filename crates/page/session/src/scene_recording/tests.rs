@@ -198,7 +198,7 @@ fn only_the_files_that_commands_read_are_recorded() {
 
 #[test]
 fn kubectl_edit_becomes_a_patch() {
-    let mut teacher = Teacher::on(running());
+    let mut teacher = Teacher::on(Page::with_files(Start::Default, Default::default()));
     teacher.page.run("kubectl edit deployment web");
     teacher.wait(5);
     let path = teacher.page.files.file.clone().unwrap().path;
