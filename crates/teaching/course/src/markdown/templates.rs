@@ -22,7 +22,8 @@ use crate::settings::Settings;
 const DELIMITERS: [(&str, &str); 5] =
     [("{{<", ">}}"), ("{{%", "%}}"), ("{%", "%}"), ("{{#", "}}"), ("{{", "}}")];
 /// The Liquid tags that are expanded. Others may be a sample of Jinja in a code block.
-const LIQUID_TAGS: &str = "raw highlight hint tabs tab code comment include include_relative link";
+const LIQUID_TAGS: &str =
+    "raw highlight hint tabs tab code comment include include_relative link fragment";
 /// The shortcodes whose content is code, and the arguments that make that so for any other.
 const CODE_SHORTCODES: &str = "highlight text code codeblock code-block command terminal";
 const LANGUAGE_ARGUMENTS: [&str; 4] = ["codelang", "lang", "language", "syntax"];

@@ -9,7 +9,10 @@ const SLIDEV: &str = "---\ntheme: default\nmdc: true\n---\n";
 
 fn chapter(text: &str) -> course::Chapter {
     let more = "# X\n---\n# Y\n---\n# Z";
-    course::chapter("a.md", &files(&[("a.md", text), ("more.md", more), ("p.png", "")]))
+    course::chapter(
+        "a.md",
+        &files(&[("a.md", text), ("more.md", more), ("p.png", ""), ("p 2.png", "")]),
+    )
 }
 
 fn words(nodes: &[TextNode]) -> String {
@@ -114,6 +117,11 @@ fn a_transcript_keeps_its_order() {
     let code = "$ ls\na\n$ pwd\n/b";
     let nodes = chapter(&format!("{MARP}```sh\n{code}\n```")).nodes;
     assert!(matches!(&nodes[..], [TextNode::Commands(block)] if block.source == code));
+}
+
+#[test]
+fn lenient_markup_is_not_printed() {
+    check(&format!("{MARP}- a {{% fragment %}}\n\n![](p 2.png)"), "a IMAGE");
 }
 
 #[test]

@@ -155,6 +155,9 @@ impl<'a> Markup<'a> {
 
         if is_among("bg", description) {
             self.backgrounds.push(target.split(" \"").next()?.into());
+        } else if target.contains(' ') && !target.contains(['"', '\'', '<', '(', '=']) {
+            // Unlike CommonMark, the parsers of remark and reveal.js allow a space in an address.
+            self.text += &format!("![{description}](<{}>)", target.trim());
         } else {
             let (address, size) = target.rsplit_once(" =")?;
             let (width, height) = size.split_once('x')?;
