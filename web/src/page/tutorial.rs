@@ -121,7 +121,13 @@ impl Page {
         let Activity::Tutorial(tutorial) = &mut self.activity else { return };
 
         match message {
-            TutorialMessage::Contents(None) => self.enter(Activity::Playground),
+            TutorialMessage::Contents(None) => {
+                self.enter(Activity::Playground);
+                // The playground has a layout of its own, in which the editor should stay in front.
+                if self.layout.front == Pane::Editor {
+                    self.open_bottom_tab(BottomTab::Editor);
+                }
+            }
             TutorialMessage::CommandScene(text) => tutorial.command_scene = Some(text.into()),
             TutorialMessage::Loaded => tutorial.is_loaded = true,
             TutorialMessage::Contents(Some(contents)) => tutorial.contents = contents.into(),
@@ -178,6 +184,14 @@ mod tests {
 
         page.apply_tutorial(TutorialAction::Read("pods".into()));
         assert_eq!(page.tutorial_scene(), Some(3));
+    }
+
+    #[test]
+    fn the_editor_stays_in_front_when_the_tutorial_closes() {
+        let mut page = page();
+        page.apply_layout(LayoutAction::BottomTab(BottomTab::Editor));
+        page.tutorial_changed(TutorialMessage::Contents(None));
+        assert!(matches!(page.layout.bottom_tab, BottomTab::Editor));
     }
 
     #[test]
