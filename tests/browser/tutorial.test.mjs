@@ -77,7 +77,7 @@ test("Run leaves the shell that the previous chapter opened", async () => {
   const { page } = await play();
   await drop(page, { ...COURSE, "README.md": `# Bookshop\n\n${fence("sh", "kubectl run box -it --image=busybox -- sh")}` });
   await press(page, "Run");
-  await advanceUntil(page, page.locator(".terminal .program"));
+  await advanceUntil(page, page.locator(".terminal").getByText("/ #"));
 
   await press(page, "Next: Configuration");
   await page.getByRole("heading", { name: "Inspect it" }).waitFor();
