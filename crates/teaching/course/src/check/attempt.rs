@@ -7,7 +7,7 @@ use protocol::{ChapterEntry, ChapterReport, ChapterVerdict, Finding};
 use super::actions::{self, Action, Plan, Step};
 use super::command_kind::changes_state;
 use super::labs::{self, Lab};
-use super::player::Player;
+use super::player::{Player, starts_cluster};
 use super::stand_in::exposing_services;
 use super::{Check, add_new, prerequisite, starter, verdict, wording};
 use crate::commands;
@@ -92,7 +92,10 @@ impl Check {
 
         let mut preparation = None;
         if plan.steps.iter().any(|step| step.action != Action::BeginSection) {
-            preparation = self.player.begin_chapter(&chapter.folder);
+            let mut lines = plan.steps.iter().filter_map(Step::command);
+            let first_use = lines.find(|line| starts_cluster(line) || line.contains("kubectl "));
+            let has_own_cluster = first_use.is_some_and(starts_cluster);
+            preparation = self.player.begin_chapter(&chapter.folder, has_own_cluster);
             report.assumptions.extend(preparation.clone());
         }
         if let Some(retry) = &self.retry {

@@ -91,6 +91,8 @@ pub(super) struct Player {
     fresh_cluster: Cluster,
     /// The kubeconfig context of that cluster.
     context: String,
+    /// Whether the check has restored the cluster since a command last started one. The page wouldn't.
+    is_restored: bool,
     /// The course's directory in the terminal.
     directory: String,
     /// The course's files that couldn't be read: each one's name in the home directory, and why.
@@ -139,6 +141,7 @@ impl Player {
             directory: cluster.terminal_path(&format!("~/{name}")),
             fresh_cluster: cluster.clone(),
             context: String::new(),
+            is_restored: false,
             inner_shells: 0,
             login: None,
             notes: Vec::new(),
@@ -168,11 +171,11 @@ impl Player {
     }
 
     /// Stops what the last chapter left running, and changes to a folder of the course. Returns a note
-    /// for the report if the cluster had to be restored.
-    pub fn begin_chapter(&mut self, folder: &str) -> Option<String> {
+    /// for the report if the cluster had to be restored, now or for an earlier chapter.
+    pub fn begin_chapter(&mut self, folder: &str, has_own_cluster: bool) -> Option<String> {
         self.leave_shell();
         self.close_tunnel();
-        let note = self.restore_cluster();
+        let note = if has_own_cluster { None } else { self.restore_cluster() };
         self.chapter_start = self.cluster.now();
         self.stuck_pods.clear();
         self.login = None;
@@ -186,14 +189,16 @@ impl Player {
         let (_, outcome) = self.execute("kubectl config current-context", READING_TIME);
         self.context = outcome.output.trim().to_owned();
         self.fresh_cluster = self.cluster.clone();
+        self.is_restored = false;
     }
 
     /// Recovers from a chapter that switched to a context that doesn't work, or deleted the cluster.
     fn restore_cluster(&mut self) -> Option<String> {
         if self.is_reachable() {
-            return None;
+            return self.is_restored.then(|| t!("course-check-restored-earlier").into());
         }
 
+        self.is_restored = true;
         let command = format!("kubectl config use-context {}", shell_quote(&self.context));
         self.execute(&command, READING_TIME);
         if self.is_reachable() {

@@ -64,6 +64,18 @@ fn a_cleanup_between_exercises_stays() {
 }
 
 #[test]
+fn a_restored_cluster_is_help_until_a_chapter_starts_its_own() {
+    let entries = [
+        ("1.md", "$ minikube start\n$ minikube delete"),
+        ("2.md", "$ kubectl get nodes"),
+        ("3.md", "$ kubectl get nodes\n$ minikube delete"),
+        ("4.md", "$ minikube start\n$ kubectl get nodes"),
+        ("5.md", "$ kubectl get nodes"),
+    ];
+    check_course(&entries, &[Works, WorksWithHelp, WorksWithHelp, Works, Works]);
+}
+
+#[test]
 fn only_the_first_cause_counts() {
     let text = "$ kubectl get nodes\n$ kubectl apply -f https://files.example.net/a.yaml\n$ kubectl get deploy a";
     let report = check(text, NeedsDownload);
