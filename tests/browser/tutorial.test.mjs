@@ -85,6 +85,23 @@ test("Run leaves the shell that the previous chapter opened", async () => {
   await advanceUntil(page, page.locator(".terminal").getByText("kube-root-ca.crt"));
 });
 
+test("a shell from the previous chapter doesn't undo the change of directory", async () => {
+  const { page } = await play();
+  await drop(page, {
+    "README.md": `# Bookshop\n\n${fence("sh", "kubectl run box -it --image=busybox -- sh")}`,
+    "config/README.md": `# Configuration\n\n${fence("sh", "kubectl apply -f map.yaml")}`,
+    "config/map.yaml": COURSE["map.yaml"],
+  });
+  await press(page, "Run");
+  await advanceUntil(page, page.locator(".terminal .program"));
+
+  await press(page, "Next: Configuration");
+  await advanceUntil(page, page.locator(".terminal").getByText(/cd ~.*config/));
+  assert.equal(await page.locator(".terminal .program").count(), 0);
+  await press(page, "Run");
+  await advanceUntil(page, page.locator(".terminal").getByText("created"));
+});
+
 test("a block goes on after its watch is stopped", async () => {
   const opened = await play();
   const { page } = opened;

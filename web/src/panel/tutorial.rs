@@ -49,7 +49,7 @@ pub fn Tutorial(props: &TutorialProps) -> Html {
     // Numbered, so that the same link scrolls again. After Present, the text returns to its section.
     let target = use_state(|| (0_u32, (text.path.clone(), props.state.anchor.to_string())));
     let onrun = runner::use_runner(props.activity, &props.state.text, &bus);
-    use_directory_changes(&props.state, &bus);
+    use_directory_changes(&props.state, props.activity, &bus);
 
     let onscroll = scroll::use_scroll(&body, &target, &props.state, &bus);
     let onnavigate = {
@@ -211,10 +211,24 @@ fn finished_count(contents: &TutorialContents) -> usize {
 }
 
 /// Runs the `cd` with which the terminal follows the student to a chapter.
+///
+/// An earlier chapter's shell has to end first, because its end restores the directory it started in.
 #[hook]
-fn use_directory_changes(state: &TutorialState, bus: &Bus) {
+fn use_directory_changes(state: &TutorialState, activity: Activity, bus: &Bus) {
     let bus = bus.clone();
-    use_effect_with(state.change_directory.clone(), move |request| {
+    let earlier_shell = runner::use_earlier_shell(activity, &state.text.path);
+    let is_in_shell = earlier_shell == Some(activity);
+    let handled = use_mut_ref(|| None::<(u32, AttrValue)>);
+    use_effect_with((state.change_directory.clone(), is_in_shell), move |(request, _)| {
+        if *handled.borrow() == *request {
+            return;
+        }
+        if is_in_shell && request.is_some() {
+            runner::enter("exit", activity, &bus);
+            return;
+        }
+
+        handled.replace(request.clone());
         if let Some((_, line)) = request {
             bus.run.emit(line.to_string());
             // On a phone, running a command switches to the terminal.

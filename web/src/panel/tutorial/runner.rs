@@ -67,7 +67,7 @@ pub fn use_runner(activity: Activity, text: &ChapterText, bus: &Bus) -> Callback
 /// Returns the shell that was open when the student came from another chapter. As in the course check,
 /// a chapter's commands start in the terminal.
 #[hook]
-fn use_earlier_shell(activity: Activity, chapter: &str) -> Option<Activity> {
+pub fn use_earlier_shell(activity: Activity, chapter: &str) -> Option<Activity> {
     let arrival = use_mut_ref(|| (chapter.to_owned(), None::<Activity>));
     let mut arrival = arrival.borrow_mut();
     if arrival.0 != chapter {
@@ -78,7 +78,7 @@ fn use_earlier_shell(activity: Activity, chapter: &str) -> Option<Activity> {
 }
 
 /// Enters a line at the prompt. After `kubectl exec -it`, that's the container's.
-fn enter(line: &str, activity: Activity, bus: &Bus) {
+pub fn enter(line: &str, activity: Activity, bus: &Bus) {
     match activity {
         Activity::Reading(id) | Activity::Asking(id) => {
             let text = format!("{line}\n");
