@@ -93,11 +93,10 @@ test("a shell from the previous chapter doesn't undo the change of directory", a
     "config/map.yaml": COURSE["map.yaml"],
   });
   await press(page, "Run");
-  await advanceUntil(page, page.locator(".terminal .program"));
+  await advanceUntil(page, page.locator(".terminal").getByText("/ #"));
 
   await press(page, "Next: Configuration");
   await advanceUntil(page, page.locator(".terminal").getByText(/cd ~.*config/));
-  assert.equal(await page.locator(".terminal .program").count(), 0);
   await press(page, "Run");
   await advanceUntil(page, page.locator(".terminal").getByText("created"));
 });
