@@ -116,7 +116,6 @@ impl Stage<'_> {
         let mut stage = Json::object();
         stage.set("text", sentence);
         stage.set("run", run);
-        stage.set("fails", true);
         // A fixed duration leaves the command running, for the later ones that use its port.
         if commands::interaction(self.command) == Some(Interaction::Tunnel) {
             stage.set("duration", "3s");

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use diagram::{Board, Emphasis, Missing, Size, fill_stage, layout};
 use protocol::{
-    Command, FIRST_OWN_SCENE, FollowCommand, Message, PartSelector, SceneAddress, SceneCommand,
-    SceneMessage, StageOutline, Subject, Subscription, TerminalMessage, View,
+    Command, FIRST_OWN_SCENE, FollowCommand, Item, Key, Message, Model, PartSelector, SceneAddress,
+    SceneCommand, SceneMessage, StageOutline, Subject, Subscription, TerminalMessage, View,
 };
 use scenario::{Finding, Scene, Validation};
 
@@ -40,16 +40,11 @@ pub fn check_scene(text: &str) -> Result<SceneCheck, String> {
     check.validation.steps = scene.outline.steps.len();
     let mut guesses = BTreeSet::new();
 
-    let has_parts = scene.stages(FIRST_OWN_SCENE).any(|(_, stage)| names_parts(stage));
     let mut viewer = Viewer::default();
-    if has_parts {
-        viewer.send(Command::UseScenes(vec![text.into()]))?;
-    }
+    viewer.send(Command::UseScenes(vec![text.into()]))?;
 
     for ((address, stage), mut report) in scene.stages(FIRST_OWN_SCENE).zip(reports) {
-        if has_parts {
-            report.problems.extend(viewer.watch(address, stage)?);
-        }
+        report.problems.extend(viewer.watch(address, stage)?);
         report.guesses.retain(|guess| guesses.insert(guess.clone()));
 
         let step = &scene.outline.steps[address.step];
@@ -65,6 +60,13 @@ pub fn check_scene(text: &str) -> Result<SceneCheck, String> {
         check.warnings.extend(
             report.guesses.iter().map(|guess| finding(format!("the simulator guessed: {guess}"))),
         );
+    }
+
+    for (subject, step) in viewer.absent.iter().filter(|(key, _)| !viewer.drawn.contains(*key)) {
+        check.validation.findings.push(Finding {
+            step: scene.outline.steps[*step].name.as_str().into(),
+            what: format!("the diagram is about {subject}, which never exists; correct \"focus\""),
+        });
     }
     Ok(check)
 }
@@ -84,6 +86,10 @@ struct Viewer {
     /// The output of the latest command.
     output: String,
     is_finished: bool,
+    /// The subjects that were missing at the end of a stage, each with the index of the first such step.
+    absent: BTreeMap<Key, usize>,
+    /// The subjects that a diagram has shown.
+    drawn: BTreeSet<Key>,
 }
 
 impl Viewer {
@@ -115,6 +121,12 @@ impl Viewer {
         }
         for _ in 0..FINAL_TICKS {
             self.tick()?;
+        }
+
+        if let Some(item) = self.boards.get(&view).and_then(subject)
+            && item.model == Model::Absent
+        {
+            self.absent.entry(item.key.clone()).or_insert(address.step);
         }
 
         let mut missing = self.missing_parts(view, stage);
@@ -160,7 +172,11 @@ impl Viewer {
             match message {
                 Message::Frame(frame) => {
                     for view in &frame.views {
-                        self.boards.entry(view.view).or_default().apply(view);
+                        let board = self.boards.entry(view.view).or_default();
+                        board.apply(view);
+                        if subject(board).is_none_or(|item| item.model != Model::Absent) {
+                            self.drawn.extend(board.focus.clone());
+                        }
                     }
                     self.send(Command::Ack { seq: frame.seq })?;
                 }
@@ -182,6 +198,10 @@ impl Viewer {
         }
         Ok(())
     }
+}
+
+fn subject(board: &Board) -> Option<&Item> {
+    board.item(board.focus.as_ref()?).map(AsRef::as_ref)
 }
 
 fn missing_in(picture: &diagram::Scene, emphasis: &Emphasis) -> Vec<String> {

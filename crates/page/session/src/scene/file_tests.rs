@@ -108,3 +108,15 @@ fn the_check_reports_false_claims_failing_commands_and_missing_parts() {
     let steps = Vec::from_iter(findings.iter().map(|finding| finding.step.as_str()));
     assert_eq!(steps, ["3", "4", "5"], "{findings:?}");
 }
+
+#[test]
+fn the_check_reports_a_subject_that_never_exists() {
+    let text = file(&[
+        "text: A, view: {diagram: pod, focus: pod/a}",
+        "text: B, view: {diagram: pod, focus: pod/a}, run: kubectl run a --image=nginx",
+        "text: C, view: {diagram: pod, focus: pod/typo}",
+    ]);
+
+    let findings = check_scene(&text).unwrap().validation.findings;
+    assert!(matches!(&findings[..], [only] if only.what.contains("typo")), "{findings:?}");
+}

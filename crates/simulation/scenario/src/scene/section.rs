@@ -101,7 +101,7 @@ impl Section {
             && fields.has("run")
             && !fields.has("output")
             && let Some(Event { what: TimelineEvent::Run(line), .. }) = step.timeline.last()
-            && commands::is_query(line)
+            && (step.may_fail || commands::is_query(line))
         {
             outline.card = Some(StageCard::Output);
         }
