@@ -149,6 +149,12 @@ fn a_scene_comment_belongs_to_its_slide() {
 }
 
 #[test]
+fn long_slides_with_notes_are_a_deck() {
+    let slide = format!("# A\n{}\nNote: private\n\n---\n", "- point\n".repeat(60));
+    assert!(course::is_deck(&slide.repeat(3)));
+}
+
+#[test]
 fn ordinary_notes_are_no_deck() {
     for text in [
         "# A\na\n## B\nNote: b\n\n---\n## C\nc\n## D\nd",

@@ -179,6 +179,10 @@ fn has_deck_shape(syntax: &Syntax, rows: &[Row<'_>], is_suggested: bool) -> bool
         return false;
     }
 
+    // If most pieces end in speaker notes, those must stay off the screen, however long the slides are.
+    if notes > 2 && notes * 2 > total && later_headings <= total {
+        return true;
+    }
     if is_suggested || notes > 1 && notes * 4 >= total {
         return count(|shape| shape.size > 2) * 5 <= total && later_headings <= total;
     }
