@@ -44,7 +44,7 @@ test("a dropped scene has an address for each step, and leaves the user's run as
   assertQuiet(opened);
 });
 
-test("a copy of a scene plays from the editor, and Exit returns to its text", async () => {
+test("a copy of a scene plays from the editor, and Exit returns to its text, even after a reload", async () => {
   const opened = await open("#scene/9");
   const { page } = opened;
   await advanceUntil(page, page.getByRole("heading", { name: "Labels and selectors" }));
@@ -56,6 +56,9 @@ test("a copy of a scene plays from the editor, and Exit returns to its text", as
   await advanceUntil(page, playButton);
   await replaceText(editor, FILE);
   await playButton.click();
+  await says(page, "The cluster is empty.");
+  await page.reload();
+  await page.locator("#leave").waitFor();
   await says(page, "The cluster is empty.");
 
   await page.locator("#leave").click();

@@ -2,13 +2,14 @@
 
 use std::cell::RefCell;
 
-use protocol::{Address, Mode};
+use protocol::{Address, Mode, SceneAddress};
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 use crate::page::{Action, Bus, Guest, Page, Phase, PlaceAction, Request};
 use crate::panel::tutorial;
 use crate::query::is_figure;
+use crate::storage::storage;
 use crate::window_events::use_window_event;
 use crate::{autosave, deferred};
 
@@ -99,9 +100,30 @@ pub fn use_navigation(page: &Page, bus: &Bus) {
     });
 
     use_visits(page, bus);
+    use_scene_origin(page, bus);
     use_effect_with(page.title(), |title| {
         if let Some(document) = web_sys::window().and_then(|window| window.document()) {
             document.set_title(title);
+        }
+    });
+}
+
+/// Keeps the run that has a scene's file in its editor, so that Exit still finds it after a reload.
+#[hook]
+fn use_scene_origin(page: &Page, bus: &Bus) {
+    const KEY: &str = "orrery:scene-origin";
+
+    let is_own_scene = SceneAddress::parse_own(&page.place.address.run).is_some();
+    let act = bus.act.clone();
+    use_effect_with((), move |()| {
+        if is_own_scene && let Some(run) = storage(true).and_then(|tab| tab.get_item(KEY).ok()?) {
+            act.emit(Action::Place(PlaceAction::CameFrom(run)));
+        }
+    });
+    use_effect_with(is_own_scene.then(|| page.place.before_lecture.clone()), |origin| {
+        if let (Some(run), Some(tab)) = (origin, storage(true)) {
+            // If storage is full, Exit opens the default run.
+            let _ = tab.set_item(KEY, run);
         }
     });
 }

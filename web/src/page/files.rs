@@ -82,6 +82,10 @@ impl Page {
         }
 
         let is_first_view = self.editor.files.file.is_none();
+        // A scene's file isn't part of the cluster, so only the editor shows that it's still there.
+        if is_first_view && view.file.as_ref().is_some_and(|file| file.is_scene) {
+            self.open_bottom_tab(BottomTab::Editor);
+        }
         self.editor.files = Rc::new(view);
         if is_first_view {
             self.announce_draft();

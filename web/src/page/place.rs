@@ -43,7 +43,7 @@ pub struct PlaceState {
     /// The run that was the user's playground most recently.
     home: String,
     /// The run from which the lecture was opened.
-    before_lecture: String,
+    pub before_lecture: String,
     /// The mode from which a visit began.
     before_visit: Option<Mode>,
     /// The address of the scene file that was downloaded last, and the `#from/` address that led to it.
@@ -80,6 +80,8 @@ pub enum PlaceAction {
         /// The scene's own address.
         to: String,
     },
+    /// The page has loaded in a scene that this tab opened from the run with this address.
+    CameFrom(String),
     /// Presents the tutorial's notes, from the slide with this index.
     Slides(usize),
     /// A tutorial is about to open in the current run.
@@ -233,6 +235,7 @@ impl Page {
             }
             PlaceAction::Refused(open_run) => self.cancel_opening(open_run),
             PlaceAction::Redirected { from, to } => self.place.redirect(from, to),
+            PlaceAction::CameFrom(run) => self.place.before_lecture = run,
             PlaceAction::Slides(slide) => self.place.push_mode(Some(Mode::Slide(slide))),
             PlaceAction::ReadHere if self.screen() == Screen::Play && self.visit.is_none() => {
                 self.remember_home();

@@ -114,7 +114,7 @@ pub fn BookmarksMenu(props: &BookmarksMenuProps) -> Html {
                 }
                 <ul>{ for (0..presentation.bookmarks.len()).map(row) }</ul>
                 <p class="row">
-                    <button type="button" class="button" onclick={act(Action::Present(PresentAction::Bookmark))}>{ t!("web-bookmark-add") }</button>
+                    <button type="button" id="add-bookmark" class="button" onclick={act(Action::Present(PresentAction::Bookmark))}>{ t!("web-bookmark-add") }</button>
                     <button type="button" class="button" onclick={act(Action::Present(PresentAction::BookmarkAll))}>{ t!("web-bookmark-add-all") }</button>
                 </p>
                 if !presentation.bookmarks.is_empty() {

@@ -86,7 +86,10 @@ pub fn record_scene(source: &SceneSource<'_>) -> Result<RecordedScene, String> {
     if best.opens != scenario.opens {
         file.set("opens", span(best.opens));
     }
-    let steps = best.steps.iter().zip(source.moments).map(|(step, end)| write_step(step, end));
+    // Numbers between names would look like a mistake.
+    let has_labels = best.steps.iter().all(|step| step.text.chars().count() <= LABEL_CHARS_MAX);
+    let steps = best.steps.iter().zip(source.moments);
+    let steps = steps.map(|(step, end)| write_step(step, end, has_labels));
     file.set("scene", object(&[("steps", steps.collect())]));
     let text = yaml::write("", &file);
 
@@ -114,10 +117,10 @@ fn start_of_file(text: &str, original: &Scenario, demo: &Demo) -> Json {
     file
 }
 
-fn write_step(step: &Step, end: &Moment) -> Json {
+fn write_step(step: &Step, end: &Moment, has_label: bool) -> Json {
     let mut json = Json::object();
     let name = if step.text.is_empty() { t!("record-unnamed") } else { step.text.as_str() };
-    if name.chars().count() <= LABEL_CHARS_MAX {
+    if has_label {
         json.set("name", name);
     }
     json.set("text", scenario::plain_sentence(name));

@@ -74,8 +74,10 @@ fn warning(page: &Page) -> Option<String> {
     let status = page.activity.scene()?.status;
     let lecture = page.lecture()?;
     let Some(next) = lecture.target(Move::Next) else {
-        // The reader's pane plays a deck of one slide, without a visit.
-        if lecture.is_from_notes && page.visit.is_none() {
+        // The reader's pane plays a deck of one slide, without a visit. A scene file is no lecture.
+        if lecture.is_from_notes && page.visit.is_none()
+            || lecture.is_scene_file(lecture.position.slide)
+        {
             return None;
         }
         let has_ended = status.is_finished && page.screen() == crate::page::Screen::Present;

@@ -24,7 +24,7 @@ use crate::timeline::{Slider, play};
 /// Renders the bar.
 pub fn controls(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
     let time = &page.run.time;
-    let is_lecture = page.activity.scene().is_some();
+    let is_lecture = page.lecture().is_some();
     let position = match page.lecture() {
         Some(lecture) if lecture.is_scene_file(lecture.position.slide) => {
             t!("present-position", number = 1_usize, count = 1_usize)

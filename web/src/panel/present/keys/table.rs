@@ -93,6 +93,7 @@ fn action_on_visible_screen(key: &str, context: KeyContext) -> Option<KeyAction>
         ("o", _) => KeyAction::Press("#overview"),
         ("r", _) => KeyAction::Press("#reset-step"),
         ("w", _) => KeyAction::Press("#skip-wait"),
+        ("m", _) => KeyAction::Press("#add-bookmark"),
         ("s", _) => KeyAction::Notes,
         ("/", _) => KeyAction::CommandLine,
         ("x", _) => KeyAction::Faults,
@@ -116,6 +117,12 @@ mod tests {
                 assert_eq!(action_for(key, context), expected, "{key} in {focus:?}");
             }
         }
+    }
+
+    #[test]
+    fn a_bookmark_needs_no_focus_in_the_diagram() {
+        check(&["m"], &[Diagram, Button, Slider], None, Some(KeyAction::Press("#add-bookmark")));
+        check(&["m"], &[EmptyCommandLine, Text], None, None);
     }
 
     #[test]
