@@ -146,6 +146,8 @@ test("the latest address wins, and a crash returns to the same step or slide", a
   await isAt(page, PLACES.tutorial);
   await page.evaluate(() => (location.hash = `#slide-3/${location.hash.slice(1)}`));
   const slide = { ...PLACES.lecture, hash: /^#slide-3/, title: /^DaemonSets/ };
+  await isAt(page, { ...slide, selector: '.text-slide :text("One on each node")' });
+  await page.keyboard.press("PageDown");
   await isAt(page, slide);
   await crash(page);
   await isAt(page, slide);
