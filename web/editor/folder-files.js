@@ -3,7 +3,7 @@
 
 const FILES_MAX = 5000;
 const BYTES_MAX = 32 * 1024 * 1024;
-/** What is large and never part of an application or a course: two folders, and the package that `course new` copies. */
+/** Large paths that no application or course needs, including the npm package that `course new` copies. */
 const SKIPPED = /(^|\/)(\.git\/|node_modules\/|\.github\/orrery-playground-[^/]*\.tgz$)/;
 /** The code point that stands for byte 0 in a file that isn't UTF-8. */
 const FIRST_BYTE = 0x10ff00;

@@ -86,7 +86,7 @@ pub fn record_scene(source: &SceneSource<'_>) -> Result<RecordedScene, String> {
     if best.opens != scenario.opens {
         file.set("opens", span(best.opens));
     }
-    // Numbers between names would look like a mistake.
+    // Name all steps or none, because an unnamed step is labeled with its number.
     let has_labels = best.steps.iter().all(|step| step.text.chars().count() <= LABEL_CHARS_MAX);
     let steps = best.steps.iter().zip(source.moments);
     let steps = steps.map(|(step, end)| write_step(step, end, has_labels));

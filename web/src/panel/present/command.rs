@@ -74,7 +74,7 @@ fn warning(page: &Page) -> Option<String> {
     let status = page.activity.scene()?.status;
     let lecture = page.lecture()?;
     let Some(next) = lecture.target(Move::Next) else {
-        // The reader's pane plays a deck of one slide, without a visit. A scene file is no lecture.
+        // The reader's scene pane and a single scene file aren't lectures, so they announce no end.
         if lecture.is_from_notes && page.visit.is_none()
             || lecture.is_scene_file(lecture.position.slide)
         {

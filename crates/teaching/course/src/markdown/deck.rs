@@ -71,7 +71,7 @@ pub(crate) fn with_hugo_notes(head: &str, mut body: String) -> String {
     body
 }
 
-/// Reads the file at `path`, whose `text` includes its front matter. Returns `None` if it's no deck.
+/// Reads the file at `path`, whose `text` includes its front matter. Returns `None` if it isn't a deck.
 pub(super) fn read(text: &str, path: &str, index: &FileIndex<'_>) -> Option<Deck> {
     let (head, body) = split_head(text);
     let Recognition { syntax, is_guess } = recognize(&head, &rows(body), path)?;

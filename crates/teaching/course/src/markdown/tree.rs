@@ -70,7 +70,7 @@ pub(super) fn build_deck(
             section.title = t!("course-deck-slide", number);
         }
 
-        // If the file is no deck after all, its reader needs this text. It stays outside the slide.
+        // If the file isn't a deck after all, its reader needs this text. It stays outside the slide.
         section.notes = builder.read_blocks(&dialects::normalize(&slide.notes));
         if deck.is_guess && !section.notes.is_empty() {
             let summary = vec![TextNode::Text(t!("course-deck-notes").into())];
