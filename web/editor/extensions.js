@@ -59,7 +59,8 @@ export const commonKeys = keymap.of([...lintKeymap, ...searchKeymap, ...foldKeym
  * @param {Ask} ask
  */
 export function manifestSupport(path, ask) {
-  if (!/\.(ya?ml|json)$/i.test(path) || TOOL_FILE.test(path) || isSource(path)) return [];
+  // CodeMirror doesn't cancel the previous file's pending completion, which throws if this file has no completion state.
+  if (!/\.(ya?ml|json)$/i.test(path) || TOOL_FILE.test(path) || isSource(path)) return [autocompletion({ override: [], defaultKeymap: false })];
 
   return [
     autocompletion({ override: [completing(ask)], activateOnCompletion: () => true, defaultKeymap: false }),
