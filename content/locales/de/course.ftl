@@ -57,6 +57,7 @@ course-check-missing-file = Der Kurs enthält { $name } nicht, und kein frühere
 course-check-context-restored = kubectl konnte den Cluster nach dem vorigen Kapitel nicht verwenden. Die Prüfung ist deshalb zum Kontext { $name } zurückgewechselt.
 course-check-cluster-restored = kubectl konnte den Cluster nach dem vorigen Kapitel nicht verwenden. Die Prüfung hat deshalb Cluster und Dateien auf den Stand seines letzten Starts zurückgesetzt.
 course-check-restored-earlier = Nach einem früheren Kapitel hatte kubectl keinen Cluster mehr, und die Prüfung hat ihn wiederhergestellt. Lernende müssen das selbst tun.
+course-check-unreached-cleanup = Lernende müssen zuerst den früheren Cluster entfernen. Die Prüfung tat das mit einem Befehl, dessen Block mehr als „Ausführen“ braucht: { $command }
 course-check-missing-include = Das Kapitel bindet { $name } ein, aber der Kurs enthält diese Datei nicht. Die Prüfung lief ohne sie weiter.
 course-check-empty-media = Die Prüfung liest keine Bilder und anderen Medien, deshalb ist { $name } eine leere Datei.
 course-check-two-settings = Der Kurs enthält orrery.yaml und orrery.yml. Gelesen wird nur orrery.yaml.

@@ -57,6 +57,7 @@ course-check-missing-file = The course doesn't have { $name }, and no earlier st
 course-check-context-restored = kubectl couldn't use the cluster after the previous chapter, so the check switched back to the context { $name }.
 course-check-cluster-restored = kubectl couldn't use the cluster after the previous chapter, so the check reset the cluster and the files to when it was last started.
 course-check-restored-earlier = An earlier chapter left kubectl without a cluster, and the check restored it. Students have to do that themselves.
+course-check-unreached-cleanup = Students first have to remove the earlier cluster. The check did that with a command whose block needs more than "Run": { $command }
 course-check-missing-include = The chapter includes { $name }, which the course doesn't have, so the check went on without it.
 course-check-empty-media = The check doesn't read images and other media, so { $name } is an empty file.
 course-check-two-settings = The course has both orrery.yaml and orrery.yml, and only orrery.yaml is read.

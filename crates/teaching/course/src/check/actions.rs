@@ -57,6 +57,8 @@ pub(super) struct Step {
     pub shows_table: bool,
     /// Whether **Run** enters it right after the command before it.
     pub continues_block: bool,
+    /// Whether its block has **Fill in** in place of **Run**.
+    pub needs_filling: bool,
     /// The index of the chapter's top-level node that it's in.
     pub node: usize,
 }
@@ -64,7 +66,15 @@ pub(super) struct Step {
 impl Step {
     fn new(action: Action, role: Role, node: usize) -> Step {
         let expectation = Expectation::Success;
-        Step { action, role, expectation, shows_table: false, continues_block: false, node }
+        Step {
+            action,
+            role,
+            expectation,
+            shows_table: false,
+            continues_block: false,
+            needs_filling: false,
+            node,
+        }
     }
 
     /// Returns whether the chapter can work even if this step doesn't.
@@ -358,7 +368,12 @@ impl Reader {
                 Expectation::Success
             };
             let step = Step::new(Action::Run(command.clone()), role, self.node);
-            self.plan.steps.push(Step { expectation, continues_block: index > 0, ..step });
+            self.plan.steps.push(Step {
+                expectation,
+                continues_block: index > 0,
+                needs_filling: block.has_placeholder,
+                ..step
+            });
         }
         self.note_tables(&block.output);
         self.plan.found_files.extend_from_slice(&block.found_files);

@@ -5,9 +5,9 @@ use i18n::t;
 use protocol::{ChapterEntry, ChapterReport, ChapterVerdict, Finding};
 
 use super::actions::{self, Action, Plan, Step};
-use super::command_kind::changes_state;
+use super::command_kind::{changes_state, starts_cluster};
 use super::labs::{self, Lab};
-use super::player::{Player, starts_cluster};
+use super::player::Player;
 use super::stand_in::exposing_services;
 use super::{Check, add_new, prerequisite, starter, verdict, wording};
 use crate::commands;
@@ -35,6 +35,8 @@ pub(super) struct Attempt {
     pub command_nodes: Vec<usize>,
     /// A copy of the cluster on which the current block runs at the pace of its **Run** button.
     pub hurried: Option<Box<Player>>,
+    /// Whether the current block needs the student to get this far, for a placeholder or a download.
+    pub is_block_held: bool,
     /// The index of the command after which each Pod was first stuck.
     pub stuck_pods: Vec<(Str, usize)>,
     pub observations: verdict::Observations,

@@ -37,6 +37,26 @@ pub(super) fn views_application(words: &[&str]) -> bool {
     has_word(words, "curl wget logs port-forward") || matches!(words, ["minikube", "service", ..])
 }
 
+/// Returns whether a command creates or starts a local cluster.
+pub(super) fn starts_cluster(command: &str) -> bool {
+    matches!(
+        commands::words(command)[..],
+        ["minikube", "start", ..]
+            | ["kind", "create", "cluster", ..]
+            | ["k3d", "cluster", "create", ..]
+    )
+}
+
+/// Returns whether a command stops or deletes a local cluster.
+pub(super) fn ends_cluster(command: &str) -> bool {
+    matches!(
+        commands::words(command)[..],
+        ["minikube", "stop" | "delete" | "pause", ..]
+            | ["kind", "delete", ..]
+            | ["k3d", "cluster", "stop" | "delete", ..]
+    )
+}
+
 /// Returns whether a command needs a cloud account for more than the cluster's kubeconfig.
 pub(crate) fn needs_cloud(command: &str) -> bool {
     let words = commands::words(command);

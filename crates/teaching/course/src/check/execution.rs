@@ -8,11 +8,11 @@ use protocol::{CommandReport, CommandResult, Finding};
 
 use super::actions::{Action, Expectation, Step};
 use super::attempt::Attempt;
-use super::command_kind::{changes_state, needs_cloud};
+use super::command_kind::{changes_state, ends_cluster, needs_cloud, starts_cluster};
 use super::result::{self, Judgment};
 use super::stand_in::names_stand_in;
 use super::student::{self, Line};
-use super::{Check, finding, missing_file, output, player};
+use super::{Check, finding, missing_file, output};
 use crate::commands::{self, Interaction};
 use crate::files::Files;
 
@@ -130,14 +130,9 @@ impl Check {
 
         // A list of commands shows how to delete the cluster, and then goes on using it.
         let mut later = later_steps.iter().filter_map(Step::command);
-        let needs_cluster = |it: &&str| player::starts_cluster(it) || it.starts_with("kubectl ");
-        let ends_cluster = matches!(
-            commands::words(command)[..],
-            ["minikube", "stop" | "delete" | "pause", ..]
-                | ["kind", "delete", ..]
-                | ["k3d", "cluster", "stop" | "delete", ..]
-        );
-        if ends_cluster && later.find(needs_cluster).is_some_and(|it| !player::starts_cluster(it)) {
+        let needs_cluster = |it: &&str| starts_cluster(it) || it.starts_with("kubectl ");
+        if ends_cluster(command) && later.find(needs_cluster).is_some_and(|it| !starts_cluster(it))
+        {
             return Some((t!("course-check-keeps-cluster").into(), Finding::Harmless));
         }
 

@@ -12,6 +12,7 @@ use i18n::t;
 use scenario::Scenario;
 use shell::files::placeholder;
 
+use super::command_kind::{ends_cluster, starts_cluster};
 use super::output;
 use crate::commands::{self, Interaction};
 use crate::files::{Files, describe_failure, is_among};
@@ -91,8 +92,10 @@ pub(super) struct Player {
     fresh_cluster: Cluster,
     /// The kubeconfig context of that cluster.
     context: String,
-    /// Whether the check has restored the cluster since a command last started one. The page wouldn't.
+    /// Whether the check has kept or restored the cluster since a command last started one. The page wouldn't.
     is_restored: bool,
+    /// The command that ended the last cluster, if no **Run** button gets that far.
+    pub unreached_cleanup: Option<String>,
     /// The course's directory in the terminal.
     directory: String,
     /// The course's files that couldn't be read: each one's name in the home directory, and why.
@@ -142,6 +145,7 @@ impl Player {
             fresh_cluster: cluster.clone(),
             context: String::new(),
             is_restored: false,
+            unreached_cleanup: None,
             inner_shells: 0,
             login: None,
             notes: Vec::new(),
@@ -302,6 +306,7 @@ impl Player {
 
     /// Takes note of a command that isn't run, because the next ones may be meant for its shell.
     pub fn skip(&mut self, command: &str) {
+        self.is_restored |= ends_cluster(command) && commands::interaction(command).is_none();
         if is_local(command) {
             self.leave_shell();
         }
@@ -378,6 +383,9 @@ impl Player {
 
         self.settle();
         if outcome.end == End::Exited(0) && starts_cluster(command) {
+            if let Some(command) = self.unreached_cleanup.take() {
+                self.notes.push(t!("course-check-unreached-cleanup", command));
+            }
             self.remember_cluster();
         }
         outcome
@@ -645,15 +653,6 @@ fn starts_inner_shell(command: &str) -> bool {
         [program] | ["chroot" | "nsenter", .., program] => is_shell(program),
         _ => false,
     }
-}
-
-pub(super) fn starts_cluster(command: &str) -> bool {
-    matches!(
-        commands::words(command)[..],
-        ["minikube", "start", ..]
-            | ["kind", "create", "cluster", ..]
-            | ["k3d", "cluster", "create", ..]
-    )
 }
 
 /// Returns the port on which a tunnel listens.

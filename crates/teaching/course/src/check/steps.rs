@@ -7,7 +7,7 @@ use protocol::{CommandReport, CommandResult, Finding};
 
 use super::actions::{Action, Role, Step};
 use super::attempt::Attempt;
-use super::command_kind::{changes_state, views_application};
+use super::command_kind::{changes_state, ends_cluster, views_application};
 use super::result::{self, Judgment};
 use super::stand_in::{exposing_services, names_stand_in};
 use super::{Check, MEDIA_EXTENSIONS, add_new, output, starter, typo, wording};
@@ -46,6 +46,7 @@ impl Check {
         }
 
         if !step.continues_block {
+            attempt.is_block_held = step.needs_filling;
             let next = attempt.plan.steps.get(attempt.position);
             let is_block = next.is_some_and(|next| next.continues_block);
             attempt.hurried = is_block.then(|| Box::new(self.player.clone()));
@@ -55,6 +56,11 @@ impl Check {
         let (judgment, mut finding) = self.play(command, step, unread_inputs.first(), attempt);
         attempt.has_open_task |=
             finding == Finding::Student && !step.is_optional() && changes_state(command);
+
+        if ends_cluster(command) && judgment.result == CommandResult::Ran {
+            self.player.unreached_cleanup = attempt.is_block_held.then(|| command.into());
+        }
+        attempt.is_block_held |= matches!(finding, Finding::Student | Finding::Download);
 
         let index = attempt.command_nodes.len();
         attempt.command_nodes.push(step.node);

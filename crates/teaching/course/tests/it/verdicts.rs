@@ -76,6 +76,28 @@ fn a_restored_cluster_is_help_until_a_chapter_starts_its_own() {
 }
 
 #[test]
+fn a_deletion_that_the_check_skipped_is_help_for_later_chapters() {
+    let entries = [
+        ("1.md", "$ minikube start\n$ minikube delete\n$ kubectl get nodes"),
+        ("2.md", "$ kubectl get nodes"),
+    ];
+    check_course(&entries, &[WorksWithHelp, WorksWithHelp]);
+}
+
+#[test]
+fn a_deletion_that_run_does_not_reach_is_help_for_the_next_cluster() {
+    for (command, verdicts) in [
+        ("kubectl get nodes", [Works, Works, Works]),
+        ("kubectl describe node <node-name>", [WorksWithHelp, WorksWithHelp, Works]),
+        ("kubectl apply -f https://a.example.net/a.yaml", [NeedsDownload, WorksWithHelp, Works]),
+    ] {
+        let first = format!("$ kind create cluster\n```sh\n{command}\nkind delete cluster\n```");
+        let later = "$ kind create cluster\n$ kubectl get nodes\n$ kind delete cluster";
+        check_course(&[("1.md", &first), ("2.md", later), ("3.md", later)], &verdicts);
+    }
+}
+
+#[test]
 fn only_the_first_cause_counts() {
     let text = "$ kubectl get nodes\n$ kubectl apply -f https://files.example.net/a.yaml\n$ kubectl get deploy a";
     let report = check(text, NeedsDownload);
