@@ -92,10 +92,11 @@ const KINDS: &[(&str, Kind)] = &[("Lesson", Kind::Lesson), ("Scenario", Kind::Sc
 
 /// The default for `opens`: long enough for the cluster to come up and Pods to start.
 const OPENS: Duration = Duration::secs(20);
-/// The upper limit for `opens`.
-const OPENS_MAX: Duration = Duration::secs(3_600);
 
 impl Scenario {
+    /// The upper limit for `opens`.
+    pub const OPENS_MAX: Duration = Duration::secs(3_600);
+
     /// Parses a file. The error lists every problem with its position. A `scene` section must be
     /// valid, but only [`Scene::parse`](crate::Scene::parse) returns it.
     pub fn parse(text: &str) -> Result<Scenario, Invalid> {
@@ -202,7 +203,7 @@ fn scenario(
     let cluster = root.object("cluster").map(spec::cluster).unwrap_or_default();
     let seed = root.integer("seed", 0, i64::MAX).unwrap_or(1) as u64;
     let opens = root.span("opens").unwrap_or(OPENS);
-    if opens > OPENS_MAX {
+    if opens > Scenario::OPENS_MAX {
         root.report_error("opens", "\"opens\" must be at most 1h");
     }
 

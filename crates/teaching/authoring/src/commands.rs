@@ -2,6 +2,7 @@
 
 use api::json::Json;
 use cluster::Invocation;
+pub(crate) use course::here_document::with_stdin;
 pub(crate) use protocol::shell_word as quote;
 
 use crate::is_among;
@@ -49,15 +50,6 @@ pub(crate) fn selector(labels: Option<&Json>) -> String {
         }
     }
     pairs.join(",")
-}
-
-/// Passes `text` to a command as a here-document.
-pub(crate) fn with_stdin(command: &str, text: &str) -> String {
-    let mut delimiter = String::from("EOF");
-    while text.lines().any(|line| line.trim() == delimiter) {
-        delimiter.push('_');
-    }
-    format!("{command} <<'{delimiter}'\n{}\n{delimiter}", text.strip_suffix('\n').unwrap_or(text))
 }
 
 /// Returns the text of a command's here-document.

@@ -10,6 +10,7 @@ use base::words::shell_quote;
 use base::{Duration, Instant};
 use cluster::{Cluster, Command, CommandOutcome, Entry, Invocation, InvocationLog};
 use course::commands::{Interaction, interaction};
+use course::here_document::{quote_path, write_file};
 use scenario::TimelineEvent;
 
 use crate::commands::{self, is_test, quote, with_stdin};
@@ -80,7 +81,7 @@ impl<'a> Recorder<'a> {
             Command::Terminal(line) => self.add_line(index, line.trim()),
             Command::Apply(manifests) if has_written => {
                 let file = self.unwritten.iter().find(|(_, text)| *text == manifests.as_str());
-                match file.map(|(name, _)| path(name, self.invocations)) {
+                match file.map(|(name, _)| quote_path(&path(name, self.invocations))) {
                     Some(path) => self.run(index, &format!("kubectl apply -f {path}")),
                     None => self.solution.push(TimelineEvent::Apply(manifests.clone())),
                 }
@@ -238,22 +239,18 @@ impl<'a> Recorder<'a> {
 
 /// Returns the command that writes a file from a here-document.
 pub(crate) fn write_command(name: &str, text: &str, invocations: &InvocationLog) -> String {
-    let file = path(name, invocations);
-    let command = match (name.split_once(":/"), name.rsplit_once('/')) {
-        (Some((node, path)), _) => format!("ssh {node} sudo tee /{}", quote(path)),
-        (None, Some((directory, _))) if !directory.is_empty() => {
-            format!("mkdir -p {} && cat > {file}", path(directory, invocations))
-        }
-        _ => format!("cat > {file}"),
-    };
-    with_stdin(&command, text)
+    if let Some((node, path)) = name.split_once(":/") {
+        return with_stdin(&format!("ssh {node} sudo tee /{}", quote(path)), text);
+    }
+
+    write_file(&path(name, invocations), text)
 }
 
-/// Returns the shell word for a file, whose name is absolute or relative to the home directory.
+/// Returns the path of a file, whose name is absolute or relative to the home directory.
 fn path(name: &str, invocations: &InvocationLog) -> String {
     let has_left_home = invocations.all().any(|record| record.invocation.program == "cd");
     let home = if has_left_home && !name.starts_with('/') { "~/" } else { "" };
-    format!("{home}{}", quote(name))
+    format!("{home}{name}")
 }
 
 /// Returns the command that stands for a [`Command::Request`].

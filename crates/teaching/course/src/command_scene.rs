@@ -12,6 +12,7 @@ use crate::Chapter;
 use crate::check::command_kind::{NETWORK_CLIENTS, has_word, is_dispensable, needs_cloud};
 use crate::commands::{self, Interaction};
 use crate::files::{FileIndex, Files, ancestors, has_extension, is_among, is_markdown, join};
+use crate::here_document::write_file;
 
 /// The fields of a scenario file that describe its cluster.
 const CLUSTER_FIELDS: &str =
@@ -133,7 +134,7 @@ fn slides(chapter: &Chapter) -> Vec<Vec<Stage<'_>>> {
         for node in visible_blocks(&chapter.nodes[section.text.clone()]) {
             match node {
                 TextNode::Yaml { tokens, file_name: Some(name), .. } => {
-                    unsaved.insert(name, save_command(name, &YamlToken::file_text(tokens)));
+                    unsaved.insert(name, write_file(name, &YamlToken::file_text(tokens)));
                 }
                 TextNode::Commands(block) if section.command_step.is_some() => {
                     for command in unattended(&block.commands) {
@@ -199,24 +200,6 @@ fn concerns_cluster(command: &str) -> bool {
         || [CLUSTER_TOOLS, NETWORK_CLIENTS, PREPARATIONS]
             .into_iter()
             .any(|list| has_word(&words, list))
-}
-
-/// Returns a command that writes a file. A later slide may show another version of it.
-fn save_command(name: &str, text: &str) -> String {
-    let quote = |path: &str| match path.strip_prefix("~/") {
-        Some(rest) => format!("~/{}", shell_quote(rest)),
-        None => shell_quote(path),
-    };
-    let mut end = String::from("EOF");
-    while text.contains(&end) {
-        end = end.repeat(2);
-    }
-
-    let write = format!("cat > {} <<'{end}'\n{text}{end}", quote(name));
-    match name.rfind('/') {
-        Some(slash) => format!("mkdir -p {} && {write}", quote(&name[..=slash])),
-        None => write,
-    }
 }
 
 /// Notes which files each command names. Returns them all, and then the others in the folders that the

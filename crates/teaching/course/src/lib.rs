@@ -16,6 +16,7 @@ mod files;
 mod folder;
 mod front_matter;
 mod generator;
+pub mod here_document;
 mod lecture;
 mod lookup;
 mod markdown;

@@ -274,25 +274,27 @@ impl Trial {
         let changes = std::mem::replace(&mut self.changes, vec![now]);
         let times: Vec<Duration> =
             changes.into_iter().chain([now]).map(|time| time - start).collect();
-        waits_between(&times)
+        Skip::between(&times)
     }
 }
 
-/// Chooses what to skip, given the times of an action, of its effects, and of the end.
-fn waits_between(times: &[Duration]) -> Vec<Skip> {
-    let end = times.last().copied().unwrap_or_default();
-    let mut waits = Vec::new();
-    let mut watched = Duration::ZERO;
+impl Skip {
+    /// Chooses what to skip, given the times of an action, of its effects, and of the end.
+    pub fn between(times: &[Duration]) -> Vec<Skip> {
+        let end = times.last().copied().unwrap_or_default();
+        let mut waits = Vec::new();
+        let mut watched = Duration::ZERO;
 
-    for (&from, &next) in times.iter().zip(times.iter().skip(1)) {
-        let to = if watched < WATCHED_MAX { next } else { end };
-        if to - from > IDLE_MAX {
-            waits.push(Skip { from: from + READING_TIME, to: to - READING_TIME });
+        for (&from, &next) in times.iter().zip(times.iter().skip(1)) {
+            let to = if watched < WATCHED_MAX { next } else { end };
+            if to - from > IDLE_MAX {
+                waits.push(Skip { from: from + READING_TIME, to: to - READING_TIME });
+            }
+            if to == end {
+                break;
+            }
+            watched = watched + (to - from).min(IDLE_MAX);
         }
-        if to == end {
-            break;
-        }
-        watched = watched + (to - from).min(IDLE_MAX);
+        waits
     }
-    waits
 }

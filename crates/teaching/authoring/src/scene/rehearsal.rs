@@ -13,16 +13,8 @@ use crate::commands::{label, written_file};
 const LEAD_IN: Duration = Duration::secs(1);
 /// The time that the audience gets for a command, or for the last change before a pause.
 const READING_TIME: Duration = Duration::secs(2);
-/// The longest time between two changes that plays at normal speed.
-const QUIET_MAX: Duration = Duration::secs(10);
-/// The longest time that an action's effects play at normal speed.
-const BUSY_MAX: Duration = Duration::secs(30);
-/// The shortest wait that is worth skipping.
-const SKIP_MIN: Duration = Duration::secs(4);
 /// The age at which a new cluster has metrics, and its nodes have reported their images.
 const WARM_UP: Duration = Duration::mins(1);
-/// The latest time at which a scenario can open.
-const OPENS_MAX: Duration = Duration::mins(60);
 
 /// How closely a scene follows the author's timing.
 #[derive(Clone, Copy, PartialEq)]
@@ -55,16 +47,6 @@ pub(super) struct Step {
     pub shows_output: bool,
 }
 
-impl Step {
-    /// Skips a wait, unless it's short.
-    fn skip(&mut self, from: Duration, to: Duration) {
-        let skip = Skip { from: whole_seconds(from), to: whole_seconds(to) };
-        if skip.to >= skip.from + SKIP_MIN {
-            self.skips.push(skip);
-        }
-    }
-}
-
 impl Rehearsal {
     pub fn play(scenario: &Scenario, demo: &Demo, pace: Pace) -> Result<Rehearsal, String> {
         let first = &demo.steps[0];
@@ -82,7 +64,8 @@ impl Rehearsal {
             differences: Vec::new(),
         };
 
-        let latest = whole_seconds(begin.max(Instant::START) - Instant::START).min(OPENS_MAX);
+        let latest =
+            whole_seconds(begin.max(Instant::START) - Instant::START).min(Scenario::OPENS_MAX);
         let opens =
             player.interval(Instant::START + latest, scenario.opens.max(WARM_UP)).min(latest);
         player.cluster.run_until(Instant::START + opens);
@@ -119,7 +102,7 @@ impl Player<'_> {
             if step.timeline.is_empty() {
                 // Whatever happened while the author was still talking isn't the step's subject.
                 self.cluster.run_for(interval);
-                step.skip(Duration::ZERO, interval);
+                step.skips.extend(Skip::between(&[Duration::ZERO, whole_seconds(interval)]));
             } else {
                 self.wait(interval, start, &mut step);
             }
@@ -197,19 +180,9 @@ impl Player<'_> {
         let end = begin + interval;
         let changes = state::run_until(&mut self.cluster, end);
 
-        let mut quiet = begin;
-        for &change in &changes {
-            if change - quiet <= QUIET_MAX && change - begin <= BUSY_MAX {
-                quiet = change;
-            }
-        }
-        if quiet > start || !step.timeline.is_empty() {
-            quiet += READING_TIME;
-        }
-
-        // A change near the end is what the author waited for.
-        let awaited = changes.iter().find(|at| **at > quiet && end - **at <= QUIET_MAX);
-        step.skip(quiet - start, awaited.map_or(end, |at| *at - LEAD_IN) - start);
+        let times = [begin].into_iter().chain(changes).chain([end]);
+        let times: Vec<_> = times.map(|time| whole_seconds(time - start)).collect();
+        step.skips.extend(Skip::between(&times));
     }
 
     /// Replaces the generated names of the author's run by those of this one.
