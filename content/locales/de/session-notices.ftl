@@ -7,6 +7,7 @@ open-file-incomplete = Diese Datei ist unvollständig und lässt sich nicht öff
 open-file-binary = Diese Datei enthält Binärdaten statt Text und lässt sich nicht öffnen.
 open-file-truncated = Diese Datei ist abgeschnitten und lässt sich nicht öffnen: Sie endet mitten in einem Zeichen.
 open-file-too-large = Diese Datei ist zu groß. Die Grenze für YAML und JSON liegt bei 3 MiB.
+open-file-empty = { $name } ist leer. Speichere die Datei in deinem Editor und öffne sie dann erneut.
 open-local-course = Diese Datei ist ein Kurs, der seine Lektionen über ihre Adressen findet. Veröffentliche ihn und öffne dann seine Adresse.
 open-import-error = Diese Objekte lassen sich nicht importieren: { $error }.
 open-manifests-error = Die Manifeste des Szenarios lassen sich nicht anwenden: { $error }

@@ -7,6 +7,7 @@ open-file-incomplete = Can't open this file because it's incomplete. Save the ru
 open-file-binary = Can't open this file because it contains binary data, not text.
 open-file-truncated = Can't open this file because it's truncated: it ends in the middle of a character.
 open-file-too-large = This file is too large to open. The limit for YAML and JSON is 3 MiB.
+open-file-empty = { $name } is empty. Save the file in your editor, then open it again.
 open-local-course = This file is a course, which finds its lessons by their addresses. Publish it, then choose Open from address.
 open-import-error = Can't import these objects: { $error }.
 open-manifests-error = Can't apply the scenario's manifests: { $error }

@@ -29,6 +29,9 @@ impl Host {
 
         let Some(text) = self.decode(bytes) else { return };
         match classify(&text) {
+            _ if text.trim().is_empty() && !name.is_empty() => {
+                self.refuse(&t!("open-file-empty", name))
+            }
             kind if is_notes(&name, &text, kind) => {
                 let folder = notes_folder(&name, text);
                 self.waiting.push_back(Command::Files(FileCommand::OpenFolder(folder)));

@@ -125,6 +125,13 @@ fn any_other_local_text_file_opens_in_the_editor() {
 }
 
 #[test]
+fn an_empty_file_gets_a_message() {
+    let mut page = empty_page();
+    page.send(dropped(b"\xef\xbb\xbf\r\n"));
+    assert!(page.refused.starts_with("app.yaml is empty."), "{}", page.refused);
+}
+
+#[test]
 fn other_downloads_are_refused_and_other_pasted_text_is_ignored() {
     let mut page = running();
     page.send(pasted(b"# A README"));
