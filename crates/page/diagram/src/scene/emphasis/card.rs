@@ -32,13 +32,22 @@ pub(super) struct Card {
 impl Card {
     /// Lays out a card. Returns `None` if it would be empty.
     pub fn new(card: &StageCard, output: &str, view: Area, obstacles: &Obstacles) -> Option<Card> {
-        let (title, lines) = content(card, output);
+        let (mut title, mut lines) = content(card, output);
         let longest = lines.iter().map(|(_, text)| text.chars().count()).max()?;
         let (style, columns) = choose_style(&lines, longest, view);
 
         let mut rows = wrap(&lines, columns);
         let rows_max = rows_fitting(style, view.h - 2.0 * MARGIN);
         let is_cut = rows.len() > rows_max;
+        if is_cut && *card == StageCard::Output {
+            // Since it can't be whole anyway, it leaves half of the diagram free. A table's header
+            // is at the start, and a command's result at the end.
+            let kept = (rows_max / 2).max(2).min(rows.len() - 1);
+            let gap = (lines.len(), String::from("…"));
+            rows.splice(kept / 2..rows.len() - kept / 2, [gap]);
+            lines.push((None, String::new()));
+            title = t!("stage-card-excerpt", name = title);
+        }
         rows.truncate(rows_max);
 
         let widths = rows.iter().map(|(_, text)| width_of(text, style));

@@ -102,6 +102,15 @@ fn the_card_avoids_named_parts_and_reports_lines_without_space() {
 }
 
 #[test]
+fn output_that_does_not_fit_keeps_both_ends_and_marks_the_gap() {
+    let stage = StageOutline { card: Some(StageCard::Output), ..naming(&["a", "b"]) };
+    let shown = finished(stage, &format!("cordoned\n{}timeout", "evicting\n".repeat(200)));
+
+    assert_eq!(["cordoned", "…", "timeout"].map(|text| count(&shown, text)), [1, 1, 1]);
+    assert_eq!(shown.missing, [Missing::CardLines]);
+}
+
+#[test]
 fn a_path_can_have_relative_commands() {
     let points = geometry::path_points("M10 20h5V3q1 1 2-2z");
     assert_eq!(points, [(10.0, 20.0), (15.0, 20.0), (15.0, 3.0), (17.0, 1.0)]);
