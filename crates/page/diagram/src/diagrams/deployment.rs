@@ -52,7 +52,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 
     let mut sets = replica_sets(board, deployment);
     let is_rolling = sets.iter().any(|set| !set.is_newest && !set.is_empty);
-    let card = header(deployment, &rollout, is_rolling).draw(&mut scene, board, area);
+    let below_budget = draw_budget(&mut scene, &rollout.budget, area);
+    let card = header(deployment, &rollout, is_rolling).draw(&mut scene, board, below_budget);
 
     let arrow_h = if area.bottom() - card.bottom() >= 250.0 { 48.0 } else { 28.0 };
     let mut body = area.below(card.bottom() + arrow_h).at_least(SET_H_MIN);
@@ -99,6 +100,20 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     };
     let bottom = bottom.max(count_hidden(&mut scene, board, count_area, unsent_sets));
     area.finish(scene, board, bottom)
+}
+
+/// Draws what a PodDisruptionBudget allows, if there is one. Returns the area below that.
+fn draw_budget(scene: &mut Scene, text: &str, area: Area) -> Area {
+    if text.is_empty() {
+        return area;
+    }
+
+    let style = T14.bold();
+    let is_one_line = width_of(text, style) <= area.w - 2.0 * PADDING;
+    let (row, rest) = area.split_top(if is_one_line { 28.0 } else { 46.0 }, 6.0);
+    scene.painter().panel(row, Look::Normal);
+    scene.painter().paragraph(row.inset(PADDING), text, style);
+    rest
 }
 
 fn header<'a>(deployment: &'a Rc<Item>, rollout: &Rollout, is_rolling: bool) -> Header<'a> {

@@ -21,6 +21,8 @@ pub struct Rollout {
     pub new_ready: u32,
     /// The label selector.
     pub selector: String,
+    /// What the PodDisruptionBudgets of its Pods allow. Empty if there are none.
+    pub budget: String,
 }
 
 /// A ReplicaSet of a Deployment. The item's rank is its revision number.

@@ -6,6 +6,8 @@ mod versions;
 use api::apps::v1::{Deployment, ReplicaSet};
 use api::core::v1::{Container, Pod, PodTemplateSpec};
 use api::object::Key;
+use api::policy::v1::PodDisruptionBudget;
+use api::selector::Selector;
 use i18n::t;
 use protocol::model::deployment::{Revision, Rollout};
 use protocol::{Answer, Gauge, Item, Model, Overflow, StatusIcon};
@@ -32,7 +34,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     };
     let mut sets: Vec<(&Key, &ReplicaSet)> = cx.world.owned::<Deployment, _>(key).collect();
     base::sort::by_key(&mut sets, |(key, set)| (std::cmp::Reverse(revision(set)), (*key).clone()));
-    let head = head(deployment, key, &sets);
+    let head = head(cx, deployment, key, &sets);
     let parent = head.key.clone();
     let mut items = vec![head];
     let mut dropped = Overflow::default();
@@ -65,7 +67,12 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     }
 }
 
-fn head(deployment: &Deployment, key: &Key, sets: &[(&Key, &ReplicaSet)]) -> Item {
+fn head(
+    cx: &DiagramContext<'_>,
+    deployment: &Deployment,
+    key: &Key,
+    sets: &[(&Key, &ReplicaSet)],
+) -> Item {
     let spec = &deployment.spec;
     let status = &deployment.status;
     let wanted = spec.replicas.unwrap_or(1);
@@ -88,6 +95,7 @@ fn head(deployment: &Deployment, key: &Key, sets: &[(&Key, &ReplicaSet)]) -> Ite
         new_ready: ready.next().unwrap_or(0),
         old_ready: ready.sum(),
         selector: selector_text(Some(&spec.selector)),
+        budget: describe_budgets(cx, deployment),
     };
 
     Item {
@@ -97,6 +105,25 @@ fn head(deployment: &Deployment, key: &Key, sets: &[(&Key, &ReplicaSet)]) -> Ite
         facts,
         handles: handles::of_deployment(deployment, key),
         ..of_object(deployment, key)
+    }
+}
+
+/// Says what the PodDisruptionBudgets that select the Deployment's Pods allow.
+fn describe_budgets(cx: &DiagramContext<'_>, deployment: &Deployment) -> String {
+    let labels = &deployment.spec.template.metadata.labels;
+    let budgets = cx.world.within::<PodDisruptionBudget>(&deployment.metadata.namespace);
+    let mut selecting = budgets.filter(|(_, budget)| {
+        Selector::of_optional(budget.spec.selector.as_deref())
+            .is_ok_and(|selector| selector.matches(|key| labels.text(key)))
+    });
+
+    match (selecting.next(), selecting.next()) {
+        (None, _) => String::new(),
+        (Some((key, budget)), None) => {
+            let count = count(budget.status.disruptions_allowed);
+            t!("deployment-label-budget", name = key.name, count)
+        }
+        (Some(_), Some(_)) => t!("deployment-label-budgets").into(),
     }
 }
 

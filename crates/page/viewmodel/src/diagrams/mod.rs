@@ -269,7 +269,7 @@ pub static ENTRIES: &[Entry] = &[
     Entry {
         view: View::Deployment,
         about: &["Deployment"],
-        reads: &["Deployment", "ReplicaSet", "Pod"],
+        reads: &["Deployment", "ReplicaSet", "Pod", "PodDisruptionBudget"],
         ticks: SECOND,
         draws: DrawStrategy::Whole(deployment::draw),
         example: Some(Template::shop("deployment/orrery-examples/shop", &["Deployment"])),
