@@ -120,7 +120,7 @@ fn describe_budgets(cx: &DiagramContext<'_>, deployment: &Deployment) -> String 
     match (selecting.next(), selecting.next()) {
         (None, _) => String::new(),
         (Some((key, budget)), None) => {
-            let count = count(budget.status.disruptions_allowed);
+            let count = count(budget.status.disruptions_allowed.unwrap_or(0));
             t!("deployment-label-budget", name = key.name, count)
         }
         (Some(_), Some(_)) => t!("deployment-label-budgets").into(),
