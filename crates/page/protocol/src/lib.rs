@@ -108,8 +108,8 @@ pub use resilience::{ResilienceCommand, ResilienceMessage};
 pub use resources::{ResourceQuery, ResourceRow, ResourceTable};
 pub use scene::{
     COMPONENT_SCENES, FIRST_OWN_SCENE, LECTURES, PartSelector, Phrase, PredictionRole, SCENE,
-    SCENES, SceneAddress, SceneChoice, SceneCommand, SceneMessage, SceneOutline, SceneStatus,
-    StageCard, StageOutline, StepOutline,
+    SCENE_CLUSTER, SCENES, SceneAddress, SceneChoice, SceneCommand, SceneMessage, SceneOutline,
+    SceneStatus, StageCard, StageOutline, StepOutline, TaskState,
 };
 pub use terminal::{Completion, EditorProgram, Mention, Reads, TerminalCommand, TerminalMessage};
 pub use text::{CommandBlock, ImageSize, LinkTarget, TextElement, TextNode};

@@ -13,6 +13,8 @@ pub use stage::{PartSelector, Phrase, PredictionRole, SceneChoice, StageCard, St
 
 /// The URL fragment prefix of a scene.
 pub const SCENE: &str = "#scene/";
+/// Replaces [`SCENE`] to open the cluster at a stage's end in the playground.
+pub const SCENE_CLUSTER: &str = "#cluster/";
 
 /// The names of the lectures' scenes, in order. Names and numbers are both addresses, so neither may
 /// change.
@@ -113,6 +115,8 @@ pub enum SceneCommand {
     Play(SceneAddress),
     /// Opens a stage at its end.
     Restore(SceneAddress),
+    /// Starts the task of the scene with this index, or starts it again. The clock keeps running.
+    Task(usize),
     /// Asks for [`SceneMessage::Outline`], without opening a scene.
     Outline,
     /// Asks for [`SceneMessage::File`] of the scene with this index.
@@ -174,6 +178,17 @@ pub struct SceneStatus {
     pub is_improvised: bool,
     /// Whether the clock has passed the stage's end, so that the next stage turns it back.
     pub has_run_on: bool,
+    /// The state of the scene's task, if that is open. It counts as an improvisation on its stage.
+    pub task: Option<TaskState>,
+}
+
+/// The state of a scene's task.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum TaskState {
+    /// Its checks haven't passed yet.
+    Open,
+    /// They have passed. Later changes to the cluster don't undo that.
+    Passed,
 }
 
 /// The text of a scene.

@@ -11,6 +11,7 @@ mod library;
 mod link;
 mod player;
 mod preload;
+mod task;
 #[cfg(test)]
 mod tests;
 
@@ -94,10 +95,7 @@ impl Run {
     /// Returns whether the run still matches the scene's timeline, with no user input or comparison.
     fn follows_script(&self) -> bool {
         let is_on_time = self.scene_status().is_some_and(|it| !it.is_improvised && !it.has_run_on);
-        is_on_time
-            && self.is_scripted()
-            && !self.is_fast_forwarding()
-            && self.beside.futures().is_none()
+        is_on_time && self.is_scripted() && self.beside.futures().is_none()
     }
 }
 
@@ -127,6 +125,9 @@ impl Lecture {
         let text = match start {
             Start::Share(fragment) if fragment.starts_with(protocol::SCENE) => {
                 return Some(self.open_address(fragment));
+            }
+            Start::Share(fragment) if fragment.starts_with(protocol::SCENE_CLUSTER) => {
+                return Some(self.open_cluster(&fragment[protocol::SCENE_CLUSTER.len()..]));
             }
             Start::Share(fragment) => linked_file(fragment)?,
             Start::File(text) => text.as_str().into(),
@@ -216,7 +217,7 @@ impl Lecture {
     }
 
     /// Returns the state of the open stage, if it has changed.
-    pub(crate) fn update_status(&mut self, run: &Run) -> Option<Message> {
+    fn update_status(&mut self, run: &Run) -> Option<Message> {
         let status = run.scene_status()?;
         let has_changed = std::mem::replace(&mut self.sent_status, status) != status;
         has_changed.then_some(Message::Scene(SceneMessage::Status(status)))
@@ -224,11 +225,19 @@ impl Lecture {
 }
 
 impl Host {
+    /// Tells the page if the state of the open stage or task has changed.
+    pub(crate) fn send_scene_status(&mut self) {
+        let Some(run) = &mut self.run else { return };
+        run.check_task();
+        self.out.extend(self.lecture.update_status(run));
+    }
+
     /// Handles a command for the lecture.
     pub(crate) fn scene(&mut self, command: SceneCommand, wall: f64) {
         let address = match command {
             SceneCommand::Outline => return self.lecture.send_outline(&mut self.out),
             SceneCommand::File(scene) => return self.lecture.send_file(scene, &mut self.out),
+            SceneCommand::Task(scene) => return self.start_task(scene, wall),
             SceneCommand::Play(address) | SceneCommand::Restore(address) => address,
         };
 
@@ -257,8 +266,12 @@ impl Host {
         let is_live = displayed.past().is_none() && displayed.following().is_none();
         let run = self.run.as_mut().filter(|run| is_live && run.follows_script())?;
         let now = run.cluster.now();
+        let is_opening = run.is_fast_forwarding();
         let player = run.scene.as_mut().filter(|player| player.address.scene == to.scene)?;
+        let skips_to_end = matches!(command, SceneCommand::Restore(_)) && index == player.index;
         let is_reachable = match command {
+            _ if skips_to_end => true,
+            _ if is_opening => false,
             SceneCommand::Restore(_) => player.can_return_to(scene, index),
             _ => index == player.index + 1,
         };
@@ -266,7 +279,11 @@ impl Host {
         if !is_reachable || player.file != scene.text {
             return None;
         }
-        player.go_to(scene, address, now);
+        if skips_to_end {
+            run.fast_forward_to = player.end;
+        } else {
+            player.go_to(scene, address, now);
+        }
         let start = player.start;
         self.out.extend(times_of(player));
 
@@ -276,6 +293,9 @@ impl Host {
         self.lecture.sent_status = SceneStatus::default();
         self.out.push(Message::Scene(SceneMessage::Continued { address, show }));
         self.release_decision();
+        if skips_to_end {
+            return Some(());
+        }
 
         // After an early press, the rest of the previous stage passes at once.
         let speed = if now < start { Speed::Max } else { Speed::Times(1.0) };

@@ -67,8 +67,8 @@ pub use read::{Invalid, Problem};
 pub use replayer::{Difference, Replayer, Verification};
 pub use report::{Report, ReportError, Seen};
 pub use scene::{
-    Interrupt, Scene, SceneStep, SceneTimer, Skip, StepFuture, StepFutures, StepReport, Timing,
-    is_query, is_scene, plain_sentence, without_change,
+    Chapter, Interrupt, Scene, SceneStep, SceneTask, SceneTimer, Skip, StepFuture, StepFutures,
+    StepReport, TaskAttempt, Timing, is_query, is_scene, plain_sentence, without_change,
 };
 pub use script::{Script, ScriptError, ScriptOutput};
 pub use session::{

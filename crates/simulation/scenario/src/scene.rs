@@ -4,11 +4,13 @@
 //! duration, so a stage always starts at the same time and in the same state. [`SceneTimer`]
 //! measures the times that the file leaves out.
 
+mod chapter;
 mod commands;
 mod excerpt;
 mod futures;
 mod section;
 mod stage;
+mod task;
 #[cfg(test)]
 mod tests;
 mod timing;
@@ -23,10 +25,12 @@ use crate::check::Check;
 use crate::file::{self, Event, Scenario, ViewSpec};
 use crate::read::{Invalid, Problem};
 use crate::{Origin, Share};
+pub use chapter::Chapter;
 pub use commands::is_query;
 pub use futures::{StepFuture, StepFutures, without_change};
 pub(crate) use section::Section;
 pub use stage::plain_sentence;
+pub use task::{SceneTask, TaskAttempt};
 pub use timing::SceneTimer;
 pub use verify::StepReport;
 
@@ -46,6 +50,8 @@ pub struct Scene {
     pub outline: SceneOutline,
     /// What each press plays: the stages of all steps, in order.
     pub steps: Vec<SceneStep>,
+    /// The text and the task for a reader without a lecturer.
+    pub chapter: Chapter,
 }
 
 /// A step without stages, or one stage of a step. Its times are relative to its start.
@@ -73,6 +79,8 @@ pub struct SceneStep {
     pub futures: Option<StepFutures>,
     /// What the sentence claims. Only [`Scene::verify`] evaluates these.
     pub checks: Vec<Check>,
+    /// The chapter's text for this stage as it was written, or empty. See [`Scene::passage`].
+    pub passage: String,
 }
 
 /// Which of a step's times are known.
@@ -143,12 +151,16 @@ impl Scene {
         let scenario_text = shorten(&text, &document.value).into();
 
         let (scenario, section) = Scenario::read_document(&text, document, None)?;
-        let Section { outline, steps } =
+        let Section { outline, steps, mut chapter } =
             section.ok_or_else(|| invalid(format!("{SECTION:?} is missing")))?;
 
         let title = scenario.title.to_string();
+        if chapter.title.is_empty() {
+            chapter.title.clone_from(&title);
+        }
         let outline = SceneOutline { title, minutes: scenario.minutes, ..outline };
-        let mut scene = Scene { scenario, text: text.into(), scenario_text, outline, steps };
+        let mut scene =
+            Scene { scenario, text: text.into(), scenario_text, outline, steps, chapter };
         scene.update_outline_times();
         Ok(scene)
     }

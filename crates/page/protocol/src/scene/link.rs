@@ -1,6 +1,6 @@
 //! The address of one of the user's scenes, which has a share link in place of a number.
 
-use super::{FIRST_OWN_SCENE, SCENE, SceneAddress};
+use super::{FIRST_OWN_SCENE, SCENE, SCENE_CLUSTER, SceneAddress};
 
 impl SceneAddress {
     /// Returns the URL fragment of this stage, given its scene's [`link`](super::SceneOutline::link).
@@ -14,6 +14,11 @@ impl SceneAddress {
         let name = link.strip_prefix('#').unwrap_or("file");
         let stage = numbered[SCENE.len()..].trim_start_matches(|c: char| c.is_ascii_digit());
         format!("{SCENE}{name}{stage}")
+    }
+
+    /// Like [`Self::to_fragment`], for the playground with the cluster at the end of this stage.
+    pub fn to_cluster_fragment(self, link: &str) -> String {
+        self.to_fragment(link).replacen(SCENE, SCENE_CLUSTER, 1)
     }
 
     /// Parses the URL fragment of one of the user's scenes. Returns the stage, and the share link

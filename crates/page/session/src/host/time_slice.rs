@@ -27,7 +27,7 @@ impl Host {
         if self.state.workspace.take_outdated() {
             self.send_files();
         }
-        self.out.extend(self.run.as_ref().and_then(|run| self.lecture.update_status(run)));
+        self.send_scene_status();
         let next = if self.fetch_wanted_files() { Next::Now } else { next };
 
         if self.is_replaying() {

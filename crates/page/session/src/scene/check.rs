@@ -1,4 +1,4 @@
-//! Checks a scene file for its author: its claims, its commands and the parts that it names.
+//! Checks a scene file for its author: its claims, its commands, its task and the parts that it names.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -34,7 +34,8 @@ pub struct SceneCheck {
 /// Plays a scene file. Fails if it can't be parsed or opened.
 pub fn check_scene(text: &str) -> Result<SceneCheck, String> {
     let scene = Scene::parse(text).map_err(|invalid| invalid.to_string())?.timed()?;
-    let reports = scene.verify()?;
+    let mut reports = scene.verify()?;
+    let task_report = reports.split_off(scene.steps.len()).pop();
 
     let mut check = SceneCheck::default();
     check.validation.steps = scene.outline.steps.len();
@@ -60,6 +61,14 @@ pub fn check_scene(text: &str) -> Result<SceneCheck, String> {
         check.warnings.extend(
             report.guesses.iter().map(|guess| finding(format!("the simulator guessed: {guess}"))),
         );
+    }
+
+    if let Some(report) = task_report {
+        let finding = |what: String| Finding { step: "task".into(), what };
+        check.validation.findings.extend(report.problems.into_iter().map(finding));
+        for guess in report.guesses.iter().filter(|guess| !guesses.contains(*guess)) {
+            check.warnings.push(finding(format!("the simulator guessed: {guess}")));
+        }
     }
 
     for (subject, step) in viewer.absent.iter().filter(|(key, _)| !viewer.drawn.contains(*key)) {

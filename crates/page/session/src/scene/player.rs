@@ -5,9 +5,10 @@ use std::collections::VecDeque;
 use base::{Duration, Instant, Str};
 use cluster::Command as Input;
 use protocol::{
-    FollowCommand, Message, SceneAddress, SceneMessage, SceneStatus, Speed, TerminalMessage,
+    FollowCommand, Message, SceneAddress, SceneMessage, SceneStatus, Speed, TaskState,
+    TerminalMessage,
 };
-use scenario::{Scene, StepFutures, TimelineEvent};
+use scenario::{Scene, SceneTask, StepFutures, TaskAttempt, TimelineEvent};
 
 use crate::Host;
 use crate::futures::Author;
@@ -38,6 +39,8 @@ pub(crate) struct ScenePlayer {
     /// Whether the user has run anything, even a command that changes nothing.
     pub(crate) has_user_input: bool,
     pub(super) status: SceneStatus,
+    /// The checks of the scene's task, if that is open.
+    pub(super) attempt: Option<TaskAttempt>,
     /// What is left to do, in order.
     cues: VecDeque<(Instant, Cue)>,
 }
@@ -78,9 +81,20 @@ impl ScenePlayer {
             needs_pause: false,
             has_user_input: false,
             status: SceneStatus::default(),
+            attempt: None,
             cues: (first..index).flat_map(|earlier| cues_of(scene, earlier)).collect(),
         };
         player.go_to(scene, address, Instant::START);
+        player
+    }
+
+    /// Creates a player for a task that starts at the end of this stage, which the run replays.
+    pub(super) fn for_task(scene: &Scene, address: SceneAddress, task: &SceneTask) -> ScenePlayer {
+        let mut player = ScenePlayer::new(scene, address);
+        player.cues.retain(|(_, cue)| matches!(cue, Cue::Finish));
+        player.attempt = Some(task.attempt(player.end));
+        player.status.task = Some(TaskState::Open);
+        player.status.is_improvised = true;
         player
     }
 
@@ -175,8 +189,8 @@ impl Host {
         let Some(player) = self.run.as_mut().and_then(|run| run.scene.as_mut()) else { return };
         player.status.is_finished = true;
 
-        // A command that the user has typed in the meantime needs the clock.
-        if !player.has_user_input {
+        // A command that the user has typed in the meantime needs the clock, and so does a task.
+        if !player.has_user_input && player.attempt.is_none() {
             self.pause_until_input(wall);
         }
     }

@@ -59,9 +59,10 @@ pub(super) fn check_file(text: &str) {
 /// Checks that each stage's claims are true, and that the page's commands lead to that same state.
 fn check_playing(mut page: Page, scene: &Scene, index: usize) {
     let reports = scene.verify().unwrap();
-    for ((_, stage), report) in scene.stages(index).zip(&reports) {
-        assert_eq!(report.problems, [""; 0], "{}\n{}", stage.text(), report.transcript);
-        assert_eq!(report.guesses, [""; 0], "{}", stage.text());
+    let sentences = scene.stages(index).map(|(_, stage)| stage.text());
+    for (text, report) in sentences.chain(["The task".to_owned()]).zip(&reports) {
+        assert_eq!(report.problems, [""; 0], "{text}\n{}", report.transcript);
+        assert_eq!(report.guesses, [""; 0], "{text}");
     }
 
     let address = |step| scene.stages(index).nth(step).unwrap().0;
@@ -295,4 +296,19 @@ fn an_unknown_scene_is_refused_and_an_unknown_step_is_the_last() {
 
     let address = open("#scene/labels/9").host.run().unwrap().scene_address();
     assert_eq!(address, SceneAddress::parse("#scene/labels/4"));
+}
+
+#[test]
+fn restoring_the_open_stage_keeps_its_run() {
+    let scene = &scenes().unwrap()[8];
+    let step = scene.steps.iter().position(|step| !step.timeline.is_empty()).unwrap();
+    let (address, _) = scene.stages(8).nth(step).unwrap();
+
+    let mut page = open(&address.to_string());
+    let boots = page.host.boots;
+    finish(&mut page, SceneCommand::Restore(address));
+
+    assert_eq!(page.host.boots, boots);
+    assert_eq!(state_at_end(&page, scene, step).0, scene.verify().unwrap()[step].trace);
+    assert!(!page.host.state.playback.playing());
 }

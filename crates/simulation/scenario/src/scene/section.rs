@@ -4,7 +4,7 @@ use api::Json;
 use base::Duration;
 use protocol::{SceneOutline, StageCard, StageOutline, StepOutline};
 
-use super::{Scene, SceneStep, Skip, Timing, commands, futures, stage};
+use super::{Chapter, Scene, SceneStep, Skip, Timing, chapter, commands, futures, stage};
 use crate::Share;
 use crate::file::{self, Event, TimelineEvent, ViewSpec};
 use crate::read::Fields;
@@ -13,6 +13,7 @@ use crate::read::Fields;
 pub(crate) struct Section {
     pub(super) outline: SceneOutline,
     pub(super) steps: Vec<SceneStep>,
+    pub(super) chapter: Chapter,
 }
 
 /// What a step gives to each of its stages.
@@ -40,7 +41,7 @@ impl Section {
                 .unwrap_or_default(),
             ..SceneOutline::default()
         };
-        let mut section = Section { outline, steps: Vec::new() };
+        let mut section = Section { outline, steps: Vec::new(), chapter: Chapter::default() };
 
         let steps = fields.objects("steps");
         let count = count_stages(fields.file());
@@ -61,6 +62,9 @@ impl Section {
         let length = section.steps.iter().fold(Duration::ZERO, |sum, step| sum + step.duration);
         if length > Share::RUN_MAX {
             fields.report_error("steps", "the stages together must last at most 24h");
+        }
+        if let Some(fields) = fields.object("chapter") {
+            section.chapter = chapter::read(fields, &section.outline);
         }
         fields.finish();
         section
@@ -131,7 +135,7 @@ fn web_address(value: &Json) -> Option<String> {
 fn read_actions(fields: &Fields<'_>, defaults: &StepDefaults) -> SceneStep {
     let mut timeline: Vec<Event> =
         fields.objects("timeline").into_iter().filter_map(file::event).collect();
-    let sequence = read_run(fields);
+    let sequence = read_run(fields, "run");
     let duration = fields.span("duration");
     if duration.is_some_and(|duration| duration > Scene::DURATION_MAX) {
         fields.report_error("duration", "\"duration\" must be at most 1h");
@@ -158,17 +162,19 @@ fn read_actions(fields: &Fields<'_>, defaults: &StepDefaults) -> SceneStep {
         may_fail: fields.flag("fails") || defaults.is_failure,
         futures: fields.object("futures").and_then(futures::read),
         checks: fields.objects("checks").into_iter().filter_map(file::check).collect(),
+        passage: chapter::read_prose(fields, "passage"),
     };
     check_actions(fields, &step);
     check_times(fields, &step, duration);
     step
 }
 
-fn read_run(fields: &Fields<'_>) -> Vec<TimelineEvent> {
-    if fields.has_list("run") {
-        return file::solution_actions(fields.entries("run"));
+/// Reads a command, or a list of actions.
+pub(super) fn read_run(fields: &Fields<'_>, key: &'static str) -> Vec<TimelineEvent> {
+    if fields.has_list(key) {
+        return file::solution_actions(fields.entries(key));
     }
-    let line = fields.typed("run", "a command or a list of commands", Json::as_str);
+    let line = fields.typed(key, "a command or a list of commands", Json::as_str);
     Vec::from_iter(line.map(|line| TimelineEvent::Run(line.trim_end().into())))
 }
 

@@ -138,7 +138,7 @@ fn parse_sentence(mut rest: &str) -> Option<Vec<Phrase>> {
 }
 
 /// Returns a pattern that matches a character unless it's in single quotes.
-fn outside_quotes(wanted: char) -> impl FnMut(char) -> bool {
+pub(super) fn outside_quotes(wanted: char) -> impl FnMut(char) -> bool {
     let mut is_quoted = false;
     move |next| {
         is_quoted ^= next == '\'';
@@ -146,7 +146,7 @@ fn outside_quotes(wanted: char) -> impl FnMut(char) -> bool {
     }
 }
 
-fn parse_parts(text: &str) -> Option<Vec<PartSelector>> {
+pub(super) fn parse_parts(text: &str) -> Option<Vec<PartSelector>> {
     text.split(outside_quotes('|')).map(|part| parse_part(part.trim())).collect()
 }
 

@@ -132,3 +132,51 @@ fn a_copy_of_a_built_in_file_is_the_same_scene() {
         assert_eq!(Scene::parse(&scene.text).unwrap(), scene);
     }
 }
+
+/// Returns a file with three stages, whose task is on line 9 and wants the ConfigMap `a`.
+fn file_with_task(fields: &str) -> String {
+    let steps = file(&["text: A, stages: [{}, {}]", "text: B, run: kubectl create cm a"]);
+    let checks = "[{expect: {kind: ConfigMap, metadata: {name: a}}}]";
+    format!("{steps}  chapter: {{task: {{text: T, checks: {checks}, {fields}}}}}\n")
+}
+
+#[test]
+fn a_task_starts_after_the_stage_or_step_that_it_names() {
+    for (fields, stage) in [("from: '1/1'", 0), ("from: '1'", 1), ("hint: H", 2)] {
+        let scene = Scene::parse(&file_with_task(fields)).unwrap();
+        assert_eq!(scene.chapter.task.unwrap().stage, stage, "{fields}");
+    }
+}
+
+#[test]
+fn an_invalid_chapter_is_refused() {
+    for from in ["'1/3'", "'3'", "'0'", "''", "last", "1"] {
+        check_error(&file_with_task(&format!("from: {from}")), "9:", "an existing step or stage");
+    }
+    check_error(&file_with_task(&format!("hint: {}", "a".repeat(8_001))), "9:", "8000 characters");
+
+    for (chapter, words) in [("task: {text: T}", "1 to 20"), ("lesson: a/b", "a lesson's name")] {
+        check_error(&format!("{}  chapter: {{{chapter}}}\n", file(&["text: A"])), "8:", words);
+    }
+}
+
+#[test]
+fn a_task_must_pass_with_its_solution_and_only_with_it() {
+    let verify = |fields: &str| problems(&Scene::parse(&file_with_task(fields)).unwrap());
+
+    assert_eq!(verify("from: '1', solution: kubectl create cm a"), "");
+    assert!(verify("from: '1', solution: ls").contains("fails after the solution"));
+    assert!(verify("from: '1', solution: [kubectl create cm a, ls]").contains("last action"));
+    assert!(verify("from: '1'").contains("add a \"solution\""));
+    assert!(verify("solution: ls").contains("without any action"));
+}
+
+#[test]
+fn a_passage_takes_its_colors_from_the_sentence() {
+    let unchanged = "[d](https://k8s.io) [e](../pod/) `f[0](g)` h](";
+    let stage = format!(
+        "text: \"[A](pod/a) [B]('(b)' | x)\", passage: \"[b]('(b)') [c](pod/c) {unchanged}\""
+    );
+    let scene = Scene::parse(&file(&[&stage])).unwrap();
+    assert_eq!(scene.passage(0), format!("[b](#part-2) c {unchanged}"));
+}

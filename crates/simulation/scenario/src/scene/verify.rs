@@ -3,7 +3,7 @@
 use base::{Duration, Instant};
 use cluster::{Cluster, Command, Entry};
 
-use super::{Scene, SceneStep, StepFuture, without_change};
+use super::{Scene, SceneStep, SceneTask, StepFuture, TaskAttempt, without_change};
 use crate::check::Check;
 use crate::{CheckContext, HistoryRecorder, TimelineEvent, Verdict, assumptions, format_span};
 
@@ -11,9 +11,12 @@ use crate::{CheckContext, HistoryRecorder, TimelineEvent, Verdict, assumptions, 
 /// let the clock run on.
 const TALKING_TIMES: [Duration; 3] = [Duration::secs(10), Duration::secs(60), Duration::secs(180)];
 
+/// How long a task must stay unsolved while the reader does nothing.
+const IDLE_TIME: Duration = Duration::secs(600);
+
 const FAILS_ADVICE: &str = "set \"fails: true\" if that is intended";
 
-/// The result of playing one step.
+/// The result of playing one step, or the task.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StepReport {
     /// The commands with their output.
@@ -36,14 +39,24 @@ struct Player {
 }
 
 impl Scene {
-    /// Plays all steps. Fails if the manifests are rejected, or the times can't be measured.
+    /// Plays all steps, and returns a report for each, followed by one for the task if there is one.
+    /// Fails if the manifests are rejected, or the times can't be measured.
     pub fn verify(&self) -> Result<Vec<StepReport>, String> {
         let scene = self.timed()?;
         let (cluster, recorder) = HistoryRecorder::start(&self.scenario)?;
         let mut player = Player { cluster, recorder };
         player.run_until(self.start_of(0));
 
-        Ok((0..self.steps.len()).map(|step| scene.verify_step(step, &mut player)).collect())
+        let mut reports = Vec::new();
+        let mut task_report = None;
+        for step in 0..self.steps.len() {
+            reports.push(scene.verify_step(step, &mut player));
+            if let Some(task) = self.chapter.task.as_ref().filter(|task| task.stage == step) {
+                task_report = Some(verify_task(task, &player));
+            }
+        }
+        reports.extend(task_report);
+        Ok(reports)
     }
 
     fn verify_step(&self, index: usize, player: &mut Player) -> StepReport {
@@ -140,7 +153,86 @@ impl Scene {
     }
 }
 
+/// Checks that a task passes with its solution, and not without it.
+fn verify_task(task: &SceneTask, start: &Player) -> StepReport {
+    let mut report = start.clone().solve(task);
+    if let Some(age) = start.clone().time_to_pass_unaided(task) {
+        let age = format_span(age);
+        report.problems.push(format!("the checks pass after {age} without any action"));
+    }
+    report
+}
+
 impl Player {
+    fn solve(mut self, task: &SceneTask) -> StepReport {
+        let mut report = StepReport::default();
+        if task.solution.is_empty() {
+            report.problems.push("add a \"solution\", to show that the task can be solved".into());
+            return report;
+        }
+
+        let mut attempt = task.attempt(self.cluster.now());
+        for (index, action) in task.solution.iter().enumerate() {
+            let Some(command) = action.command() else { continue };
+            report.transcript.push_str(&format!("$ {}\n", action.words()));
+            self.cluster.command(command);
+
+            let is_last = index + 1 == task.solution.len();
+            let wait = if is_last { SceneTask::WAIT_MAX } else { SceneTask::ACTION_INTERVAL };
+            let start = self.cluster.now();
+            let mut has_passed = false;
+            while !has_passed && self.cluster.now() < start + wait {
+                let next = self.cluster.now() + SceneTask::CHECK_INTERVAL;
+                has_passed = self.passes_at(next, &mut attempt);
+            }
+            for output in self.cluster.take_printed() {
+                report.transcript.push_str(&output.text);
+            }
+
+            if has_passed {
+                let age = format_span(self.cluster.now().since(start));
+                report.transcript.push_str(&format!("# The checks pass {age} later.\n"));
+                if !is_last {
+                    report
+                        .problems
+                        .push("the checks pass before the solution's last action".into());
+                }
+                break;
+            }
+        }
+
+        let failure = attempt.failure();
+        report
+            .problems
+            .extend(failure.map(|why| format!("a check fails after the solution: {why}")));
+        StepReport {
+            guesses: assumptions(&self.cluster),
+            trace: self.cluster.trace_hash(),
+            ..report
+        }
+    }
+
+    /// Returns the time after which a task passes by itself, if it does.
+    fn time_to_pass_unaided(mut self, task: &SceneTask) -> Option<Duration> {
+        let start = self.cluster.now();
+        let mut attempt = task.attempt(start);
+        let mut age = Duration::ZERO;
+        while !self.passes_at(start + age, &mut attempt) {
+            if age == IDLE_TIME {
+                return None;
+            }
+            // The cluster settles, so the intervals grow.
+            let interval = Duration::secs(1 + age.as_micros() / 4_000_000);
+            age = (age + interval).min(IDLE_TIME);
+        }
+        Some(age)
+    }
+
+    fn passes_at(&mut self, time: Instant, attempt: &mut TaskAttempt) -> bool {
+        self.run_until(time);
+        attempt.evaluate(&CheckContext { cluster: &self.cluster, history: &self.recorder.history })
+    }
+
     fn run_until(&mut self, time: Instant) {
         self.cluster.run_until(time);
         self.recorder.follow(&mut self.cluster);

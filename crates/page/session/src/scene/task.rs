@@ -1,0 +1,124 @@
+//! Hands a scene's cluster to the reader of its chapter: for the task, or in the playground.
+
+use i18n::t;
+use protocol::{Message, SCENE, SceneAddress, TaskState};
+use scenario::CheckContext;
+
+use super::{Lecture, ScenePlayer};
+use crate::Host;
+use crate::run::{Run, StartError};
+
+impl Host {
+    /// Starts the task of the scene with this index, in a new run.
+    pub(super) fn start_task(&mut self, scene: usize, wall: f64) {
+        match self.lecture.task_run(scene) {
+            Ok(run) => self.replace_run(run, wall),
+            Err(reason) => self.out.push(Message::Refused { reason }),
+        }
+        // The page would otherwise draw the first frame with the stage's emphasis.
+        self.send_scene_status();
+    }
+}
+
+impl Lecture {
+    fn task_run(&mut self, index: usize) -> Result<Run, StartError> {
+        let scene = self.library.scene_at(SceneAddress::start_of(index))?;
+        let task = scene.chapter.task.clone().ok_or(t!("open-scene-without-task"))?;
+        let (address, _) = scene.stages(index).nth(task.stage).expect("the parser checks this");
+
+        let scene = self.library.scene_at(address)?;
+        let mut run = Run::of_scene(scene, address)?;
+        run.replay_stage(scene, task.stage);
+        run.scene = Some(ScenePlayer::for_task(scene, address, &task));
+        Ok(run)
+    }
+
+    /// Creates the run for what follows [`protocol::SCENE_CLUSTER`] in a URL fragment.
+    #[inline(never)]
+    pub(super) fn open_cluster(&mut self, path: &str) -> Result<Run, StartError> {
+        let mut run = self.open_address(&format!("{SCENE}{path}"))?;
+        if let Some(player) = run.scene.take() {
+            run.replay_stage(self.library.scene_at(player.address)?, player.index);
+        }
+        Ok(run)
+    }
+}
+
+impl Run {
+    /// Makes a new run open at the end of the stage with this index, without a player's help.
+    fn replay_stage(&mut self, scene: &scenario::Scene, index: usize) {
+        self.replay = scene.log_before(index + 1).into();
+        self.fast_forward_to = scene.start_of(index + 1);
+    }
+
+    /// Evaluates the open task's checks, once the reader has done something.
+    pub(super) fn check_task(&mut self) {
+        let Some(player) = self.scene.as_mut().filter(|it| it.has_user_input) else { return };
+        let Some(attempt) = &mut player.attempt else { return };
+
+        let world = CheckContext { cluster: &self.cluster, history: &self.branch_state.history };
+        if self.suspended.is_none() && attempt.evaluate(&world) {
+            player.status.task = Some(TaskState::Passed);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use protocol::{Command, FIRST_OWN_SCENE, SceneCommand, Start};
+
+    use super::*;
+    use crate::scene::tests::finish;
+    use crate::tests::page::Page;
+
+    const FILE: &str = "apiVersion: orrery.dev/v1
+kind: Scenario
+metadata: {name: a}
+cluster: {nodes: 1, addons: []}
+scene:
+  steps:
+  - {text: First., run: kubectl create cm first}
+  chapter:
+    task:
+      text: Label it.
+      checks:
+      - expect: {kind: ConfigMap, metadata: {name: first, labels: {a: b}}}
+";
+
+    #[test]
+    fn a_task_passes_when_it_is_solved_and_can_start_again() {
+        let mut page = Page::open(Start::File(FILE.into()));
+        for _ in 0..2 {
+            finish(&mut page, SceneCommand::Task(FIRST_OWN_SCENE));
+            assert!(page.host.state.playback.playing());
+
+            page.finish("kubectl label cm first c=d");
+            page.pass(3_000.0);
+            assert_eq!(page.scene.task, Some(TaskState::Open));
+
+            page.finish("kubectl label cm first a=b");
+            page.until("the task passes", |page| page.scene.task == Some(TaskState::Passed));
+        }
+
+        finish(&mut page, SceneCommand::Restore(SceneAddress::start_of(FIRST_OWN_SCENE)));
+        assert_eq!(page.scene.task, None);
+    }
+
+    #[test]
+    fn a_scene_without_a_task_says_so() {
+        let mut page = Page::open(Start::File(FILE.split_once("  chapter").unwrap().0.into()));
+        page.send(Command::Scene(SceneCommand::Task(FIRST_OWN_SCENE)));
+        assert!(page.refused.contains("no task"), "{}", page.refused);
+    }
+
+    #[test]
+    fn a_cluster_address_opens_the_end_of_a_stage_without_the_scene() {
+        let link = scenario::Scene::parse(FILE).unwrap().link().unwrap();
+        let address = SceneAddress::start_of(FIRST_OWN_SCENE).to_cluster_fragment(&link);
+
+        let mut page = Page::open(Start::Share(address));
+        page.finish("kubectl get cm -o name");
+        assert!(page.terminal.contains("configmap/first"), "{}", page.terminal);
+        assert!(page.host.run().unwrap().scene.is_none());
+    }
+}
