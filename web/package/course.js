@@ -32,9 +32,12 @@ export function buildCourse(directory, out) {
     const content = readFileSync(join(source, path));
     for (const copy of listing.add(path, content)) write(join(site, copy), content);
   }
-  for (const line of listing.warnings()) console.error(line);
+  const guide = call(() => listing.guide());
+  for (const line of [...listing.warnings(), ...guide.notes]) console.error(line);
 
   const siteFiles = call(() => listing.siteFiles(readFileSync(join(siteDirectory, "index.html"), "utf8")));
+  siteFiles.push(...guide.pages);
+  guide.free();
   listing.free();
   for (let index = 0; index < siteFiles.length; index += 2) write(join(site, siteFiles[index]), siteFiles[index + 1]);
   return paths.length;
@@ -97,6 +100,7 @@ function prepare(out, source) {
   if (existsSync(course) && !existsSync(join(course, "orrery-files.json"))) {
     throw new Error(`${course} exists and isn't from an earlier build; remove it, or choose another directory for --out`);
   }
+  if (existsSync(course)) rmSync(join(site, "guide/course"), { recursive: true, force: true });
   rmSync(course, { recursive: true, force: true });
   return site;
 }

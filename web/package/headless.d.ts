@@ -29,6 +29,7 @@ export class CourseListing {
   constructor();
   add(path: string, content: Uint8Array): string[];
   warnings(): string[];
+  guide(): { pages: string[]; notes: string[]; free(): void };
   siteFiles(page: string): string[];
   free(): void;
 }

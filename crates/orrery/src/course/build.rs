@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use anyhow::{Context as _, Result, anyhow, ensure};
+use course::guide::{OWN_FOLDER, course_guide};
 use course::site::{COURSE_FOLDER, LISTING_FILE, Listing, validate};
 
 use super::source;
@@ -55,11 +56,13 @@ pub fn main(args: &Args) -> Result<ExitCode> {
             write(&site.join(copy), &content)?;
         }
     }
-    for (name, text) in listing.site_files(&start_page).ok_or_else(not_built)? {
+    let site_files = listing.site_files(&start_page).ok_or_else(not_built)?;
+    let guide = course_guide(listing.texts(), session::still::stages);
+    for (name, text) in site_files.into_iter().chain(guide.pages) {
         write(&site.join(name), text.as_bytes())?;
     }
 
-    for line in warning.into_iter().chain(listing.warnings()) {
+    for line in warning.into_iter().chain(listing.warnings()).chain(guide.notes) {
         eprintln!("{line}");
     }
     println!("{}: the page and {} course files", args.out.display(), paths.len());
@@ -83,8 +86,10 @@ fn prepare(out: &Path, directory: &Path, page: &Path) -> Result<PathBuf> {
             "{} exists and isn't from an earlier build; remove it, or choose another directory for --out",
             course.display()
         );
-        std::fs::remove_dir_all(&course)
-            .with_context(|| format!("removing {}", course.display()))?;
+        for folder in [course, site.join(OWN_FOLDER)].iter().filter(|folder| folder.exists()) {
+            std::fs::remove_dir_all(folder)
+                .with_context(|| format!("removing {}", folder.display()))?;
+        }
     }
     Ok(site)
 }

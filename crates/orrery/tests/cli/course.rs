@@ -98,6 +98,35 @@ fn build_publishes_the_course_and_replaces_an_earlier_build() {
 }
 
 #[test]
+fn build_writes_a_chapter_for_each_scene() {
+    let dir = directory("guide");
+    let read = |name: &str| std::fs::read_to_string(dir.join("site/guide/course").join(name));
+    let head = "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: demo, title: A <demo>}";
+    for (file, scene) in [
+        ("shop/a.yaml", "{question: Why <q>, steps: [{text: One <s>}, {text: Two}]}"),
+        (
+            "shop/b.yaml",
+            "{chapter: {lesson: job}, steps: [{text: One}, {text: Two, passage: Own}]}",
+        ),
+    ] {
+        write(&dir, file, &format!("{head}\nscene: {scene}\n"));
+    }
+    check(&dir, "course build shop --out site", 0, "guide/course/");
+
+    let plain = read("demo/index.html").unwrap();
+    for part in ["<h1>A &lt;demo&gt;", "<p>One &lt;s&gt;", "Why &lt;q&gt;", "href=\"../demo-2/\""] {
+        assert!(plain.contains(part), "{part}");
+    }
+    let written = read("demo-2/index.html").unwrap();
+    assert_eq!(written.matches("class=\"passage\"").count(), 1);
+    assert!(written.contains("<p>Own</p>") && written.contains("\"../../../#lesson/job\""));
+
+    write(&dir, "shop/b.yaml", &format!("{head}\nscene: {{}}\n"));
+    check(&dir, "course build shop --out site", 0, "leaves out a scene in b.yaml");
+    assert!(read("index.html").is_ok() && read("demo-2/index.html").is_err());
+}
+
+#[test]
 fn build_deletes_nothing_that_it_did_not_write() {
     let dir = directory("keep");
     std::fs::create_dir_all(dir.join("site/course")).unwrap();

@@ -50,6 +50,15 @@ pub fn template() -> Vec<String> {
     files.flat_map(|(path, text)| [path.to_owned(), text.to_owned()]).collect()
 }
 
+/// The guide to a course's scenes.
+#[wasm_bindgen(getter_with_clone)]
+pub struct CourseGuide {
+    /// The pages, as alternating paths and texts.
+    pub pages: Vec<String>,
+    /// Lines for the command line.
+    pub notes: Vec<String>,
+}
+
 /// The listing of a course's files.
 #[wasm_bindgen]
 #[derive(Default)]
@@ -71,6 +80,13 @@ impl CourseListing {
     /// Returns a line about each file whose name suggests credentials.
     pub fn warnings(&self) -> Vec<String> {
         self.0.warnings()
+    }
+
+    /// Plays the course's scenes, and writes their guide.
+    pub fn guide(&self) -> CourseGuide {
+        let guide = course::guide::course_guide(self.0.texts(), session::still::stages);
+        let pages = guide.pages.into_iter().flat_map(|(path, text)| [path, text]).collect();
+        CourseGuide { pages, notes: guide.notes }
     }
 
     /// Returns the files to add to the built page, as alternating paths and texts.

@@ -26,6 +26,7 @@ mod follow;
 mod futures;
 mod grades;
 mod grid;
+mod guide;
 mod handle;
 mod inspect;
 mod item;
@@ -79,6 +80,7 @@ pub use grades::{
     TranscriptEntry,
 };
 pub use grid::{ColorBy, Grid, GridBlock, GridOptions, Grouping};
+pub use guide::{GUIDE_FOLDER, chapter_of_lesson};
 pub use handle::{
     Effect, Handle, HandleKind, Notch, Program, Step, Syntax, json_string, shell_word,
 };

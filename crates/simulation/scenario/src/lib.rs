@@ -59,8 +59,8 @@ pub use link::{CHECKSUM_CHARS, checksum};
 pub use link::{
     Fragment, LinkError, LinkSize, Origin, Question, ReplayError, Share, Talk, parse_fragment,
 };
-pub use markdown::blocks;
 pub use markdown::yaml::highlight as highlight_yaml;
+pub use markdown::{blocks, guide_blocks};
 pub use names::{Names, generated_names, places};
 pub use outcome::{Checkpoint, HistoryRecorder, Outcome, assumptions, is_high_churn, replay, run};
 pub use read::{Invalid, Problem};

@@ -18,8 +18,17 @@ use crate::actions;
 
 /// Parses Markdown into blocks.
 pub fn blocks(text: &str) -> Vec<TextNode> {
-    let mut builder = Builder { source: text, ..Builder::default() };
-    let mut events = Parser::new_ext(text, Options::ENABLE_TABLES).into_offset_iter();
+    parse(Builder { source: text, ..Builder::default() })
+}
+
+/// Like [`blocks`], for a chapter of a guide. Links and strong text can contain other spans, and both `../NAME/` and
+/// [`#part-N`](crate::Scene::passage) become a [`LinkTarget::Chapter`].
+pub fn guide_blocks(text: &str) -> Vec<TextNode> {
+    parse(Builder { source: text, is_guide: true, ..Builder::default() })
+}
+
+fn parse(mut builder: Builder<'_>) -> Vec<TextNode> {
+    let mut events = Parser::new_ext(builder.source, Options::ENABLE_TABLES).into_offset_iter();
     while let Some((event, range)) = events.next() {
         builder.event(event, range, &mut events);
     }
@@ -72,6 +81,9 @@ type Events<'a> = dyn Iterator<Item = (Event<'a>, Range<usize>)> + 'a;
 #[derive(Default)]
 struct Builder<'a> {
     source: &'a str,
+    is_guide: bool,
+    /// Whether this builder collects the inside of a span.
+    is_nested: bool,
     blocks: Vec<TextNode>,
     /// The spans of the current paragraph or list item.
     spans: Vec<TextNode>,
@@ -132,7 +144,20 @@ impl<'a> Builder<'a> {
     fn inline_event(&mut self, event: Event<'a>, range: Range<usize>, events: &mut Events<'a>) {
         let source = &self.source[range.clone()];
 
+        if self.is_guide
+            && let Event::Start(Tag::Link { dest_url, .. }) = &event
+            && let Some(target) = guide_target(dest_url)
+        {
+            let label = self.inner_spans(events);
+            self.spans.push(TextNode::Link(target, label));
+            return;
+        }
+
         match event {
+            Event::Start(Tag::Strong) if self.is_guide => {
+                let spans = self.inner_spans(events);
+                self.spans.push(TextNode::Element(TextElement::Strong, spans));
+            }
             Event::Start(Tag::Strong) => {
                 self.spans.push(TextNode::with_text(TextElement::Strong, inner_text(events)));
             }
@@ -169,6 +194,20 @@ impl<'a> Builder<'a> {
             Event::SoftBreak | Event::HardBreak => self.text(" "),
             _ => {}
         }
+    }
+
+    /// Consumes the rest of the span that just started, and returns the spans inside it.
+    fn inner_spans(&self, events: &mut Events<'a>) -> Vec<TextNode> {
+        // Two levels are enough for a link in strong text, and limit the recursion.
+        let is_guide = !self.is_nested;
+        let mut inner =
+            Builder { source: self.source, is_guide, is_nested: true, ..Builder::default() };
+        while let Some((event, range)) = events.next()
+            && !matches!(event, Event::End(_))
+        {
+            inner.inline_event(event, range, events);
+        }
+        inner.spans
     }
 
     /// Turns the preceding inline code into a control if `text` starts with a suffix. Returns the rest of `text`.
@@ -233,6 +272,17 @@ impl<'a> Builder<'a> {
     fn take_items(&mut self, element: TextElement) -> Vec<TextNode> {
         self.items.drain(..).map(|spans| TextNode::Element(element, spans)).collect()
     }
+}
+
+/// Returns the target of a link to another chapter, or to a part of this chapter's figure.
+fn guide_target(url: &str) -> Option<LinkTarget> {
+    if url.strip_prefix("#part-").is_some_and(|color| color.parse::<u8>().is_ok()) {
+        return Some(LinkTarget::Chapter(String::new(), url[1..].to_owned()));
+    }
+
+    let name = url.strip_prefix("../")?.trim_end_matches('/');
+    let is_name = !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
+    is_name.then(|| LinkTarget::Chapter(name.to_owned(), String::new()))
 }
 
 fn run_button(command: &str) -> TextNode {

@@ -16,6 +16,7 @@ mod files;
 mod folder;
 mod front_matter;
 mod generator;
+pub mod guide;
 pub mod here_document;
 mod lecture;
 mod lookup;
@@ -29,7 +30,7 @@ mod shown_files;
 pub mod site;
 pub mod template;
 
-i18n::catalog!("../../..", "course");
+i18n::catalog!("../../..", "course", "course-guide");
 
 pub use chapter::{Chapter, chapter, notice};
 pub use check::{Check, saved_path};

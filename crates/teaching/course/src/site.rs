@@ -72,6 +72,11 @@ impl Listing {
         copies.map(|copy| format!("{COURSE_FOLDER}/{copy}")).collect()
     }
 
+    /// Returns the course's pages and configuration, which include its scenes.
+    pub fn texts(&self) -> &MemoryFiles {
+        &self.texts
+    }
+
     /// Returns a line for the command line about each file whose name suggests credentials.
     pub fn warnings(&self) -> Vec<String> {
         let paths = self.files.iter().filter_map(|file| file.get("path")?.as_str());

@@ -1,0 +1,48 @@
+# Die Seiten des illustrierten Leitfadens. Diese Texte werden als HTML eingefügt.
+
+course-guide-language = de
+course-guide-title = So funktioniert Kubernetes
+course-guide-description = Ein illustrierter Leitfaden in { $count } kurzen Kapiteln, für alle, die ein Terminal kennen und neu bei Kubernetes sind.
+course-guide-own-description = Ein illustrierter Leitfaden zu diesem Kurs.
+course-guide-usage = Die Abbildung jedes Kapitels ist ein simulierter Cluster, der in deinem Browser läuft. Ändere ihn, mach ihn kaputt und sieh zu, was passiert. Du musst nichts installieren.
+course-guide-start = Lesen
+course-guide-home = Playground öffnen
+course-guide-course = Kurs öffnen
+course-guide-chapters = Kapitel
+course-guide-basics = Die Grundlagen
+course-guide-application = Eine ganze Anwendung
+course-guide-workloads = Workloads betreiben
+course-guide-security = Sicherheit
+course-guide-inside = Im Inneren des Clusters
+
+course-guide-contents = Inhalt
+course-guide-position = Kapitel { $number } von { $count }
+course-guide-scene = Diese Szene
+course-guide-present = Präsentieren
+course-guide-playground = Diesen Cluster im Playground öffnen
+course-guide-playground-short = Playground
+course-guide-onward = Wie es weitergeht
+course-guide-lesson = In der Lektion üben
+course-guide-docs = Dokumentation lesen
+course-guide-previous = Vorheriges Kapitel
+course-guide-next = Nächstes Kapitel
+course-guide-end = Du bist am Ende angekommen
+
+course-guide-figure = Abbildung zum aktuellen Absatz
+course-guide-loading = Der Cluster startet…
+course-guide-failed = Der Cluster ist nicht gestartet, daher ist dies ein Standbild. Lade die Seite neu.
+course-guide-to-figure = Zur Abbildung
+course-guide-to-text = Zurück zum Text
+
+course-guide-predict = Vorhersage
+course-guide-right = Richtig.
+course-guide-wrong = Nicht ganz.
+course-guide-answer = Antwort
+course-guide-answers = Antworten
+course-guide-task = Probier es aus
+course-guide-unsolved = Noch nicht gelöst. Benutze die Griffe in der Abbildung.
+course-guide-solved = Aufgabe gelöst
+course-guide-hint = Hinweis
+course-guide-solution = Lösung
+course-guide-run = Ausführen
+course-guide-reset = Aufgabe zurücksetzen

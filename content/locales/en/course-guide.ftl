@@ -1,0 +1,48 @@
+# The pages of the illustrated guide. These messages are inserted as HTML.
+
+course-guide-language = en
+course-guide-title = How Kubernetes works
+course-guide-description = An illustrated guide in { $count } short chapters, for anyone who knows a terminal and is new to Kubernetes.
+course-guide-own-description = An illustrated guide to this course.
+course-guide-usage = Each chapter's figure is a simulated cluster that runs in your browser. Change it, break it and watch what happens. There is nothing to install.
+course-guide-start = Start reading
+course-guide-home = Open the playground
+course-guide-course = Open the course
+course-guide-chapters = Chapters
+course-guide-basics = The basics
+course-guide-application = A whole application
+course-guide-workloads = Running workloads
+course-guide-security = Security
+course-guide-inside = Inside the cluster
+
+course-guide-contents = Contents
+course-guide-position = Chapter { $number } of { $count }
+course-guide-scene = This scene
+course-guide-present = Present
+course-guide-playground = Open this cluster in the playground
+course-guide-playground-short = Playground
+course-guide-onward = What to do next
+course-guide-lesson = Practice in the lesson
+course-guide-docs = Read the documentation
+course-guide-previous = Previous chapter
+course-guide-next = Next chapter
+course-guide-end = You've reached the end
+
+course-guide-figure = Figure for the current passage
+course-guide-loading = Starting the cluster…
+course-guide-failed = The cluster didn't start, so this is a still picture. Reload to try again.
+course-guide-to-figure = Go to the figure
+course-guide-to-text = Go back to the text
+
+course-guide-predict = Predict
+course-guide-right = Right.
+course-guide-wrong = Not quite.
+course-guide-answer = Answer
+course-guide-answers = Answers
+course-guide-task = Try it
+course-guide-unsolved = Not solved yet. Use the handles in the figure.
+course-guide-solved = Task solved
+course-guide-hint = Hint
+course-guide-solution = Solution
+course-guide-run = Run
+course-guide-reset = Reset the task

@@ -1,0 +1,103 @@
+//! A chapter's prediction and task. Answers are in `<details>`, which open without a script.
+
+use base::xml::escape;
+use i18n::t;
+use protocol::{SceneChoice, SceneOutline, UserAction};
+use scenario::{Scene, SceneTask};
+
+use super::html::{blocks, code_block, sentence};
+
+/// Renders the scene's question, if it has one. Each choice opens its explanation.
+pub(super) fn prediction(outline: &SceneOutline) -> String {
+    if outline.question.is_empty() {
+        return String::new();
+    }
+
+    let mut choices = String::new();
+    for choice in &outline.choices {
+        choices += &format!(
+            r#"<details class="{}"><summary>{}</summary><p>{}</p></details>"#,
+            if choice.is_right { "right-choice" } else { "wrong-choice" },
+            sentence(&choice.text),
+            explanation(choice),
+        );
+    }
+    if choices.is_empty() {
+        choices = folded(t!("course-guide-answer"), &blocks(&outline.answer));
+    }
+
+    format!(
+        r#"<div class="predict"><h2 class="eyebrow">{}</h2><p>{}</p>{choices}</div>"#,
+        t!("course-guide-predict"),
+        sentence(&outline.question),
+    )
+}
+
+fn explanation(choice: &SceneChoice) -> String {
+    let verdict = if choice.is_right { t!("course-guide-right") } else { t!("course-guide-wrong") };
+    format!("<b>{verdict}</b> {}", sentence(&choice.why))
+}
+
+/// Renders a task. The script shows its result.
+pub(super) fn task(task: &SceneTask) -> String {
+    format!(
+        r#"<h2 class="eyebrow">{heading}</h2>{text}<button type="button" id="to-figure" class="skip-link">{to_figure}</button>
+<div id="result" role="status"><p class="unsolved">{unsolved}</p><div class="solved"><b>{solved}</b>{success}</div></div>
+{hint}{solution}<button type="button" id="reset">{reset}</button>"#,
+        heading = t!("course-guide-task"),
+        text = blocks(&task.text),
+        to_figure = t!("course-guide-to-figure"),
+        unsolved = t!("course-guide-unsolved"),
+        solved = t!("course-guide-solved"),
+        success = blocks(&task.success),
+        hint = folded(t!("course-guide-hint"), &blocks(&task.hint)),
+        solution = folded(t!("course-guide-solution"), &solution(task)),
+        reset = t!("course-guide-reset"),
+    )
+}
+
+/// Renders the solution's actions. A command has a button, because the figure has no terminal.
+fn solution(task: &SceneTask) -> String {
+    let mut actions = String::new();
+    for remedy in task.solution.iter().map(scenario::remedy) {
+        actions += &match &remedy.deed {
+            Some(UserAction::Run(line)) => format!(
+                r#"<div class="runnable">{}<button type="button">{}</button></div>"#,
+                code_block(line),
+                t!("course-guide-run"),
+            ),
+            _ => format!("<p>{}</p>", escape(&remedy.text)),
+        };
+    }
+    actions
+}
+
+/// Renders the answers for the end of a handout, where nothing can be opened.
+pub(super) fn printed_answers(scene: &Scene) -> String {
+    let mut answers = String::new();
+    for choice in &scene.outline.choices {
+        answers += &format!("<p><i>{}:</i> {}</p>", sentence(&choice.text), explanation(choice));
+    }
+    if answers.is_empty() {
+        answers = blocks(&scene.outline.answer);
+    }
+
+    if let Some(task) = &scene.chapter.task {
+        let heading = t!("course-guide-solution");
+        answers += &format!("<h3>{heading}</h3>{}{}", solution(task), blocks(&task.success));
+    }
+    if answers.is_empty() {
+        return answers;
+    }
+    format!(
+        r#"<section class="answer-key"><h2>{}</h2>{answers}</section>"#,
+        t!("course-guide-answers")
+    )
+}
+
+fn folded(summary: &str, html: &str) -> String {
+    if html.is_empty() {
+        return String::new();
+    }
+    format!(r#"<details class="aid"><summary>{summary}</summary>{html}</details>"#)
+}

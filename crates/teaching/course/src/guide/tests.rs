@@ -1,0 +1,59 @@
+//! Tests of the guide's text and order. Whole pages need stills, so the binary's tests check those.
+
+use std::collections::BTreeSet;
+
+use super::html::{blocks, sentence};
+use super::*;
+
+#[track_caller]
+fn check(markdown: &str, expected: &str) {
+    assert_eq!(blocks(markdown), format!("<p>{expected}</p>"));
+}
+
+#[test]
+fn markup_stays_text() {
+    check("a <b>b</b> `<i>`", "a &lt;b&gt;b&lt;/b&gt; <code>&lt;i&gt;</code>");
+    assert_eq!(sentence("<a> `b<` *c* `"), "&lt;a&gt; <code>b&lt;</code> *c* `");
+}
+
+#[test]
+fn links_lead_to_the_web_or_to_a_chapter() {
+    check("[a](https://a.example/?\"b)", r#"<a href="https://a.example/?&quot;b">a</a>"#);
+    check("[a](../api-server/)", r#"<a href="../api-server/">a</a>"#);
+    for other in ["[a](javascript:b)", "[a](../../b/)", "[a](//b/)", "[a](#b)"] {
+        check(other, other);
+    }
+}
+
+#[test]
+fn a_part_keeps_its_color_and_its_formatting() {
+    check("[`a` b](#part-2)", r#"<b class="part-2"><code>a</code> b</b>"#);
+    check("**[a](#part-1)**", r#"<strong><b class="part-1">a</b></strong>"#);
+}
+
+#[test]
+fn each_scene_has_one_chapter_and_its_lesson_links_back() {
+    let scenes = Scene::lecture().unwrap();
+    let entries = Guide::built_in(&scenes).entries;
+    let indexes: BTreeSet<_> = entries.iter().map(|entry| entry.index).collect();
+    assert_eq!((entries.len(), indexes.len()), (SCENES.len(), SCENES.len()));
+
+    for Entry { scene, index, name, lesson, .. } in entries {
+        assert!(lesson.is_some_and(scenario::catalog::exists), "{name}");
+        assert_eq!(lesson.and_then(protocol::chapter_of_lesson), Some(index), "{name}");
+        for link in scene.text.split("](../").skip(1) {
+            assert!(SCENES.contains(&link.split('/').next().unwrap()), "{name}: {link:.30}");
+        }
+    }
+}
+
+#[test]
+fn a_scene_that_does_not_play_is_reported_once() {
+    let files = crate::template::FILES.into_iter();
+    let files: crate::MemoryFiles =
+        files.map(|(path, text)| (path.to_owned(), text.to_owned())).collect();
+
+    let guide = course_guide(&files, |_| Err("too slow".into()));
+    assert!(guide.pages.is_empty());
+    assert_eq!(guide.notes, ["warning: the guide leaves out a scene in lecture.md: too slow"]);
+}
