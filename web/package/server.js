@@ -28,6 +28,10 @@ export function onlyFilesIn(directory, send) {
     const path = findFile(directory, request.url ?? "");
     if (!path) return response.writeHead(404).end();
 
+    // A folder's page has relative links, which need the slash.
+    const [, name, query] = /([^/?]*)(\?.*)?$/.exec(request.url ?? "") ?? [];
+    if (name && path.endsWith(`/${decodeURI(name)}/index.html`)) return response.writeHead(308, { Location: `./${name}/${query ?? ""}` }).end();
+
     request.url = encodeURI(path);
     // sirv throws on an invalid range, which would stop the server for everyone. The page asks only for whole files.
     delete request.headers.range;

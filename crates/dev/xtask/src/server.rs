@@ -47,7 +47,8 @@ impl Server {
             node.arg("--host").arg(host.to_string());
         }
         if site.csp {
-            node.args(["--csp", CONTENT_SECURITY_POLICY]);
+            // The guide frames the playground, whose own tag still forbids frames.
+            node.arg("--csp").arg(format!("{CONTENT_SECURITY_POLICY}; frame-src 'self'"));
         }
         if site.live_reload {
             node.arg("--live-reload");
