@@ -185,7 +185,7 @@ test("the tabulator goes through everything once, part by part, and one sees whe
   const parts = stops.map(({ part }) => part).filter((part, i, all) => part !== all[i - 1]);
   assert.deepEqual(parts, ["header", "rail", "outline", "stage", "inspector", "command-bar", "dock", "timeline"].filter((part) => parts.includes(part)));
   const names = stops.map(({ name }) => name);
-  for (const name of ["Play", "Learn", "Break something", "Share", "More", "Cluster", "Deployment", "Service", "All nodes", "Take the tour", "Type a command", "Pause", "Step"]) {
+  for (const name of ["Play", "Learn", "Break something", "Share", "More", "Cluster", "Deployment", "Service", "All nodes", "Read the guide", "Type a command", "Pause", "Step"]) {
     assert.ok(names.includes(name), `${name} is not reached: ${names.join(" | ")}`);
   }
 });

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { breakIt, diagram, keys, tabTo } from "./hands.mjs";
+import { breakIt, diagram, keys, more, tabTo } from "./hands.mjs";
 import { assertQuiet, close, open, openTab, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
 
 after(close);
@@ -145,7 +145,7 @@ test("Present mode runs commands and faults from the keyboard, and Follow's capt
 test("the guide offers each of its four steps once", async () => {
   const { page } = await play();
   const guide = page.locator(".guide");
-  await press(page, "Take the tour");
+  await more(page, "Take the tour");
   await guide.waitFor();
   const before = await page.locator(".stage").boundingBox();
   await guide.getByText("kubectl delete pod").click();

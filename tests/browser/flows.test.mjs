@@ -55,7 +55,7 @@ test("watch a change hop by hop, by mouse", async () => {
   const opened = await play("", { reducedMotion: "no-preference" });
   const { page, items } = opened;
   await page.getByLabel("Speed").selectOption("2×");
-  await press(page, "Take the tour");
+  await more(page, "Take the tour");
   await page.locator(".hello .run").click();
   await page.locator(".hold .ticket", { hasText: "delete web-…" }).waitFor();
   await advance(page, 0);

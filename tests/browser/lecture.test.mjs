@@ -61,15 +61,14 @@ async function scan(page) {
   return jsQR(pixels, width, height)?.data;
 }
 
-test("on a phone, the header and the lesson list both open the lecture", async () => {
+test("on a phone, the header opens the lecture, and a scene offers its chapter", async () => {
   const { page } = await open("", { width: 390, height: 664 });
-  for (const buttons of [["Give the lecture"], ["Lessons", "Open the lecture"]]) {
-    for (const name of buttons) await press(page, name);
-    await isAt(page, "#scene/1");
-    await advanceUntil(page, page.locator(".present .stage .drawing"));
-    await page.locator("#leave").click();
-    await advanceUntil(page, () => !page.url().includes("#scene"));
-  }
+  await press(page, "Give the lecture");
+  await isAt(page, "#scene/1");
+  await advanceUntil(page, page.locator(".present .stage .drawing"));
+  assert.equal(await page.getByRole("link", { name: "Read the chapter" }).getAttribute("href"), "guide/cluster/");
+  await page.locator("#leave").click();
+  await advanceUntil(page, () => !page.url().includes("#scene"));
 });
 
 test("a remote goes through steps and scenes, and Next discards an improvised change", async () => {

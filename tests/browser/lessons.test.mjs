@@ -109,7 +109,7 @@ test("on a laptop, help scrolls into view, and a learner can reread and skip ste
   const { page } = opened;
   const { steps } = lessonFile("self-heal");
   const heading = (index) => page.getByRole("heading", { name: steps[index].heading }).waitFor();
-  await press(page, "Take the tour");
+  await more(page, "Take the tour");
   await press(page, "Take the first lesson");
   await page.getByText("must be true at the end").waitFor();
   assert.equal(await button(page, steps[0].answer).count(), 0, "the quiz comes after the action");

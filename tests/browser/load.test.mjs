@@ -151,7 +151,7 @@ for (const [action, result] of Object.entries(WELCOME_ACTIONS)) {
     const page = await context.newPage();
     await page.goto(await baseUrl());
 
-    await page.getByRole("button", { name: "Take the tour" }).click();
+    await more(page, "Take the tour");
     await page.getByText(action).click();
     await advanceUntil(page, page.locator(result));
     if (result.startsWith(".lesson")) {

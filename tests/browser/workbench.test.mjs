@@ -83,7 +83,7 @@ test("new and split terminals take the keyboard, and an incident opens with them
   const output = await page.locator(".shell").evaluateAll((all) => all.map((shell) => [...shell.querySelectorAll("pre")].map((pre) => pre.textContent)));
   assert.deepEqual(output, [["first\n", "third\n"], ["second\n"]]);
 
-  await press(page, "Take the tour");
+  await more(page, "Take the tour");
   await press(page, "Troubleshoot an incident");
   await page.locator(".workbench .lesson .prose").waitFor();
   assert.equal(await page.locator(".terminal pre").count(), 0);

@@ -31,6 +31,11 @@ pub struct SavedRun {
     pub is_newer: bool,
 }
 
+/// Returns whether the page is in a package, with or without an LMS.
+pub fn is_package() -> bool {
+    is_missing() || field("id").is_some()
+}
+
 /// Returns whether this is a package that found no LMS, or whose LMS refused to start a session.
 pub fn is_missing() -> bool {
     Reflect::get(&js_sys::global(), &"orreryLmsMissing".into()).is_ok_and(|flag| flag.is_truthy())

@@ -20,6 +20,7 @@ pub mod find;
 pub mod follow;
 pub mod futures;
 pub mod gate;
+pub mod guide_links;
 pub mod header;
 pub mod history;
 pub mod inspector;

@@ -1,11 +1,12 @@
-//! The ways into the built-in lectures: a button in the header, and a banner above the lessons.
+//! The ways into the built-in scenes: a button in the header, and a banner above the lessons.
 
 use i18n::t;
-use protocol::LECTURES;
+use protocol::{LECTURES, SCENES};
 use yew::prelude::*;
 
 use crate::icon::{self, icon};
-use crate::panel::present::{resume_lecture, resume_or_start};
+use crate::panel::guide_links;
+use crate::panel::present::resume_lecture;
 
 /// Returns the title of the lecture with this index in [`LECTURES`].
 pub fn title(lecture: usize) -> &'static str {
@@ -13,7 +14,7 @@ pub fn title(lecture: usize) -> &'static str {
 }
 
 /// Returns a click handler that opens the lecture. It works before the deferred code has loaded.
-pub fn on_click() -> Callback<MouseEvent> {
+fn on_click() -> Callback<MouseEvent> {
     Callback::from(|_| resume_lecture())
 }
 
@@ -28,13 +29,20 @@ pub fn button() -> Html {
     }
 }
 
-/// Renders the banner.
+/// Renders the banner, which leads to the guide. Where there is none, it leads to the lecture.
 pub fn banner() -> Html {
+    let (summary, action) = match guide_links::contents("button primary") {
+        Some(link) => (t!("guide-summary", count = SCENES.len()), link),
+        None => (
+            t!("lecture-summary", count = LECTURES[0].len()),
+            html! { <button type="button" class="button primary" onclick={on_click()}>{ icon(icon::PLAY) }{ t!("lecture-open") }</button> },
+        ),
+    };
+
     html! {
         <div class="lecture-banner">
-            <p><b>{ t!("lecture-title") }</b>{ " " }<span>{ t!("lecture-summary", count = LECTURES[0].len()) }</span></p>
-            <button type="button" class="button primary" onclick={|_| resume_or_start(0)}>{ icon(icon::PLAY) }{ t!("lecture-open") }</button>
-            <button type="button" class="button outlined" onclick={|_| resume_or_start(1)}>{ t!("lecture-number", number = 2_usize) }{ ": " }{ title(1) }</button>
+            <p><b>{ t!("lecture-title") }</b>{ " " }<span>{ summary }</span></p>
+            { action }
         </div>
     }
 }

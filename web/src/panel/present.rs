@@ -70,16 +70,6 @@ pub fn resume_lecture() {
     navigation::go(&LAST_STEP.get().to_string());
 }
 
-/// Like [`resume_lecture`], but starts the lecture with this index if the user left another one.
-pub fn resume_or_start(lecture: usize) {
-    let scenes = &protocol::LECTURES[lecture];
-    if scenes.contains(&LAST_STEP.get().scene) {
-        resume_lecture();
-    } else {
-        open_lecture(scenes.start);
-    }
-}
-
 /// Returns a click handler that dispatches an action.
 fn on_click(bus: &Bus, action: PresentAction) -> Callback<MouseEvent> {
     bus.act.reform(move |_| Action::Present(action.clone()))

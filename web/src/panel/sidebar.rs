@@ -11,6 +11,7 @@ use crate::app::close_menus;
 use crate::canvas::{chooser, focus};
 use crate::icon::icon;
 use crate::page::{Action, Bus, Page, Pane, PanelLayout, SideAction, StageAction};
+use crate::panel::guide_links;
 use crate::panel::workbench::maximize;
 use crate::status_icon::Symbol;
 pub use groups::{Destination, diagram_for_digit, groups};
@@ -42,7 +43,7 @@ impl Navigation {
 pub struct SidebarProps {
     /// The current view, and which diagrams have problems.
     pub navigation: Navigation,
-    /// Whether to invite the user to the tour.
+    /// Whether to invite the user to the guide, or to the tour where there is no guide.
     pub offers_tour: bool,
 }
 
@@ -80,7 +81,11 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
             if props.offers_tour {
                 <div class="tour-offer">
                     <p>{ t!("guide-offer") }</p>
-                    <button type="button" class="button" onclick={start_tour}>{ t!("guide-start") }</button>
+                    if let Some(link) = guide_links::contents("button") {
+                        { link }
+                    } else {
+                        <button type="button" class="button" onclick={start_tour}>{ t!("guide-start") }</button>
+                    }
                 </div>
             }
         </nav>

@@ -22,6 +22,8 @@ pub fn package(
     link: &str,
     mut files: Vec<NamedBytes>,
 ) -> Result<Vec<u8>, String> {
+    // Leaving the page would end the LMS session, so nothing in a package links to the guide.
+    files.retain(|file| !file.name.starts_with(protocol::GUIDE_FOLDER));
     base::sort::by(&mut files, |a, b| a.name.cmp(&b.name));
 
     let page =

@@ -14,7 +14,7 @@ use crate::autosave;
 use crate::canvas::focus;
 use crate::navigation;
 use crate::page::{Action, BottomTab, Bus, LayoutAction, Page};
-use crate::panel::lecture_offer;
+use crate::panel::guide_links;
 pub use guide::GuideState;
 use guide::{Guide, Task};
 use link_steps::LinkSteps;
@@ -98,7 +98,9 @@ pub fn Welcome(props: &WelcomeProps) -> Html {
             <section class="try">
                 <h3>{ t!("web-welcome-start") }</h3>
                 <ul class="links">
-                    { link(t!("lecture-open"), lecture_offer::on_click()) }
+                    if let Some(contents) = guide_links::contents("button") {
+                        <li>{ contents }</li>
+                    }
                     { link(t!("web-welcome-lesson"), first_lesson(&bus)) }
                     { link(t!("web-welcome-broken"), incident) }
                     { link(t!("web-welcome-yaml"), edit) }

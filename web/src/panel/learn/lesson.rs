@@ -22,6 +22,7 @@ use crate::canvas::{focus, found};
 use crate::icon::{self, icon};
 use crate::page::{Action, Allowed, Bus, Diagnosis, LayoutAction, MobilePanel};
 use crate::panel::class::{self, StudentBadge, SubmissionCode};
+use crate::panel::guide_links;
 use crate::status_icon::Symbol;
 
 const BULB_ICON: &str = "M9 17v-2a6.5 6.5 0 1 1 6 0v2zM10 21h4";
@@ -98,6 +99,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let early_prediction = prediction.and(prediction_position(step));
     let (before, after) = text.split_at(early_prediction.unwrap_or(text.len()));
     let offset = u32::from(has_complaint) + u32::from(early_prediction.is_some());
+    let offers_chapter = props.allowed.other_lessons && (*panel.shown == 0 || is_over(lesson));
 
     html! {
         <ContextProvider<EditorFile> context={editor_file}>
@@ -120,6 +122,9 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 { for after.iter().map(prose::block) }
                 if has_feedback {
                     { panel.feedback() }
+                }
+                if offers_chapter {
+                    { for guide_links::lesson_chapter(&lesson.card.name) }
                 }
                 if let Some(code) = props.submission.clone().filter(|_| props.class.is_some()) {
                     <SubmissionCode {code} />

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::{choices, qr};
 use crate::page::{Bus, Page};
-use crate::panel::futures;
+use crate::panel::{futures, guide_links};
 
 /// Renders the area.
 pub fn heading(page: &Page, bus: &Bus) -> Html {
@@ -19,6 +19,7 @@ pub fn heading(page: &Page, bus: &Bus) -> Html {
                 <h1 class={classes!("present-title", has_own_title.then_some("unseen"))}>{ if page.run.time.futures().is_some() { t!("futures-heading", title = title(page)) } else { title(page) } }</h1>
                 <p id="told" role="status" class={classes!(is_long(&sentence).then_some("long"))}>{ colored_sentence(page) }</p>
             </div>
+            { for page.activity.scene().and_then(|scene| guide_links::scene_chapter(scene.address.scene)) }
             { qr::corner(page, bus) }
         </header>
     }

@@ -1,0 +1,40 @@
+//! The links to the illustrated guide. Each is `None` where the page has no guide beside it.
+
+use i18n::t;
+use protocol::{GUIDE_FOLDER, SCENES};
+use yew::prelude::*;
+
+use crate::{autosave, js, lms, query};
+
+/// Renders the link to the contents page.
+pub fn contents(class: &'static str) -> Option<Html> {
+    is_available().then(|| html! { <a {class} href={GUIDE_FOLDER}>{ t!("guide-read") }</a> })
+}
+
+/// Renders the link to the chapter of the scene with this index, if that is a built-in one.
+pub fn scene_chapter(scene: usize) -> Option<Html> {
+    let href = chapter_address(scene)?;
+    Some(html! { <a class="scene-chapter" {href}>{ t!("guide-scene-chapter") }</a> })
+}
+
+/// Renders the link to the chapter that explains the open lesson.
+pub fn lesson_chapter(lesson: &str) -> Option<Html> {
+    // A teacher's lesson can have the name of a built-in one.
+    if !autosave::hash().starts_with(autosave::LESSON) {
+        return None;
+    }
+
+    let href = chapter_address(protocol::chapter_of_lesson(lesson)?)?;
+    Some(html! { <p class="lesson-chapter"><a {href}>{ t!("guide-lesson-chapter") }</a></p> })
+}
+
+fn chapter_address(scene: usize) -> Option<String> {
+    let name = SCENES.get(scene)?;
+    is_available().then(|| format!("{GUIDE_FOLDER}{name}/"))
+}
+
+/// The single HTML file and a SCORM package have no guide, and a figure must stay on its page.
+fn is_available() -> bool {
+    let is_single_file = js::property(&js_sys::global(), "orreryInside").is_truthy();
+    !is_single_file && !lms::is_package() && !query::is_figure()
+}
