@@ -1,5 +1,7 @@
 // The figure's end of the talk with the article around it; docs/teaching/embedding.md lists what is said. Only the page that holds
 // the frame is heard, under the origin that it spoke from first, and whatever it sends is looked at before anything is done.
+import { isBare, isStage, StageNavigator } from "./stages.js";
+
 const VERSION = 1;
 const STYLE = "STYLE";
 
@@ -29,6 +31,10 @@ const say = (message) => parent.postMessage({ orrery: VERSION, ...message }, hos
 let worker;
 let clock = { playing: false, at: 0, speed: { Times: 1 } };
 const tell = (command) => worker?.postMessage(command);
+const stages = new StageNavigator(tell, say);
+addEventListener("orrery-still", () => say({ still: true }), { once: true });
+addEventListener("orrery-progress", ({ detail }) => say({ progress: detail }));
+addEventListener("orrery-download-failed", () => listens || say({ refused: "Orrery couldn't be downloaded" }));
 
 // What it shows: the last state of every object, by diagram.
 
@@ -193,7 +199,7 @@ let listens = false;
 /** The cluster is there, or a usual one in its place and the reason why. From then on it can be asked. */
 function loaded(reason) {
   boards.clear();
-  [newest, trip] = [0, undefined];
+  [newest, trip, rests] = [0, undefined, rests && Boolean(reason)];
   if (reason && !loading) refuse(undefined, reason);
   else if (reason) loading.refuse(reason);
   else loading?.done({});
@@ -214,6 +220,8 @@ const DEEDS = {
   load: [load, { src: text(400_000) }, { show: text(40) }],
   run: [run, { line: text(4_000) }],
   seek: [seek, { at: number(86_400) }],
+  go: [(message, done) => done(stages.go(message) ?? {}), { stage: [isStage, 'a step such as "2", a stage such as "2/3", or "task"'] }, { play: one(true, false) }],
+  press: [({ label }, done, refuse) => stages.press({ label, done, refuse }), { label: text(1_000) }],
   play: [play(true), {}],
   pause: [play(false), {}],
   link: [(_, done, refuse) => link((fragment) => (fragment ? done({ link: addressOf(fragment) }) : refuse("the run is too long for a link"))), {}],
@@ -276,6 +284,7 @@ export function attend(started) {
   let isLive = false;
   worker.addEventListener("message", ({ data }) => {
     if (worker !== started) return;
+    stages.hear(data);
     if (data.Frame) {
       const { at, clock: now, views, seq } = data.Frame;
       clock = { ...now, at };
@@ -287,7 +296,7 @@ export function attend(started) {
       hurried();
       tellState();
       // The article shows it in the place of the still picture once it is drawn.
-      if (!isLive && views.length > 0) {
+      if (!isLive && !isBare && views.length > 0) {
         isLive = true;
         requestAnimationFrame(() => requestAnimationFrame(() => say({ live: true })));
       }
@@ -298,13 +307,13 @@ export function attend(started) {
     else if (data.Time?.Branches) newest = data.Time.Branches.all.find(({ id }) => id === data.Time.Branches.runs).end;
     // A scene stops the clock at the end of a stage, which may come before the time to seek.
     else if (data.Scene?.Status?.is_finished && trip?.hurries) hurry();
-    else if (data.Scene?.Status?.is_finished && !data.Scene.Status.has_run_on) rests = false;
+    else if (data.Scene?.Status?.is_finished && !data.Scene.Status.has_run_on && !data.Scene.Status.task) rests = false;
     else if (data.Ready || data.Refused) loaded(data.Refused?.reason);
   });
 }
 
 /** The whole page at the moment of a link. */
-const addressOf = (fragment) => new URL(document.querySelector(".full").getAttribute("href").split("#")[0] + fragment, location).href;
+const addressOf = (fragment) => new URL((document.querySelector(".full")?.getAttribute("href").split("#")[0] ?? "./") + fragment, location).href;
 
 // "Open in Orrery" takes the exact moment along. The window opens at once, or the browser would think that nobody asked.
 addEventListener("click", (event) => {

@@ -37,10 +37,12 @@ export interface CommandResult {
  * `dark` instead of the article's; `live`, to run without a touch as soon as it is seen.
  *
  * `<orrery-cluster scene="labels">` shows the scene of the lecture with that name or number, with its steps, instead of `src`.
+ * `stage="2/3"` opens the end of that stage, and `bare` shows only the diagram and the last command.
  *
- * Events: `live` when the cluster has taken the place of the picture; `refused` with a reason as its `detail`.
+ * Events: `live` when the cluster has taken the place of the picture; `refused` with a reason as its `detail`; `progress` with
+ * `{ loaded, total }` in bytes; `task` with `{ passed }` when the scene's task starts and when it passes.
  *
- * Whatever is asked of it starts it. Promises are rejected with the reason for which something was refused.
+ * Every method but `go` starts it. Promises are rejected with the reason for which something was refused.
  */
 export declare class OrreryCluster extends HTMLElement {
   /** The cluster, with its `#`. */
@@ -51,6 +53,10 @@ export declare class OrreryCluster extends HTMLElement {
   start(): void;
   /** Opens another cluster. */
   load(src: string, options?: { show?: string }): Promise<object>;
+  /** Shows the end of a stage, such as `"2/3"`, or plays it from its start. `"task"` starts or resets the task. The last call wins. */
+  go(stage: string, options?: { play?: boolean }): void;
+  /** Presses the handle with this accessible name at the end of the stage. A later `go` or `press` cancels one that still waits. */
+  press(label: string): Promise<object>;
   /** Runs a command line in the cluster's terminal. */
   run(line: string): Promise<CommandResult>;
   /** Shows a moment, in seconds of the cluster's time. One that is still to come is run up to. */

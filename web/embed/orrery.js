@@ -16,8 +16,8 @@ const STILLS = "STILLS";
 /** A figure on the screen looks so often whether somebody can see it. */
 const LOOK_MS = 400;
 
-/** The attributes that add a panel. The frame gets each as a query parameter. */
-const PANELS = ["terminal", "timeline", "lesson"];
+/** The attributes that choose the panels. The frame gets each as a query parameter. */
+const PANELS = ["terminal", "timeline", "lesson", "bare"];
 
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(STYLE);
@@ -48,12 +48,14 @@ function sceneStill(src) {
 }
 
 export class OrreryCluster extends HTMLElement {
-  static observedAttributes = ["src", "scene", "show", "theme", ...PANELS];
+  static observedAttributes = ["src", "scene", "stage", "show", "theme", ...PANELS];
 
   #root = this.attachShadow({ mode: "open" });
   #frame;
   /** Messages wait here until the figure listens; then there is no such list. */
   #early = [];
+  /** The stage of the scene that was asked for last. */
+  #stage;
   #asked = 0;
   #waiting = new Map();
   #watchers = new Set();
@@ -91,6 +93,7 @@ export class OrreryCluster extends HTMLElement {
   }
 
   attributeChangedCallback(name, before, after) {
+    if (name === "stage") return after === null || this.go(after);
     if (!this.isConnected || before === after) return;
     if (name === "theme") this.#follow();
     else if (this.#frame && PANELS.includes(name)) {
@@ -119,8 +122,12 @@ export class OrreryCluster extends HTMLElement {
     for (const panel of PANELS) if (this.hasAttribute(panel)) query.set(panel, "");
     this.#frame = document.createElement("iframe");
     this.#frame.allow = "clipboard-write";
-    this.#frame.src = new URL(`?${query}${this.src}`, HERE);
-    this.#frame.title = this.#part("button").getAttribute("aria-label");
+    // A bare frame lies unseen over content that the reader is using.
+    this.#frame.inert = this.hasAttribute("bare");
+    if (this.hasAttribute("bare")) this.#stage ??= this.src.split("/").slice(2).join("/") || "1";
+    const src = /^[1-9]\d*(\/[1-9]\d*)?$/.test(this.#stage) ? this.src.replace(/^(#scene\/[^/]+).*/s, `$1/${this.#stage}`) : this.src;
+    this.#frame.src = new URL(`?${query}${src}`, HERE);
+    this.#frame.title = this.#part("button").getAttribute("aria-label") ?? this.ariaLabel ?? "A live Kubernetes cluster";
     this.#part(".word").textContent = "Loading…";
     this.#part(".figure").append(this.#frame);
   }
@@ -128,6 +135,20 @@ export class OrreryCluster extends HTMLElement {
   /** Opens another cluster, and another diagram of it. */
   load(src, { show = "" } = {}) {
     return this.#ask({ do: "load", src, show });
+  }
+
+  /** Goes to a stage of the scene, or starts its task. This doesn't start the figure. */
+  go(stage, { play = false } = {}) {
+    this.#stage = String(stage);
+    if (!this.#early) return this.#post({ do: "go", stage: this.#stage, play });
+
+    for (const { id } of this.#early.filter((message) => message.do === "press")) this.#settle(id, undefined, "the figure has gone to another stage");
+    this.#early = this.#early.filter((message) => message.do !== "press");
+  }
+
+  /** Presses the handle with this accessible name, at the end of the stage. */
+  press(label) {
+    return this.#ask({ do: "press", label });
   }
 
   /** Runs a command line; gives what it printed and its exit code. */
@@ -167,24 +188,32 @@ export class OrreryCluster extends HTMLElement {
   /** Hears the figure, and nobody else. */
   handleEvent({ source, origin, data }) {
     if (!this.#frame || source !== this.#frame.contentWindow || origin !== HERE.origin || data?.orrery !== VERSION) return;
-    const { here, live, leave, state, id, done, refused } = data;
+    const { here, still, live, leave, state, task, progress, id, done, refused } = data;
     if (here) {
       const early = this.#early ?? [];
       this.#early = undefined;
       this.#post({ do: "theme", theme: this.#theme });
       this.#post({ do: "hide", on: this.#hidden });
+      if (this.#stage) this.go(this.#stage);
       early.forEach((message) => this.#post(message));
     } else if (live) {
-      this.#part(".figure").classList.add("live");
+      this.#frame.inert = false;
+      this.#part(".figure").classList.add("live", "shown");
       this.dispatchEvent(new Event("live"));
     } else if (leave) this.#part(".figure").focus({ preventScroll: true });
     else if (state) this.#watchers.forEach((hear) => hear(state));
-    else if (this.#waiting.has(id)) {
-      const { resolve, reject } = this.#waiting.get(id);
-      this.#waiting.delete(id);
-      if (refused) reject(new Error(refused));
-      else resolve(done);
-    } else if (refused && id === undefined) this.dispatchEvent(new CustomEvent("refused", { detail: refused }));
+    else if (still) this.#part(".figure").classList.add("shown");
+    else if (task) this.dispatchEvent(new CustomEvent("task", { detail: task }));
+    else if (progress) this.dispatchEvent(new CustomEvent("progress", { detail: progress }));
+    else if (this.#waiting.has(id)) this.#settle(id, done, refused);
+    else if (refused && id === undefined) this.dispatchEvent(new CustomEvent("refused", { detail: refused }));
+  }
+
+  #settle(id, done, refused) {
+    const { resolve, reject } = this.#waiting.get(id);
+    this.#waiting.delete(id);
+    if (refused) reject(new Error(refused));
+    else resolve(done);
   }
 
   #part(selector) {
@@ -209,7 +238,7 @@ export class OrreryCluster extends HTMLElement {
     this.#frame?.remove();
     this.#frame = undefined;
     this.#early = [];
-    this.#part(".figure").classList.remove("live");
+    this.#part(".figure").classList.remove("live", "shown");
     this.#waiting.forEach(({ reject }) => reject(new Error(reason)));
     this.#waiting.clear();
   }
@@ -239,6 +268,7 @@ export class OrreryCluster extends HTMLElement {
 
   /** The still picture: the article's own, else ours of this cluster, else its words. */
   #draw() {
+    if (this.hasAttribute("bare")) return void (this.#part("slot").hidden = false);
     const [src, show] = [this.src.slice(1), this.getAttribute("show") ?? ""];
     const [name] = /^lesson\/[^/]+/.exec(src) ?? [src ? sceneStill(src) : show || "cluster"];
     const still = STILLS[name];

@@ -104,6 +104,9 @@ pub struct CanvasProps {
     /// Whether a scene is open. In Present mode, its diagram scrolls instead of shrinking below 100%.
     #[prop_or_default]
     pub is_scene: bool,
+    /// The size of the still that the diagram replaces. It's laid out for that size, and then scaled.
+    #[prop_or_default]
+    pub pane: Option<Size>,
     /// What the scene's stage changes about the diagram.
     #[prop_or_default]
     pub emphasis: Option<Rc<Emphasis>>,
@@ -130,6 +133,9 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let frame = use_node_ref();
     let as_table = use_state(|| false);
     let size = use_size(frame.clone(), *as_table);
+    let manifest = props.manifest.as_ref().filter(|manifest| manifest.is_open);
+    let pane = props.pane.filter(|_| manifest.is_none());
+    let layout_size = pane.unwrap_or(*size);
     let map = use_map(frame.clone());
     let is_map = props.view == View::Application;
     let board =
@@ -148,20 +154,21 @@ pub fn Canvas(props: &CanvasProps) -> Html {
             is_map.then(|| (map.request(), props.selected.clone())),
             props.view,
             (*board).clone(),
-            *size,
+            layout_size,
             props.presenting,
-            props.whole,
-            props.is_scene,
+            // A still is scrolled to its stage's parts instead.
+            props.whole && (pane.is_none() || props.emphasis.is_none()),
+            pane.is_some() || props.is_scene && props.presenting && !props.whole,
             (bus.language.clone(), bus.is_complete),
         ),
-        |(_, view, board, size, presenting, is_whole, is_scene, _)| {
+        |(_, view, board, size, presenting, is_whole, is_stage, _)| {
             if is_map {
                 let (scene, scale) =
                     deferred::run(|| map.draw(props, *size)).unwrap_or((Rc::default(), 1.0));
                 return Scaled { scene, scale, slides: map.slides() };
             }
 
-            let is_stage = *is_scene && *presenting && !*is_whole;
+            let is_stage = *is_stage;
             let scaled = last_scale.borrow_mut().draw(*view, board, *size, *presenting, is_stage);
             // An audience can't scroll. But a crowded diagram would become too small to read.
             let is_shown_whole = *is_whole || *presenting && !is_stage && board.len() < BATCH_FROM;
@@ -174,12 +181,13 @@ pub fn Canvas(props: &CanvasProps) -> Html {
         },
     );
     let larger = use_zoom(frame.clone(), props.view);
-    let zoom = drawn.scale * larger.times;
+    let pane_scale = pane.map_or(1.0, |pane| (size.w / pane.w).min(size.h / pane.h));
+    let zoom = drawn.scale * pane_scale * larger.times;
     let emphasis = props.emphasis.clone().filter(|_| !emphasis::is_preview(&props.board));
     let scene = use_emphasis(
         drawn.scene.clone(),
         emphasis.clone(),
-        size.h / drawn.scale,
+        layout_size.h / drawn.scale,
         zoom,
         frame.clone(),
     );
@@ -188,7 +196,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let overflows = !scene.fits(*size, zoom);
     map::use_retry(&map, is_map);
     let fit = {
-        let (larger, map, scale) = (larger.clone(), map.clone(), drawn.scale);
+        let (larger, map, scale) = (larger.clone(), map.clone(), drawn.scale * pane_scale);
         let content = Size { w: scene.w * scale, h: high * scale };
         Callback::from(move |_: MouseEvent| {
             map.rearrange();
@@ -229,9 +237,9 @@ pub fn Canvas(props: &CanvasProps) -> Html {
         true => (t!("futures-second-diagram"), "second-summary"),
         false => (t!("web-diagram"), "stage-summary"),
     };
-    let manifest = props.manifest.as_ref().filter(|manifest| manifest.is_open);
+    let ratio = pane.map(|pane| format!("--pane-ratio: {}", pane.w / pane.h));
     html! {
-        <section class={classes!("stage", manifest.map(|_| "has-manifest"))} aria-label={label}>
+        <section class={classes!("stage", manifest.map(|_| "has-manifest"), pane.map(|_| "has-pane"))} style={ratio} aria-label={label}>
             if !is_second {
                 <SvgDefs />
             }

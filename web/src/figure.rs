@@ -2,7 +2,9 @@
 //!
 //! The `?embed` query parameter selects it, and `terminal` and `timeline` add those panels. With
 //! `lesson`, the figure is the application's lesson screen, and a scene's address gives that scene's
-//! player. `web/embed/frame.js` talks to the host page.
+//! player, or with `bare` only its diagram. `web/embed/frame.js` talks to the host page.
+
+mod bare;
 
 use i18n::t;
 use protocol::{Action, Command, SCENE, SCENES, SceneAddress, Stop, UserAction};
@@ -54,18 +56,21 @@ fn Figure() -> Html {
         act.emit(page::Action::Present(PresentAction::CloseEditor));
     });
 
+    let container = bare::use_container();
+    let is_bare = query::param("bare").is_some();
     let fragment = autosave::hash();
     let is_known =
         SceneAddress::parse(&fragment).is_some() || SceneAddress::parse_own(&fragment).is_some();
     let content = match fragment.strip_prefix(SCENE) {
         Some(name) if !is_known => unknown_scene(name),
+        _ if is_bare => bare::scene(&page, &bus, &container),
         _ if page.activity.scene().is_some() => scene(&page, &bus),
         _ => cluster(&page, &bus),
     };
 
     html! {
         <ContextProvider<Bus> context={bus.clone()}>
-            <main class="embedded" data-view={page.view.row().name} hidden={matches!(page.simulator.phase, Phase::Crashed(_) | Phase::Lost(_))}>
+            <main class="embedded" ref={container.node.clone()} role={is_bare.then_some("none")} data-view={page.view.row().name} hidden={matches!(page.simulator.phase, Phase::Crashed(_) | Phase::Lost(_))}>
                 { content }
             </main>
             <Crash phase={page.simulator.phase.clone()} reports={page.simulator.reports.clone()} />

@@ -13,6 +13,7 @@ open-import-error = Diese Objekte lassen sich nicht importieren: { $error }.
 open-manifests-error = Die Manifeste des Szenarios lassen sich nicht anwenden: { $error }
 open-lms-work-mismatch = Der Arbeitsstand auf der Lernplattform ist beschädigt oder gehört zu einer anderen Version dieser Lektion. Sie beginnt deshalb von vorn. Die Punkte bleiben erhalten.
 open-link-without-scene = Dieser Link enthält keine Szene. Entferne scene/ aus der Adresse, um seinen Cluster zu öffnen.
+open-scene-without-task = Diese Szene hat keine Aufgabe.
 open-scene-without-link = Diese Szene war zu lang, um in ihre Adresse zu passen. Öffne ihre Datei erneut.
 open-unknown-scene = Diese Szene gibt es in der Vorlesung nicht. Verwende eine Adresse von #scene/1 bis #scene/{ $count }.
 open-lecture-download = Die Vorlesung konnte nicht heruntergeladen werden. Prüfe deine Verbindung und versuche es noch einmal.

@@ -56,6 +56,13 @@ pub struct SceneLine {
     warning: Option<String>,
 }
 
+impl SceneLine {
+    /// Leaves out the prediction's choices, and the warning about Next.
+    pub fn without_controls(self) -> SceneLine {
+        SceneLine { choices: None, warning: None, ..self }
+    }
+}
+
 /// Returns what the open scene changes about the command line.
 pub fn scene_line(page: &Page, bus: &Bus) -> Option<SceneLine> {
     let address = page.activity.scene()?.address;

@@ -9,10 +9,13 @@ use serde_json::json;
 use super::{Files, Mode, replace_once};
 use crate::process;
 
-/// Returns the iframe's script with its styles inlined.
+const STAGES_IMPORT: &str = r#"import { isBare, isStage, StageNavigator } from "./stages.js";"#;
+
+/// Returns the iframe's script with its styles and its import inlined.
 pub fn frame() -> Result<Vec<u8>> {
     let style = serde_json::to_string(&read("embed/figure.css")?)?;
-    Ok(replace_once(&read("embed/frame.js")?, "\"STYLE\"", &style)?.into_bytes())
+    let script = replace_once(&read("embed/frame.js")?, STAGES_IMPORT, &read("embed/stages.js")?)?;
+    Ok(replace_once(&script, "\"STYLE\"", &style)?.into_bytes())
 }
 
 /// Returns the files of `embed/`. Only a release renders the still images, and other builds reuse

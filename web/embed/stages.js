@@ -1,0 +1,128 @@
+// @ts-check
+// Takes a figure's scene to the stage that its article asks for.
+
+/** @typedef {{ stage: string, play?: boolean }} Destination */
+/** @typedef {{ label: string, done: (result: object) => void, refuse: (reason: string) => void }} Press */
+
+/** How long a stage's last frame may follow its end. None follows if nothing has changed. */
+const LAST_FRAME_MS = 150;
+
+/** Whether the figure shows only the diagram and the last command. */
+export const isBare = new URLSearchParams(location.search).has("bare");
+
+/** Returns whether a value names a step, a stage or the task. @param {unknown} value */
+export const isStage = (value) => typeof value === "string" && /^(task|[1-9]\d{0,3}(\/[1-9]\d{0,3})?)$/.test(value);
+
+/** Sends one request at a time, so a reader who scrolls past many stages waits only for the last. */
+export class StageNavigator {
+  #tell;
+  #say;
+  /** The index of the open scene. @type {number | undefined} */
+  #scene;
+  /** The request that the worker hasn't been sent yet. @type {Destination | undefined} */
+  #next;
+  /** The handle that waits for the stage's end. @type {Press | undefined} */
+  #press;
+  /** How far the latest request has come. @type {"opening" | "playing" | "ended" | "drawn"} */
+  #phase = "opening";
+  /** Whether the article still shows its own picture of a stage's end. */
+  #isCovered = isBare;
+  #hasDiagram = false;
+  /** The task's state, as the article knows it. @type {string | undefined} */
+  #task;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #timer;
+
+  /**
+   * @param {(command: object) => void} tell Sends a command to the worker.
+   * @param {(message: object) => void} say Sends a message to the article.
+   */
+  constructor(tell, say) {
+    this.#tell = tell;
+    this.#say = say;
+  }
+
+  /** Goes to a stage, or starts the task. @param {Destination} destination */
+  go(destination) {
+    if (this.#scene === undefined) throw new Error("this figure shows no scene");
+    this.#dropPress("the figure has gone to another stage");
+    this.#next = destination;
+    if (this.#phase !== "opening") this.#sendNext();
+  }
+
+  /** Presses a handle, once the end of the stage is drawn. @param {Press} press */
+  press(press) {
+    if (this.#scene === undefined) throw new Error("this figure shows no scene");
+    this.#dropPress("another handle was pressed");
+    this.#press = press;
+    if (this.#phase === "drawn") this.#arrive();
+  }
+
+  /** Handles a message of the worker. @param {any} message */
+  hear({ Ready, Refused, Scene, Frame, Follow }) {
+    if (Ready) [this.#scene, this.#hasDiagram, this.#task] = [Ready.scene?.scene, false, undefined];
+    if (Refused) this.#dropPress(Refused.reason);
+    if (Ready || Scene?.Continued || (Refused && this.#phase === "opening")) {
+      this.#enter(Refused && !this.#isCovered ? "drawn" : "playing");
+      this.#sendNext();
+    }
+    if (Frame?.views.length > 0 && Frame.progress === undefined) this.#hasDiagram = true;
+    // A bare figure has no button for the next hop.
+    if (Follow && isBare) this.#tell({ Follow: "End" });
+
+    // Until the worker has answered, its messages are about the previous stage.
+    if (this.#phase === "opening") return;
+    if (Scene?.Status) this.#update(Scene.Status);
+    if (this.#phase === "ended" && this.#hasDiagram) this.#timer ??= setTimeout(() => this.#arrive(), LAST_FRAME_MS);
+  }
+
+  /** @param {{ is_finished: boolean, task?: string }} status */
+  #update({ is_finished, task }) {
+    if (is_finished && this.#phase === "playing") this.#enter("ended");
+    if (task && task !== this.#task) this.#say({ task: { passed: task === "Passed" } });
+    this.#task = task;
+  }
+
+  /** @param {"opening" | "playing" | "ended" | "drawn"} phase */
+  #enter(phase) {
+    clearTimeout(this.#timer);
+    [this.#phase, this.#timer] = [phase, undefined];
+  }
+
+  #sendNext() {
+    if (!this.#next || this.#scene === undefined) return;
+    const { stage: name, play } = this.#next;
+    this.#next = undefined;
+    this.#enter("opening");
+    if (name === "task") return this.#tell({ Scene: { Task: this.#scene } });
+
+    const [step, stage = 0] = name.split("/").map((number) => Number(number) - 1);
+    this.#tell({ Scene: { [play && !this.#isCovered ? "Play" : "Restore"]: { scene: this.#scene, step, stage } } });
+  }
+
+  #arrive() {
+    this.#enter("drawn");
+    if (this.#isCovered) this.#say({ live: true });
+    this.#isCovered = false;
+
+    const press = this.#press;
+    this.#press = undefined;
+    if (!press) return;
+    if (/** @type {any} */ (globalThis).orreryPressHandle(press.label)) press.done({});
+    else press.refuse("the diagram has no such handle");
+  }
+
+  /** @param {string} reason */
+  #dropPress(reason) {
+    this.#press?.refuse(reason);
+    this.#press = undefined;
+  }
+}
+
+/** Keeps the diagram from reading keys as shortcuts, so that they scroll the article. @param {KeyboardEvent} event */
+function leaveKeyToArticle(event) {
+  const isForHandle = event.key === "Escape" || (event.target instanceof Element && event.target.closest("input"));
+  if (!isForHandle) event.stopPropagation();
+}
+
+if (isBare) addEventListener("keydown", leaveKeyToArticle, true);

@@ -1,0 +1,49 @@
+//! A scene without its sentence and controls, for an article that supplies both.
+
+use diagram::still::{NARROW, WIDE};
+use protocol::Stop;
+use yew::prelude::*;
+
+use crate::canvas::{Canvas, use_size};
+use crate::page::{Bus, Page, Picture};
+use crate::panel::compare;
+use crate::panel::present::command::{self, CommandLine, SceneLine};
+use crate::panel::toast::toasts;
+
+/// The width from which the wide layout is used. A chapter chooses its still by the same rule.
+const WIDE_FROM: f64 = 560.0;
+
+/// The element that holds a bare scene, and whether it's narrow.
+pub struct Container {
+    /// The element.
+    pub node: NodeRef,
+    is_narrow: bool,
+}
+
+/// Tracks the width of the element that gets [`Container::node`].
+#[hook]
+pub fn use_container() -> Container {
+    let node = use_node_ref();
+    let size = use_size(node.clone(), false);
+    Container { node, is_narrow: size.w < WIDE_FROM }
+}
+
+/// Renders the diagram as its still has it, above the last command.
+pub fn scene(page: &Page, bus: &Bus, container: &Container) -> Html {
+    let Picture { view, board, emphasis } = page.picture();
+    let pane = Some(if container.is_narrow { NARROW } else { WIDE });
+    let line = command::scene_line(page, bus).map(SceneLine::without_controls);
+
+    html! {
+        <div class="scene-stage bare">
+            if page.run.time.is_split() {
+                { compare::side_by_side(page, bus) }
+            } else {
+                <Canvas {view} {board} {emphasis} {pane} selected={page.run.side.selected.clone()} playing={page.run.time.clock.playing}
+                    stop={None::<Stop>} presenting=false spotlight=false whole=true namespace={page.terminal.place.1.clone()} />
+            }
+            { toasts(page, bus) }
+            <CommandLine terminal={page.terminal.clone()} scene={line}>{ command::status(page, bus) }</CommandLine>
+        </div>
+    }
+}
