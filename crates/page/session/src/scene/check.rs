@@ -33,16 +33,19 @@ pub struct SceneCheck {
 
 /// Plays a scene file. Fails if it can't be parsed or opened.
 pub fn check_scene(text: &str) -> Result<SceneCheck, String> {
-    let scene = Scene::parse(text).map_err(|invalid| invalid.to_string())?.timed()?;
+    Scene::parse(text).map_err(|invalid| invalid.to_string())?;
+    let mut viewer = Viewer::default();
+    viewer.send(Command::UseScenes(vec![text.into()]))?;
+
+    // The host keeps the times that it measures here.
+    let end = SceneAddress { scene: FIRST_OWN_SCENE, step: usize::MAX, stage: usize::MAX };
+    let scene = viewer.host.lecture.library.scene_at(end)?.clone();
     let mut reports = scene.verify()?;
     let task_report = reports.split_off(scene.steps.len()).pop();
 
     let mut check = SceneCheck::default();
     check.validation.steps = scene.outline.steps.len();
     let mut guesses = BTreeSet::new();
-
-    let mut viewer = Viewer::default();
-    viewer.send(Command::UseScenes(vec![text.into()]))?;
 
     for ((address, stage), mut report) in scene.stages(FIRST_OWN_SCENE).zip(reports) {
         report.problems.extend(viewer.watch(address, stage)?);
