@@ -1,4 +1,5 @@
 //! Plays a scene file, prints each stage's output and problems, and draws the stages as an HTML file.
+//! It also solves the task, and lists the handles of its diagram.
 //!
 //! `cargo run --package session --example stages -- OUT.html FILE [parts] [SCREEN]`
 //!
@@ -16,6 +17,8 @@ mod panes;
 mod sheet;
 #[path = "../tests/it/stages.rs"]
 mod stages;
+#[path = "../tests/it/task.rs"]
+mod task;
 
 use std::error::Error;
 
@@ -33,7 +36,8 @@ fn main() -> Result<(), Box<dyn Error>> {
 
     let text = std::fs::read_to_string(file)?;
     let scene = scenario::Scene::parse(&text).map_err(|invalid| invalid.to_string())?;
-    let results = scene.verify()?.into_iter().zip(stages::play(&scene, protocol::FIRST_OWN_SCENE));
+    let reports = scene.verify()?;
+    let results = reports.iter().zip(stages::play(&scene, protocol::FIRST_OWN_SCENE));
 
     let mut html = sheet::head();
     let mut listed = Vec::new();
@@ -55,6 +59,21 @@ fn main() -> Result<(), Box<dyn Error>> {
         }
         let caption = format!("<p>{number} {}</p>", sentence(stage));
         html += &sheet::figure(screen, &caption, &shown.scene, scale, shown.scroll_top);
+    }
+
+    if let (Some(task), Some(report)) = (&scene.chapter.task, reports.last()) {
+        let solved = task::solve(&scene, task);
+        println!("## Task: {}\n{}", task.text, report.transcript.trim_end());
+        for handle in &solved.handles {
+            println!("  handle {handle}");
+        }
+        for problem in report.problems.iter().chain(&report.guesses).chain(&solved.errors) {
+            println!("PROBLEM in the task: {problem}");
+            problem_count += 1;
+        }
+
+        let (plain, _, scale) = solved.picture.draw(screen);
+        html += &sheet::figure(screen, "<p>Task</p>", &plain, scale, 0.0);
     }
 
     std::fs::write(out, html)?;

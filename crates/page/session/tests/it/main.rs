@@ -2,6 +2,7 @@
 
 mod captions;
 mod cells;
+mod chapters;
 mod extensions;
 mod fields;
 mod handles;
@@ -16,3 +17,4 @@ mod random_apps;
 mod scene_pictures;
 mod stages;
 mod suggested_fixes;
+mod task;
