@@ -13,6 +13,7 @@ use yew::prelude::*;
 use crate::autosave::{self, Autosave};
 use crate::display::moment;
 use crate::frame_pacing::FramePacer;
+use crate::handover::use_handover;
 use crate::language;
 use crate::notice_action::NoticeAction;
 use crate::page::{
@@ -443,6 +444,8 @@ fn start_of(search: &str, hash: &str) -> Start {
 /// Tells the worker which views are open, which object is selected and which step to play.
 #[hook]
 pub fn use_commands(page: &UseReducerHandle<Page>, bus: &Bus) {
+    use_handover(page, bus);
+
     let running = page.simulator.phase == Phase::Running;
     {
         let (send, views) = (bus.send.clone(), page.subscriptions());

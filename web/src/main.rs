@@ -17,6 +17,7 @@ mod early_message;
 mod field;
 mod figure;
 mod frame_pacing;
+mod handover;
 mod icon;
 mod import;
 mod js;

@@ -26,6 +26,7 @@ mod side;
 mod simulator;
 mod stage;
 mod step;
+mod still;
 mod terminal;
 #[cfg(test)]
 mod test_support;
@@ -64,6 +65,7 @@ pub use scene::Picture;
 pub use side::{Intent, SideAction, SideState, SideTab};
 pub use simulator::{Phase, SimulatorAction, SimulatorState};
 pub use stage::StageAction;
+pub use still::Still;
 pub use tutorial::{TutorialAction, TutorialState};
 pub use visit::{Guest, Visit};
 

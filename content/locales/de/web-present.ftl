@@ -5,6 +5,7 @@ present-command = Auszuführender Befehl
 present-speed = Tempo der Uhr
 present-diagram = Angezeigtes Diagramm
 present-hint = Drücke /, um einen Befehl auszuführen, oder x, um etwas kaputtzumachen.
+present-tap-failed = Deine vorgemerkte Aktion wurde nicht ausgeführt. Wähle sie noch einmal aus.
 present-hint-touch = Tippe hier, um einen Befehl auszuführen.
 present-object = Gezeigtes Objekt
 lecture-title = So funktioniert Kubernetes

@@ -5,6 +5,7 @@ present-command = Command to run
 present-speed = Clock rate
 present-diagram = Diagram to show
 present-hint = Press / to run a command, or x to break something.
+present-tap-failed = Your queued action didn't run. Select its handle again.
 present-hint-touch = Tap here to run a command.
 present-object = Object to show
 lecture-title = How Kubernetes works

@@ -180,7 +180,7 @@ fn view(page: &Page, navigation: Navigation, bus: &Bus) -> Html {
     let stop = page.run.time.story().map(|story| story.stops[story.at as usize].clone());
     let Picture { view, board, emphasis } = page.picture();
     html! {
-        <Canvas {view} {board} {emphasis} is_scene={page.activity.scene().is_some()} {selected} {stop} {navigation}
+        <Canvas {view} {board} {emphasis} pane={page.still_pane()} is_scene={page.activity.scene().is_some()} {selected} {stop} {navigation}
             problems={page.shown_problems().total} hide_diagnosis={diagnosis.is_off()}
             playing={page.run.time.clock.playing} presenting={page.screen() == Screen::Present}
             namespace={page.terminal.place.1.clone()} spotlight={page.present.spotlight}

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::Micros;
 
-use super::{Deck, LectureState, Move, Notice, Page};
+use super::{Deck, LectureState, Move, Notice, Page, Still};
 use crate::display;
 use crate::panel::bookmarks::name_of;
 use crate::presentation::{Bookmark, Presentation};
@@ -32,6 +32,8 @@ pub struct PresentState {
     pub shows_lesson_text: bool,
     /// The file of a scene that is about to open in the editor of a new run.
     pub copied_scene: Option<Rc<str>>,
+    /// The still that the page has taken over from, until the user moves on.
+    pub still: Option<Still>,
 }
 
 impl PresentState {
@@ -63,6 +65,8 @@ pub enum PresentAction {
     ShowCluster,
     /// Picks the choice with this index for the scene's question.
     Pick(usize),
+    /// Continues from a still, or with `None`, gives up that still's layout.
+    Still(Option<Still>),
     /// Presents these slides, from the one with this index.
     Deck(Rc<Deck>, usize),
     /// Opens an overlay, or closes it.
@@ -103,6 +107,7 @@ impl Page {
             PresentAction::Move(movement)
                 if self.lecture().is_some() && !self.place.is_opening() =>
             {
+                self.present.still = None;
                 self.present.lecture.go(movement);
                 self.record_slide();
             }
@@ -113,6 +118,8 @@ impl Page {
                 }
             }
             PresentAction::Pick(choice) => self.present.lecture.pick(choice),
+            PresentAction::Still(Some(still)) => self.continue_from(still),
+            PresentAction::Still(None) => self.present.still = None,
             PresentAction::Deck(deck, slide) => {
                 self.present.lecture.use_notes(deck, slide);
                 if self.activity.scene().is_none() {

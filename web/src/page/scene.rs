@@ -27,6 +27,8 @@ pub struct Picture {
 pub(super) struct SceneState {
     /// The ID of the last command that the scene ran itself.
     pub last_command: Option<u32>,
+    /// The time of the latest frame, which the clock doesn't show during a replay.
+    pub frame_at: Micros,
     /// The stage's diagram and its focus.
     diagram: Option<(View, Option<Key>)>,
     transition: Option<Transition>,
@@ -46,6 +48,7 @@ pub(super) struct Transition {
 impl SceneState {
     /// Handles a frame, and returns the time to show. The clock doesn't show a stage's replay.
     pub fn advance(&mut self, at: Micros, is_drawn: bool) -> Micros {
+        self.frame_at = at;
         self.transition.take_if(|transition| is_drawn || at >= transition.at);
         self.transition.as_ref().map_or(at, |transition| transition.at)
     }

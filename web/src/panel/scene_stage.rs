@@ -41,7 +41,7 @@ pub fn scene_stage(page: &Page, bus: &Bus, controls: Html) -> Html {
             if page.run.time.is_split() {
                 { compare::side_by_side(page, bus) }
             } else {
-                <Canvas {view} {board} {emphasis} selected={page.run.side.selected.clone()} playing={clock.playing} {stop}
+                <Canvas {view} {board} {emphasis} pane={page.still_pane()} selected={page.run.side.selected.clone()} playing={clock.playing} {stop}
                     presenting=false spotlight=false whole=true namespace={page.terminal.place.1.clone()} manifest={page.manifest()} {waiting} />
             }
             { toasts(page, bus) }
