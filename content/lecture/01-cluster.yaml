@@ -49,6 +49,30 @@ scene:
   - {text: After about six minutes, right: true, why: "By default, replacement takes almost six minutes, so run replicas on several nodes."}
   - {text: When node-2 is back, why: Kubernetes doesn't need the lost node to create new Pods on another one.}
   docs: https://kubernetes.io/docs/concepts/architecture/
+  chapter:
+    title: The whole cluster
+    summary: >-
+      Follow one command through the five components that turn it into a running container.
+    intro: >-
+      It's convenient to say that "Kubernetes" starts a Pod or replaces one, but no single program does that. Several
+      **components** each do one small part. This chapter follows a command through them in slow motion, and the
+      remaining chapters open them up.
+    lesson: cluster
+    task:
+      text: >-
+        Go back to one `web` Pod, on a healthy `node-2` that is due for repairs. Get the website running on `node-1`
+        instead. **Cordon** closes a node to new Pods.
+      from: "2/5"
+      hint: >-
+        A Pod never moves, but a deleted one is replaced. Cordon `node-2` first, and then delete the `web` Pod.
+      success: >-
+        A controller created a new Pod, the scheduler chose `node-1`, and the kubelet there started it. `kubectl
+        drain` empties a node in much the same way.
+      checks:
+      - expect: {kind: Pod, metadata: {labels: {app: web}}, spec: {nodeName: node-1}, status: {conditions: [{type: Ready, status: "True"}]}}
+      solution:
+      - kubectl cordon node-2
+      - kubectl delete pod web-7887448d46-4n2zv
   steps:
   - name: Overview
     text: Nodes run the shop's Pods, and the control plane can keep them running.
@@ -81,6 +105,10 @@ scene:
       checks:
       - script: "! kubectl get pods | grep web"
     - text: "Kubernetes solves that: [you](client/kubectl) say what should run, and the [control plane](lane/control-plane) keeps it running."
+      passage: >-
+        A cluster has two halves. The nodes are the machines that run your Pods, and the
+        [**control plane**](lane/control-plane) is the set of components that decide what runs where. The shop's `api`
+        and `db` are running, but its website has been deleted, and [you](client/kubectl) want it back.
       show: [all]
       hide: [lane/waiting, part/kubelet/*, part/kube-proxy/*, service/*, "box 'Cordon'"]
       checks:
@@ -92,6 +120,10 @@ scene:
     hide: [part/kubelet/*, part/kube-proxy/*, service/*, "box 'Cordon'"]
     stages:
     - text: With [kubectl](client/kubectl), you ask the [API server](part/kube-apiserver) to keep one web Pod running.
+      passage: >-
+        With [kubectl](client/kubectl), you create a Deployment, which asks for one `web` Pod to be kept running. The
+        [**API server**](part/kube-apiserver) checks your request, and saves it in **etcd**, the cluster's database.
+        kubectl prints "created", although there is no Pod yet.
       timeline:
       - {at: 500ms, run: kubectl create deployment web --image=nginx}
       duration: 502ms
@@ -104,18 +136,30 @@ scene:
       - expect: {kind: Pod, metadata: {namespace: default}}
         atMost: 2
     - text: The [controller manager](part/kube-controller-manager) sees that a Pod is missing, and creates [one](pod/default/web-*) without a node.
+      passage: >-
+        Milliseconds later, the [**controller manager**](part/kube-controller-manager) notices. It runs the
+        controllers, loops that compare what you asked for with what exists. One creates the Deployment's ReplicaSet,
+        and another creates the missing [Pod](pod/default/web-*), which is still only a record without a node.
       show: [part/kube-apiserver]
       duration: 5ms
       pause: true
       checks:
       - expect: {kind: Pod, metadata: {labels: {app: web}}, spec: {nodeName: null}}
     - text: The [scheduler](part/kube-scheduler) sees a [Pod](pod/default/web-*) without a node, and assigns it to [node-2](node/node-2).
+      passage: >-
+        The [**scheduler**](part/kube-scheduler) watches for exactly that: a [Pod](pod/default/web-*) without a node.
+        It picks the empty [node-2](node/node-2), and writes that name into the Pod. The status is still Pending,
+        because no container has started.
       show: [part/kube-apiserver]
       duration: 3ms
       pause: true
       checks:
       - expect: {kind: Pod, metadata: {labels: {app: web}}, spec: {nodeName: node-2}, status: {phase: Pending}}
     - text: The node's agent, the [kubelet](part/kubelet/node-2), starts the [Pod's](pod/default/web-*) container. The website is back.
+      passage: >-
+        Every node runs an agent, the [**kubelet**](part/kubelet/node-2). The one on `node-2` sees a
+        [Pod](pod/default/web-*) assigned to it and starts the container, so the website is back. The controllers, the
+        scheduler and the kubelet never called each other: each watched the API server, and wrote its result there.
       show: [part/kube-apiserver]
       hide: [service/*, "box 'Cordon'"]
       point: "pod/default/web-* 'Ready'"
@@ -131,6 +175,9 @@ scene:
     hide: [service/*, "box 'Cordon'"]
     stages:
     - text: Ask for four copies, or [replicas](pod/default/web-*), and the [scheduler](part/kube-scheduler) spreads them over the nodes.
+      passage: >-
+        You ask for four [replicas](pod/default/web-*), and the same chain produces three more Pods. The
+        [scheduler](part/kube-scheduler) prefers to spread them out, so each node ends up with two.
       show: [part/kube-apiserver, node/*]
       timeline:
       - {at: 500ms, run: kubectl scale deployment web --replicas=4}
@@ -149,6 +196,10 @@ scene:
     hide: [service/*, "box 'Cordon'"]
     stages:
     - text: "[node-2](node/node-2) loses power and stops reporting. After about 50 seconds, it's marked NotReady."
+      passage: >-
+        Then [node-2](node/node-2) loses power. The control plane only knows that its kubelet has stopped reporting,
+        which might be a brief network problem. After about 50 seconds, it marks the node **NotReady**, and keeps
+        waiting.
       show: [part/kube-apiserver, node/node-1]
       point: "node/node-2 'NotReady'"
       timeline:
@@ -158,6 +209,11 @@ scene:
       checks:
       - expect: {kind: Node, metadata: {name: node-2}, status: {conditions: [{type: Ready, status: Unknown}]}}
     - text: Five minutes later, [controllers](part/kube-controller-manager) evict its Pods and create new ones, which run on [node-1](node/node-1).
+      passage: >-
+        Five minutes later, [controllers](part/kube-controller-manager) evict the lost Pods, marking them for
+        deletion, and create replacements, which start on [node-1](node/node-1). The old ones stay Terminating, since
+        their kubelet can't confirm that they've stopped. All that time, the two surviving replicas kept the website
+        running.
       show: [part/kube-apiserver, node/node-2]
       skip: [{from: 500ms, to: 4m52s}]
       duration: 4m55s

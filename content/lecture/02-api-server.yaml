@@ -62,6 +62,30 @@ scene:
   - {text: Both kubectl and the website, why: "Clients reach the Pod through its node, and running containers keep running."}
   - {text: Neither of them, why: kubectl doesn't talk to etcd or the nodes. It needs the API server.}
   docs: https://kubernetes.io/docs/concepts/security/controlling-access/
+  chapter:
+    title: The API server
+    summary: >-
+      Every change to a cluster goes through the API server, which checks it, stores it and tells the other
+      components.
+    intro: >-
+      You, your colleagues and the cluster's own components all read and change the same objects. If each wrote
+      straight to the database, nothing would stop a stranger, or a manifest that makes no sense.
+    lesson: api-server
+    task:
+      text: >-
+        The API server is running again. Get a new Pod past every stage, and look for the one that changes it on the
+        way.
+      from: "2/2"
+      hint: >-
+        **Create a Pod** sends the request as the administrator. A user without a role only gets as far as
+        authorization.
+      success: >-
+        Your command named only a Pod and an image. Mutating admission added the LimitRange's CPU request, and etcd
+        stored that edited version.
+      checks:
+      - expect: {kind: Pod, metadata: {namespace: default, $original: false}, spec: {containers: [{resources: {requests: {cpu: 100m}}}]}}
+      solution:
+      - kubectl run demo --image=nginx:1.27
   steps:
   - name: Overview
     text: kubectl and the cluster's components all work through the API server.
@@ -70,6 +94,10 @@ scene:
     stages:
     - text: "[You](client/kubectl) and these [components](part/kube-controller-manager | part/kube-scheduler | part/kubelet/*) all need to read and change the state that [etcd](part/etcd) stores."
     - text: Every read and change goes through the [API server](part/kube-apiserver), the only client of [etcd](part/etcd).
+      passage: >-
+        So only one component talks to [etcd](part/etcd), the cluster's database. The
+        [**API server**](part/kube-apiserver), `kube-apiserver`, is a web server where every object has a URL. kubectl
+        turns your commands into HTTP requests to it, and the other components use the same API.
       show: [client/kubectl, part/*]
       point: part/kube-apiserver 'etcd' | part/kube-apiserver 'kube-apiserver'
       checks:
@@ -79,6 +107,11 @@ scene:
     text: The API server checks each write in stages, then stores it in etcd.
     stages:
     - text: You change a [Pod](pod/default/web). [Authentication](part/kube-apiserver#authentication) identifies you, and [authorization](part/kube-apiserver#authorization) checks permissions.
+      passage: >-
+        Here is its inside, as you add a label to a [Pod](pod/default/web).
+        [**Authentication**](part/kube-apiserver#authentication) establishes who you are: kubectl's certificate, a
+        signed proof of identity, says `kubernetes-admin`. [**Authorization**](part/kube-apiserver#authorization)
+        decides whether you may do this, and your group, `system:masters`, may do anything.
       show: ["part/kube-apiserver#sender"]
       decision: 2
       timeline:
@@ -87,12 +120,21 @@ scene:
       checks:
       - expect: {kind: Pod, metadata: {name: web, labels: {tier: front}}}
     - text: The change passes the other checks too, so the API server [stores](part/kube-apiserver#storage) it in [etcd](part/etcd).
+      passage: >-
+        Next, **admission** applies the cluster's own policies, and **validation** checks that every field makes
+        sense. Nothing objects, so the API server [stores](part/kube-apiserver#storage) the Pod in [etcd](part/etcd)
+        and answers 200 OK. It also notifies the **watchers**, components that keep a connection open to hear about
+        changes.
       show: ["part/kube-apiserver#*ion", "part/kube-apiserver#sender", "part/kube-apiserver#request", pod/default/web]
       point: "'200 OK'"
       checks:
       - script: etcdctl get /registry/pods/default/web | grep -q front
       - script: kubectl label pod web owner=-bob 2>&1 | grep -q -i invalid
     - text: The user [bob](part/kube-apiserver#sender) isn't allowed to delete Pods, so [authorization](part/kube-apiserver#authorization) rejects the request.
+      passage: >-
+        Any stage can end a request. With `--as=bob`, you try to delete the Pod as [bob](part/kube-apiserver#sender),
+        a user who has been given no role. [Authorization](part/kube-apiserver#authorization) answers 403 Forbidden,
+        so the later stages never run, and nothing changes in etcd.
       show: ["part/kube-apiserver#authentication", "part/kube-apiserver#request", pod/default/web]
       point: "part/kube-apiserver#request '403'"
       fails: true
@@ -112,12 +154,21 @@ scene:
       checks:
       - script: "! grep cpu db.yaml"
     - text: This cluster already has a [LimitRange]('LimitRange'), an object that sets a [default CPU request]('defaultRequest' | 'cpu:').
+      passage: >-
+        Admission comes in two kinds: validating admission can only reject an object, while **mutating** admission can
+        edit it. For example, this namespace has a [**LimitRange**]('LimitRange'), a policy about CPU and memory.
+        Containers that don't reserve any CPU get a [default request]('defaultRequest' | 'cpu:') of `100m`, a tenth of
+        a CPU.
       view: {diagram: cluster}
       hide: [lane/waiting, "box 'Cordon'"]
       manifest: {lines: "2-9"}
       checks:
       - expect: {kind: LimitRange, spec: {limits: [{defaultRequest: {cpu: 100m}}]}}
     - text: "[Admission](part/kube-apiserver#mutating-admission) can change an object. Here, it adds that default to the [Pod](pod/default/db)."
+      passage: >-
+        You apply a manifest for a [db Pod](pod/default/db) that doesn't mention CPU.
+        [Mutating admission](part/kube-apiserver#mutating-admission) adds the `100m`, along with several built-in
+        defaults. That's one reason why an object that you read back is longer than the file that you wrote.
       show: ["part/kube-apiserver#auth*", "part/kube-apiserver#request", part/etcd]
       point: "'cpu 100m'"
       timeline:
@@ -142,6 +193,10 @@ scene:
       checks:
       - component: {name: kube-apiserver, is: stopped}
     - text: The [web Pod](pod/default/web) still answers its [clients](client/visitors), because they connect to its node.
+      passage: >-
+        Now you unplug the API server, which stops its process. The [web Pod](pod/default/web) still answers `curl`
+        and its other [clients](client/visitors) with 200 OK. Their requests go straight to its node, which already
+        has all that it needs to serve them.
       show: [part/kube-apiserver, service/default/web]
       output: true
       timeline:
@@ -156,6 +211,10 @@ scene:
     hide: [lane/waiting, "box 'Cordon'"]
     stages:
     - text: Without the [API server](part/kube-apiserver), [kubectl](client/kubectl) can't read or change anything.
+      passage: >-
+        But [kubectl](client/kubectl) can't even list the Pods, because its connection is refused. The other
+        components are cut off too, so nothing scales, and a lost Pod isn't replaced. For that reason, production
+        clusters run several copies of the [API server](part/kube-apiserver).
       output: true
       timeline:
       - {at: 500ms, run: kubectl get pods}

@@ -48,16 +48,54 @@ scene:
   - {text: The kubelet replaces the Pod, why: "The kubelet restarts containers, but it doesn't replace a ReplicaSet's Pods."}
   - {text: The Pod stays missing, right: true, why: The Pod stays missing until the controller runs and compares again.}
   docs: https://kubernetes.io/docs/concepts/architecture/controller/
+  chapter:
+    title: The controller manager
+    summary: >-
+      Controllers compare what you asked for with what exists, and act on the difference, over and over.
+    intro: >-
+      A script that starts two servers is finished once they've started. If one disappears next week, the script will
+      never know. Kubernetes does notice, and the mechanism is simple enough to fit in one picture.
+    outro: >-
+      The pattern isn't limited to built-in objects. You can add your own kind of object, such as a database, along
+      with a controller for it. That combination is called an **operator**.
+    lesson: controller-manager
+    task:
+      text: >-
+        The controller manager is still stopped. Get exactly five `web` Pods running.
+      hint: >-
+        Drag the slider to 5, and notice that only the number changes. **Plug in** starts the controller manager
+        again.
+      success: >-
+        The controller didn't need to know what happened while it was stopped. It counted the Pods, compared that with
+        the desired number, and created the rest.
+      checks:
+      - expect: {kind: ReplicaSet, metadata: {name: web}, spec: {replicas: 5}, status: {readyReplicas: 5}}
+      solution:
+      - kubectl scale replicaset web --replicas=5
+      - {fix: {component: kube-controller-manager}}
   steps:
   - name: Scale up
     text: A controller finds two Pods where four are desired, and creates two more.
     stages:
     - text: This [ReplicaSet](replicaset/default/web) asks for two [Pods](pod/default/*). It's only data, so something has to act on it.
+      passage: >-
+        This [ReplicaSet](replicaset/default/web), the object that a Deployment uses to keep identical Pods running,
+        asks for two [Pods](pod/default/*). But a ReplicaSet is only a record, which the API server stores like any
+        other object. Some program has to read it and do the work.
       checks:
       - expect: {kind: ReplicaSet, metadata: {name: web}, status: {replicas: 2, readyReplicas: 2}}
     - text: "A controller does that in a loop: it [watches](part/kube-controller-manager#watch) for changes, [compares](part/kube-controller-manager#compare) and [acts](part/kube-controller-manager#act)."
+      passage: >-
+        That program is a **controller**. It [watches](part/kube-controller-manager#watch) for changes, and puts the
+        name of each affected ReplicaSet in a queue. For each name, it
+        [compares](part/kube-controller-manager#compare) the desired state with the current one, and
+        [acts](part/kube-controller-manager#act) on any difference, which is called **reconciling**.
       show: ["part/kube-controller-manager#*", controller/replicaset-controller, part/kube-apiserver]
     - text: Ask for [four replicas](replicaset/default/web). The controller [compares](part/kube-controller-manager#compar*), and finds only [two Pods](pod/default/*).
+      passage: >-
+        You ask for [four replicas](replicaset/default/web). Your command changes one number in the record, and that
+        wakes the controller. It counts [two Pods](pod/default/*) where four are desired, so its
+        [comparison](part/kube-controller-manager#compar*) finds two too few.
       show: ["part/kube-controller-manager#*", pod/default/*]
       decision: 5
       point: "part/kube-controller-manager#compare '2'"
@@ -68,10 +106,18 @@ scene:
       checks:
       - history: {event: Added, kind: Pod, selector: app=web, atLeast: 2}
     - text: The controller [acts](part/kube-controller-manager#act) on the [difference](part/kube-controller-manager#comparison), and creates [two Pods](pod/default/web-?????).
+      passage: >-
+        The controller [acts](part/kube-controller-manager#act) by asking the API server to create
+        [two Pods](pod/default/web-?????). Its part ends there. The scheduler picks a node for each, and that node's
+        agent, the kubelet, starts the containers.
       show: ["part/kube-controller-manager#*", part/kube-apiserver]
       point: "part/kube-controller-manager#act '2'"
       pause: true
     - text: Then it [compares](part/kube-controller-manager#compar*) again. With [four Pods](pod/default/*), as desired, it has [nothing to do](part/kube-controller-manager#act).
+      passage: >-
+        The new Pods are changes too, so the loop runs again. This time the controller counts
+        [four of four](pod/default/*), and has [nothing to do](part/kube-controller-manager#act) but report that in
+        the ReplicaSet's status.
       show: ["part/kube-controller-manager#*", part/kube-apiserver]
       point: "part/kube-controller-manager#compare '4'"
       duration: 2s
@@ -92,6 +138,10 @@ scene:
       - history: {event: Deleted, kind: Pod, name: web-a}
       - history: {event: Added, kind: Pod, selector: app=web}
     - text: Whenever [a Pod is missing](part/kube-controller-manager#comparison), the controller [creates](part/kube-controller-manager#act) one. Now there are [four](pod/default/*) again.
+      passage: >-
+        Now you delete the Pod `web-a`. The controller finds [one too few](part/kube-controller-manager#comparison),
+        and [creates](part/kube-controller-manager#act) one. It needs no special code for repairs, because a lost Pod
+        and a higher replica count look the same when you count.
       show: ["part/kube-controller-manager#*", replicaset/default/web]
       point: "part/kube-controller-manager#act '1'"
       checks:
@@ -100,6 +150,10 @@ scene:
     text: Ask for three replicas, and the controller deletes the extra Pod.
     stages:
     - text: Ask for three [Pods](pod/default/*). Now there is [one too many](part/kube-controller-manager#compar*), and the controller [deletes](part/kube-controller-manager#act) it.
+      passage: >-
+        Ask for three, and there is [one too many](part/kube-controller-manager#compar*), so the controller
+        [deletes](part/kube-controller-manager#act) a Pod. Deployments, Jobs and StatefulSets each have a loop like
+        this. Dozens of them run together in one process, the **controller manager**.
       show: ["part/kube-controller-manager#*", replicaset/default/web]
       point: "part/kube-controller-manager#act '1'"
       timeline:
@@ -124,6 +178,10 @@ scene:
       checks:
       - component: {name: kube-controller-manager, is: stopped}
     - text: Delete web-b, and [nothing replaces it](box 'missing'). The [ReplicaSet](replicaset/default/web) asks for three Pods, but has [two](pod/default/*).
+      passage: >-
+        You stop that process, and delete `web-b`. The command succeeds, and the [other two Pods](pod/default/*) keep
+        running, but [nothing replaces the third](box 'missing'). The [ReplicaSet](replicaset/default/web) still asks
+        for three, with no controller to read it.
       show: [part/kube-controller-manager, part/kube-apiserver]
       point: "'missing'"
       timeline:

@@ -76,16 +76,50 @@ scene:
   - {text: It's split over two nodes, why: All of a Pod's containers run on the same node.}
   - {text: Nowhere, right: true, why: "Five CPUs are left in total, but a Pod has to fit on one node."}
   docs: https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/
+  chapter:
+    title: The scheduler
+    summary: >-
+      The scheduler picks a node for each new Pod by ruling out those that can't run it and scoring the rest.
+    intro: >-
+      With three machines, you could decide yourself which program runs where. With three hundred, and Pods being
+      replaced in the middle of the night, you couldn't. The **scheduler** is the component that makes this choice for
+      each new Pod.
+    outro: >-
+      When one of your own Pods is stuck in Pending, run `kubectl describe pod`. The events at the end say how many
+      nodes were rejected, and why.
+    lesson: scheduler
+    task:
+      text: >-
+        The **Try a Pod** slider creates a Pod with the CPU request that you choose. Find the largest one that still
+        gets a node.
+      hint: >-
+        The total doesn't matter. Look for the single node with the most CPU free, and request exactly that much.
+      success: >-
+        A request of 2.5 CPUs fills `node-2` exactly, and no other node passes the filter. The waiting `batch` Pod
+        didn't hold yours up.
+      checks:
+      - expect: {kind: Pod, spec: {nodeName: node-2, containers: [{resources: {requests: {cpu: 2500m}}}]}}
+      solution:
+      - |-
+        echo '{apiVersion: v1, kind: Pod, metadata: {name: report, labels: {orrery.dev/demo: scheduler}}, spec: {containers: [{name: report, image: "nginx:1.27", resources: {requests: {cpu: 2500m, memory: 1Gi}}}]}}' | kubectl replace --force -f -
   steps:
   - name: Score
     text: A new Pod fits on every node, and the emptiest one scores highest.
     stages:
     - text: The web Pod requests [half a CPU]('500m'), but names no node. Something has to choose one.
+      passage: >-
+        This cluster has three machines, or nodes, and two of them already run a Pod. The manifest of a new Pod,
+        `web`, names no node. It only has a CPU request, which reserves [500m]('500m'), or half a CPU, wherever it
+        ends up.
       view: {diagram: cluster}
       show: [node/*]
       hide: [service/*, "box 'Cordon'"]
       manifest: {file: web.yaml, lines: "9-11"}
     - text: The scheduler compares the [Pod's request](pod/default/web) with the CPU that is left on each [node](node/*).
+      passage: >-
+        You apply it, and the scheduler takes the [Pod](pod/default/web) from its queue. Each [node](node/*) has four
+        CPUs, and its bar shows how much is already requested, with the new Pod added. Actual usage plays no part, so
+        an idle Pod counts as much as a busy one.
       show: ["part/kube-scheduler#nodes"]
       hide: ["part/kube-scheduler#filter", "part/kube-scheduler#score", "part/kube-scheduler#bind"]
       decision: 1
@@ -95,6 +129,10 @@ scene:
       checks:
       - expect: {kind: Pod, metadata: {name: web}, spec: {containers: [{resources: {requests: {cpu: 500m}}}]}}
     - text: First, it [filters](part/kube-scheduler#filter) out the nodes that can't run the [Pod](pod/default/web). This one fits on all three.
+      passage: >-
+        First, the scheduler [**filters**](part/kube-scheduler#filter) out the nodes that can't run the
+        [Pod](pod/default/web). A node might have too little CPU or memory, lack a label that the Pod requires, or
+        have a taint that keeps it away. This small Pod passes on all three.
       show: [node/*, "part/kube-scheduler#nodes"]
       hide: ["part/kube-scheduler#score", "part/kube-scheduler#bind"]
       decision: 4
@@ -104,11 +142,18 @@ scene:
           kubectl cordon node-2 node-3 && kubectl replace --force -f web.yaml &&
           kubectl wait --for=jsonpath='{.spec.nodeName}'=node-1 pod/web --timeout=3s
     - text: Next, it [scores](part/kube-scheduler#score) them. [node-3](node/node-3) wins, with the largest share of its capacity left.
+      passage: >-
+        Next, it [**scores**](part/kube-scheduler#score) the remaining nodes by adding up points from several rules.
+        The deciding rule here is `NodeResourcesFit`, which by default favors the node with the largest share still
+        free. The empty [node-3](node/node-3) wins, with 463 points.
       show: [all]
       hide: ["part/kube-scheduler#bind"]
       decision: 7
       point: "'463'"
     - text: Last, it [binds](part/kube-scheduler#bind) the Pod to [node-3](node/node-3) by writing the node's name into the Pod.
+      passage: >-
+        Last, it [**binds**](part/kube-scheduler#bind) the Pod to [node-3](node/node-3), which sets the Pod's
+        `nodeName` field. The choice is final. Even if a better node turns up tomorrow, this Pod stays where it is.
       show: [all]
       checks:
       - expect: {kind: Pod, metadata: {name: web}, spec: {nodeName: node-3}}
@@ -119,6 +164,10 @@ scene:
       show: [node/*]
       manifest: {file: api.yaml, lines: "9-11"}
     - text: "[node-1](node/node-1) has only 1 CPU left, so the [filter](part/kube-scheduler#filter) rules it out for [api](pod/default/api)."
+      passage: >-
+        The next Pod, [api](pod/default/api), requests two CPUs. Only one is still free on [node-1](node/node-1), so
+        the [filter](part/kube-scheduler#filter) rejects that node with `Insufficient cpu`. The other two go on to be
+        scored.
       show: [all]
       hide: ["part/kube-scheduler#score", "part/kube-scheduler#bind"]
       decision: 4
@@ -152,6 +201,10 @@ scene:
       - expect: {kind: Event, reason: Scheduled, involvedObject: {name: api}, message: {$matches: node-3}}
       - expect: {kind: Pod, metadata: {name: api}, status: {phase: Pending}}
     - text: The [kubelet](part/kubelet/node-3) on node-3 sees the assignment, and starts the [Pod](pod/default/api).
+      passage: >-
+        Again `node-3` wins, and the scheduler's work is done. It never contacts the node. The agent there, the
+        [kubelet](part/kubelet/node-3), learns of the assignment from the API server, and starts the
+        [Pod](pod/default/api).
       show: [part/kube-apiserver]
       duration: 4s
       checks:
@@ -166,6 +219,11 @@ scene:
       show: [node/*]
       manifest: {file: batch.yaml, lines: "9-11"}
     - text: No [node](node/*) passes the [filter](part/kube-scheduler#filter), so the [Pod](pod/default/batch) stays Pending until a node has 3 CPUs left.
+      passage: >-
+        The [batch Pod](pod/default/batch) requests three CPUs, and no [node](node/*) passes the
+        [filter](part/kube-scheduler#filter). Five CPUs are free in total, but a Pod can't be split. It stays
+        **Pending**, and the scheduler tries again when something changes, such as a node joining or a Pod being
+        deleted.
       show: [all]
       point: "'Insufficient cpu'"
       timeline:

@@ -38,16 +38,56 @@ scene:
   - {text: It gets no external address, right: true, why: "The Service is stored, but nothing asks AWS for its load balancer."}
   - {text: AWS sets it up anyway, why: AWS doesn't see this cluster's Services. A controller has to call its API.}
   docs: https://kubernetes.io/docs/concepts/architecture/cloud-controller/
+  chapter:
+    title: The cloud controller manager
+    summary: >-
+      The cloud controller manager asks a cloud provider for what Kubernetes can't create itself, such as a load
+      balancer.
+    intro: >-
+      Some things can't be created from inside a cluster. A public address, for example, has to come from whoever owns
+      the network. The last component in this guide orders such things for you.
+    outro: |
+      You've now seen the same idea at every level of Kubernetes. You describe what you want in an object, the API
+      server stores it, and some component keeps working to make it true. When a cluster surprises you, ask which
+      object says what should happen, which component should act on it, and what its status reports.
+
+      After one last task, the lessons let you type the commands yourself, and the playground gives you a whole
+      cluster to break.
+    lesson: cloud-controller-manager
+    task:
+      text: >-
+        The load balancer is running again, and AWS bills for it by the hour. Get rid of it, but keep the Service for
+        clients inside the cluster.
+      from: "2/4"
+      hint: >-
+        Change what you ask for, and let the controller do the rest. The Service's type has a handle.
+      success: >-
+        A `ClusterIP` Service needs no load balancer, so the controller had AWS delete it. You changed one field, and
+        a controller made the world match. That's the end of the guide. Thanks for reading.
+      checks:
+      - expect: {kind: Service, metadata: {name: web}, spec: {type: {$not: LoadBalancer}}, status: {loadBalancer: {ingress: null}}}
+      - expect: {kind: Event, reason: DeletedLoadBalancer, involvedObject: {name: web}}
+      solution:
+      - kubectl patch service web -p '{"spec":{"type":"ClusterIP"}}'
   steps:
   - name: Overview
     text: These controllers connect the cluster to a cloud provider, here AWS.
     stages:
     - text: The shop runs on two [nodes](node/*) at AWS, but no [load balancer](part/aws#load-balancer) brings customers to them.
+      passage: >-
+        The shop's two [nodes](node/*) are virtual machines (VMs), rented from the cloud provider Amazon Web Services
+        (AWS). Customers need a [**load balancer**](part/aws#load-balancer), which accepts connections at one public
+        address and spreads them over the nodes. There is none yet.
       hide: [part/cloud-controller-manager*, "part/kube-apiserver#pod-cidrs", "part/aws#routes"]
       checks:
       - expect: {kind: Node, spec: {providerID: {$matches: "^aws:"}}}
         atLeast: 2
     - text: The [cloud controller manager](part/cloud-controller-manager) can ask [AWS](part/aws) to create a load balancer for the cluster.
+      passage: >-
+        The [**cloud controller manager**](part/cloud-controller-manager) runs the controllers that call
+        [AWS](part/aws). Its node controller notices when a VM is gone, and its route controller tells the network
+        where each node's range of Pod addresses, its **Pod CIDR**, belongs. Its service controller looks after load
+        balancers.
       show: [all]
       point: part/aws#load-balancer 'alancer'
       checks:
@@ -56,6 +96,10 @@ scene:
     text: For a LoadBalancer Service, the controller gets a load balancer from AWS.
     stages:
     - text: A [Service](service/default/web) gives Pods one address. The type LoadBalancer asks for an external one.
+      passage: >-
+        With `kubectl expose`, you create a [Service](service/default/web) of type `LoadBalancer` for the `web` Pods.
+        It gets its cluster IP, the address for use inside the cluster, at once. The external address still says
+        `<pending>`.
       point: "'<pending>'"
       timeline:
       - {at: 500ms, run: kubectl expose deployment web --type=LoadBalancer}
@@ -64,6 +108,10 @@ scene:
       checks:
       - expect: {kind: Service, metadata: {name: web}, spec: {type: LoadBalancer}, status: {loadBalancer: {ingress: null}}}
     - text: The [service controller](part/cloud-controller-manager#service) sees the new Service, and asks AWS for a [load balancer](part/aws#load-balancer).
+      passage: >-
+        The [service controller](part/cloud-controller-manager#service) sees the new Service, and asks AWS for a
+        [load balancer](part/aws#load-balancer). That will forward port 80 to port 31202 on both nodes. This is the
+        Service's node port, from which each node passes connections on to a Pod.
       show: [service/default/web, "part/cloud-controller-manager#message-*"]
       hide: ["service/default/web '.com'"]
       decision: 3
@@ -77,6 +125,10 @@ scene:
       checks:
       - expect: {kind: Service, metadata: {name: web}, status: {loadBalancer: {ingress: [{hostname: {$matches: amazonaws}}]}}}
     - text: A minute later, the [load balancer](part/aws#load-balancer) forwards customers' requests to both [nodes](node/*).
+      passage: >-
+        AWS answers with a hostname, which the controller writes into the Service. A minute later, the
+        [load balancer](part/aws#load-balancer) has found both [nodes](node/*) healthy, and customers can reach the
+        shop. Your command never mentioned AWS, and would work at another provider too.
       show: [service/default/web, "part/cloud-controller-manager#service", "part/cloud-controller-manager#message-*"]
       skip: [{from: 1s, to: 58s}]
       duration: 59s
@@ -86,6 +138,10 @@ scene:
     text: Delete the Service, and the controller deletes the load balancer.
     stages:
     - text: Delete the [Service](part/kube-apiserver#service), and the [controller](part/cloud-controller-manager#service) deletes the [load balancer](part/aws#load-balancer).
+      passage: >-
+        Delete the [Service](part/kube-apiserver#service), and the [controller](part/cloud-controller-manager#service)
+        deletes the [load balancer](part/aws#load-balancer). A marker called a **finalizer** keeps the Service around
+        until that's done, so you don't go on paying for a forgotten load balancer.
       show: ["part/cloud-controller-manager#message-*"]
       point: "part/aws#load-balancer 'alancer'"
       timeline:
@@ -108,6 +164,10 @@ scene:
       checks:
       - component: {name: cloud-controller-manager, is: stopped}
     - text: A new [Service](service/default/web) gets no [load balancer](part/aws#load-balancer), so its external address stays pending.
+      passage: >-
+        You stop the cloud controller manager, and create the [Service](service/default/web) again. It's stored, but
+        nothing orders its [load balancer](part/aws#load-balancer), so the address stays `<pending>`. You'll see the
+        same in a cluster on your laptop that has no such controller.
       show: [part/cloud-controller-manager]
       point: "'<pending>'"
       timeline:

@@ -49,11 +49,43 @@ scene:
   - {text: When the second stops, right: true, why: The last member can't tell whether the other two are down or are writing without it.}
   - {text: Only when all have stopped, why: "The last member has the data, but one of three isn't a majority."}
   docs: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
+  chapter:
+    title: etcd
+    summary: >-
+      etcd keeps every object of the cluster on several servers, which have to agree on each change.
+    intro: >-
+      Every Deployment, Service and Secret that you create has to be written down somewhere. If that place were a
+      single disk, one failure would make the cluster forget what it's supposed to run.
+    outro: >-
+      Three members survive one failure, and five survive two. They copy a mistaken delete as faithfully as any other
+      write, so you still need backups.
+    lesson: etcd
+    task:
+      text: >-
+        Now only `etcd-3` is stopped, and the leader, `etcd-1`, needs a new disk. Switch off `etcd-1`, and leave the
+        cluster with a quorum.
+      from: "3/2"
+      hint: >-
+        Each member has a switch. Two must be running, so bring `etcd-3` back first.
+      success: >-
+        Any two members are a majority, so `etcd-2` and `etcd-3` can elect a new leader and carry on. Real clusters
+        are upgraded like this, one member at a time.
+      checks:
+      - component: {name: etcd-1, is: stopped}
+      - component: {name: etcd-2, is: running}
+      - component: {name: etcd-3, is: running}
+      solution:
+      - {fix: {component: etcd-3}}
+      - {fail: {component: etcd-1}}
   steps:
   - name: Write
     text: etcd stores each object under a key, and copies it to every member.
     stages:
     - text: To survive a lost machine, etcd keeps this cluster's state on three servers, or [members](part/etcd-*).
+      passage: >-
+        The cluster's database is **etcd**, pronounced "et-see-dee". Here it runs on three servers, called
+        [**members**](part/etcd-*), and each has a full copy of the data. To keep the copies in agreement, they follow
+        a protocol named **Raft**, and elect one member as their **leader**.
       decision: 0
       checks:
       - component: {name: etcd-3, is: running}
@@ -62,6 +94,10 @@ scene:
       decision: 0
       manifest: {file: miso.yaml, lines: "1-6"}
     - text: The write goes to the elected [leader](part/etcd-1), which copies it to the [followers](part/etcd-2 | part/etcd-3).
+      passage: >-
+        You create a ConfigMap, an object that holds settings, to make miso the soup of the day. The API server, which
+        handles all kubectl commands, passes the write to etcd. The [leader](part/etcd-1) appends it to its log of
+        changes, and sends it to the other members, the [**followers**](part/etcd-2 | part/etcd-3).
       show: [part/kube-apiserver]
       hide: ["part/etcd#key-*menu"]
       decision: 2
@@ -73,6 +109,10 @@ scene:
       - script: etcdctl endpoint status | awk -F'|' '/true|false/ {print $6}' | uniq -c | awk '{print $1}'
         output: "3"
     - text: Once a majority, called a [quorum](part/etcd#quorum), has stored it, the [object](part/etcd#value-65) appears under its [key](part/etcd#key-*menu).
+      passage: >-
+        The write counts once a majority of the members, a [**quorum**](part/etcd#quorum), has it on disk. Only then
+        does kubectl print "created". etcd has no tables: it stores the [object](part/etcd#value-65) under a
+        [**key**](part/etcd#key-*menu) that looks like a file path, `/registry/configmaps/default/menu`.
       show: [part/etcd-*, "part/etcd#keys"]
       point: "part/etcd#value-* 'miso'"
       checks:
@@ -86,6 +126,10 @@ scene:
       show: ["part/etcd#key-*menu", "part/etcd#value-65", "part/etcd#revision-65"]
       manifest: {file: leek.yaml, from: miso.yaml, lines: "3-6"}
     - text: Every [write](part/etcd#value-66) increases a counter, the [revision](part/etcd#revision-65 | part/etcd#revision-66).
+      passage: >-
+        Next, you change the soup to [leek](part/etcd#value-66). Every write increases a counter, the
+        [**revision**](part/etcd#revision-65 | part/etcd#revision-66), so miso was 65 and leek is 66. The writes
+        marked "renewed" are a node's regular reports that it's still alive.
       show: ["part/etcd#key*", "part/etcd#value-*", "part/etcd#revision-*"]
       point: "part/etcd#revision-66 '66'"
       timeline:
@@ -99,6 +143,11 @@ scene:
           menu=$(kubectl get configmap menu -o "$version")
           test "$(kubectl create namespace shop -o "$version")" -gt "$menu"
     - text: A write to [another key](part/etcd#key-*hours | part/etcd#value-67) gets the [next revision](part/etcd#revision-67), because all keys share that counter.
+      passage: >-
+        A [second ConfigMap](part/etcd#key-*hours | part/etcd#value-67), for the opening hours, gets
+        [revision 67](part/etcd#revision-67). All keys share the counter, which puts every change in the cluster into
+        one order. A component that briefly loses its connection can ask for everything since the last revision that
+        it saw.
       show: ["part/etcd#key*", "part/etcd#value-*", "part/etcd#revision-*"]
       point: "part/etcd#revision-67 '67'"
       timeline:
@@ -121,6 +170,10 @@ scene:
       checks:
       - component: {name: etcd-3, is: stopped}
     - text: "[Two members](part/etcd-1 | part/etcd-2) of three are still a [quorum](part/etcd#quorum), so the [write](part/etcd#value-68) succeeds."
+      passage: >-
+        You stop `etcd-3`, and change the soup to pea. [Two members](part/etcd-1 | part/etcd-2) of three are still a
+        [quorum](part/etcd#quorum), so the [write](part/etcd#value-68) succeeds as usual. The third can catch up when
+        it returns.
       show: [part/etcd-3, "part/etcd#key-*menu", "part/etcd#revision-68"]
       point: "part/etcd#value-* 'pea'"
       timeline:
@@ -134,6 +187,10 @@ scene:
     text: One member of three isn't a quorum, so writes and ordinary reads fail.
     stages:
     - text: A [second member](part/etcd-2) stops. One of three isn't a [quorum](part/etcd#quorum), so every write fails.
+      passage: >-
+        With a [second member](part/etcd-2) stopped, there is no [quorum](part/etcd#quorum) and no leader. Your next
+        write times out, and ordinary reads fail too. Running containers carry on, but no object can be created,
+        changed or deleted.
       show: [part/etcd-*]
       output: true
       timeline:
@@ -154,5 +211,9 @@ scene:
       - script: timeout 5 kubectl get configmap menu; test $? = 124
     - prediction: answer
       text: "The [last member](part/etcd-1) can't tell whether the [other two](part/etcd-2 | part/etcd-3) are down or are writing without it."
+      passage: >-
+        Why doesn't the [last member](part/etcd-1) continue alone? For all it knows, the
+        [other two](part/etcd-2 | part/etcd-3) are fine and still accepting writes, behind a broken cable. Only one
+        side can have a majority, so insisting on one prevents two conflicting histories.
       show: ["part/etcd#quorum"]
       point: "part/etcd#quorum 'quorum'"

@@ -43,6 +43,30 @@ scene:
   - {text: It moves to another node, why: "A Pod never moves. A controller could replace it, but this Pod has none."}
   - {text: It keeps running, right: true, why: "The runtime keeps nginx running, but nothing would restart it after a crash."}
   docs: https://kubernetes.io/docs/concepts/architecture/#kubelet
+  chapter:
+    title: The kubelet
+    summary: >-
+      On each node, the kubelet turns Pods into running containers, restarts them and reports how they're doing.
+    intro: >-
+      Controllers create Pods, and the scheduler assigns them to nodes, but all of that only edits records in a
+      database. At some point, a real process has to start on a real machine.
+    lesson: kubelet
+    task:
+      text: >-
+        The kubelet is running, and nginx has just started. Make the kubelet restart it twice, and compare how long
+        the two restarts take.
+      from: "2/3"
+      hint: >-
+        Press **Crash**, wait until nginx is running, and press it again.
+      success: >-
+        The first restart was immediate, but the kubelet waited about 10 seconds before the second. By default, that
+        delay doubles with each crash, up to five minutes. A container that is waiting it out shows
+        **CrashLoopBackOff**.
+      checks:
+      - expect: {kind: Pod, metadata: {name: web}, status: {containerStatuses: [{restartCount: {$atLeast: 2}}]}}
+      solution:
+      - {fail: {pod: default/web}}
+      - {fail: {pod: default/web}}
   steps:
   - name: Watch
     text: Each node's kubelet watches for Pods that are assigned to that node.
@@ -51,6 +75,10 @@ scene:
       show: [all]
       hide: [part/kubelet/node-1#sync, lease/*]
     - text: Each node's [kubelet](part/kubelet/node-1#sync) watches for [Pods assigned to its node](part/kubelet/node-1#assigned), and starts their containers.
+      passage: >-
+        That's the job of the [**kubelet**](part/kubelet/node-1#sync), an agent that runs on every node. It watches
+        the API server, which holds the cluster's records, for
+        [Pods assigned to its node](part/kubelet/node-1#assigned). So far, `node-1` has none.
       point: "'watch' | 'has no Pods'"
       checks:
       - component: {name: kubelet, node: node-1, is: running}
@@ -61,6 +89,11 @@ scene:
     - text: This Pod asks for [node-1]('hostname'), and for one container from the [nginx image]('image:').
       manifest: {file: web.yaml, lines: 2-10}
     - text: The kubelet sees the [new Pod](part/kubelet/node-1#assigned), and has the [container runtime](box 'containerd') download its image.
+      passage: >-
+        You create a [Pod](part/kubelet/node-1#assigned) for the web server nginx. The kubelet prepares its volumes,
+        then calls the [**container runtime**](box 'containerd'), the program that runs containers, here containerd.
+        The runtime sets up a **sandbox**, which holds the Pod's network and IP address, and pulls (downloads) the
+        image.
       show: [part/kubelet/node-1#sync, pod/default/web]
       point: "part/kubelet/node-1#sync 'pull'"
       timeline:
@@ -71,6 +104,11 @@ scene:
       - expect: {kind: Event, reason: Pulling, source: {component: kubelet}, involvedObject: {name: web}}
       - expect: {kind: Pod, metadata: {name: web}, spec: {nodeName: node-1}, status: {phase: Pending}}
     - text: The [runtime](box 'containerd') starts [nginx](container/default/web/nginx), and the kubelet reports the Pod's [status](part/kubelet/node-1#status).
+      passage: >-
+        The [runtime](box 'containerd') starts [nginx](container/default/web/nginx), and the kubelet begins the Pod's
+        readiness probe, a health check that requests a page every two seconds. It reports the Pod's
+        [status](part/kubelet/node-1#status) to the API server. What you see in `kubectl get pods` is the latest of
+        these reports.
       show: [part/kubelet/node-1#sync, pod/default/web]
       point: "part/kubelet/node-1#status 'Running'"
       duration: 4200ms
@@ -81,6 +119,9 @@ scene:
     text: The process in the container is killed, so the container exits.
     stages:
     - text: The nginx process is killed, so its [container](container/default/web/nginx) exits.
+      passage: >-
+        Now you kill the nginx process, as a crash would. A [container](container/default/web/nginx) lasts only as
+        long as its main process, so it exits with an error. The sandbox and the volumes are untouched.
       show: [part/kubelet/node-1#sync, pod/default/web]
       point: "container/default/web/nginx 'Error'"
       timeline:
@@ -99,6 +140,11 @@ scene:
       checks:
       - expect: {kind: Pod, metadata: {name: web}, spec: {restartPolicy: Always}, status: {podIP: 10.244.0.2}}
     - text: The [kubelet](part/kubelet/node-1#sync) restarts the [container](container/default/web/nginx) in the same Pod, with the same [IP address](part/kubelet/node-1#sandbox).
+      passage: >-
+        The Pod's `restartPolicy` is `Always`, the default, so the [kubelet](part/kubelet/node-1#sync) has a fresh
+        [container](container/default/web/nginx) started in the same sandbox. The Pod keeps its name and
+        [IP address](part/kubelet/node-1#sandbox), and counts one restart. Neither the scheduler nor a controller was
+        involved.
       show: [pod/default/web]
       point: "container/default/web/nginx '1 restart'"
       duration: 4s
@@ -115,6 +161,10 @@ scene:
     text: Without its kubelet, the node becomes NotReady, but nginx keeps running.
     stages:
     - text: The [kubelet](part/kubelet/node-1#sync) stops, and so does the [heartbeat](lease/*) that it sent every 10 seconds.
+      passage: >-
+        You log in to the node, and stop the [kubelet](part/kubelet/node-1#sync) itself. Until now, it sent a
+        [**heartbeat**](lease/*) every 10 seconds, by updating a small object called a **Lease**. That's how the rest
+        of the cluster knew that the node was alive.
       show: [box 'containerd', pod/default/web]
       timeline:
       - {at: 500ms, run: ssh node-1 sudo systemctl stop kubelet}
@@ -122,6 +172,9 @@ scene:
       checks:
       - component: {name: kubelet, node: node-1, is: stopped}
     - text: After 50 seconds without a [heartbeat](lease/*), the control plane marks the node NotReady.
+      passage: >-
+        After 50 seconds without a [heartbeat](lease/*), a controller marks the node **NotReady**, and its Pods as not
+        ready. Services stop sending them traffic. From a distance, a stopped kubelet looks just like a dead machine.
       show: [part/kubelet/node-1#sync, pod/default/web]
       point: lease/* 'NotReady'
       skip: [{from: 500ms, to: 52s}]
@@ -132,5 +185,9 @@ scene:
       - script: ssh node-1 sudo crictl ps | grep -q 'Running.*nginx'
     - prediction: answer
       text: The [runtime](box 'containerd') keeps [nginx](container/default/web/nginx) running, but nothing would restart it after a crash.
+      passage: >-
+        Yet [nginx](container/default/web/nginx) is still running, because the [runtime](box 'containerd') is a
+        separate process. That lets you restart a kubelet without interrupting your applications. But while it's away,
+        nothing probes the containers or restarts one that crashes.
       show: [part/kubelet/node-1#sync, lease/*]
       point: "container/default/web/nginx 'Running'"

@@ -58,20 +58,58 @@ scene:
   - {text: When Pods are replaced, right: true, why: "The rules outlast kube-proxy, so requests keep working until the Pods are replaced."}
   - {text: When the rules time out, why: The rules have no timeout. They stay until something changes them.}
   docs: https://kubernetes.io/docs/reference/networking/virtual-ips/
+  chapter:
+    title: kube-proxy
+    summary: >-
+      A Service's IP address works because kube-proxy writes forwarding rules into the kernel of every node.
+    intro: >-
+      A [Service](../service/) gives a changing group of Pods one stable IP address. You might expect a server at that
+      address, passing requests along. But you could search every machine in the cluster and not find one.
+    lesson: kube-proxy
+    task:
+      text: >-
+        The Service is correct, and its Pods are healthy. Get the client's requests through to them again, and watch
+        the addresses in the rules.
+      hint: >-
+        Sending more requests won't change the rules. **Plug in** starts the component that writes them.
+      success: >-
+        kube-proxy read the current EndpointSlice and replaced the stale rules. The client is calling the same address
+        as ever, and reaches the new Pods.
+      checks:
+      - request: {get: "http://web/", from: client, times: 3, status: 200}
+      solution:
+      - {fix: {component: kube-proxy, node: node-1}}
   steps:
   - name: Rules
     text: kube-proxy's rules send each connection to one of the Service's Pods.
     stages:
     - text: A [Service](service/default/web) is one IP address for several [Pods](pod/default/web-*), but no process listens on that address.
+      passage: >-
+        The `client` Pod on `node-1` calls the `web` [Service](service/default/web) once a second. No process listens
+        on the Service's address, and the two [web Pods](pod/default/web-*) have quite different addresses, on another
+        node. Still, every request gets an answer.
       hide: [part/kube-proxy/node-1#kernel, "'writes'"]
       show: [pod/default/client]
     - text: On every node, [kube-proxy](part/kube-proxy/node-1) watches the [EndpointSlice](endpointslice/*), which lists the Pods' IPs.
+      passage: >-
+        The explanation starts with [**kube-proxy**](part/kube-proxy/node-1), a component that runs on every node. It
+        watches each Service and its [**EndpointSlice**](endpointslice/*), the object that lists the IP addresses of
+        the Service's Pods and says which are ready.
       hide: [part/kube-proxy/node-1#kernel, "'writes'"]
       show: [service/default/web, pod/default/web-*]
     - text: kube-proxy writes rules into the Linux kernel. The [first rule](part/kube-proxy/node-1#match) matches the [Service's IP](service/default/web).
+      passage: >-
+        Network data travels in **packets**, and each passes through the **kernel**, the core of the node's operating
+        system. kube-proxy gives the kernel rules for them, by default with the Linux firewall tool **iptables**. The
+        [first rule](part/kube-proxy/node-1#match) catches packets addressed to the
+        [Service's IP](service/default/web).
       decision: 2
       show: [part/kube-proxy/node-1, pod/default/client]
     - text: The kernel picks a [rule](part/kube-proxy/node-1#rule-*) at random, and that rule changes the destination to a [Pod's IP](pod/default/web-*).
+      passage: >-
+        For each new connection, the kernel picks one Pod's [rule](part/kube-proxy/node-1#rule-*) at random. That rule
+        replaces the destination with the [Pod's IP](pod/default/web-*), which is called **DNAT**, for destination
+        network address translation. Replies are translated back, so the client never notices.
       show: [part/kube-proxy/node-1, part/kube-proxy/node-1#kernel, pod/default/client]
       point: "'pick by' | '1/2'"
       duration: 3s
@@ -90,6 +128,11 @@ scene:
       checks:
       - request: {get: "http://web/", from: client, times: 30, distinctPods: 3}
     - text: Now there are [three rules](part/kube-proxy/node-1#rule-*), and each [Pod](pod/default/web-*) gets about a third of the connections.
+      passage: >-
+        You scale to three [Pods](pod/default/web-*), and kube-proxy writes
+        [three rules](part/kube-proxy/node-1#rule-*), which the kernel tries in order. The first takes a third of the
+        connections, the second takes half of the rest, and the last takes all that remain. Each Pod gets about the
+        same share.
       show: [part/kube-proxy/node-1#kernel, pod/default/client]
       point: "'1/3'"
       duration: 3s
@@ -110,6 +153,10 @@ scene:
       checks:
       - component: {name: kube-proxy, node: node-1, is: stopped}
     - text: The [rules](part/kube-proxy/node-1#rule-*) stay in the kernel, so the client still gets its [page]('Welcome').
+      passage: >-
+        Now you stop kube-proxy on `node-1`. The client's log shows that it still gets its [page]('Welcome'). Despite
+        its name, kube-proxy never handles the traffic, and the [rules](part/kube-proxy/node-1#rule-*) that it wrote
+        are still in the kernel.
       show: [part/kube-proxy/node-1, part/kube-proxy/node-1#kernel, pod/default/*]
       output: true
       timeline:
@@ -124,6 +171,10 @@ scene:
     text: The Pods are replaced, but stale rules still send requests to the old IPs.
     stages:
     - text: The Pods are replaced. The [EndpointSlice](endpointslice/*) has their new IPs, but [kube-proxy](part/kube-proxy/node-1) is stopped.
+      passage: >-
+        The trouble starts when `kubectl rollout restart` replaces all three Pods. The
+        [EndpointSlice](endpointslice/*) lists their new IP addresses at once. But with
+        [kube-proxy](part/kube-proxy/node-1) stopped, nothing on this node turns that list into rules.
       show: [part/kube-proxy/node-1#rule-*, part/kube-proxy/node-1#host-*]
       point: endpointslice/* '3 '
       timeline:
@@ -143,6 +194,11 @@ scene:
       # The Service works from node-2, whose rules are current.
       - script: kubectl exec deployment/web -- curl -sf http://web/
     - text: The [stale rules](part/kube-proxy/node-1#rule-*) still send requests to the [old IPs](part/kube-proxy/node-1#host-*), so every request fails.
+      passage: >-
+        The [stale rules](part/kube-proxy/node-1#rule-*) keep sending connections to the
+        [old addresses](part/kube-proxy/node-1#host-*), where there are no Pods, so every request times out. Clients
+        on `node-2` would be fine, since it has its own rules. When a Service fails from only one node, check that
+        node's kube-proxy.
       show: [part/kube-proxy/node-1, part/kube-proxy/node-1#kernel, pod/default/client]
       point: part/kube-proxy/node-1#host-* 'Pod'
       timeline:

@@ -92,18 +92,53 @@ scene:
   - {text: Only web, right: true, why: The Deployment replaces its web Pod. Every other node already has its agent.}
   - {text: Only the agent, why: "An agent belongs to its node, but the web Pod's replacement can run on another one."}
   docs: https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/
+  chapter:
+    title: DaemonSets
+    summary: >-
+      A DaemonSet runs one Pod on each node, including the nodes that join later.
+    intro: >-
+      Some software looks after the machine that it runs on: it collects logs, watches the disks or sets up the
+      network. You need exactly one copy on each machine, however many machines there are today.
+    lesson: daemonset
+    task:
+      text: >-
+        You're back at the start, with the node selector `logs=on`. Make the agent run on `node-3`, and nowhere else.
+      from: "1/2"
+      hint: >-
+        A deleted agent just comes back. Use the handles on the nodes' labels to change which nodes match.
+      success: >-
+        Only `node-3` matches the selector now. The DaemonSet created a Pod there and deleted the other two, and you
+        never gave it a number.
+      checks:
+      - expect: {kind: DaemonSet, metadata: {name: agent}, status: {desiredNumberScheduled: 1, numberReady: 1}}
+      - expect: {kind: Pod, metadata: {labels: {app: agent}, deletionTimestamp: null}, spec: {nodeName: node-3}, status: {phase: Running}}
+      solution:
+      - kubectl label node node-3 logs=on
+      - kubectl label node node-1 logs-
+      - kubectl label node node-2 logs-
   steps:
   - name: Label
     text: Each node with the label logs=on gets one agent Pod.
     stages:
     - text: A Deployment's [Pods](pod/default/web-*) write logs on their nodes. Each node needs an agent to collect them.
+      passage: >-
+        These three [web Pods](pod/default/web-*) write logs, which end up in files on their nodes, the cluster's
+        machines. To search them in one place, each node needs an **agent**, a small program that forwards them. A
+        Deployment of three agents might put two on one node, and none on another.
       hide: [daemonset/default/agent, pod/default/agent-*, box 'No Pod', node/*@metadata.labels]
     - text: A DaemonSet runs one [Pod](pod/default/agent-*) per node. This one [selects](daemonset/default/agent@spec.template.spec.nodeSelector) the nodes with the label logs=on.
+      passage: >-
+        A **DaemonSet**, named after Unix's background processes, runs one [Pod](pod/default/agent-*) per node. Its
+        optional [**node selector**](daemonset/default/agent@spec.template.spec.nodeSelector) narrows that down to the
+        nodes with a certain label, here `logs=on`. Two nodes have the label, so there are two agents.
       show: [all]
       checks:
       - script: kubectl get pods -l app=agent -o jsonpath='{.items[*].spec.nodeName}' | tr ' ' '\n' | sort | xargs
         output: node-1 node-2
     - text: Give [node-3](node/node-3) the label, and it gets an agent Pod too.
+      passage: >-
+        You add the label to [node-3](node/node-3), and an agent starts there within seconds. The DaemonSet now counts
+        three Pods, although you didn't edit it. Labeling nodes one by one is a cautious way to introduce a new agent.
       show: [daemonset/default/agent, pod/default/agent-*]
       point: daemonset/default/agent '3 '
       timeline:
@@ -117,6 +152,9 @@ scene:
     text: Without the label, node-1 loses its agent. No other node gets a second.
     stages:
     - text: Without the label, [node-1](node/node-1) loses its agent. No other node gets a second one.
+      passage: >-
+        The rule also works in reverse. The minus sign in `logs-` removes the label from [node-1](node/node-1), and
+        the DaemonSet deletes that node's agent. The `web` Pod stays, because it never asked for the label.
       show: [daemonset/default/agent, pod/default/agent-*]
       point: node/node-1 'match' | node/node-1 'Not selected'
       timeline:
@@ -132,6 +170,11 @@ scene:
     - text: To run the agent everywhere, remove the [node selector]('nodeSelector' | 'logs:').
       manifest: {file: no-selector.yaml, from: agent.yaml, lines: "2, 5, 9, 13-15"}
     - text: Now [any node](daemonset/default/agent@spec.template.spec.nodeSelector) qualifies, so each of the three runs one [agent Pod](pod/default/agent-*).
+      passage: >-
+        Most agents should run everywhere, so you apply a manifest without the node selector. Now
+        [any node](daemonset/default/agent@spec.template.spec.nodeSelector) qualifies, and each has an
+        [agent](pod/default/agent-*). The names are new because you changed the Pod template, which makes a DaemonSet
+        replace its Pods, one at a time.
       show: [all]
       point: daemonset/default/agent '3 '
       timeline:
@@ -143,6 +186,10 @@ scene:
       - script: kubectl get pods -l app=agent -o jsonpath='{.items[*].spec.nodeName}' | tr ' ' '\n' | sort | xargs
         output: node-1 node-2 node-3
     - text: A [new node](node/node-4) joins the cluster, and gets its agent without any command.
+      passage: >-
+        A [fourth node](node/node-4) joins the cluster, and gets its agent with no command from you. Sometimes a node
+        has to be cleared instead, for repairs or for other work. Its Pods are then **evicted**, which means stopped
+        and deleted.
       show: [daemonset/default/agent, pod/default/agent-*]
       point: daemonset/default/agent '4 '
       timeline:
@@ -160,6 +207,10 @@ scene:
     text: The agent doesn't tolerate this taint, so it's evicted from node-2.
     stages:
     - text: You mark [node-2](node/node-2) with a NoExecute taint, which evicts the Pods that don't tolerate it.
+      passage: >-
+        To reserve [node-2](node/node-2) for GPU work, you give it a **taint**, a mark that keeps Pods away. Only a
+        Pod with a matching **toleration** in its manifest is exempt. This taint's effect, `NoExecute`, also evicts
+        running Pods, so both have to go.
       show: [all]
       point: node/node-2 'NoExecute' | node/node-2 'Taint'
       timeline:
@@ -174,6 +225,10 @@ scene:
         output: node-1 node-3 node-4
     - prediction: answer
       text: The Deployment has three [web Pods](pod/default/web-*) again. Every other node already has its [agent](pod/default/agent-*).
+      passage: >-
+        The Deployment needs three [web Pods](pod/default/web-*) anywhere, so a replacement runs on `node-4`. The
+        DaemonSet needs one [agent](pod/default/agent-*) on each eligible node, and already has that. Nothing collects
+        the logs of `node-2` now, which is why real agents often tolerate every taint.
       show: [all]
       skip: [{from: 0s, to: 8s}]
       duration: 8s

@@ -65,15 +65,53 @@ scene:
   - {text: It's deleted with the Pod, why: "A claim is a separate object, and by default it outlasts its Pod."}
   - {text: It moves to the other Pods, why: A StatefulSet never copies data between Pods. That's the database's job.}
   docs: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/
+  chapter:
+    title: StatefulSets
+    summary: >-
+      A StatefulSet gives each Pod a name and a volume that its replacement inherits, as a database needs.
+    intro: >-
+      A Deployment treats its Pods as interchangeable. They get random names, and any of them can stand in for
+      another. That suits a web server, but each server of a database has its own data, and the others need to know
+      which one it is.
+    outro: >-
+      A StatefulSet supplies names, volumes and an order. Copying data between the Pods is still the database's job,
+      and backups are still yours.
+    lesson: statefulset
+    task:
+      text: >-
+        Get all three Pods ready. The file that broke `db-0` is in its container, outside the volume.
+      hint: >-
+        A new Pod starts with fresh container files, and keeps what is in its volume. Delete the Pod that isn't ready.
+      success: >-
+        The new `db-0` has its old volume, but not the file in `/tmp`. Once it was ready, the StatefulSet created
+        `db-2`, which got its retained claim back.
+      checks:
+      - expect: {kind: StatefulSet, metadata: {name: db}, status: {readyReplicas: {$atLeast: 3}}}
+      solution:
+      - kubectl delete pod db-0
   steps:
   - name: Scale up
     text: The Pods start in order, each with a stable name and its own volume.
     stages:
     - text: A [database Pod](pod/default/db-0) keeps its data in a [volume](persistentvolumeclaim/default/data-db-0 | persistentvolume/*). Each replica needs a volume of its own.
+      passage: >-
+        This [database Pod](pod/default/db-0) keeps its files in a PersistentVolume, storage that outlives the Pod. It
+        asks for that [volume](persistentvolumeclaim/default/data-db-0 | persistentvolume/*) through a
+        PersistentVolumeClaim (PVC), or claim for short. A Deployment would give every replica the same claim, and two
+        database servers can't safely write to the same files.
       hide: [statefulset/default/db]
     - text: A [StatefulSet]('kind:') numbers its Pods, and requests a volume for each with a [claim]('volumeClaimTemplates').
+      passage: >-
+        A [**StatefulSet**]('kind:') also runs copies of a Pod, but it numbers them from zero: `db-0`, `db-1` and so
+        on. Its manifest includes a [template for claims]('volumeClaimTemplates'). From that, each Pod gets a claim of
+        its own, such as `data-db-0`.
       manifest: {lines: "10, 12, 14, 28-30"}
     - text: The Pods start in order. [db-1](pod/default/db-1) is next, and gets [its own claim](persistentvolumeclaim/default/data-db-1).
+      passage: >-
+        You ask for three replicas. [db-1](pod/default/db-1) starts with
+        [its own claim](persistentvolumeclaim/default/data-db-1), while `db-2` has to wait. By default, a StatefulSet
+        creates a Pod only when all the earlier ones are ready, so a new database server always has running ones to
+        join.
       show: [all]
       timeline:
       - {at: 500ms, run: kubectl scale statefulset db --replicas=3}
@@ -96,12 +134,21 @@ scene:
     text: db-1 comes back with the same name and the same volume.
     stages:
     - text: "[db-1](pod/default/db-1) saves an order in its [volume](persistentvolumeclaim/default/data-db-1 | persistentvolume/pvc-e885*)."
+      passage: >-
+        Soon all three are ready. With `kubectl exec`, which runs a command inside a Pod, you have
+        [db-1](pod/default/db-1) save an order for two coffees in its
+        [volume](persistentvolumeclaim/default/data-db-1 | persistentvolume/pvc-e885*). The other two volumes don't
+        get that file.
       timeline:
       - {at: 500ms, run: "kubectl exec db-1 -- sh -c 'echo 2 coffees > /data/orders'"}
       duration: 2s
       checks:
       - {script: kubectl exec db-1 -- cat /data/orders, output: 2 coffees}
     - text: Delete db-1, and its [replacement](pod/default/db-1) gets the same name and the same [volume](persistentvolumeclaim/default/data-db-1 | persistentvolume/pvc-e885*).
+      passage: >-
+        Then you delete `db-1`. Its [replacement](pod/default/db-1) is a new Pod, but the StatefulSet gives it the
+        same name. That name leads to the same claim, and so to the same
+        [volume](persistentvolumeclaim/default/data-db-1 | persistentvolume/pvc-e885*).
       show: [all]
       timeline:
       - {at: 1s, run: kubectl delete pod db-1}
@@ -113,6 +160,9 @@ scene:
       - expect: {kind: Pod, metadata: {name: db-1}, spec: {volumes: [{persistentVolumeClaim: {claimName: data-db-1}}]}, status: {conditions: [{type: Ready, status: "True"}]}}
       - expect: {kind: PersistentVolumeClaim, metadata: {name: data-db-1, $original: true}, status: {phase: Bound}}
     - text: The new [db-1](pod/default/db-1) finds the [order]('2 coffees') in its [volume](persistentvolumeclaim/default/data-db-1 | persistentvolume/pvc-e885*).
+      passage: >-
+        The new [db-1](pod/default/db-1) reads the file, and the [order]('2 coffees') is still there. To the database,
+        losing a Pod looks much like a reboot.
       output: true
       timeline:
       - {at: 500ms, run: kubectl exec db-1 -- cat /data/orders}
@@ -126,6 +176,10 @@ scene:
     text: Scaling down removes db-2 but, by default, keeps its volume.
     stages:
     - text: Scaling down removes the Pod with the highest number, db-2, but not its [claim](persistentvolumeclaim/default/data-db-2).
+      passage: >-
+        Scaling down removes the Pod with the highest number, `db-2`. Its
+        [claim](persistentvolumeclaim/default/data-db-2) is retained, along with the volume and the data. In a cloud,
+        you keep paying for that storage until you delete the claim yourself.
       show: [statefulset/default/db, pod/default/db-2, persistentvolume/pvc-4fff*]
       point: persistentvolumeclaim/default/data-db-2 'PVC' | 'retained'
       timeline:
@@ -150,6 +204,11 @@ scene:
       checks:
       - expect: {kind: Pod, metadata: {name: db-0}, status: {conditions: [{type: Ready, status: "False"}]}}
     - text: You ask for [three replicas](statefulset/default/db@spec.replicas), but db-2 isn't created until [db-0](pod/default/db-0) is ready.
+      passage: >-
+        Starting in order has a cost. You create the file `/tmp/unready` in [db-0](pod/default/db-0), which makes this
+        Pod's health check, its readiness probe, fail. When you ask for
+        [three replicas](statefulset/default/db@spec.replicas) again, `db-2` isn't created, because it waits for
+        `db-0`.
       show: [all]
       point: "'db-2 ' | 'After db-0'"
       timeline:

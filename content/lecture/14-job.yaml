@@ -79,17 +79,49 @@ scene:
   - {text: Three, right: true, why: The first attempt and two retries make three Pods. Then the Job gives up.}
   - {text: It never stops, why: "Unlike a Deployment, a Job gives up when it has used all its retries."}
   docs: https://kubernetes.io/docs/concepts/workloads/controllers/job/
+  chapter:
+    title: Jobs and CronJobs
+    summary: >-
+      A Job runs Pods until their work is done, and a CronJob creates Jobs on a schedule.
+    intro: >-
+      When a web server exits, something has gone wrong, and restarting it is the cure. But an import, a report or a
+      backup is supposed to exit. Kubernetes has to be told which kind of program it's running.
+    lesson: job
+    task:
+      text: >-
+        The shop is closing for the holidays. Stop the scheduled reports, and produce one last report without waiting
+        for the schedule.
+      from: "3/1"
+      hint: >-
+        **Suspend** stops the CronJob from creating Jobs. **Run now** creates one from its template.
+      success: >-
+        Suspending a CronJob stops only its schedule. The Job that you created is an object of its own, so it ran to
+        completion regardless.
+      checks:
+      - expect: {kind: CronJob, metadata: {name: report}, spec: {suspend: true}}
+      - expect: {kind: Job, metadata: {annotations: {cronjob.kubernetes.io/instantiate: manual}}, status: {succeeded: 1}}
+      solution:
+      - kubectl patch cronjob report -p '{"spec":{"suspend":true}}'
+      - kubectl create job report-manual --from=cronjob/report
   # Each manifest is applied at 0s, because the diagram needs its object.
   steps:
   - name: Job
     text: This Job runs two Pods at a time until four have succeeded.
     stages:
     - text: This [data import](container/default/import/import) should run once, but by default even a successful container restarts.
+      passage: >-
+        This [data import](container/default/import/import) runs in an ordinary Pod. It works for three seconds and
+        exits with code 0, which means success. But a Pod's `restartPolicy` is `Always` by default, so the import has
+        already run twice, and will run again.
       view: {diagram: pod, focus: pod/import}
       show: [all]
       checks:
       - expect: {kind: Pod, metadata: {name: import}, status: {containerStatuses: [{lastState: {terminated: {exitCode: 0}}}]}}
     - text: "Use a [Job]('kind: Job') instead. This one needs [four Pods to succeed]('completions'), and runs [two at a time]('parallelism')."
+      passage: >-
+        You delete that Pod and write a [**Job**]('kind: Job'), which runs Pods until enough of them have succeeded.
+        This one needs [four successes]('completions'), called **completions**, and runs
+        [two Pods at a time]('parallelism'). With `restartPolicy: Never`, a container that has exited stays stopped.
       manifest: {file: import.yaml, lines: "2, 5-10"}
       timeline:
       - {at: 500ms, run: kubectl delete pod import}
@@ -97,6 +129,10 @@ scene:
       checks:
       - history: {event: Deleted, kind: Pod, name: import}
     - text: The [Job](job/default/import) starts the first [two Pods](pod/default/import-*).
+      passage: >-
+        The [Job](job/default/import) starts its first [two Pods](pod/default/import-*), and creates another whenever
+        one finishes. All of them run the same command. Dividing the work is up to your program, which might take the
+        next file from a queue.
       show: [all]
       timeline:
       - {at: 0s, run: kubectl apply -f import.yaml}
@@ -105,6 +141,9 @@ scene:
       checks:
       - expect: {kind: Job, metadata: {name: import}, status: {active: 2}}
     - text: Two more follow. Once [four Pods](pod/default/import-*) have succeeded, the Job is complete.
+      passage: >-
+        Once [four Pods](pod/default/import-*) have succeeded, the Job is complete. The Pods remain, with the status
+        Completed, so that you can read their logs. They no longer use any CPU or memory.
       show: [all]
       point: job/default/import '4 '
       duration: 9s
@@ -119,6 +158,11 @@ scene:
     - text: For work that repeats, a CronJob has a [schedule]('schedule:') and a [template for Jobs]('jobTemplate').
       manifest: {file: report.yaml, lines: 2-7}
     - text: This [schedule](cronjob/default/report@spec.schedule) means every five minutes. Until the [time comes](firing/*), nothing runs.
+      passage: >-
+        For work that repeats, such as a sales report, a **CronJob** creates Jobs on a
+        [schedule](cronjob/default/report@spec.schedule). The five fields are those of Unix cron: minute, hour, day of
+        the month, month and day of the week. This one means every five minutes, and nothing runs until the
+        [time comes](firing/*).
       show: [all]
       point: cronjob/default/report ' 5 '
       timeline:
@@ -137,6 +181,10 @@ scene:
       checks:
       - expect: {kind: Job, metadata: {ownerReferences: [{kind: CronJob, name: report}]}, status: {succeeded: 1}}
     - text: Five minutes later, the CronJob creates another. Every run has its own [Job](job/default/report-*).
+      passage: >-
+        Ten minutes later, there are two [Jobs](job/default/report-*), each with its own Pod. By default, a CronJob
+        keeps its last three successful Jobs and deletes older ones. On rare occasions a run starts twice, so make the
+        work safe to repeat.
       show: [all]
       point: "'00:10'"
       skip: [{from: 0s, to: 4m52s}]
@@ -145,6 +193,9 @@ scene:
       - {expect: {kind: Job, metadata: {ownerReferences: [{kind: CronJob, name: report}]}, status: {succeeded: 1}}, atLeast: 2}
     - prediction: ask
       text: This Job [always fails]('exit 1'), and its [backoffLimit]('backoffLimit') is 2. How many Pods does it create?
+      passage: >-
+        Work can also fail. This backup Job always ends with [exit code 1]('exit 1'), an error. Its
+        [backoffLimit]('backoffLimit') sets how much retrying is allowed.
       manifest: {file: backup.yaml, lines: "2, 5-8, 10-11, 14"}
   - name: Retries
     failure: true
@@ -161,6 +212,10 @@ scene:
       checks:
       - expect: {kind: Job, metadata: {name: backup}, status: {failed: 1}}
     - text: Each retry is a new [Pod](pod/default/backup-*). Both retries fail, so the [Job](job/default/backup) is marked as failed.
+      passage: >-
+        The first [Pod](pod/default/backup-*) fails, and the Job waits 10 seconds before it creates a second, then 20
+        before a third. That growing delay, the **backoff**, gives a passing problem time to clear. With both retries
+        used up, the [Job](job/default/backup) is marked as failed for good.
       show: [all]
       point: "'3 failures'"
       skip: [{from: 0s, to: 6s}, {from: 10s, to: 27s}]

@@ -131,19 +131,59 @@ scene:
   - {text: Never, why: "The HPA also scales down, as far as minReplicas."}
   - {text: After 5 minutes, right: true, why: "By default, the HPA waits five minutes, in case the load returns."}
   docs: https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/
+  chapter:
+    title: Autoscaling
+    summary: >-
+      A HorizontalPodAutoscaler adds Pods when they get busy, and removes them when the load has passed.
+    intro: >-
+      A shop is busy at noon and nearly empty at night. Run enough Pods for noon, and most of them sit idle for the
+      rest of the day. Run enough for the night, and the lunchtime customers have to wait.
+    outro: >-
+      The measurements come from **metrics-server**, an add-on that some clusters need you to install. An HPA adds
+      only Pods, so the nodes must have capacity for them.
+    lesson: autoscaling
+    task:
+      text: >-
+        The CPU request is back, and a sale is starting. Get the HPA to run at least seven Pods, without raising
+        `minReplicas`.
+      from: "2/2"
+      hint: >-
+        The HPA needs both a reason and permission. Raise `maxReplicas`, drag the load slider to 8, and allow half a
+        minute for new measurements.
+      success: >-
+        More clients pushed the usage over the target, so the HPA added Pods. It never exceeds `maxReplicas`, which is
+        why you had to raise that too.
+      checks:
+      - expect: {kind: HorizontalPodAutoscaler, spec: {minReplicas: 1}}
+      - expect: {kind: Deployment, metadata: {name: web}, status: {readyReplicas: {$atLeast: 7}}}
+      solution:
+      - kubectl scale deployment load --replicas=8
+      - kubectl patch hpa web -p '{"spec":{"maxReplicas":7}}'
   steps:
   - name: Target
     text: The HPA aims to keep the Pods at 50% of their CPU request.
     stages:
     - text: The web Deployment has [one replica](deployment/default/web@spec.replicas), no matter how many customers come to the shop.
+      passage: >-
+        The `web` Deployment asks for [one replica](deployment/default/web@spec.replicas), so one Pod serves every
+        customer. A Deployment keeps that number steady, however busy the Pod gets. You could change it by hand, but
+        you'd have to watch the shop all day.
       view: {diagram: deployment, focus: deployment/web}
       show: [pod/default/web-*]
       checks:
       - expect: {kind: Deployment, metadata: {name: web}, status: {readyReplicas: 1}}
     - text: This [autoscaler]('kind:') (HPA) asks for [1 to 6 Pods]('Replicas:'), to keep CPU usage near [50% of their request]('averageUtilization').
+      passage: >-
+        A [**HorizontalPodAutoscaler**]('kind:') (HPA) sets the number for you. "Horizontal" means more Pods, rather
+        than bigger ones. This HPA may choose [1 to 6 Pods]('Replicas:'), and aims for each to use
+        [50% of its CPU request]('averageUtilization'), the amount of CPU that is reserved for it.
       view: {diagram: deployment, focus: deployment/web}
       manifest: {file: hpa.yaml, lines: "2, 5, 10-18"}
     - text: With [one client](deployment/default/load), the CPU usage is below the [target](horizontalpodautoscaler/*@spec.metrics), so one Pod is enough.
+      passage: >-
+        You apply the HPA while [one client](deployment/default/load) calls the shop about once a second. The gauge
+        shows the Pod using 46% of its CPU request. That's just under the
+        [target](horizontalpodautoscaler/*@spec.metrics), so one Pod is enough.
       point: "'46%'"
       show: [deployment/*, horizontalpodautoscaler/*, horizontalpodautoscaler/*@spec.metrics]
       timeline:
@@ -156,6 +196,10 @@ scene:
     text: More clients raise the CPU usage, so the HPA adds Pods.
     stages:
     - text: "[Four clients](deployment/default/load) push the CPU usage far above the [target](horizontalpodautoscaler/*@spec.metrics), so the HPA adds Pods."
+      passage: >-
+        Now [four clients](deployment/default/load) call, and usage jumps to 181%, since a Pod may use more than it
+        requests. Every 15 seconds, the HPA multiplies the number of Pods by the usage, and divides by the
+        [target](horizontalpodautoscaler/*@spec.metrics). Here, 1 × 181 ÷ 50 is 3.6, which it rounds up to four Pods.
       # The HPA's status still has the count from before it scaled.
       hide: [horizontalpodautoscaler/*@status.currentReplicas]
       point: "'181%'"
@@ -168,6 +212,10 @@ scene:
       checks:
       - expect: {kind: HorizontalPodAutoscaler, status: {currentMetrics: [{resource: {current: {averageUtilization: {$atLeast: 100}}}}]}}
     - text: The [four Pods](deployment/default/web) share the load, so the [usage of each](horizontalpodautoscaler/*@spec.metrics) falls below the target.
+      passage: >-
+        A minute later, [four Pods](deployment/default/web) share the work, and their
+        [average usage](horizontalpodautoscaler/*@spec.metrics) is back at 46%. All the HPA did was change the
+        Deployment's `replicas`. The new Pods started just as if you had scaled it yourself.
       point: "'46%'"
       show: [deployment/*, horizontalpodautoscaler/*, horizontalpodautoscaler/*@spec.metrics]
       skip: [{from: 500ms, to: 60s}]
@@ -181,6 +229,10 @@ scene:
     text: When the load drops, the HPA waits five minutes before it removes Pods.
     stages:
     - text: With [one client](deployment/default/load), the [usage](horizontalpodautoscaler/*@spec.metrics) drops, but the HPA keeps all [four Pods](deployment/default/web) for now.
+      passage: >-
+        You go back to [one client](deployment/default/load), and the [usage](horizontalpodautoscaler/*@spec.metrics)
+        falls to 12%. The arithmetic says that one Pod would do, yet the HPA keeps [all four](deployment/default/web).
+        Pods take time to start, so removing them during a short lull would hurt when the customers return.
       point: horizontalpodautoscaler/* '4 Pods'
       show: [deployment/*, horizontalpodautoscaler/*, horizontalpodautoscaler/*@spec.metrics]
       timeline:
@@ -190,6 +242,11 @@ scene:
       checks:
       - expect: {kind: HorizontalPodAutoscaler, status: {currentReplicas: 4, conditions: [{reason: ScaleDownStabilized}]}}
     - text: After five minutes of low usage, the HPA scales down to [one Pod](deployment/default/web).
+      passage: >-
+        Before scaling down, the HPA takes its highest result of the last five minutes, a period called the
+        **stabilization window**. Only when that whole window is quiet does it return to
+        [one Pod](deployment/default/web). In the chart, the solid line of current replicas falls five minutes after
+        the dashed line of needed ones.
       show: [all]
       point: horizontalpodautoscaler/* '1 Pod'
       skip: [{from: 500ms, to: 5m}]
@@ -206,6 +263,10 @@ scene:
     - text: "The target is a percentage of the [CPU request]('cpu: 100m'). This edit removes that request."
       manifest: {file: no-request.yaml, from: web.yaml, lines: 15-16}
     - text: Without a CPU request, the HPA can't compute the [percentage](horizontalpodautoscaler/*@spec.metrics).
+      passage: >-
+        One omission is enough to break all this. You remove the CPU request from the Deployment, and the
+        [gauge](horizontalpodautoscaler/*@spec.metrics) shows a question mark. With nothing to take a percentage of,
+        the HPA reports `missing request for cpu` and stops scaling.
       output: true
       show: [deployment/*, horizontalpodautoscaler/*, horizontalpodautoscaler/*@spec.metrics]
       timeline:

@@ -87,16 +87,53 @@ scene:
   - {text: The Pods in prod, why: "Her Role covers only the Pods in dev, and no other rule allows the request."}
   - {text: An empty list, why: RBAC allows or rejects a whole request. It doesn't filter the results.}
   docs: https://kubernetes.io/docs/reference/access-authn-authz/rbac/
+  chapter:
+    title: Permissions with RBAC
+    summary: >-
+      Roles list what may be done in a cluster, and bindings say who may do it and where.
+    intro: >-
+      So far, you've been the cluster's administrator, free to read or delete anything. On a team, that would put
+      production one typo away from everyone. **Role-based access control** (RBAC) gives each person only the
+      permissions that they need.
+    outro: >-
+      RBAC has no rules that deny. A user's permissions are the sum of their bindings, so the only way to forbid
+      something is not to grant it.
+    lesson: rbac
+    task:
+      text: >-
+        An audit says that neither user should be able to delete Pods in `prod`. Make that true, while ann can still
+        read the Pods in `dev`.
+      hint: >-
+        You can't add a rule that denies. Find the binding that reaches into `prod`, and remove it.
+      success: >-
+        Without her ClusterRoleBinding, olga lost her access in every namespace at once. The ClusterRole still exists,
+        but a role gives her nothing unless she's bound to it.
+      checks:
+      - access: {user: olga, cannot: [{verbs: [delete], resources: [pods], namespace: prod}]}
+      - access:
+          user: ann
+          can: [{verbs: [get, list], resources: [pods], namespace: dev}]
+          cannot: [{verbs: [delete], resources: [pods], namespace: prod}]
+      solution:
+      - kubectl delete clusterrolebinding olga-admin
   steps:
   - name: No access
     text: Without a binding, ann can't list Pods.
     hide: [rbac/table]
     stages:
     - text: The administrator [olga](clusterrolebinding/*) may do everything. A new developer, ann, needs less access.
+      passage: >-
+        This cluster's objects are grouped into the namespaces `dev`, `prod` and `default`. The administrator
+        [olga](clusterrolebinding/*) may do everything in all of them, including deleting things. A new developer,
+        ann, only needs to look at the Pods in `dev`.
       show: [all]
       checks:
       - script: kubectl auth can-i '*' '*' -A --as olga
     - text: No rule allows ann to list Pods yet, so her request is [forbidden]('Forbidden').
+      passage: >-
+        Every kubectl command sends requests to the **API server**, the program that guards the cluster's objects.
+        With `--as ann`, you send one in her name, and `-n dev` picks the namespace. The request is
+        [forbidden]('Forbidden'), because no rule allows it yet.
       output: true
       fails: true
       timeline:
@@ -109,6 +146,10 @@ scene:
     hide: [rbac/table]
     stages:
     - text: A Role lists permissions. This one allows [reading]('verbs:') [Pods]('resources:') in the [dev namespace]('namespace:').
+      passage: >-
+        A **Role** is a list of permissions. Each rule pairs [**verbs**]('verbs:'), the actions, with
+        [**resources**]('resources:'), the kinds of object. This Role, `pod-reader`, allows getting one Pod, listing
+        them all and watching them for changes, but not `create` or `delete`.
       manifest: {file: role.yaml, lines: 2-9}
       timeline:
       - {at: 500ms, run: kubectl apply -f role.yaml}
@@ -116,6 +157,9 @@ scene:
       checks:
       - access: {role: dev/pod-reader, can: [{verbs: [get, list, watch], resources: [pods], namespace: dev}], exactly: true}
     - text: The Role doesn't name any user, so ann's request is [still forbidden]('Forbidden').
+      passage: >-
+        You try again, and the request is [still forbidden]('Forbidden'). A Role says what may be done, but not who
+        may do it. Keeping the two apart lets a whole team share one Role.
       output: true
       fails: true
       timeline:
@@ -129,6 +173,10 @@ scene:
     hide: [rbac/table, clusterrolebinding/*, clusterrole/*@rules, box 'prod', box 'default', box 'cluster', "'\"pod-reader\"'"]
     stages:
     - text: "A [RoleBinding]('kind: RoleBinding') grants the [Role]('name: pod-reader') to a user, here [ann]('kind: User' | 'name: ann')."
+      passage: >-
+        A [**RoleBinding**]('kind: RoleBinding') makes the connection. It grants one [Role]('name: pod-reader') to a
+        list of **subjects**, here just [ann]('kind: User' | 'name: ann'). A subject can also be a group of users, or
+        a **ServiceAccount**, the identity that a program in a Pod uses.
       manifest: {file: binding.yaml, lines: "2-3, 5-8, 10, 12"}
     - text: With this [binding](rolebinding/*), ann may [read the Pods in dev](role/*@rules).
       show: [role/*@rules, "'dev'"]
@@ -138,6 +186,9 @@ scene:
       checks:
       - access: {user: ann, can: [{verbs: [get, list, watch], resources: [pods], namespace: dev}], exactly: true}
     - text: The same request now succeeds, and [ann](rolebinding/*) sees the [web Pod]('Running').
+      passage: >-
+        You apply the binding, and the same command now shows [ann](rolebinding/*) the [web Pod]('Running'). She
+        doesn't have to sign in again, because the API server checks permissions on every request.
       show: [role/*@rules, "'dev'"]
       output: true
       timeline:
@@ -153,6 +204,10 @@ scene:
     text: In prod, ann gets 403 Forbidden, because her binding applies only in dev.
     stages:
     - text: In prod, the API server rejects [ann's](rolebinding/*) request with [403 Forbidden](rbac/table).
+      passage: >-
+        In `prod`, [ann](rolebinding/*) gets [403 Forbidden](rbac/table), the HTTP status for a missing permission.
+        Her Role and her RoleBinding are both in `dev`, and count only there. To read the Pods in `prod`, she'd need a
+        Role and a binding there too.
       show: [rolebinding/*, role/*@rules, box 'prod', "'dev'"]
       point: "'403'"
       timeline:
@@ -162,4 +217,9 @@ scene:
       - script: kubectl get pods -n prod --as ann 2>&1 | grep -q Forbidden
     - prediction: answer
       text: A [RoleBinding](rolebinding/* | role/*@rules) applies in one namespace. A [ClusterRoleBinding](clusterrolebinding/* | clusterrole/*@rules) applies in all of them.
+      passage: >-
+        So why does olga's access reach everywhere? She has a **ClusterRole**, a role that belongs to no namespace,
+        through a [**ClusterRoleBinding**](clusterrolebinding/* | clusterrole/*@rules). Unlike a
+        [RoleBinding](rolebinding/* | role/*@rules), that applies in every namespace, and to cluster-wide objects such
+        as nodes.
       show: [all]
