@@ -69,6 +69,30 @@ scene:
   - {text: It gets no requests, right: true, why: "web-c keeps running, but the Service only sends requests to Pods that match."}
   - {text: It still gets requests, why: The selector is evaluated again whenever a Pod's labels change.}
   docs: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/
+  chapter:
+    summary: Kubernetes finds a group of Pods by their labels, so no list of names has to be kept up to date.
+    intro: >-
+      How do you refer to "all the web servers" when they keep changing? Pods, the running copies of your applications,
+      are added on busy days and replaced with every release. A list of their names would be out of date by tomorrow.
+    outro: >-
+      Selectors turn up all over Kubernetes, and you can use them yourself: `kubectl get pods -l app=web` lists only the
+      web servers. A Pod can have many labels, so you can also group the same Pods by team or by version.
+    lesson: labels
+    task:
+      text: >-
+        The selector is correct again. Send every request to `web-a`, without deleting any Pod.
+      from: "3/1"
+      hint: >-
+        The × on a label removes it. Which Pods should stop matching the selector?
+      success: >-
+        Only `web-a` matches the selector now, so it's the only endpoint. The other Pods are still running, and a label
+        would bring them back.
+      checks:
+      - expect: {kind: EndpointSlice, metadata: {labels: {kubernetes.io/service-name: web}}, endpoints: {$exactly: [{targetRef: {name: web-a}}]}}
+      - {expect: {kind: Pod, metadata: {namespace: default, deletionTimestamp: null}}, atLeast: 4}
+      solution:
+      - kubectl label pod web-b app-
+      - kubectl label pod web-c app-
   steps:
   - name: Match
     text: The Service selects every Pod that has the label app=web.
@@ -77,15 +101,28 @@ scene:
       show: [pod/default/*]
       hide: [service/default/web, client/all, box 'Endpoints', "'match'"]
     - text: Labels are key-value pairs that tell the Pods apart, here [app=web](pod/default/web-*#label/app) and [app=db](pod/default/db#label/app).
+      passage: >-
+        Instead, you mark each Pod with a **label**, a key-value pair of your choice. The shop's three web servers have
+        [`app=web`](pod/default/web-*#label/app), and its database has [`app=db`](pod/default/db#label/app). These words
+        mean nothing to Kubernetes. They are there to be searched for.
       hide: [service/default/web, client/all, box 'Endpoints', "'match'"]
       show: [pod/default/*]
       checks:
       - script: kubectl get pods -o jsonpath='{..labels.app}'
         output: db web web web
     - text: "A [Service](service/default/web) is one address for a group of Pods. It finds them with a [selector]('selector:' | 'app: web')."
+      passage: >-
+        Such a search is called a [**selector**]('selector:' | 'app: web'). This one belongs to a
+        [**Service**](service/default/web), an object that gives a group of Pods one network address. The Service's
+        manifest, the file that describes it, names no Pods. It asks for whichever ones have `app: web`.
       manifest: {lines: "2, 4-6"}
       hide: [client/all, box 'Endpoints', "'match'"]
     - text: The [selector](service/default/web@spec.selector) matches [three Pods](pod/default/web-a | pod/default/web-b | pod/default/web-c). These are the Service's endpoints, and get requests.
+      passage: >-
+        The [selector](service/default/web@spec.selector) matches
+        [three Pods](pod/default/web-a | pod/default/web-b | pod/default/web-c), which become the Service's
+        **endpoints**. Clients send their requests to the Service, and each request ends up at one of the three. The
+        database has a different label, so it gets none.
       show: [all]
       point: "'3 Pods'"
       duration: 3s
@@ -100,6 +137,10 @@ scene:
     text: Without its label, web-c keeps running but leaves the Service.
     stages:
     - text: Without its label, [web-c](pod/default/web-c) no longer matches the [selector](service/default/web@spec.selector), so it leaves the Service.
+      passage: >-
+        In `kubectl label`, the minus sign in `app-` removes the label. [`web-c`](pod/default/web-c) no longer matches
+        the [selector](service/default/web@spec.selector), and drops off the list of endpoints. It's still running,
+        which makes this a handy way to examine a misbehaving Pod while customers use the others.
       show: [service/default/web, pod/default/web-*, client/all, box 'Endpoints']
       point: "'No longer selected' | '2 Pods match'"
       timeline:
@@ -116,6 +157,9 @@ scene:
     text: With the label back, web-c gets requests again.
     stages:
     - text: With its [label](pod/default/web-c#label/app) back, [web-c](pod/default/web-c) gets requests again. You didn't have to edit the Service.
+      passage: >-
+        Put the [label](pod/default/web-c#label/app) back, and [`web-c`](pod/default/web-c) gets requests again. You
+        didn't touch the Service either time. A brand-new Pod with that label would join in just the same way.
       show: [all]
       point: "'3 Pods'"
       timeline:
@@ -128,6 +172,10 @@ scene:
     text: The selector app=wbe matches no Pod, so the Service has no endpoints.
     stages:
     - text: The selector [app=wbe](service/default/web@spec.selector) has a typo. It's accepted, but it matches none of the [labels](pod/default/web-*#label/app).
+      passage: >-
+        This loose connection has a price. Mistype the selector as [`app=wbe`](service/default/web@spec.selector), and
+        it matches none of the [labels](pod/default/web-*#label/app). Kubernetes accepts it anyway, because for all it
+        knows, you are about to create such Pods.
       show: [all]
       point: service/default/web 'app=wbe'
       timeline:
@@ -138,6 +186,10 @@ scene:
       - script: kubectl exec -n clients client -- wget -q -T 1 -O- http://web.default/ 2>&1 | grep -c 'Connection refused'
       - script: test -z "$(kubectl get endpointslices -o jsonpath='{..targetRef.name}')"
     - text: Every Pod is healthy, but the [Service](service/default/web) has no endpoints, so connections are [refused]('Connection refused').
+      passage: >-
+        Now every Pod is healthy, and the shop is down. The [Service](service/default/web) has no endpoints, and a
+        client's log shows [Connection refused]('Connection refused'). When a Service doesn't answer, start by comparing
+        its selector with the Pods' labels.
       show: [box 'Endpoints', pod/default/web-*]
       output: true
       timeline:

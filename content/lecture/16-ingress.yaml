@@ -159,21 +159,66 @@ scene:
   - {text: It gets an error, right: true, why: "The longest matching path still wins, even if its Service has no Pods."}
   - {text: It waits for a new Pod, why: "This controller doesn't queue requests, and a request doesn't start a Pod."}
   docs: https://kubernetes.io/docs/concepts/services-networking/ingress/
+  chapter:
+    summary: An Ingress lets many Services share one public address, and routes each web request by its host and path.
+    intro: >-
+      The shop has grown into two applications: `web` serves the pages, and `api` serves the data. Customers should find
+      both at `shop.example`, over an encrypted connection.
+    outro: >-
+      Ingress is widely used, but it gets no new features. Its successor, the **Gateway API**, has the same division of
+      labor: you write rules, and a controller carries them out.
+    lesson: ingress
+    task:
+      text: >-
+        Requests for `shop.example/api` fail with 503. Get a Pod to answer them.
+      from: "3/2"
+      hint: >-
+        The rule needs a Service that has a Pod. Use the pencil handle beside `api:80` to send it to `web`, or scale
+        `api` up again.
+      success: >-
+        The request now matches a rule whose Service has a ready Pod, so it gets a 200. The controller noticed the
+        change by itself, and the client still uses the same URL.
+      checks:
+      - request: {get: "https://shop.example/api", from: outside, status: 200}
+      solution:
+      - >-
+        kubectl patch ingress shop --type=json
+        -p '[{"op":"replace","path":"/spec/rules/0/http/paths/1/backend/service/name","value":"web"}]'
   steps:
   - name: Paths
     text: The Ingress controller terminates TLS, and routes /api to api and other paths to web.
     stages:
     - text: This [client](client/*) is outside the cluster, so it can't connect directly to these [Services](service/*).
+      passage: >-
+        Each application has a [Service](service/*), a stable address for its Pods, but the [client](client/*) is
+        outside the cluster and can't reach those. You could rent a load balancer for each Service. Then you would have
+        two public addresses and two bills.
       show: [all]
       hide: [pod/ingress-nginx/*, ingress/*@spec.tls, "'HTTP'", ingress/*, secret/*]
     - text: This cluster's [Ingress controller](pod/ingress-nginx/*) is a proxy in a Pod. It accepts requests from [outside](client/*).
+      passage: >-
+        The usual answer is to expose just one program to the [outside](client/*). An
+        [**Ingress controller**](pod/ingress-nginx/*) is a **proxy**: it accepts a web request, reads it and passes it
+        on. Kubernetes doesn't come with one, so you install it, and this one runs in an ordinary Pod.
       hide: [ingress/*, secret/*]
     - text: An [Ingress](ingress/default/shop) is a list of rules that tell the [controller](pod/ingress-nginx/*) which Service gets which path.
+      passage: >-
+        An [**Ingress**](ingress/default/shop) is the list of rules that the [controller](pod/ingress-nginx/*) follows.
+        Each rule sends a **host**, such as `shop.example`, and a **path**, such as `/api`, to a Service. The figure
+        adds the HTTP status that a request would get: 200 for success, or 404 for not found.
       show: [service/*]
       hide: [secret/*]
     - text: The [controller](pod/ingress-nginx/*) decrypts [HTTPS]('HTTPS'). Its certificate and key are stored in a [Secret](secret/*).
+      passage: >-
+        To read a request, the [controller](pod/ingress-nginx/*) has to decrypt it. [HTTPS]('HTTPS') is HTTP encrypted
+        with **TLS**, which needs a certificate to prove the site's identity, and a private key. Both are kept in a
+        [Secret](secret/*), an object for confidential data.
       show: [client/*]
     - text: A request for [/api](ingress/*/api Prefix) goes on to a Pod of the [api Service](service/default/api*), as plain HTTP.
+      passage: >-
+        A request for [`/api`](ingress/*/api Prefix) now travels through the controller to a Pod of the
+        [`api` Service](service/default/api*), where it arrives as plain HTTP. The application needs no certificate of
+        its own. The `--cacert` flag only tells curl to trust this demo's certificate.
       show: [client/*, pod/ingress-nginx/*, pod/default/api-*]
       output: true
       timeline:
@@ -182,6 +227,10 @@ scene:
       checks:
       - {script: "curl -s --cacert ca.crt https://shop.example/api", output: Hello from api}
     - text: Any other path, such as /cart, matches [the rule for /](ingress/*#shop.example/ Prefix) and goes to [web](service/default/web*).
+      passage: >-
+        There's no rule for `/cart`, but these rules match the beginning of a path.
+        [The rule for `/`](ingress/*#shop.example/ Prefix) therefore catches it, and [`web`](service/default/web*)
+        answers.
       show: [client/*, pod/ingress-nginx/*, pod/default/web-*]
       output: true
       timeline:
@@ -197,6 +246,10 @@ scene:
       show: [ingress/default/shop]
       manifest: {file: two-hosts.yaml, lines: "28-35"}
     - text: The [same controller](pod/ingress-nginx/*) now serves [blog.example](ingress/*#blog.example*) with [another Service](service/default/blog*).
+      passage: >-
+        Adding a whole new site takes one more rule. The [same controller](pod/ingress-nginx/*), at the same IP address,
+        now sends [`blog.example`](ingress/*#blog.example*) to the [`blog` Service](service/default/blog*). It can tell
+        the sites apart because every request names its host.
       show: [client/*, pod/default/blog-*]
       output: true
       timeline:
@@ -223,6 +276,11 @@ scene:
       checks:
       - script: test -z "$(kubectl get endpointslices -l kubernetes.io/service-name=api -o jsonpath='{..targetRef.name}')"
     - text: The [controller](pod/ingress-nginx/*) responds to /api with [error 503](ingress/*/api Prefix). The other rules still work.
+      passage: >-
+        With `api` scaled to zero, its Service has no endpoints, no Pods to send to. The
+        [controller](pod/ingress-nginx/*) still picks the longest matching path, and answers with
+        [503](ingress/*/api Prefix), Service Unavailable. The other rules keep working. When you see a 503, look at the
+        Pods behind that rule.
       show: [all]
       point: "'503'"
       timeline:

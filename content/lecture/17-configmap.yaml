@@ -62,6 +62,30 @@ scene:
   - {text: In both, why: "Changing a ConfigMap doesn't restart a container, so its variables stay the same."}
   - {text: In neither, why: The kubelet updates the files of a mounted ConfigMap while the container runs.}
   docs: https://kubernetes.io/docs/concepts/configuration/configmap/
+  chapter:
+    title: ConfigMaps
+    summary: A ConfigMap keeps configuration out of the image, and hands it to containers as files or environment variables.
+    intro: >-
+      The shop greets its customers with "hello", and the Spanish branch would like "hola". If the greeting is built
+      into the image, the package that a container starts from, one word costs you a new build. You would rather test
+      one image, and configure it wherever it runs.
+    lesson: configmap
+    task:
+      text: >-
+        The ConfigMap and the file say `hola`, but `GREETING` still says `hello`. Get the new value into the variable.
+      from: "2/3"
+      hint: >-
+        Variables are set when a container starts, so you need a new container.
+      success: >-
+        The kubelet read the ConfigMap again when it started the new container. Restarting the container and replacing
+        the whole Pod both have that effect.
+      checks:
+      - expect: {kind: ConfigMap, metadata: {name: settings}, data: {greeting: hola}}
+      - any:
+        - expect: {kind: Pod, metadata: {labels: {app: web}}, status: {containerStatuses: [{restartCount: {$atLeast: 1}, ready: true}]}}
+        - expect: {kind: Pod, metadata: {labels: {app: web}, $original: false}, status: {containerStatuses: [{ready: true}]}}
+      solution:
+      - kubectl exec web-665b5dc7fb-8tchs -c web -- sh -c 'kill 1'
   steps:
   - name: Read
     text: The Pod gets the ConfigMap's value as a file and as an environment variable.
@@ -71,8 +95,16 @@ scene:
     - text: The shop's [web Pod](pod/default/web-*) needs a greeting that you can change without building a new image.
       hide: [configmap/*, use/*, box 'kubelet']
     - text: A [ConfigMap](configmap/default/settings) stores configuration outside the image, as [keys with values](key/greeting).
+      passage: >-
+        A [**ConfigMap**](configmap/default/settings) is an object that stores configuration in the cluster, as
+        [keys with values](key/greeting). This one is named `settings`, and has the single key `greeting`. A value can
+        be one word or a whole configuration file.
       hide: [use/*, box 'kubelet']
     - text: The kubelet gives the container the [value](key/greeting) as a [file](use/*/config*).
+      passage: >-
+        A Pod can use the [value](key/greeting) in two ways. The first is to **mount** the ConfigMap, which makes it
+        appear as a directory with one [file](use/*/config*) for each key. The kubelet, the agent that runs the node's
+        containers, has written `hello` to `/config/greeting`.
       hide: [use/*/GREETING, "'Kept in sync'", "'Set at start'"]
       point: use/*/config* 'hello'
       timeline:
@@ -81,6 +113,10 @@ scene:
       checks:
       - {script: kubectl exec deploy/web -- cat /config/greeting, output: hello}
     - text: The container can also get the same [value](key/greeting) as an [environment variable](use/*/GREETING).
+      passage: >-
+        The second is to put the [value](key/greeting) in an [environment variable](use/*/GREETING), like those in your
+        shell. This container does both, so `printenv GREETING` prints `hello` too. Either way, the application needs to
+        know nothing about Kubernetes.
       point: use/*/GREETING 'hello'
       timeline:
       - {at: 500ms, run: kubectl exec deploy/web -- printenv GREETING}
@@ -94,6 +130,10 @@ scene:
     - text: "You change the [greeting](key/greeting) to [hola]('greeting: hola')."
       manifest: {file: hola.yaml, from: hello.yaml, lines: "2-6"}
     - text: The [ConfigMap](key/greeting) changes at once, but the container still has the [old value](use/*).
+      passage: >-
+        You apply a manifest with the new greeting, and the [ConfigMap](key/greeting) says `hola` at once. One second
+        later, the container still has the [old value](use/*) in both places. Editing a ConfigMap doesn't restart
+        anything.
       show: [all]
       timeline:
       - {at: 500ms, run: kubectl apply -f hola.yaml}
@@ -103,6 +143,10 @@ scene:
       - expect: {kind: ConfigMap, metadata: {name: settings}, data: {greeting: hola}}
       - {script: kubectl exec deploy/web -- cat /config/greeting, output: hello}
     - text: About a minute later, the [file](use/*/config*) has the new value. The [variable](use/*/GREETING) keeps the old one.
+      passage: >-
+        About a minute later, the kubelet's regular **sync** has refreshed the [file](use/*/config*), though the
+        application still has to read it again. The [variable](use/*/GREETING) says `hello`, and no amount of waiting
+        will change that. A process gets its environment once, when it starts.
       show: [all]
       point: use/*/config* 'hola'
       skip: [{from: 500ms, to: 55s}]
@@ -118,6 +162,10 @@ scene:
     text: A new Pod starts with the new value in both places.
     stages:
     - text: A new Pod starts with the new value in both the [file](use/*/config*) and the [variable](use/*/GREETING).
+      passage: >-
+        That's why a configuration change is often followed by `kubectl rollout restart`, which replaces a Deployment's
+        Pods. The new Pod reads the ConfigMap as it is now, so the [file](use/*/config*) and the
+        [variable](use/*/GREETING) both say `hola`.
       show: [all]
       point: use/*/GREETING 'hola'
       timeline:
@@ -132,6 +180,10 @@ scene:
     text: "Without its ConfigMap, a new Pod can't start: FailedMount."
     stages:
     - text: If you delete the [ConfigMap](configmap/default/settings), the existing [container](container/*) keeps running.
+      passage: >-
+        The same delay can hide a mistake. Delete the [ConfigMap](configmap/default/settings), and the running
+        [container](container/*) carries on with the values that it already has. The Pod stays ready, and customers
+        notice nothing.
       point: pod/default/web-* 'Ready'
       timeline:
       - {at: 500ms, run: kubectl delete configmap settings}
@@ -140,6 +192,10 @@ scene:
       - {script: kubectl exec deploy/web -- cat /config/greeting, output: hola}
       - {script: kubectl exec deploy/web -- printenv GREETING, output: hola}
     - text: But the next Pod can't mount the missing [ConfigMap](configmap/default/settings), so its [container](container/*) doesn't start.
+      passage: >-
+        The trouble comes when the Pod is replaced, perhaps weeks later. The kubelet can't mount the missing
+        [ConfigMap](configmap/default/settings), so the new [container](container/*) is stuck in `ContainerCreating`.
+        `kubectl describe pod` gives the reason as `FailedMount`.
       point: "'ContainerCreating'"
       timeline:
       - {at: 500ms, run: kubectl delete pod -l app=web}

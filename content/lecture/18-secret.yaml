@@ -65,9 +65,34 @@ scene:
   answer: Only `base64 -d`. There's no key, so anyone who is allowed to read the Secret can read the password.
   choices:
   - {text: The cluster's private key, why: "The value isn't encrypted, so there's no key."}
-  - {text: It can't be reversed, why: "The value isn't a hash, because the container needs the original password."}
+  - {text: It can't be reversed, why: "It has to be reversible, because the container needs the original password."}
   - {text: Only a standard command, right: true, why: Anyone who is allowed to read the Secret can decode the password with base64.}
   docs: https://kubernetes.io/docs/concepts/configuration/secret/
+  chapter:
+    title: Secrets
+    summary: A Secret delivers a password to the Pods that need it, and keeps it apart from ordinary configuration.
+    intro: >-
+      Sooner or later, the shop needs the password for its database. Build it into the image, and everyone who can
+      download the application has it. Put it in a ConfigMap with the ordinary configuration, and everyone who may look
+      up the shop's greeting has it too.
+    outro: >-
+      What protects a Secret is who may read it, and that includes anyone who can create a Pod that uses it. By default,
+      the cluster also stores Secrets unencrypted, so its administrator should turn on **encryption at rest**.
+    lesson: secret
+    task:
+      text: >-
+        The key has just been renamed, and the Pod is still ready. A colleague says that it's safe as long as you don't
+        delete the Pod. Prove them wrong.
+      from: "4/1"
+      hint: >-
+        The kubelet looks up the key whenever it starts a container. What if this one exits?
+      success: >-
+        The same Pod now shows `CreateContainerConfigError`. The kubelet reads the Secret for every new container, so a
+        single crash would have taken the shop down. Keep an old key until nothing refers to it.
+      checks:
+      - expect: {kind: Pod, metadata: {$original: true}, status: {containerStatuses: [{state: {waiting: {reason: CreateContainerConfigError}}}]}}
+      solution:
+      - kubectl exec web-7fc464ccb8-pcxtx -c web -- sh -c 'kill 1'
   steps:
   - name: Mount
     text: A Secret gives the Pod a password, as a file and as an environment variable.
@@ -77,6 +102,11 @@ scene:
     - text: The [web Pod](pod/default/web-*) needs a database password, which doesn't belong in a ConfigMap.
       hide: [secret/*, use/*, box 'kubelet']
     - text: A [Secret](secret/default/db) holds the password, and the container reads it from a [file](use/*/secrets* | 's3cret').
+      passage: >-
+        A [**Secret**](secret/default/db) holds keys and values like a ConfigMap, but as a separate kind of object, it
+        can have stricter permissions. The kubelet, the node's agent, delivers this one as a
+        [file](use/*/secrets* | 's3cret'). The dots are only the figure's way of hiding it: the container reads plain
+        `s3cret`.
       hide: [use/*/PASSWORD, "'Set at start'", "'Base64'"]
       output: true
       timeline:
@@ -85,6 +115,10 @@ scene:
       checks:
       - {script: kubectl exec deploy/web -- cat /secrets/password, output: s3cret}
     - text: The container can also get the [password](key/password) as an [environment variable](use/*/PASSWORD | 's3cret').
+      passage: >-
+        The [password](key/password) can also arrive as an [environment variable](use/*/PASSWORD | 's3cret'), which many
+        applications expect. A file is usually the safer choice, because variables are passed on to child processes and
+        tend to end up in crash reports.
       output: true
       timeline:
       - {at: 500ms, run: kubectl exec deploy/web -- printenv PASSWORD}
@@ -92,6 +126,9 @@ scene:
       checks:
       - {script: kubectl exec deploy/web -- printenv PASSWORD, output: s3cret}
     - prediction: ask
+      passage: >-
+        From outside the container, the password looks different. This is the Secret's manifest, the file that describes
+        it. You get the same value if you ask the cluster's **API**, the interface that kubectl talks to.
       show: [secret/default/db]
       manifest: {file: secret.yaml, lines: "2-6"}
   - name: Decode
@@ -106,6 +143,10 @@ scene:
       checks:
       - {script: "kubectl get secret db -o jsonpath='{.data.password}'", output: czNjcmV0}
     - text: But it's only encoded in base64, so one command reveals the [password]('s3cret').
+      passage: >-
+        The value is only encoded in **base64**, a way to write any bytes as printable text. Decoding it takes no key,
+        and `base64 -d` reveals the [password]('s3cret'). So keep a Secret's manifest out of Git, just as you would the
+        password itself.
       show: [secret/default/db]
       output: true
       timeline:
@@ -127,6 +168,11 @@ scene:
       checks:
       - expect: {kind: Secret, metadata: {name: db}, stringData: {password: n3w-pass}}
     - text: About a minute later, the [file](use/*/secrets* | 'n3w-pass') has the new password. The [variable](use/*/PASSWORD | 's3cret') keeps the old one.
+      passage: >-
+        Suppose the password has leaked, and you change the Secret to `n3w-pass`. About a minute later, the kubelet has
+        updated the [file](use/*/secrets* | 'n3w-pass'). The [variable](use/*/PASSWORD | 's3cret') keeps the old
+        password until the container restarts, so an application that reads it there could be locked out of its
+        database.
       show: [all]
       output: true
       timeline:
@@ -141,6 +187,10 @@ scene:
     text: The Secret lacks the key that the variable needs, so a new container can't start.
     stages:
     - text: "You rename the key to [pw]('pw:'), but the [variable](use/*/PASSWORD) still refers to the old name."
+      passage: >-
+        Key names matter too. While tidying up, you rename `password` to [`pw`]('pw:'), but the
+        [variable](use/*/PASSWORD) still refers to the old name. Kubernetes accepts the change, and the container keeps
+        running.
       manifest: {file: renamed-key.yaml, from: new-password.yaml, lines: "2, 5-6"}
       timeline:
       - {at: 500ms, run: kubectl apply -f renamed-key.yaml}
@@ -149,6 +199,10 @@ scene:
       - expect: {kind: Secret, metadata: {name: db}, data: {pw: bjN3LXBhc3M=}}
       - script: test -z "$(kubectl get secret db -o jsonpath='{.data.password}')"
     - text: The [Secret](key/pw) lacks the key that the [variable](use/*/PASSWORD) needs, so the next Pod can't start.
+      passage: >-
+        Then the Pod is replaced. The kubelet looks in the [Secret](key/pw) for the key that the
+        [variable](use/*/PASSWORD) needs, doesn't find it, and won't start the container. The status
+        `CreateContainerConfigError` often means just this: a missing key, Secret or ConfigMap.
       point: use/*/PASSWORD 'key'
       timeline:
       - {at: 500ms, run: kubectl delete pod -l app=web}

@@ -55,10 +55,35 @@ scene:
   question: What happens to the file if you delete both the Pod and the claim?
   answer: It's deleted. This volume's reclaim policy is `Delete`, so the volume is deleted with its claim.
   choices:
-  - {text: It stays on the volume, why: A volume outlives its claim only if its reclaim policy says so.}
-  - {text: It's deleted, right: true, why: "With the reclaim policy Delete, deleting the claim deletes the volume and its data."}
-  - {text: etcd keeps a copy, why: "etcd stores API objects, but not the files on a volume."}
+  - {text: It stays on the volume, why: "A volume outlives its claim only if it's set to Retain, and this one isn't."}
+  - {text: It's deleted, right: true, why: "By default, a volume that was created for a claim is deleted with that claim."}
+  - {text: etcd keeps a copy, why: "etcd, the cluster's own database, stores objects, but not the files on a volume."}
   docs: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
+  chapter:
+    summary: A PersistentVolumeClaim gives a Pod storage that is still there after the Pod is gone.
+    intro: >-
+      Kubernetes fixes many problems by throwing a container away and starting a new one. The files that it wrote go
+      with it. A web server doesn't mind, but the shop's database would forget every order, so its data has to live
+      somewhere else.
+    lesson: storage
+    task:
+      text: >-
+        The orders are back. Delete the Pod and the claim again, but this time keep the data.
+      from: "1/6"
+      hint: >-
+        Turn on the volume's **Retain** switch before you delete anything. A claim isn't removed while a Pod uses it, so
+        delete the Pod next.
+      success: >-
+        The claim is gone, and the volume is `Released`, with the orders still on its disk. No other claim gets this
+        volume until an administrator makes it available again.
+      checks:
+      - expect: {kind: PersistentVolume, spec: {persistentVolumeReclaimPolicy: Retain}, status: {phase: Released}}
+      solution:
+      - >-
+        kubectl patch pv pvc-0f359d33-45a9-402a-bed5-1e0fbbe6482f
+        -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+      - kubectl delete pod db
+      - kubectl delete persistentvolumeclaim data
   steps:
   - name: Claim
     text: The Pod uses a claim, and the claim gets a volume for its files.
@@ -67,14 +92,27 @@ scene:
       hide: [box 'now']
       view: {diagram: pod, focus: pod/db}
     - text: "A [PersistentVolumeClaim](persistentvolumeclaim/default/data) requests [storage]('storage: 1Gi') that outlives any Pod."
+      passage: >-
+        You ask for lasting storage with a [**PersistentVolumeClaim**](persistentvolumeclaim/default/data), or PVC. This
+        claim asks for [1Gi]('storage: 1Gi'), about a gigabyte, that one node at a time can use: `ReadWriteOnce`, or
+        RWO. In this cluster, a claim waits as Pending until a Pod needs it.
       manifest: {lines: "2-9"}
     - text: In this cluster, the [claim](persistentvolumeclaim/default/data) stays Pending until a Pod uses it.
       show: [all]
       checks:
       - expect: {kind: PersistentVolumeClaim, metadata: {name: data}, status: {phase: Pending}}
     - text: "The Pod's new manifest names that [claim](persistentvolumeclaim/default/data | 'claimName'), and mounts it at [/data]('mountPath')."
+      passage: >-
+        The manifest of the database's Pod names the [claim](persistentvolumeclaim/default/data | 'claimName') and
+        **mounts** it, so that the storage appears as the directory [`/data`]('mountPath'). It says nothing about disks.
+        That's why the same file can work on a laptop and in a cloud.
       manifest: {file: db.yaml, lines: "9-15"}
     - text: Once the [Pod](pod/default/db) uses the [claim](persistentvolumeclaim/default/data), this cluster creates a [PersistentVolume](persistentvolume/*) for it.
+      passage: >-
+        You recreate the [Pod](pod/default/db) from that file. The cluster sets up a disk, and a
+        [**PersistentVolume**](persistentvolume/*), or PV, to represent it. The
+        [claim](persistentvolumeclaim/default/data) is now **Bound**: this volume is reserved for it. A
+        **StorageClass**, here `standard`, decided what kind of disk to create.
       show: [all]
       timeline:
       - {at: 500ms, run: kubectl replace --force -f db.yaml}
@@ -82,6 +120,9 @@ scene:
       checks:
       - expect: {kind: PersistentVolumeClaim, metadata: {name: data}, status: {phase: Bound}}
     - text: A file that the [Pod](pod/default/db) writes to /data is stored on the volume's [disk](disk/featured).
+      passage: >-
+        To the [Pod](pod/default/db), `/data` is a directory like any other. But when it writes the number 42 to
+        `/data/orders`, the file lands on the [disk](disk/featured), outside the container.
       show: [all]
       point: "'orders'"
       timeline:
@@ -93,6 +134,10 @@ scene:
     text: The Pod is gone, but the claim and its volume stay.
     stages:
     - text: The Pod is gone, but the [claim](persistentvolumeclaim/default/data), the [volume](persistentvolume/*) and the [file](disk/featured) stay.
+      passage: >-
+        Now delete the Pod. The [claim](persistentvolumeclaim/default/data) and the [volume](persistentvolume/*) are
+        objects in their own right, so they stay, and so does the [file](disk/featured). For the moment, nothing is
+        using them.
       show: [all]
       point: "'orders'"
       timeline:
@@ -112,6 +157,9 @@ scene:
       checks:
       - history: {event: Added, kind: Pod, name: db}
     - text: The [new Pod](pod/default/db) finds the [file](disk/featured) that the old one wrote.
+      passage: >-
+        A [new Pod](pod/default/db) that names the same claim gets the same disk. It reads the [file](disk/featured) and
+        finds the 42 that its predecessor wrote. This is how a database survives crashes and upgrades.
       show: [persistentvolumeclaim/*, persistentvolume/*]
       output: true
       timeline:
@@ -125,6 +173,10 @@ scene:
     text: With the reclaim policy Delete, deleting the claim deletes the volume and its data.
     stages:
     - text: A [volume's](persistentvolume/*) [reclaim policy]('Reclaim Policy') says what happens to it once its claim is gone.
+      passage: >-
+        The answer depends on the [volume](persistentvolume/*). Its [**reclaim policy**]('Reclaim Policy') says what
+        happens once the claim is gone: `Retain` keeps the data, and `Delete` doesn't. A volume that was created on
+        demand, like this one, has `Delete` by default.
       output: true
       timeline:
       - {at: 500ms, run: kubectl describe pv | grep Reclaim}
@@ -132,6 +184,10 @@ scene:
       checks:
       - expect: {kind: PersistentVolume, spec: {persistentVolumeReclaimPolicy: Delete}}
     - text: With the policy Delete, deleting the [claim](persistentvolumeclaim/default/data) also deletes the [volume](persistentvolume/*) and its data.
+      passage: >-
+        So when you delete the Pod and the [claim](persistentvolumeclaim/default/data), the [volume](persistentvolume/*)
+        and its disk go too. kubectl doesn't ask whether you're sure, and there is no undo. Check the policy before you
+        delete a claim, and keep backups either way.
       show: [all]
       point: "'lost'"
       timeline:

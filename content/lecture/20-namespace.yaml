@@ -229,19 +229,52 @@ scene:
   question: The quota allows two Pods. What happens if you scale web to three?
   answer: The command succeeds, but the API server rejects the third Pod. The error is in the ReplicaSet's events.
   choices:
-  - {text: No third Pod is created, right: true, why: "Scaling succeeds, but the API server rejects the Pod that would exceed the quota."}
+  - {text: No third Pod is created, right: true, why: "Scaling succeeds, but Kubernetes rejects the Pod that would exceed the quota."}
   - {text: kubectl scale fails, why: "The quota counts Pods, and this command only changes the Deployment."}
-  - {text: The third Pod stays Pending, why: "A Pending Pod exists, but a Pod that would exceed a quota is never stored."}
+  - {text: The third Pod stays Pending, why: "A Pending Pod exists and waits to start. A Pod over the quota is never created."}
   docs: https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/
+  chapter:
+    title: Namespaces
+    summary: Namespaces let teams and environments share one cluster, each with its own names and its own quota.
+    intro: >-
+      You'd like to try changes on a copy of the shop before customers see them. A second cluster costs money, and
+      renaming every object for the copy invites mistakes.
+    outro: >-
+      A namespace isn't a firewall. By default, a Pod in `dev` can still connect to the database in `prod`. The chapter
+      on NetworkPolicies shows how to prevent that.
+    lesson: namespace
+    task:
+      text: >-
+        The quota is back, and `web` is one Pod short. Allow `dev` its third Pod, but no more than that.
+      from: "4/1"
+      hint: >-
+        The Deployment already asks for three. Change the namespace's **Pod quota**.
+      success: >-
+        The quota now allows three Pods, and you don't have to scale again. Kubernetes keeps trying to create the
+        missing Pod, with longer and longer pauses, and its next attempt gets through.
+      checks:
+      - expect: {kind: ResourceQuota, metadata: {name: team, namespace: dev}, status: {hard: {pods: "3"}}}
+      - expect: {kind: Deployment, metadata: {name: web, namespace: dev}, spec: {replicas: 3}}
+      solution:
+      - >-
+        kubectl patch resourcequota team -p '{"spec":{"hard":{"pods":"3"}}}' -n dev
   steps:
   - name: Same name
     text: The namespaces dev and prod can each have a Deployment named web.
     stages:
     - text: You want a test copy of [web](deployment/prod/web), but its name is already taken in the namespace [prod](namespace/prod 'prod').
+      passage: >-
+        A **namespace** is a named group of objects, a bit like a directory. The live shop's
+        [`web`](deployment/prod/web) Deployment, which keeps its Pods running, is in [`prod`](namespace/prod 'prod'),
+        short for production. Within that namespace, no other Deployment can have the same name.
       view: {diagram: namespace, focus: namespace/prod}
     - text: "Each namespace is a separate scope for names, so [dev]('dev') can use the [same name]('name: web')."
       manifest: {file: web.yaml, lines: "1-4"}
     - text: Now there is one [web in dev](deployment/dev/web), and another [in prod](namespace/prod).
+      passage: >-
+        In another namespace, the name is free. Apply the manifest with `-n dev`, and there is one
+        [`web` in `dev`](deployment/dev/web) and another [in `prod`](namespace/prod). Without `-n`, kubectl normally
+        uses the namespace `default`, so check that flag whenever your Pods seem to have vanished.
       point: deployment/dev/web 'web'
       show: [all]
       timeline:
@@ -254,6 +287,10 @@ scene:
     text: Scaling web in dev doesn't change web in prod.
     stages:
     - text: Scaling [web in dev](deployment/dev/web) doesn't change [web in prod](namespace/prod).
+      passage: >-
+        The two Deployments are separate objects. Scale [the one in `dev`](deployment/dev/web) to two Pods, and
+        [`prod`](namespace/prod) still has one. You could even delete `dev`, which deletes everything in it, and the
+        live shop would keep running.
       show: [all]
       point: namespace/dev '2 Pods'
       timeline:
@@ -266,6 +303,10 @@ scene:
     text: A ResourceQuota limits dev to two Pods.
     stages:
     - text: Both namespaces share the nodes, so you limit dev to two Pods with a [ResourceQuota](resourcequota/dev/team).
+      passage: >-
+        Both namespaces still share the nodes, the cluster's computers, so a runaway experiment could crowd out the real
+        shop. A [**ResourceQuota**](resourcequota/dev/team) caps what one namespace may use, such as CPU or memory. This
+        one allows two Pods, and `dev` has both already.
       show: [namespace/dev, deployment/dev/web]
       point: resourcequota/dev/team '2 '
       timeline:
@@ -289,6 +330,10 @@ scene:
       - script: kubectl get events -n dev | grep -q 'FailedCreate.*exceeded quota'
     - prediction: answer
       text: A third Pod of [web](deployment/dev/web) would exceed the [quota](resourcequota/dev/team), so the API server rejects it.
+      passage: >-
+        The command succeeds, because it only changes a number in [`web`](deployment/dev/web). But every new object has
+        to pass the **API server**, the component that checks and stores changes, and it rejects the Pod that would
+        exceed the [quota](resourcequota/dev/team). To see that error, run `kubectl get events -n dev`.
       show: [all]
       point: "'exceeded quota' | 'rejected'"
   - name: Whole shop
@@ -304,6 +349,10 @@ scene:
       checks:
       - script: test -z "$(kubectl get quota -n dev -o name)"
     - text: The same file gives each namespace its own [web](deployment/prod/web), [api](deployment/prod/api) and [db](statefulset/prod/db).
+      passage: >-
+        With the quota removed, one file installs the whole shop in both namespaces. [`web`](deployment/prod/web) calls
+        [`api`](deployment/prod/api), which calls [`db`](statefulset/prod/db), each through a Service in its own
+        namespace. The database runs in a StatefulSet, a relative of the Deployment that gives each Pod its own storage.
       show: [all]
       timeline:
       - {at: 500ms, run: "for n in dev prod; do kubectl apply -f shop.yaml -n $n; done"}
@@ -329,6 +378,10 @@ scene:
       checks:
       - {script: curl -s dev.shop.example, output: "Welcome to the shop: 3 items"}
     - text: The whole shop also runs in [prod](namespace/prod 'prod'), at shop.example, behind the same [Ingress controller](pod/ingress-nginx/*).
+      passage: >-
+        Finally, you add one [Ingress controller](pod/ingress-nginx/*), the proxy that lets customers in. It sends
+        `shop.example` to [`prod`](namespace/prod 'prod'), and `dev.shop.example` to the copy. This picture holds the
+        whole guide so far: Pods, the Services between them, their configuration and their storage.
       show: [all]
       timeline:
       - {at: 500ms, run: curl shop.example}

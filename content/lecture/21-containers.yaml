@@ -35,19 +35,52 @@ scene:
   question: web-a has the image's two files and the cart. Which will it have after a restart?
   answer: Only those of the image. A restart creates a new container, so `cart.txt` is lost although the Pod stays.
   choices:
-  - {text: All three files, why: "A restart isn't a reboot: the kubelet replaces the container with a new one."}
+  - {text: All three files, why: "A restart isn't a reboot: Kubernetes replaces the container with a new one."}
   - {text: Only the image's, right: true, why: "A restart creates a new container, which starts with only the files of its image."}
   - {text: None until you reinstall, why: "The image never changed, and every new container starts with its files."}
   docs: https://kubernetes.io/docs/concepts/containers/images/
+  chapter:
+    summary: What Kubernetes is for, and how it runs an application in a container that starts from an image.
+    intro: |
+      An online shop on a single server goes down when that server does. With ten servers, someone has to decide what
+      runs where, and restart whatever crashes at night. **Kubernetes** is software that does this job.
+
+      It manages a group of computers, called a **cluster**, and each computer is a **node**. You tell it what to run
+      with the command-line tool **kubectl**. This guide's figures are simulated clusters that run in your browser.
+    outro: >-
+      The round knobs in a figure are **handles**, which act on its cluster. Click one to use it, or tap it twice on a
+      touch screen.
+    lesson: containerize
+    task:
+      text: >-
+        The cart is back in `web-a`. Get rid of that file, but keep the Pod.
+      from: "3/1"
+      hint: >-
+        A new container has only the image's files. Look for the handle that gives you one.
+      success: >-
+        The kubelet started a new container from `web:v1`, which has no `cart.txt`. The Pod kept its name and its IP
+        address.
+      checks:
+      - expect: {kind: Pod, metadata: {name: web-a, $original: true}, status: {containerStatuses: [{restartCount: {$atLeast: 1}, ready: true}]}}
+      solution:
+      - kubectl exec web-a -c web -- sh -c 'kill 1'
   steps:
   - name: Image
     text: A container runs an image, which packages an application with its files.
     hide: [box 'now']
     stages:
     - text: The shop runs in a [container](container/*), so you don't have to install it on each node.
+      passage: >-
+        Installing the shop on every node would be tedious, so it runs in a [**container**](container/*): an isolated
+        process that brings its own files. Kubernetes wraps containers in a **Pod**, which has a name and an IP address.
+        This Pod is `web-a`.
     - text: "A container starts from an [image]('web:v1'). This one has the name web and the version tag v1."
       manifest: {lines: "2-8"}
     - text: The [image]('web:v1') packages the application with all the [files]('index.html' | 'server.js') that it needs.
+      passage: >-
+        Those files come from an [**image**]('web:v1'), a read-only package of an application and its libraries. In
+        `web:v1`, the **tag** `v1` names the version. `kubectl exec` runs a command inside a container, and here `ls`
+        finds the shop's [two files]('index.html' | 'server.js').
       output: true
       timeline:
       - {at: 500ms, run: kubectl exec web-a -- ls /app}
@@ -68,6 +101,9 @@ scene:
       checks:
       - expect: {kind: Pod, metadata: {name: web-b}, spec: {containers: [{image: "web:v1"}]}, status: {phase: Running}}
     - text: The container in [web-a](pod/default/web-a) saves a shopping cart in a [new file]('cart.txt').
+      passage: >-
+        A container can write files too. When the one in [`web-a`](pod/default/web-a) saves a customer's shopping cart,
+        [`cart.txt`]('cart.txt') appears beside the other two.
       output: true
       timeline:
       - {at: 500ms, run: "kubectl exec web-a -- sh -c 'echo tea > /app/cart.txt; ls /app'"}
@@ -75,6 +111,10 @@ scene:
       checks:
       - {script: kubectl exec web-a -- cat /app/cart.txt, output: tea}
     - text: That doesn't change the image, so [web-b](pod/default/web-b) still has only the [original files]('index.html' | 'server.js').
+      passage: >-
+        A second Pod, [`web-b`](pod/default/web-b), runs the same image, yet it has only the
+        [original files]('index.html' | 'server.js'). Each container keeps its changes to itself. That's why one image
+        can start any number of identical copies.
       view: {diagram: pod, focus: pod/web-b}
       output: true
       timeline:
@@ -95,6 +135,10 @@ scene:
       checks:
       - {script: kubectl exec web-a -- cat /app/cart.txt, output: tea}
     - text: You stop the main process, and the kubelet starts a [new container](container/*) in the same Pod.
+      passage: >-
+        To find out, you stop the shop's process with `kill`. Every node runs an agent, the **kubelet**, that looks
+        after its containers. The timeline shows the old container exit, and the kubelet start a [new one](container/*)
+        in the same Pod.
       show: [all]
       point: "'Restarted'"
       timeline:
@@ -104,6 +148,9 @@ scene:
       checks:
       - expect: {kind: Pod, metadata: {name: web-a, $original: true}, status: {containerStatuses: [{restartCount: 1, ready: true}]}}
     - text: The [new container](container/*) has only the [image's files]('index.html' | 'server.js'). The cart is lost.
+      passage: >-
+        The [new container](container/*) has the [image's files]('index.html' | 'server.js'), and the cart is gone.
+        Anything worth keeping has to be stored outside the container, as a later chapter shows.
       show: [all]
       output: true
       timeline:
@@ -121,6 +168,10 @@ scene:
     view: {diagram: pod, focus: pod/web-c}
     stages:
     - text: With a [typo in the tag]('web:v11'), the Pod is created, but its container can't start.
+      passage: >-
+        Nodes download, or **pull**, images from a server called a **registry**. Here, `kubectl run` creates a Pod with
+        a [mistyped tag]('web:v11'), which the registry doesn't have. The Pod reports `ErrImagePull`, and the kubelet
+        keeps trying.
       show: [all]
       point: "'ErrImagePull' | 'ImagePullBackOff'"
       timeline:

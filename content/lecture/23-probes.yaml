@@ -154,18 +154,49 @@ scene:
   answer: The Service stops sending requests to web-a. The container keeps running, and isn't restarted.
   choices:
   - {text: It gets no requests, right: true, why: "A Pod that isn't ready keeps running, but the Service doesn't route to it."}
-  - {text: Its container restarts, why: "A failed liveness or startup probe causes a restart, but a readiness probe never does."}
+  - {text: Its container restarts, why: "Other kinds of probe can cause a restart, but a readiness probe never does."}
   - {text: A new Pod replaces it, why: A failed probe doesn't delete or replace a Pod.}
   docs: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
+  chapter:
+    summary: Probes tell Kubernetes whether an application has started, can take requests, or needs a restart.
+    intro: >-
+      A crash is the easy kind of failure: the process exits, and Kubernetes restarts it. But a server can also be
+      overloaded or frozen while its process runs on. The only way to find out is to ask it.
+    outro: >-
+      Use a liveness probe only for faults that a restart can fix. If it checks the database too, one database outage
+      restarts all your web servers.
+    lesson: probes
+    task:
+      text: >-
+        This is the kubelet's view of the overloaded `web-a`. Readiness fails but liveness passes, so the kubelet won't
+        step in. Make the Pod ready again.
+      from: "2/2"
+      hint: >-
+        Do what a failed liveness probe would do. **Crash** kills the container.
+      success: >-
+        The kubelet started a new container, which passed its readiness probe, so the Service sends requests to `web-a`
+        again. The readiness probe alone would never have restarted it.
+      checks:
+      - expect: {kind: Pod, metadata: {name: web-a}, status: {containerStatuses: [{ready: true}]}}
+      solution:
+      - {fail: {pod: default/web-a}}
   steps:
   - name: Probe
     text: The kubelet checks each Pod with a readiness probe, and both get requests.
     stages:
     - text: The [Service](service/default/web) sends requests to [two Pods](pod/default/web-a | pod/default/web-b). But a running Pod may be unable to answer.
+      passage: >-
+        The shop's [Service](service/default/web), its stable address, spreads a client's requests over
+        [two Pods](pod/default/web-a | pod/default/web-b). If one of them quietly stopped answering, about half of those
+        requests would fail.
       show: [all]
       checks:
       - request: {get: "http://web/", times: 20, status: 200, distinctPods: 2}
     - text: With a [readiness probe]('readinessProbe'), the kubelet checks [this path]('/ready') of each Pod [every second]('periodSeconds').
+      passage: >-
+        A **probe** is a check that the kubelet, the agent on each node, repeats on a container. This
+        [**readiness probe**]('readinessProbe') asks "can you take requests?" by fetching [`/ready`]('/ready')
+        [every second]('periodSeconds'). Two errors in a row, the `failureThreshold`, count as a no.
       show: [pod/default/web-*]
       manifest: {lines: 11-16}
     - text: The [kubelet's probe](part/kubelet/node-1#readiness) of [web-a](container/default/web-a/web) passes, so the Pod is ready.
@@ -187,6 +218,10 @@ scene:
     text: While its readiness probe fails, web-a keeps running but gets no requests.
     stages:
     - text: "[web-a](pod/default/web-a) is overloaded and fails the probe, so all requests go to [web-b](pod/default/web-b)."
+      passage: >-
+        You overload [`web-a`](pod/default/web-a) through a test URL, and its probe fails. The Pod is marked not ready
+        in the EndpointSlice, the Service's list of Pods, so all new requests go to [`web-b`](pod/default/web-b).
+        Nothing is restarted, and `web-a` would rejoin as soon as the probe passed.
       show: [all]
       point: pod/default/web-a 'ot ready'
       timeline:
@@ -206,6 +241,10 @@ scene:
     view: {diagram: pod, focus: pod/web-a}
     stages:
     - text: A [liveness probe]('livenessProbe') detects a stuck process. Here, [three failures]('failureThreshold') in a row restart it.
+      passage: >-
+        Some faults never clear up by themselves. For those, a [**liveness probe**]('livenessProbe') asks "are you still
+        working at all?" This one fetches `/healthz` every three seconds, and gives up on the container after
+        [three failures]('failureThreshold') in a row.
       manifest: {lines: 17-22}
     - text: "The process in the [container](container/default/web-a/web) freezes, so the [liveness probe](': liveness') fails too."
       point: "': liveness'"
@@ -218,6 +257,10 @@ scene:
       - expect: {kind: Event, involvedObject: {name: web-a}, message: {$matches: ^Liveness probe failed}}
       - expect: {kind: Pod, metadata: {name: web-a}, status: {containerStatuses: [{restartCount: 0}]}}
     - text: After the third failure, the kubelet [kills](box '137') the container and [restarts it]('1/1').
+      passage: >-
+        Another test URL freezes `web-a` completely. After the third failure, the kubelet
+        [kills the container](box '137'), which is what exit code 137 means, and starts a new one. The Pod is
+        [ready again]('1/1'), with one restart on its record.
       show: [pod/default/web-a]
       output: true
       timeline:
@@ -234,6 +277,10 @@ scene:
       view: {diagram: pod, focus: pod/web-a}
       manifest: {file: api.yaml, lines: "9, 11-17"}
     - text: "The [liveness probe](': liveness') fails on every attempt, so [api](container/default/api/api) is killed before it can serve."
+      passage: >-
+        The same probe can do harm. The shop's [`api`](container/default/api/api) needs 30 seconds to start, but its
+        [liveness probe](': liveness') runs out of patience after about nine. The kubelet kills a healthy application
+        again and again, with a growing pause, the back-off, between attempts.
       show: [all]
       point: "': liveness'"
       timeline:
@@ -248,8 +295,16 @@ scene:
     view: {diagram: pod, focus: pod/api}
     stages:
     - text: A [startup probe]('startupProbe') delays the liveness probe. This one allows [12 checks, 5 seconds apart]('periodSeconds' | 'failureThreshold').
+      passage: >-
+        The fix is a [**startup probe**]('startupProbe'), which holds off the other two probes until it has passed once.
+        This one allows [12 checks, 5 seconds apart]('periodSeconds' | 'failureThreshold'), so the application gets a
+        minute to start.
       manifest: {file: startup.yaml, from: api.yaml, lines: 11}
     - text: Now [api](container/default/api/api) has time to start, and it becomes ready without a restart.
+      passage: >-
+        You recreate the Pod with that probe. The first few checks fail, as expected, and then
+        [`api`](container/default/api/api) becomes ready without a single restart. From here on, the liveness probe
+        takes over.
       show: [all]
       point: pod/default/api 'Ready'
       timeline:

@@ -96,18 +96,51 @@ scene:
   choices:
   - {text: It gets killed, why: "A container can be killed at its memory limit, but not at its CPU limit."}
   - {text: Nothing while CPU is free, why: A limit applies even if the node has CPU to spare.}
-  - {text: It slows down, right: true, why: "The kernel throttles the container, which keeps running."}
+  - {text: It slows down, right: true, why: "The container has to wait for CPU time, but it keeps running."}
   docs: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+  chapter:
+    summary: Requests decide whether a Pod fits on a node, and limits cap the CPU and memory that it can use there.
+    intro: >-
+      How many Pods fit on one computer? Kubernetes has to decide before they start, when it can't yet know how much
+      they will use. So you tell it, with two numbers that are easy to confuse.
+    outro: >-
+      Requests that are too high waste nodes, and limits that are too low slow down or kill your application. Measure it
+      under load before you choose either.
+    lesson: resources
+    task:
+      text: >-
+        The node is fully booked again, and one Pod is Pending. Get that very Pod running.
+      from: "2/1"
+      hint: >-
+        A request stays reserved for as long as its Pod runs, however idle it is. Delete one of the running `web` Pods.
+      success: >-
+        Deleting a Pod freed its 0.5 CPU, and the scheduler gave that to the waiting one. But the Deployment still wants
+        four, so now the replacement is Pending. A lasting fix takes smaller requests, fewer replicas or another node.
+      checks:
+      - expect: {kind: Pod, metadata: {name: web-7f4464998c-xgbql}, status: {phase: Running}}
+      solution:
+      - kubectl delete pod web-7f4464998c-4nl9l
   steps:
   - name: Request
     text: Each Pod's requests reserve a part of the node.
     stages:
     - text: All [Pods](pod/*) on this [node](node/node-1) share its two CPUs and its memory. How many Pods fit?
+      passage: >-
+        This [node](node/node-1), the cluster's only computer, has two CPUs and about 2 GiB of memory that are
+        **allocatable**, or available to Pods. [Two Pods](pod/*) share them so far: the shop's `web`, and
+        `metrics-server`, which measures usage.
       show: [all]
     - text: A [CPU request]('requests:') reserves a share. Each [web Pod](pod/default/web-*) requests [500m]('cpu:'), which is half a CPU.
+      passage: >-
+        The first number is the [**request**]('requests:'), the amount to reserve for a container. Each
+        [`web` Pod](pod/default/web-*) requests 256Mi of memory, roughly 256 megabytes, and [500m]('cpu:') of CPU. The
+        `m` means thousandths, so that's half a CPU.
       show: [box 'web']
       manifest: {lines: "16, 18-21"}
     - text: Three [web Pods](box 'web') reserve most of the CPU, although they use very little.
+      passage: >-
+        Scale to [three `web` Pods](box 'web'), and only 0.4 CPU is still free to reserve. Each block is a request, and
+        the short line in it is what the Pod really uses. The node is almost fully booked, and almost idle.
       show: [all]
       point: "'0.4'"
       timeline:
@@ -119,6 +152,10 @@ scene:
     text: The fourth Pod stays Pending, because its CPU request doesn't fit.
     stages:
     - text: A [fourth Pod](box 'Pending') doesn't fit, because the scheduler counts requests, not usage.
+      passage: >-
+        The **scheduler**, the component that picks a node for each new Pod, counts only requests. A
+        [fourth Pod](box 'Pending') needs 0.5 CPU, which is 0.1 too much. It stays **Pending**, waiting for a node with
+        enough capacity.
       show: [all]
       point: "'Pending'"
       timeline:
@@ -138,6 +175,10 @@ scene:
       checks:
       - expect: {kind: Deployment, metadata: {name: web}, status: {replicas: 1}}
     - text: A CPU request isn't a maximum. The [api Pod]('api') is busy, and uses a whole CPU, or 1000m.
+      passage: >-
+        You scale `web` back to one Pod, and start a busy [`api`]('api') that requests 0.3 CPU. `kubectl top` shows it
+        using 1000m, which is allowed while the node has CPU to spare. To set a maximum, you need the second number, the
+        **limit**.
       show: [all]
       timeline:
       - {at: 500ms, run: kubectl apply -f api.yaml}
@@ -156,6 +197,10 @@ scene:
       show: ["'CPU'", "'1.1'", box 'api']
       manifest: {file: limit.yaml, from: api.yaml, lines: 13}
     - text: "[api]('api') now gets only 500m, although the node has CPU to spare."
+      passage: >-
+        Recreated with a limit of 500m, the dotted line, [`api`]('api') gets exactly that much. The **kernel**, the core
+        of the node's operating system, **throttles** it by making it wait for CPU time. The Pod looks healthy, and is
+        simply slower.
       show: [all]
       timeline:
       - {at: 500ms, run: kubectl replace --force -f limit.yaml}
@@ -174,8 +219,14 @@ scene:
     text: db needs more memory than its limit, so the kernel kills it.
     stages:
     - text: Memory is different. The db container [needs 400Mi]('400Mi'), but its [limit]('limits:' | 'memory:') is 256Mi.
+      passage: >-
+        Memory is different, because a process can't get by on less by running more slowly. The shop's database
+        [needs 400Mi]('400Mi'), but its manifest sets a [limit]('limits:' | 'memory:') of 256Mi.
       manifest: {file: db.yaml, lines: "9, 11-12, 16-17"}
     - text: The node has memory free, but the kernel kills [db](pod/default/db) at its limit. OOM means out of memory.
+      passage: >-
+        When [`db`](pod/default/db) goes over its limit, the kernel kills it, although the node has plenty of memory
+        free. The status is `OOMKilled`, for "out of memory". Every restart ends the same way until you raise the limit.
       show: [all]
       point: "'OOMKilled'"
       timeline:

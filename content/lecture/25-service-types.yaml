@@ -118,14 +118,44 @@ scene:
   - {text: The name isn't found, right: true, why: A short name is looked up in the caller's own namespace.}
   - {text: The connection is blocked, why: "Namespaces separate names, but they don't block traffic."}
   docs: https://kubernetes.io/docs/concepts/services-networking/service/#publishing-services-service-types
+  chapter:
+    summary: A Service's type decides who can reach it, and DNS lets Pods find it by name.
+    intro: >-
+      So far, all the shop's visitors have been other Pods in the same cluster. Paying customers are on the internet. To
+      let them in, it helps to follow a request along its way.
+    outro: >-
+      The three types build on each other. This Service is now a LoadBalancer, but it still has its node port, and Pods
+      still use its cluster IP.
+    lesson: dns
+    task:
+      text: >-
+        The client in `test` can't resolve `web`. Change its URL so that the request reaches the shop.
+      from: "4/1"
+      hint: >-
+        Use the pencil handle beside the URL, and add a dot and the Service's namespace to the name.
+      success: >-
+        The request reached `web-a` from another namespace. The name `web.default` works from any Pod in this cluster,
+        and unlike an IP address, it would be the same in the next cluster too.
+      checks:
+      - {ran: kubectl exec client -n test, succeeded: true}
+      solution:
+      - kubectl exec client -n test -- curl http://web.default
   steps:
   - name: ClusterIP
     text: A ClusterIP Service has a name and an IP address that work only inside the cluster.
     stages:
     - text: The shop has a [Service](service/default/web) of the default type, [ClusterIP]('type:'). Who can reach it?
+      passage: >-
+        A [Service](service/default/web) is one stable address for a group of Pods, and its **type** decides who can
+        reach it. The default is [**ClusterIP**]('type:'), whose address works only inside the cluster. That's just what
+        you want for a database.
       view: {diagram: service, focus: service/web}
       manifest: {file: service.yaml, lines: "2, 6-8"}
     - text: Inside the cluster, [DNS](hop/0) turns the name web into the [cluster IP](hop/1), which routes to the [Pod](pod/default/web-a).
+      passage: >-
+        When a Pod calls `web`, it first asks the cluster's [**DNS**](hop/0) server, which turns names into IP
+        addresses. It then connects to the Service's [cluster IP](hop/1), and its own node, the computer that it runs
+        on, redirects the connection to [`web-a`](pod/default/web-a). The status 200 means success.
       show: [pod/*]
       point: hop/0 '10.96.0.80'
       timeline:
@@ -152,6 +182,10 @@ scene:
       checks:
       - expect: {kind: Service, metadata: {name: web}, spec: {type: NodePort}}
     - text: A [client outside](client/visitors) can now reach the [Pod](pod/default/web-a) through [that port](hop/0) on any running node.
+      passage: >-
+        Change the type to **NodePort**, and every node also opens [a port](hop/0) for the Service, here 30080. Now
+        [your terminal](client/visitors) can reach the shop from outside. It calls `node-1`, which forwards the request
+        to the [Pod](pod/default/web-a) on `node-2`.
       show: [node/*]
       point: hop/0 '30080'
       timeline:
@@ -172,6 +206,10 @@ scene:
       checks:
       - expect: {kind: Service, metadata: {name: web}, status: {loadBalancer: {ingress: [{ip: 198.18.0.1}]}}}
     - text: This [load balancer](hop/0) picks a healthy [node](hop/1), which forwards the request to the [Pod](pod/default/web-a).
+      passage: >-
+        Customers won't type an odd port number, and that node might fail. The type **LoadBalancer** also asks your
+        cloud provider for a [**load balancer**](hop/0), which has a public address and usually costs money. This one
+        passes each connection to a healthy [node](hop/1), and so to the [Pod](pod/default/web-a).
       show: [client/*]
       point: hop/0 '198.18.0.1'
       timeline:
@@ -181,6 +219,10 @@ scene:
       - {script: curl -s 198.18.0.1, output: Welcome to the shop}
     - prediction: ask
       text: "[web](service/default/web) is in the default namespace. What if a [Pod in the test namespace](pod/test/client | namespace/test) calls web?"
+      passage: >-
+        Back inside the cluster, there is more to know about names. Pods and Services are grouped into **namespaces**,
+        often one for each team. The [Service](service/default/web) is in the one called `default`, and a
+        [second client](pod/test/client | namespace/test) is in `test`.
       view: {diagram: application}
       show: [namespace/*, pod/default/*]
   - name: Short name
@@ -188,6 +230,10 @@ scene:
     text: From another namespace, the short name web doesn't resolve.
     stages:
     - text: This [client](pod/test/client) is in the test namespace, where [DNS](hop/0) finds no Service named web.
+      passage: >-
+        A Service's full DNS name includes its namespace. The [client](pod/test/client) completes the short name `web`
+        with its own, and asks [DNS](hop/0) for `web.test.svc.cluster.local`. Neither that name nor its other guesses
+        exist, so it never even tries to connect.
       show: [hop/*]
       point: hop/0 'web.test'
       timeline:
@@ -203,6 +249,9 @@ scene:
     text: The name web.default works from every namespace.
     stages:
     - text: Add the namespace, as in web.default, and [DNS](hop/0) finds the [Service](service/default/web).
+      passage: >-
+        Call `web.default` instead, and [DNS](hop/0) finds the [Service](service/default/web). Nothing was blocking the
+        traffic. Use the short name within a namespace, and add the namespace when you call across.
       show: [hop/*, pod/*]
       point: hop/0 'web.default'
       timeline:
