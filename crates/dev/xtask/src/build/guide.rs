@@ -1,0 +1,48 @@
+//! Builds the style sheet and the script that the guide's pages share. They have stable names, so
+//! that `course build` can write more pages.
+
+use anyhow::{Context, Result};
+
+use super::site::Pack;
+use super::{Files, replace_once};
+use crate::process;
+
+const DARK_SELECTOR: &str = ":root[data-theme=\"dark\"]";
+
+/// Returns the files to add to the finished `site`.
+pub fn assets(site: &Files, pack: Pack) -> Result<Files> {
+    // The live figure uses the same file.
+    let font = site.keys().find(|name| name.ends_with(".woff2")).context("the font is missing")?;
+    let mut style = with_system_theme(&read("styles/tokens.css")?)?;
+    style += &replace_once(&read("guide/guide.css")?, "inter.woff2", font)?;
+    style += &read("guide/print.css")?;
+
+    Ok(Files::from([
+        ("guide/guide.css".to_owned(), pack("css", style.into_bytes())?),
+        ("guide/guide.js".to_owned(), script()?),
+        ("guide/icon.svg".to_owned(), read("icon.svg")?.into_bytes()),
+    ]))
+}
+
+/// Makes the dark theme follow the system's unless a script has chosen one, and keeps it off paper.
+fn with_system_theme(tokens: &str) -> Result<String> {
+    let (before, rest) = tokens.split_once(DARK_SELECTOR).context("the dark theme is missing")?;
+    let (dark, after) = rest.split_at(rest.find('}').context("the dark theme has no end")? + 1);
+    Ok(format!(
+        "{before}@media screen {{ {DARK_SELECTOR}{dark} }}\n\
+         @media screen and (prefers-color-scheme: dark) {{ :root:not([data-theme]){dark} }}{after}"
+    ))
+}
+
+fn script() -> Result<Vec<u8>> {
+    let out = process::target_dir().join("bound/guide.js");
+    let mut esbuild = process::command("esbuild");
+    esbuild.args(["web/guide/guide.js", "--bundle", "--minify", "--target=es2022"]);
+    process::run(esbuild.arg("--log-level=warning").arg(format!("--outfile={}", out.display())))?;
+    std::fs::read(&out).with_context(|| format!("reading {}", out.display()))
+}
+
+fn read(name: &str) -> Result<String> {
+    let path = process::root().join("web").join(name);
+    std::fs::read_to_string(&path).with_context(|| format!("reading {}", path.display()))
+}

@@ -1,0 +1,156 @@
+// @ts-check
+// A chapter's figure: the current passage's still until the cluster is live, and the controls in the text that act on it.
+import { QueuedTap } from "../loader/queued-tap.js";
+
+/** A passage that is scrolled past sooner than this isn't simulated. */
+const SETTLE_MS = 120;
+
+/**
+ * Finds an element that every chapter has.
+ * @param {string} selector
+ * @param {ParentNode} parent
+ */
+const find = (selector, parent = document) => /** @type {HTMLElement} */ (parent.querySelector(selector));
+
+export class ChapterFigure {
+  #cluster = /** @type {import("../embed/orrery.js").OrreryCluster} */ (find("orrery-cluster"));
+  #playground = /** @type {HTMLAnchorElement} */ (find("#playground"));
+  #progress = /** @type {HTMLProgressElement} */ (find("#figure progress"));
+  #status = find("#figure-status");
+  #task = document.querySelector(".exercise");
+  #passage = find(".passage");
+  /** What the status says about the cluster while there is no other message. */
+  #condition = this.#status.dataset.loading;
+  #taps = new QueuedTap(this.#cluster, (tap) => this.#onTap(tap?.message));
+  #settling = 0;
+
+  /** @param {HTMLElement} box */
+  constructor(box) {
+    this.#listen("live", () => this.#onLive());
+    this.#listen("refused", () => this.#onFailure());
+    this.#listen("task", ({ passed }) => this.#showResult(passed));
+    this.#listen("progress", ({ loaded, total }) => (this.#progress.value = total ? loaded / total : 0));
+
+    this.#playground.addEventListener("click", (event) => this.#openPlayground(event));
+    find("#to-text").addEventListener("click", () => {
+      this.#passage.tabIndex = -1;
+      this.#passage.focus({ preventScroll: true });
+    });
+    if (!this.#task) return;
+
+    find("#to-figure").addEventListener("click", () => box.focus({ preventScroll: true }));
+    find("#reset").addEventListener("click", () => this.#go());
+    for (const row of this.#task.querySelectorAll(".runnable")) {
+      find("button", row).addEventListener("click", () => this.#run(find("pre", row).textContent ?? ""));
+    }
+  }
+
+  /**
+   * Loads the custom element, and starts the cluster.
+   * @param {string} elementUrl
+   */
+  async start(elementUrl) {
+    try {
+      await import(elementUrl);
+      this.#cluster.start();
+    } catch {
+      this.#onFailure();
+    }
+  }
+
+  /**
+   * Shows a passage's stage.
+   * @param {HTMLElement} passage
+   * @param {boolean} play Whether to play the stage, instead of showing its end.
+   */
+  show(passage, play) {
+    this.#passage.classList.remove("is-current");
+    this.#passage = passage;
+    passage.classList.add("is-current");
+    this.#playground.hash = this.#playground.hash.replace(/\d+\/\d+$/, passage.dataset.stage ?? "");
+
+    clearTimeout(this.#settling);
+    if (this.#cluster.live) {
+      this.#settling = window.setTimeout(() => this.#go(play), SETTLE_MS);
+    } else {
+      this.#cluster.replaceChildren(find(".plate", passage).cloneNode(true));
+      this.#go();
+    }
+  }
+
+  /** Opens the current passage's stage, which discards the reader's changes. */
+  #go(play = false) {
+    clearTimeout(this.#settling);
+    this.#settling = 0;
+    this.#taps.take();
+    this.#report();
+
+    const stage = this.#passage === this.#task ? "task" : (this.#passage.dataset.stage ?? "");
+    if (this.#cluster.matches(":defined")) this.#cluster.go(stage, { play });
+    else this.#cluster.setAttribute("stage", stage);
+  }
+
+  /** @param {string} line */
+  #run(line) {
+    if (this.#settling) this.#go();
+    this.#cluster.run(line).catch(({ message }) => this.#report(message));
+  }
+
+  /** @param {string} [message] */
+  #onTap(message) {
+    // A tap can't wait for a cluster that won't start.
+    if (message && this.#progress.hidden) this.#taps.take();
+    else this.#report(message);
+  }
+
+  #onLive() {
+    document.body.classList.add("is-live");
+    const tap = this.#endLoading("");
+    if (tap) this.#cluster.press(tap.label).catch(({ message }) => this.#report(message));
+  }
+
+  #onFailure() {
+    if (!this.#cluster.live) this.#endLoading(this.#status.dataset.failed);
+  }
+
+  /**
+   * Returns the tap that was waiting.
+   * @param {string} [condition]
+   */
+  #endLoading(condition) {
+    this.#condition = condition;
+    this.#progress.hidden = true;
+    this.#report();
+    return this.#taps.take();
+  }
+
+  /** @param {boolean} isSolved */
+  #showResult(isSolved) {
+    this.#task?.classList.toggle("is-solved", isSolved);
+    this.#report(isSolved ? this.#status.dataset.solved : undefined);
+  }
+
+  #report(message = this.#condition ?? "") {
+    // A screen reader would repeat a text that is written again.
+    if (this.#status.textContent !== message) this.#status.textContent = message;
+    this.#status.classList.toggle("is-solved", message === this.#status.dataset.solved);
+  }
+
+  /**
+   * Takes the reader's changes along. The link's own address has the stage without them.
+   * @param {MouseEvent} event
+   */
+  async #openPlayground(event) {
+    if (!this.#cluster.live || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+    event.preventDefault();
+    location.assign(await this.#cluster.link().catch(() => this.#playground.href));
+  }
+
+  /**
+   * @param {string} name
+   * @param {(detail: any) => unknown} listener
+   */
+  #listen(name, listener) {
+    this.#cluster.addEventListener(name, (event) => listener(/** @type {CustomEvent} */ (event).detail));
+  }
+}

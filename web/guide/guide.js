@@ -1,0 +1,28 @@
+// @ts-check
+// The script of the guide's pages. It runs before the body is parsed, so the layout and the theme never change after the first paint.
+import { ChapterFigure } from "./figure.js";
+import { followReader } from "./reader.js";
+
+const ELEMENT_URL = new URL("../embed/orrery.js", /** @type {HTMLScriptElement} */ (document.currentScript).src).href;
+
+/** Uses the theme that the reader has chosen in the playground, if any. */
+function applySavedTheme() {
+  try {
+    const theme = localStorage.getItem("orrery:theme");
+    if (theme) document.documentElement.dataset.theme = theme === "dark" ? "dark" : "light";
+  } catch {
+    // Storage is blocked, so the system's theme applies.
+  }
+}
+
+applySavedTheme();
+document.documentElement.classList.add("scripted");
+
+addEventListener("DOMContentLoaded", () => {
+  const box = document.getElementById("figure");
+  if (!box) return;
+
+  const figure = new ChapterFigure(box);
+  followReader(box, (passage, isNext) => figure.show(passage, isNext));
+  figure.start(ELEMENT_URL);
+});

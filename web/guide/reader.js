@@ -1,0 +1,54 @@
+// @ts-check
+// Decides which passage is being read. It only observes scrolling, and never changes it.
+
+/** Where the reader looks, as a share of the height in which the text is visible. */
+const READING_LINE = 0.5;
+
+/**
+ * Calls back with the passage that the reader has scrolled to, clicked or focused, at first and whenever that changes.
+ * @param {HTMLElement} figure The box that stays in view.
+ * @param {(passage: HTMLElement, isNext: boolean) => void} onChange
+ */
+export function followReader(figure, onChange) {
+  const passages = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".passage"))];
+  let scrolledTo = passageAtLine(passages, figure);
+  let current = scrolledTo;
+  onChange(passages[current], false);
+
+  /** @param {number} index */
+  function select(index) {
+    if (index === current) return;
+    onChange(passages[index], index === current + 1);
+    current = index;
+  }
+
+  function onScroll() {
+    // Leaving a passage discards the reader's changes, so the one that they work on stays until it's out of sight.
+    const isInUse = [figure, passages[current]].some((element) => element.contains(document.activeElement));
+    const index = passageAtLine(passages, figure);
+    if (isInUse && index < current && passages[current].getBoundingClientRect().top < innerHeight) scrolledTo = current;
+    else if (index !== scrolledTo) select((scrolledTo = index));
+  }
+
+  addEventListener("scroll", onScroll, { passive: true });
+  for (const [index, passage] of passages.entries()) {
+    for (const event of ["click", "focusin"]) passage.addEventListener(event, () => select(index), { capture: true });
+  }
+}
+
+/**
+ * Returns the index of the last passage that starts above the reading line.
+ * @param {HTMLElement[]} passages
+ * @param {HTMLElement} figure
+ */
+function passageAtLine(passages, figure) {
+  const boxes = passages.map((passage) => passage.getBoundingClientRect());
+  const { left, height } = figure.getBoundingClientRect();
+  const covered = left < boxes[0].right ? height : 0;
+  const middle = covered + (innerHeight - covered) * READING_LINE;
+
+  // Near either end of the page, the line moves toward the passages that can't be scrolled to the middle.
+  const remaining = document.documentElement.scrollHeight - innerHeight - scrollY;
+  const line = Math.min(Math.max(middle, innerHeight - 2 * remaining), boxes[0].top + 2 * scrollY);
+  return remaining < 1 && scrollY > 0 ? boxes.length - 1 : Math.max(boxes.filter(({ top }) => top <= line).length - 1, 0);
+}
