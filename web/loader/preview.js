@@ -15,6 +15,8 @@ import { ScenePreview, parseSceneAddress } from "./scene-preview.js";
 
 /** How long other downloads wait for the preview's files. */
 const HEAD_START_MS_MAX = 2_000;
+/** How long a still takes to fade into a live diagram with another layout. */
+const FADE_MS = 250;
 /** The query parameters with which the page opens something else than its fragment's usual screen. */
 const OTHER_SCREENS = ["bare", "bench"];
 
@@ -176,8 +178,12 @@ export class Preview {
     this.closing.abort();
     if (!this.content) return;
 
+    const fades = this.content instanceof ScenePreview && !this.content.keepsLayout();
     this.content = undefined;
-    if (this.hasPageStarted) this.host.remove();
-    else this.root.replaceChildren(...this.root.querySelectorAll("slot"));
+    if (!this.hasPageStarted) return this.root.replaceChildren(...this.root.querySelectorAll("slot"));
+    if (!fades) return this.host.remove();
+
+    this.host.inert = true;
+    this.host.animate({ opacity: 0 }, FADE_MS).onfinish = () => this.host.remove();
   }
 }

@@ -20,6 +20,8 @@ import { QueuedTap, pressHandle } from "./queued-tap.js";
 const SECOND_LECTURE = 20;
 /** The longest sentence that fits on one line, as in `protocol::StageOutline`. */
 const LINE_CHARS_MAX = 88;
+/** The size of the smallest text in a live diagram, less a rounding error. */
+const TEXT_PX_MIN = 11.9;
 /** @type {Record<string, number>} */
 const KEY_DIRECTIONS = { PageDown: 1, ArrowRight: 1, PageUp: -1, ArrowLeft: -1 };
 
@@ -85,6 +87,12 @@ export class ScenePreview {
   /** Returns whether the live page shows the same. It draws an empty diagram until that diagram's code has arrived. */
   isLive() {
     return !this.isMoving && Reflect.get(globalThis, "orreryStill").isDrawn && Boolean(document.querySelector(".stage .drawing text"));
+  }
+
+  /** Returns whether the live diagram gets the still's layout. It doesn't where the still had to shrink below a readable size. */
+  keepsLayout() {
+    const sizeOf = (/** @type {SVGTextElement} */ text) => parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM()?.a ?? 1);
+    return [...this.root.querySelectorAll("text")].every((text) => sizeOf(text) >= TEXT_PX_MIN);
   }
 
   /** Passes the keyboard focus and the queued tap to the live page. */
@@ -214,7 +222,7 @@ export class ScenePreview {
 
   /** Tells the live page what to draw. It sets `isDrawn` when it has. */
   announce() {
-    const { width, height } = this.stills;
+    const { width, height } = this.keepsLayout() ? this.stills : { width: undefined, height: undefined };
     Object.assign(globalThis, { orreryStill: { ...this.address, width, height, pick: this.picks[this.address.scene], isDrawn: false } });
     dispatchEvent(new Event("orrery-still"));
   }

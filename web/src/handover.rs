@@ -62,7 +62,7 @@ fn read(description: &JsValue) -> Option<Still> {
             step: index("step")?,
             stage: index("stage")?,
         },
-        pane: Size { w: number("width")?, h: number("height")? },
+        pane: number("width").zip(number("height")).map(|(w, h)| Size { w, h }),
         pick: index("pick"),
     })
 }

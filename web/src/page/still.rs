@@ -10,8 +10,8 @@ use super::{Page, Position};
 pub struct Still {
     /// The stage.
     pub address: SceneAddress,
-    /// The size that the diagram was laid out for.
-    pub pane: Size,
+    /// The size that the diagram was laid out for, unless its text is too small on this screen.
+    pub pane: Option<Size>,
     /// The index of the choice that the reader has picked for the scene's question.
     pub pick: Option<usize>,
 }
@@ -21,7 +21,7 @@ impl Page {
     pub fn still_pane(&self) -> Option<Size> {
         let still = self.present.still?;
         let is_same = self.activity.scene()?.address == still.address;
-        (is_same && !self.layout.shows_manifest).then_some(still.pane)
+        if is_same && !self.layout.shows_manifest { still.pane } else { None }
     }
 
     /// Returns whether the page has caught up with a still.
@@ -63,7 +63,7 @@ mod tests {
 
     fn still(stage: usize) -> Still {
         let address = SceneAddress { scene: 0, step: 0, stage };
-        Still { address, pane: Size { w: 390.0, h: 500.0 }, pick: None }
+        Still { address, pane: Some(Size { w: 390.0, h: 500.0 }), pick: None }
     }
 
     /// Opens the first of two stages, which end at the times 10 and 20.
@@ -115,7 +115,7 @@ mod tests {
     fn only_the_stage_of_the_still_keeps_its_layout() {
         let mut page = page();
         page.continue_from(still(0));
-        assert_eq!(page.still_pane(), Some(still(0).pane));
+        assert_eq!(page.still_pane(), still(0).pane);
 
         page.continue_scene(still(1).address, None);
         assert_eq!(page.still_pane(), None);
