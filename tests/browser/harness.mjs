@@ -144,7 +144,8 @@ export async function open(query = "", options = {}) {
   if (isShared) releaseSharedTab = release;
 
   await page.goto(options.url ?? base + query);
-  await page.waitForFunction(() => document.body.querySelector(":scope > :not(noscript, script, #still)"));
+  // A scene's still or a lesson's text would take the test's keys and clicks.
+  await page.waitForFunction(() => document.body.querySelector(":scope > :not(noscript, script, #still)") && !document.querySelector("#still.has-preview"));
   return { page, context, errors, foreign, release };
 }
 

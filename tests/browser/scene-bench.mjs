@@ -21,11 +21,23 @@ const STAGE_END_MS = 250;
 const BUSY_STEPS = ["#scene/scheduler", "#scene/service/2", "#scene/deployment/2", "#scene/deployment/4"];
 
 /** Each benchmark by name. */
-export const SCENE_BENCHMARKS = { "slow-scene": slowScene, "next-scene": nextScene, "scene-frames": sceneFrames };
+export const SCENE_BENCHMARKS = {
+  "slow-scene": slowScene,
+  "slow-picture": slowContent("#scene/labels", "#still.has-preview"),
+  "slow-chapter": slowContent("guide/labels/", ".still-drawing"),
+  "slow-lesson": slowContent("#lesson/labels", "#still.has-preview"),
+  "next-scene": nextScene,
+  "scene-frames": sceneFrames,
+};
+
+/** @param {Build} build */
+async function hasStills(build) {
+  return (await fetch(`${build.url}guide/labels/`, { method: "HEAD" })).ok;
+}
 
 /** @param {Build} build */
 async function hasLecture(build) {
-  return (await (await fetch(`${build.url}sw.js`)).text()).includes("lecture");
+  return (await hasStills(build)) || (await (await fetch(`${build.url}sw.js`)).text()).includes("lecture");
 }
 
 /**
@@ -46,6 +58,42 @@ async function slowScene(build, slowdown) {
       return { wait_s: command_s };
     });
   return serveSlowly(build.url, visit);
+}
+
+/**
+ * Returns a benchmark of a first visit at 1.6 Mbit/s, until `selector` is painted. A build without stills runs `slow-scene` instead.
+ * @param {string} address
+ * @param {string} selector
+ * @returns {typeof slowScene}
+ */
+function slowContent(address, selector) {
+  return async (build, slowdown) => {
+    if (!(await hasStills(build))) return slowScene(build, slowdown);
+
+    /** @param {string} url */
+    const visit = (url) =>
+      Profile.once(slowdown, async (/** @type {Page} */ page) => {
+        await page.addInitScript(timePaint, selector);
+        await page.goto(url + address, { waitUntil: "commit" });
+        return { wait_s: await page.evaluate(() => Reflect.get(globalThis, "paintedSeconds")) };
+      });
+    return serveSlowly(build.url, visit);
+  };
+}
+
+/**
+ * Runs in the page. Defines `paintedSeconds`, which resolves to the time of the frame after the first one that shows `selector`.
+ * @param {string} selector
+ */
+function timePaint(selector) {
+  const nextFrame = () => new Promise(requestAnimationFrame);
+  const measure = async () => {
+    do await nextFrame();
+    while (![...document.querySelectorAll(selector)].some((element) => element.checkVisibility()));
+    await nextFrame();
+    return performance.now() / 1000;
+  };
+  if (window === top) Object.assign(globalThis, { paintedSeconds: measure() });
 }
 
 /**

@@ -79,7 +79,8 @@ pub fn definition(case: &Case) -> (Vec<Metric>, Measure) {
         SlowVisit => (vec![seconds, cost("slow-visit, first command", "s")], visit),
         RepeatVisit => (vec![seconds, cost("repeat-visit, first command", "s")], visit),
         Reload => (vec![seconds, cost("reload, first command", "s")], visit),
-        Lesson | Figures | Grading | SlowScene | NextScene => {
+        Lesson | Figures | Grading | SlowScene | SlowPicture | SlowChapter | SlowLesson
+        | NextScene => {
             (vec![seconds], |driver, case| numbers(&driver.interaction(case)?, &["wait_s"]))
         }
         Frames => (vec![frames, cost("frames, p95", "ms")], frame_rate),

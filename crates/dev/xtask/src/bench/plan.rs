@@ -68,6 +68,12 @@ pub enum Benchmark {
     ManifestFrames,
     /// A first visit at 1.6 Mbit/s, until a scene's handle works. Without scenes, until a command does.
     SlowScene,
+    /// The same visit, until the scene's picture appears. Without stills, [`Benchmark::SlowScene`].
+    SlowPicture,
+    /// Like [`Benchmark::SlowPicture`], for a chapter of the guide.
+    SlowChapter,
+    /// Like [`Benchmark::SlowPicture`], for a lesson's text.
+    SlowLesson,
     /// Going to the next scene. Without scenes, opening a lesson.
     NextScene,
     /// The frame rate of the busiest scenes. Without scenes, that of [`Benchmark::Frames`].
@@ -76,7 +82,7 @@ pub enum Benchmark {
 
 impl Benchmark {
     /// Every benchmark with its name.
-    pub const ALL: [(&str, Benchmark); 20] = [
+    pub const ALL: [(&str, Benchmark); 23] = [
         ("startup", Benchmark::Startup),
         ("rollout", Benchmark::Rollout),
         ("node-loss", Benchmark::NodeLoss),
@@ -95,6 +101,9 @@ impl Benchmark {
         ("frames", Benchmark::Frames),
         ("manifest-frames", Benchmark::ManifestFrames),
         ("slow-scene", Benchmark::SlowScene),
+        ("slow-picture", Benchmark::SlowPicture),
+        ("slow-chapter", Benchmark::SlowChapter),
+        ("slow-lesson", Benchmark::SlowLesson),
         ("next-scene", Benchmark::NextScene),
         ("scene-frames", Benchmark::SceneFrames),
     ];
@@ -111,8 +120,14 @@ impl Benchmark {
     ];
 
     /// The group `scenes`: the lecture.
-    pub const SCENES: [Benchmark; 3] =
-        [Benchmark::SlowScene, Benchmark::NextScene, Benchmark::SceneFrames];
+    pub const SCENES: [Benchmark; 6] = [
+        Benchmark::SlowScene,
+        Benchmark::SlowPicture,
+        Benchmark::SlowChapter,
+        Benchmark::SlowLesson,
+        Benchmark::NextScene,
+        Benchmark::SceneFrames,
+    ];
 
     /// Returns whether it uses the whole page in Chromium, instead of only the worker.
     pub fn uses_page(self) -> bool {
