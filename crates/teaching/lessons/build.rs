@@ -14,6 +14,9 @@ mod edition;
 #[path = "src/parts.rs"]
 #[allow(dead_code, reason = "the library uses the other functions")]
 mod parts;
+#[path = "src/scene_card.rs"]
+#[allow(dead_code, reason = "the library uses the other functions")]
+mod scene_card;
 
 fn main() -> io::Result<()> {
     let Some(content) = content_source::folder_to_embed() else { return Ok(()) };
@@ -28,5 +31,6 @@ fn main() -> io::Result<()> {
     let out_dir = PathBuf::from(env::var("OUT_DIR").expect("cargo sets OUT_DIR"));
     fs::write(out_dir.join("lessons.rs"), format!("&{lessons:?}"))?;
     fs::write(out_dir.join("cards.yaml"), checkout.cards())?;
-    fs::write(out_dir.join("lecture.yaml"), checkout.lecture())
+    fs::write(out_dir.join("scenes.rs"), format!("&{:?}", checkout.scenes()))?;
+    fs::write(out_dir.join("scene-cards.txt"), checkout.scene_cards())
 }

@@ -15,6 +15,7 @@ mod split;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 
 use anyhow::{Context, Result, bail};
 use lexopt::prelude::*;
@@ -140,15 +141,23 @@ fn is_archived_lesson(name: &str) -> bool {
 fn startup_data() -> Result<String> {
     let mut bundle = assets::bundle();
     assets::pack::append(&mut bundle, lessons::CARDS, lessons::cards());
+    assets::pack::append(&mut bundle, lessons::SCENE_CARDS, lessons::scene_cards());
     assets::pack::append(&mut bundle, assets::VERSION, &sources::version(&process::root())?);
     Ok(bundle)
 }
 
 /// Returns the name and text of each file that the worker loads on first use.
 fn late_data(nodejs_files: &[(String, String)]) -> Vec<site::Late<'_>> {
+    static SCENES: LazyLock<Vec<(String, String)>> = LazyLock::new(|| {
+        (0..)
+            .map_while(|index| Some((lessons::scene_asset(index), lessons::scene(index)?)))
+            .collect()
+    });
+
     let mut files: Vec<_> = lessons::all().iter().copied().chain(assets::later()).collect();
-    files.extend(lessons::lecture().map(|text| (lessons::LECTURE, text)));
-    files.extend(nodejs_files.iter().map(|(name, text)| (name.as_str(), text.as_str())));
+    files.extend(
+        nodejs_files.iter().chain(SCENES.iter()).map(|(name, text)| (name.as_str(), text.as_str())),
+    );
     files
 }
 

@@ -117,8 +117,9 @@ pub enum SceneCommand {
     Restore(SceneAddress),
     /// Starts the task of the scene with this index, or starts it again. The clock keeps running.
     Task(usize),
-    /// Asks for [`SceneMessage::Outline`], without opening a scene.
-    Outline,
+    /// Asks for [`SceneMessage::Outline`] with the text of the scene with this index, without
+    /// opening that scene.
+    Outline(usize),
     /// Asks for [`SceneMessage::File`] of the scene with this index.
     File(usize),
 }
@@ -126,8 +127,8 @@ pub enum SceneCommand {
 /// A message about the lecture.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum SceneMessage {
-    /// The text of all scenes, in order. Sent on request, with a worker's first scene, and when the
-    /// user's scenes have changed.
+    /// All scenes, in order. Those that haven't been downloaded are [blank](SceneOutline::is_blank).
+    /// Sent on request, when a downloaded scene opens, and when the user's scenes have changed.
     Outline(Vec<SceneOutline>),
     /// The next run is a scene file that wasn't opened by its address. Holds that address.
     Redirected(String),
@@ -217,6 +218,13 @@ pub struct SceneOutline {
     pub error: String,
     /// The steps.
     pub steps: Vec<StepOutline>,
+}
+
+impl SceneOutline {
+    /// Returns whether the steps and stages have no text yet.
+    pub fn is_blank(&self) -> bool {
+        self.error.is_empty() && self.steps.iter().all(|step| step.name.is_empty())
+    }
 }
 
 /// The text of a step.

@@ -38,14 +38,15 @@ pub(crate) struct Lecture {
     pub(crate) library: Library,
     /// The run of the next scene.
     preloaded: Option<Run>,
-    is_outline_sent: bool,
+    /// The scene that was preloaded last, or failed to load.
+    last_preloaded: Option<usize>,
     /// What the page knows about the open stage.
     sent_status: SceneStatus,
 }
 
 /// Returns the text of the built-in scenes, or `None` if they can't be downloaded.
 pub(crate) fn outlines() -> Option<Vec<protocol::SceneOutline>> {
-    Library::default().outlines().ok()
+    Some(Scene::lecture()?.into_iter().map(|scene| scene.outline).collect())
 }
 
 /// Returns the file in a link to the start of a run.
@@ -161,7 +162,7 @@ impl Lecture {
         let run = Run::of_scene(file.scene_at(address)?, address)?;
 
         self.library.own = vec![file];
-        self.is_outline_sent = false;
+        self.library.is_outline_sent = false;
         Ok(run)
     }
 
@@ -169,7 +170,6 @@ impl Lecture {
     #[inline(never)]
     pub(crate) fn use_scenes(&mut self, texts: &[String], out: &mut Vec<Message>) {
         self.library.set_own(texts);
-        self.is_outline_sent = false;
         self.send_outline(out);
     }
 
@@ -186,12 +186,13 @@ impl Lecture {
         out: &mut Vec<Message>,
     ) {
         self.sent_status = SceneStatus::default();
+        self.last_preloaded = None;
         let Some(player) = &run.scene else {
             self.preloaded = None;
             return;
         };
 
-        if !self.is_outline_sent {
+        if !self.library.is_outline_sent {
             self.send_outline(out);
         }
         out.extend(times_of(player));
@@ -200,13 +201,15 @@ impl Lecture {
     }
 
     fn send_outline(&mut self, out: &mut Vec<Message>) {
-        let outline = match self.library.outlines() {
-            Ok(outline) => outline,
-            Err(text) => return out.push(Message::Notice { text }),
-        };
+        out.push(Message::Scene(SceneMessage::Outline(self.library.outlines())));
+        self.library.is_outline_sent = true;
+    }
 
-        out.push(Message::Scene(SceneMessage::Outline(outline)));
-        self.is_outline_sent = true;
+    fn send_outline_with(&mut self, scene: usize, out: &mut Vec<Message>) {
+        if let Err(text) = self.library.text(scene) {
+            out.push(Message::Notice { text });
+        }
+        self.send_outline(out);
     }
 
     fn send_file(&mut self, scene: usize, out: &mut Vec<Message>) {
@@ -235,7 +238,9 @@ impl Host {
     /// Handles a command for the lecture.
     pub(crate) fn scene(&mut self, command: SceneCommand, wall: f64) {
         let address = match command {
-            SceneCommand::Outline => return self.lecture.send_outline(&mut self.out),
+            SceneCommand::Outline(scene) => {
+                return self.lecture.send_outline_with(scene, &mut self.out);
+            }
             SceneCommand::File(scene) => return self.lecture.send_file(scene, &mut self.out),
             SceneCommand::Task(scene) => return self.start_task(scene, wall),
             SceneCommand::Play(address) | SceneCommand::Restore(address) => address,

@@ -132,10 +132,32 @@ impl Scene {
     /// Loads the scenes of the lecture, in the order of [`protocol::SCENES`]. Returns `None` if they
     /// can't be downloaded.
     pub fn lecture() -> Option<Vec<Scene>> {
+        (0..protocol::SCENES.len()).map(Scene::built_in).collect()
+    }
+
+    /// Loads one of those scenes by its index.
+    pub fn built_in(index: usize) -> Option<Scene> {
         // These files are in block style, so the result needn't be parsed again to check it.
         let shorten = |text: &str, _: &Json| lessons::without_field(text, SECTION);
-        let parse = |text| Scene::read(text, shorten).expect("the built-in scenes are valid");
-        Some(lessons::lecture()?.split(lessons::SCENE_SEPARATOR).map(parse).collect())
+        Some(Scene::read(&lessons::scene(index)?, shorten).expect("the built-in scenes are valid"))
+    }
+
+    /// Returns the outlines of those scenes without downloading them. They have the right numbers of
+    /// steps and stages, but no text except the title and the group.
+    pub fn blank_outlines() -> Vec<SceneOutline> {
+        let step = |stage_count| protocol::StepOutline {
+            stages: vec![StageOutline::default(); stage_count],
+            ..Default::default()
+        };
+        let cards = lessons::scene_cards().lines().filter_map(lessons::SceneCard::parse);
+        let outlines = cards.map(|card| SceneOutline {
+            title: card.title.into(),
+            group: card.group.into(),
+            minutes: card.minutes,
+            steps: card.stage_counts.into_iter().map(step).collect(),
+            ..SceneOutline::default()
+        });
+        outlines.collect()
     }
 
     /// Parses a file. The error lists every problem with its position.

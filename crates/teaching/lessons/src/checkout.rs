@@ -8,6 +8,7 @@ use std::sync::OnceLock;
 
 use crate::edition::Edition;
 use crate::parts;
+use crate::scene_card::SceneCard;
 
 /// The lessons of a checkout.
 pub struct Checkout {
@@ -77,10 +78,20 @@ impl Checkout {
     }
 
     /// Returns the lecture's scenes, in the order of their file names.
-    pub fn lecture(&self) -> String {
-        let paths = paths(&self.content.join("lecture"), "yaml");
-        let scenes: Vec<String> = paths.iter().map(|path| read(path)).collect();
-        scenes.join(parts::SCENE_SEPARATOR)
+    pub fn scenes(&self) -> Vec<String> {
+        paths(&self.content.join("lecture"), "yaml").iter().map(|path| read(path)).collect()
+    }
+
+    /// Returns the card of each scene, one per line.
+    pub fn scene_cards(&self) -> String {
+        let mut cards = String::new();
+        for text in self.scenes() {
+            let card = SceneCard::of_file(&text).expect(
+                "a built-in scene has a title, minutes, a group and steps, like the others",
+            );
+            cards += &card.to_line();
+        }
+        cards
     }
 
     fn editions(&self) -> &[File] {

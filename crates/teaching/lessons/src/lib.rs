@@ -13,15 +13,17 @@
 mod checkout;
 mod edition;
 mod parts;
+mod scene_card;
 
 pub use edition::Edition;
-pub use parts::{SCENE_SEPARATOR, head, join, without_field};
+pub use parts::{head, join, without_field};
+pub use scene_card::SceneCard;
 
 /// The name of the asset that holds the metadata of all lessons.
 pub const CARDS: &str = "cards.yaml";
 
-/// The name of the asset that holds all scenes of the lecture.
-pub const LECTURE: &str = "lecture";
+/// The name of the asset that holds the [`SceneCard`]s.
+pub const SCENE_CARDS: &str = "scene-cards.txt";
 
 /// The prefix of a line in [`CARDS`] that names an archived edition.
 pub const EDITION: &str = "edition: ";
@@ -35,9 +37,15 @@ mod source {
         include_str!(concat!(env!("OUT_DIR"), "/cards.yaml"))
     }
 
-    /// Returns the files of the lecture's scenes, in order.
-    pub fn lecture() -> Option<&'static str> {
-        Some(include_str!(concat!(env!("OUT_DIR"), "/lecture.yaml")))
+    /// Returns the card of each scene, one per line.
+    pub fn scene_cards() -> &'static str {
+        include_str!(concat!(env!("OUT_DIR"), "/scene-cards.txt"))
+    }
+
+    /// Returns the file of the scene with this index.
+    pub fn scene(index: usize) -> Option<String> {
+        const SCENES: &[&str] = include!(concat!(env!("OUT_DIR"), "/scenes.rs"));
+        SCENES.get(index).map(|text| (*text).to_owned())
     }
 
     /// Returns every lesson's name (its file name without the extension) and text.
@@ -66,10 +74,16 @@ mod source {
         &CARDS
     }
 
-    /// Returns the files of the lecture's scenes, in order.
-    pub fn lecture() -> Option<&'static str> {
-        static LECTURE: LazyLock<String> = LazyLock::new(|| CHECKOUT.lecture());
-        Some(&LECTURE)
+    /// Returns the card of each scene, one per line.
+    pub fn scene_cards() -> &'static str {
+        static CARDS: LazyLock<String> = LazyLock::new(|| CHECKOUT.scene_cards());
+        &CARDS
+    }
+
+    /// Returns the file of the scene with this index.
+    pub fn scene(index: usize) -> Option<String> {
+        static SCENES: LazyLock<Vec<String>> = LazyLock::new(|| CHECKOUT.scenes());
+        SCENES.get(index).cloned()
     }
 
     /// Returns every lesson's name (its file name without the extension) and text.
@@ -93,9 +107,14 @@ mod source {
         assets::text(super::CARDS)
     }
 
-    /// Fetches the files of the lecture's scenes, in order. Each call downloads and keeps a copy.
-    pub fn lecture() -> Option<&'static str> {
-        Some(super::FETCH.get()?(super::LECTURE)?.leak())
+    /// Returns the card of each scene, one per line.
+    pub fn scene_cards() -> &'static str {
+        assets::text(super::SCENE_CARDS)
+    }
+
+    /// Returns the file of the scene with this index, fetching it on first use.
+    pub fn scene(index: usize) -> Option<String> {
+        lesson(&super::scene_asset(index))
     }
 
     /// Returns a lesson's text by name, fetching it on first use.
@@ -112,6 +131,11 @@ mod source {
 }
 
 pub use source::*;
+
+/// Returns the name under which the scene with this index is fetched, such as `scene.09`.
+pub fn scene_asset(index: usize) -> String {
+    format!("scene.{:02}", index + 1)
+}
 
 /// Returns `content/course.yaml` without its comments. It is the first document of [`cards`].
 pub fn course() -> &'static str {

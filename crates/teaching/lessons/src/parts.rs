@@ -1,8 +1,5 @@
 //! Text-level operations on lesson files: extracting the header and resolving `base:` includes.
 
-/// Separates the scenes in the lecture's asset.
-pub const SCENE_SEPARATOR: &str = "\n---\n";
-
 /// Splits YAML text into its top-level fields as (name, text). Text before the first field has an
 /// empty name.
 fn fields(text: &str) -> Vec<(&str, &str)> {

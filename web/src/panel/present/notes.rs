@@ -16,7 +16,7 @@ pub fn of_slide(
     is_private: bool,
 ) -> Html {
     let Some(slide) = lecture.deck.slides.get(index) else { return Html::default() };
-    let scene = lecture.scene_of(index);
+    let scene = lecture.scene_of(index).filter(|scene| !scene.is_blank());
     // In a deck, the author's words replace those of a built-in scene.
     let has_own_notes =
         is_private && lecture.is_from_notes && slide.scene >= Some(protocol::FIRST_OWN_SCENE);
@@ -92,7 +92,7 @@ fn cue(lecture: &LectureState) -> Html {
     html! {
         <div class="notes-cue">
             <b>{ current.text() }</b>
-            if let Some(sentence) = next.map(|stage| stage.text()) {
+            if let Some(sentence) = next.map(|stage| stage.text()).filter(|text| !text.is_empty()) {
                 <p class="quiet">{ t!("present-next-press", sentence) }</p>
             }
         </div>

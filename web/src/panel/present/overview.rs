@@ -45,13 +45,17 @@ fn Overview(props: &OverviewProps) -> Html {
     let first = range.start;
     let current = (*is_open && range.contains(&lecture.position.slide)).then_some(lecture.position);
 
+    let send = bus.send.clone();
+    use_effect_with(missing_scene(lecture, *previewed), move |scene| {
+        if let Some(scene) = *scene {
+            send.emit(Command::Scene(SceneCommand::Outline(scene)));
+        }
+    });
+
     let dialog = use_node_ref();
     {
-        let (dialog, send) = (dialog.clone(), bus.send.clone());
-        use_effect_with((lecture.scenes.is_empty(), built_in), move |(is_missing, _)| {
-            if *is_missing {
-                send.emit(Command::Scene(SceneCommand::Outline));
-            }
+        let dialog = dialog.clone();
+        use_effect_with((lecture.scenes.is_empty(), built_in), move |_| {
             // Fails only if the dialog is open already.
             let _ = dialog.cast::<HtmlDialogElement>().map(|dialog| dialog.show_modal());
             focus(".slide-card.previewed");
@@ -142,6 +146,14 @@ fn Overview(props: &OverviewProps) -> Html {
             </div>
         </dialog>
     }
+}
+
+/// Returns the scene whose text the worker has yet to send for a slide's notes.
+fn missing_scene(lecture: &LectureState, slide: usize) -> Option<usize> {
+    if lecture.scenes.is_empty() {
+        return Some(0);
+    }
+    if lecture.scene_of(slide)?.is_blank() { lecture.deck.slides[slide].scene } else { None }
 }
 
 /// Returns the index of a slide's lecture, if that is built in, and the lecture's slides.

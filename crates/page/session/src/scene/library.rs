@@ -10,9 +10,11 @@ use crate::run::StartError;
 /// All scenes, by the index in their addresses.
 #[derive(Default)]
 pub(crate) struct Library {
-    /// Empty until they are needed, because they have to be downloaded.
-    built_in: Vec<SceneFile>,
+    /// Each is downloaded when it's first needed.
+    built_in: [Option<Box<SceneFile>>; FIRST_OWN_SCENE],
     pub(super) own: Vec<SceneFile>,
+    /// Whether the page has the text of all of these.
+    pub(super) is_outline_sent: bool,
 }
 
 /// A file, and as many of its times as have been measured.
@@ -33,10 +35,21 @@ impl Library {
         Ok(self.file(index)?.text.clone())
     }
 
-    /// Returns the text of all scenes.
-    pub(super) fn outlines(&mut self) -> Result<Vec<SceneOutline>, StartError> {
-        self.load_built_in()?;
-        Ok(self.built_in.iter().chain(&self.own).map(SceneFile::outline).collect())
+    /// Returns the outlines of all scenes, which are blank for those that haven't been needed.
+    pub(super) fn outlines(&self) -> Vec<SceneOutline> {
+        let mut outlines = Scene::blank_outlines();
+        for (outline, file) in outlines.iter_mut().zip(&self.built_in) {
+            if let Some(file) = file {
+                *outline = file.outline();
+            }
+        }
+        outlines.extend(self.own.iter().map(SceneFile::outline));
+        outlines
+    }
+
+    /// Returns how many of the built-in scenes have been downloaded.
+    pub(super) fn downloaded_count(&self) -> usize {
+        self.built_in.iter().flatten().count()
     }
 
     /// Replaces the user's scenes. A file that is still among them keeps its measured times.
@@ -54,23 +67,23 @@ impl Library {
         let file = match index.checked_sub(FIRST_OWN_SCENE) {
             Some(own) => self.own.get_mut(own),
             None => {
-                self.load_built_in()?;
-                self.built_in.get_mut(index)
+                self.download(index)?;
+                self.built_in[index].as_deref_mut()
             }
         };
         file.ok_or_else(|| t!("open-unknown-scene", count = SCENES.len()))
     }
 
-    fn load_built_in(&mut self) -> Result<(), StartError> {
-        if self.built_in.is_empty() {
-            for scene in Scene::lecture().ok_or(t!("open-lecture-download"))? {
-                let text = scene.text.clone();
-                self.built_in.push(SceneFile {
-                    text,
-                    scene: Ok(scene),
-                    timer: SceneTimer::default(),
-                });
-            }
+    fn download(&mut self, index: usize) -> Result<(), StartError> {
+        if self.built_in[index].is_none() {
+            let scene = Scene::built_in(index).ok_or(t!("open-lecture-download"))?;
+            let file = SceneFile {
+                text: scene.text.clone(),
+                scene: Ok(scene),
+                timer: SceneTimer::default(),
+            };
+            self.built_in[index] = Some(Box::new(file));
+            self.is_outline_sent = false;
         }
         Ok(())
     }
@@ -102,6 +115,37 @@ impl SceneFile {
                     StepOutline { stages: vec![StageOutline::default()], ..StepOutline::default() };
                 SceneOutline { error: error.clone(), steps: vec![step], ..SceneOutline::default() }
             }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_blank_outline_has_the_title_and_the_stages_of_its_file() {
+        let summary = |scene: &SceneOutline| {
+            let stage_counts = Vec::from_iter(scene.steps.iter().map(|step| step.stages.len()));
+            format!("{}, {}, {}, {stage_counts:?}", scene.title, scene.group, scene.minutes)
+        };
+
+        let outlines = Library::default().outlines();
+        assert_eq!(outlines.len(), SCENES.len());
+        for (blank, scene) in outlines.iter().zip(Scene::lecture().unwrap()) {
+            assert_eq!(summary(blank), summary(&scene.outline));
+        }
+    }
+
+    #[test]
+    fn only_the_scene_that_opens_is_downloaded() {
+        let mut lecture = crate::scene::Lecture::default();
+        let address = SceneAddress::start_of(8);
+        lecture.library.scene_at(address).unwrap();
+        assert!(!lecture.preload_after(address, &|| 0.0));
+
+        for (index, outline) in lecture.library.outlines().iter().enumerate() {
+            assert_eq!(outline.is_blank(), index != address.scene);
         }
     }
 }

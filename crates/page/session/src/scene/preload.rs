@@ -19,8 +19,17 @@ impl Lecture {
             return false;
         }
 
+        // A student or a figure opens one scene, and shouldn't download another.
+        if self.library.downloaded_count() < 2 {
+            return false;
+        }
+
         let Some(run) = self.preloaded.as_mut().filter(|run| run.scene_address() == Some(next))
         else {
+            // A download that has failed would block every time slice.
+            if self.last_preloaded.replace(next.scene) == Some(next.scene) {
+                return false;
+            }
             self.preloaded = self.run_at(next).ok();
             return self.preloaded.is_some();
         };

@@ -1,0 +1,72 @@
+//! What a lecture needs to know of a scene before its file is downloaded.
+
+/// The summary of a built-in scene.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SceneCard<'a> {
+    /// The title.
+    pub title: &'a str,
+    /// The title of its part of the lecture.
+    pub group: &'a str,
+    /// The estimated time to present it.
+    pub minutes: u32,
+    /// The number of stages of each step.
+    pub stage_counts: Vec<usize>,
+}
+
+impl<'a> SceneCard<'a> {
+    /// Reads a card from a file in `content/lecture`. The build has no YAML parser, so this relies
+    /// on the indentation of those files. A test of `session` compares it with the parsed scenes.
+    pub fn of_file(text: &'a str) -> Option<SceneCard<'a>> {
+        let metadata = text.lines().find(|line| line.starts_with("metadata:"))?;
+        let (title, minutes) = metadata.split_once("title: ")?.1.split_once(", minutes: ")?;
+        let (_, section) = text.split_once("\nscene:\n")?;
+        let group = section.lines().find_map(|line| line.strip_prefix("  group: "))?;
+
+        let (_, steps) = section.split_once("\n  steps:\n")?;
+        let steps = list_items(steps, "  ").into_iter();
+        let stage_counts = steps.map(|step| match step.split_once("\n    stages:\n") {
+            Some((_, stages)) => list_items(stages, "    ").len(),
+            None => 1,
+        });
+
+        Some(SceneCard {
+            title: title.trim_matches('"'),
+            group,
+            minutes: minutes.trim_end_matches('}').parse().ok()?,
+            stage_counts: stage_counts.collect(),
+        })
+    }
+
+    /// Writes the card as a line of tab-separated fields.
+    pub fn to_line(&self) -> String {
+        let counts: Vec<String> = self.stage_counts.iter().map(usize::to_string).collect();
+        format!("{}\t{}\t{}\t{}\n", self.title, self.group, self.minutes, counts.join("\t"))
+    }
+
+    /// Reads such a line.
+    pub fn parse(line: &'a str) -> Option<SceneCard<'a>> {
+        let mut fields = line.split('\t');
+        Some(SceneCard {
+            title: fields.next()?,
+            group: fields.next()?,
+            minutes: fields.next()?.parse().ok()?,
+            stage_counts: fields.filter_map(|count| count.parse().ok()).collect(),
+        })
+    }
+}
+
+/// Splits the block sequence at the start of `text` into its items.
+fn list_items(text: &str, indent: &str) -> Vec<String> {
+    let mut items: Vec<String> = Vec::new();
+    for line in text.split_inclusive('\n') {
+        match line.strip_prefix(indent).unwrap_or(line).chars().next() {
+            Some('-') => items.push(String::new()),
+            Some(first) if first.is_alphabetic() => break,
+            _ => {}
+        }
+        if let Some(item) = items.last_mut() {
+            item.push_str(line);
+        }
+    }
+    items
+}
