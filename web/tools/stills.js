@@ -1,79 +1,116 @@
 // @ts-check
-// node stills.js BINDINGS RENDERER OUT
-// Renders the still images that an embedded figure shows until the reader activates it: each diagram that has content in the default
-// cluster, each lesson and each scene. OUT/list.txt gets one tab-separated line per image: name, diagram and summary.
+// node stills.js BINDINGS RENDERER OUT [--images] [--shard 1/2] [SCENE...]
+// Writes the files that the site shows without the simulator to OUT: the guide's pages, and the previews of scenes and lessons.
+// --images adds the images of embedded diagrams and lessons. --shard does a share of the work, and a scene's name only that scene's.
 // BINDINGS has the unsplit worker, which plays the clusters. RENDERER has the `stills` binary and the data files.
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { parseArgs } from "node:util";
 import { VirtualWorker, bundle } from "./virtual-worker.js";
 
-/** How long a cluster runs: the default one until it's fully up, and the others until their diagram has arrived. */
+/** How long a cluster runs: the default one until it's fully up, and a lesson's until its diagram has arrived. */
 const DEFAULT_CLUSTER_MS = 40_000;
 const LESSON_MS = 3_000;
-const SCENE_MS = 500;
-/** The worker opens a step's last stage in place of any later one. */
-const LAST_STAGE = 1_000;
 const FRAME_MS = 125;
 
-const [bindingsDir, rendererDir, outDir] = process.argv.slice(2);
+const { values: options, positionals } = parseArgs({
+  options: { images: { type: "boolean" }, shard: { type: "string", default: "1/1" } },
+  allowPositionals: true,
+});
+const [bindingsDir, rendererDir, outDir, ...wanted] = positionals;
 const script = bundle(join(bindingsDir, "worker.js"));
 const module = new WebAssembly.Module(readFileSync(join(bindingsDir, "worker_bg.wasm")));
-const renderer = await import(pathToFileURL(join(rendererDir, "stills.js")).href);
-renderer.initSync({ module: readFileSync(join(rendererDir, "stills_bg.wasm")) });
 
-/** @param {string} name */
-function readData(name) {
-  const file = join(rendererDir, "data", name);
-  return existsSync(file) ? readFileSync(file, "utf8") : undefined;
-}
+/** @type {VirtualWorker} */
+let worker;
+/** @type {object[]} The worker's messages that the renderer hasn't seen. */
+let messages = [];
 
-/**
- * Opens a cluster in a new worker, so that no image depends on those before it.
- * @param {object} command
- */
-function open(command) {
-  const worker = new VirtualWorker(script, { texts: readData("startup.txt"), late: readData });
+/** The functions that the renderer imports. */
+const stillsHost = {
+  /** @param {string} name */
+  readData(name) {
+    const file = join(rendererDir, "data", name);
+    return existsSync(file) ? readFileSync(file, "utf8") : undefined;
+  },
+
+  /** @param {string} path @param {string} text */
+  writeFile(path, text) {
+    mkdirSync(dirname(join(outDir, path)), { recursive: true });
+    writeFileSync(join(outDir, path), text);
+  },
+
+  /** @param {object} command */
+  send(command) {
+    worker.send(command);
+    return messages.splice(0);
+  },
+
+  /** @param {number} durationMs */
+  pass(durationMs) {
+    worker.run(durationMs, durationMs);
+    return messages.splice(0);
+  },
+};
+Object.assign(globalThis, { stillsHost });
+
+const bindings = await import(pathToFileURL(join(rendererDir, "stills.js")).href);
+bindings.initSync({ module: readFileSync(join(rendererDir, "stills_bg.wasm")) });
+const renderer = new bindings.Renderer();
+
+/** Replaces the worker, so that no file depends on those before it. */
+function startWorker() {
+  worker = new VirtualWorker(script, { texts: stillsHost.readData("startup.txt"), late: stillsHost.readData });
   worker.exports.initSync({ module });
-  worker.send(command);
-  return worker;
+  messages = [];
+  worker.onMessage = (message) => messages.push(message);
+}
+
+/** @param {number} index */
+function renderScene(index) {
+  startWorker();
+  renderer.scene(index);
 }
 
 /**
- * Writes an image and returns its line of the list, unless the diagram is empty.
  * @param {string} name
- * @param {object} command Opens the cluster.
+ * @param {string | object} start A `protocol::Start`.
  * @param {number} durationMs
  * @param {string} [view]
  */
-function render(name, command, durationMs, view) {
-  try {
-    const worker = open(command);
-    const shown = worker.show(view);
-    worker.run(durationMs, FRAME_MS);
+function renderImage(name, start, durationMs, view) {
+  startWorker();
+  worker.send({ Boot: { start } });
+  const shown = worker.show(view);
+  worker.run(durationMs, FRAME_MS);
+  renderer.image(name, shown, worker.viewFrames);
+}
 
-    const still = renderer.draw(shown, worker.viewFrames);
-    if (!still) return "";
-    writeFileSync(join(outDir, `${name.replace("/", "-")}.svg`), still.svg);
-    return `${name}\t${still.diagram}\t${still.summary}\n`;
-  } catch (cause) {
-    throw new Error(`the still image ${name} can't be rendered`, { cause });
+/** @type {[name: string, render: () => void][]} */
+const jobs = [["the shared files", () => renderer.shared()]];
+for (const [index, name] of bindings.scenes().entries()) {
+  jobs.push([name, () => renderScene(index)]);
+}
+for (const name of bindings.lessonNames()) {
+  jobs.push([`the text of lesson ${name}`, () => renderer.lesson(name)]);
+}
+if (options.images) {
+  for (const [name, view] of bindings.diagrams()) {
+    jobs.push([`the image of diagram ${name}`, () => renderImage(name, "Default", DEFAULT_CLUSTER_MS, view)]);
+  }
+  for (const name of bindings.lessonNames()) {
+    jobs.push([`the image of lesson ${name}`, () => renderImage(`lesson/${name}`, { Lesson: name }, LESSON_MS)]);
   }
 }
 
-mkdirSync(outDir, { recursive: true });
-const bootDefault = { Boot: { start: "Default" } };
-let list = "";
-
-for (const [name, view] of renderer.diagrams()) {
-  list += render(name, bootDefault, DEFAULT_CLUSTER_MS, view);
+const [shard, shardCount] = options.shard.split("/").map(Number);
+for (const [index, [name, render]] of jobs.entries()) {
+  if (index % shardCount !== shard - 1 || (wanted.length > 0 && !wanted.includes(name))) continue;
+  try {
+    render();
+  } catch (cause) {
+    throw new Error(`${name} can't be rendered`, { cause });
+  }
 }
-for (const { name } of open(bootDefault).latest.Ready.lessons) {
-  list += render(`lesson/${name}`, { Boot: { start: { Lesson: name } } }, LESSON_MS);
-}
-for (const [scene, name] of renderer.scenes().entries()) {
-  list += render(`scene/${scene + 1}-${name}`, { Scene: { Restore: { scene, step: 0, stage: LAST_STAGE } } }, SCENE_MS);
-}
-
-writeFileSync(join(outDir, "list.txt"), list);

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use diagram::{Board, Emphasis, Scene};
+use protocol::Model;
 use protocol::model::inside::FRAME;
-use protocol::{LineChange, Model, StageCard};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -45,21 +45,6 @@ pub fn is_preview(board: &Board) -> bool {
 
 /// Renders the text of the stage's card, because screen readers skip the drawing.
 pub fn card_for_screen_readers(emphasis: &Emphasis) -> Html {
-    let text = match &emphasis.stage.card {
-        None => return Html::default(),
-        Some(StageCard::Output) => emphasis.output.clone(),
-        Some(StageCard::Manifest { file, lines, .. }) => {
-            let mut text = file.clone();
-            for (change, line) in lines {
-                text.push_str(match change {
-                    Some(LineChange::Added) => "\n+ ",
-                    Some(LineChange::Removed) => "\n- ",
-                    None => "\n  ",
-                });
-                text.push_str(line);
-            }
-            text
-        }
-    };
+    let Some(text) = emphasis.card_text() else { return Html::default() };
     html! { <pre class="unseen">{ text }</pre> }
 }

@@ -6,12 +6,14 @@
 mod binaries;
 mod editor;
 mod figures;
+mod guide;
 mod head;
 pub mod nodejs;
 mod order;
 pub mod single_file;
 mod site;
 mod split;
+mod stills;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -118,8 +120,11 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
         );
     }
     let pack: site::Pack = if mode == Mode::Release { editor::minify } else { |_, text| Ok(text) };
+    let stills = stills::build(mode, pack)?;
+    files.extend(stills.previews);
     let build_id = site::finish(&mut files, page, &startup_data()?, &late, pack)?;
-    files.extend(figures::for_articles(mode)?);
+    files.extend(figures::for_articles(&stills.image_list)?);
+    files.extend(stills.images);
     files.extend(read_dir(&root.join("web/site"))?);
     files.insert("inter-license.txt".to_owned(), font("LICENSE")?);
     let notices = licenses::notices(Artifact::Page, &nodejs_files)?;
@@ -128,6 +133,8 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     // The lesson editor downloads these for a SCORM package, which needs no archived lessons.
     let names: Vec<_> = files.keys().filter(|name| !is_archived_lesson(name)).collect();
     files.insert("files.json".to_owned(), serde_json::to_vec(&names)?);
+    files.extend(stills.guide);
+    files.extend(guide::assets(pack)?);
     println!("built {build_id}: {} files", files.len());
     Ok(files)
 }

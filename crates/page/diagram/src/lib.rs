@@ -23,6 +23,7 @@ mod scale;
 mod scene;
 mod shapes;
 mod size_class;
+pub mod still;
 pub mod style;
 mod svg;
 mod symptoms;

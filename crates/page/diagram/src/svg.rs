@@ -54,23 +54,25 @@ pub fn svg(scene: &Scene, answer: &Answer, style: &str) -> String {
         write(&mut out, format_args!("<text x=\"{left}\" y=\"{y}\" class=\"t20 b\">{text}</text>"));
     }
 
-    for part in &scene.parts {
+    put_parts(&mut out, &scene.parts);
+    out + "</svg>"
+}
+
+/// Appends the elements of a scene's parts.
+pub(crate) fn put_parts(out: &mut String, parts: &[Part]) {
+    for part in parts {
         match part {
-            Part::Loose(shapes) => shapes.iter().for_each(|shape| put(&mut out, shape)),
+            Part::Loose(shapes) => shapes.iter().for_each(|shape| put(out, shape)),
             Part::Figure(figure) => {
                 let x = n(figure.x);
                 let y = n(figure.y);
                 let class = escaped(&figure.class);
-                write(
-                    &mut out,
-                    format_args!("<g class=\"{class}\" transform=\"translate({x} {y})\">"),
-                );
-                figure.shapes.iter().for_each(|shape| put(&mut out, shape));
+                write(out, format_args!("<g class=\"{class}\" transform=\"translate({x} {y})\">"));
+                figure.shapes.iter().for_each(|shape| put(out, shape));
                 out.push_str("</g>");
             }
         }
     }
-    out + "</svg>"
 }
 
 /// Renders shapes as SVG elements, for a document that already contains the symbols. `title` is the
@@ -171,7 +173,8 @@ fn put_knob(out: &mut String, knob: &Knob) {
     put(out, &Shape::Glyph { name: knob.icon.into(), x, y, w, h, class: icon_class.into() });
 }
 
-fn escaped(text: &str) -> String {
+/// Escapes text for an element or an attribute.
+pub(crate) fn escaped(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {
         match c {

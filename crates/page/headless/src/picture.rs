@@ -1,7 +1,8 @@
 //! Draws a diagram as the page would, by opening a share link in a session.
 
 use diagram::{Board, STYLE, Size, svg, whole};
-use protocol::{ROWS, SCENE, SCENES, SceneAddress, Start, View};
+use protocol::{ROWS, SCENE, SCENES, SceneAddress, Start};
+use scenario::Scene;
 
 use crate::Picture;
 
@@ -13,15 +14,20 @@ pub fn draw(fragment: String, diagram: &str, size: Size) -> Result<Picture, Stri
     };
     let mut board = Board::default();
     session::still::play(Start::Share(fragment), Some(row.view), 0.5, &mut |it| board.apply(it))?;
-    Ok(picture(row.view, &board, size))
+
+    let scene = whole(row.view, &board, size).0.still(&board.pulses);
+    Ok(Picture { svg: svg(&scene, &board.answer, STYLE), summary: board.answer.text.clone() })
 }
 
 /// Draws the scene with this number, name or file text, at the end of its first step.
 pub fn draw_scene(scene: &str, size: Size) -> Result<Picture, String> {
-    let mut board = Board::default();
     if scenario::is_scene(scene) {
-        let view = session::still::scene_file(scene, &mut |it| board.apply(it))?;
-        return Ok(picture(view, &board, size));
+        let scene = Scene::parse(scene).map_err(|error| error.to_string())?;
+        return draw_stage(
+            &scene,
+            SceneAddress { stage: usize::MAX, ..SceneAddress::default() },
+            size,
+        );
     }
 
     let Some(mut address) = SceneAddress::parse(&format!("{SCENE}{scene}")) else {
@@ -37,11 +43,11 @@ pub fn draw_scene(scene: &str, size: Size) -> Result<Picture, String> {
         address.stage = usize::MAX;
     }
 
-    let view = session::still::scene(address, &mut |it| board.apply(it))?;
-    Ok(picture(view, &board, size))
+    let scene = Scene::built_in(address.scene).ok_or("the package's data folder is incomplete")?;
+    draw_stage(&scene, address, size)
 }
 
-fn picture(view: View, board: &Board, size: Size) -> Picture {
-    let scene = whole(view, board, size).0.still(&board.pulses);
-    Picture { svg: svg(&scene, &board.answer, STYLE), summary: board.answer.text.clone() }
+fn draw_stage(scene: &Scene, address: SceneAddress, size: Size) -> Result<Picture, String> {
+    let still = session::still::stage(scene, address)?;
+    Ok(Picture { svg: still.image(size), summary: still.sentence() })
 }

@@ -6,7 +6,7 @@ use std::path::Path;
 use anyhow::{Context, Result};
 use serde_json::json;
 
-use super::{Files, Mode, replace_once};
+use super::{Files, replace_once};
 use crate::process;
 
 const STAGES_IMPORT: &str = r#"import { isBare, isStage, StageNavigator } from "./stages.js";"#;
@@ -18,35 +18,13 @@ pub fn frame() -> Result<Vec<u8>> {
     Ok(replace_once(&script, "\"STYLE\"", &style)?.into_bytes())
 }
 
-/// Returns the files of `embed/`. Only a release renders the still images, and other builds reuse
-/// the previous ones.
-pub fn for_articles(mode: Mode) -> Result<Files> {
-    let stills = process::target_dir().join("stills");
-    if mode == Mode::Release {
-        render_stills(&stills)?;
-    }
+/// Returns the custom element's files. `list` describes the still images.
+pub fn for_articles(list: &str) -> Result<Files> {
     let mut files = Files::new();
-    let list = std::fs::read_to_string(stills.join("list.txt")).unwrap_or_default();
-    for name in list.lines().filter_map(|line| line.split('\t').next()) {
-        let name = format!("{}.svg", name.replace('/', "-"));
-        let picture =
-            std::fs::read(stills.join(&name)).with_context(|| format!("reading {name}"))?;
-        files.insert(format!("embed/still/{name}"), picture);
-    }
-    let script = element(&read("embed/orrery.js")?, &read("embed/element.css")?, &list)?;
+    let script = element(&read("embed/orrery.js")?, &read("embed/element.css")?, list)?;
     files.insert("embed/orrery.js".into(), script.into_bytes());
     files.insert("embed/orrery.d.ts".into(), read("embed/orrery.d.ts")?.into_bytes());
     Ok(files)
-}
-
-/// Writes the still images and their list to `out`. The release's worker must have been built.
-fn render_stills(out: &Path) -> Result<()> {
-    println!("rendering the still images for embedded figures");
-    let renderer = super::node_package(Mode::Release, "stills")?;
-    let (_, bindings) = super::binaries::output_dirs(Mode::Release);
-
-    let mut node = process::command("node");
-    process::run(node.arg("web/tools/stills.js").arg(bindings).arg(renderer).arg(out))
 }
 
 /// Returns the custom element's script, with the page's colors and each still image's view and

@@ -11,7 +11,7 @@ mod point;
 #[cfg(test)]
 mod tests;
 
-use protocol::{PartSelector, StageCard, StageOutline};
+use protocol::{LineChange, PartSelector, StageCard, StageOutline};
 
 use super::{Part, Scene};
 use crate::area::Area;
@@ -34,6 +34,26 @@ pub struct Emphasis {
     pub output: String,
     /// Whether the stage has ended, so that its results can be shown.
     pub is_finished: bool,
+}
+
+impl Emphasis {
+    /// Returns the text of the stage's card, for those who can't see the drawing.
+    pub fn card_text(&self) -> Option<String> {
+        let StageCard::Manifest { file, lines, .. } = self.stage.card.as_ref()? else {
+            return Some(self.output.clone());
+        };
+
+        let mut text = file.clone();
+        for (change, line) in lines {
+            text.push_str(match change {
+                Some(LineChange::Added) => "\n+ ",
+                Some(LineChange::Removed) => "\n- ",
+                None => "\n  ",
+            });
+            text.push_str(line);
+        }
+        Some(text)
+    }
 }
 
 /// A diagram as a stage shows it.

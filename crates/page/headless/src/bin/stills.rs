@@ -1,48 +1,198 @@
-//! Draws the still images of embedded figures, from frames that `web/tools/stills.js` records.
+//! Renders the files that the site shows without the simulator, for `web/tools/stills.js`: the
+//! guide's pages, the previews of scenes and lessons, and the still images of embedded figures.
 //!
-//! This binary must not use the simulator's crates: linking them takes minutes in a release build,
-//! and the worker already has them.
+//! This binary must not run a cluster: linking the simulator takes minutes in a release build, and
+//! the worker already has it.
 
+use course::guide::{self, Guide};
+use diagram::still::{self, PHONE, PROJECTOR, SceneStills, Simulator, Viewer};
 use diagram::{Board, STYLE, Size, svg, whole};
-use protocol::{ROWS, SCENES, View, ViewFrame};
+use protocol::{Command, Message, PredictionRole, ROWS, SCENES, SceneOutline, View, ViewFrame};
+use scenario::{Scenario, Scene, catalog};
+use serde_json::json;
 use serde_wasm_bindgen::{Error, from_value, to_value};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 /// The size of an embedded diagram, without the timeline bar and the summary line.
-const SIZE: Size = Size { w: 720.0, h: 324.0 };
+const EMBED_SIZE: Size = Size { w: 720.0, h: 324.0 };
+/// The same for an embedded scene.
+const EMBED_SCENE_SIZE: Size = Size { w: 720.0, h: 384.0 };
 
 fn main() {}
 
-/// A still image of a diagram.
-#[wasm_bindgen(getter_with_clone)]
-pub struct Still {
-    /// The image. The URL fragment selects its color theme: `cluster.svg#dark`.
-    pub svg: String,
-    /// The diagram's name.
-    pub diagram: String,
-    /// The diagram's summary.
-    pub summary: String,
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = stillsHost, js_name = readData)]
+    fn read_data(name: &str) -> Option<String>;
+
+    #[wasm_bindgen(js_namespace = stillsHost, js_name = writeFile)]
+    fn write_file(path: &str, text: &str);
+
+    #[wasm_bindgen(js_namespace = stillsHost, js_name = send)]
+    fn send_to_worker(command: JsValue) -> JsValue;
+
+    #[wasm_bindgen(js_namespace = stillsHost, js_name = pass)]
+    fn run_worker(duration_ms: f64) -> JsValue;
 }
 
-/// Draws a [`View`] after an array of [`ViewFrame`]s. Returns `None` if the diagram is empty.
-#[wasm_bindgen]
-pub fn draw(view: JsValue, frames: JsValue) -> Result<Option<Still>, Error> {
-    let view: View = from_value(view)?;
-    let mut board = Board::default();
-    for frame in from_value::<Vec<ViewFrame>>(frames)? {
-        board.apply(&frame);
-    }
-    if board.is_empty() && board.grid.blocks.is_empty() {
-        return Ok(None);
+/// The script's current worker.
+struct Worker;
+
+impl Simulator for Worker {
+    fn send(&mut self, command: Command) -> Result<Vec<Message>, String> {
+        to_value(&command)
+            .map(send_to_worker)
+            .and_then(from_value)
+            .map_err(|error| error.to_string())
     }
 
-    let scene = whole(view, &board, SIZE).0.still(&board.pulses);
-    let style = STYLE.replace(":root[data-theme=\"dark\"]", ":root:target");
-    Ok(Some(Still {
-        svg: svg(&scene, &board.answer, &style).replacen("<svg ", "<svg id=\"dark\" ", 1),
-        diagram: view.row().name.into(),
-        summary: board.answer.text.clone(),
-    }))
+    fn pass(&mut self, duration_ms: f64) -> Result<Vec<Message>, String> {
+        from_value(run_worker(duration_ms)).map_err(|error| error.to_string())
+    }
+}
+
+/// Writes the files, each at its path in the site.
+#[wasm_bindgen]
+pub struct Renderer {
+    scenes: Vec<Scene>,
+}
+
+#[wasm_bindgen]
+impl Renderer {
+    /// Reads the data files and the scenes.
+    #[wasm_bindgen(constructor)]
+    pub fn new() -> Result<Renderer, String> {
+        assets::fetch_with(read_data);
+        lessons::fetch_with(read_data);
+        assets::provide(&read_data("startup.txt").ok_or("the startup data is missing")?)?;
+
+        let mut scenes = Vec::new();
+        for (index, name) in SCENES.iter().enumerate() {
+            let text = lessons::scene(index).unwrap_or_default();
+            scenes.push(Scene::parse(&text).map_err(|error| format!("scene {name}: {error}"))?);
+        }
+        Ok(Renderer { scenes })
+    }
+
+    /// Writes the files that all scenes share.
+    pub fn shared(&self) {
+        write_file("stills/scenes.json", &json!(SCENES).to_string());
+        write_file("stills/style.css", &still::style());
+        write_file("guide/stills.css", &still::style());
+    }
+
+    /// Plays a scene, and writes its previews, its chapter and the image of its embedded figure.
+    pub fn scene(&self, index: usize) -> Result<(), String> {
+        let name = SCENES[index];
+        let Scene { outline, chapter, .. } = &self.scenes[index];
+        let stills = Viewer::new(&mut Worker).play(index, outline, chapter.task.is_some())?;
+
+        for (layout, pane) in [("wide", PROJECTOR), ("narrow", PHONE)] {
+            write_file(&format!("stills/{name}.{layout}.json"), &preview(outline, &stills, pane));
+        }
+
+        let guide = Guide::built_in(&self.scenes);
+        let (path, page) = guide.chapter(index, &stills);
+        write_file(&path, &page);
+        if index == guide::COVER {
+            let (path, page) = guide.contents(Some(&stills));
+            write_file(&path, &page);
+        }
+
+        let still = &stills.stages[outline.steps[0].stages.len() - 1];
+        let image = still.image(EMBED_SCENE_SIZE);
+        write_image(&format!("scene/{}-{name}", index + 1), &image, still.view, &still.sentence());
+        Ok(())
+    }
+
+    /// Writes the text of a lesson's first step, unless it differs from student to student.
+    pub fn lesson(&self, name: &str) -> Result<(), String> {
+        let file = catalog::text(name).unwrap_or_default();
+        let lesson = Scenario::parse(&file).map_err(|error| error.to_string())?;
+        let Some(step) = lesson.steps.first() else { return Ok(()) };
+
+        // A text in which a variant has filled something in isn't in the file.
+        let unwrapped = |text: &str| text.split_whitespace().collect::<String>();
+        if !unwrapped(&file).contains(&unwrapped(&step.text)) {
+            return Ok(());
+        }
+
+        let preview = json!({
+            "title": lesson.title.as_str(),
+            "step": step.name.as_str(),
+            "count": lesson.steps.len(),
+            "html": guide::html(&scenario::blocks(&step.text)),
+        });
+        write_file(&format!("stills/lesson-{name}.json"), &preview.to_string());
+        Ok(())
+    }
+
+    /// Writes the image of a [`View`] after an array of [`ViewFrame`]s, unless the diagram is empty.
+    pub fn image(&self, name: &str, view: JsValue, frames: JsValue) -> Result<(), Error> {
+        let view: View = from_value(view)?;
+        let mut board = Board::default();
+        for frame in from_value::<Vec<ViewFrame>>(frames)? {
+            board.apply(&frame);
+        }
+
+        if !board.is_empty() || !board.grid.blocks.is_empty() {
+            let scene = whole(view, &board, EMBED_SIZE).0.still(&board.pulses);
+            write_image(name, &svg(&scene, &board.answer, STYLE), view, &board.answer.text);
+        }
+        Ok(())
+    }
+}
+
+/// Returns the JSON from which the page shows a scene until its cluster runs.
+fn preview(outline: &SceneOutline, stills: &SceneStills, pane: Size) -> String {
+    let mut remaining = stills.stages.iter();
+    let mut drawings = String::new();
+    let mut steps = Vec::new();
+
+    for step in &outline.steps {
+        let mut stages = Vec::new();
+        for (stage, still) in step.stages.iter().zip(&mut remaining) {
+            let drawing = still.html(pane);
+            drawings += &drawing;
+            let prediction = stage.prediction.map(|role| match role {
+                PredictionRole::Ask => "ask",
+                PredictionRole::Answer => "answer",
+            });
+            stages.push(json!({
+                "sentence": still::sentence_html(stage),
+                "prediction": prediction,
+                "end": stage.end / 1_000_000,
+                "still": drawing,
+                "command": still.command_html(),
+            }));
+        }
+        steps.push(json!({"name": step.name, "failure": step.is_failure, "stages": stages}));
+    }
+
+    let choices = outline.choices.iter();
+    let choices = choices.map(|it| json!({"text": it.text, "why": it.why, "right": it.is_right}));
+    let preview = json!({
+        "title": outline.title,
+        "group": outline.group,
+        "question": outline.question,
+        "choices": Vec::from_iter(choices),
+        "width": pane.w,
+        "height": pane.h,
+        "symbols": still::symbols(&drawings),
+        "steps": steps,
+    });
+    preview.to_string()
+}
+
+/// Writes an embedded figure's image, and a line with its name, diagram and summary beside it. The
+/// URL fragment selects the image's color theme: `cluster.svg#dark`.
+fn write_image(name: &str, image: &str, view: View, summary: &str) {
+    let dark = base::xml::escape(":root[data-theme=\"dark\"]");
+    let image = image.replace(&dark, ":root:target").replacen("<svg ", "<svg id=\"dark\" ", 1);
+
+    let path = format!("embed/still/{}", name.replace('/', "-"));
+    write_file(&format!("{path}.svg"), &image);
+    write_file(&format!("{path}.txt"), &format!("{name}\t{}\t{summary}\n", view.row().name));
 }
 
 /// Returns the name and the [`View`] of each diagram.
@@ -55,4 +205,10 @@ pub fn diagrams() -> Result<JsValue, Error> {
 #[wasm_bindgen]
 pub fn scenes() -> Vec<String> {
     SCENES.iter().map(ToString::to_string).collect()
+}
+
+/// Returns the names of the lessons and incidents, once there is a [`Renderer`].
+#[wasm_bindgen(js_name = lessonNames)]
+pub fn lesson_names() -> Vec<String> {
+    catalog::names().map(ToString::to_string).collect()
 }

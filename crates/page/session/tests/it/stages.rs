@@ -1,6 +1,7 @@
 //! Plays the stages of a scene, and draws them as Present mode does on a projector and on phones.
 
-use diagram::{Board, Emphasis, Emphasized, Scene, Size, fill_stage, layout};
+use diagram::still::{PHONE, PROJECTOR, stage_layout};
+use diagram::{Board, Emphasis, Emphasized, Scene, Size};
 use protocol::{Command, FollowCommand, SceneCommand, StageOutline, Subject, Subscription, View};
 
 use crate::page::Page;
@@ -8,9 +9,9 @@ use crate::panes::Pane;
 
 /// The canvas of Present mode in windows of these sizes. `stages.test.mjs` checks the phones.
 pub const SCREENS: [Pane; 5] = [
-    Pane { name: "1366x650", size: Size { w: 1366.0, h: 437.0 } },
+    Pane { name: "1366x650", size: PROJECTOR },
     Pane { name: "1366x768", size: Size { w: 1366.0, h: 516.0 } },
-    Pane { name: "390x664", size: Size { w: 390.0, h: 500.0 } },
+    Pane { name: "390x664", size: PHONE },
     Pane { name: "360x600", size: Size { w: 360.0, h: 436.0 } },
     Pane { name: "844x390", size: Size { w: 844.0, h: 300.0 } },
 ];
@@ -51,11 +52,7 @@ impl Picture {
 
     /// Returns the diagram without and with its emphasis, and its scale.
     pub fn draw(&self, screen: Pane) -> (Scene, Emphasized, f64) {
-        let Picture { view, board, .. } = self;
-        let (plain, scale) = match view {
-            View::Application => screen.draw(*view, board),
-            _ => fill_stage(board, screen.size, &|size| layout(*view, board, size)),
-        };
+        let (plain, scale) = stage_layout(self.view, &self.board, screen.size);
         let emphasized = plain.emphasize(&self.emphasis, screen.size.h / scale);
         (plain, emphasized, scale)
     }

@@ -1,0 +1,191 @@
+//! Stills: the stages of a scene as markup, for pages that show them without the simulator.
+//!
+//! A [`Viewer`] plays the scene and keeps what a page would have at the end of each stage. A
+//! [`Still`] draws that for any pane. The markup has no IDs, scripts or colors of its own, so a page
+//! can have many stills in any theme. It needs [`TOKENS`], [`style`] and [`symbols`] once.
+
+mod drawing;
+mod futures;
+mod viewer;
+
+use i18n::t;
+use protocol::{Answer, FutureSide, StageCard, StageOutline, View};
+
+use crate::diagrams::{TOP, application};
+use crate::svg::escaped;
+use crate::{Board, DEFS, Emphasis, STYLE, Scene, Size, at_scale, fill_stage, layout, svg, whole};
+pub use viewer::{Simulator, Viewer};
+
+/// The pane of a figure beside the guide's text.
+pub const WIDE: Size = Size { w: 880.0, h: 480.0 };
+/// The pane of a figure above the guide's text, on a phone.
+pub const NARROW: Size = Size { w: 390.0, h: 400.0 };
+/// The canvas of Present mode in a 1366x650 window.
+pub const PROJECTOR: Size = Size { w: 1366.0, h: 437.0 };
+/// The canvas of Present mode in a 390x664 window.
+pub const PHONE: Size = Size { w: 390.0, h: 500.0 };
+
+/// The style sheet that defines the colors of each theme.
+pub const TOKENS: &str = include_str!("../../../../web/styles/tokens.css");
+
+/// The stills of one scene.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SceneStills {
+    /// The end of each stage, in order.
+    pub stages: Vec<Still>,
+    /// The start of its chapter's task.
+    pub task: Option<Still>,
+}
+
+/// What a page shows at one moment of a scene.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Still {
+    /// The diagram.
+    pub view: View,
+    /// Its items.
+    pub board: Board,
+    /// What the stage changes about it. A task has none.
+    pub emphasis: Option<Emphasis>,
+    /// The two futures that take the diagram's place, from left to right. Usually empty.
+    pub futures: Vec<(FutureSide, Board)>,
+    /// The step's last command.
+    pub command: Option<LastCommand>,
+}
+
+/// A command that a scene has run.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LastCommand {
+    /// The command, or a comment that describes a fault.
+    pub line: String,
+    /// What it has printed.
+    pub output: String,
+    /// Whether it has exited with an error.
+    pub has_failed: bool,
+}
+
+impl Still {
+    /// Returns an `<svg>` element for an HTML page, laid out as the live diagram is in this pane.
+    ///
+    /// Each handle is an element whose `data-handle` is the label of the live handle's button.
+    pub fn html(&self, pane: Size) -> String {
+        let (mut scene, mut scale) = stage_layout(self.view, &self.board, pane);
+        if self.emphasis.is_none() && !scene.fits(pane, scale) {
+            (scene, scale) = whole(self.view, &self.board, pane);
+        }
+
+        format!(
+            "<svg class=\"drawing still-drawing\" viewBox=\"0 0 {} {}\" role=\"img\" aria-label=\"{}\">{}</svg>",
+            pane.w,
+            pane.h,
+            escaped(&self.description()),
+            self.draw(scene, scale, pane),
+        )
+    }
+
+    /// Returns an SVG file that shows the stage's sentence above the whole diagram.
+    pub fn image(&self, pane: Size) -> String {
+        let mut background = Scene::default();
+        background.w = pane.w;
+        background.h = pane.h + TOP;
+        let headline = Answer { text: self.sentence(), ..Answer::default() };
+        let file = svg(&background, &headline, &format!("{TOKENS}{}", style()));
+
+        let (scene, scale) = whole(self.view, &self.board, pane);
+        let diagram = self.draw(scene, scale, pane);
+        let start = file.trim_end_matches("</svg>");
+        format!("{start}<g transform=\"translate(0 {TOP})\">{diagram}</g></svg>")
+    }
+
+    /// Returns the stage's sentence as plain text, or else the diagram's summary.
+    pub fn sentence(&self) -> String {
+        match &self.emphasis {
+            Some(emphasis) => emphasis.stage.text(),
+            None => self.board.answer.text.clone(),
+        }
+    }
+
+    /// Returns the text alternative: the diagram's title and summary, and the text of its card.
+    pub fn description(&self) -> String {
+        let mut parts = vec![t!("still-diagram", title = self.view.row().title.text())];
+        if self.futures.is_empty() {
+            parts.push(self.board.answer.text.clone());
+        }
+        parts.extend(self.futures.iter().map(|(side, _)| futures::description(side)));
+        parts.extend(self.emphasis.as_ref().and_then(Emphasis::card_text));
+        parts.join(" ")
+    }
+
+    /// Returns the row below the diagram: the last command, and the last line of its output.
+    pub fn command_html(&self) -> String {
+        let Some(command) = &self.command else { return "<p class=\"still-command\"></p>".into() };
+
+        let code = match command.line.strip_prefix("# ") {
+            Some(comment) => format!("<code class=\"comment\">{}</code>", escaped(comment)),
+            None => format!("<code>{}</code>", escaped(&command.line)),
+        };
+        let card = self.emphasis.as_ref().and_then(|emphasis| emphasis.stage.card.as_ref());
+        let output = if card == Some(&StageCard::Output) { "" } else { command.output.trim_end() };
+        let last_line = output.trim_end_matches("^C").trim_end().lines().next_back();
+        let last_line = escaped(last_line.unwrap_or_default());
+
+        let class = if command.has_failed { " class=\"failed\"" } else { "" };
+        format!("<p class=\"still-command\">{code} <samp{class}>{last_line}</samp></p>")
+    }
+
+    fn draw(&self, scene: Scene, scale: f64, pane: Size) -> String {
+        if !self.futures.is_empty() {
+            return futures::draw(self.view, &self.futures, pane);
+        }
+
+        let (scene, scroll_top) = match &self.emphasis {
+            Some(emphasis) => {
+                let emphasized = scene.emphasize(emphasis, pane.h / scale);
+                (emphasized.scene, emphasized.scroll_top)
+            }
+            None => (scene, 0.0),
+        };
+        let content = drawing::parts(&scene) + &drawing::handles(&scene);
+        drawing::viewport(drawing::area_of(pane), scale, scroll_top, &content)
+    }
+}
+
+/// Lays out a stage's diagram as Present mode does. Returns the scene and its scale.
+pub fn stage_layout(view: View, board: &Board, pane: Size) -> (Scene, f64) {
+    let lay_out = |size| layout(view, board, size);
+    if view != View::Application {
+        return fill_stage(board, pane, &lay_out);
+    }
+
+    let scale = application::detailed_scale(board, pane).unwrap_or(1.0);
+    (at_scale(pane, scale, &lay_out), scale)
+}
+
+/// Returns a stage's sentence as HTML. Words that name a part have that part's class.
+pub fn sentence_html(stage: &StageOutline) -> String {
+    let phrases = stage.colored_phrases().map(|(phrase, color)| match color {
+        Some(color) => format!("<b class=\"part-{color}\">{}</b>", escaped(&phrase.text)),
+        None => escaped(&phrase.text),
+    });
+    phrases.collect()
+}
+
+/// Returns the style sheet for stills, without [`TOKENS`].
+pub fn style() -> String {
+    let diagrams = STYLE.strip_prefix(TOKENS).unwrap_or(STYLE);
+    [diagrams, include_str!("../../../../web/styles/stage-still.css")].concat()
+}
+
+/// Returns an invisible element with the symbols that the stills in `html` refer to.
+pub fn symbols(html: &str) -> String {
+    let references = html.split("href=\"#").filter_map(|rest| rest.split('"').next());
+    let used: std::collections::BTreeSet<&str> = references.collect();
+
+    // Each definition is a line that starts with its ID. The style sheet refers to the patterns.
+    let definitions = DEFS.lines().filter(|line| {
+        line.starts_with("<pattern") || line.split('"').nth(1).is_some_and(|id| used.contains(id))
+    });
+    let definitions: String = definitions.collect();
+    format!(
+        "<svg class=\"still-symbols\" width=\"0\" height=\"0\" aria-hidden=\"true\"><defs>{definitions}</defs></svg>"
+    )
+}

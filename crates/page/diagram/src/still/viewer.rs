@@ -1,0 +1,188 @@
+//! Plays a scene in place of a page, and keeps what that page would show.
+
+use std::collections::BTreeMap;
+
+use protocol::{
+    Command, FollowCommand, Futures, Message, SceneAddress, SceneCommand, SceneMessage,
+    SceneOutline, StageOutline, Subject, Subscription, TerminalMessage, TimeMessage, View,
+};
+
+use super::{LastCommand, SceneStills, Still};
+use crate::{Board, Emphasis};
+
+/// The real time between two frames. Only a stage's last frame is drawn, so it can be long.
+const TICK_MS: f64 = 1_000.0;
+/// The most ticks of one stage, which is more than the longest stage needs.
+const TICKS_MAX: usize = 20_000;
+/// The ticks after a stage's end, in which its last frame arrives.
+const FINAL_TICKS: usize = 2;
+/// The exit code of a command that the scene itself has interrupted.
+const INTERRUPTED: i32 = 130;
+
+/// A worker on a virtual clock. It acknowledges its own frames.
+pub trait Simulator {
+    /// Handles a command, and returns the messages that follow at once.
+    fn send(&mut self, command: Command) -> Result<Vec<Message>, String>;
+
+    /// Lets real time pass, and returns the messages of one frame.
+    fn pass(&mut self, duration_ms: f64) -> Result<Vec<Message>, String>;
+}
+
+/// A simulator, and what a page would know of its scene.
+pub struct Viewer<'a> {
+    simulator: &'a mut dyn Simulator,
+    show: Option<Subscription>,
+    boards: BTreeMap<View, Board>,
+    futures: Option<Box<Futures>>,
+    /// The diagram of the other future.
+    beside: Board,
+    /// The last command with its ID, unless a new step has begun since.
+    command: Option<(u32, LastCommand)>,
+    /// The fault that has followed that command.
+    fault: Option<LastCommand>,
+    is_finished: bool,
+}
+
+impl<'a> Viewer<'a> {
+    /// Creates a viewer that has seen nothing yet.
+    pub fn new(simulator: &'a mut dyn Simulator) -> Viewer<'a> {
+        Viewer {
+            simulator,
+            show: None,
+            boards: BTreeMap::new(),
+            futures: None,
+            beside: Board::default(),
+            command: None,
+            fault: None,
+            is_finished: false,
+        }
+    }
+
+    /// Plays the scene with the index `scene` from its start to its end, and then opens its task.
+    pub fn play(
+        &mut self,
+        scene: usize,
+        outline: &SceneOutline,
+        has_task: bool,
+    ) -> Result<SceneStills, String> {
+        let mut stills = SceneStills::default();
+        for (step, step_outline) in outline.steps.iter().enumerate() {
+            self.clear_terminal();
+            for (stage, stage_outline) in step_outline.stages.iter().enumerate() {
+                let command = SceneCommand::Play(SceneAddress { scene, step, stage });
+                stills.stages.push(self.watch(command, Some(stage_outline))?);
+            }
+        }
+
+        if has_task {
+            stills.task = Some(self.watch(SceneCommand::Task(scene), None)?);
+        }
+        Ok(stills)
+    }
+
+    /// Opens a stage or a task, and returns its still once it has finished.
+    pub fn watch(
+        &mut self,
+        command: SceneCommand,
+        stage: Option<&StageOutline>,
+    ) -> Result<Still, String> {
+        self.send(Command::Scene(command))?;
+        let mut shown = self.show.clone().unwrap_or(Subscription::new(View::Cluster, None));
+        let view = shown.view;
+        if !view.is_inside() {
+            shown.subject = Subject::object(shown.focus.clone());
+        }
+        self.send(Command::Subscribe(vec![shown]))?;
+
+        for _ in 0..TICKS_MAX {
+            if self.is_finished {
+                for _ in 0..FINAL_TICKS {
+                    self.tick()?;
+                }
+                return Ok(self.still(view, stage));
+            }
+            self.tick()?;
+        }
+        Err("a stage of the scene doesn't end".into())
+    }
+
+    /// Sends a command. Fails if the simulator refuses it.
+    pub fn send(&mut self, command: Command) -> Result<(), String> {
+        let messages = self.simulator.send(command)?;
+        messages.into_iter().try_for_each(|message| self.receive(message))
+    }
+
+    fn tick(&mut self) -> Result<(), String> {
+        let messages = self.simulator.pass(TICK_MS)?;
+        messages.into_iter().try_for_each(|message| self.receive(message))?;
+        self.send(Command::Follow(FollowCommand::End))
+    }
+
+    fn still(&self, view: View, stage: Option<&StageOutline>) -> Still {
+        let board = self.boards.get(&view).cloned().unwrap_or_default();
+        let command = self.command.clone().map(|(_, command)| command);
+        let output = command.clone().unwrap_or_default().output;
+        let emphasis =
+            stage.map(|stage| Emphasis { stage: stage.clone(), output, is_finished: true });
+
+        let mut futures = Vec::new();
+        if let Some(state) = &self.futures {
+            for (index, side) in state.sides.iter().enumerate() {
+                let board = if index == state.own_side { &board } else { &self.beside };
+                futures.push((side.clone(), board.clone()));
+            }
+        }
+        Still { view, board, emphasis, futures, command: self.fault.clone().or(command) }
+    }
+
+    fn clear_terminal(&mut self) {
+        self.command = None;
+        self.fault = None;
+    }
+
+    fn receive(&mut self, message: Message) -> Result<(), String> {
+        match message {
+            Message::Frame(frame) => {
+                for update in &frame.views {
+                    self.boards.entry(update.view).or_default().apply(update);
+                }
+                for update in &frame.beside {
+                    self.beside.apply(update);
+                }
+            }
+            Message::Ready { show, .. } => {
+                self.show = show;
+                self.is_finished = false;
+                self.futures = None;
+                self.clear_terminal();
+            }
+            Message::Scene(SceneMessage::Continued { show, .. }) => {
+                self.show = show;
+                self.is_finished = false;
+            }
+            Message::Scene(SceneMessage::Status(status)) => self.is_finished = status.is_finished,
+            Message::Scene(SceneMessage::Ran { id, line }) => {
+                self.command = Some((id, LastCommand { line, ..LastCommand::default() }));
+                self.fault = None;
+            }
+            Message::Terminal(TerminalMessage::Echo { line }) => {
+                self.fault = Some(LastCommand { line, ..LastCommand::default() });
+            }
+            Message::Terminal(TerminalMessage::Printed { id, text, fresh, code, .. }) => {
+                if let Some((last_id, command)) = &mut self.command
+                    && *last_id == id
+                {
+                    if fresh {
+                        command.output.clear();
+                    }
+                    command.output.push_str(&text);
+                    command.has_failed = code.is_some_and(|code| code != 0 && code != INTERRUPTED);
+                }
+            }
+            Message::Time(TimeMessage::Futures(futures)) => self.futures = futures,
+            Message::Refused { reason } => return Err(reason),
+            _ => {}
+        }
+        Ok(())
+    }
+}
