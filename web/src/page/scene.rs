@@ -113,12 +113,14 @@ impl Page {
     /// Returns what to show while a stage opens. Call this before anything has changed.
     pub(super) fn transition_to(&self, address: SceneAddress) -> Transition {
         let lecture = &self.present.lecture;
+        let open = self.activity.scene();
         let at = match (lecture.stage_at(address), lecture.request) {
             (Some(stage), Some(SceneCommand::Restore(_))) => stage.end,
+            // An article asks the worker directly, and may have asked for the stage's end.
+            (Some(stage), None) if open.is_some() && crate::query::is_figure() => stage.end,
             (Some(stage), _) => stage.start,
             (None, _) => 0,
         };
-        let open = self.activity.scene();
         let is_from_other_scene = open.is_some_and(|it| it.address.scene != address.scene);
         Transition { picture: open.map(|_| self.picture()), at, is_from_other_scene }
     }
