@@ -189,6 +189,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
         emphasis.clone(),
         layout_size.h / drawn.scale,
         zoom,
+        pane_scale,
         frame.clone(),
     );
     let playback = use_playback(scene.decision, emphasis.as_ref().and_then(|it| it.stage.decision));

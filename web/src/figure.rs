@@ -70,7 +70,7 @@ fn Figure() -> Html {
 
     html! {
         <ContextProvider<Bus> context={bus.clone()}>
-            <main class="embedded" ref={container.node.clone()} role={is_bare.then_some("none")} data-view={page.view.row().name} hidden={matches!(page.simulator.phase, Phase::Crashed(_) | Phase::Lost(_))}>
+            <main class="embedded" ref={container.node.clone()} aria-label={is_bare.then_some(t!("web-diagram"))} data-view={page.view.row().name} hidden={matches!(page.simulator.phase, Phase::Crashed(_) | Phase::Lost(_))}>
                 { content }
             </main>
             <Crash phase={page.simulator.phase.clone()} reports={page.simulator.reports.clone()} />

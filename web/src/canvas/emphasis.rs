@@ -11,12 +11,14 @@ use yew::prelude::*;
 use crate::deferred;
 
 /// Returns the scene to draw, and scrolls `frame` to the stage's parts. `visible_h` is in layout units.
+/// `pane_scale` is the factor of `zoom` that changes when a fixed layout is resized.
 #[hook]
 pub fn use_emphasis(
     scene: Rc<Scene>,
     emphasis: Option<Rc<Emphasis>>,
     visible_h: f64,
     zoom: f64,
+    pane_scale: f64,
     frame: NodeRef,
 ) -> Rc<Scene> {
     let emphasized =
@@ -28,7 +30,7 @@ pub fn use_emphasis(
     let (emphasized, scroll_top) = (*emphasized).clone().unzip();
 
     let stage = emphasis.map(|emphasis| emphasis.stage.clone());
-    use_effect_with((scroll_top, stage), move |(scroll_top, _)| {
+    use_effect_with((scroll_top, stage, pane_scale), move |(scroll_top, ..)| {
         if let (Some(frame), Some(top)) = (frame.cast::<Element>(), *scroll_top) {
             frame.scroll_to_with_x_and_y(f64::from(frame.scroll_left()), top * zoom);
         }
