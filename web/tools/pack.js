@@ -1,7 +1,8 @@
 // node pack.js FOLDER OUT
 // Leaves each file of a folder compressed as well as it goes, as OUT/NAME.br and OUT/NAME.gz, unless it is there already.
+import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";
 
@@ -15,12 +16,14 @@ const changed = (file) => stat(file).then(({ mtimeMs }) => mtimeMs, () => 0);
 
 async function pack(name) {
   const file = join(from, name);
+  await mkdir(dirname(join(out, name)), { recursive: true });
   for (const [ending, way] of Object.entries(WAYS)) {
     const packed = join(out, `${name}.${ending}`);
     if ((await changed(packed)) <= (await changed(file))) await writeFile(packed, await way(await readFile(file)));
   }
 }
 
-await mkdir(out, { recursive: true });
-const files = (await readdir(from, { withFileTypes: true })).filter((entry) => entry.isFile());
-await Promise.all(files.map(({ name }) => pack(name)));
+for (const folder of ["", "guide", "embed", "stills"].filter((folder) => existsSync(join(from, folder)))) {
+  const entries = await readdir(join(from, folder), { withFileTypes: true, recursive: folder === "guide" });
+  await Promise.all(entries.filter((entry) => entry.isFile()).map(({ parentPath, name }) => pack(relative(from, join(parentPath, name)))));
+}
