@@ -134,7 +134,7 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     let names: Vec<_> = files.keys().filter(|name| !is_archived_lesson(name)).collect();
     files.insert("files.json".to_owned(), serde_json::to_vec(&names)?);
     files.extend(stills.guide);
-    files.extend(guide::assets(pack)?);
+    files.extend(guide::assets(&files, pack)?);
     println!("built {build_id}: {} files", files.len());
     Ok(files)
 }
