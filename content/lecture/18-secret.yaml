@@ -81,16 +81,17 @@ scene:
     lesson: secret
     task:
       text: >-
-        The key has just been renamed, and the Pod is still ready. A colleague says that it's safe as long as you don't
-        delete the Pod. Prove them wrong.
-      from: "4/1"
+        The key has its old name again, and holds the new password. Find where the container still has the leaked one,
+        and get rid of it without replacing the Pod.
+      from: "3/2"
       hint: >-
-        The kubelet looks up the key whenever it starts a container. What if this one exits?
+        The file is up to date, but the variable was set when the container started. Use **Restart**.
       success: >-
-        The same Pod now shows `CreateContainerConfigError`. The kubelet reads the Secret for every new container, so a
-        single crash would have taken the shop down. Keep an old key until nothing refers to it.
+        The new container has the new password in both places. To change a password for real, update the database and
+        the Secret, and then restart everything that read the old one.
       checks:
-      - expect: {kind: Pod, metadata: {$original: true}, status: {containerStatuses: [{state: {waiting: {reason: CreateContainerConfigError}}}]}}
+      - expect: {kind: Secret, metadata: {name: db}, data: {password: {$not: czNjcmV0}}}
+      - expect: {kind: Pod, metadata: {$original: true}, status: {containerStatuses: [{restartCount: {$atLeast: 1}, ready: true}]}}
       solution:
       - kubectl exec web-7fc464ccb8-pcxtx -c web -- sh -c 'kill 1'
   steps:
