@@ -7,6 +7,9 @@ const LOCK_WAIT_MS = 10_000;
 
 /** The decompressed modules of one site. Their names have a content hash, so no entry gets stale. */
 export class ModuleCache {
+  /** @type {Promise<void> | undefined} */
+  #cleanup;
+
   /**
    * @param {URL} site The directory that the page is served from.
    * @param {string[]} names The file names of this build's modules.
@@ -23,6 +26,17 @@ export class ModuleCache {
    */
   key(name) {
     return `${this.site}${name}.wasm`;
+  }
+
+  /** Resolves to the names of this build's modules that are stored. */
+  async storedNames() {
+    try {
+      const requests = (await caches.has(this.cacheName)) ? await (await caches.open(this.cacheName)).keys() : [];
+      const keys = new Set(requests.map(({ url }) => url));
+      return this.names.filter((name) => keys.has(this.key(name)));
+    } catch {
+      return [];
+    }
   }
 
   /**
@@ -50,14 +64,18 @@ export class ModuleCache {
   async store(name, wasm) {
     try {
       const cache = await caches.open(this.cacheName);
-      const currentKeys = this.names.map((name) => this.key(name));
-      for (const request of await cache.keys()) {
-        if (!currentKeys.includes(request.url)) await cache.delete(request);
-      }
-
+      await (this.#cleanup ??= this.#deleteOtherBuilds(cache));
       await cache.put(this.key(name), new Response(wasm, { headers: { "Content-Type": "application/wasm" } }));
     } catch {
       // The next visit decompresses the module again.
+    }
+  }
+
+  /** @param {Cache} cache */
+  async #deleteOtherBuilds(cache) {
+    const currentKeys = this.names.map((name) => this.key(name));
+    for (const request of await cache.keys()) {
+      if (!currentKeys.includes(request.url)) await cache.delete(request);
     }
   }
 

@@ -9,6 +9,8 @@ const FILES = ["FILES"];
 const NODEJS_FILES = ["NODEJS_FILES"];
 const PREFIX = `orrery ${registration.scope} `;
 const CACHE = PREFIX + BUILD;
+// The guide's pages and the script of their figures have no hash. Those that a visitor has opened work offline.
+const STORED_ON_USE = /^(guide\/|embed\/[^/]+\.js$)/;
 const NETWORK_WAIT_MS = 3000;
 // How many builds stay. Other open tabs can be several builds behind.
 const [BUILDS_KEPT, BUILDS_KEPT_FOR_TABS] = [2, 8];
@@ -73,12 +75,18 @@ addEventListener("fetch", (event) => {
   const { request } = event;
   if (request.method !== "GET" || !request.url.startsWith(registration.scope)) return;
   if (isNodejsIndex(request.url)) event.waitUntil(storeNodejsFiles().catch(() => {}));
-  if (request.mode === "navigate") {
+  const [path] = request.url.slice(registration.scope.length).split(/[?#]/);
+  const store = async (response, key = request) => (await (await caches.open(CACHE)).put(key, response.clone()).catch(() => {}), response);
+
+  if (request.mode === "navigate" && ["", "index.html"].includes(path)) {
     const page = async () => (await caches.open(CACHE)).match("./");
     event.respondWith(orStored(fetch(request), page));
+  } else if (STORED_ON_USE.test(path)) {
+    const key = path.replace(/index\.html$/, "");
+    const fetching = fetch(request).then((response) => (response.ok ? store(response, key) : response));
+    event.respondWith(orStored(fetching, async () => (await caches.match(key, { cacheName: CACHE })) ?? caches.match(key)));
   } else if (request.cache === "no-cache" && /\.ya?ml$/.test(request.url)) {
     // The site's own course and lessons have no hash in their names, so the cache is only their fallback.
-    const store = async (response) => (await (await caches.open(CACHE)).put(request, response.clone()).catch(() => {}), response);
     const none = () => (request.url.endsWith("/course.yaml") ? new Response("") : Response.error());
     const fetching = fetch(request).then((response) => (response.ok || response.status === 404 ? store(response) : response));
     event.respondWith(orStored(fetching, () => caches.match(request)).catch(none));

@@ -1,10 +1,15 @@
-// Starts the page and its worker. Both are fetched at once, each once, and what has arrived of them is told on the
-// still picture that index.html shows meanwhile. `cargo xtask build` puts the names and sizes in.
-import { isGone, isScriptGone, reloadWithRun, rememberFigureRun, reportOutdated, watchForGoneFiles } from "./deployment.js";
-import { ModuleCache } from "./module-cache.js";
+// Starts the page and its worker with the modules that the visit needs. Meanwhile, index.html shows a placeholder with the
+// download's progress. `cargo xtask build` puts in the names and sizes, and inlines the imports.
+import { reloadWithRun, rememberFigureRun, reportOutdated, watchForGoneFiles } from "./deployment.js";
+import { fetched, fetchedOnce, here, inside, isFigure, reportFailure, retried, script } from "./downloads.js";
+import { ModuleLoader } from "./modules.js";
+import { OfflineDemand } from "./offline.js";
+import { PageModules } from "./page-modules.js";
+import { Preview } from "./preview.js";
 import { applyStyles } from "./styles.js";
 import { TypeAhead } from "./type-ahead.js";
-import { Unpacker } from "./unpacker.js";
+import { keyOfHash, planVisit, visitOf } from "./visit.js";
+import { WorkerModules } from "./worker-modules.js";
 
 const FILES = "FILES";
 
@@ -16,47 +21,11 @@ while (getComputedStyle(unsupported).display !== "none") {
 }
 unsupported.remove();
 
-const here = (name) => new URL(name, import.meta.url);
-/** In somebody's article the page is a figure, with a script that talks to the article. */
-const isFigure = new URLSearchParams(location.search).has("embed");
-/** Whether the address opens a scene of the lecture. */
-const isScene = location.hash.startsWith("#scene/");
-/** A page that is one file has everything with it, and nowhere to fetch from later. */
-const inside = globalThis.orreryInside;
-/** How often a script or file is requested before its download counts as failed, and the pause in between, which doubles. */
-const [ATTEMPTS, RETRY_MS, RETRY_MS_MAX] = [3, 500, 10_000];
-/** The number of failed imports of each script. Browsers remember a failed URL, so a retry needs another one. */
-const failures = {};
-/** The files that the server has refused. The browser may have cached that answer. */
-const refused = new Set();
 const figure = isFigure ? script(FILES.figure) : Promise.resolve();
-const total = FILES.page.bytes + FILES.worker.bytes;
-/** The bytes that have arrived of each module. */
-const arrived = { [FILES.page.wasm]: 0, [FILES.worker.wasm]: 0 };
-/** The worker's modules after its first, in the order in which it links them. */
-const LATER_MODULES = [FILES.worker.scenes, FILES.worker.common, FILES.worker.rest].filter(Boolean);
-const BASE_MODULES = [FILES.worker.wasm, FILES.worker.scenes].filter(Boolean).map((name) => here(name).href);
-/** The modules in the order of their downloads. The worker's is first, so that it builds its cluster while the page's arrives. */
-const MODULES = [FILES.worker.wasm, FILES.page.wasm, FILES.page.rest, ...LATER_MODULES].filter(Boolean);
-const isCompressed = FILES.worker.wasm.endsWith(".bin");
-const moduleCache = isCompressed && !inside ? new ModuleCache(here("."), MODULES) : undefined;
-/** The writes to that cache. */
-const cacheWrites = [];
-const unpacker = new Unpacker(newWorker);
-// Without a service worker, this is probably a first visit, so don't wait for the cache to say so.
-if (isCompressed && !isFigure && !navigator.serviceWorker?.controller) unpacker.start();
-/** Set for each module once it needs little or nothing more from the network. */
-const received = Object.fromEntries(MODULES.map((name) => [name, latch()]));
 /** Set once the cluster is on screen. Work that it doesn't need waits for this. */
 const live = latch();
 /** How long background work waits for that, which never happens in a hidden tab. */
 const LIVE_WAIT_MS = 2_000;
-
-// The placeholder draws the default cluster, which must not pass for the scene.
-if (isScene) {
-  document.getElementById("still").classList.add("scene");
-  document.querySelector("#still strong").textContent = "Loading the scene…";
-}
 
 /** Returns a flag with a promise that resolves once it's set. */
 function latch() {
@@ -70,45 +39,15 @@ function latch() {
   return flag;
 }
 
-async function retried(attempt, left = ATTEMPTS, pause = RETRY_MS) {
-  try {
-    return await attempt();
-  } catch (error) {
-    // Waiting brings back no file that is gone.
-    if (left === 1 || (left === Infinity && error.isGone)) throw error;
-    await new Promise((resolve) => setTimeout(resolve, pause));
-    return retried(attempt, left - 1, Math.min(2 * pause, RETRY_MS_MAX));
-  }
-}
-
-/** Imports a script. If that fails, the page shows a notice, and the next use tries again. */
-function script(name) {
-  const attempt = () =>
-    import(here(failures[name] ? `${name}?retry=${failures[name]}` : name)).catch((error) => {
-      failures[name] = (failures[name] ?? 0) + 1;
-      throw error;
-    });
-  return retried(attempt).catch(async (error) => {
-    error.isGone = await isScriptGone(here(name));
-    reportFailure(error);
-    throw error;
-  });
-}
-
-function reportFailure({ isGone }) {
-  if (isGone) reportOutdated();
-  else dispatchEvent(new Event("orrery-download-failed"));
-}
-
-function tell() {
+function showProgress({ loaded, total }) {
+  dispatchEvent(new CustomEvent("orrery-progress", { detail: { loaded, total } }));
   const still = document.getElementById("still");
   if (!still) return;
   const megabytes = (bytes) => (bytes / 1e6).toFixed(1);
-  const sum = arrived[FILES.page.wasm] + arrived[FILES.worker.wasm];
-  const text = `${megabytes(sum)} of ${megabytes(total)} MB`;
+  const text = `${megabytes(loaded)} of ${megabytes(total)} MB`;
 
   // This runs for every chunk, so it changes as little as it can.
-  still.querySelector(".api").style.setProperty("--arrived", (sum / total).toFixed(2));
+  still.querySelector(".api").style.setProperty("--arrived", (loaded / total).toFixed(2));
   const output = still.querySelector("output");
   if (output.textContent !== text) output.textContent = text;
 }
@@ -117,7 +56,7 @@ function tell() {
 function cleared({ type, data, currentTarget }) {
   if (type === "message" && ["Loaded", "Ready", "Lesson", "Scene"].some((first) => first in data)) return;
   for (const event of ["message", "error"]) currentTarget.removeEventListener(event, cleared);
-  afterPaint(() => document.getElementById("still")?.remove());
+  afterPaint(() => preview.isShown || document.getElementById("still")?.remove());
   setTimeout(live.set, LIVE_WAIT_MS);
 }
 
@@ -139,88 +78,8 @@ async function loadFont() {
   document.fonts.add(new FontFace("Inter Variable", bytes, { weight: "100 900", display: "swap" }));
 }
 
-/** Names hold a hash: what the browser has is right, whatever the server says, and ten figures of an article ask once. */
-async function fetchedOnce(name) {
-  const cache = refused.has(name) ? "reload" : isFigure ? "force-cache" : "default";
-  const response = await (inside?.fetch ?? fetch)(here(name), { cache });
-  if (response.ok) return response;
-
-  refused.add(name);
-  throw Object.assign(new Error(`${name} did not arrive: ${response.status}`), { isGone: isGone(response) });
-}
-
-function fetched(name) {
-  return retried(() => fetchedOnce(name));
-}
-
 function newWorker() {
   return inside?.worker() ?? new Worker(here(FILES.worker.start), { type: "module" });
-}
-
-/** Compiles a module from the cache, or else downloads it once `turn` resolves. A broken download is repeated from its start. */
-async function compiled(name, turn) {
-  try {
-    const module = await moduleCache?.load(name, received[name].set);
-    if (module) {
-      // index.html preloads this file, and browsers warn about a preload that nothing requests.
-      if (name === FILES.worker.wasm) fetchedOnce(name).then(({ body }) => body.cancel()).catch(() => {});
-      return module;
-    }
-
-    await turn;
-    return await retried(() => (isFigure && moduleCache ? compiledForFigures(name) : compiledFromNetwork(name)));
-  } finally {
-    received[name].set();
-  }
-}
-
-function sourceOf(name) {
-  return { url: here(name).href, bases: name === FILES.worker.wasm || LATER_MODULES.includes(name) ? BASE_MODULES : [] };
-}
-
-async function compiledFromNetwork(name) {
-  if (!isCompressed) return WebAssembly.compile(await new Response(await download(name)).arrayBuffer());
-
-  const wasm = await unpacker.unpack(download(name), sourceOf(name));
-  const module = await WebAssembly.compile(wasm);
-  cacheWrites.push(live.promise.then(() => store(name, wasm)));
-  return module;
-}
-
-/** An article's figures can start together. The first one decompresses a module, and the others find it in the cache. */
-async function compiledForFigures(name) {
-  // The browser shares the download, so no lock has to wait for the network.
-  const file = await new Response(await download(name)).arrayBuffer();
-  const unlock = await moduleCache.lock(name);
-  try {
-    const module = await moduleCache.load(name);
-    if (module) return module;
-
-    const wasm = await unpacker.unpack(Promise.resolve(new Response(file).body), sourceOf(name));
-    const [compiledModule] = await Promise.all([WebAssembly.compile(wasm), store(name, wasm)]);
-    return compiledModule;
-  } finally {
-    unlock();
-  }
-}
-
-/** Stores a module, unless the server sent it decompressed. */
-function store(name, wasm) {
-  return wasm.length !== arrived[name] && moduleCache?.store(name, wasm);
-}
-
-/** Resolves to the stream of a module's file, and shows its progress. */
-async function download(name) {
-  const { body } = await fetchedOnce(name);
-  arrived[name] = 0;
-  const transform = (chunk, out) => {
-    arrived[name] += chunk.length;
-    // The next request starts early, so that the connection is never idle.
-    if (arrived[FILES.worker.wasm] > 0.9 * FILES.worker.bytes) received[FILES.worker.wasm].set();
-    tell();
-    out.enqueue(chunk);
-  };
-  return body.pipeThrough(new TransformStream({ transform, flush: received[name].set }));
 }
 
 function downloadFailed(error) {
@@ -230,12 +89,6 @@ function downloadFailed(error) {
   throw error;
 }
 
-const model = Promise.all([compiled(FILES.worker.wasm), FILES.texts && fetched(FILES.texts).then((response) => response.text())]);
-const page = compiled(FILES.page.wasm, received[FILES.worker.wasm].promise);
-
-/** The lecture's text, which the worker would otherwise request only after its modules have arrived. It still can if this fails. */
-const lecture = isScene && !inside && fetchedOnce(`${FILES.late.folder}lecture.${FILES.late.hashes.lecture}.yaml`).then((response) => response.text()).catch(() => {});
-
 /** The saved runs, which the page reads as soon as it starts. A figure has none. */
 const runs = isFigure ? Promise.resolve() : script(FILES.runs).then((module) => (globalThis.orreryRuns = module).load());
 
@@ -243,25 +96,53 @@ const runs = isFigure ? Promise.resolve() : script(FILES.runs).then((module) => 
 const isFirstVisit = () => runs.then(() => !location.hash && !location.search && !globalThis.orreryRuns.find("")).catch(() => false);
 const isFirst = isFirstVisit();
 
-/** The page's second module. A failed download is reported and repeated, because much of the page needs it. */
-const restOfPage = isFirst.then(async (isDefaultCluster) => {
-  if (isDefaultCluster && isCompressed && !inside) await live.promise;
-  const attempt = () => compiled(FILES.page.rest, received[FILES.page.wasm].promise).catch(downloadFailed);
-  return FILES.page.rest && retried(attempt, Infinity);
-});
+const loader = new ModuleLoader([FILES.worker, FILES.page], newWorker, live.promise);
+const workerModules = new WorkerModules(FILES.worker, loader);
+const pageModules = new PageModules(FILES.page, loader, downloadFailed);
+const offline = isFigure || inside ? undefined : new OfflineDemand();
 
-/** Loads one of the worker's later modules after the module `previous`. If that fails, the worker fetches it when it needs it. */
-async function laterModule(name, previous) {
-  if ((await isFirst) && !inside) await live.promise;
+const styles = retried(applyStyles);
+const preview = new Preview({ stills: inside ? undefined : FILES.stills, ready: Promise.all([styles, figure]), runs });
+// No other download may delay what is shown in the meantime.
+await preview.received;
 
-  // Few runs need the last module to open. But each of an article's figures that did would decompress its own copy.
-  const canWait = name === FILES.worker.rest && !isFigure && !inside;
-  const turn = Promise.all([received[previous].promise, canWait && live.promise]);
-  return { url: here(name).href, module: await compiled(name, turn).catch(() => undefined) };
+// Every visit needs the worker's first module. It starts its cluster while the page's modules arrive.
+const firstModule = loader.load(FILES.worker.modules[0]);
+const texts = FILES.texts && fetched(FILES.texts).then((response) => response.text());
+const scripts = Promise.all([script(FILES.page.script), figure, runs, styles]);
+
+/** The scene's file, which the worker would otherwise request only after its modules have arrived. It still can if this fails. */
+const sceneFile = !inside && FILES.scenes[keyOfHash(location.hash)];
+const prefetched = sceneFile && fetchedOnce(`${FILES.late.folder}${sceneFile}.${FILES.late.hashes[sceneFile]}.yaml`)
+  .then(async (response) => ({ [sceneFile]: await response.text() }))
+  .catch(() => {});
+
+const opensFirstScreen = !location.hash && !location.search && (await isFirst);
+
+/** Returns the modules that the visit needs. That can change during the download, because the preview has Next and handles. */
+function currentVisit() {
+  const plan = planVisit(location, opensFirstScreen && !location.hash);
+  const startsLater = plan.startsLater || preview.hasQueuedTap;
+  return { worker: visitOf(FILES.worker, plan.worker, startsLater), page: visitOf(FILES.page, inside ? "link" : plan.page, startsLater) };
 }
 
-const laterModules = LATER_MODULES.map((name) => laterModule(name, MODULES[MODULES.indexOf(name) - 1]));
-const allModules = Promise.allSettled([model, page, restOfPage, ...laterModules]).then(() => unpacker.stop());
+const neededFiles = (binary) => currentVisit()[binary].start.map((index) => FILES[binary].modules[index]);
+loader.addEventListener("progress", () => live.isSet || showProgress(loader.progressOf(["worker", "page"].flatMap(neededFiles))));
+
+const { worker: workerVisit, page: pageVisit } = currentVisit();
+const model = Promise.all([firstModule, texts, workerModules.load(workerVisit.start), workerModules.loadStored()]);
+const pageTurn = Promise.race([loader.nearlyArrived(neededFiles("worker")), model.catch(() => {})]);
+const page = loader.load(FILES.page.modules[0], pageTurn);
+const pageLinked = pageModules.load(pageVisit.start, pageTurn);
+
+/** The modules for a scene's other stages and its handles. */
+const visitLoaded = live.promise.then(() => Promise.all([workerModules.load(workerVisit.later), pageModules.load(pageVisit.later)]));
+
+/** Loads the page's code for a scene or lesson that is about to open. */
+function prepareVisit(key) {
+  if (!live.isSet) return;
+  pageModules.load(visitOf(FILES.page, key, true).start).catch(() => {});
+}
 
 /** A worker that starts the model. What it says before the page listens is kept. */
 function start(expects = false) {
@@ -275,20 +156,13 @@ function start(expects = false) {
   };
   const listen = (how) => ["message", "error"].forEach((type) => worker[`${how}EventListener`](type, keep));
   listen("add");
-  let sent = model.then(async ([module, texts]) => {
-    const late = inside ? { texts: inside.late } : { folder: here(FILES.late.folder).href, hashes: FILES.late.hashes, lecture: await lecture };
-    const later = inside ? await Promise.all(laterModules) : LATER_MODULES.map((name) => ({ url: here(name).href }));
-    worker.postMessage({ loader: { module, texts, late, expects: await expects, later, bases: BASE_MODULES } });
+  const sent = model.then(async ([module, texts]) => {
+    const late = inside ? { texts: inside.late } : { folder: here(FILES.late.folder).href, hashes: FILES.late.hashes, fetched: (await prefetched) || {} };
+    workerModules.start(worker, { module, texts, late, expects: await expects });
   });
-  const linked = laterModules.map((loading) => (sent = sent.then(() => loading).then((loader) => loader.module && worker.postMessage({ loader }))));
   sent.catch(({ message }) => worker.dispatchEvent(new ErrorEvent("error", { message })));
 
-  const attend = async () => {
-    // The page sends nothing until it hears from the worker, which would decompress its own copy of a missing module.
-    // Only a lesson or a scene is sure to need one, so nothing else waits for a download.
-    const prefixes = { [FILES.worker.scenes]: "#scene/", [FILES.worker.common]: "#lesson/" };
-    const isWanted = (name) => received[name].isSet || (name in prefixes && location.hash.startsWith(prefixes[name]));
-    await Promise.allSettled(linked.filter((_, index) => isWanted(LATER_MODULES[index])));
+  const attend = () => {
     listen("remove");
     said.forEach((event) => worker.dispatchEvent(new event.constructor(event.type, event)));
   };
@@ -296,7 +170,7 @@ function start(expects = false) {
 }
 
 // A release's worker starts from a snapshot with the default cluster.
-let waiting = start(!isCompressed && isFirst);
+let waiting = start(!loader.isCompressed && isFirst);
 
 /** The worker that runs now. */
 let running;
@@ -308,6 +182,9 @@ globalThis.orreryWorker = (aside) => {
   const { worker, attend } = (!aside && waiting) || start();
   watchForGoneFiles(worker, [FILES.worker.start, FILES.worker.script].map(here));
   if (!aside) typeAhead.watch(worker);
+  if (!aside) workerModules.loadAheadOfCommands(worker, prepareVisit);
+  if (!aside) preview.watch(worker);
+  if (!aside) offline?.watch(worker);
   if (!aside && isFigure) rememberFigureRun(worker);
   if (!aside) [waiting, running] = [undefined, worker];
   if (!aside) figure.then((own) => own?.attend(worker));
@@ -378,27 +255,29 @@ globalThis.orreryLoadLanguage = async (code) => {
 
 // The page clears its body when it starts, and the picture stays until there is something to see instead.
 const still = document.getElementById("still");
-const [bindings, module] = await Promise.all([script(FILES.page.script), page, figure, runs, retried(applyStyles)]).catch(downloadFailed);
+const [[bindings], module] = await Promise.all([scripts, page]).catch(downloadFailed);
 const instance = await WebAssembly.instantiate(module, bindings.imports());
-let isComplete = false;
-globalThis.orreryIsComplete = () => isComplete;
-const completed = restOfPage.then(async (rest) => {
-  if (rest) await WebAssembly.instantiate(rest, { first: instance.exports });
-  isComplete = true;
-  dispatchEvent(new Event("orrery-complete"));
-});
-// A link or a saved run can open any panel at once.
-if (!(await isFirst) || !FILES.page.rest) await completed;
+globalThis.orreryIsComplete = (index) => pageModules.has(index);
+// The first screen asks for the code of its hidden panels too.
+globalThis.orreryRequestModule = (index) => pageModules.request(index, opensFirstScreen ? live.promise : Promise.resolve());
+pageModules.start(instance);
+await pageLinked;
+await Promise.all([workerModules.load(currentVisit().worker.start), pageModules.load(currentVisit().page.start)]);
 // The worker needs this thread until it has started. After that, it builds its cluster during the page's first render.
 if (!isFigure) await waiting.started.promise;
-document.documentElement.append(still);
+if (still.parentNode === document.body) document.documentElement.append(still);
 bindings.start(instance, module);
 
-// What was loaded here is kept for days without a network, so that comes last. Who reads an article has not asked for it.
-if (!isFigure && !inside) {
-  Promise.all([allModules, live.promise])
-    .then(() => Promise.all(cacheWrites))
-    .then(() => import(here(FILES.update)))
-    .then(({ keep }) => keep(here("sw.js")))
-    .catch(() => {});
+if (offline) keepOffline().catch(() => {});
+else visitLoaded.then(() => loader.finish(), () => {});
+
+/** Loads all other modules, and then has the service worker store the site. */
+async function keepOffline() {
+  await Promise.all([offline.wanted, live.promise]);
+  await Promise.allSettled([visitLoaded, pageModules.load(FILES.page.visits.link.start)]);
+  await workerModules.loadAll();
+  await loader.finish();
+
+  const { keep } = await import(here(FILES.update));
+  await keep(here("sw.js"));
 }

@@ -39,7 +39,7 @@ export class Unpacker {
    * Resolves to the module in a file. Rejects if the download breaks off, or if a file in progress is damaged.
    * @param {Promise<ReadableStream<Uint8Array>>} body
    * @param {import("./module-decoder.js").ModuleFile} source
-   * @returns {Promise<Uint8Array>}
+   * @returns {Promise<Uint8Array<ArrayBuffer>>}
    */
   async unpack(body, source) {
     const { worker, failure } = this.start();

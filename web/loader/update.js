@@ -10,6 +10,9 @@ const build = document.querySelector('meta[name="orrery-build"]').content;
 export async function keep(address) {
   const { serviceWorker } = navigator;
   const registration = await serviceWorker.register(address);
+  // A service worker becomes active only after it has stored every file.
+  if (!registration.active) serviceWorker.ready.then(() => dispatchEvent(new Event("orrery-offline-ready")));
+
   const look = () => registration.waiting && greet(registration.waiting);
   registration.addEventListener("updatefound", () => {
     registration.installing?.addEventListener("statechange", look);

@@ -84,24 +84,26 @@ pub fn App() -> Html {
             { panes::exam_banner(&page) }
             <div {class} hidden={has_crashed} data-show={page.view.row().name} {style}
                 onkeydown={move |event| on_key(&event, &act)} onclick={menus::close_other_menus}>
-                { panes::header(&page, faults.clone()) }
+                { panes::in_playground(&page, || panes::header(&page, faults.clone())) }
                 { panes::top_row(&page, &bus) }
                 <main class={layout_classes(&page)} style={growth} data-maximized={page.maximized().map(|pane| pane.name())}
                     data-front={page.front_pane().map(|pane| pane.name())} data-room={page.room_name()}>
-                    { panes::text(&page, &bus) }
+                    { panes::in_playground(&page, || panes::text(&page, &bus)) }
                     { panes::stage(&page, &bus) }
                     { toasts(&page, &bus) }
-                    { mobile_tabs(&page, &bus) }
-                    { panes::side(&page) }
+                    { panes::in_playground(&page, || mobile_tabs(&page, &bus)) }
+                    { panes::in_playground(&page, || panes::side(&page)) }
                     if page.shows_command_bar() && !is_presenting {
-                        <CommandBar entry={shown_command(&page)} panels={page.layout.panels} />
+                        { panes::in_playground(&page, || html! { <CommandBar entry={shown_command(&page)} panels={page.layout.panels} /> }) }
                     }
-                    { panes::bottom(&page, &bus) }
+                    { panes::in_playground(&page, || panes::bottom(&page, &bus)) }
                 </main>
                 { panes::footer(&page, faults, &bus) }
             </div>
             <Announce log={page.run.time.log.clone()} logged={page.simulator.logged} />
-            { deferred::html(|| panes::dialogs(&page)) }
+            if deferred::is_mounted(page.dialogs.open.is_some()) {
+                { deferred::html(|| panes::dialogs(&page)) }
+            }
             <Crash phase={page.simulator.phase.clone()} reports={page.simulator.reports.clone()} />
         </ContextProvider<Bus>>
     }

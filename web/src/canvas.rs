@@ -159,12 +159,13 @@ pub fn Canvas(props: &CanvasProps) -> Html {
             // A still is scrolled to its stage's parts instead.
             props.whole && (pane.is_none() || props.emphasis.is_none()),
             pane.is_some() || props.is_scene && props.presenting && !props.whole,
-            (bus.language.clone(), bus.is_complete),
+            (bus.language.clone(), bus.loaded_modules),
         ),
         |(_, view, board, size, presenting, is_whole, is_stage, _)| {
             if is_map {
-                let (scene, scale) =
-                    deferred::run(|| map.draw(props, *size)).unwrap_or((Rc::default(), 1.0));
+                let (scene, scale) = deferred::APPLICATION
+                    .run(|| map.draw(props, *size))
+                    .unwrap_or((Rc::default(), 1.0));
                 return Scaled { scene, scale, slides: map.slides() };
             }
 
@@ -174,7 +175,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
             let is_shown_whole = *is_whole || *presenting && !is_stage && board.len() < BATCH_FROM;
             let must_shrink = is_shown_whole && !scaled.scene.fits(*size, scaled.scale);
             let shrink = || whole(*view, board, *size);
-            match must_shrink.then(|| deferred::run(shrink)).flatten() {
+            match must_shrink.then(|| deferred::SCENE.run(shrink)).flatten() {
                 Some((scene, scale)) => Scaled { scene: Rc::new(scene), scale, slides: false },
                 None => scaled,
             }
@@ -246,13 +247,13 @@ pub fn Canvas(props: &CanvasProps) -> Html {
             }
             <p id={summary_id} class="unseen">{ format!("{diagnosis} {counts}") }</p>
             if let Some(emphasis) = &emphasis {
-                { deferred::html(|| emphasis::card_for_screen_readers(emphasis)) }
+                { deferred::html_in(deferred::SCENE, || emphasis::card_for_screen_readers(emphasis)) }
             }
             if props.half.is_none() {
                 <Toolbar view={props.view} board={props.board.clone()} grid_options={props.grid_options} navigation={props.navigation.clone()}
                     has_chooser={*as_table || scene.name_area().is_none()} hide_diagnosis={props.hide_diagnosis} problems={props.problems}>
                     if !props.whole {
-                        { deferred::html(|| manifest_button(props.manifest.as_ref(), &bus)) }
+                        { deferred::html_in(deferred::SCENE, || manifest_button(props.manifest.as_ref(), &bus)) }
                         <Options view={props.view} board={props.board.clone()} scene={scene.clone()} as_table={as_table.clone()}
                             problems={props.problems} level={is_map.then(|| map.level.clone())} zoom={larger.clone()} {fit} />
                     }
@@ -287,13 +288,13 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                     // The highlight has its own layer, so that the diagram isn't repainted.
                     if props.stop.is_some() {
                         <svg class="drawing moves" aria-hidden="true" width={w} height={h} viewBox={view_box}>
-                            { deferred::html(|| html! { <HopHighlight scene={scene.clone()} stop={props.stop.clone()} /> }) }
+                            { deferred::html_in(deferred::SCENE, || html! { <HopHighlight scene={scene.clone()} stop={props.stop.clone()} /> }) }
                         </svg>
                     }
                     <Animations scene={scene.clone()} {zoom} beat={props.board.beat} pulses={props.board.pulses.clone()} />
-                    { deferred::html(|| html! { <Handles scene={scene.clone()} {zoom} namespace={&props.namespace} has_find={!props.whole} /> }) }
+                    { deferred::html_in(deferred::SCENE, || html! { <Handles scene={scene.clone()} {zoom} namespace={&props.namespace} has_find={!props.whole} /> }) }
                     if props.spotlight {
-                        { deferred::html(|| html! { <Spotlight scene={scene.clone()} {zoom} selected={props.selected.clone()} /> }) }
+                        { deferred::html_in(deferred::SCENE, || html! { <Spotlight scene={scene.clone()} {zoom} selected={props.selected.clone()} /> }) }
                     }
                 </div>
             }
@@ -301,7 +302,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                 { empty::bar(props.view, example, &bus) }
             }
             if is_map && !*as_table {
-                { deferred::html(|| map.guide(*size, zoom)) }
+                { deferred::html_in(deferred::APPLICATION, || map.guide(*size, zoom)) }
             }
             if !props.whole {
                 { overflow::overflow_links(&scene, &bus) }
@@ -349,7 +350,7 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, 
     let Some(key) = shortcut_for(event) else { return };
     if let Some(target) = link_for(key, props) {
         event.prevent_default();
-        return deferred::run(|| links::follow(&target, bus)).unwrap_or_default();
+        return deferred::SCENE.run(|| links::follow(&target, bus)).unwrap_or_default();
     }
 
     // Leave Escape to the global handler, which returns to the bookmark or exits Present mode.

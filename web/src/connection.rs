@@ -162,7 +162,7 @@ fn use_connection(page: &UseReducerHandle<Page>, secondary: Option<Start>) -> Bu
                 visit,
                 language,
                 set_language,
-                is_complete: false,
+                loaded_modules: 0,
                 diagnosis,
             },
             worker,
@@ -193,8 +193,8 @@ fn use_connection(page: &UseReducerHandle<Page>, secondary: Option<Start>) -> Bu
         use_window_event("keydown", move |_| pacer.typed());
     }
     editor::use_requested_file(&page.editor.draft, &shared.0.send);
-    let is_complete = crate::deferred::use_is_loaded();
-    Bus { language: (*current_language).clone(), is_complete, diagnosis, ..shared.0.clone() }
+    let loaded_modules = crate::deferred::use_loaded_count();
+    Bus { language: (*current_language).clone(), loaded_modules, diagnosis, ..shared.0.clone() }
 }
 
 /// Creates the callback that switches the page and the running worker to another language.
@@ -320,7 +320,7 @@ fn start(
                     return crate::panel::remote::fetch(request, notify, send_download.clone());
                 }
                 Message::Files(protocol::FileMessage::SceneLink(link)) => {
-                    crate::deferred::run(|| scene_file::copy_link(link, &reply, &act));
+                    crate::deferred::SCENE.run(|| scene_file::copy_link(link, &reply, &act));
                 }
                 Message::Files(message) => stored_files::handle(message, &autosave, &send_files),
                 Message::Refused { .. } => {

@@ -1,10 +1,9 @@
-//! Reads the worker's messages before the page's second module has loaded.
+//! Reads the worker's messages before the page's `scene` module has loaded.
 //!
 //! The code that deserializes every [`Message`] is large, so the first module has only that for
 //! the messages that the first screen needs. The others wait. So does a frame of any diagram but
 //! Cluster, and the worker sends no further frame until the page has acknowledged that one.
 
-use protocol::first_screen::with_cluster_models_only;
 use protocol::{
     Download, Frame, LessonCard, Message, ProblemList, SceneAddress, Subscription, TimeMessage,
 };
@@ -38,9 +37,9 @@ enum EarlyMessage {
     },
 }
 
-/// Returns `None` if the message has to wait for the second module.
+/// Returns `None` if the message has to wait for that module.
 pub fn read(value: JsValue) -> Option<Message> {
-    Some(match with_cluster_models_only(|| serde_wasm_bindgen::from_value(value)).ok()? {
+    Some(match serde_wasm_bindgen::from_value(value).ok()? {
         EarlyMessage::Loaded { build } => Message::Loaded { build },
         EarlyMessage::Ready { version, seed, lessons, show, scene } => {
             Message::Ready { version, seed, lessons, show, scene }

@@ -14,6 +14,7 @@ use crate::app::App;
 use crate::autosave;
 use crate::canvas::{Canvas, manifest_button};
 use crate::connection::{start_from_url, use_bus, use_commands};
+use crate::deferred;
 use crate::display::moment;
 use crate::page::{self, Bus, LayoutAction, Page, Phase, PresentAction};
 use crate::panel::crash::Crash;
@@ -124,11 +125,11 @@ fn cluster(page: &Page, bus: &Bus) -> Html {
             }
             if has_terminal {
                 <section id="dock-terminal" aria-label={t!("web-terminal")}>
-                    <Terminal screen={page.terminal.clone()} elsewhere={terminal::elsewhere(page)} />
+                    { deferred::panel(|| html! { <Terminal screen={page.terminal.clone()} elsewhere={terminal::elsewhere(page)} /> }) }
                 </section>
             }
             if has_timeline {
-                { timeline(page) }
+                { deferred::html(|| timeline(page)) }
             }
             <div class="plinth" role="group" aria-label={t!("web-figure-controls")}>
                 if !has_timeline {
@@ -151,7 +152,9 @@ fn cluster(page: &Page, bus: &Bus) -> Html {
 fn editor(page: &Page, is_open: bool) -> Html {
     html! {
         <section id="dock-editor" aria-label={t!("web-panel-editor")} hidden={!is_open}>
-            <Editor files={page.editor.files.clone()} run={page.editor.files_run} applied={page.run.applied.clone()} change={page.run.edited} />
+            if deferred::is_mounted(is_open) {
+                { deferred::panel(|| html! { <Editor files={page.editor.files.clone()} run={page.editor.files_run} applied={page.run.applied.clone()} change={page.run.edited} /> }) }
+            }
         </section>
     }
 }

@@ -68,8 +68,9 @@ i18n::catalog!(
 );
 
 fn main() {
+    deferred::install();
     if query::is_figure() {
-        deferred::run(figure::render);
+        deferred::SCENE.run(figure::render);
         return;
     }
     autosave::migrate();

@@ -158,7 +158,7 @@ fn use_visits(page: &Page, bus: &Bus) {
     let is_ready = page.simulator.phase == Phase::Running
         && !page.place.is_opening()
         && page.visit.is_none()
-        && bus.is_complete;
+        && deferred::has(deferred::REST);
     let mode = if is_ready { page.place.address.mode } else { None };
     let notes = page.activity.tutorial().filter(|notes| notes.is_loaded).cloned();
 
@@ -166,7 +166,7 @@ fn use_visits(page: &Page, bus: &Bus) {
     let has_commands = notes.as_ref().map(|notes| notes.command_scene.is_some());
     use_effect_with((mode, has_commands), move |_| match (mode, notes) {
         (Some(Mode::Slide(slide)), Some(notes)) => {
-            deferred::run(|| tutorial::present(&notes, slide, &bus));
+            deferred::REST.run(|| tutorial::present(&notes, slide, &bus));
         }
         (Some(Mode::Visit), _) => match recorded_visit() {
             Some(visit) => bus.visit.emit(Some(visit)),

@@ -69,7 +69,8 @@ impl WorkerHandle {
             let (worker, waiting) = (worker.clone(), waiting.clone());
             let (on_message, suspension) = (on_message.clone(), suspension.clone());
             let on_error = on_error.clone();
-            Closure::new(move |event: MessageEvent| match read(&event) {
+            let unread = Unread::default();
+            Closure::new(move |event: MessageEvent| match read(&event, &unread) {
                 // The editor script handles these messages, so the page doesn't need to render.
                 Some(Ok(Message::Editor(_))) => {}
                 Some(Ok(Message::Review(review))) => gate::receive(*review),
@@ -90,7 +91,7 @@ impl WorkerHandle {
                 Some(Err(error)) => {
                     on_error.emit(t!("web-worker-bad-message", error));
                 }
-                None => deliver_later(worker.clone(), event),
+                None => deliver_later(worker.clone(), event, unread.clone()),
             })
         };
         let onerror = Closure::new(move |event: ErrorEvent| {
@@ -169,18 +170,39 @@ fn worker(aside: bool) -> Result<Worker, JsValue> {
     Worker::new_with_options("./worker_loader.js", &options)
 }
 
-/// Returns `None` if the code that reads this message hasn't loaded yet.
-fn read(event: &MessageEvent) -> Option<Result<Message, serde_wasm_bindgen::Error>> {
-    deferred::run(|| Message::deserialize(serde_wasm_bindgen::Deserializer::from(event.data())))
-        .or_else(|| early_message::read(event.data()).map(Ok))
+/// The messages that wait for a module, oldest first.
+type Unread = Rc<RefCell<Vec<MessageEvent>>>;
+
+/// Returns `None` if the code that reads this message, or one before it, hasn't loaded yet. Only
+/// [early messages](early_message) pass others.
+fn read(
+    event: &MessageEvent,
+    unread: &Unread,
+) -> Option<Result<Message, serde_wasm_bindgen::Error>> {
+    if !deferred::SCENE.request() {
+        return early_message::read(event.data()).map(Ok);
+    }
+    if !unread.borrow().is_empty() {
+        return None;
+    }
+
+    let input = serde_wasm_bindgen::Deserializer::from(event.data());
+    deferred::attempt(|| deferred::SCENE.run(|| Message::deserialize(input)))
 }
 
-/// Handles a message again once it can be read, unless its worker has been dropped by then.
-fn deliver_later(worker: Worker, event: MessageEvent) {
+/// Handles a message again when the next module arrives, unless its worker has been dropped by then.
+fn deliver_later(worker: Worker, event: MessageEvent, unread: Unread) {
+    unread.borrow_mut().push(event);
+    if unread.borrow().len() > 1 {
+        return;
+    }
+
     deferred::when_loaded(move || {
-        if let Some(handler) = worker.onmessage() {
-            // The handler reports its own errors.
-            let _ = handler.call1(&worker, &event);
+        for event in unread.take() {
+            if let Some(handler) = worker.onmessage() {
+                // The handler reports its own errors.
+                let _ = handler.call1(&worker, &event);
+            }
         }
     });
 }

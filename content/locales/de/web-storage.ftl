@@ -21,6 +21,7 @@ web-notice-output-full = Das Terminal hat mehr Ausgabe, als ein Lauf speichern k
 web-notice-output-earlier = Ein früherer Lauf hatte mehr Terminalausgabe, als er speichern konnte. Herunterladen?
 web-notice-resumed-earlier = Bei { $at } mit allen deinen Befehlen wiederhergestellt. Die Uhr war bis etwa { $reached } weitergelaufen, was für eine Wiederholung zu lang ist.
 web-notice-resumed-different = Deine Befehle wurden bis { $at } wiederholt. Eine andere Version von Orrery hat sie gespeichert. { $differences }
+web-notice-offline-ready = Orrery funktioniert in diesem Browser jetzt auch offline.
 web-notice-download-failed = Ein Teil von Orrery konnte nicht heruntergeladen werden. Prüfe deine Verbindung und versuche es erneut.
 web-notice-download-retrying = Ein Teil des Simulators konnte nicht heruntergeladen werden, daher wartet der Cluster. Orrery versucht es weiter. Prüfe deine Verbindung oder lade die Seite neu.
 web-notice-download-done = Der Download ist abgeschlossen, und der Cluster läuft wieder.

@@ -21,6 +21,7 @@ web-notice-output-full = The terminal has more output than a run can keep. From 
 web-notice-output-earlier = An earlier run had more terminal output than it could keep. Download it?
 web-notice-resumed-earlier = Restored at { $at } with all your commands. The clock had run on to about { $reached }, which is too long to replay.
 web-notice-resumed-different = Your commands were replayed up to { $at }. Another version of Orrery saved them. { $differences }
+web-notice-offline-ready = Orrery now works offline in this browser.
 web-notice-download-failed = Part of Orrery couldn't be downloaded. Check your connection and try again.
 web-notice-download-retrying = Part of the simulator couldn't be downloaded, so the cluster is waiting. Orrery keeps trying. Check your connection, or reload the page.
 web-notice-download-done = The download has finished, and the cluster is running again.

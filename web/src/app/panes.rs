@@ -24,7 +24,7 @@ use crate::panel::header::Header;
 use crate::panel::history::{History, HistoryBanner};
 use crate::panel::inspector::{Inspector, Intro};
 use crate::panel::learn::Learn;
-use crate::panel::learn::exam::ExamBanner;
+use crate::panel::learn::exam::{self, ExamBanner};
 use crate::panel::object_tree::ObjectTree;
 use crate::panel::question::QuestionBar;
 use crate::panel::resilience::Resilience;
@@ -36,11 +36,33 @@ use crate::panel::tutorial::{ScenePane, Tutorial};
 use crate::panel::{find, present, visit};
 use crate::timeline::Timeline;
 
+/// Renders a pane that a scene hides. A visit that starts with a scene has no code for it until it's needed.
+pub fn in_playground(page: &Page, render: impl FnOnce() -> Html) -> Html {
+    if needs_playground(page) {
+        deferred::html_in(deferred::PLAYGROUND, render)
+    } else {
+        Html::default()
+    }
+}
+
+fn needs_playground(page: &Page) -> bool {
+    let awaits_scene = page.simulator.phase != Phase::Running
+        && page.place.address.run.starts_with(protocol::SCENE);
+
+    deferred::has(deferred::PLAYGROUND)
+        || (page.screen() != Screen::Present && !awaits_scene)
+        || page.present.shows_editor
+        || page.activity.lesson().is_some()
+}
+
 /// Renders the reminder of a running exam, unless the exam's own timer is on screen.
 pub fn exam_banner(page: &Page) -> Html {
     let is_task = matches!(page.activity, Activity::Exam(_));
     let is_copy = is_task && !page.run.lesson_rules.is_graded && !page.place.is_opening();
     if is_task && !is_copy && page.screen() == Screen::Learn {
+        return Html::default();
+    }
+    if !deferred::has(deferred::REST) && !exam::may_be_running() {
         return Html::default();
     }
     deferred::html(|| html! { <ExamBanner address={page.place.address.clone()} {is_copy} /> })
@@ -71,7 +93,7 @@ pub fn top_row(page: &Page, bus: &Bus) -> Html {
 
     if page.screen() == Screen::Present {
         // The row keeps its place while the heading's code loads.
-        deferred::run(|| present::heading(page, bus)).unwrap_or_else(|| html! { <div></div> })
+        deferred::SCENE.run(|| present::heading(page, bus)).unwrap_or_else(|| html! { <div></div> })
     } else if let Some(visit) = &page.visit {
         deferred::html(|| visit::bar(&visit.guest, bus))
     } else if let Some(question) = page.question.clone() {
@@ -127,18 +149,22 @@ pub fn stage(page: &Page, bus: &Bus) -> Html {
 
     html! {
         <>
-            <Sidebar navigation={navigation.clone()} offers_tour={!page.guide.has_ended() && !page.needs_side_panel()} />
-            <DiagramMenu navigation={navigation.clone()} workbench={workbench(page)}
-                subject={board.focus.clone()} choices={board.choices.to_vec()} />
-            <ObjectTree board={page.board(View::Cluster)} selected={selected.clone()} open={page.layout.outline} />
-            if let Some(look) = page.run.time.look().cloned() {
-                { deferred::html(|| html! {
-                    <HistoryBanner {look} at={time.at} track={time.track.clone()} is_comparing={page.run.time.compared().is_some()} />
-                }) }
-            }
-            if !page.run.stage.shows_diagram() || time.is_split() {
-                <div class="view-bar"><ViewTabs ..navigation.clone() /></div>
-            }
+            { in_playground(page, || html! {
+                <>
+                    <Sidebar navigation={navigation.clone()} offers_tour={!page.guide.has_ended() && !page.needs_side_panel()} />
+                    <DiagramMenu navigation={navigation.clone()} workbench={workbench(page)}
+                        subject={board.focus.clone()} choices={board.choices.to_vec()} />
+                    <ObjectTree board={page.board(View::Cluster)} selected={selected.clone()} open={page.layout.outline} />
+                    if let Some(look) = page.run.time.look().cloned() {
+                        { deferred::html(|| html! {
+                            <HistoryBanner {look} at={time.at} track={time.track.clone()} is_comparing={page.run.time.compared().is_some()} />
+                        }) }
+                    }
+                    if !page.run.stage.shows_diagram() || time.is_split() {
+                        <div class="view-bar"><ViewTabs ..navigation.clone() /></div>
+                    }
+                </>
+            }) }
             if let Some(state) = page.activity.tutorial() {
                 { deferred::html(|| html! { <ScenePane {scene} state={state.clone()} /> }) }
             }
@@ -147,7 +173,7 @@ pub fn stage(page: &Page, bus: &Bus) -> Html {
                 { view(page, navigation, bus) }
             }
             if page.screen() == Screen::Present {
-                { deferred::html(|| present::text_slide(page)) }
+                { deferred::html_in(deferred::SCENE, || present::text_slide(page)) }
             }
         </>
     }
@@ -174,7 +200,7 @@ fn view(page: &Page, navigation: Navigation, bus: &Bus) -> Html {
         return deferred::panel(|| html! { <Resilience parts={stage.resilience.clone()} /> });
     }
     if page.run.time.is_split() {
-        return deferred::panel(|| side_by_side(page, bus));
+        return deferred::panel_in(deferred::FUTURES, || side_by_side(page, bus));
     }
 
     let stop = page.run.time.story().map(|story| story.stops[story.at as usize].clone());
@@ -252,11 +278,11 @@ pub fn footer(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
 
     html! {
         if page.screen() == Screen::Present {
-            { deferred::html(|| present::footer(page, faults, bus)) }
+            { deferred::html_in(deferred::SCENE, || present::footer(page, faults, bus)) }
         } else if page.tutorial_scene().is_none() {
-            <Timeline at={time.at} clock={time.clock} look={page.run.time.look().cloned()} track={time.track.clone()}
+            { in_playground(page, || html! { <Timeline at={time.at} clock={time.clock} look={page.run.time.look().cloned()} track={time.track.clone()}
                 filter={page.filter} selected={page.run.side.selected.clone()}
-                enabled={page.simulator.phase == Phase::Running} story={page.run.time.story().cloned()} />
+                enabled={page.simulator.phase == Phase::Running} story={page.run.time.story().cloned()} /> }) }
         }
     }
 }

@@ -68,6 +68,10 @@ pub fn use_global_handlers(bus: &Bus) {
         act.emit(Action::Toast(ToastAction::Show(Notice::bad(t!("web-notice-download-failed")))));
     });
     let act = bus.act.clone();
+    use_window_event("orrery-offline-ready", move |_| {
+        act.emit(Action::Toast(ToastAction::Show(Notice::of(t!("web-notice-offline-ready")))));
+    });
+    let act = bus.act.clone();
     use_window_event("orrery-editor-closed", move |_| {
         act.emit(Action::Layout(LayoutAction::CloseEditor));
         act.emit(Action::Present(PresentAction::CloseEditor));

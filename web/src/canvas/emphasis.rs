@@ -24,7 +24,7 @@ pub fn use_emphasis(
     let emphasized =
         use_memo((scene.clone(), emphasis.clone(), visible_h), |(scene, emphasis, visible_h)| {
             let emphasis = emphasis.as_ref()?;
-            let emphasized = deferred::run(|| scene.emphasize(emphasis, *visible_h))?;
+            let emphasized = deferred::SCENE.run(|| scene.emphasize(emphasis, *visible_h))?;
             Some((Rc::new(emphasized.scene), emphasized.scroll_top))
         });
     let (emphasized, scroll_top) = (*emphasized).clone().unzip();

@@ -59,15 +59,18 @@ pub fn Options(props: &OptionsProps) -> Html {
     let is_legend_open = use_state_eq(|| false);
     let host = use_state_eq(|| None::<Element>);
     let set_host = host.setter();
-    use_effect_with((), move |()| set_host.set(found("#diagram-options").map(Element::from)));
+    // After a scene, the header appears only once its code has loaded.
+    use_effect_with(bus.loaded_modules, move |_| {
+        set_host.set(found("#diagram-options").map(Element::from))
+    });
 
-    let options = deferred::html(|| options(props, &is_legend_open, &bus));
+    let options = || deferred::html(|| options(props, &is_legend_open, &bus));
     match (*host).clone() {
-        Some(host) => create_portal(options, host),
+        Some(host) => create_portal(options(), host),
         None if crate::query::is_figure() => html! {
             <details class="menu">
                 <summary>{ t!("web-header-more") }</summary>
-                <div class="popup up diagram-options">{ options }</div>
+                <div class="popup up diagram-options">{ options() }</div>
             </details>
         },
         None => Html::default(),

@@ -69,7 +69,7 @@ pub fn is_projected(presenting: bool) -> bool {
 }
 
 fn scene_of(view: View, board: &Board, size: Size) -> Scene {
-    match deferred::run(|| layout(view, board, size)) {
+    match deferred::SCENE.run(|| layout(view, board, size)) {
         Some(scene) => scene,
         None if view == View::Cluster => cluster_layout(board, size),
         None => Scene::default(),

@@ -23,8 +23,8 @@ pub struct Bus {
     pub language: AttrValue,
     /// Switches the interface language and saves the choice.
     pub set_language: Callback<AttrValue>,
-    /// Whether the [deferred](crate::deferred) code has loaded.
-    pub is_complete: bool,
+    /// How many modules of [deferred](crate::deferred) code have loaded.
+    pub loaded_modules: usize,
     /// Whether the page may say what is wrong. While it's off, `send` refuses requests for explanations.
     pub diagnosis: Diagnosis,
 }

@@ -61,7 +61,7 @@ impl Page {
             return picture.clone();
         }
 
-        let emphasis = deferred::run(|| self.emphasis().map(Rc::new)).flatten();
+        let emphasis = deferred::SCENE.run(|| self.emphasis().map(Rc::new)).flatten();
         Picture { view: self.view, board: self.board(self.view), emphasis }
     }
 

@@ -75,7 +75,7 @@ pub fn pass(send: &Callback<Command>, export: Export, deliver: impl Fn(Cleared) 
 pub fn download(send: &Callback<Command>, export: Export, name: String, media_type: &'static str) {
     // Exports come from deferred panels and messages, so that code has loaded. The browser reports a
     // blocked download itself.
-    crate::deferred::run(|| {
+    crate::deferred::SCENE.run(|| {
         pass(send, export, move |text| drop(crate::canvas::save_text(&name, media_type, &text)))
     });
 }
@@ -83,7 +83,7 @@ pub fn download(send: &Callback<Command>, export: Export, name: String, media_ty
 /// Downloads plain text of a run that is no longer open, if the user agrees. The worker knows only
 /// the open run's credentials, so the dialog says that the text wasn't checked.
 pub fn download_unchecked(text: &Rc<str>, name: &'static str) {
-    crate::deferred::run(|| {
+    crate::deferred::SCENE.run(|| {
         let text = Cleared(text.clone().into());
         let save = move |()| drop(crate::canvas::save_text(name, "text/plain", &text));
         dialog::ask(Review::default(), save.into());

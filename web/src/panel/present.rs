@@ -23,6 +23,7 @@ use yew::prelude::*;
 
 use crate::canvas::DIAGRAM;
 use crate::canvas::focus;
+use crate::deferred;
 use crate::navigation;
 use crate::page::{Action, Bus, Move, Overlay, Page, Phase, PresentAction, Screen};
 use crate::panel::bookmarks;
@@ -46,14 +47,18 @@ pub fn footer(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
                 { command::status(page, bus) }
             </CommandLine>
             { controls::controls(page, faults, bus) }
-            <keys::Keys presented={keys::Presented::of(page)}>{ notes::for_window(page) }</keys::Keys>
+            <keys::Keys presented={keys::Presented::of(page)}>
+                if deferred::has(deferred::REST) {
+                    { deferred::html(|| notes::for_window(page)) }
+                }
+            </keys::Keys>
             if let Some(text) = page.present.copied_scene.clone() {
-                <OpenCopy {text} />
+                { deferred::html(|| html! { <OpenCopy {text} /> }) }
             }
             { match page.present.overlay {
-                Some(Overlay::Overview) => overview::overview(page),
-                Some(Overlay::SceneCode) => qr::scene_overlay(page, bus),
-                Some(Overlay::StateCode) => qr::state_overlay(page, bus),
+                Some(Overlay::Overview) => deferred::REST.run(|| overview::overview(page)).unwrap_or_else(|| qr::loading(bus)),
+                Some(Overlay::SceneCode) => deferred::REST.run(|| qr::scene_overlay(page, bus)).unwrap_or_else(|| qr::loading(bus)),
+                Some(Overlay::StateCode) => deferred::REST.run(|| qr::state_overlay(page, bus)).unwrap_or_else(|| qr::loading(bus)),
                 None => Html::default(),
             } }
         </>

@@ -10,6 +10,7 @@ mod guide;
 mod head;
 pub mod nodejs;
 mod order;
+pub mod page_modules;
 pub mod single_file;
 mod site;
 mod split;

@@ -34,6 +34,7 @@ mod lesson;
 mod manifest;
 mod message;
 pub mod model;
+pub mod modules;
 pub mod output;
 mod problems;
 mod question;

@@ -173,10 +173,12 @@ pub enum Message {
     /// A message about the lecture.
     Scene(crate::SceneMessage),
     /// An author's course, from [`Command::Open`](crate::Command::Open).
+    #[serde(deserialize_with = "crate::modules::Rest::read")]
     Course(Box<crate::Course>),
     /// A new [`Exam`](crate::Exam), as text.
     ExamDrawn(String),
     /// A message about an assignment or an exam.
+    #[serde(deserialize_with = "crate::modules::Rest::read")]
     Class(crate::ClassMessage),
     /// The requested cluster could not be created, for example from a damaged link. The default
     /// cluster runs instead.
@@ -215,16 +217,21 @@ pub enum Message {
     /// The inspected object. Sent again whenever it changes.
     Inspection(Box<Inspection>),
     /// Search results.
+    #[serde(deserialize_with = "crate::modules::Rest::read")]
     Found(Found),
     /// The cluster's problems. Sent whenever they change.
     Problems(crate::ProblemList),
     /// The visible part of the Resources table. Sent whenever it changes.
+    #[serde(deserialize_with = "crate::modules::Rest::read")]
     Resources(Box<crate::ResourceTable>),
     /// The contents of the open Manifest pane. Sent whenever they change.
+    #[serde(deserialize_with = "crate::modules::Rest::read")]
     Manifest(Box<crate::Manifest>),
     /// The state or a result of the resilience test.
+    #[serde(deserialize_with = "crate::modules::Rest::read")]
     Resilience(crate::ResilienceMessage),
     /// The state of the tutorial.
+    #[serde(deserialize_with = "crate::modules::Rest::read")]
     Tutorial(crate::TutorialMessage),
     /// The trace of a network request.
     Trace(Box<Trace>),
@@ -290,14 +297,17 @@ pub enum Message {
     /// The actions of a link's author, oldest first. Sent just before `Repeated`.
     LinkSteps(Vec<crate::Milestone>),
     /// The current lesson, if any.
+    #[serde(deserialize_with = "crate::modules::Rest::read_option")]
     Lesson(Option<Box<LessonState>>),
     /// Answers [`crate::FileCommand::ShowSolution`].
+    #[serde(deserialize_with = "crate::modules::Rest::read")]
     Solution(crate::Solution),
     /// The next [`Message::Ready`] replaces the learner's commands with the lesson's solutions.
     Rebuilding,
     /// The next run belongs to a lesson or tutorial that the user has dropped, and gets its own address.
     NewActivity,
     /// An update for the lesson editor.
+    #[serde(deserialize_with = "crate::modules::Rest::read")]
     Author(crate::AuthorMessage),
     /// A submission code for the teacher.
     #[serde(rename = "HandIn")]
@@ -312,6 +322,7 @@ pub enum Message {
         /// The total number of submissions.
         of: u32,
         /// The report, once all submissions are graded.
+        #[serde(deserialize_with = "crate::modules::Rest::read_option")]
         report: Option<Box<ClassReport>>,
     },
     /// A benchmark's result, as JSON.

@@ -25,7 +25,10 @@ pub mod storage;
 
 use serde::{Deserialize, Serialize};
 
-/// The diagram-specific data of an [`Item`](crate::Item).
+use crate::modules;
+
+/// The diagram-specific data of an [`Item`](crate::Item). The page reads it with code in that
+/// diagram's [module](crate::modules).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)]
 pub enum Model {
@@ -48,64 +51,113 @@ pub enum Model {
     EtcdLeader,
     NodeCount(cluster::NodeCount),
     ListedNode(cluster::ListedNode),
+    #[serde(deserialize_with = "modules::NodeResources::read")]
     NodeCapacity(Box<node_resources::NodeCapacity>),
+    #[serde(deserialize_with = "modules::NodeResources::read")]
     PodResources(node_resources::PodResources),
+    #[serde(deserialize_with = "modules::Labels::read")]
     Selection(Box<labels::Selection>),
+    #[serde(deserialize_with = "modules::Labels::read")]
     Label(labels::Label),
+    #[serde(deserialize_with = "modules::Pod::read")]
     PodDetail(pod::PodDetail),
+    #[serde(deserialize_with = "modules::Pod::read")]
     ContainerLane(pod::ContainerLane),
+    #[serde(deserialize_with = "modules::Rest::read")]
     Timeline(pod::Timeline),
 
     // Workloads.
+    #[serde(deserialize_with = "modules::Deployment::read")]
     Rollout(Box<deployment::Rollout>),
+    #[serde(deserialize_with = "modules::Deployment::read")]
     Revision(Box<deployment::Revision>),
+    #[serde(deserialize_with = "modules::Daemonset::read")]
     DaemonSet(daemonset::DaemonSet),
+    #[serde(deserialize_with = "modules::Daemonset::read")]
     DaemonNode(Box<daemonset::DaemonNode>),
     /// A Pod that is only context for the diagram's subject.
     BackgroundPod,
+    #[serde(deserialize_with = "modules::Statefulset::read")]
     StatefulSet(Box<statefulset::StatefulSet>),
+    #[serde(deserialize_with = "modules::Statefulset::read")]
     Replica(statefulset::Replica),
+    #[serde(deserialize_with = "modules::Job::read")]
     Job(Box<job::Job>),
+    #[serde(deserialize_with = "modules::Job::read")]
     Completion(job::Completion),
+    #[serde(deserialize_with = "modules::Job::read")]
     Attempt(job::Attempt),
+    #[serde(deserialize_with = "modules::Job::read")]
     CronJob(Box<cronjob::CronJob>),
+    #[serde(deserialize_with = "modules::Job::read")]
     CronRun(Box<cronjob::Run>),
+    #[serde(deserialize_with = "modules::Autoscaler::read")]
     Autoscaler(Box<autoscaler::Autoscaler>),
+    #[serde(deserialize_with = "modules::Autoscaler::read")]
     Series(autoscaler::Series),
 
     // Networking and storage.
+    #[serde(deserialize_with = "modules::Service::read")]
     Service(Box<service::Service>),
+    #[serde(deserialize_with = "modules::Labels::read")]
     Backend(Box<service::Backend>),
+    #[serde(deserialize_with = "modules::Service::read")]
     ServiceClient(service::Client),
+    #[serde(deserialize_with = "modules::Ingress::read")]
     Entrypoint(Box<ingress::Entrypoint>),
+    #[serde(deserialize_with = "modules::Ingress::read")]
     Route(Box<ingress::Route>),
+    #[serde(deserialize_with = "modules::NetworkPolicy::read")]
     Peer(network_policy::Peer),
+    #[serde(deserialize_with = "modules::NetworkPolicy::read")]
     Connection(network_policy::Connection),
+    #[serde(deserialize_with = "modules::NetworkPolicy::read")]
     Policy(network_policy::Policy),
+    #[serde(deserialize_with = "modules::Storage::read")]
     Claim(Box<storage::Claim>),
+    #[serde(deserialize_with = "modules::Storage::read")]
     Volume(Box<storage::Volume>),
+    #[serde(deserialize_with = "modules::Storage::read")]
     StorageClass(Box<storage::Class>),
+    #[serde(deserialize_with = "modules::Storage::read")]
     StorageChain(Box<storage::Chain>),
     // Configuration and access.
+    #[serde(deserialize_with = "modules::Config::read")]
     ConfigSource(Box<config::ConfigSource>),
+    #[serde(deserialize_with = "modules::Config::read")]
     ConfigKey(config::ConfigKey),
+    #[serde(deserialize_with = "modules::Config::read")]
     ConfigReference(config::ConfigReference),
+    #[serde(deserialize_with = "modules::Namespace::read")]
     NamespaceContents(namespace::NamespaceContents),
+    #[serde(deserialize_with = "modules::Namespace::read")]
     WorkloadCard(namespace::WorkloadCard),
+    #[serde(deserialize_with = "modules::Namespace::read")]
     Tile(namespace::Tile),
+    #[serde(deserialize_with = "modules::Rbac::read")]
     AccessTable(rbac::AccessTable),
+    #[serde(deserialize_with = "modules::Rbac::read")]
     Grant(rbac::Grant),
     // The application map.
+    #[serde(deserialize_with = "modules::Application::read")]
     Application(application::MapItem),
     // The insides of components.
     Frame(Box<inside::Frame>),
+    #[serde(deserialize_with = "modules::ApiServer::read")]
     ApiServer(Box<inside::api_server::Part>),
+    #[serde(deserialize_with = "modules::Etcd::read")]
     Etcd(Box<inside::etcd::Part>),
+    #[serde(deserialize_with = "modules::Controllers::read")]
     Controllers(Box<inside::controllers::Part>),
+    #[serde(deserialize_with = "modules::Scheduler::read")]
     Scheduler(Box<inside::scheduler::Part>),
+    #[serde(deserialize_with = "modules::Cloud::read")]
     Cloud(Box<inside::cloud::Part>),
+    #[serde(deserialize_with = "modules::Kubelet::read")]
     Kubelet(Box<inside::kubelet::Part>),
+    #[serde(deserialize_with = "modules::KubeProxy::read")]
     KubeProxy(Box<inside::kube_proxy::Part>),
+    #[serde(deserialize_with = "modules::RequestPath::read")]
     RequestPath(Box<inside::request_path::Part>),
 }
 

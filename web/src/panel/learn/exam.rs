@@ -19,8 +19,8 @@ use crate::page::{Action, Bus, Notice, Screen, ToastAction};
 pub use banner::ExamBanner;
 pub use results::{Navigation, Results};
 pub use saved::{
-    begin, begin_assigned, class_link, final_runs, finished, is_running, running, seconds,
-    task_index, unfinished,
+    begin, begin_assigned, class_link, final_runs, finished, is_running, may_be_running, running,
+    seconds, task_index, unfinished,
 };
 use saved::{update, url};
 

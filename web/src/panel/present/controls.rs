@@ -9,9 +9,10 @@ use yew::prelude::*;
 use super::{keys, on_click, on_move, projector, qr, skip_wait, steps};
 use crate::app::close_menus;
 use crate::canvas::{chooser, focus};
+use crate::deferred;
 use crate::display::{SPEEDS, minutes, moment, speed};
 use crate::icon::{self, icon};
-use crate::page::{Action, Bus, Move, Overlay, Page, PresentAction, Screen, StageAction};
+use crate::page::{Action, Bus, Move, Overlay, Page, Phase, PresentAction, Screen, StageAction};
 use crate::panel::bookmarks::BookmarksMenu;
 use crate::panel::embed_code;
 use crate::panel::faults::{Faults, Group};
@@ -53,7 +54,9 @@ pub fn controls(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
             </div>
             <Branches track={time.track.clone()} look={time.look().map(|look| look.branch)} />
             if !is_lecture {
-                <BookmarksMenu presentation={page.present.presentation.clone()} track={time.track.clone()} link={page.present.link.clone()} />
+                if deferred::is_mounted(page.simulator.phase == Phase::Running && page.activity.scene().is_none()) {
+                    { deferred::html(|| html! { <BookmarksMenu presentation={page.present.presentation.clone()} track={time.track.clone()} link={page.present.link.clone()} /> }) }
+                }
             }
             <Faults id="present-faults" groups={faults} />
             <button type="button" id="present-type" class="key" aria-label={t!("web-command-bar-type")} title={t!("web-command-bar-type")}

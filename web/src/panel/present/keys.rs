@@ -15,6 +15,7 @@ use super::notes_window::use_notes_window;
 use super::projector::{enter_full_screen, use_wake_lock};
 use crate::app::close_menus;
 use crate::canvas::{DIAGRAM, focus, focus_now, found, press};
+use crate::deferred;
 use crate::keys::{is_typing, plain_key};
 use crate::page::{Action, Bus, Move, Notice, Page, PresentAction, ToastAction};
 use crate::window_events::use_window_capture;
@@ -96,7 +97,7 @@ pub fn Keys(props: &KeysProps) -> Html {
 
     let Some(notes) = notes else { return Html::default() };
     // The marker keeps the overview from showing the notes to the audience as well.
-    html! { <><i class="has-notes-window" hidden=true></i>{ create_portal(props.children.clone(), notes) }</> }
+    html! { <><i class="has-notes-window" hidden=true></i>{ create_portal(deferred::panel(|| props.children.clone()), notes) }</> }
 }
 
 /// What the listeners of both windows share.

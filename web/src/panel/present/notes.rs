@@ -5,6 +5,7 @@ use protocol::{SceneChoice, StepOutline};
 use yew::prelude::*;
 
 use super::heading;
+use crate::deferred;
 use crate::page::{LectureState, Move, Page};
 use crate::panel::tutorial::{slide_notes, slide_text};
 
@@ -145,7 +146,7 @@ pub fn text_slide(page: &Page) -> Html {
     let lecture = &page.present.lecture;
     match lecture.text_slide() {
         Some(slide) => html! {
-            <article class="text-slide" key={lecture.position.slide} tabindex="0">{ slide_text(slide, &lecture.deck) }</article>
+            <article class="text-slide" key={lecture.position.slide} tabindex="0">{ deferred::panel(|| slide_text(slide, &lecture.deck)) }</article>
         },
         None if lecture.is_from_notes && page.shows_other_scene() => {
             let error = lecture.scene_of(lecture.position.slide).map(|scene| scene.error.as_str());

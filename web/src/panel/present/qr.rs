@@ -80,6 +80,11 @@ pub fn scene_overlay(page: &Page, bus: &Bus) -> Html {
     )
 }
 
+/// Renders an overlay whose content hasn't arrived.
+pub fn loading(bus: &Bus) -> Html {
+    overlay(html! { <b>{ t!("web-loading") }</b> }, bus)
+}
+
 /// Renders the code of the cluster's share link at the size of the screen.
 pub fn state_overlay(page: &Page, bus: &Bus) -> Html {
     if let Some(address) = LocalAddress::of(&here()) {
@@ -87,7 +92,7 @@ pub fn state_overlay(page: &Page, bus: &Bus) -> Html {
     }
 
     match page.present.link.clone() {
-        None => overlay(html! { <b>{ t!("web-loading") }</b> }, bus),
+        None => loading(bus),
         Some(fragment) => link_overlay(&fragment, t!("present-code-too-dense"), bus),
     }
 }

@@ -65,9 +65,9 @@ impl Screen {
         }
         self.act(TerminalAction::Open(typed_in.unwrap_or(saved.open)), When::default());
 
-        // The emulator is in the second module. If that hasn't loaded yet, `hear` does this later.
+        // The emulator is in a later module. If that hasn't loaded yet, `hear` does this later.
         self.may_have_raw_output = true;
-        deferred::run(|| self.interpret_restored());
+        deferred::SCENE.run(|| self.interpret_restored());
     }
 
     /// Restores the output that an earlier release kept in local storage for this URL and student.

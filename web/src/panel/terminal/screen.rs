@@ -207,8 +207,8 @@ impl Screen {
 
     /// Applies a message from the worker.
     pub fn hear(&mut self, message: TerminalMessage, now: When) {
-        // These messages wait for the second module, so the emulator can be in it too.
-        deferred::run(|| {
+        // These messages wait for the `scene` module, so the emulator can be in it too.
+        deferred::SCENE.run(|| {
             self.interpret_restored();
             self.apply(message, now);
         });
@@ -287,12 +287,12 @@ impl Screen {
             TerminalAction::Run { id, line } => {
                 self.push(Entry { id, line, when: Some(now), ..Entry::default() })
             }
-            // Only panels of the second module send these two.
+            // Only panels that need that module send these two.
             TerminalAction::Transcript(transcript) => {
-                deferred::run(|| self.add_transcript(transcript));
+                deferred::SCENE.run(|| self.add_transcript(transcript));
             }
             TerminalAction::Clear => {
-                deferred::run(|| self.clear());
+                deferred::SCENE.run(|| self.clear());
             }
             TerminalAction::Add => {
                 self.tabs_made += 1;

@@ -3,9 +3,12 @@
 //! - Every script is a file, so the Content-Security-Policy needs no exception for inline scripts.
 //! - Every name except `index.html` and `sw.js` has a content hash, so a page never loads a stale
 //!   worker, and a deployment removes only the files that have changed.
-//! - A service worker caches every file except archived lessons, so a reload works offline. It
-//!   adds the files for Node.js programs once one of them is used.
+//! - A service worker caches every file except archived lessons and stills, so a reload works offline.
+//!   It adds the files for Node.js programs once one of them is used.
 //! - Every URL is relative, so the site works under any path.
+
+mod inline;
+mod manifest;
 
 use std::collections::BTreeMap;
 
@@ -14,48 +17,6 @@ use serde_json::json;
 
 use super::{CONTENT_SECURITY_POLICY, Files, content_hash, head, nodejs, replace_once};
 
-const START: &str = include_str!("../../../../../web/loader/start.js");
-const WORKER: &str = include_str!("../../../../../web/loader/worker.js");
-/// The modules that the worker's start script imports, as (import statement, source). They are inlined,
-/// in this order, because the first imports the others.
-const DECODER: [(&str, &str); 3] = [
-    (
-        "import { ModuleDecoder } from \"./module-decoder.js\";",
-        include_str!("../../../../../web/loader/module-decoder.js"),
-    ),
-    (
-        "import { Decompressor, decompress } from \"./lzma.js\";",
-        include_str!("../../../../../web/loader/lzma.js"),
-    ),
-    (
-        "import { fromStreams } from \"./streams.js\";",
-        include_str!("../../../../../web/loader/streams.js"),
-    ),
-];
-/// The modules that the page's start script imports, in the same form.
-const START_MODULES: [(&str, &str); 5] = [
-    (
-        "import { isGone, isScriptGone, reloadWithRun, rememberFigureRun, reportOutdated, \
-         watchForGoneFiles } from \"./deployment.js\";",
-        include_str!("../../../../../web/loader/deployment.js"),
-    ),
-    (
-        "import { ModuleCache } from \"./module-cache.js\";",
-        include_str!("../../../../../web/loader/module-cache.js"),
-    ),
-    (
-        "import { applyStyles } from \"./styles.js\";",
-        include_str!("../../../../../web/loader/styles.js"),
-    ),
-    (
-        "import { TypeAhead } from \"./type-ahead.js\";",
-        include_str!("../../../../../web/loader/type-ahead.js"),
-    ),
-    (
-        "import { Unpacker } from \"./unpacker.js\";",
-        include_str!("../../../../../web/loader/unpacker.js"),
-    ),
-];
 /// The style sheets that the placeholder in index.html needs. The start script applies the others.
 const PLACEHOLDER_STYLES: [&str; 2] = ["web/styles/tokens.css", "web/styles/still.css"];
 const UPDATE: &str = include_str!("../../../../../web/loader/update.js");
@@ -119,17 +80,13 @@ pub fn finish(
     let style = add(files, "page.css", pack("css", style)?);
     let start = start_script(files, texts, late, pack)?;
     let install = install(files)?;
-    let model = files.keys().find(|name| name.starts_with("worker_bg-"));
-    let model = model.context("the worker's wasm file is missing")?;
-    // Preload the worker's wasm, so that its download doesn't wait for the start script.
     page = replace_once(
         &page,
         "</head>",
         &format!(
             "{install}<link rel=\"stylesheet\" href=\"./{placeholder_style}\">\n\
              <link rel=\"preload\" as=\"style\" href=\"./{style}\">\n\
-             <script type=\"module\" src=\"./{start}\"></script>\n\
-             <link rel=\"preload\" as=\"fetch\" crossorigin href=\"./{model}\">\n</head>"
+             <script type=\"module\" src=\"./{start}\"></script>\n</head>"
         ),
     )?;
     page = replace_once(
@@ -149,7 +106,7 @@ pub fn finish(
     check_self_contained(files, &page)?;
     let (on_first_use, mut precached): (Vec<_>, Vec<_>) =
         files.keys().partition(|name| name.contains(&format!("/{}", nodejs::PREFIX)));
-    precached.retain(|name| !super::is_archived_lesson(name));
+    precached.retain(|name| !super::is_archived_lesson(name) && !name.starts_with("stills/"));
     let on_first_use = serde_json::to_string(&on_first_use)?;
     let names = serde_json::to_string(&precached)?;
     let service_worker = replace_once(SERVICE_WORKER, "\"BUILD_ID\"", &format!("\"{build_id}\""))?;
@@ -189,33 +146,19 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
         script.extend(LOADER_EXPORTS.bytes());
         *script = pack("js", std::mem::take(script)).with_context(|| format!("in {name}"))?;
     }
-    let mut binary = |name: &str| -> Result<serde_json::Value> {
-        let script = rename(files, &format!("{name}.js"))?;
-        // Only a release is split and compressed.
-        let mut later_module = |part: &str| {
-            let file = format!("{name}_{part}.bin");
-            files.contains_key(&file).then(|| rename(files, &file)).transpose()
-        };
-        let scenes = later_module("scenes")?;
-        let common = later_module("common")?;
-        let rest = later_module("rest")?;
 
-        let extension = if rest.is_some() { "bin" } else { "wasm" };
-        let wasm = rename(files, &format!("{name}_bg.{extension}"))?;
-        let bytes = files[&wasm].len();
-        Ok(json!({
-            "script": script, "bytes": bytes, "wasm": wasm, "scenes": scenes, "common": common, "rest": rest,
-        }))
-    };
-    let (page, mut worker) = (binary("web")?, binary("worker")?);
-    let script = worker["script"].as_str().unwrap_or_default();
-    let mut start = replace_once(WORKER, "./worker.js", &format!("./{script}"))?;
-    for module in DECODER {
-        start = inline_module(&start, module)?;
-    }
+    // A split worker has the texts in its first module.
+    let texts = files.contains_key("worker_bg.wasm").then(|| add(files, "texts.txt", texts.into()));
+    let mut page = manifest::page(files)?;
+    page["script"] = rename(files, "web.js")?.into();
+
+    let mut worker = manifest::worker(files)?;
+    let script = rename(files, "worker.js")?;
+    let start = replace_once(&inline::read("worker.js")?, "./worker.js", &format!("./{script}"))?;
+    let start = inline::with_imports(&start, Some(&script))?;
     worker["start"] = add(files, "worker-start.js", pack("js", start.into_bytes())?).into();
-    // A split worker has the texts in its snapshot.
-    let texts = worker["rest"].is_null().then(|| add(files, "texts.txt", texts.into()));
+    worker["script"] = script.into();
+
     let editor = rename(files, "editor.js")?;
     let figure = rename(files, "figure.js")?;
     let font = rename(files, "inter.woff2")?;
@@ -234,21 +177,18 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
         languages.insert(language, rename(files, &name)?);
     }
     let late = add_late(files, late);
+    let mut scenes = BTreeMap::new();
+    for scene in super::page_modules::scenes() {
+        scenes.extend(scene.keys.map(|key| (key, format!("scene.{:02}", scene.number))));
+    }
     let names = json!({
         "page": page, "worker": worker, "texts": texts, "late": late, "editor": editor, "figure": figure,
-        "runs": runs, "remote": remote,
+        "runs": runs, "remote": remote, "scenes": scenes, "stills": super::stills::manifest(files),
         "update": update, "languages": languages, "font": font, "sandbox": sandbox,
     });
-    let mut script = replace_once(START, "\"FILES\"", &names.to_string())?;
-    for module in START_MODULES {
-        script = inline_module(&script, module)?;
-    }
+    let script = replace_once(&inline::read("start.js")?, "\"FILES\"", &names.to_string())?;
+    let script = inline::with_imports(&script, None)?;
     Ok(add(files, "start.js", pack("js", script.into_bytes())?))
-}
-
-/// Replaces an import statement with the module's source, which saves a round trip.
-fn inline_module(script: &str, (import, source): (&str, &str)) -> Result<String> {
-    replace_once(script, import, &source.replace("\nexport ", "\n"))
 }
 
 /// Adds the lazily loaded files as `NAME.HASH.yaml`, and returns their directory and hashes. Each has
@@ -338,7 +278,10 @@ mod tests {
             "worker_bg.bin",
             "worker_rest.bin",
         ];
-        names.map(|name| (name.to_owned(), name.as_bytes().to_vec())).into()
+        let mut files = Files::from(names.map(|name| (name.to_owned(), name.as_bytes().to_vec())));
+        let manifest = json!({"modules": ["worker_bg.bin", "worker_rest.bin"], "visits": {}});
+        files.insert("worker.json".to_owned(), manifest.to_string().into_bytes());
+        files
     }
 
     fn text_of(files: &Files, start: &str) -> String {

@@ -62,37 +62,44 @@ fn severity(item: &Item) -> u8 {
     }
 }
 
-/// Lays out a diagram.
+/// Wraps a layout whose code is in one of the page's [modules](protocol::modules).
+macro_rules! deferred {
+    ($module:ident, $layout:path) => {
+        |board, size| protocol::modules::$module.run(|| $layout(board, size)).unwrap_or_default()
+    };
+}
+
+/// Lays out a diagram. In the page, it is empty until its code has loaded.
 pub fn layout(view: View, board: &Board, size: Size) -> Scene {
     let place: fn(&Board, Size) -> Scene = match view {
-        View::Application => application::layout,
+        View::Application => deferred!(APPLICATION, application::layout),
         View::Cluster => cluster::layout,
-        View::NodeResources => node_resources::layout,
-        View::AllNodes => dense::layout,
-        View::Pod => pod::layout,
-        View::Labels => labels::layout,
-        View::Deployment => deployment::layout,
-        View::DaemonSet => daemonset::layout,
-        View::StatefulSet => statefulset::layout,
-        View::Autoscaler => autoscaler::layout,
-        View::Service => service::layout,
-        View::Ingress => ingress::layout,
-        View::NetworkPolicies => network_policy::layout,
-        View::PodTimeline => race::layout,
-        View::Storage => storage::layout,
-        View::ConfigMap | View::Secret => config::layout,
-        View::Job => job::layout,
-        View::CronJob => cronjob::layout,
-        View::Namespace => namespace::layout,
-        View::Rbac => rbac::layout,
-        View::ApiServer => inside::api_server::layout,
-        View::Etcd => inside::etcd::layout,
-        View::Controllers => inside::controllers::layout,
-        View::Scheduler => inside::scheduler::layout,
-        View::Cloud => inside::cloud::layout,
-        View::Kubelet => inside::kubelet::layout,
-        View::KubeProxy => inside::kube_proxy::layout,
-        View::RequestPath => inside::request_path::layout,
+        View::NodeResources => deferred!(NODE_RESOURCES, node_resources::layout),
+        View::AllNodes => deferred!(REST, dense::layout),
+        View::Pod => deferred!(POD, pod::layout),
+        View::Labels => deferred!(LABELS, labels::layout),
+        View::Deployment => deferred!(DEPLOYMENT, deployment::layout),
+        View::DaemonSet => deferred!(DAEMONSET, daemonset::layout),
+        View::StatefulSet => deferred!(STATEFULSET, statefulset::layout),
+        View::Autoscaler => deferred!(AUTOSCALER, autoscaler::layout),
+        View::Service => deferred!(SERVICE, service::layout),
+        View::Ingress => deferred!(INGRESS, ingress::layout),
+        View::NetworkPolicies => deferred!(NETWORK_POLICY, network_policy::layout),
+        View::PodTimeline => deferred!(REST, race::layout),
+        View::Storage => deferred!(STORAGE, storage::layout),
+        View::ConfigMap | View::Secret => deferred!(CONFIG, config::layout),
+        View::Job => deferred!(JOB, job::layout),
+        View::CronJob => deferred!(JOB, cronjob::layout),
+        View::Namespace => deferred!(NAMESPACE, namespace::layout),
+        View::Rbac => deferred!(RBAC, rbac::layout),
+        View::ApiServer => deferred!(API_SERVER, inside::api_server::layout),
+        View::Etcd => deferred!(ETCD, inside::etcd::layout),
+        View::Controllers => deferred!(CONTROLLERS, inside::controllers::layout),
+        View::Scheduler => deferred!(SCHEDULER, inside::scheduler::layout),
+        View::Cloud => deferred!(CLOUD, inside::cloud::layout),
+        View::Kubelet => deferred!(KUBELET, inside::kubelet::layout),
+        View::KubeProxy => deferred!(KUBE_PROXY, inside::kube_proxy::layout),
+        View::RequestPath => deferred!(REQUEST_PATH, inside::request_path::layout),
     };
 
     // These draw each object inside its namespace.

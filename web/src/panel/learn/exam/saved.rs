@@ -96,6 +96,11 @@ pub fn running() -> Option<(Exam, String)> {
     last_opened.into_iter().chain(current).find(|(exam, _)| exam.seconds_left(seconds()) > 0)
 }
 
+/// Returns whether a task has been opened in this browser. Unlike [`running`], this needs little code.
+pub fn may_be_running() -> bool {
+    storage::get(OPEN_TASK_KEY).is_some()
+}
+
 /// Returns the index of the task that the open lesson `name` is in the unfinished exam.
 pub fn task_index(name: &str) -> Option<usize> {
     position(&unfinished()?, class_link().as_ref(), name, &autosave::hash())

@@ -1,0 +1,28 @@
+// @ts-check
+// Decides whether a visit downloads the whole page for offline use. A room of students who scan a scene must not.
+
+/** The controls that lecturers use: the overview, the audience's QR code and full screen. */
+const LECTURER_CONTROLS = "#overview, .audience, #full-screen";
+
+/** Watches for a sign that the visitor uses more than a scene. */
+export class OfflineDemand {
+  /** @type {(value?: unknown) => void} */
+  #set = () => {};
+  /** Resolves at the first such sign. */
+  wanted = new Promise((resolve) => (this.#set = resolve));
+
+  constructor() {
+    // An existing copy is kept up to date.
+    if (navigator.serviceWorker?.controller) this.#set();
+    addEventListener("orrery-open-notes", this.#set);
+    if (matchMedia("(pointer: coarse)").matches) return;
+
+    addEventListener("fullscreenchange", this.#set);
+    addEventListener("click", ({ target }) => target instanceof Element && target.closest(LECTURER_CONTROLS) && this.#set(), true);
+  }
+
+  /** @param {Worker} worker The worker of the cluster on screen. */
+  watch(worker) {
+    worker.addEventListener("message", ({ data }) => data.Ready && !data.Ready.scene && this.#set());
+  }
+}

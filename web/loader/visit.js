@@ -1,0 +1,52 @@
+// @ts-check
+// Decides from the address which modules a visit needs.
+
+/**
+ * A wasm module's file. `bases` has the indexes of the modules in its dictionary, and `needs` those that are linked before it.
+ * @typedef {{ name: string, bytes: number, bases: number[], needs?: number[] }} ModuleEntry
+ */
+
+/**
+ * The modules that a visit needs until it's live, and those for its other stages and its handles.
+ * @typedef {{ start: number[], later: number[] }} Visit
+ */
+
+/**
+ * The modules of the page or the worker. A visit's key is `""` for the first screen, `scene`, `scene/NAME`, `scene/NUMBER`,
+ * `lesson`, `lesson/NAME`, or `link` for anything else.
+ * @typedef {{ modules: ModuleEntry[], visits: Record<string, Visit> }} Manifest
+ */
+
+/**
+ * Returns the visit with this key, or else the closest more general one.
+ * @param {Manifest} manifest
+ * @param {string} key
+ * @param {boolean} [startsLater] Whether it needs all of its modules from the start.
+ * @returns {Visit}
+ */
+export function visitOf({ visits }, key, startsLater) {
+  const visit = visits[key] ?? visits[key.split("/")[0]] ?? visits.link;
+  return startsLater ? { start: [...visit.start, ...visit.later], later: [] } : visit;
+}
+
+/** @param {string} hash */
+export const keyOfHash = (hash) => /^#((?:scene|lesson)\/[\w-]*)/.exec(hash)?.[1].toLowerCase() ?? "link";
+
+/**
+ * Returns the keys of an address's visit, and whether it starts after a scene's first stage.
+ * @param {{ hash: string, search: string }} address
+ * @param {boolean} isFirst Whether the first screen opens.
+ */
+export function planVisit({ hash, search }, isFirst) {
+  if (isFirst) return { page: "", worker: "", startsLater: false };
+
+  const query = new URLSearchParams(search);
+  const key = keyOfHash(query.has("lesson") ? `#lesson/${query.get("lesson")}` : hash);
+  if (key.startsWith("scene/")) {
+    const startsLater = query.has("bare") || hash.split("/").slice(2).some((number) => parseInt(number) > 1);
+    return { page: query.has("playground") ? "link" : key, worker: key, startsLater };
+  }
+
+  const isDiagramOnly = query.has("embed") && !["lesson", "terminal", "timeline"].some((name) => query.has(name));
+  return { page: isDiagramOnly ? "scene" : key, worker: isDiagramOnly && !hash ? "" : key, startsLater: false };
+}

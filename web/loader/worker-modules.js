@@ -1,0 +1,103 @@
+// @ts-check
+// Passes the simulator's modules to its workers. A worker can fetch a missing one itself, but only one at a time.
+import { here } from "./downloads.js";
+import { keyOfHash, visitOf } from "./visit.js";
+
+/** The modules of all of the page's workers. */
+export class WorkerModules {
+  /** @type {Set<Worker>} */
+  #workers = new Set();
+  /** The indexes of the modules that have loaded or failed. */
+  #settled = new Set();
+
+  /**
+   * @param {import("./visit.js").Manifest} manifest
+   * @param {import("./modules.js").ModuleLoader} loader
+   */
+  constructor(manifest, loader) {
+    this.manifest = manifest;
+    this.loader = loader;
+    /** @type {{ url: string, module?: WebAssembly.Module }[]} */
+    this.files = manifest.modules.map(({ name }) => ({ url: here(name).href }));
+  }
+
+  /**
+   * Loads modules and sends them to the running workers. Never rejects.
+   * @param {number[]} indexes
+   */
+  async load(indexes) {
+    await Promise.all(indexes.map(async (index) => {
+      const module = await this.loader.load(this.manifest.modules[index]).catch(() => undefined);
+      const file = this.files[index];
+      this.#settled.add(index);
+      if (!module || file.module) return;
+
+      file.module = module;
+      for (const worker of this.#workers) worker.postMessage({ loader: file });
+    }));
+  }
+
+  /** Loads the modules that need no download. */
+  async loadStored() {
+    const stored = await this.loader.stored;
+    await this.load([...this.files.keys()].filter((index) => stored.includes(this.manifest.modules[index].name)));
+  }
+
+  /** Loads every module, the most used ones first. */
+  async loadAll() {
+    for (const key of ["lesson", "link"]) await this.load(visitOf(this.manifest, key, true).start);
+
+    // A few at a time, so that a file that the user waits for doesn't queue behind all of them.
+    const queue = this.files.keys();
+    const drain = async () => {
+      for (const index of queue) await this.load([index]);
+    };
+    await Promise.all([drain(), drain(), drain()]);
+  }
+
+  /**
+   * Starts the simulator in a worker, with the modules that have loaded.
+   * @param {Worker} worker
+   * @param {object} options The other fields of the first message to `worker.js`.
+   */
+  start(worker, options) {
+    worker.postMessage({ loader: { ...options, modules: this.loader.isCompressed ? this.files : [] } });
+    this.#workers.add(worker);
+  }
+
+  /**
+   * Holds back a command that opens another scene, stage or lesson, and those after it, until its modules have arrived.
+   * @param {Worker} worker
+   * @param {(key: string) => void} onVisit Gets the key of what opens.
+   */
+  loadAheadOfCommands(worker, onVisit) {
+    const post = worker.postMessage.bind(worker);
+    let queue = Promise.resolve();
+    let held = 0;
+
+    worker.postMessage = (/** @type {any} */ command) => {
+      const key = keyOfCommand(command);
+      if (key) onVisit(key);
+
+      // A boot needn't wait for a scene's other stages.
+      const needed = key ? visitOf(this.manifest, key, !command.Boot).start : [];
+      const missing = needed.filter((index) => !this.#settled.has(index));
+      if (command.loader || (held === 0 && missing.length === 0)) return post(command);
+
+      held++;
+      queue = Promise.all([queue, this.load(missing)]).then(() => {
+        held--;
+        post(command);
+      });
+    };
+  }
+}
+
+/** @param {any} command */
+function keyOfCommand({ Boot, Scene }) {
+  const scene = (Scene?.Play ?? Scene?.Restore)?.scene ?? Scene?.Task;
+  if (scene !== undefined) return `scene/${scene + 1}`;
+
+  const key = Boot && keyOfHash(location.hash);
+  return key === "link" ? undefined : key;
+}
