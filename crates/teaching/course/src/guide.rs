@@ -8,6 +8,7 @@ mod chapter;
 mod contents;
 mod exercises;
 mod html;
+mod lesson_text;
 mod own_scenes;
 #[cfg(test)]
 mod tests;
@@ -19,6 +20,7 @@ use protocol::SCENES;
 use scenario::Scene;
 
 pub use html::html;
+pub use lesson_text::lesson_steps;
 pub use own_scenes::{CourseGuide, OWN_FOLDER, course_guide};
 
 /// The index of the built-in scene that illustrates the contents page.

@@ -39,12 +39,14 @@ pub fn build(mode: Mode, pack: Pack) -> Result<Stills> {
 }
 
 /// Returns what the start script needs to find the previews among a site's files: their hash, and
-/// the names of the scenes. Returns null if there are none.
+/// the names of the scenes and lessons. Returns null if there are none.
 pub fn manifest(files: &Files) -> Value {
     let manifest = files.iter().find_map(|(path, content)| {
         let hash = path.strip_prefix("stills/scenes.")?.strip_suffix(".json")?;
         let scenes: Value = serde_json::from_slice(content).ok()?;
-        Some(json!({"hash": hash, "scenes": scenes}))
+        let lessons =
+            files.keys().filter_map(|path| path.strip_prefix("stills/lesson-")?.split('.').next());
+        Some(json!({"hash": hash, "scenes": scenes, "lessons": Vec::from_iter(lessons)}))
     });
     manifest.unwrap_or_default()
 }

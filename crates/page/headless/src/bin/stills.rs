@@ -4,6 +4,8 @@
 //! This binary must not run a cluster: linking the simulator takes minutes in a release build, and
 //! the worker already has it.
 
+use std::rc::Rc;
+
 use course::guide::{self, Guide};
 use diagram::still::{self, PHONE, PROJECTOR, SceneStills, Simulator, Viewer};
 use diagram::{Board, STYLE, Size, svg, whole};
@@ -105,24 +107,17 @@ impl Renderer {
         Ok(())
     }
 
-    /// Writes the text of a lesson's first step, unless it differs from student to student.
+    /// Writes the text of a lesson's steps, unless it differs from student to student.
     pub fn lesson(&self, name: &str) -> Result<(), String> {
         let file = catalog::text(name).unwrap_or_default();
-        let lesson = Scenario::parse(&file).map_err(|error| error.to_string())?;
-        let Some(step) = lesson.steps.first() else { return Ok(()) };
-
-        // A text in which a variant has filled something in isn't in the file.
-        let unwrapped = |text: &str| text.split_whitespace().collect::<String>();
-        if !unwrapped(&file).contains(&unwrapped(&step.text)) {
+        let lesson = Rc::new(Scenario::parse(&file).map_err(|error| error.to_string())?);
+        let steps = guide::lesson_steps(&lesson, &file);
+        if steps.is_empty() {
             return Ok(());
         }
 
-        let preview = json!({
-            "title": lesson.title.as_str(),
-            "step": step.name.as_str(),
-            "count": lesson.steps.len(),
-            "html": guide::html(&scenario::blocks(&step.text)),
-        });
+        let preview =
+            json!({"title": lesson.title.as_str(), "count": lesson.steps.len(), "steps": steps});
         write_file(&format!("stills/lesson-{name}.json"), &preview.to_string());
         Ok(())
     }

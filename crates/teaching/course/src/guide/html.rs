@@ -9,7 +9,7 @@ use protocol::{LinkTarget, TextElement, TextNode, YamlToken};
 
 /// Renders nodes and their descendants. A button becomes its label.
 pub fn html(nodes: &[TextNode]) -> String {
-    nodes.iter().map(node).collect()
+    nodes.iter().map(|each| node(each, html(each.children()))).collect()
 }
 
 /// Renders a chapter's Markdown.
@@ -40,9 +40,8 @@ pub(super) fn code_block(code: &str) -> String {
     format!("<pre>{}</pre>", escape(code.trim_end()))
 }
 
-fn node(node: &TextNode) -> String {
-    let children = html(node.children());
-
+/// Renders one node, given the HTML of its children.
+pub(super) fn node(node: &TextNode, children: String) -> String {
     match node {
         TextNode::Text(text) => escape(text),
         TextNode::Term { text, .. } => format!("<strong>{}</strong>", escape(text)),
