@@ -66,8 +66,8 @@ pub fn play(
 
 /// A host whose clock moves only between frames, like the one in `web/tools/virtual-worker.js`.
 #[derive(Default)]
-struct VirtualWorker {
-    host: Host,
+pub(crate) struct VirtualWorker {
+    pub(crate) host: Host,
     wall_ms: f64,
 }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use protocol::output::plain_text;
 use protocol::{
     Command, FollowCommand, Futures, Message, SceneAddress, SceneCommand, SceneMessage,
     SceneOutline, StageOutline, Subject, Subscription, TerminalMessage, TimeMessage, View,
@@ -10,12 +11,10 @@ use protocol::{
 use super::{LastCommand, SceneStills, Still};
 use crate::{Board, Emphasis};
 
-/// The real time between two frames. Only a stage's last frame is drawn, so it can be long.
-const TICK_MS: f64 = 1_000.0;
-/// The most ticks of one stage, which is more than the longest stage needs.
-const TICKS_MAX: usize = 20_000;
-/// The ticks after a stage's end, in which its last frame arrives.
-const FINAL_TICKS: usize = 2;
+/// More real time than the longest stage takes.
+const STAGE_MS_MAX: u32 = 4 * 3_600_000;
+/// The real time after a stage's end, in which its last frame arrives.
+const FINAL_MS: u32 = 2_000;
 /// The exit code of a command that the scene itself has interrupted.
 const INTERRUPTED: i32 = 130;
 
@@ -30,6 +29,8 @@ pub trait Simulator {
 
 /// A simulator, and what a page would know of its scene.
 pub struct Viewer<'a> {
+    /// The real time between two frames. The default is long, because a still needs only the last.
+    pub frame_ms: u32,
     simulator: &'a mut dyn Simulator,
     show: Option<Subscription>,
     boards: BTreeMap<View, Board>,
@@ -47,6 +48,7 @@ impl<'a> Viewer<'a> {
     /// Creates a viewer that has seen nothing yet.
     pub fn new(simulator: &'a mut dyn Simulator) -> Viewer<'a> {
         Viewer {
+            frame_ms: 1_000,
             simulator,
             show: None,
             boards: BTreeMap::new(),
@@ -86,6 +88,16 @@ impl<'a> Viewer<'a> {
         command: SceneCommand,
         stage: Option<&StageOutline>,
     ) -> Result<Still, String> {
+        self.watch_frames(command, stage, &mut |_| {})
+    }
+
+    /// Like [`Viewer::watch`], and passes each frame on the way to `on_frame`.
+    pub fn watch_frames(
+        &mut self,
+        command: SceneCommand,
+        stage: Option<&StageOutline>,
+        on_frame: &mut dyn FnMut(Still),
+    ) -> Result<Still, String> {
         self.send(Command::Scene(command))?;
         let mut shown = self.show.clone().unwrap_or(Subscription::new(View::Cluster, None));
         let view = shown.view;
@@ -94,14 +106,15 @@ impl<'a> Viewer<'a> {
         }
         self.send(Command::Subscribe(vec![shown]))?;
 
-        for _ in 0..TICKS_MAX {
+        for _ in 0..STAGE_MS_MAX / self.frame_ms {
             if self.is_finished {
-                for _ in 0..FINAL_TICKS {
+                for _ in 0..FINAL_MS / self.frame_ms {
                     self.tick()?;
                 }
                 return Ok(self.still(view, stage));
             }
             self.tick()?;
+            on_frame(self.still(view, stage));
         }
         Err("a stage of the scene doesn't end".into())
     }
@@ -113,14 +126,17 @@ impl<'a> Viewer<'a> {
     }
 
     fn tick(&mut self) -> Result<(), String> {
-        let messages = self.simulator.pass(TICK_MS)?;
+        let messages = self.simulator.pass(self.frame_ms.into())?;
         messages.into_iter().try_for_each(|message| self.receive(message))?;
         self.send(Command::Follow(FollowCommand::End))
     }
 
     fn still(&self, view: View, stage: Option<&StageOutline>) -> Still {
         let board = self.boards.get(&view).cloned().unwrap_or_default();
-        let command = self.command.clone().map(|(_, command)| command);
+        let command = self
+            .command
+            .clone()
+            .map(|(_, command)| LastCommand { output: plain_text(&command.output), ..command });
         let output = command.clone().unwrap_or_default().output;
         let emphasis =
             stage.map(|stage| Emphasis { stage: stage.clone(), output, is_finished: true });

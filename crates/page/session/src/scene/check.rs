@@ -2,25 +2,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use diagram::still::{Simulator, Still, Viewer};
 use diagram::{Board, Emphasis, Missing, Size, fill_stage, layout};
 use protocol::{
-    Command, FIRST_OWN_SCENE, FollowCommand, Item, Key, Message, Model, PartSelector, SceneAddress,
-    SceneCommand, SceneMessage, StageOutline, Subject, Subscription, TerminalMessage, View,
+    Command, FIRST_OWN_SCENE, Item, Key, Model, PartSelector, SceneAddress, SceneCommand,
+    StageOutline,
 };
 use scenario::{Finding, Scene, Validation};
 
-use crate::{Host, Next};
+use crate::still::VirtualWorker;
 
 /// The canvas of Present mode on a projector.
 const CANVAS: Size = Size { w: 1366.0, h: 516.0 };
 /// The same on a phone, where some diagrams have other parts.
 const PHONE_CANVAS: Size = Size { w: 390.0, h: 500.0 };
-/// The real time between two time slices.
-const TICK_MS: u64 = 250;
-/// The ticks after a stage's end, in which its last frame arrives.
-const FINAL_TICKS: u64 = 6;
-/// How many more ticks than its duration a stage may take, for opening and for its cues.
-const SPARE_TICKS: u64 = 2_000;
+/// The real time between two frames, which is short enough to see what a command deletes.
+const FRAME_MS: u32 = 250;
 
 /// The result of checking a scene.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -34,12 +31,12 @@ pub struct SceneCheck {
 /// Plays a scene file. Fails if it can't be parsed or opened.
 pub fn check_scene(text: &str) -> Result<SceneCheck, String> {
     Scene::parse(text).map_err(|invalid| invalid.to_string())?;
-    let mut viewer = Viewer::default();
-    viewer.send(Command::UseScenes(vec![text.into()]))?;
+    let mut worker = VirtualWorker::default();
+    worker.send(Command::UseScenes(vec![text.into()]))?;
 
     // The host keeps the times that it measures here.
     let end = SceneAddress { scene: FIRST_OWN_SCENE, step: usize::MAX, stage: usize::MAX };
-    let scene = viewer.host.lecture.library.scene_at(end)?.clone();
+    let scene = worker.host.lecture.library.scene_at(end)?.clone();
     let mut reports = scene.verify()?;
     let task_report = reports.split_off(scene.steps.len()).pop();
 
@@ -47,8 +44,12 @@ pub fn check_scene(text: &str) -> Result<SceneCheck, String> {
     check.validation.steps = scene.outline.steps.len();
     let mut guesses = BTreeSet::new();
 
+    let mut subjects = Subjects::default();
+    let mut viewer = Viewer::new(&mut worker);
+    viewer.frame_ms = FRAME_MS;
+
     for ((address, stage), mut report) in scene.stages(FIRST_OWN_SCENE).zip(reports) {
-        report.problems.extend(viewer.watch(address, stage)?);
+        report.problems.extend(watch(&mut viewer, &mut subjects, address, stage)?);
         report.guesses.retain(|guess| guesses.insert(guess.clone()));
 
         let step = &scene.outline.steps[address.step];
@@ -74,7 +75,8 @@ pub fn check_scene(text: &str) -> Result<SceneCheck, String> {
         }
     }
 
-    for (subject, step) in viewer.absent.iter().filter(|(key, _)| !viewer.drawn.contains(*key)) {
+    for (subject, step) in subjects.absent.iter().filter(|(key, _)| !subjects.drawn.contains(*key))
+    {
         check.validation.findings.push(Finding {
             step: scene.outline.steps[*step].name.as_str().into(),
             what: format!("the diagram is about {subject}, which never exists; correct \"focus\""),
@@ -88,128 +90,61 @@ fn names_parts(stage: &StageOutline) -> bool {
     has_mention || !stage.show.is_empty() || !stage.point.is_empty()
 }
 
-/// A host, and what a page would know of its scene.
+/// The objects that the scene's diagrams are about.
 #[derive(Default)]
-struct Viewer {
-    host: Host,
-    wall_ms: f64,
-    show: Option<Subscription>,
-    boards: BTreeMap<View, Board>,
-    /// The output of the latest command.
-    output: String,
-    is_finished: bool,
-    /// The subjects that were missing at the end of a stage, each with the index of the first such step.
+struct Subjects {
+    /// Those that were missing at the end of a stage, each with the index of the first such step.
     absent: BTreeMap<Key, usize>,
-    /// The subjects that a diagram has shown.
+    /// Those that a diagram has shown.
     drawn: BTreeSet<Key>,
 }
 
-impl Viewer {
-    /// Plays a stage, and describes the parts that it names but never draws.
-    fn watch(
-        &mut self,
-        address: SceneAddress,
-        stage: &StageOutline,
-    ) -> Result<Vec<String>, String> {
-        self.send(Command::Scene(SceneCommand::Play(address)))?;
-        let mut shown = self.show.clone().unwrap_or(Subscription::new(View::Cluster, None));
-        let view = shown.view;
-        if !view.is_inside() {
-            shown.subject = Subject::object(shown.focus.clone());
+/// Plays a stage, and describes the parts that it names but never draws.
+fn watch(
+    viewer: &mut Viewer<'_>,
+    subjects: &mut Subjects,
+    address: SceneAddress,
+    stage: &StageOutline,
+) -> Result<Vec<String>, String> {
+    // A sentence may name what its command deletes, so earlier pictures count too.
+    let mut samples = Vec::new();
+    let mut frame_count = 0_u32;
+    let still = viewer.watch_frames(SceneCommand::Play(address), Some(stage), &mut |frame| {
+        if subject(&frame.board).is_none_or(|item| item.model != Model::Absent) {
+            subjects.drawn.extend(frame.board.focus.clone());
         }
-        self.send(Command::Subscribe(vec![shown]))?;
+        if frame_count == 0 || frame_count.is_power_of_two() {
+            samples.push(missing_parts(&frame));
+        }
+        frame_count += 1;
+    })?;
 
-        // A sentence may name what its command deletes, so earlier pictures count too.
-        let mut samples = Vec::new();
-        for tick in 1..(stage.end - stage.start) / 1_000 / TICK_MS + SPARE_TICKS {
-            self.tick()?;
-            self.send(Command::Follow(FollowCommand::End))?;
-            if self.is_finished {
-                break;
-            }
-            if tick.is_power_of_two() {
-                samples.push(self.missing_parts(view, stage));
-            }
+    match subject(&still.board) {
+        Some(item) if item.model == Model::Absent => {
+            subjects.absent.entry(item.key.clone()).or_insert(address.step);
         }
-        for _ in 0..FINAL_TICKS {
-            self.tick()?;
-        }
-
-        if let Some(item) = self.boards.get(&view).and_then(subject)
-            && item.model == Model::Absent
-        {
-            self.absent.entry(item.key.clone()).or_insert(address.step);
-        }
-
-        let mut missing = self.missing_parts(view, stage);
-        missing.retain(|part| samples.iter().all(|sample| sample.contains(part)));
-        Ok(missing.iter().map(|part| format!("the diagram never draws {part}")).collect())
+        _ => subjects.drawn.extend(still.board.focus.clone()),
     }
 
-    /// Returns the named parts that the diagram now lacks at every size.
-    fn missing_parts(&mut self, view: View, stage: &StageOutline) -> Vec<String> {
-        if !names_parts(stage) {
-            return Vec::new();
-        }
+    let mut missing = missing_parts(&still);
+    missing.retain(|part| samples.iter().all(|sample| sample.contains(part)));
+    Ok(missing.iter().map(|part| format!("the diagram never draws {part}")).collect())
+}
 
-        let emphasis =
-            Emphasis { stage: stage.clone(), output: self.output.clone(), is_finished: true };
-        let board: &Board = self.boards.entry(view).or_default();
-        let lay_out = |size| layout(view, board, size);
-        let (enlarged, _) = fill_stage(board, CANVAS, &lay_out);
+/// Returns the named parts that a diagram lacks at every size.
+fn missing_parts(still: &Still) -> Vec<String> {
+    let Some(emphasis) = still.emphasis.as_ref().filter(|it| names_parts(&it.stage)) else {
+        return Vec::new();
+    };
+    let lay_out = |size| layout(still.view, &still.board, size);
+    let (enlarged, _) = fill_stage(&still.board, CANVAS, &lay_out);
 
-        let mut missing = missing_in(&enlarged, &emphasis);
-        for size in [CANVAS, PHONE_CANVAS] {
-            let also_missing = missing_in(&lay_out(size), &emphasis);
-            missing.retain(|part| also_missing.contains(part));
-        }
-        missing
+    let mut missing = missing_in(&enlarged, emphasis);
+    for size in [CANVAS, PHONE_CANVAS] {
+        let also_missing = missing_in(&lay_out(size), emphasis);
+        missing.retain(|part| also_missing.contains(part));
     }
-
-    fn tick(&mut self) -> Result<(), String> {
-        self.wall_ms += TICK_MS as f64;
-        let wall = self.wall_ms;
-        while self.host.slice(&|| wall) == Next::Now && self.host.is_opening() {}
-        self.receive()
-    }
-
-    fn send(&mut self, command: Command) -> Result<(), String> {
-        let wall = self.wall_ms;
-        self.host.handle(command, &|| wall, &|| 0.0);
-        self.receive()
-    }
-
-    fn receive(&mut self) -> Result<(), String> {
-        for message in self.host.take() {
-            match message {
-                Message::Frame(frame) => {
-                    for view in &frame.views {
-                        let board = self.boards.entry(view.view).or_default();
-                        board.apply(view);
-                        if subject(board).is_none_or(|item| item.model != Model::Absent) {
-                            self.drawn.extend(board.focus.clone());
-                        }
-                    }
-                    self.send(Command::Ack { seq: frame.seq })?;
-                }
-                Message::Ready { show, .. }
-                | Message::Scene(SceneMessage::Continued { show, .. }) => {
-                    self.show = show;
-                    self.is_finished = false;
-                }
-                Message::Scene(SceneMessage::Status(status)) => {
-                    self.is_finished = status.is_finished
-                }
-                Message::Scene(SceneMessage::Ran { .. }) => self.output.clear(),
-                Message::Terminal(TerminalMessage::Printed { text, .. }) => {
-                    self.output.push_str(&text)
-                }
-                Message::Refused { reason } => return Err(reason),
-                _ => {}
-            }
-        }
-        Ok(())
-    }
+    missing
 }
 
 fn subject(board: &Board) -> Option<&Item> {
