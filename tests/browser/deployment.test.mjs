@@ -92,7 +92,7 @@ test("the cluster keeps running if the editor or a lesson is gone", async () => 
 
 test("a module of the worker that is gone leads to that reload too", needsRelease("split modules"), async () => {
   const page = await (await newProfile({ realTime: true })).newPage();
-  await removeFiles(page, /worker_rest-/);
+  await removeFiles(page, /worker_rest\d+-/);
   await page.goto(await baseUrl());
   await type(page, "helm version");
   await page.getByRole("alertdialog", { name: "Orrery needs a reload" }).waitFor();

@@ -5,6 +5,7 @@ import { readFile, readdir } from "node:fs/promises";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import { after, test } from "node:test";
+import { gzipSync } from "node:zlib";
 import { needsRelease } from "./build.mjs";
 import { advanceUntil } from "./clock.mjs";
 import { autosaved, elapse, more } from "./hands.mjs";
@@ -20,6 +21,7 @@ test("loads below a sub-path without a console error or a request to anybody els
   await waitForOutline(opened.page, "the cluster is live", alive);
   // Filling the offline cache is the last thing that a visit does.
   await opened.page.waitForFunction(() => navigator.serviceWorker.controller);
+  await opened.page.getByText("Orrery now works offline").first().waitFor();
   assertQuiet(opened);
   assert.match(opened.page.url(), /\/sub\/path\/$/);
 });
@@ -88,10 +90,12 @@ test("the page starts if its style sheet loads after its script has run", async 
 });
 
 const SPLIT = needsRelease("split modules");
+/** The worker's modules with the code that no common visit runs. */
+const UNPROFILED = /worker_rest\d+-/;
 
-test("the first halves are enough for a cluster that lives", SPLIT, async () => {
+test("the first screen's modules are enough for a cluster that lives", SPLIT, async () => {
   const context = await newProfile({ fullLoad: true });
-  await context.route(/_(scenes|common|rest)-/, (route) => route.abort());
+  await context.route(/\.bin$/, (route) => (/_rest|web_scene/.test(route.request().url()) || route.request().resourceType() === "xhr" ? route.abort() : route.continue()));
   const page = await context.newPage();
   const errors = [];
   page.on("pageerror", (error) => errors.push(error.message));
@@ -104,9 +108,9 @@ test("the first halves are enough for a cluster that lives", SPLIT, async () => 
   await context.close();
 });
 
-test("lessons, common commands and a reload work without the worker's last module", SPLIT, async () => {
+test("lessons, common commands and a reload work without the worker's unprofiled modules", SPLIT, async () => {
   const context = await newProfile({ fullLoad: true, serviceWorkers: "block" });
-  await context.route(/worker_rest-/, (route) => route.abort());
+  await context.route(UNPROFILED, (route) => route.abort());
   const page = await context.newPage();
   await page.goto(await baseUrl());
   await waitForOutline(page, "the cluster is live", alive);
@@ -123,17 +127,36 @@ test("lessons, common commands and a reload work without the worker's last modul
   await page.locator(".terminal pre", { hasText: "ROLES" }).waitFor();
 });
 
-test("a scene and its handles work without the worker's last two modules", SPLIT, async () => {
-  const context = await newProfile({ fullLoad: true, serviceWorkers: "block" });
-  await context.route(/worker_(common|rest)-/, (route) => route.abort());
-  const page = await context.newPage();
-  await page.goto(`${await baseUrl()}#scene/labels`);
+/** What a student or an embedded scene may download in all. */
+const SCENE_BYTES_MAX = 2_000_000;
 
-  await page.locator(".part-ring").first().waitFor();
-  await page.getByRole("button", { name: /^Remove .* from web-a/ }).click();
-  await page.locator(".present-last", { hasText: "pod/web-a unlabeled" }).waitFor();
-  await page.getByRole("button", { name: "Unlabel", exact: true }).click();
-  await page.locator(".present-last", { hasText: "pod/web-c unlabeled" }).waitFor();
+for (const [visitor, query] of [["a student", ""], ["an embed", "?embed"]]) {
+  test(`${visitor} downloads only what the scene uses`, SPLIT, async (t) => {
+    const { asked, url } = await serveForgetful(t);
+    const { page, context } = await open(`${query}#scene/labels`, { url, fullLoad: true });
+    await page.locator("#still").waitFor({ state: "detached" });
+    await page.getByRole("button", { name: /^Remove .* from web-a/ }).click();
+    await page.locator(".present-last", { hasText: "pod/web-a unlabeled" }).waitFor();
+    await page.getByRole("button", { name: "Unlabel", exact: true }).click();
+    await page.locator(".present-last", { hasText: "pod/web-c unlabeled" }).waitFor();
+    await page.waitForFunction(() => globalThis.orreryIsComplete() && document.fonts.size > 0);
+
+    let bytes = 0;
+    for (const name of new Set(asked)) bytes += gzipSync(await readFile(join("dist", name))).length;
+    t.diagnostic(`${bytes} bytes in ${asked.length} requests`);
+    assert.deepEqual(asked.filter((name) => /_rest|_playground|^(sw|update|editor)\b/.test(name)), []);
+    assert.ok(bytes <= SCENE_BYTES_MAX, `${bytes} bytes`);
+    await context.close();
+  });
+}
+
+test("the overview opens from a scene, and the lecture then works offline", async () => {
+  const { page, context } = await open("#scene/labels", { fullLoad: true });
+  await page.locator("#still").waitFor({ state: "detached" });
+  await page.locator("#overview").click();
+  await page.locator(".speaker-notes").waitFor();
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  await context.close();
 });
 
 /** The welcome panel's actions, each with a selector that matches once the worker has answered. */
@@ -145,9 +168,9 @@ const WELCOME_ACTIONS = {
 };
 
 for (const [action, result] of Object.entries(WELCOME_ACTIONS)) {
-  test(`"${action}" works without the worker's last module`, SPLIT, async () => {
+  test(`"${action}" works without the worker's unprofiled modules`, SPLIT, async () => {
     const context = await newProfile({ fullLoad: true, serviceWorkers: "block" });
-    await context.route(/worker_rest-/, (route) => route.abort());
+    await context.route(UNPROFILED, (route) => route.abort());
     const page = await context.newPage();
     await page.goto(await baseUrl());
 
@@ -162,7 +185,7 @@ for (const [action, result] of Object.entries(WELCOME_ACTIONS)) {
   });
 }
 
-test("a panel waits for the page's second module, which is fetched until it arrives", SPLIT, async () => {
+test("a panel waits for the page's last module, which is fetched until it arrives", SPLIT, async () => {
   const context = await newProfile({ fullLoad: true });
   await context.route(/web_rest-/, (route) => route.abort());
   const page = await context.newPage();
@@ -178,7 +201,7 @@ test("a panel waits for the page's second module, which is fetched until it arri
 
 test("the worker fetches its later modules itself if the background download fails", SPLIT, async () => {
   const context = await newProfile({ fullLoad: true });
-  await context.route(/worker_(scenes|common|rest)-/, (route) => (route.request().resourceType() === "fetch" ? route.abort() : route.continue()));
+  await context.route(UNPROFILED, (route) => (route.request().resourceType() === "fetch" ? route.abort() : route.continue()));
   const page = await context.newPage();
   await page.goto(await baseUrl());
   await waitForOutline(page, "the cluster is live", alive);
@@ -187,7 +210,7 @@ test("the worker fetches its later modules itself if the background download fai
 });
 
 test("a module is fetched again if its download breaks off", SPLIT, async (t) => {
-  const halves = ["web_bg", "worker_bg", "worker_rest"];
+  const halves = ["web_bg", "worker_bg", "web_rest"];
   const { asked, url } = await serveForgetful(t, ...halves);
   const { page, context } = await open("", { url, realTime: true });
   await waitForOutline(page, "the cluster lives with the first halves", alive);
@@ -225,7 +248,7 @@ test("a repeat visit decompresses only a corrupt module, and drops those of othe
   const { page, errors } = await open("", { fullLoad: true, reducedMotion: "reduce", init: countDecompressions });
   await page.waitForFunction(() => navigator.serviceWorker.controller);
   const modules = await page.evaluate(storedModules);
-  assert.equal(Object.keys(modules).length, 6);
+  assert.equal(Object.keys(modules).length, built.filter((name) => name.endsWith(".bin")).length);
 
   await page.evaluate(async () => {
     const cache = await caches.open(`orrery-modules ${new URL(".", location)}`);
@@ -241,7 +264,7 @@ test("a repeat visit decompresses only a corrupt module, and drops those of othe
 
   assert.deepEqual(await page.evaluate(storedModules), modules);
   assert.equal(await page.evaluate(() => globalThis.decompressions), 1);
-  assert.deepEqual(requests.filter((url) => /_(scenes|common|rest)-/.test(url)), []);
+  assert.deepEqual(requests.filter((url) => url.endsWith(".bin") && !url.includes("web_bg-")), []);
   assert.deepEqual(errors, []);
 });
 
@@ -255,9 +278,12 @@ test("figures that start together decompress each module once", SPLIT, async () 
 
   const figures = page.frames().slice(1);
   for (const figure of figures) await figure.locator("#still").waitFor({ state: "detached" });
-  await advanceUntil(page, async () => (await page.evaluate(storedModules)).worker_rest);
-  const [first, second] = await Promise.all(figures.map((figure) => figure.evaluate(() => globalThis.decompressions)));
-  assert.equal(first + second, 6);
+
+  // A module is counted a moment before it's stored. One that was decompressed twice keeps the numbers apart.
+  await advanceUntil(page, async () => {
+    const [first, second] = await Promise.all(figures.map((figure) => figure.evaluate(() => globalThis.decompressions)));
+    return first + second === Object.keys(await page.evaluate(storedModules)).length;
+  });
 });
 
 const STORAGE_FAULTS = {

@@ -9,13 +9,14 @@ const SOURCE = readFileSync("web/loader/service-worker.js", "utf8");
 const SCOPE = "https://site.example/";
 const REQUESTS = {
   page: { method: "GET", url: SCOPE, mode: "navigate" },
+  chapter: { method: "GET", url: `${SCOPE}guide/pod/`, mode: "navigate" },
   course: { method: "GET", url: `${SCOPE}course.yaml`, cache: "no-cache" },
 };
 
-/** Returns the text of the worker's response. `stored` is the text in its cache. */
-async function respond(request, fetch, stored) {
+/** Returns the text of the worker's response. `stored` is the text in its cache, for any key or for `onlyKey`. */
+async function respond(request, fetch, stored, onlyKey) {
   const cache = {
-    match: async () => stored && new Response(stored),
+    match: async (key) => stored && (!onlyKey || key === onlyKey) ? new Response(stored) : undefined,
     put: async () => (stored = "replaced"),
   };
   const listeners = {};
@@ -48,6 +49,13 @@ for (const [name, request] of Object.entries(REQUESTS)) {
     assert.equal(await respond(request, answer(503), undefined), "network");
   });
 }
+
+test("the page never takes the place of another document", async () => {
+  for (const path of ["guide/pod/", "course/"]) {
+    assert.equal(await respond({ ...REQUESTS.page, url: SCOPE + path }, answer(503), "page", "./"), "network");
+  }
+  assert.equal(await respond({ ...REQUESTS.page, url: `${SCOPE}?embed#scene/9` }, answer(503), "page", "./"), "page");
+});
 
 /** Runs one of the worker's lifecycle events to its end. */
 function dispatch(type, globals) {

@@ -1,0 +1,32 @@
+// @ts-check
+// Which modules the loader downloads for an address.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { planVisit, visitOf } from "../../web/loader/visit.js";
+
+/** @type {[address: string, page: string, worker: string, startsLater?: boolean][]} */
+const CASES = [
+  ["", "link", "link"],
+  ["#scene/labels.", "scene/labels", "scene/labels"],
+  ["#scene/9/1/1", "scene/9", "scene/9"],
+  ["#scene/9/1/2", "scene/9", "scene/9", true],
+  ["?embed&bare#scene/9", "scene/9", "scene/9", true],
+  ["?playground#scene/9", "link", "scene/9"],
+  ["#lesson/job/2", "lesson/job", "lesson/job"],
+  ["?embed", "scene", ""],
+  ["?embed&terminal", "link", "link"],
+];
+
+for (const [address, page, worker, startsLater = false] of CASES) {
+  test(`the visit of "${address}"`, () => {
+    assert.deepEqual(planVisit(new URL(address, "https://site.example/"), false), { page, worker, startsLater });
+  });
+}
+
+test("an unknown visit gets the modules of a more general one", () => {
+  const manifest = { modules: [], visits: { scene: { start: [0], later: [1] }, link: { start: [0, 2], later: [] } } };
+  assert.deepEqual(visitOf(manifest, "scene/own"), manifest.visits.scene);
+  assert.deepEqual(visitOf(manifest, "scene/own", true), { start: [0, 1], later: [] });
+  assert.deepEqual(visitOf(manifest, "lesson/job"), manifest.visits.link);
+});
