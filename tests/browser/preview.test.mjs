@@ -12,14 +12,17 @@ after(close);
 
 /** Returns a page whose locators reach into the preview's shadow tree. */
 async function newPage() {
-  const context = await newProfile({ viewport: { width: 1366, height: 768 }, reducedMotion: "reduce" });
+  const context = await newProfile();
   await context.addInitScript(() => {
     const { attachShadow } = Element.prototype;
     Element.prototype.attachShadow = function (options) {
       return attachShadow.call(this, { ...options, mode: "open" });
     };
   });
-  return context.newPage();
+
+  const page = await context.newPage();
+  await page.setViewportSize({ width: 1366, height: 768 });
+  return page;
 }
 
 /**

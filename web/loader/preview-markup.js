@@ -6,6 +6,8 @@
 
 /** The place of the download's progress. */
 const PROGRESS = '<slot name="progress"></slot>';
+/** The windows in which a lesson shows one pane at a time. */
+const PHONE = "(max-width: 767px), (max-height: 499px)";
 const ICONS = { back: "M14 7l-5 5 5 5", next: "M10 7l5 5-5 5", grid: "M4 4h6v6H4zM14 4h6v6h-6zM4 14h6v6H4zM14 14h6v6h-6z", right: "M5 13l5 5L19 7", wrong: "M6 6l12 12M18 6L6 18" };
 
 /** @param {string} text */
@@ -33,7 +35,8 @@ export function sceneFrame(isEmbedded) {
     return `<main class="scene-stage"><header><h1 class="unseen"></h1>${sentence}<div class="scene-controls"></div></header>
       <div class="preview-picture"></div>${command}<section class="present-bar">${steps}${PROGRESS}</section></main>`;
   }
-  return `<div class="app present"><header class="present-heading"><div><h1></h1>${sentence}</div><div class="audience"></div></header>
+  return `<div class="app present"><header class="present-heading"><div><h1 class="present-title"></h1>${sentence}</div>
+    <div class="audience"></div><a class="scene-chapter">Read the chapter</a></header>
     <main class="preview-picture"></main>${command}<section class="present-bar" aria-label="Controls">
     <button id="overview" class="key" disabled>${icon(ICONS.grid)}<span></span></button>${steps}${PROGRESS}</section></div>`;
 }
@@ -78,8 +81,9 @@ export function lessonFrame({ title, count, steps }, step) {
   const position = count > 1 ? `<b>Step ${step + 1} of ${count}</b>` : "";
   // An incident's title is the user's complaint.
   const complaint = count === 1 && !steps[step].startsWith("<h") ? `<p class="complaint">${escaped(title)}</p>` : "";
+  const layout = matchMedia(PHONE).matches ? "single-pane" : "";
   return `<div class="app"><header class="header"><h1>${escaped(title)}</h1></header>
-    <main class="desk learning workbench watch"><section class="lesson"><div class="head">${position}</div>
+    <main class="desk learning workbench watch ${layout}" data-front="text"><section class="lesson"><div class="head">${position}</div>
     <div class="body prose" tabindex="0" role="region" aria-label="Step">${complaint}${steps[step]}</div></section></main>
     <footer class="present-bar">${PROGRESS}</footer></div>`;
 }

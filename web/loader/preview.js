@@ -157,7 +157,7 @@ export class Preview {
 
     const layout = innerWidth < Math.max(560, innerHeight) ? "narrow" : "wide";
     const load = (/** @type {number} */ scene) => this.fetchFile(`${names[scene]}.${layout}`);
-    const options = { isEmbedded: this.isEmbedded, sceneCount: names.length, load, signal: this.closing.signal };
+    const options = { isEmbedded: this.isEmbedded, names, load, signal: this.closing.signal };
     return load(address.scene).then((stills) => new ScenePreview(this.root, stills, address, options));
   }
 

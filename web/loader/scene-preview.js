@@ -62,7 +62,7 @@ export class ScenePreview {
    * @param {HTMLElement} root
    * @param {SceneStills} stills
    * @param {Address} address
-   * @param {{ isEmbedded: boolean, sceneCount: number, load: (scene: number) => Promise<SceneStills>, signal: AbortSignal }} options
+   * @param {{ isEmbedded: boolean, names: string[], load: (scene: number) => Promise<SceneStills>, signal: AbortSignal }} options
    *   `signal` aborts when the preview closes.
    */
   constructor(root, stills, address, options) {
@@ -70,7 +70,7 @@ export class ScenePreview {
     this.stills = stills;
     this.address = nearest(address, stills);
     this.options = options;
-    this.lecture = address.scene < SECOND_LECTURE ? { start: 0, end: SECOND_LECTURE } : { start: SECOND_LECTURE, end: options.sceneCount };
+    this.lecture = address.scene < SECOND_LECTURE ? { start: 0, end: SECOND_LECTURE } : { start: SECOND_LECTURE, end: options.names.length };
     this.taps = new QueuedTap(root, (tap) => (this.part(".next-warning").textContent = tap?.message ?? ""));
     root.innerHTML = sceneFrame(options.isEmbedded);
   }
@@ -198,7 +198,10 @@ export class ScenePreview {
     this.part(".present-steps").style.setProperty("--played", `${(100 * (stage + 1)) / stages.length}%`);
     this.part("#last-hop").toggleAttribute("disabled", !this.adjacentStage(-1));
     this.part("#next-hop").toggleAttribute("disabled", !this.adjacentStage(1));
-    if (!this.options.isEmbedded) this.part("#overview > span").textContent = `${scene + 1} of ${this.lecture.end}`;
+    if (!this.options.isEmbedded) {
+      this.part("#overview > span").textContent = `${scene + 1} of ${this.lecture.end}`;
+      this.part(".scene-chapter").setAttribute("href", `guide/${this.options.names[scene]}/`);
+    }
     this.showText();
   }
 
