@@ -16,7 +16,7 @@ const flags = (name) => ["--release", "--offline", "--color=never", "--dist", jo
 test("trunk build --release writes every file of the page", () => {
   assert.equal(spawnSync("trunk", ["build", ...flags("build")], { stdio: "inherit" }).status, 0);
   const names = readdirSync(join(process.env.TRUNK_OUTPUT, "build"), { recursive: true });
-  const expected = ["index.html", "sw.js", "start-", "web_bg-", "worker_bg-", "worker_rest-", "editor-", "de-", "late-", "embed/orrery.js", "embed/still/"];
+  const expected = ["index.html", "sw.js", "start-", "web_bg-", "worker_bg-", "worker_snapshot-", "editor-", "de-", "late-", "embed/orrery.js", "embed/still/"];
   for (const start of expected) assert.ok(names.some((name) => name.startsWith(start)), `no ${start}…`);
 });
 

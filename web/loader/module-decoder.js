@@ -1,5 +1,5 @@
 // @ts-check
-// Turns downloaded files into wasm modules. The worker's later files use its first two as their preset dictionary,
+// Turns downloaded files into wasm modules. A binary's later files use its first ones as their preset dictionary,
 // because they repeat much of that code.
 import { Decompressor, decompress } from "./lzma.js";
 import { fromStreams } from "./streams.js";

@@ -1,6 +1,7 @@
 // Starts the simulator in its worker, with the compiled binary and the data files that the page fetched for it.
 // The page also starts this script to decompress modules. The build inlines the decoder.
 import { imports, start } from "./worker.js";
+import { Linker } from "./linker.js";
 import { ModuleDecoder } from "./module-decoder.js";
 
 /** Only the simulator waits for a file until it arrives. The page repeats a decompression that fails. */
@@ -56,43 +57,24 @@ function fetchNow(url, responseType, isRequired) {
   }
 }
 
-/** The exports of the modules that are linked, and the URLs of the others in their order. */
-const linked = {};
-let missing;
-let baseModules;
-
-/** Links a module, unless a stub already has. Its functions fill their slots in the first module's table. */
-function link({ url, module }) {
-  if (url !== missing[0]) return;
-  missing.shift();
-  Object.assign(linked, new WebAssembly.Instance(module, { first: linked, late: stubs }).exports);
-}
-
-/** The imports that fill those slots until then: each links the next module and repeats the call. */
-const stubs = new Proxy({}, {
-  get: (_, slot) => (...values) => {
-    const [url] = missing;
-    link({ url, module: new WebAssembly.Module(moduleDecoder.decode({ url, bases: baseModules }, moduleDecoder.fetchFile(url))) });
-    return linked.table.get(parseInt(slot, 36))(...values);
-  },
-});
+/** Only a release has modules to link. */
+let linker;
 
 /** Returns the text of a lazily loaded file, or `undefined` if this build has none of that name. */
-function lateFile({ texts, folder, hashes, lecture }, name, isRequired) {
-  if (name === "lecture" && lecture) return lecture;
+function lateFile({ texts, folder, hashes, fetched = {} }, name, isRequired) {
+  if (typeof fetched[name] === "string") return fetched[name];
   if (!Object.hasOwn(texts ?? hashes, name)) return undefined;
   return texts ? texts[name] : fetchNow(`${folder}${name}.${hashes[name]}.yaml`, "text", isRequired);
 }
 
-async function begin({ module, texts, late, expects, later, bases }) {
-  globalThis.texts = texts;
+async function begin({ module, texts, late, expects, modules }) {
+  const fetchModule = (url) => new WebAssembly.Module(moduleDecoder.decode({ url, bases: [modules[0].url] }, moduleDecoder.fetchFile(url)));
+  const instance = await WebAssembly.instantiate(module, imports());
+  if (modules?.length > 1) linker = new Linker(module, instance, modules, fetchModule);
+
+  globalThis.texts = linker ? linker.texts : texts;
   globalThis.expects = expects;
   globalThis.late = (name, isRequired) => lateFile(late, name, isRequired);
-  const instance = await WebAssembly.instantiate(module, { ...imports(), late: stubs });
-  Object.assign(linked, instance.exports);
-  missing = later.map(({ url }) => url);
-  baseModules = bases;
-  later.filter(({ module }) => module).forEach(link);
   start(instance, module);
 }
 
@@ -103,5 +85,5 @@ addEventListener("message", (event) => {
   if (!loader) return;
   event.stopImmediatePropagation();
   if ("chunk" in loader) return unpackChunk(loader);
-  started = (started ? started.then(() => link(loader)) : begin(loader)).catch(reportError);
+  started = (started ? started.then(() => linker?.link(loader)) : begin(loader)).catch(reportError);
 });

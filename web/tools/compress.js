@@ -1,19 +1,26 @@
 // @ts-check
-// node compress.js WASM_SPLIT FILE [BASE…]
-// Compresses a wasm module in place, and checks that the page's loader restores it. WASM_SPLIT is the tool with the LZMA encoder.
+// node compress.js WASM_SPLIT [--base BASE]… FILE…
+// Compresses each wasm module to FILE.bin, and checks that the page's loader restores it. WASM_SPLIT is the tool with the LZMA encoder.
 // Each BASE is a module that is part of the preset dictionary.
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
+import { parseArgs } from "node:util";
 import { decompress } from "../loader/lzma.js";
 import { fromStreams } from "../loader/streams.js";
 import { toStreams } from "./to-streams.js";
 
-const [tool, file, ...bases] = process.argv.slice(2);
-const wasm = readFileSync(file);
-writeFileSync(file, toStreams(wasm));
+const { values, positionals } = parseArgs({ options: { base: { type: "string", multiple: true } }, allowPositionals: true });
+const [tool, ...files] = positionals;
 
-const dictionary = Buffer.concat(bases.map((base) => toStreams(readFileSync(base))));
-writeFileSync(`${file}.dictionary`, dictionary);
+const dictionary = Buffer.concat((values.base ?? []).map((base) => toStreams(readFileSync(base))));
+const dictionaryFile = `${files[0]}.dictionary`;
+writeFileSync(dictionaryFile, dictionary);
 
-execFileSync(tool, ["lzma", file, file, ...(bases.length > 0 ? [`${file}.dictionary`] : [])], { stdio: "inherit" });
-if (!wasm.equals(fromStreams(decompress(readFileSync(file), dictionary)))) throw new Error(`the loader doesn't restore ${file}`);
+for (const file of files) {
+  const wasm = readFileSync(file);
+  const output = `${file}.bin`;
+  writeFileSync(output, toStreams(wasm));
+
+  execFileSync(tool, ["lzma", output, output, ...(values.base ? [dictionaryFile] : [])], { stdio: "inherit" });
+  if (!wasm.equals(fromStreams(decompress(readFileSync(output), dictionary)))) throw new Error(`the loader doesn't restore ${file}`);
+}

@@ -12,7 +12,7 @@ const [folder] = process.argv.slice(2);
 const scripts = ["web.js", "worker.js"].map((name) => join(folder, name));
 const [PAGE, WORKER] = [0, 1];
 const VISIT_MS = 30_000;
-/** One visit goes on, at a low frame rate, for as long as the second module can take on a slow connection. Periodic work
+/** One visit goes on, at a low frame rate, for as long as the other modules can take on a slow connection. Periodic work
  * that first runs after a minute or two would otherwise stop the cluster until then. */
 const [LONG_VISIT_MS, SLOW_FRAME_MS] = [180_000, 200];
 const SIZE_MS = 8_000;
@@ -84,6 +84,7 @@ async function visit({ pace, visitMs }) {
     ResizeObserver,
     Worker,
     orreryIsComplete: () => true,
+    orreryRequestModule() {},
     orreryWorker() {
       later(() => begin(WORKER));
       return model;

@@ -64,8 +64,10 @@ function decompressedModule(path) {
   if (!/^\/[\w-]+\.bin$/.test(path)) return undefined;
   if (modules.has(path)) return modules.get(path);
 
-  const baseNames = readdirSync(positionals[0]).filter((name) => /^worker_(bg|scenes)-/.test(name));
-  const bases = path.startsWith("/worker_") ? baseNames.sort().map((name) => join(positionals[0], name)) : [];
+  // These are the dictionaries that xtask's `split.rs` and `page_modules.rs` choose.
+  const pageBases = path.startsWith("/web_playground-") ? /^web_bg-/ : /^web_(bg|scene)-/;
+  const pattern = path.startsWith("/worker_") ? /^worker_bg-/ : pageBases;
+  const bases = readdirSync(positionals[0]).filter((name) => pattern.test(name)).sort().map((name) => join(positionals[0], name));
   modules.set(path, moduleDecoder.decode({ url: file, bases }, readFileSync(file)));
   return modules.get(path);
 }

@@ -1,57 +1,54 @@
 // @ts-check
-// node visit.js DIST [FRAGMENT | SCENARIO_FILE]
-// Plays the first seconds of a visit on the site's own worker and its loader, and prints the name of each file that the worker
-// has to wait for. Nothing is loaded in the background. A scenario file is opened through a share link.
+// node visit.js DIST --manifest WORKER_JSON [--explore] ADDRESS…
+// Plays each visit on the site's own worker and its loader, at a fast and a slow pace. An ADDRESS is a URL fragment, or a scenario
+// file, which is opened through a share link. A visit lasts a few seconds. With --explore, it also plays every stage of its scene
+// and presses every handle.
+// Prints a line of JSON for each, with its `key` in the manifest and the worker's files: those that it needs until it's `live`,
+// `all` that it downloads, and the `missed` modules, which the manifest doesn't provide in time.
 
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import { parseArgs } from "node:util";
 import { ModuleDecoder } from "../loader/module-decoder.js";
+import { exploreScene } from "./scene-visit.js";
 import { VirtualWorker, bundle } from "./virtual-worker.js";
+import { FAST_MS, SLOW_MS, Visitor } from "./visitor.js";
 
-const VISIT_MS = 4_000;
-const FRAME_MS = 20;
-/** The pace of a fast device. A slow one can take other paths, such as those that report progress. */
-const CLOCK_READ_MS = 0.1;
-/** The number by which the worker asks for the stored files, of which a new visitor has none. */
-const FIRST_RUN = 1;
 const LATE_FOLDER = "late-files/";
 
-const [dist, address = ""] = process.argv.slice(2);
+const options = /** @type {const} */ ({ explore: { type: "boolean" }, manifest: { type: "string", default: "" } });
+const { values, positionals: [dist, ...addresses] } = parseArgs({ options, allowPositionals: true });
 const read = (/** @type {string} */ name) => readFileSync(join(dist, name));
 
-/**
- * Returns the hashed names of those of these files that the site has. Only a release is split into modules.
- * @param {string[]} stems
- */
-function find(...stems) {
-  return stems.flatMap((stem) => readdirSync(dist).filter((name) => name.startsWith(`${stem}-`)));
+/** @type {{ modules: string[], visits: Record<string, { start: number[], later: number[] }> }} */
+const manifest = JSON.parse(readFileSync(values.manifest, "utf8"));
+const urls = manifest.modules.map((name) => hashedName(name.replace(".bin", "")));
+const script = bundle(join(dist, hashedName("worker-start")));
+const hashes = Object.fromEntries(readdirSync(join(dist, LATE_FOLDER)).map((name) => /^(.+)\.(\w+)\.yaml$/.exec(name)?.slice(1) ?? []));
+const decoder = new ModuleDecoder(read);
+/** @type {WebAssembly.Module[]} */
+const compiledModules = [];
+
+/** @param {string} stem */
+function hashedName(stem) {
+  const name = readdirSync(dist).find((name) => name.startsWith(`${stem}-`));
+  if (!name) throw new Error(`${dist} has no ${stem}; run \`cargo xtask build\``);
+  return name;
 }
 
-/** Returns the message with which `web/loader/start.js` starts a worker. */
-function loaderMessage() {
-  const bases = find("worker_bg", "worker_scenes");
-  const wasm = new ModuleDecoder(read).decode({ url: bases[0], bases }, read(bases[0]));
-  const hashes = readdirSync(join(dist, LATE_FOLDER)).map((name) => /^(.+)\.(\w+)\.yaml$/.exec(name)?.slice(1) ?? []);
-
-  return {
-    module: new WebAssembly.Module(new Uint8Array(wasm)),
-    texts: find("texts").map(read)[0]?.toString(),
-    late: { folder: LATE_FOLDER, hashes: Object.fromEntries(hashes) },
-    later: find("worker_scenes", "worker_common", "worker_rest").map((url) => ({ url })),
-    bases,
-  };
+/** @param {number} index */
+function compiled(index) {
+  const url = urls[index];
+  return (compiledModules[index] ??= new WebAssembly.Module(new Uint8Array(decoder.decode({ url, bases: [urls[0]] }, read(url)))));
 }
 
-const script = bundle(join(dist, find("worker-start")[0]));
-const loader = loaderMessage();
-
 /**
- * Opens a cluster in a new worker, and lets it run.
- * @param {object | string} start A `protocol::Start`.
+ * Starts a worker with some of its modules, as `web/loader/start.js` does.
+ * @param {number[]} indices
+ * @param {number} clockReadMs
+ * @param {(url: string) => void} onRequest Called when the worker fetches a file itself.
  */
-async function visit(start) {
-  /** @type {Set<string>} */
-  const requested = new Set();
+async function startWorker(indices, clockReadMs, onRequest) {
   class XMLHttpRequest {
     status = 200;
     responseType = "";
@@ -61,7 +58,7 @@ async function visit(start) {
       this.url = url;
     }
     send() {
-      requested.add(this.url);
+      onRequest(this.url);
     }
     get response() {
       return this.responseType === "text" ? read(this.url).toString() : read(this.url);
@@ -76,26 +73,51 @@ async function visit(start) {
       throw error;
     },
   };
-  const worker = new VirtualWorker(script, globals, CLOCK_READ_MS);
-  events.dispatchEvent(new MessageEvent("message", { data: { loader } }));
+  const worker = new VirtualWorker(script, globals, clockReadMs);
+  const post = (/** @type {object} */ loader) => events.dispatchEvent(new MessageEvent("message", { data: { loader } }));
+
+  const modules = urls.map((url, index) => ({ url, module: indices.includes(index) ? compiled(index) : undefined }));
+  post({ module: compiled(0), late: { folder: LATE_FOLDER, hashes }, modules });
   await worker.started;
-
-  worker.send({ Boot: { start } });
-  worker.show("Cluster");
-  worker.send({ Files: { Restore: [FIRST_RUN, {}] } });
-  if (worker.latest.Ready.show) worker.show();
-  worker.run(VISIT_MS, FRAME_MS);
-  if (worker.viewFrames.length === 0) throw new Error(`the visit to "${address}" shows no diagram`);
-  return { worker, requested };
+  return { visitor: new Visitor(worker), post };
 }
 
-/** @param {string} file */
-async function linkTo(file) {
-  const { worker } = await visit({ File: readFileSync(file, "utf8") });
-  worker.send({ Share: { from_start: true } });
-  return worker.latest.Share.fragment;
+/** @param {string} address */
+async function fragmentOf(address) {
+  if (!address.endsWith(".yaml")) return address;
+  const { visitor } = await startWorker(manifest.visits.link.start, FAST_MS, () => {});
+  return visitor.linkTo(readFileSync(address, "utf8"));
 }
 
-const fragment = address.endsWith(".yaml") ? await linkTo(address) : address;
-const { requested } = await visit(fragment ? { Share: fragment } : "Default");
-for (const name of requested) console.log(name);
+/** @param {string} address */
+async function visit(address) {
+  const fragment = await fragmentOf(address);
+  const path = fragment.slice(1);
+  const key = [path, path.split("/")[0]].find((key) => key in manifest.visits) ?? "link";
+  const { start, later } = manifest.visits[key];
+  const live = new Set(start.map((index) => urls[index]));
+  const all = new Set([...live, ...later.map((index) => urls[index])]);
+  const missed = new Set();
+  let handles = 0;
+
+  for (const clockReadMs of [FAST_MS, SLOW_MS]) {
+    let isLive = false;
+    const { visitor, post } = await startWorker(start, clockReadMs, (url) => {
+      if (!isLive) live.add(url);
+      all.add(url);
+      // The shared module is read again from the browser's cache, as the dictionary.
+      if (urls.indexOf(url) > 0) missed.add(url);
+    });
+    visitor.open(fragment ? { Share: fragment } : "Default");
+    visitor.wait();
+    isLive = true;
+    if (!values.explore) continue;
+
+    for (const index of later) post({ url: urls[index], module: compiled(index) });
+    await new Promise((resolve) => setTimeout(resolve));
+    handles += exploreScene(visitor);
+  }
+  return { address, key, handles, live: [...live], all: [...all], missed: [...missed] };
+}
+
+for (const address of addresses) console.log(JSON.stringify(await visit(address)));

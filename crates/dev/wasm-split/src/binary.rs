@@ -11,6 +11,12 @@ use wasmparser::{
     MemoryType, Operator, Parser, Payload, TableType, TypeRef,
 };
 
+/// The size of a page of memory.
+pub const PAGE_BYTES: usize = 64 << 10;
+
+/// For each function, its callees with their numbers of call sites.
+pub type CallGraph = [BTreeMap<u32, usize>];
+
 /// The result type of the re-encoding callbacks.
 pub type Outcome = std::result::Result<(), Error<anyhow::Error>>;
 
@@ -58,6 +64,8 @@ pub struct Binary<'a> {
     pub imported: u32,
     /// Whether the module defines its memory, tables and globals itself.
     pub imports_only_functions: bool,
+    /// The encoding of each function type.
+    pub signatures: Vec<&'a [u8]>,
     /// The type index of each function.
     pub types: Vec<u32>,
     /// The bodies of the functions that the module defines.
@@ -88,6 +96,7 @@ impl<'a> Binary<'a> {
         let mut binary = Self {
             imported: 0,
             imports_only_functions: true,
+            signatures: Vec::new(),
             types: Vec::new(),
             bodies: Vec::new(),
             exported: BTreeSet::new(),
@@ -100,6 +109,12 @@ impl<'a> Binary<'a> {
         };
         for payload in Parser::new(0).parse_all(wasm) {
             match payload? {
+                Payload::TypeSection(section) => {
+                    let end = section.range().end;
+                    let starts = section.into_iter_with_offsets().map(|entry| Ok(entry?.0));
+                    let bounds = starts.chain([Ok(end)]).collect::<Result<Vec<_>>>()?;
+                    binary.signatures = bounds.windows(2).map(|at| &wasm[at[0]..at[1]]).collect();
+                }
                 Payload::ImportSection(section) => {
                     for import in section.into_imports() {
                         if let TypeRef::Func(kind) = import?.ty {
@@ -184,6 +199,25 @@ impl<'a> Binary<'a> {
     /// Returns the indices of the functions that are defined rather than imported.
     pub fn defined(&self) -> std::ops::Range<u32> {
         self.imported..self.types.len() as u32
+    }
+
+    /// Returns the length of a function's body, which is 0 for an import.
+    pub fn size(&self, function: u32) -> usize {
+        function.checked_sub(self.imported).map_or(0, |at| self.bodies[at as usize].range().len())
+    }
+
+    /// Returns the contents of a new instance's memory.
+    pub fn initial_memory(&self) -> Vec<u8> {
+        let mut memory = vec![0; self.memory.initial as usize * PAGE_BYTES];
+        for (start, bytes) in &self.data {
+            memory[*start as usize..][..bytes.len()].copy_from_slice(bytes);
+        }
+        memory
+    }
+
+    /// Returns the [`CallGraph`].
+    pub fn call_graph(&self) -> Result<Vec<BTreeMap<u32, usize>>> {
+        (0..self.types.len() as u32).map(|function| self.calls(function)).collect()
     }
 
     /// Returns every number in these functions that could be an address or a table slot.

@@ -7,14 +7,18 @@
 //! - `lzma FILE OUT [DICTIONARY]` compresses a file for `web/loader/lzma.js`.
 //! - `snapshot FILE MEMORY OUT` writes a binary that starts with the given contents of its memory.
 //! - `strip FILE OUT` removes the linker's metadata.
-//! - `split FILE LINKED DIR PROFILE…` splits a binary into `DIR/0.wasm`, `DIR/1.wasm` and so on.
-//!   `LINKED` is the linker output that it was made from, with relocations. Each `PROFILE` lists the
-//!   function indexes for one module, from an instrumented binary, and the last module has the rest.
-//!   Without a profile, the binary is split in two at its deferred entry points.
+//! - `sizes FILE OUT` writes the length of each function, as JSON.
+//! - `split-page FILE LINKED DIR` splits a binary at its deferred entry points. `LINKED` is the linker
+//!   output that it was made from, with relocations. It writes `DIR/NAME.wasm` for each module, and
+//!   their names to `DIR/modules.txt`.
+//! - `split-worker FILE LINKED DIR GROUPS MEMORY TEXTS` writes modules that link in any order. Each
+//!   line of `GROUPS` lists the function indexes of one, and further modules have the rest. The first
+//!   has the file `TEXTS` as a custom section, and the second restores the snapshot `MEMORY`.
 
 mod binary;
 mod instrument;
 mod marker;
+mod on_demand;
 mod plan;
 mod reachable;
 mod snapshot;
@@ -25,8 +29,17 @@ use std::io::Write as _;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
-use lzma_rust2::{LzmaOptions, LzmaWriter};
+use lzma_rust2::{LzmaOptions, LzmaWriter, MfType};
 use wasm_bindgen_cli_support::Bindgen;
+
+use crate::binary::{Binary, PAGE_BYTES};
+use crate::plan::{Part, Plan, Snapshot};
+use crate::statics::Statics;
+
+/// How many earlier positions a hash chain compares.
+const HASH_CHAIN_DEPTH: i32 = 512;
+/// How much larger than a file its dictionary is when indexing that takes most of the time.
+const LARGE_DICTIONARY_FACTOR: usize = 4;
 
 fn main() -> Result<()> {
     let mut args = std::env::args_os().skip(1);
@@ -43,37 +56,68 @@ fn main() -> Result<()> {
             write(out, &snapshot::with_memory(&read(file)?, &read(memory)?)?)
         }
         (Some("strip"), [file, out]) => write(out, &without_relocations(&read(file)?)?),
-        (Some("split"), [file, linked, dir, profiles @ ..]) => {
-            split_file(file, linked, dir, profiles)
+        (Some("sizes"), [file, out]) => write(out, sizes(&read(file)?)?.as_bytes()),
+        (Some("split-page"), [file, linked, dir]) => split_page(&read(file)?, &read(linked)?, dir),
+        (Some("split-worker"), [file, linked, dir, groups, memory, texts]) => {
+            let groups = String::from_utf8(read(groups)?)?;
+            split_worker(&read(file)?, &read(linked)?, dir, &groups, &read(memory)?, &read(texts)?)
         }
         _ => bail!(
-            "usage: wasm-split bindgen DIR FILE | instrument FILE OUT | lzma FILE OUT [DICTIONARY] | snapshot FILE MEMORY OUT | strip FILE OUT | split FILE LINKED DIR PROFILE…"
+            "usage: wasm-split bindgen DIR FILE | instrument FILE OUT | lzma FILE OUT [DICTIONARY] | snapshot FILE MEMORY OUT | strip FILE OUT | sizes FILE OUT | split-page FILE LINKED DIR | split-worker FILE LINKED DIR GROUPS MEMORY TEXTS"
         ),
     }
 }
 
-fn split_file(file: &Path, linked: &Path, dir: &Path, profile_files: &[PathBuf]) -> Result<()> {
-    let wasm = read(file)?;
-    let linked = read(linked)?;
-    let statics = statics::Statics::read(&linked)?;
-    let mut profiles = Vec::new();
-    for profile_file in profile_files {
-        let text = String::from_utf8(read(profile_file)?)?;
-        profiles.push(text.split_whitespace().map(str::parse).collect::<Result<_, _>>()?);
-    }
+fn sizes(wasm: &[u8]) -> Result<String> {
+    let binary = Binary::read(wasm)?;
+    let sizes = (0..binary.defined().end).map(|function| binary.size(function));
+    Ok(format!("{:?}", Vec::from_iter(sizes)))
+}
 
-    let modules = if profiles.is_empty() {
-        let slots = reachable::early_slots(&linked, &statics)?;
-        let reachable = reachable::before_entry_points(&wasm, &statics, &slots)?;
-        split::split(&wasm, &[reachable], &statics, split::Placeholder::Null)?
-    } else {
-        split::split(&wasm, &profiles, &statics, split::Placeholder::Stub)?
-    };
+fn split_page(wasm: &[u8], linked: &[u8], dir: &Path) -> Result<()> {
+    let statics = Statics::read(linked)?;
+    let mut profiles = reachable::profiles(wasm, linked, &statics)?.into_iter();
+    let parts = Vec::from_iter(marker::MODULES.iter().enumerate().map(|(index, (name, _))| Part {
+        name: name.replace('-', "_"),
+        functions: profiles.next().unwrap_or_default(),
+        needs: marker::needs(index),
+    }));
 
-    for (number, module) in modules.iter().enumerate() {
-        write(&dir.join(format!("{number}.wasm")), module)?;
+    let binary = Binary::read(wasm)?;
+    let plan = Plan::new(&binary, &parts, &statics, None)?;
+    write_modules(dir, &parts, &split::split(wasm, &plan)?)
+}
+
+fn split_worker(
+    wasm: &[u8],
+    linked: &[u8],
+    dir: &Path,
+    groups: &str,
+    memory: &[u8],
+    texts: &[u8],
+) -> Result<()> {
+    // The memory always has room for the snapshot. Without it, those pages stay untouched.
+    let mut binary = Binary::read(wasm)?;
+    binary.memory.initial = (memory.len() / PAGE_BYTES) as u64;
+    let snapshot = Snapshot { module: on_demand::SNAPSHOT_MODULE, memory };
+
+    let groups =
+        groups.lines().map(|line| line.split_whitespace().map(str::parse::<u32>).collect());
+    let parts = on_demand::parts(&binary, groups.collect::<Result<_, _>>()?)?;
+    let plan = Plan::new(&binary, &parts, &Statics::read(linked)?, Some(snapshot))?;
+
+    let mut modules = split::split(wasm, &plan)?;
+    on_demand::append_stub_list(&plan, &mut modules[0]);
+    on_demand::append_section("texts", texts, &mut modules[0]);
+    write_modules(dir, &parts, &modules)
+}
+
+fn write_modules(dir: &Path, parts: &[Part], modules: &[Vec<u8>]) -> Result<()> {
+    for (part, module) in parts.iter().zip(modules) {
+        write(&dir.join(format!("{}.wasm", part.name)), module)?;
     }
-    Ok(())
+    let names = Vec::from_iter(parts.iter().map(|part| part.name.as_str()));
+    write(&dir.join("modules.txt"), names.join("\n").as_bytes())
 }
 
 fn bindgen(file: &Path, dir: &Path) -> Result<()> {
@@ -89,6 +133,10 @@ fn lzma(content: &[u8], preset_dict: Option<Vec<u8>>) -> Result<Vec<u8>> {
     let mut options = LzmaOptions::with_preset(6);
     (options.lc, options.lp, options.pb) = (4, 0, 0);
     options.nice_len = LzmaOptions::NICE_LEN_MAX;
+    // A hash chain indexes a dictionary much faster than a binary tree, but is slower to search.
+    if preset_dict.as_ref().is_some_and(|it| it.len() > LARGE_DICTIONARY_FACTOR * content.len()) {
+        (options.mf, options.depth_limit) = (MfType::Hc4, HASH_CHAIN_DEPTH);
+    }
     (options.dict_size, options.preset_dict) = (16 << 20, preset_dict);
 
     // The library writes no header for a file with a preset dictionary.

@@ -5,9 +5,7 @@ use wasm_encoder::reencode::{Error, Reencode};
 use wasm_encoder::{ConstExpr, DataSection, MemorySection, MemoryType};
 use wasmparser::{DataSectionReader, MemorySectionReader};
 
-use crate::binary::{Binary, Outcome, encoded};
-
-const PAGE_BYTES: usize = 64 << 10;
+use crate::binary::{Binary, Outcome, PAGE_BYTES, encoded};
 
 /// Replaces a module's data with `memory`, a copy of an instance's whole memory.
 ///

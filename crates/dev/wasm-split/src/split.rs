@@ -1,10 +1,7 @@
-//! Splits a wasm module into a primary module, needed at startup, and others that load later, in
-//! order.
+//! Writes the modules of a [`Plan`].
 //!
-//! They share their memory, globals and function table. A module imports functions from earlier
-//! ones, and calls those of later ones through the table. Until a function has loaded, its slot
-//! holds a host stub that loads the next module and repeats the call, so results don't depend on
-//! when it arrives. Read-only data loads with the first module that can reach it.
+//! They share their memory, globals and function table. A module imports functions from those that
+//! it needs, and calls all others through the table. Each module fills the slots of its own functions.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,41 +18,21 @@ use wasmparser::{
     MemorySectionReader, Operator, TableSectionReader,
 };
 
-use crate::binary::{Binary, Outcome, encoded};
-use crate::plan::{Plan, Slot};
-use crate::statics::Statics;
+use crate::binary::{Outcome, encoded};
+use crate::plan::Plan;
 
-/// The import module for stubs, which are named after their table slots.
-const LATE: &str = "late";
 /// The import module for the exports of all earlier modules.
 const EARLIER: &str = "first";
 
-/// What the table slot of a function holds until that has loaded.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Placeholder {
-    /// A stub that the host provides.
-    Stub,
-    /// Nothing, for a program that never calls such a function.
-    Null,
-}
-
-/// Returns one module for each set of functions in `profiles`, and one for the rest.
-pub fn split(
-    wasm: &[u8],
-    profiles: &[BTreeSet<u32>],
-    statics: &Statics,
-    placeholder: Placeholder,
-) -> Result<Vec<Vec<u8>>> {
-    let binary = Binary::read(wasm)?;
-    let plan = Plan::new(&binary, profiles, statics)?;
-
+/// Returns the modules that `plan` makes of `wasm`.
+pub fn split(wasm: &[u8], plan: &Plan) -> Result<Vec<Vec<u8>>> {
     let shared: BTreeSet<u32> = plan.imports.iter().flatten().copied().collect();
     let mut shared = Vec::from_iter(shared);
     shared.sort_by_key(|function| plan.module_of[*function as usize]);
     let export_names = shared.into_iter().zip((0..).map(|number| name("", number))).collect();
 
-    (0..=profiles.len())
-        .map(|module| encoded(&mut Writer::new(&plan, module, placeholder, &export_names), wasm))
+    (0..plan.parts.len())
+        .map(|module| encoded(&mut Writer::new(plan, module, &export_names), wasm))
         .collect()
 }
 
@@ -78,39 +55,18 @@ struct Writer<'a> {
     module: usize,
     /// The name of each function that a later module imports.
     export_names: &'a BTreeMap<u32, String>,
-    /// The table slots that this module fills.
-    slots: Vec<&'a Slot>,
-    /// One of those slots for each function that needs a stub.
-    stubs: Vec<&'a Slot>,
     /// A map from original function indices to new ones.
     indices: BTreeMap<u32, u32>,
 }
 
 impl<'a> Writer<'a> {
-    fn new(
-        plan: &'a Plan<'a>,
-        module: usize,
-        placeholder: Placeholder,
-        export_names: &'a BTreeMap<u32, String>,
-    ) -> Self {
-        let owner = |slot: &Slot| plan.module_of[slot.function as usize];
-        let needs_stub = |slot: &Slot| {
-            placeholder == Placeholder::Stub && slot.first_user == module && owner(slot) > module
-        };
-        let slots = plan.slots.iter().filter(|slot| owner(slot) == module || needs_stub(slot));
-
-        // In slot order, so that names and indices ascend together, which compresses well.
-        let mut seen = BTreeSet::new();
-        let stubs: Vec<_> =
-            slots.clone().filter(|slot| needs_stub(slot) && seen.insert(slot.function)).collect();
-
+    fn new(plan: &'a Plan<'a>, module: usize, export_names: &'a BTreeMap<u32, String>) -> Self {
         let host_imports = if module == 0 { plan.binary.imported } else { 0 };
         let functions = (0..host_imports)
             .chain(plan.imports[module].iter().copied())
-            .chain(stubs.iter().map(|slot| slot.function))
-            .chain(plan.functions_in(module));
+            .chain(plan.functions[module].iter().copied());
         let indices = functions.zip(0..).collect();
-        Writer { plan, module, export_names, slots: slots.collect(), stubs, indices }
+        Writer { plan, module, export_names, indices }
     }
 
     fn is_primary(&self) -> bool {
@@ -171,9 +127,6 @@ impl Reencode for Writer<'_> {
         for function in &self.plan.imports[self.module] {
             imports.import(EARLIER, &self.export_names[function], kind(*function));
         }
-        for slot in &self.stubs {
-            imports.import(LATE, &name("", slot.index), kind(slot.function));
-        }
         if self.is_primary() {
             return Ok(());
         }
@@ -194,7 +147,7 @@ impl Reencode for Writer<'_> {
         functions: &mut FunctionSection,
         _: FunctionSectionReader<'_>,
     ) -> Outcome {
-        for function in self.plan.functions_in(self.module) {
+        for &function in &self.plan.functions[self.module] {
             functions.function(self.plan.binary.types[function as usize]);
         }
         Ok(())
@@ -216,13 +169,12 @@ impl Reencode for Writer<'_> {
     fn parse_memory_section(
         &mut self,
         memories: &mut MemorySection,
-        section: MemorySectionReader<'_>,
+        _: MemorySectionReader<'_>,
     ) -> Outcome {
         if self.is_primary() {
-            utils::parse_memory_section(self, memories, section)
-        } else {
-            Ok(())
+            memories.memory(self.memory_type(self.plan.binary.memory)?);
         }
+        Ok(())
     }
 
     fn parse_global_section(
@@ -259,33 +211,35 @@ impl Reencode for Writer<'_> {
         _: ElementSectionReader<'_>,
     ) -> Outcome {
         let table = Some(self.plan.binary.pointers).filter(|table| *table > 0);
-        for run in self.slots.chunk_by(|slot, next| slot.index + 1 == next.index) {
-            let start = ConstExpr::i32_const(run[0].index as i32);
-            let functions = run.iter().map(|slot| self.indices[&slot.function]).collect();
+        let mut slots = self.plan.slots.clone();
+        slots.retain(|(_, function)| self.owner(*function) == self.module);
+        for run in slots.chunk_by(|(slot, _), (next, _)| slot + 1 == *next) {
+            let start = ConstExpr::i32_const(run[0].0 as i32);
+            let functions = run.iter().map(|(_, function)| self.indices[function]).collect();
             elements.active(table, &start, Elements::Functions(functions));
         }
         Ok(())
     }
 
     fn data_count(&mut self, _: u32) -> std::result::Result<u32, Error<Self::Error>> {
-        Ok(self.plan.data(self.module).len() as u32)
+        Ok(self.plan.data[self.module].len() as u32)
     }
 
     fn parse_data_section(&mut self, data: &mut DataSection, _: DataSectionReader<'_>) -> Outcome {
-        for (address, bytes) in self.plan.data(self.module) {
-            data.active(0, &ConstExpr::i32_const(address as i32), bytes);
+        for (address, bytes) in &self.plan.data[self.module] {
+            data.active(0, &ConstExpr::i32_const(*address as i32), bytes.iter().copied());
         }
         Ok(())
     }
 
     fn parse_code_section(&mut self, code: &mut CodeSection, _: CodeSectionReader<'_>) -> Outcome {
         let binary = self.plan.binary;
-        for caller in self.plan.functions_in(self.module) {
+        for caller in &self.plan.functions[self.module] {
             let body = &binary.bodies[(caller - binary.imported) as usize];
             let mut function = self.new_function_with_parsed_locals(body)?;
             for operator in body.get_operators_reader()? {
                 match operator? {
-                    Operator::Call { function_index: far } if self.owner(far) > self.module => {
+                    Operator::Call { function_index: far } if !self.indices.contains_key(&far) => {
                         function
                             .instruction(&Instruction::I32Const(self.plan.call_slots[&far] as i32));
                         function.instruction(&Instruction::CallIndirect {
@@ -310,6 +264,8 @@ mod tests {
     use wasmparser::Validator;
 
     use super::*;
+    use crate::binary::Binary;
+    use crate::plan::{Part, Snapshot};
     use crate::statics::tests::statics;
 
     /// The function indices in [`program`].
@@ -320,7 +276,8 @@ mod tests {
     const SMALL: u32 = 4;
 
     /// Builds a module whose `main` calls a large and a small function. A third function is in the
-    /// table. The large one and the third call the host's `log`. `main` refers to the second static.
+    /// table. The large one and the third call the host's `log`. `main` refers to the second static,
+    /// and those two to the first.
     fn program() -> Vec<u8> {
         let mut types = TypeSection::new();
         types.ty().function([], []);
@@ -366,6 +323,9 @@ mod tests {
                     .instruction(&Instruction::I64Const(1150 << 32))
                     .instruction(&Instruction::Drop);
             }
+            if calls.contains(&LOG) {
+                function.instructions().i32_const(1000).drop();
+            }
             for _ in 0..times {
                 for call in &calls {
                     function.instruction(&Instruction::Call(*call));
@@ -388,119 +348,94 @@ mod tests {
         module.finish()
     }
 
-    fn split_in_two(called: BTreeSet<u32>, statics: &Statics) -> [Vec<u8>; 2] {
-        split(&program(), &[called], statics, Placeholder::Stub).unwrap().try_into().unwrap()
+    /// Returns a part with `main`, one with `second`, and one with the rest.
+    fn parts(second: &[u32], last_needs: &[usize]) -> [Part; 3] {
+        [(&[MAIN][..], &[][..]), (second, &[0]), (&[], last_needs)].map(|(functions, needs)| Part {
+            name: String::new(),
+            functions: functions.iter().copied().collect(),
+            needs: needs.to_vec(),
+        })
     }
 
-    /// Splits the program in three, and checks the slots that each module fills.
-    fn check_slots(second: u32, placeholder: Placeholder, expected: [&[u32]; 3]) {
-        let profiles = [[MAIN].into(), [second].into()];
-        let modules = split(&program(), &profiles, &statics(), placeholder).unwrap();
-        let slots = modules.iter().map(|module| {
+    /// Splits the program, and checks that the modules are valid and partition its functions.
+    fn modules(parts: &[Part], snapshot: Option<Snapshot<'_>>) -> Vec<Vec<u8>> {
+        let wasm = program();
+        let binary = Binary::read(&wasm).unwrap();
+        let plan = Plan::new(&binary, parts, &statics(), snapshot).unwrap();
+        let modules = split(&wasm, &plan).unwrap();
+
+        let mut bodies = 0;
+        for module in &modules {
             Validator::new().validate_all(module).unwrap();
-            Vec::from_iter(Binary::read(module).unwrap().places.iter().map(|(slot, _)| *slot))
-        });
-        assert_eq!(Vec::from_iter(slots), expected);
-    }
-
-    #[test]
-    fn the_second_module_has_stubs_for_its_calls_to_the_third() {
-        check_slots(LARGE, Placeholder::Stub, [&[2], &[2, 3], &[1, 3]]);
-    }
-
-    #[test]
-    fn the_third_module_imports_from_the_second() {
-        check_slots(POINTED, Placeholder::Stub, [&[2], &[1], &[2]]);
-    }
-
-    #[test]
-    fn without_stubs_each_slot_is_filled_once() {
-        check_slots(LARGE, Placeholder::Null, [&[], &[2], &[1, 3]]);
-    }
-
-    #[test]
-    fn both_modules_are_valid_and_partition_the_functions() {
-        for called in [
-            vec![],
-            vec![MAIN],
-            vec![MAIN, LARGE],
-            vec![POINTED],
-            vec![MAIN, LARGE, POINTED, SMALL],
-        ] {
-            let halves = split_in_two(called.iter().copied().collect(), &statics());
-            halves.iter().for_each(|half| drop(Validator::new().validate_all(half).unwrap()));
-            let [first, rest] =
-                halves.each_ref().map(|half| wasmparser::Parser::new(0).parse_all(half));
-            let bodies = |half: &mut dyn Iterator<Item = _>| {
-                half.filter(|part| matches!(part, Ok(wasmparser::Payload::CodeSectionEntry(_))))
-                    .count()
-            };
-            assert_eq!(bodies(&mut { first }) + bodies(&mut { rest }), 4, "{called:?}");
+            bodies += Binary::read(module).unwrap().bodies.len();
         }
+        assert_eq!(bodies, 4);
+        modules
+    }
+
+    /// Checks the last module's number of imported functions, and the addresses of its data.
+    fn check_last(needs: &[usize], imported: u32, addresses: &[u32]) {
+        let modules = modules(&parts(&[POINTED], needs), None);
+        let last = Binary::read(&modules[2]).unwrap();
+        assert_eq!(last.imported, imported);
+        assert_eq!(Vec::from_iter(last.data.iter().map(|(address, _)| *address)), addresses);
     }
 
     #[test]
-    fn startup_and_tiny_functions_stay_in_the_primary_module() {
+    fn a_module_uses_the_functions_and_data_of_one_that_it_needs() {
+        check_last(&[0, 1], 2, &[]);
+    }
+
+    #[test]
+    fn an_independent_module_calls_through_the_table_and_has_its_own_data() {
+        check_last(&[0], 1, &[1000, 1200]);
+    }
+
+    #[test]
+    fn each_slot_is_filled_once() {
+        let slots = modules(&parts(&[LARGE], &[0]), None).into_iter().map(|module| {
+            Vec::from_iter(Binary::read(&module).unwrap().places.iter().map(|(slot, _)| *slot))
+        });
+        assert_eq!(Vec::from_iter(slots), [vec![], vec![2], vec![1]]);
+    }
+
+    #[test]
+    fn startup_and_tiny_functions_stay_in_the_primary_module_and_the_others_get_stubs() {
         let program = program();
         let binary = Binary::read(&program).unwrap();
-        let plan = Plan::new(&binary, &[[MAIN].into()], &Statics::default()).unwrap();
-        assert_eq!(plan.module_of, [0, 0, 1, 1, 0]);
-        assert_eq!(plan.call_slots, [(LARGE, 2)].into());
+        let parts = parts(&[LARGE], &[0]);
+        let plan = Plan::new(&binary, &parts, &statics(), None).unwrap();
+        assert_eq!(plan.module_of, [0, 0, 1, 2, 0]);
+        assert_eq!(plan.call_slots, [(LARGE, 2), (POINTED, 1)].into());
         assert_eq!(plan.imports[1], [LOG].into());
-        assert_eq!(plan.table(0).initial, 3);
+
+        let mut list = Vec::new();
+        crate::on_demand::append_stub_list(&plan, &mut list);
+        assert!(list.ends_with(br#"{"signatures":[[96,0,0]],"types":[0,0,0],"modules":[0,2,1]}"#));
     }
 
     #[test]
-    fn secondary_functions_are_imported_as_stubs() {
-        let [first, rest] = split_in_two([MAIN].into(), &Statics::default());
-        let first = Binary::read(&first).unwrap();
-        let late = |function: &u32| (1..first.imported).contains(function);
-        assert!(first.places.iter().all(|(_, function)| late(function)), "{:?}", first.places);
-        let names = |wasm: &[u8]| {
-            let imports = wasmparser::Parser::new(0).parse_all(wasm).find_map(|part| match part {
-                Ok(wasmparser::Payload::ImportSection(section)) => Some(section.into_imports()),
-                _ => None,
-            });
-            let names = imports
-                .into_iter()
-                .flatten()
-                .map(|import| import.map(|it| format!("{}.{}", it.module, it.name)));
-            names.collect::<Result<Vec<_>, _>>().unwrap()
-        };
-        assert_eq!(
-            names(&split_in_two([MAIN].into(), &Statics::default())[0]),
-            ["host.log", "late.1", "late.2"]
-        );
-        assert_eq!(names(&rest), ["first.0", "first.table", "first.M0", "first.G0"]);
+    fn the_primary_module_has_the_data_that_it_reaches_and_that_none_does() {
+        let modules = modules(&parts(&[], &[0]), None);
+        let expected = [[7; 100], [0; 100], [7; 100]].concat();
+        assert_eq!(Binary::read(&modules[0]).unwrap().data, [(1100, &expected[..])]);
     }
 
     #[test]
-    fn data_and_slots_that_startup_cannot_reach_load_with_the_secondary_module() {
-        let [first, rest] = split_in_two([MAIN].into(), &statics());
-        let (first, rest) = (Binary::read(&first).unwrap(), Binary::read(&rest).unwrap());
-        assert_eq!(first.data, [(1000, &[[0; 100], [7; 100], [0; 100], [0; 100]].concat()[..])]);
-        assert_eq!(rest.data, [(1000, &[7; 100][..]), (1200, &[7; 200])]);
-        let slots =
-            |binary: &Binary| binary.places.iter().map(|(slot, _)| *slot).collect::<Vec<_>>();
-        assert_eq!((slots(&first), slots(&rest)), (vec![2], vec![1, 2]));
+    fn a_snapshot_comes_with_the_data_that_its_heap_points_to() {
+        let mut memory = vec![0; 1 << 16];
+        memory[7000..7004].copy_from_slice(&1250_u32.to_le_bytes());
+        let modules = modules(&parts(&[], &[0]), Some(Snapshot { module: 1, memory: &memory }));
+
+        let expected = [(1200, &[7; 100][..]), (1400, &memory[1400..])];
+        assert_eq!(Binary::read(&modules[1]).unwrap().data, expected);
     }
 
     #[test]
-    fn data_and_slots_that_the_heap_of_a_snapshot_points_to_load_first() {
-        let mut memory = vec![0; 2 << 16];
-        memory[..1400].fill(7);
-        memory[70_000..70_004].copy_from_slice(&1250_u32.to_le_bytes());
+    fn a_module_can_start_with_a_snapshot() {
+        let memory = vec![9; 2 << 16];
         let wasm = crate::snapshot::with_memory(&program(), &memory).unwrap();
-
-        let modules = split(&wasm, &[[MAIN].into()], &statics(), Placeholder::Stub).unwrap();
-        Validator::new().validate_all(&modules[0]).unwrap();
-        let first = Binary::read(&modules[0]).unwrap();
-
-        memory[1000..1100].fill(0);
-        memory[1300..1400].fill(0);
-        assert_eq!(first.memory.initial, 2);
-        assert_eq!(first.data, [(1000, &memory[1000..])]);
-        assert_eq!(first.places[0].0, 1);
+        assert_eq!(Binary::read(&wasm).unwrap().initial_memory()[1000..], memory[1000..]);
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! Finds the read-only data and the function pointers that the primary module can reach.
+//! Finds the read-only data and the function pointers that a module can reach.
 //!
 //! The linker's symbol table gives the bounds of each static, and its relocations give the pointers
 //! between statics. wasm-bindgen and wasm-opt rewrite the code, but they move neither data nor table
@@ -20,7 +20,9 @@ use crate::binary::address;
 /// that starts up to this many bytes after it.
 const FOLDED_OFFSET_BYTES_MAX: u32 = 4;
 /// A shorter range saves less than its data segment's header costs.
-const DEFERRED_BYTES_MIN: u32 = 24;
+const DEFERRED_BYTES_MIN: usize = 24;
+/// Only alignment padding can lie between two statics this close together.
+const PADDING_BYTES_MAX: u32 = 7;
 
 /// What a relocated word in memory points to.
 #[derive(Clone, Copy)]
@@ -45,14 +47,6 @@ pub struct Statics {
     slots_in_code: BTreeSet<u32>,
     /// The pointers in the linker's code, by their offset in its file.
     operands: BTreeMap<usize, Pointer>,
-}
-
-/// The parts of a module that only the later modules need.
-pub struct Deferred {
-    /// The address ranges, in ascending order.
-    pub data: Vec<Range<u32>>,
-    /// The slots of the function table.
-    pub slots: BTreeSet<u32>,
 }
 
 impl Statics {
@@ -125,10 +119,9 @@ impl Statics {
     /// Returns the aligned words of these data segments that lie after the read-only statics. In a
     /// snapshot, they include the heap, whose pointers have no relocations.
     pub fn mutable_words(&self, segments: &[(u32, &[u8])]) -> BTreeSet<u32> {
-        let read_only_end = self.ranges.last().map_or(0, |range| range.end);
         let mut words = BTreeSet::new();
         for (start, bytes) in segments {
-            let offset = read_only_end.max(*start).next_multiple_of(4) - start;
+            let offset = self.read_only_end().max(*start).next_multiple_of(4) - start;
             let (chunks, _) = bytes.get(offset as usize..).unwrap_or_default().as_chunks();
             words.extend(chunks.iter().copied().map(u32::from_le_bytes));
         }
@@ -179,27 +172,40 @@ impl Statics {
         (reached, slots)
     }
 
-    /// Returns what code with these constants can't reach.
-    pub fn deferred(&self, constants: &BTreeSet<u32>) -> Deferred {
-        let (reached, used) = self.search(constants);
-        let unused_slot = |pointer: &Pointer| match pointer {
-            Pointer::Slot(slot) if !used.contains(slot) && !constants.contains(slot) => Some(*slot),
-            _ => None,
-        };
-        let slots = self.pointers.values().filter_map(unused_slot).collect();
+    /// Returns the address after the last read-only static.
+    pub fn read_only_end(&self) -> u32 {
+        self.ranges.last().map_or(0, |range| range.end)
+    }
 
-        let mut data: Vec<Range<u32>> = Vec::new();
-        for (index, range) in self.ranges.iter().enumerate().filter(|(index, _)| !reached[*index]) {
-            match data.last_mut() {
-                // Only alignment padding can lie between two statics this close together.
-                Some(last) if !reached[index - 1] && range.start - last.end < 8 => {
-                    last.end = range.end;
-                }
-                _ => data.push(range.clone()),
-            }
-        }
-        data.retain(|range| range.end - range.start >= DEFERRED_BYTES_MIN);
-        Deferred { data, slots }
+    /// Returns the indices of the statics that code with these constants can reach.
+    pub fn reached(&self, constants: &BTreeSet<u32>) -> BTreeSet<usize> {
+        let (reached, _) = self.search(constants);
+        (0..reached.len()).filter(|index| reached[*index]).collect()
+    }
+
+    /// Returns those of these statics that form ranges long enough for a data segment.
+    pub fn worth_deferring(&self, statics: &BTreeSet<usize>) -> BTreeSet<usize> {
+        let runs = self.runs(statics).into_iter();
+        runs.filter(|run| self.span(run).len() >= DEFERRED_BYTES_MIN).flatten().collect()
+    }
+
+    /// Returns the address ranges that cover these statics and no others.
+    pub fn spans(&self, statics: &BTreeSet<usize>) -> Vec<Range<usize>> {
+        self.runs(statics).iter().map(|run| self.span(run)).collect()
+    }
+
+    /// Groups the indices of adjacent statics.
+    fn runs(&self, statics: &BTreeSet<usize>) -> Vec<Range<usize>> {
+        let are_adjacent = |&left: &usize, &right: &usize| {
+            left + 1 == right
+                && self.ranges[right].start - self.ranges[left].end <= PADDING_BYTES_MAX
+        };
+        let indices = Vec::from_iter(statics.iter().copied());
+        indices.chunk_by(are_adjacent).map(|run| run[0]..run[0] + run.len()).collect()
+    }
+
+    fn span(&self, run: &Range<usize>) -> Range<usize> {
+        self.ranges[run.start].start as usize..self.ranges[run.end - 1].end as usize
     }
 
     fn index_of(&self, address: u32) -> Option<usize> {
@@ -258,31 +264,32 @@ pub mod tests {
         Statics { ranges, pointers, ..Statics::default() }
     }
 
-    fn check(statics: &Statics, constants: &[u32], data: &[(u32, u32)], slots: &[u32]) {
-        let deferred = statics.deferred(&constants.iter().copied().collect());
-        let ranges: Vec<_> = deferred.data.iter().map(|range| (range.start, range.end)).collect();
-        assert_eq!(ranges, data);
-        assert_eq!(Vec::from_iter(deferred.slots), slots);
+    /// Checks the address ranges and the slots that code with these constants reaches.
+    fn check(statics: &Statics, constants: &[u32], data: &[(usize, usize)], slots: &[u32]) {
+        let constants = constants.iter().copied().collect();
+        let spans = statics.spans(&statics.reached(&constants));
+        assert_eq!(Vec::from_iter(spans.iter().map(|span| (span.start, span.end))), data);
+        assert_eq!(Vec::from_iter(statics.slots(&constants)), slots);
     }
 
     #[test]
     fn unreferenced_statics_and_their_slots_are_deferred() {
-        check(&statics(), &[], &[(1000, 1400)], &[1]);
+        check(&statics(), &[], &[], &[]);
     }
 
     #[test]
     fn pointers_are_followed_from_any_address_in_a_static() {
-        check(&statics(), &[1050], &[(1100, 1200), (1300, 1400)], &[]);
+        check(&statics(), &[1050], &[(1000, 1100), (1200, 1300)], &[1]);
     }
 
     #[test]
     fn a_constant_just_before_a_static_keeps_it() {
-        check(&statics(), &[1299], &[(1000, 1200)], &[]);
+        check(&statics(), &[1299], &[(1200, 1400)], &[1]);
     }
 
     #[test]
     fn a_constant_keeps_the_slot_with_that_number() {
-        check(&statics(), &[1], &[(1000, 1400)], &[]);
+        check(&Statics { slots_in_code: [1].into(), ..statics() }, &[1], &[], &[1]);
     }
 
     #[test]
@@ -290,7 +297,7 @@ pub mod tests {
         let mut statics = statics();
         statics.pinned.push(1100);
         statics.pointers.insert(5000, Pointer::Data(1300));
-        check(&statics, &[], &[(1000, 1100), (1200, 1300)], &[1]);
+        check(&statics, &[], &[(1100, 1200), (1300, 1400)], &[]);
     }
 
     #[test]

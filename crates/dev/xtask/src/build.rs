@@ -27,6 +27,7 @@ use crate::licenses::{self, Artifact};
 use crate::{process, sources, tools};
 
 pub use binaries::{for_node, has_compiled, node_package};
+pub use split::worker_manifest;
 
 /// Lets the page load only its own files, and fetch those that the user opens from an address.
 /// Nothing inline is allowed except style attributes.
@@ -76,7 +77,7 @@ pub fn dist_is_release() -> Result<bool> {
     let entries = std::fs::read_dir(process::root().join("dist"))
         .context("dist/ is missing; build it with `cargo xtask test --only play`")?;
     let mut names = entries.flatten().map(|entry| entry.file_name());
-    Ok(names.any(|name| name.to_string_lossy().starts_with("worker_rest-")))
+    Ok(names.any(|name| name.to_string_lossy().starts_with("worker_snapshot-")))
 }
 
 /// Completes the site in Trunk's staging directory, which holds the compiled page.

@@ -66,6 +66,18 @@ pub fn output(command: &mut Command) -> Result<String> {
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
+/// Calls `work` on one thread for each core, up to a limit, with its index and the number of threads.
+pub fn in_shards(work: impl Fn(usize, usize) -> Result<()> + Copy + Send) -> Result<()> {
+    /// Each shard can start a process that needs hundreds of megabytes.
+    const SHARDS_MAX: usize = 8;
+
+    let shards = std::thread::available_parallelism().map_or(1, usize::from).min(SHARDS_MAX);
+    std::thread::scope(|scope| {
+        let threads = Vec::from_iter((0..shards).map(|at| scope.spawn(move || work(at, shards))));
+        threads.into_iter().try_for_each(|thread| thread.join().expect("a shard panicked"))
+    })
+}
+
 /// Runs a command and streams its output. Returns the lines that match `keep`, and the result.
 pub fn run_keeping(command: &mut Command, keep: fn(&str) -> bool) -> (Vec<String>, Result<()>) {
     let mut child = match command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn() {

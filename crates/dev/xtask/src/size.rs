@@ -1,61 +1,40 @@
 //! `cargo xtask size`: checks the bytes that each kind of visit needs against its budget.
 //!
 //! A visit needs the files that the page's loader waits for, and those that the worker requests
-//! when `web/tools/visit.js` plays it. Sizes are gzipped. A release's modules are already
-//! compressed, so gzip doesn't change their size.
+//! when `web/tools/visit.js` plays it. That script also presses every handle of every scene, at a
+//! fast and a slow pace, and no visit may load a module that its manifest doesn't list.
+//!
+//! Sizes are gzipped. A release's modules are already compressed, so gzip doesn't change their size.
 
 use std::collections::BTreeMap;
+use std::path::Path;
+use std::sync::Mutex;
 
 use anyhow::{Context, Result, ensure};
+use serde_json::Value;
 
+use crate::build::page_modules;
 use crate::{build, process, tools};
 
-/// A way to arrive at the page with an empty cache.
-struct Visit {
-    label: &'static str,
-    /// A URL fragment, or a scenario file to open through a share link.
-    address: &'static str,
-    /// The prefixes of the modules that `web/loader/start.js` waits for at this address, whether
-    /// or not they are used.
-    awaited: &'static [&'static str],
-    /// The budget in kilobytes of 1,000 bytes.
-    kb_max: usize,
+/// What a visitor with an empty cache may download, in kilobytes of 1,000 bytes.
+#[derive(Clone, Copy)]
+struct Budget {
+    live_kb: usize,
+    /// `None` for a visit that goes on to download the site for offline use.
+    all_kb: Option<usize>,
 }
 
-const VISITS: [Visit; 4] = [
-    Visit { label: "the first screen", address: "", awaited: &[], kb_max: 1400 },
-    Visit {
-        label: "a scene",
-        address: "#scene/9",
-        awaited: &["web_rest-", "worker_scenes-"],
-        kb_max: 3036,
-    },
-    Visit {
-        label: "a lesson",
-        address: "#lesson/self-heal",
-        awaited: &["web_rest-", "worker_scenes-", "worker_common-"],
-        kb_max: 3410,
-    },
-    Visit {
-        label: "a link",
-        address: "content/examples/service.yaml",
-        awaited: &["web_rest-"],
-        kb_max: 5038,
-    },
-];
+const SCENE_BUDGET: Budget = Budget { live_kb: 1800, all_kb: Some(2000) };
 
-/// The prefixes of the files that every visit waits for.
-const STARTUP: [&str; 9] = [
-    "index.html",
-    "page-",
-    "runs-",
-    "start-",
-    "texts-",
-    "web-",
-    "web_bg-",
-    "worker-",
-    "worker_bg-",
-];
+/// The other visits, each with its kilobytes until it's live. An address is a URL fragment, or a
+/// scenario file to open through a share link.
+const VISITS: [(&str, usize); 3] =
+    [("", 1400), ("#lesson/self-heal", 3100), ("content/examples/service.yaml", 3100)];
+
+/// The prefixes of the files that every visit waits for, besides modules.
+const STARTUP: [&str; 6] = ["index.html", "page-", "runs-", "start-", "web-", "worker-"];
+/// The prefixes of the scripts that an embedded scene needs as well.
+const EMBED: [&str; 2] = ["embed/orrery.js", "figure-"];
 
 /// The size of the header and trailer that gzip adds to a deflate stream.
 const GZIP_OVERHEAD_BYTES: usize = 18;
@@ -72,50 +51,117 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
 pub fn check() -> Result<()> {
     let dist = process::root().join("dist");
     let files = build::read_dir(&dist).context("run `cargo xtask build` first")?;
-    ensure!(files.contains_key("index.html"), "dist/ has no page; run `cargo xtask build`");
+    ensure!(build::dist_is_release()?, "dist/ has no release build; run `cargo xtask build`");
     tools::node_packages()?;
 
     let mut sizes = BTreeMap::new();
     let mut total = 0;
     for (name, content) in &files {
         let gzip = miniz_oxide::deflate::compress_to_vec(content, 9).len() + GZIP_OVERHEAD_BYTES;
-        sizes.insert(name, gzip);
+        sizes.insert(name.as_str(), gzip);
         if is_in_total(name) {
-            println!("{:>10} {:>10}  {name}", kb(content.len()), kb(gzip));
             total += gzip;
-        }
-    }
-    println!("{:>21}  = in total, gzipped\n", kb(total));
-
-    let mut exceeded = Vec::new();
-    for visit @ Visit { label, address, kb_max, .. } in &VISITS {
-        let mut node = process::command("node");
-        let requested = process::output(node.arg("web/tools/visit.js").arg(&dist).arg(address))?;
-
-        let mut bytes = 0;
-        for (name, &gzip) in sizes.iter().filter(|(name, _)| visit.needs(name, &requested)) {
-            bytes += gzip;
-            if !has_prefix(name, &STARTUP) {
-                println!("{:>21}  + {name}", kb(gzip));
+            if !has_prefix(name, &["worker_part", "worker_rest"]) {
+                println!("{:>10} {:>10}  {name}", kb(content.len()), kb(gzip));
             }
         }
-        println!("{:>21}  = {label}, of {kb_max} KB\n", kb(bytes));
+    }
+    println!("{:>21}  = in total with the worker's small modules, gzipped\n", kb(total));
 
-        if bytes > kb_max * 1000 {
-            exceeded.push(format!("{label} needs {} of {kb_max} KB", kb(bytes)));
+    println!("{:>10} {:>10}", "until live", "in all");
+    let mut problems = Vec::new();
+    for (address, live_kb) in VISITS {
+        for visit in play(&dist, &[address.to_owned()], false)? {
+            problems.extend(report(&visit, Budget { live_kb, all_kb: None }, &sizes));
         }
     }
-    ensure!(exceeded.is_empty(), "over budget: {}", exceeded.join(", "));
+
+    let scenes = page_modules::scenes().into_iter();
+    let addresses = Vec::from_iter(scenes.map(|scene| format!("#{}", scene.keys[1])));
+    for visit in play(&dist, &addresses, true)? {
+        problems.extend(report(&visit, SCENE_BUDGET, &sizes));
+    }
+    ensure!(problems.is_empty(), "{}", problems.join("\n"));
     Ok(())
 }
 
-impl Visit {
-    /// Returns whether the visitor waits for a file. `requested` has the worker's requests, one per line.
-    fn needs(&self, name: &str, requested: &str) -> bool {
-        has_prefix(name, &STARTUP)
-            || has_prefix(name, self.awaited)
-            || requested.lines().any(|line| line == name)
+/// Plays the visits on all cores, and returns what `visit.js` prints for each.
+fn play(dist: &Path, addresses: &[String], explores: bool) -> Result<Vec<Value>> {
+    let lines = Mutex::new(Vec::new());
+    process::in_shards(|shard, shards| {
+        let mut node = process::command("node");
+        node.arg("web/tools/visit.js").arg(dist).arg("--manifest").arg(build::worker_manifest());
+        node.args(explores.then_some("--explore"));
+        let output = process::output(node.args(addresses.iter().skip(shard).step_by(shards)))?;
+        lines.lock().expect("no shard panics").extend(output.lines().map(str::to_owned));
+        Ok(())
+    })?;
+
+    let mut lines = lines.into_inner()?;
+    lines.sort();
+    ensure!(lines.len() == addresses.len(), "visit.js didn't report every visit");
+    lines.iter().map(|line| Ok(serde_json::from_str(line)?)).collect()
+}
+
+/// Prints a visit's bytes, and returns its problems.
+fn report(visit: &Value, budget: Budget, sizes: &BTreeMap<&str, usize>) -> Vec<String> {
+    let address = visit["address"].as_str().unwrap_or_default();
+    let label = if address.is_empty() { "the first screen" } else { address };
+    let [live, mut all] = downloads(visit).map(|prefixes| {
+        let files = sizes.iter().filter(|(name, _)| prefixes.iter().any(|it| name.starts_with(it)));
+        files.map(|(_, bytes)| bytes).sum::<usize>()
+    });
+    // The font loads once the cluster is live.
+    all += sizes.iter().find(|(name, _)| name.ends_with(".woff2")).map_or(0, |(_, bytes)| *bytes);
+
+    let in_all = if budget.all_kb.is_some() { kb(all) } else { String::new() };
+    println!("{:>10} {in_all:>10}  {label}", kb(live));
+
+    let mut problems = Vec::new();
+    if live > budget.live_kb * 1000 {
+        problems.push(format!(
+            "{label} needs {} of {} KB until it's live",
+            kb(live),
+            budget.live_kb
+        ));
     }
+    if let Some(all_kb) = budget.all_kb
+        && all > all_kb * 1000
+    {
+        problems.push(format!("{label} needs {} of {all_kb} KB in all", kb(all)));
+    }
+    for module in strings(&visit["missed"]) {
+        problems
+            .push(format!("{label} waits for {module}; cover it in web/tools/profile-common.js"));
+    }
+    problems
+}
+
+/// Returns the prefixes of the files that a visit needs until it's live, and of all that it needs.
+fn downloads(visit: &Value) -> [Vec<String>; 2] {
+    let names = page_modules::names();
+    let prefix = |module: &usize| format!("{}-", names[*module]);
+    let page = &page_modules::visits()[visit["key"].as_str().unwrap_or_default()];
+
+    let mut live = strings(&visit["live"]);
+    live.extend(STARTUP.map(str::to_owned));
+    live.extend(page.start.iter().map(prefix));
+    match visit["address"].as_str().and_then(|address| address.split_once('/')) {
+        Some(("#scene", name)) => {
+            live.extend([format!("stills/{name}.wide."), "stills/style.".to_owned()]);
+        }
+        Some(("#lesson", name)) => live.push(format!("stills/lesson-{name}.")),
+        _ => {}
+    }
+
+    let mut all = [live.clone(), strings(&visit["all"])].concat();
+    all.extend(page.later.iter().map(prefix));
+    all.extend(EMBED.map(str::to_owned));
+    [live, all]
+}
+
+fn strings(list: &Value) -> Vec<String> {
+    list.as_array().into_iter().flatten().filter_map(Value::as_str).map(str::to_owned).collect()
 }
 
 /// Returns false for lessons, still images and icons, which are fetched individually.
@@ -136,14 +182,30 @@ fn kb(bytes: usize) -> String {
 mod tests {
     use super::*;
 
+    /// Checks the problems of a scene on a site that has only one file, of 2,001 KB.
+    fn check(file: &str, missed: &[&str], expected: &[&str]) {
+        let visit = serde_json::json!({
+            "address": "#scene/pod", "key": "scene/pod", "missed": missed,
+            "live": ["worker_bg-98.bin"], "all": ["worker_part2-98.bin"],
+        });
+        let problems = report(&visit, SCENE_BUDGET, &[(file, 2_001_000)].into());
+        assert_eq!(problems.len(), expected.len(), "{file}: {problems:?}");
+        assert!(problems.iter().zip(expected).all(|(problem, part)| problem.contains(part)));
+    }
+
     #[test]
     fn files_count_in_the_visits_that_wait_for_them() {
-        let [first_screen, scene, ..] = &VISITS;
-        assert!(first_screen.needs("worker_bg-98.bin", ""));
-        assert!(!first_screen.needs("web_rest-98.bin", ""));
-        assert!(scene.needs("web_rest-98.bin", ""));
-        assert!(!scene.needs("worker_rest-98.bin", "worker_common-98.bin\n"));
-        assert!(scene.needs("worker_rest-98.bin", "worker_common-98.bin\nworker_rest-98.bin\n"));
+        for file in ["worker_bg-98.bin", "web_pod-98.bin", "stills/pod.wide.98.json"] {
+            check(file, &[], &["until it's live", "in all"]);
+        }
+        check("worker_part2-98.bin", &[], &["in all"]);
+        check("inter-98.woff2", &[], &["in all"]);
+        check("web_rest-98.bin", &[], &[]);
+    }
+
+    #[test]
+    fn a_module_that_the_manifest_misses_is_a_problem() {
+        check("editor-98.js", &["worker_rest9-98.bin"], &["waits for worker_rest9"]);
     }
 
     #[test]

@@ -7,7 +7,7 @@ use std::sync::mpsc::{self, Receiver, Sender};
 
 use anyhow::{Context, Result, ensure};
 
-use super::{Files, Mode, join, order, split};
+use super::{Files, Mode, join, split};
 use crate::compiler::{self, Incremental};
 use crate::native::{self, WASM_SPLIT};
 use crate::{process, tools};
@@ -27,8 +27,8 @@ const WASM_OPT_FLAGS: &[&str] = &[
     "--reorder-functions",
 ];
 
-/// Returns `NAME.js` and `NAME_bg.wasm` for `web` and `worker`. A release has the compressed
-/// [`split::MODULES`] as `.bin` files instead of the latter. `prebuilt` is a directory in which Trunk
+/// Returns `NAME.js` and `NAME_bg.wasm` for `web` and `worker`. A release has compressed modules
+/// (`.bin`) and `worker.json` instead of the latter. `prebuilt` is a directory in which Trunk
 /// has already put the files for `web`.
 pub fn build(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     let names: &[&str] = if prebuilt.is_some() { &["worker"] } else { &["web", "worker"] };
@@ -190,73 +190,48 @@ pub(super) fn output_dirs(mode: Mode) -> (PathBuf, PathBuf) {
 fn shrink(files: &mut Files, linked: &Path, splitter: &split::Splitter) -> Result<()> {
     tools::wasm_opt()?;
     files.insert("web_bg.wasm".to_owned(), splitter.strip(&files["web_bg.wasm"])?);
-    transform(files, "optimized", ["web_bg.wasm", "worker_bg.wasm"], &[], optimize)?;
-    let page = splitter.page(files, &linked.join("web.wasm"))?;
-    let worker = splitter.worker(files, &linked.join("worker.wasm"))?;
-    let modules = split::MODULES;
-    files.extend(modules.map(str::to_owned).into_iter().zip(page.into_iter().chain(worker)));
-
-    transform(files, "ordered", modules, &[], order::for_compression)?;
-    let bases = split::BASE_MODULES.map(|name| files[name].clone());
-    transform(files, "compressed", modules, &bases.concat(), |name, wasm| {
-        splitter.compress(name, wasm, &bases)
-    })?;
-    for name in modules {
-        let compressed = files.remove(name).with_context(|| format!("{name} is missing"))?;
-        files.insert(name.replace(".wasm", ".bin"), compressed);
-    }
-    Ok(())
-}
-
-/// Replaces each named file with the result of `compute`, in parallel. Results are cached by `stage`.
-/// `shared_input` is what else they depend on.
-fn transform<const N: usize>(
-    files: &mut Files,
-    stage: &str,
-    names: [&str; N],
-    shared_input: &[u8],
-    compute: impl Fn(&str, &[u8]) -> Result<Vec<u8>> + Copy + Send,
-) -> Result<()> {
-    let results = std::thread::scope(|scope| {
+    let names = ["web_bg.wasm", "worker_bg.wasm"];
+    let optimized = std::thread::scope(|scope| {
         let threads = names.map(|name| {
-            let input = files[name].as_slice();
-            scope.spawn(move || {
-                cached(&format!("{stage}-{name}"), &[input, shared_input], || compute(name, input))
-            })
+            let wasm = files[name].as_slice();
+            scope.spawn(move || cached(name, &[wasm], || optimize(name, wasm)))
         });
         threads.map(join)
     });
-    for (name, result) in names.into_iter().zip(results) {
-        files.insert(name.to_owned(), result?);
+    for binary in optimized {
+        files.extend(binary?);
     }
+
+    let page = splitter.page(files, &linked.join("web.wasm"))?;
+    let worker = splitter.worker(files, &linked.join("worker.wasm"))?;
+    files.retain(|name, _| !names.contains(&name.as_str()));
+    files.extend(page.into_iter().chain(worker));
     Ok(())
 }
 
 /// Returns the cached result of `compute` for `name`, recomputing it if the inputs or this code
 /// changed.
-fn cached(
+pub(super) fn cached(
     name: &str,
     inputs: &[&[u8]],
-    compute: impl FnOnce() -> Result<Vec<u8>>,
-) -> Result<Vec<u8>> {
-    let code = [
-        include_bytes!("binaries.rs").as_slice(),
-        include_bytes!("order.rs"),
-        include_bytes!("../../../wasm-split/src/main.rs"),
-        include_bytes!("../../../../../web/loader/streams.js"),
-        include_bytes!("../../../../../web/tools/to-streams.js"),
-    ];
-    let hash = super::content_hash(inputs.iter().copied().chain(code));
+    compute: impl FnOnce() -> Result<Files>,
+) -> Result<Files> {
+    let code = include_bytes!("binaries.rs").as_slice();
+    let hash = super::content_hash(inputs.iter().copied().chain([code]));
     let dir = process::target_dir().join("optimized").join(name);
-    if let Ok(output) = std::fs::read(dir.join(&hash)) {
+    if let Ok(output) = super::read_dir(&dir.join(&hash)) {
         return Ok(output);
     }
+
+    // The entry replaces the earlier one, and gets its name once it's complete.
     let output = compute()?;
-    super::write_dir(&Files::from([(hash, output.clone())]), &dir)?;
+    super::write_dir(&Files::new(), &dir)?;
+    super::write_dir(&output, &dir.join("partial"))?;
+    std::fs::rename(dir.join("partial"), dir.join(hash))?;
     Ok(output)
 }
 
-fn optimize(name: &str, wasm: &[u8]) -> Result<Vec<u8>> {
+fn optimize(name: &str, wasm: &[u8]) -> Result<Files> {
     println!("optimizing {name}");
     let file = process::target_dir().join(format!("optimized-{name}"));
     std::fs::write(&file, wasm)?;
@@ -265,5 +240,5 @@ fn optimize(name: &str, wasm: &[u8]) -> Result<Vec<u8>> {
     )?;
     let optimized = std::fs::read(&file)?;
     std::fs::remove_file(&file)?;
-    Ok(optimized)
+    Ok(Files::from([(name.to_owned(), optimized)]))
 }

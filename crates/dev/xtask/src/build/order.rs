@@ -5,6 +5,7 @@
 //! each function is named after its target position.
 
 use std::collections::{BTreeMap, VecDeque};
+use std::path::Path;
 
 use anyhow::{Context, Result, bail};
 
@@ -24,17 +25,14 @@ const CUSTOM_SECTION: u8 = 0;
 const IMPORT_SECTION: u8 = 2;
 const CODE_SECTION: u8 = 10;
 
-/// Returns the binary with its functions reordered for compression. `name` is used for wasm-opt's
-/// temporary files.
-pub fn for_compression(name: &str, wasm: &[u8]) -> Result<Vec<u8>> {
-    let functions = Functions::of(wasm).with_context(|| format!("reading {name}"))?;
-    let order = order(&functions.bodies);
-    let dir = process::root().join("target/order");
-    std::fs::create_dir_all(&dir)?;
-    let (before, after) = (dir.join(name), dir.join(format!("ordered-{name}")));
-    std::fs::write(&before, named(wasm, functions.imported, &order))?;
+/// Reorders the functions of the binary in `file`.
+pub fn for_compression(file: &Path) -> Result<()> {
+    let wasm = std::fs::read(file)?;
+    let functions = Functions::of(&wasm).with_context(|| format!("reading {}", file.display()))?;
+    std::fs::write(file, named(&wasm, functions.imported, &order(&functions.bodies)))?;
+
     let mut wasm_opt = process::command("wasm-opt");
-    wasm_opt.arg(&before).arg("-o").arg(&after);
+    wasm_opt.arg(file).arg("-o").arg(file);
     // These levels run no optimization passes here. They keep the encoding as compact as before.
     wasm_opt.args([
         "--optimize-level=2",
@@ -43,8 +41,7 @@ pub fn for_compression(name: &str, wasm: &[u8]) -> Result<Vec<u8>> {
         "--optimize-stack-ir",
     ]);
     wasm_opt.args(["--reorder-functions-by-name", "--strip-producers", "--strip-target-features"]);
-    process::run(&mut wasm_opt)?;
-    Ok(std::fs::read(&after)?)
+    process::run(&mut wasm_opt)
 }
 
 /// Returns the function indices in their new order. Greedily picks the function that shares the

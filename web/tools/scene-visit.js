@@ -1,0 +1,190 @@
+// @ts-check
+// Does everything that a scene offers: its stages, its handles and its chapter's task.
+
+import { readFileSync, readdirSync } from "node:fs";
+import { subscription } from "./visitor.js";
+
+/** @typedef {import("./visitor.js").Visitor} Visitor */
+
+const LECTURE = new URL("../../content/lecture/", import.meta.url);
+/** The built-in scenes, in their order. */
+export const SCENES = readdirSync(LECTURE).filter((file) => file.endsWith(".yaml")).sort().map((file) => ({
+  name: file.replace(/^\d+-|\.yaml$/g, ""),
+  hasTask: /^ {4}task:/m.test(readFileSync(new URL(file, LECTURE), "utf8")),
+}));
+
+const SCENE_SPEED = 4;
+/** A handle's effects are watched for over a minute of virtual time, which covers a grace period and a node's timeout. */
+const EFFECT_SPEED = 200, EFFECT_MS = 400;
+/** The virtual time until the Pods of a failed node have been replaced. */
+export const EVICTION_US = 370_000_000;
+/** `protocol::Handle::INPUT`. */
+const INPUT = "\0";
+
+/**
+ * Plays each stage of the open scene, and then presses the handles at the end of each. Returns how many it pressed.
+ * @param {Visitor} visitor
+ */
+export function exploreScene(visitor) {
+  const { latest } = visitor;
+  const { scene } = latest.Ready.scene;
+  /** @type {{ stages: unknown[] }[]} */
+  const steps = latest.Outline[scene].steps;
+  const addresses = steps.flatMap(({ stages }, step) => stages.map((_, stage) => ({ scene, step, stage })));
+  for (const address of addresses) playStage(visitor, address);
+
+  /** @type {Set<string>} */
+  const pressed = new Set();
+  for (const address of addresses) pressHandles(visitor, { Restore: address }, pressed);
+  /** @type {Set<string>} */
+  const pressedInTask = new Set();
+  if (SCENES[scene].hasTask) pressHandles(visitor, { Task: scene }, pressedInTask);
+
+  // A chapter opens its cluster in the playground through a link.
+  visitor.sendAndWait({ Share: { from_start: false } });
+  visitor.save();
+  return pressed.size + pressedInTask.size;
+}
+
+/**
+ * Leaves the clock alone once the stage has ended, so that the next one continues the same run.
+ * @param {Visitor} visitor
+ * @param {{ scene: number, step: number, stage: number }} address
+ */
+function playStage(visitor, address) {
+  const { latest, worker } = visitor;
+  enter(visitor, { Play: address });
+  if (!latest.Status.is_finished) worker.send({ Clock: { Speed: { Times: SCENE_SPEED } } });
+
+  visitor.waitUntil(() => {
+    if (latest.Status?.is_finished) return true;
+
+    const { Follow: story } = latest;
+    if (story) worker.send({ Subscribe: [subscription("Cluster"), subscription(story.stops[story.at].inside?.view ?? "Cluster")] });
+    visitor.sendAndWait(story ? { Follow: { Go: story.at + 1 } } : { Clock: "Play" });
+    return false;
+  }, `the end of stage ${JSON.stringify(address)}`);
+}
+
+/**
+ * @param {Visitor} visitor
+ * @param {object} command A `protocol::SceneCommand` that opens a stage.
+ */
+function enter(visitor, command) {
+  const { latest } = visitor;
+  delete latest.Status;
+  visitor.worker.send({ Scene: command });
+  visitor.waitUntil(() => latest.Status && latest.Frame, JSON.stringify(command));
+}
+
+/**
+ * Presses each of a stage's handles in a fresh copy of that stage, and then the kinds of handles that this has revealed.
+ * @param {Visitor} visitor
+ * @param {object} command The `protocol::SceneCommand` that opens the stage.
+ * @param {Set<string>} pressed The handles to skip. Receives the others.
+ */
+function pressHandles(visitor, command, pressed) {
+  enter(visitor, command);
+  const handles = handlesOf(visitor);
+  const kinds = new Set(handles.map(({ kind }) => JSON.stringify(kind)));
+
+  let isFresh = true;
+  for (const handle of handles) {
+    if (!insert(pressed, [handle.namespace, handle.words, handle.effect.Fault])) continue;
+    if (!isFresh) enter(visitor, command);
+    isFresh = false;
+
+    press(visitor, handle);
+    for (const revealed of handlesOf(visitor)) {
+      if (insert(kinds, revealed.kind)) press(visitor, revealed);
+    }
+  }
+}
+
+/**
+ * Adds a value's JSON to a set, and returns whether it's new.
+ * @param {Set<string>} set
+ * @param {unknown} value
+ */
+function insert(set, value) {
+  return set.size < set.add(JSON.stringify(value)).size;
+}
+
+/**
+ * Returns the enabled handles of the diagram on screen, as `protocol::Handle`.
+ * @param {Visitor} visitor
+ * @returns {any[]}
+ */
+function handlesOf({ diagrams, latest }) {
+  const items = [...(diagrams.get(latest.Ready.show?.view ?? "Cluster")?.values() ?? [])];
+  const handles = items.flatMap((item) => item.handles ?? []).filter(({ effect }) => effect.Disabled === undefined);
+  return [...handles, ...items.filter((item) => item.is_deletable).map(deleteHandle)];
+}
+
+/**
+ * Follows `protocol::Item::delete_handle`.
+ * @param {{ key: string, name: string, namespace: string }} item
+ */
+function deleteHandle({ key, name, namespace }) {
+  return { kind: "Delete", program: "Kubectl", words: ["delete", key.split("/")[0], name], namespace, effect: "Run" };
+}
+
+/**
+ * @param {Visitor} visitor
+ * @param {any} handle
+ */
+function press(visitor, handle) {
+  const { worker } = visitor;
+  const { Fault, Slide } = handle.effect;
+
+  if (Fault) worker.send({ Fault });
+  for (const input of inputsFor(handle.effect)) {
+    const line = commandLine(handle, input);
+    if (Slide) for (const Preview of [line, undefined]) visitor.sendAndWait({ Decision: { Preview } });
+    worker.send({ Terminal: { Run: { id: 1, line } } });
+    visitor.wait(EFFECT_MS);
+  }
+
+  worker.send({ Clock: "Play" });
+  visitor.wait(EFFECT_MS);
+  worker.send({ Clock: { Speed: { Times: EFFECT_SPEED } } });
+  visitor.wait(Fault?.NodeOff ? EVICTION_US / EFFECT_SPEED / 1000 : EFFECT_MS);
+  worker.send({ Clock: { Speed: { Times: 1 } } });
+}
+
+/**
+ * Returns the inputs to try: both ends of a slider, or a field's text with and without a change.
+ * @param {any} effect A `protocol::Effect`.
+ * @returns {string[]}
+ */
+function inputsFor({ Fault, Slide, Edit }) {
+  if (Fault) return [];
+  if (Slide) return [Slide.notches[0].value, Slide.notches.at(-1).value];
+  if (!Edit) return [""];
+
+  const value = Edit.value || (Edit.syntax.endsWith("Labels") ? "app=web" : "web");
+  return [value, `${value}1`].map((/** @type {string} */ text) => {
+    if (Edit.syntax === "JsonLabels") return JSON.stringify(Object.fromEntries(text.split(",").map((pair) => pair.trim().split("="))));
+    const isString = Edit.syntax === "JsonString" || (Edit.syntax === "JsonPort" && !/^\d+$/.test(text));
+    return isString ? JSON.stringify(text) : text;
+  });
+}
+
+/**
+ * Follows `protocol::Handle::command`.
+ * @param {{ program: any, words: string[], namespace: string }} handle
+ * @param {string} input
+ */
+function commandLine({ program, words, namespace }, input) {
+  const fill = (/** @type {string} */ word) => shellWord(word.replaceAll(INPUT, () => input));
+  const filled = words.map(fill);
+  if (namespace && namespace !== "default") filled.splice(words.includes("--") ? words.indexOf("--") : words.length, 0, "-n", namespace);
+
+  const line = `${program === "Curl" ? "curl" : "kubectl"} ${filled.join(" ")}`;
+  return program.KubectlReading ? `echo ${fill(program.KubectlReading)} | ${line}` : line;
+}
+
+/** @param {string} word */
+function shellWord(word) {
+  return /^[\w./:=,@+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+}
