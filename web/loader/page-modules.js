@@ -55,14 +55,15 @@ export class PageModules {
     const missing = [...needed].filter((index) => !this.#linked.has(index));
     if (missing.length === 0) return;
 
-    // The last module is the largest, and the round trips of the small ones pass while it arrives.
-    const loadAll = () => Promise.all(missing.toReversed().map((index) => this.loader.load(this.entries[index], turn)));
-    const modules = (await retried(() => loadAll().catch(this.onFailure), Infinity)).toReversed();
+    // The round trips of the small modules pass while the large ones arrive.
+    const entries = missing.map((index) => this.entries[index]).sort((a, b) => b.bytes - a.bytes);
+    await retried(() => Promise.all(entries.map((entry) => this.loader.load(entry, turn))).catch(this.onFailure), Infinity);
 
     this.linking = this.linking.then(async () => {
-      for (const [position, index] of missing.entries()) {
+      for (const index of missing) {
         if (this.#linked.has(index)) continue;
-        Object.assign(this.#exports, (await WebAssembly.instantiate(modules[position], { first: this.#exports })).exports);
+        const module = await this.loader.load(this.entries[index]);
+        Object.assign(this.#exports, (await WebAssembly.instantiate(module, { first: this.#exports })).exports);
       }
 
       // Messages that wait for these modules must be read before any new one.

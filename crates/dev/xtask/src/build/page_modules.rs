@@ -78,7 +78,9 @@ fn scene_visit(text: &str) -> Visit {
     let mut start = BTreeSet::from([0, SCENE]);
     let mut later = BTreeSet::new();
 
+    let mut stage_count = 0;
     for line in text.lines() {
+        stage_count += usize::from(line.trim_start().starts_with("- text:"));
         let name = match line.split_once("{diagram: ") {
             Some((_, rest)) => rest.split([',', '}']).next().unwrap_or_default(),
             None if line.trim() == "futures:" => "futures",
@@ -87,7 +89,7 @@ fn scene_visit(text: &str) -> Visit {
         let name = DIAGRAM_MODULES.iter().find(|it| it.0 == name).map_or(name, |it| it.1);
         let Some(module) = MODULES.iter().position(|it| it.0 == name) else { continue };
 
-        let modules = if line.starts_with("view:") { &mut start } else { &mut later };
+        let modules = if stage_count <= 1 { &mut start } else { &mut later };
         modules.extend(marker::needs(module));
         modules.insert(module);
     }
@@ -110,9 +112,13 @@ mod tests {
 
     #[test]
     fn the_diagrams_of_other_stages_load_later() {
-        let text =
-            "view: {diagram: secret, focus: secret/db}\n  view: {diagram: service}\n  futures:";
+        let text = "view: {diagram: secret, focus: secret/db}\n- text: a\n- text: b\n  view: {diagram: service}\n  futures:";
         check(text, &["bg", "scene", "configmap"], &["futures", "labels", "service"]);
+    }
+
+    #[test]
+    fn the_first_stage_may_have_its_own_diagram() {
+        check("- text: a\n  view: {diagram: pod}", &["bg", "scene", "pod"], &[]);
     }
 
     #[test]
