@@ -61,7 +61,8 @@ pub fn workflows(report: &mut Report) -> Result<()> {
 
     let files = tidy::tracked_files()?.into_iter();
     let workflows = files.filter(|path| path.starts_with(".github/workflows/"));
-    process::run(process::command("actionlint").args(workflows))
+    let course_template = "crates/teaching/course/src/template/pages.yml";
+    process::run(process::command("actionlint").args(workflows).arg(course_template))
 }
 
 /// Runs cargo-deny. Skips advisories, which need the network and can change without a commit.

@@ -29,17 +29,17 @@ fn the_stepper_scales_down_to_zero() {
 fn scaling_changes_what_a_disruption_budget_allows() {
     let mut demo = web("");
     demo.run("kubectl create pdb other --selector=app=other --min-available=1");
-    demo.page.pass(2.0);
+    demo.page.pass(super::SETTLE_MS);
     assert!(!demo.drawn_text().contains("PodDisruptionBudget"));
 
     demo.run("kubectl create pdb keep --selector=app=web --min-available=1");
-    demo.page.pass(2.0);
+    demo.page.pass(super::SETTLE_MS);
     assert!(demo.drawn_text().contains("keep now allows 0 evictions"));
     demo.press(HandleKind::Replicas(Step::Up), "", "");
     assert!(demo.drawn_text().contains("keep now allows 1 eviction"));
 
     demo.run("kubectl create pdb again --selector=app=web --min-available=1");
-    demo.page.pass(2.0);
+    demo.page.pass(super::SETTLE_MS);
     assert!(demo.drawn_text().contains("so evictions fail"));
 }
 
