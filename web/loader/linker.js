@@ -7,14 +7,13 @@ const SNAPSHOT_MODULE = 1;
 
 /** @typedef {{ url: string, module?: WebAssembly.Module }} WorkerModule */
 
-/** The modules of one split worker. */
+/** The modules of one split worker. Each is linked at its first call, because linking takes milliseconds in older engines. */
 export class Linker {
-  /** @type {Set<string>} The URLs of the modules that aren't linked yet. */
-  #missing;
-  #exports;
+  /** @type {Map<string, WebAssembly.Module>} The modules that have arrived, by URL. */
+  #arrived = new Map();
 
   /**
-   * Links the modules that have arrived. The instance must not have run yet.
+   * Installs the stubs, and restores the snapshot if it has arrived. The instance must not have run yet.
    * @param {WebAssembly.Module} shared
    * @param {WebAssembly.Instance} instance The instance of `shared`.
    * @param {WorkerModule[]} modules Every module of the manifest, in its order.
@@ -22,26 +21,26 @@ export class Linker {
    */
   constructor(shared, instance, modules, fetchModule) {
     const section = (/** @type {string} */ name) => new TextDecoder().decode(WebAssembly.Module.customSections(shared, name)[0]);
-    this.#exports = instance.exports;
-    this.#missing = new Set(modules.slice(1).map(({ url }) => url));
+    const link = (/** @type {WebAssembly.Module} */ module) => new WebAssembly.Instance(module, { first: instance.exports });
+    for (const module of modules) this.add(module);
 
+    // A module's functions replace their stubs.
     installStubs(JSON.parse(section("stubs")), /** @type {WebAssembly.Table} */ (instance.exports.table), (index) => {
       const { url } = modules[index];
-      this.link({ url, module: fetchModule(url) });
+      link(this.#arrived.get(url) ?? fetchModule(url));
     });
-    for (const module of modules) this.link(module);
 
-    // From now on, the snapshot would overwrite a running cluster.
-    const lacksSnapshot = this.#missing.delete(modules[SNAPSHOT_MODULE].url);
+    const snapshot = modules[SNAPSHOT_MODULE].module;
+    if (snapshot) link(snapshot);
     /** The data files that the simulator must read at its start. The snapshot has them already. */
-    this.texts = lacksSnapshot ? section("texts") : undefined;
+    this.texts = snapshot ? undefined : section("texts");
   }
 
   /**
-   * Links a module, unless it's linked already. Its functions replace their stubs.
+   * Takes a module that the page has downloaded.
    * @param {WorkerModule} file
    */
-  link({ url, module }) {
-    if (module && this.#missing.delete(url)) new WebAssembly.Instance(module, { first: this.#exports });
+  add({ url, module }) {
+    if (module) this.#arrived.set(url, module);
   }
 }

@@ -20,12 +20,18 @@ const NUMBER_BYTES = 4;
  */
 export function installStubs({ signatures, types, modules }, table, load) {
   const slots = [...modules.keys()].filter((slot) => modules[slot] > 0);
+  const runStarts = [...slots.keys()].filter((stub) => slots[stub - 1] !== slots[stub] - 1);
   const out = new WasmWriter().bytes(WASM_HEADER);
 
   out.section(SECTION.type, [...signatures, LOAD_SIGNATURE], (signature) => out.bytes(signature));
   out.byte(SECTION.import).sized(() => out.number(2).bytes(LOAD_IMPORT).number(signatures.length).bytes(TABLE_IMPORT));
   out.section(SECTION.function, slots, (slot) => out.number(types[slot]));
-  out.section(SECTION.element, slots, (slot, index) => out.byte(0).byte(OP.i32Const).number(slot).byte(OP.end).byte(1).number(index + 1));
+  out.section(SECTION.element, runStarts, (start, run) => {
+    const end = runStarts[run + 1] ?? slots.length;
+    out.byte(0).byte(OP.i32Const).number(slots[start]).byte(OP.end).number(end - start);
+    // The import is function 0.
+    for (let stub = start; stub < end; stub++) out.number(stub + 1);
+  });
   out.section(SECTION.code, slots, (slot) => out.sized(() => {
     const parameterCount = signatures[types[slot]][1];
     out.byte(0).byte(OP.i32Const).number(modules[slot]).byte(OP.call).byte(0);

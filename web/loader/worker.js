@@ -85,5 +85,5 @@ addEventListener("message", (event) => {
   if (!loader) return;
   event.stopImmediatePropagation();
   if ("chunk" in loader) return unpackChunk(loader);
-  started = (started ? started.then(() => linker?.link(loader)) : begin(loader)).catch(reportError);
+  started = (started ? started.then(() => linker?.add(loader)) : begin(loader)).catch(reportError);
 });

@@ -122,20 +122,16 @@ impl<'a> Plan<'a> {
     /// Gives each module the read-only data that it can reach, unless one that it needs has it.
     /// Several modules may write the same bytes. The primary module has all other data.
     fn place_data(&mut self, statics: &Statics, snapshot: Option<Snapshot<'_>>) -> Result<()> {
-        let mut reached = Vec::new();
-        for (module, functions) in self.functions.iter().enumerate() {
-            let mut constants = self.binary.constants(functions.iter().copied())?;
-            if module == 0 {
-                constants.extend(statics.mutable_words(&self.binary.data));
-            }
-            if let Some(snapshot) = snapshot
-                && snapshot.module == module
-            {
-                constants.extend(statics.mutable_words(&[(0, snapshot.memory)]));
-            }
-            reached.push(statics.reached(&constants));
+        let constants = self.functions.iter().map(|own| self.binary.constants(own.iter().copied()));
+        let mut roots = constants.collect::<Result<Vec<_>>>()?;
+        let lost = statics.lost(&roots.iter().flatten().copied().collect());
+        roots[0].extend(lost);
+        roots[0].extend(statics.mutable_words(&self.binary.data));
+        if let Some(Snapshot { module, memory }) = snapshot {
+            roots[module].extend(statics.mutable_words(&[(0, memory)]));
         }
 
+        let reached = Vec::from_iter(roots.iter().map(|roots| statics.reached(roots)));
         let elsewhere: BTreeSet<usize> = reached[1..].iter().flatten().copied().collect();
         let deferred = statics.worth_deferring(&(&elsewhere - &reached[0]));
         let memory = self.binary.initial_memory();

@@ -183,6 +183,21 @@ impl Statics {
         (0..reached.len()).filter(|index| reached[*index]).collect()
     }
 
+    /// Returns the addresses of the statics that the linker's code refers to, but none of the final
+    /// code's `constants`. wasm-opt may have folded an offset into those, so their users are unknown.
+    pub fn lost(&self, constants: &BTreeSet<u32>) -> BTreeSet<u32> {
+        let mut lost = BTreeSet::new();
+        for pointer in self.operands.values() {
+            if let Pointer::Data(address) = *pointer
+                && let Some(index) = self.index_of(address)
+                && constants.range(self.ranges[index].clone()).next().is_none()
+            {
+                lost.insert(address);
+            }
+        }
+        lost
+    }
+
     /// Returns those of these statics that form ranges long enough for a data segment.
     pub fn worth_deferring(&self, statics: &BTreeSet<usize>) -> BTreeSet<usize> {
         let runs = self.runs(statics).into_iter();
@@ -298,6 +313,12 @@ pub mod tests {
         statics.pinned.push(1100);
         statics.pointers.insert(5000, Pointer::Data(1300));
         check(&statics, &[], &[(1100, 1200), (1300, 1400)], &[]);
+    }
+
+    #[test]
+    fn a_static_is_lost_if_its_address_was_folded_away() {
+        let operands = [(1, Pointer::Data(1000)), (2, Pointer::Data(1200))].into();
+        assert_eq!(Statics { operands, ..statics() }.lost(&[1050, 1152].into()), [1200].into());
     }
 
     #[test]
