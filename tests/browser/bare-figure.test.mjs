@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { drop } from "./hands.mjs";
-import { baseUrl, close, newProfile, open } from "./harness.mjs";
+import { baseUrl, close, newProfile, play } from "./harness.mjs";
 
 after(close);
 
@@ -25,11 +25,11 @@ scene:
 
 /** Opens an article whose figure hasn't started. */
 async function article() {
-  const { page: author } = await open();
-  await drop(author, "tea.yaml", FILE);
+  const { page: author } = await play();
+  await drop(author, { "tea.yaml": FILE });
   await author.waitForURL(/#scene\//);
 
-  const context = await newProfile({ realTime: true, serviceWorkers: "block" });
+  const context = await newProfile({ realTime: true });
   const page = await context.newPage();
   const address = `${await baseUrl()}article.html`;
   const body = `<!doctype html><script type="module" src="embed/orrery.js"></script>
