@@ -31,12 +31,18 @@ const WASM_OPT_FLAGS: &[&str] = &[
 /// (`.bin`) and `worker.json` instead of the latter. `prebuilt` is a directory in which Trunk
 /// has already put the files for `web`.
 pub fn build(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
-    let names: &[&str] = if prebuilt.is_some() { &["worker"] } else { &["web", "worker"] };
+    let mut names = if prebuilt.is_some() { vec!["worker"] } else { vec!["web", "worker"] };
+    // The renderer of stills is needed later, and can use a core that the last crate leaves idle.
+    if mode != Mode::Quick {
+        names.push("stills");
+    }
+
     let mut files = std::thread::scope(|scope| {
         let scripts = scope.spawn(run_node_steps);
-        let files = compile(mode, names);
+        let files = compile(mode, &names);
         join(scripts).and(files)
     })?;
+    files.retain(|name, _| !name.starts_with("stills"));
     if let Some(dir) = prebuilt {
         files.extend(read_bindings(dir, "web")?);
     }
