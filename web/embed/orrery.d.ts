@@ -53,8 +53,8 @@ export declare class OrreryCluster extends HTMLElement {
   start(): void;
   /** Opens another cluster. */
   load(src: string, options?: { show?: string }): Promise<object>;
-  /** Shows the end of a stage, such as `"2/3"`, or plays it from its start. `"task"` starts or resets the task. The last call wins. */
-  go(stage: string, options?: { play?: boolean }): void;
+  /** Shows the end of a stage, such as `"2/3"`, or plays it from its start. `"task"` starts the task anew, or resumes it. The last call wins. */
+  go(stage: string, options?: { play?: boolean; resume?: boolean }): void;
   /** Presses the handle with this accessible name at the end of the stage. A later `go` or `press` cancels one that still waits. */
   press(label: string): Promise<object>;
   /** Runs a command line in the cluster's terminal. */

@@ -1,7 +1,7 @@
 // @ts-check
 // Takes a figure's scene to the stage that its article asks for.
 
-/** @typedef {{ stage: string, play?: boolean }} Destination */
+/** @typedef {{ stage: string, play?: boolean, resume?: boolean }} Destination */
 /** @typedef {{ label: string, done: (result: object) => void, refuse: (reason: string) => void }} Press */
 
 /** How long a stage's last frame may follow its end. None follows if nothing has changed. */
@@ -91,10 +91,10 @@ export class StageNavigator {
 
   #sendNext() {
     if (!this.#next || this.#scene === undefined) return;
-    const { stage: name, play } = this.#next;
+    const { stage: name, play, resume } = this.#next;
     this.#next = undefined;
     this.#enter("opening");
-    if (name === "task") return this.#tell({ Scene: { Task: this.#scene } });
+    if (name === "task") return this.#tell({ Scene: { [resume ? "ResumeTask" : "Task"]: this.#scene } });
 
     const [step, stage = 0] = name.split("/").map((number) => Number(number) - 1);
     this.#tell({ Scene: { [play && !this.#isCovered ? "Play" : "Restore"]: { scene: this.#scene, step, stage } } });

@@ -5,6 +5,7 @@ use protocol::Stop;
 use yew::prelude::*;
 
 use crate::canvas::{Canvas, use_size};
+use crate::deferred;
 use crate::page::{Bus, Page, Picture};
 use crate::panel::compare;
 use crate::panel::present::command::{self, CommandLine, SceneLine};
@@ -37,7 +38,7 @@ pub fn scene(page: &Page, bus: &Bus, container: &Container) -> Html {
     html! {
         <div class="scene-stage bare">
             if page.run.time.is_split() {
-                { compare::side_by_side(page, bus) }
+                { deferred::panel_in(deferred::FUTURES, || compare::side_by_side(page, bus)) }
             } else {
                 <Canvas {view} {board} {emphasis} {pane} selected={page.run.side.selected.clone()} playing={page.run.time.clock.playing}
                     stop={None::<Stop>} presenting=false spotlight=false whole=true namespace={page.terminal.place.1.clone()} />

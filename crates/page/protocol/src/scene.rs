@@ -117,6 +117,8 @@ pub enum SceneCommand {
     Restore(SceneAddress),
     /// Starts the task of the scene with this index, or starts it again. The clock keeps running.
     Task(usize),
+    /// Like `Task`, but continues where the user left the task, if they had begun it.
+    ResumeTask(usize),
     /// Asks for [`SceneMessage::Outline`] with the text of the scene with this index, without
     /// opening that scene.
     Outline(usize),

@@ -38,6 +38,8 @@ pub(crate) struct Lecture {
     pub(crate) library: Library,
     /// The run of the next scene.
     preloaded: Option<Run>,
+    /// The task that the user had begun before going to a stage.
+    left_task: Option<task::LeftTask>,
     /// The scene that was preloaded last, or failed to load.
     last_preloaded: Option<usize>,
     /// What the page knows about the open stage.
@@ -237,12 +239,17 @@ impl Host {
 
     /// Handles a command for the lecture.
     pub(crate) fn scene(&mut self, command: SceneCommand, wall: f64) {
+        self.remember_task();
         let address = match command {
             SceneCommand::Outline(scene) => {
                 return self.lecture.send_outline_with(scene, &mut self.out);
             }
             SceneCommand::File(scene) => return self.lecture.send_file(scene, &mut self.out),
-            SceneCommand::Task(scene) => return self.start_task(scene, wall),
+            SceneCommand::Task(scene) => {
+                self.lecture.left_task = None;
+                return self.start_task(scene, wall);
+            }
+            SceneCommand::ResumeTask(scene) => return self.start_task(scene, wall),
             SceneCommand::Play(address) | SceneCommand::Restore(address) => address,
         };
 

@@ -1,15 +1,45 @@
 //! Hands a scene's cluster to the reader of its chapter: for the task, or in the playground.
 
+use base::{Instant, Str};
+use cluster::Entry;
 use i18n::t;
 use protocol::{Message, SCENE, SceneAddress, TaskState};
-use scenario::CheckContext;
+use scenario::{CheckContext, TaskAttempt};
 
 use super::{Lecture, ScenePlayer};
 use crate::Host;
 use crate::run::{Run, StartError};
 
+/// What it takes to replay a begun task.
+pub(super) struct LeftTask {
+    /// The scene's file.
+    file: Str,
+    log: Vec<Entry>,
+    at: Instant,
+    attempt: Option<TaskAttempt>,
+    state: Option<TaskState>,
+}
+
 impl Host {
-    /// Starts the task of the scene with this index, in a new run.
+    /// Keeps the user's work on the open task, because its run may be about to be replaced.
+    pub(super) fn remember_task(&mut self) {
+        if let Some(run) = &self.run
+            && let Some(player) = &run.scene
+            && player.attempt.is_some()
+            && player.has_user_input
+            && !run.is_fast_forwarding()
+        {
+            self.lecture.left_task = Some(LeftTask {
+                file: player.file.clone(),
+                log: run.live().log().to_vec(),
+                at: run.live().now(),
+                attempt: player.attempt.clone(),
+                state: player.status.task,
+            });
+        }
+    }
+
+    /// Starts or resumes the task of the scene with this index, in a new run.
     pub(super) fn start_task(&mut self, scene: usize, wall: f64) {
         match self.lecture.task_run(scene) {
             Ok(run) => self.replace_run(run, wall),
@@ -29,7 +59,16 @@ impl Lecture {
         let scene = self.library.scene_at(address)?;
         let mut run = Run::of_scene(scene, address)?;
         run.replay_stage(scene, task.stage);
-        run.scene = Some(ScenePlayer::for_task(scene, address, &task));
+        let mut player = ScenePlayer::for_task(scene, address, &task);
+
+        if let Some(left) = self.left_task.as_ref().filter(|left| left.file == scene.text) {
+            run.replay = left.log.clone().into();
+            run.fast_forward_to = left.at;
+            player.attempt.clone_from(&left.attempt);
+            player.status.task = left.state;
+            player.has_user_input = true;
+        }
+        run.scene = Some(player);
         Ok(run)
     }
 
@@ -102,6 +141,25 @@ scene:
 
         finish(&mut page, SceneCommand::Restore(SceneAddress::start_of(FIRST_OWN_SCENE)));
         assert_eq!(page.scene.task, None);
+    }
+
+    #[test]
+    fn a_task_resumes_with_the_readers_changes_and_its_result() {
+        let reread = |page: &mut Page| {
+            finish(page, SceneCommand::Restore(SceneAddress::start_of(FIRST_OWN_SCENE)));
+            finish(page, SceneCommand::ResumeTask(FIRST_OWN_SCENE));
+        };
+        let mut page = Page::open(Start::File(FILE.into()));
+        reread(&mut page);
+        page.finish("kubectl label cm first c=d");
+
+        reread(&mut page);
+        assert_eq!(page.scene.task, Some(TaskState::Open));
+        page.finish("kubectl label cm -l c=d a=b");
+        page.until("the task passes", |page| page.scene.task == Some(TaskState::Passed));
+
+        reread(&mut page);
+        assert_eq!(page.scene.task, Some(TaskState::Passed));
     }
 
     #[test]
