@@ -2,15 +2,18 @@
 // Does everything that a scene offers: its stages, its handles and its chapter's task.
 
 import { readFileSync, readdirSync } from "node:fs";
+import { createRequire } from "node:module";
 import { subscription } from "./visitor.js";
 
 /** @typedef {import("./visitor.js").Visitor} Visitor */
+
+const { load } = createRequire(new URL("../nodejs/", import.meta.url))("js-yaml");
 
 const LECTURE = new URL("../../content/lecture/", import.meta.url);
 /** The built-in scenes, in their order. */
 export const SCENES = readdirSync(LECTURE).filter((file) => file.endsWith(".yaml")).sort().map((file) => ({
   name: file.replace(/^\d+-|\.yaml$/g, ""),
-  hasTask: /^ {4}task:/m.test(readFileSync(new URL(file, LECTURE), "utf8")),
+  task: load(readFileSync(new URL(file, LECTURE), "utf8")).scene.chapter?.task,
 }));
 
 const SCENE_SPEED = 4;
@@ -36,14 +39,31 @@ export function exploreScene(visitor) {
   /** @type {Set<string>} */
   const pressed = new Set();
   for (const address of addresses) pressHandles(visitor, { Restore: address }, pressed);
-  /** @type {Set<string>} */
-  const pressedInTask = new Set();
-  if (SCENES[scene].hasTask) pressHandles(visitor, { Task: scene }, pressedInTask);
+  if (SCENES[scene].task) {
+    pressHandles(visitor, { Task: scene }, pressed);
+    solveTask(visitor, scene);
+  }
+  for (const command of [{ Follow: "End" }, { Clock: "Pause" }, { Clock: { SpeedFor: [{ Times: EFFECT_SPEED }, EVICTION_US] } }]) {
+    visitor.sendAndWait(command);
+  }
 
   // A chapter opens its cluster in the playground through a link.
   visitor.sendAndWait({ Share: { from_start: false } });
   visitor.save();
-  return pressed.size + pressedInTask.size;
+  return pressed.size;
+}
+
+/**
+ * Runs the commands of a task's solution. In place of a fault, it presses each handle that injects or repairs one.
+ * @param {Visitor} visitor
+ * @param {number} scene
+ */
+function solveTask(visitor, scene) {
+  enter(visitor, { Task: scene });
+  for (const action of SCENES[scene].task.solution) {
+    if (typeof action === "string") visitor.type(action);
+    else for (const handle of handlesOf(visitor).filter(({ effect }) => effect.Fault)) press(visitor, handle);
+  }
 }
 
 /**
@@ -53,8 +73,9 @@ export function exploreScene(visitor) {
  */
 function playStage(visitor, address) {
   const { latest, worker } = visitor;
-  enter(visitor, { Play: address });
-  if (!latest.Status.is_finished) worker.send({ Clock: { Speed: { Times: SCENE_SPEED } } });
+  delete latest.Status;
+  visitor.sendAndWait({ Scene: { Play: address } });
+  if (!latest.Status?.is_finished) worker.send({ Clock: { Speed: { Times: SCENE_SPEED } } });
 
   visitor.waitUntil(() => {
     if (latest.Status?.is_finished) return true;
@@ -68,7 +89,7 @@ function playStage(visitor, address) {
 
 /**
  * @param {Visitor} visitor
- * @param {object} command A `protocol::SceneCommand` that opens a stage.
+ * @param {object} command A `protocol::SceneCommand` that opens a stage's end or a task.
  */
 function enter(visitor, command) {
   const { latest } = visitor;
