@@ -102,14 +102,22 @@ export class StageNavigator {
 
   #arrive() {
     this.#enter("drawn");
-    if (this.#isCovered) this.#say({ live: true });
-    this.#isCovered = false;
+    if (this.#isCovered) this.#uncover();
 
     const press = this.#press;
     this.#press = undefined;
     if (!press) return;
     if (/** @type {any} */ (globalThis).orreryPressHandle(press.label)) press.done({});
     else press.refuse("the diagram has no such handle");
+  }
+
+  #uncover() {
+    // The article's picture has already shown where the diagram's animations end.
+    for (const animation of document.getAnimations()) {
+      if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
+    }
+    this.#isCovered = false;
+    this.#say({ live: true });
   }
 
   /** @param {string} reason */
