@@ -61,8 +61,9 @@ test("the stills go forward and back, and a queued tap runs at its stage", async
 
 test("the live scene has the sentence and the layout of its still", async () => {
   const page = await newPage();
-  const goLive = await openWithoutModules(page, "#scene/9/2");
-  const parts = [page.locator("#told"), page.locator(".drawing text", { hasText: "web-c" }).first(), page.locator(".present-last code")];
+  const goLive = await openWithoutModules(page, "#scene/service/3/99");
+  // By this stage, the Pods have been replaced, so their order depends on how the scene got there.
+  const parts = [page.locator("#told"), page.locator(".drawing text", { hasText: /^web-/ }).first()];
   const measure = () => Promise.all(parts.map(async (part) => ({ x: NaN, y: NaN, text: await part.textContent(), ...(await part.boundingBox()) })));
 
   const before = await measure();

@@ -24,15 +24,13 @@ export class LessonPreview {
     this.text = /** @type {HTMLElement} */ (root.querySelector(".prose"));
   }
 
-  open() {}
-
   /** Returns whether the live page shows the same. */
   isLive() {
     return Boolean(document.querySelector(".lesson .prose"));
   }
 
   /** Scrolls the live text to the paragraph that is being read. The blocks above it may have other heights there. */
-  handOver() {
+  align() {
     const live = document.querySelector(".lesson .prose");
     if (!live || this.text.scrollTop === 0) return;
 

@@ -36,7 +36,7 @@ export function sceneFrame(isEmbedded) {
       <div class="preview-picture"></div>${command}<section class="present-bar">${steps}${PROGRESS}</section></main>`;
   }
   return `<div class="app present"><header class="present-heading"><div><h1 class="present-title"></h1>${sentence}</div>
-    <div class="audience"></div><a class="scene-chapter">Read the chapter</a></header>
+    <span class="audience"></span><a class="scene-chapter">Read the chapter</a></header>
     <main class="preview-picture"></main>${command}<section class="present-bar" aria-label="Controls">
     <button id="overview" class="key" disabled>${icon(ICONS.grid)}<span></span></button>${steps}${PROGRESS}</section></div>`;
 }

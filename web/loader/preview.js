@@ -96,10 +96,11 @@ export class Preview {
     const check = () => {
       if (!this.content) return;
 
-      // The live diagram needs one more frame to measure its canvas.
+      // The live diagram needs one more frame to measure its canvas and to be aligned.
       const isLive = this.content.isLive();
+      if (isLive && !wasLive) this.content.align();
       if (isLive && wasLive) {
-        this.content.handOver();
+        if (this.content instanceof ScenePreview) this.content.handOver();
         this.close();
       }
       wasLive = isLive;
@@ -132,7 +133,7 @@ export class Preview {
     this.host.className = "has-preview";
     placeholder.replaceWith(this.root);
     this.content = content;
-    content.open();
+    if (content instanceof ScenePreview) content.open();
   }
 
   /** @param {ShadowRoot} shadow */
@@ -178,7 +179,7 @@ export class Preview {
     this.closing.abort();
     if (!this.content) return;
 
-    const fades = this.content instanceof ScenePreview && !this.content.keepsLayout();
+    const fades = this.content instanceof ScenePreview && !document.querySelector(".stage.has-pane");
     this.content = undefined;
     if (!this.hasPageStarted) return this.root.replaceChildren(...this.root.querySelectorAll("slot"));
     if (!fades) return this.host.remove();

@@ -71,7 +71,10 @@ export class ScenePreview {
     this.address = nearest(address, stills);
     this.options = options;
     this.lecture = address.scene < SECOND_LECTURE ? { start: 0, end: SECOND_LECTURE } : { start: SECOND_LECTURE, end: options.names.length };
-    this.taps = new QueuedTap(root, (tap) => (this.part(".next-warning").textContent = tap?.message ?? ""));
+    this.taps = new QueuedTap(root, (tap) => {
+      this.part(".next-warning").textContent = tap?.message ?? "";
+      if (tap) this.announce();
+    });
     root.innerHTML = sceneFrame(options.isEmbedded);
   }
 
@@ -91,8 +94,16 @@ export class ScenePreview {
 
   /** Returns whether the live diagram gets the still's layout. It doesn't where the still had to shrink below a readable size. */
   keepsLayout() {
+    // Another layout may leave out the tapped handle.
+    if (this.taps.tap) return true;
+
     const sizeOf = (/** @type {SVGTextElement} */ text) => parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM()?.a ?? 1);
     return [...this.root.querySelectorAll("text")].every((text) => sizeOf(text) >= TEXT_PX_MIN);
+  }
+
+  /** Moves the live diagram's objects to where the still has them. */
+  align() {
+    dispatchEvent(new CustomEvent("orrery-arrange", { detail: this.part(".still-drawing").dataset.arrangement }));
   }
 
   /** Passes the keyboard focus and the queued tap to the live page. */

@@ -35,6 +35,14 @@ pub fn use_handover(page: &Page, bus: &Bus) {
         let _ = Reflect::set(&description, &"isDrawn".into(), &page.has_drawn(still).into());
     }
 
+    // A still's scene was played and this one is restored, so their Pods may be in another order.
+    let act = bus.act.clone();
+    use_window_event_while(is_open, "orrery-arrange", move |event| {
+        if let Some(arrangement) = property(&event, "detail").as_string() {
+            act.emit(Action::Present(PresentAction::Arrange(arrangement)));
+        }
+    });
+
     let act = bus.act.clone();
     use_window_event_while(still.is_some(), "orrery-tap-failed", move |_| {
         act.emit(Action::Toast(ToastAction::Show(Notice::bad(t!("present-tap-failed")))));

@@ -67,6 +67,8 @@ pub enum PresentAction {
     Pick(usize),
     /// Continues from a still, or with `None`, gives up that still's layout.
     Still(Option<Still>),
+    /// Puts the diagram's items where a still has them. See [`diagram::Board::arrange`].
+    Arrange(String),
     /// Presents these slides, from the one with this index.
     Deck(Rc<Deck>, usize),
     /// Opens an overlay, or closes it.
@@ -120,6 +122,11 @@ impl Page {
             PresentAction::Pick(choice) => self.present.lecture.pick(choice),
             PresentAction::Still(Some(still)) => self.continue_from(still),
             PresentAction::Still(None) => self.present.still = None,
+            PresentAction::Arrange(arrangement) => {
+                if let Some(board) = self.run.stage.boards.get_mut(&self.view) {
+                    Rc::make_mut(board).arrange(&arrangement);
+                }
+            }
             PresentAction::Deck(deck, slide) => {
                 self.present.lecture.use_notes(deck, slide);
                 if self.activity.scene().is_none() {

@@ -173,6 +173,41 @@ impl Board {
         }
     }
 
+    /// Returns which item has which slot, for [`Board::arrange`]. That depends on the order in which
+    /// they have come and gone, so two boards of the same cluster can differ.
+    pub fn arrangement(&self) -> String {
+        let mut rows = Vec::new();
+        for slots in self.rows.values().filter(|slots| slots.0.len() > 1) {
+            let keys: Vec<&str> = slots.0.iter().map(|key| key.as_deref().unwrap_or("")).collect();
+            rows.push(keys.join("|"));
+        }
+        rows.join(";")
+    }
+
+    /// Takes over another board's [arrangement](Board::arrangement) of each list that has the same items.
+    pub fn arrange(&mut self, arrangement: &str) {
+        for row in arrangement.split(';') {
+            let wanted: Vec<Option<Rc<str>>> =
+                row.split('|').map(|key| (!key.is_empty()).then(|| Rc::from(key))).collect();
+            let count = wanted.iter().flatten().count();
+
+            for slots in self.rows.values_mut() {
+                let has_same_items = slots.0.iter().flatten().count() == count
+                    && slots.0.iter().all(|key| key.is_none() || wanted.contains(key));
+                if count == 0 || !has_same_items {
+                    continue;
+                }
+
+                slots.0.clone_from(&wanted);
+                for (index, key) in wanted.iter().enumerate() {
+                    if let Some(item) = key.as_ref().and_then(|key| self.items.get_mut(key)) {
+                        item.slot = index;
+                    }
+                }
+            }
+        }
+    }
+
     /// Returns the number of items.
     pub fn len(&self) -> usize {
         self.items.len()
@@ -260,6 +295,10 @@ mod tests {
             let op = match word.split_at(1) {
                 ("+", key) => Op::Upsert(Box::new(item(key, Kind::Pod, Some("n1")))),
                 ("-", key) => Op::Remove(key.into()),
+                ("=", arrangement) => {
+                    board.arrange(arrangement);
+                    continue;
+                }
                 ("!", _) => {
                     board.fit();
                     continue;
@@ -301,6 +340,11 @@ mod tests {
     fn a_row_shrinks_only_when_asked() {
         check("+a +b -b", "n1:a_ n2:");
         check("+a +b -b !", "n1:a n2:");
+    }
+    #[test]
+    fn an_arrangement_applies_only_to_the_same_items() {
+        check("+a +b +c =x|y;c||a|b", "n1:c_ab n2:");
+        check("+a +b +c =b|a;c|b|x;a|a|b;|", "n1:abc n2:");
     }
     #[test]
     fn a_reset_forgets_items_and_keeps_choices() {

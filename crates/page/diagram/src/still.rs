@@ -74,10 +74,11 @@ impl Still {
         }
 
         format!(
-            "<svg class=\"drawing still-drawing\" viewBox=\"0 0 {} {}\" role=\"img\" aria-label=\"{}\">{}</svg>",
+            "<svg class=\"drawing still-drawing\" viewBox=\"0 0 {} {}\" role=\"img\" aria-label=\"{}\" data-arrangement=\"{}\">{}</svg>",
             pane.w,
             pane.h,
             escaped(&self.description()),
+            escaped(&self.board.arrangement()),
             self.draw(scene, scale, pane),
         )
     }
