@@ -220,7 +220,7 @@ const DEEDS = {
   load: [load, { src: text(400_000) }, { show: text(40) }],
   run: [run, { line: text(4_000) }],
   seek: [seek, { at: number(86_400) }],
-  go: [(message, done) => done(stages.go(message) ?? {}), { stage: [isStage, 'a step such as "2", a stage such as "2/3", or "task"'] }, { play: one(true, false), resume: one(true, false) }],
+  go: [(message, done) => done(stages.go(message) ?? {}), { stage: [isStage, 'a step such as "2", a stage such as "2/3", or "task"'] }, { play: one(true, false), resume: one(true, false), arrangement: text(400_000) }],
   press: [({ label }, done, refuse) => stages.press({ label, done, refuse }), { label: text(1_000) }],
   play: [play(true), {}],
   pause: [play(false), {}],

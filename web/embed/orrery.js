@@ -140,7 +140,8 @@ export class OrreryCluster extends HTMLElement {
   /** Goes to a stage of the scene, or starts its task. This doesn't start the figure. */
   go(stage, { play = false, resume = false } = {}) {
     this.#stage = String(stage);
-    if (!this.#early) return this.#post({ do: "go", stage: this.#stage, play, resume });
+    const arrangement = this.querySelector("[data-arrangement]")?.dataset.arrangement;
+    if (!this.#early) return this.#post({ do: "go", stage: this.#stage, play, resume, arrangement });
 
     for (const { id } of this.#early.filter((message) => message.do === "press")) this.#settle(id, undefined, "the figure has gone to another stage");
     this.#early = this.#early.filter((message) => message.do !== "press");

@@ -1,7 +1,7 @@
 // @ts-check
 // Takes a figure's scene to the stage that its article asks for.
 
-/** @typedef {{ stage: string, play?: boolean, resume?: boolean }} Destination */
+/** @typedef {{ stage: string, play?: boolean, resume?: boolean, arrangement?: string }} Destination */
 /** @typedef {{ label: string, done: (result: object) => void, refuse: (reason: string) => void }} Press */
 
 /** How long a stage's last frame may follow its end. None follows if nothing has changed. */
@@ -27,6 +27,8 @@ export class StageNavigator {
   #phase = "opening";
   /** Whether the article still shows its own picture of a stage's end. */
   #isCovered = isBare;
+  /** The order of the objects in that picture. @type {string | undefined} */
+  #arrangement;
   #hasDiagram = false;
   /** The task's state, as the article knows it. @type {string | undefined} */
   #task;
@@ -47,6 +49,7 @@ export class StageNavigator {
     if (this.#scene === undefined) throw new Error("this figure shows no scene");
     this.#dropPress("the figure has gone to another stage");
     this.#next = destination;
+    this.#arrangement = destination.arrangement;
     if (this.#phase !== "opening") this.#sendNext();
   }
 
@@ -73,7 +76,11 @@ export class StageNavigator {
     // Until the worker has answered, its messages are about the previous stage.
     if (this.#phase === "opening") return;
     if (Scene?.Status) this.#update(Scene.Status);
-    if (this.#phase === "ended" && this.#hasDiagram) this.#timer ??= setTimeout(() => this.#arrive(), LAST_FRAME_MS);
+    if (this.#phase !== "ended" || !this.#hasDiagram) return;
+
+    // The page has yet to handle this message.
+    if (this.#isCovered && this.#arrangement) setTimeout(() => dispatchEvent(new CustomEvent("orrery-arrange", { detail: this.#arrangement })));
+    this.#timer ??= setTimeout(() => this.#arrive(), LAST_FRAME_MS);
   }
 
   /** @param {{ is_finished: boolean, task?: string }} status */
