@@ -60,18 +60,18 @@ scene:
     lesson: cluster
     task:
       text: >-
-        Go back to one `web` Pod, on a healthy `node-2` that is due for repairs. Get the website running on `node-1`
-        instead. **Cordon** closes a node to new Pods.
+        Both nodes are healthy again, with three Pods between them. Set off the whole chain yourself: get the cluster
+        to create, schedule and start a new Pod.
       from: "2/5"
       hint: >-
-        A Pod never moves, but a deleted one is replaced. Cordon `node-2` first, and then delete the `web` Pod.
+        Controllers act when something that you asked for is missing. Only `web` has a Deployment. The other two Pods
+        were created by hand, so nothing would replace them.
       success: >-
-        A controller created a new Pod, the scheduler chose `node-1`, and the kubelet there started it. `kubectl
-        drain` empties a node in much the same way.
+        A controller created a replacement, the scheduler chose its node, and the kubelet there started it. This time
+        nothing waited six minutes, because a deletion leaves no doubt that the Pod is going away.
       checks:
-      - expect: {kind: Pod, metadata: {labels: {app: web}}, spec: {nodeName: node-1}, status: {conditions: [{type: Ready, status: "True"}]}}
+      - expect: {kind: Pod, metadata: {namespace: default, $original: false}, status: {conditions: [{type: Ready, status: "True"}]}}
       solution:
-      - kubectl cordon node-2
       - kubectl delete pod web-7887448d46-4n2zv
   steps:
   - name: Overview

@@ -79,16 +79,20 @@ scene:
     lesson: statefulset
     task:
       text: >-
-        Get all three Pods ready. The file that broke `db-0` is in its container, outside the volume.
+        You're back at the start, with one Pod and one volume. End up with just one Pod, but two volumes.
+      from: "1/2"
       hint: >-
-        A new Pod starts with fresh container files, and keeps what is in its volume. Delete the Pod that isn't ready.
+        Each new replica gets a volume. Raise **Replicas**, wait for the new Pod, and remember what scaling down
+        leaves behind.
       success: >-
-        The new `db-0` has its old volume, but not the file in `/tmp`. Once it was ready, the StatefulSet created
-        `db-2`, which got its retained claim back.
+        The StatefulSet removed the extra Pod, and kept its claim and its volume. Scale up again, and a new `db-1`
+        gets that same volume back.
       checks:
-      - expect: {kind: StatefulSet, metadata: {name: db}, status: {readyReplicas: {$atLeast: 3}}}
+      - expect: {kind: StatefulSet, metadata: {name: db}, spec: {replicas: 1}, status: {replicas: 1}}
+      - {expect: {kind: PersistentVolumeClaim, status: {phase: Bound}}, atLeast: 2}
       solution:
-      - kubectl delete pod db-0
+      - kubectl scale statefulset/db --replicas=2
+      - kubectl scale statefulset/db --replicas=1
   steps:
   - name: Scale up
     text: The Pods start in order, each with a stable name and its own volume.

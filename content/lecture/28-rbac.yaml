@@ -68,6 +68,11 @@ manifests: |
   metadata: {name: olga-admin}
   roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
   subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: olga}]
+  ---
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: Role
+  metadata: {name: pod-reader, namespace: prod}
+  rules: [{apiGroups: [""], resources: [pods], verbs: [get, list, watch]}]
 scene:
   group: Security
   notes: |
@@ -78,7 +83,7 @@ scene:
     user, a group or a ServiceAccount, which is the identity of a Pod.
 
     A RoleBinding applies only in its own namespace, even if it names a ClusterRole. A ClusterRoleBinding, like
-    olga's, applies everywhere. To let ann read Pods in prod, create a Role and a RoleBinding there too.
+    olga's, applies everywhere. To let ann read Pods in prod, bind her to the Role that prod already has.
     The status 403 Forbidden means that a permission is missing, and 401 that authentication failed.
   question: ann can list the Pods in dev. What does she get if she lists those in prod?
   answer: The API server responds with 403 Forbidden, because her RoleBinding applies only in dev.
@@ -101,21 +106,20 @@ scene:
     lesson: rbac
     task:
       text: >-
-        An audit says that neither user should be able to delete Pods in `prod`. Make that true, while ann can still
-        read the Pods in `dev`.
+        This week, ann is on call. Let her read the Pods in `prod`, but not delete them. That namespace already has a
+        `pod-reader` Role of its own.
       hint: >-
-        You can't add a rule that denies. Find the binding that reaches into `prod`, and remove it.
+        A Role does nothing for her without a binding. Use the handle where her row meets the `prod` column.
       success: >-
-        Without her ClusterRoleBinding, olga lost her access in every namespace at once. The ClusterRole still exists,
-        but a role gives her nothing unless she's bound to it.
+        A second RoleBinding, in `prod`, grants ann that namespace's Role. When her week is over, you can delete that
+        binding, and she keeps her access to `dev`.
       checks:
-      - access: {user: olga, cannot: [{verbs: [delete], resources: [pods], namespace: prod}]}
       - access:
           user: ann
-          can: [{verbs: [get, list], resources: [pods], namespace: dev}]
+          can: [{verbs: [get, list], resources: [pods], namespace: prod}]
           cannot: [{verbs: [delete], resources: [pods], namespace: prod}]
       solution:
-      - kubectl delete clusterrolebinding olga-admin
+      - kubectl create rolebinding ann-reads --role=pod-reader --user=ann -n prod
   steps:
   - name: No access
     text: Without a binding, ann can't list Pods.
@@ -206,8 +210,8 @@ scene:
     - text: In prod, the API server rejects [ann's](rolebinding/*) request with [403 Forbidden](rbac/table).
       passage: >-
         In `prod`, [ann](rolebinding/*) gets [403 Forbidden](rbac/table), the HTTP status for a missing permission.
-        Her Role and her RoleBinding are both in `dev`, and count only there. To read the Pods in `prod`, she'd need a
-        Role and a binding there too.
+        Her Role and her RoleBinding are both in `dev`, and count only there. That's how teams can share a cluster
+        without touching each other's work.
       show: [rolebinding/*, role/*@rules, box 'prod', "'dev'"]
       point: "'403'"
       timeline:
