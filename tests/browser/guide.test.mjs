@@ -52,20 +52,23 @@ test("a tap on a still waits for the cluster, and the task passes with its solut
   await page.goto((await baseUrl()) + CHAPTER, { waitUntil: "domcontentloaded" });
 
   await page.locator("summary", { hasText: "Solution" }).click();
-  const handle = page.locator("#figure .wide-layout [data-command]").first();
-  const command = await handle.getAttribute("data-command");
-  await handle.click();
+  await page.locator("#figure .wide-layout [data-handle^=Remove]").first().click();
   await page.locator("#figure .queued").waitFor();
   release();
 
   const frame = page.frameLocator("#figure iframe");
   await frame.locator("body > *").first().waitFor({ state: "attached" });
-  await advanceUntil(page, frame.getByText(command));
+  const command = frame.locator("code", { hasText: "kubectl label" });
+  await advanceUntil(page, command);
   await press(page, "Reset the task");
-  await advanceUntil(page, async () => (await frame.getByText(command).count()) === 0);
+  await advanceUntil(page, async () => (await command.count()) === 0);
 
   for (const button of await page.locator(".exercise .runnable button").all()) await button.click();
   await advanceUntil(page, page.locator(".solved"));
+
+  // Rereading a passage keeps the work.
+  await page.locator(".passage").first().click({ position: { x: 1, y: 1 } });
+  await page.locator("#figure > .plate").waitFor();
   await press(page, "Reset the task");
   await advanceUntil(page, page.locator(".unsolved"));
 });

@@ -14,24 +14,28 @@ const find = (selector, parent = document) => /** @type {HTMLElement} */ (parent
 
 export class ChapterFigure {
   #cluster = /** @type {import("../embed/orrery.js").OrreryCluster} */ (find("orrery-cluster"));
-  #playground = /** @type {HTMLAnchorElement} */ (find("#playground"));
+  #playgroundLinks = /** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll(".to-playground"));
   #progress = /** @type {HTMLProgressElement} */ (find("#figure progress"));
   #status = find("#figure-status");
   #task = document.querySelector(".exercise");
   #passage = find(".passage");
   /** What the status says about the cluster while there is no other message. */
   #condition = this.#status.dataset.loading;
-  #taps = new QueuedTap(this.#cluster, (tap) => this.#onTap(tap?.message));
+  #taps = new QueuedTap(find("#figure"), (tap) => this.#onTap(tap?.message));
   #settling = 0;
+  /** Whether the cluster has the reader's work on the task. Other passages then show their still over it. */
+  #hasWork = false;
+  /** @type {Element | undefined} */
+  #cover;
 
   /** @param {HTMLElement} box */
   constructor(box) {
     this.#listen("live", () => this.#onLive());
     this.#listen("refused", () => this.#onFailure());
-    this.#listen("task", ({ passed }) => this.#showResult(passed));
+    this.#listen("task", ({ passed }) => passed && this.#onSolved());
     this.#listen("progress", ({ loaded, total }) => (this.#progress.value = total ? loaded / total : 0));
 
-    this.#playground.addEventListener("click", (event) => this.#openPlayground(event));
+    for (const link of this.#playgroundLinks) link.addEventListener("click", (event) => this.#openPlayground(event));
     find("#to-text").addEventListener("click", () => {
       this.#passage.tabIndex = -1;
       this.#passage.focus({ preventScroll: true });
@@ -39,7 +43,12 @@ export class ChapterFigure {
     if (!this.#task) return;
 
     find("#to-figure").addEventListener("click", () => box.focus({ preventScroll: true }));
-    find("#reset").addEventListener("click", () => this.#go());
+    find("#reset").addEventListener("click", () => {
+      this.#task?.classList.remove("is-solved");
+      this.#go();
+    });
+    // The frame's clicks don't reach this document, but they take its focus.
+    addEventListener("blur", () => this.#noteWork());
     for (const row of this.#task.querySelectorAll(".runnable")) {
       find("button", row).addEventListener("click", () => this.#run(find("pre", row).textContent ?? ""));
     }
@@ -64,26 +73,44 @@ export class ChapterFigure {
    * @param {boolean} play Whether to play the stage, instead of showing its end.
    */
   show(passage, play) {
+    if (document.activeElement === this.#cluster) this.#noteWork();
     this.#passage.classList.remove("is-current");
     this.#passage = passage;
     passage.classList.add("is-current");
-    this.#playground.hash = this.#playground.hash.replace(/\d+\/\d+$/, passage.dataset.stage ?? "");
+    for (const link of this.#playgroundLinks) link.hash = link.hash.replace(/\d+\/\d+$/, passage.dataset.stage ?? "");
 
     clearTimeout(this.#settling);
-    if (this.#cluster.live) {
+    const still = /** @type {Element} */ (find(".plate", passage).cloneNode(true));
+    if (this.#hasWork) {
+      this.#coverWith(passage === this.#task ? undefined : still);
+    } else if (this.#cluster.live) {
       this.#settling = window.setTimeout(() => this.#go(play), SETTLE_MS);
     } else {
-      this.#cluster.replaceChildren(find(".plate", passage).cloneNode(true));
+      this.#cluster.replaceChildren(still);
       this.#go();
     }
+  }
+
+  #noteWork() {
+    this.#hasWork ||= this.#passage === this.#task && this.#cluster.live && !this.#settling;
+  }
+
+  /** @param {Element} [still] */
+  #coverWith(still) {
+    this.#cover?.remove();
+    this.#cover = still;
+    this.#cluster.inert = Boolean(still);
+    if (still) this.#cluster.after(still);
+    this.#report();
   }
 
   /** Opens the current passage's stage, which discards the reader's changes. */
   #go(play = false) {
     clearTimeout(this.#settling);
     this.#settling = 0;
+    this.#hasWork = false;
     this.#taps.take();
-    this.#report();
+    this.#coverWith(undefined);
 
     const stage = this.#passage === this.#task ? "task" : (this.#passage.dataset.stage ?? "");
     if (this.#cluster.matches(":defined")) this.#cluster.go(stage, { play });
@@ -93,20 +120,34 @@ export class ChapterFigure {
   /** @param {string} line */
   #run(line) {
     if (this.#settling) this.#go();
+    this.#noteWork();
     this.#cluster.run(line).catch(({ message }) => this.#report(message));
   }
 
   /** @param {string} [message] */
   #onTap(message) {
-    // A tap can't wait for a cluster that won't start.
-    if (message && this.#progress.hidden) this.#taps.take();
-    else this.#report(message);
+    const isLoading = !this.#progress.hidden;
+    if (!message || isLoading) return this.#report(message);
+
+    // Either the cluster won't start, or the reader leaves the task for this passage.
+    const tap = this.#taps.take();
+    if (!tap || !this.#cover) return;
+    this.#go();
+    this.#press(tap.label);
+  }
+
+  /** @param {string} label */
+  #press(label) {
+    const passage = this.#passage;
+    this.#noteWork();
+    this.#cluster.press(label).catch(({ message }) => passage === this.#passage && this.#report(message));
   }
 
   #onLive() {
+    // This also shows the solution's Run buttons.
     document.body.classList.add("is-live");
     const tap = this.#endLoading("");
-    if (tap) this.#cluster.press(tap.label).catch(({ message }) => this.#report(message));
+    if (tap) this.#press(tap.label);
   }
 
   #onFailure() {
@@ -124,10 +165,9 @@ export class ChapterFigure {
     return this.#taps.take();
   }
 
-  /** @param {boolean} isSolved */
-  #showResult(isSolved) {
-    this.#task?.classList.toggle("is-solved", isSolved);
-    this.#report(isSolved ? this.#status.dataset.solved : undefined);
+  #onSolved() {
+    this.#task?.classList.add("is-solved");
+    this.#report(this.#status.dataset.solved);
   }
 
   #report(message = this.#condition ?? "") {
@@ -141,9 +181,9 @@ export class ChapterFigure {
    * @param {MouseEvent} event
    */
   async #openPlayground(event) {
-    if (!this.#cluster.live || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+    if (!this.#cluster.live || this.#cover || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     event.preventDefault();
-    location.assign(await this.#cluster.link().catch(() => this.#playground.href));
+    location.assign(await this.#cluster.link().catch(() => this.#playgroundLinks[0].href));
   }
 
   /**

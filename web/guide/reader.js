@@ -49,6 +49,6 @@ function passageAtLine(passages, figure) {
 
   // Near either end of the page, the line moves toward the passages that can't be scrolled to the middle.
   const remaining = document.documentElement.scrollHeight - innerHeight - scrollY;
-  const line = Math.min(Math.max(middle, innerHeight - 2 * remaining), boxes[0].top + 2 * scrollY);
-  return remaining < 1 && scrollY > 0 ? boxes.length - 1 : Math.max(boxes.filter(({ top }) => top <= line).length - 1, 0);
+  const line = Math.max(Math.min(middle, boxes[0].top + 1.25 * scrollY), innerHeight - 2 * remaining);
+  return Math.max(boxes.filter(({ top }) => top <= line).length - 1, 0);
 }

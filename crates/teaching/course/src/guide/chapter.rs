@@ -49,7 +49,7 @@ pub(super) fn page(guide: &Guide<'_>, position: usize, stills: &SceneStills) -> 
         title = escape(&chapter.title),
         figure = live_figure(entry, &passages[0]),
         answers = exercises::printed_answers(entry.scene),
-        onward = onward(guide, position, &root),
+        onward = onward(guide, position, &root, &passages[passages.len() - 1]),
     );
     let title = format!("{} · {}", chapter.title, guide.title);
     Document { folder: &folder, title: &title, description: &entry.summary(), body: &body }.finish()
@@ -118,7 +118,7 @@ fn scene_links(entry: &Entry<'_>, root: &str, first: &Passage<'_>) -> String {
     let Some(address) = entry.address.as_deref().map(escape) else { return String::new() };
 
     format!(
-        r#"<nav aria-label="{label}"><a href="{root}{SCENE}{address}">{present}</a><a id="playground" href="{root}{SCENE_CLUSTER}{address}/{stage}"><span class="long-label">{long}</span><span class="short-label">{short}</span></a></nav>"#,
+        r#"<nav aria-label="{label}"><a href="{root}{SCENE}{address}">{present}</a><a class="to-playground" href="{root}{SCENE_CLUSTER}{address}/{stage}"><span class="long-label">{long}</span><span class="short-label">{short}</span></a></nav>"#,
         label = t!("course-guide-scene"),
         present = t!("course-guide-present"),
         stage = first.stage(),
@@ -144,12 +144,20 @@ fn live_figure(entry: &Entry<'_>, first: &Passage<'_>) -> String {
     )
 }
 
-/// Renders the links to the lesson, the documentation and the neighboring chapters.
-fn onward(guide: &Guide<'_>, position: usize, root: &str) -> String {
+/// Renders the links to the lesson, the playground, the documentation and the neighboring chapters.
+fn onward(guide: &Guide<'_>, position: usize, root: &str, last: &Passage<'_>) -> String {
     let entry = &guide.entries[position];
     let mut links = String::new();
     if let Some(lesson) = entry.lesson {
         links += &link(&format!("{root}#lesson/{lesson}"), t!("course-guide-lesson"));
+    }
+    // On a phone, scrolling up to the masthead's link would return the figure to the first passage.
+    if let Some(address) = entry.address.as_deref().map(escape) {
+        links += &format!(
+            r#"<a class="to-playground" href="{root}{SCENE_CLUSTER}{address}/{}">{}</a>"#,
+            last.stage(),
+            t!("course-guide-playground"),
+        );
     }
     if !entry.scene.outline.docs.is_empty() {
         links += &link(&entry.scene.outline.docs, t!("course-guide-docs"));
