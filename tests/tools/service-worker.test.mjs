@@ -77,7 +77,7 @@ test("a refusal in the browser's cache doesn't keep a file from being stored", a
   }
 
   await dispatch("install", { caches, Request });
-  assert.deepEqual(stored, ["./", "FILES"]);
+  assert.deepEqual(stored, ["./", "FILES", "GUIDE_FILES"]);
 });
 
 test("earlier builds stay stored while other tabs are open", async () => {

@@ -12,7 +12,7 @@ const CASES = [
   ["#scene/9/1/1", "scene/9", "scene/9"],
   ["#scene/9/1/2", "scene/9", "scene/9", true],
   ["?embed&bare#scene/9", "scene/9", "scene/9", true],
-  ["?playground#scene/9", "link", "scene/9"],
+  ["#cluster/pod/2/3", "link", "scene/pod", true],
   ["#lesson/job/2", "lesson/job", "lesson/job"],
   ["?embed", "scene", ""],
   ["?embed&terminal", "link", "link"],

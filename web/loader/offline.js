@@ -8,6 +8,9 @@ const LECTURER_CONTROLS = "#overview, .audience, #full-screen";
 export class OfflineDemand {
   /** @type {(value?: unknown) => void} */
   #set = () => {};
+  #isTouchDevice = matchMedia("(pointer: coarse)").matches;
+  /** @type {number | undefined} */
+  #firstScene;
   /** Resolves at the first such sign. */
   wanted = new Promise((resolve) => (this.#set = resolve));
 
@@ -15,7 +18,7 @@ export class OfflineDemand {
     // An existing copy is kept up to date.
     if (navigator.serviceWorker?.controller) this.#set();
     addEventListener("orrery-open-notes", this.#set);
-    if (matchMedia("(pointer: coarse)").matches) return;
+    if (this.#isTouchDevice) return;
 
     addEventListener("fullscreenchange", this.#set);
     addEventListener("click", ({ target }) => target instanceof Element && target.closest(LECTURER_CONTROLS) && this.#set(), true);
@@ -23,6 +26,13 @@ export class OfflineDemand {
 
   /** @param {Worker} worker The worker of the cluster on screen. */
   watch(worker) {
-    worker.addEventListener("message", ({ data }) => data.Ready && !data.Ready.scene && this.#set());
+    worker.addEventListener("message", ({ data }) => {
+      if (!data.Ready) return;
+      const scene = data.Ready.scene?.scene;
+      this.#firstScene ??= scene;
+
+      // A lecturer with a clicker does nothing but go on to the next scene.
+      if (scene === undefined || (scene !== this.#firstScene && !this.#isTouchDevice)) this.#set();
+    });
   }
 }

@@ -7,9 +7,10 @@ const BUILD = "BUILD_ID";
 const FILES = ["FILES"];
 // The files for Node.js programs are large, so they're stored only for visitors who run one.
 const NODEJS_FILES = ["NODEJS_FILES"];
+const GUIDE_FILES = ["GUIDE_FILES"];
 const PREFIX = `orrery ${registration.scope} `;
 const CACHE = PREFIX + BUILD;
-// The guide's pages and the script of their figures have no hash. Those that a visitor has opened work offline.
+// The guide's pages and the script of their figures have no hash, so the cache is only their fallback.
 const STORED_ON_USE = /^(guide\/|embed\/[^/]+\.js$)/;
 const NETWORK_WAIT_MS = 3000;
 // How many builds stay. Other open tabs can be several builds behind.
@@ -42,6 +43,8 @@ addEventListener("install", (event) => {
     await caches.delete(CACHE);
     const cache = await caches.open(CACHE);
     await Promise.all([cache.add("./"), ...FILES.map((name) => storeFile(cache, name))]);
+    // A copy of the site, such as a SCORM package, may have no guide.
+    await Promise.allSettled(GUIDE_FILES.map((name) => cache.add(name)));
     await hasUsedNodejs().then((hasUsed) => hasUsed && storeNodejsFiles()).catch(() => {});
   };
   event.waitUntil(keep());

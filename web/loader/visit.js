@@ -40,11 +40,14 @@ export const keyOfHash = (hash) => /^#((?:scene|lesson)\/[\w-]*)/.exec(hash)?.[1
 export function planVisit({ hash, search }, isFirst) {
   if (isFirst) return { page: "", worker: "", startsLater: false };
 
+  // The playground with a scene's cluster plays that scene first.
+  if (hash.startsWith("#cluster/")) return { page: "link", worker: keyOfHash(hash.replace("cluster", "scene")), startsLater: true };
+
   const query = new URLSearchParams(search);
   const key = keyOfHash(query.has("lesson") ? `#lesson/${query.get("lesson")}` : hash);
   if (key.startsWith("scene/")) {
     const startsLater = query.has("bare") || hash.split("/").slice(2).some((number) => parseInt(number) > 1);
-    return { page: query.has("playground") ? "link" : key, worker: key, startsLater };
+    return { page: key, worker: key, startsLater };
   }
 
   const isDiagramOnly = query.has("embed") && !["lesson", "terminal", "timeline"].some((name) => query.has(name));

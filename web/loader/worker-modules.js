@@ -63,6 +63,12 @@ export class WorkerModules {
   start(worker, options) {
     worker.postMessage({ loader: { ...options, modules: this.loader.isCompressed ? this.files : [] } });
     this.#workers.add(worker);
+
+    const terminate = worker.terminate.bind(worker);
+    worker.terminate = () => {
+      this.#workers.delete(worker);
+      terminate();
+    };
   }
 
   /**

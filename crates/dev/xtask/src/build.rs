@@ -106,6 +106,11 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     files.insert("editor.js".to_owned(), editor::bundle()?);
     files.insert("sandbox.js".to_owned(), std::fs::read(root.join("web/browser/sandbox.js"))?);
     files.extend(read_dir(&root.join("web/storage"))?);
+    files.insert("start.js".to_owned(), editor::with_imports("web/loader/start.js")?.into_bytes());
+    files.insert(
+        "worker-start.js".to_owned(),
+        editor::with_imports("web/loader/worker.js")?.into_bytes(),
+    );
     files.insert("figure.js".to_owned(), figures::frame()?);
     for (name, ..) in site::ICONS {
         files.insert(name.to_owned(), std::fs::read(root.join("web/icons").join(name))?);
@@ -137,6 +142,7 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     files.insert("files.json".to_owned(), serde_json::to_vec(&names)?);
     files.extend(stills.guide);
     files.extend(guide::assets(&files, pack)?);
+    site::store_guide_offline(&mut files)?;
     println!("built {build_id}: {} files", files.len());
     Ok(files)
 }

@@ -1,5 +1,5 @@
-//! Runs esbuild to bundle the editor (`web/editor/` and its npm packages) and to minify scripts and
-//! styles.
+//! Runs esbuild to bundle the editor (`web/editor/` and its npm packages) and the loader's scripts, and to
+//! minify scripts and styles.
 
 use std::io::Write as _;
 use std::process::Stdio;
@@ -29,6 +29,16 @@ pub fn bundle() -> Result<Vec<u8>> {
         .arg(format!("--banner:js=/* CodeMirror, its Vim mode and Lezer. {} */", licence.trim()));
     process::run(esbuild.arg(format!("--outfile={}", out.display())))?;
     std::fs::read(&out).with_context(|| format!("reading {}", out.display()))
+}
+
+/// Returns a script with the modules that it imports, which saves round trips. The worker's bindings
+/// stay a file of their own.
+pub fn with_imports(path: &str) -> Result<String> {
+    let mut esbuild = process::command("esbuild");
+    esbuild.args([path, "--bundle", "--format=esm", "--target=es2022", "--log-level=warning"]);
+    let output = esbuild.arg("--external:./worker.js").stderr(Stdio::inherit()).output()?;
+    ensure!(output.status.success(), "esbuild failed to bundle {path}");
+    Ok(String::from_utf8(output.stdout)?)
 }
 
 /// Minifies a script or style sheet. `kind` is `js` or `css`.

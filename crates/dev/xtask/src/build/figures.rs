@@ -9,12 +9,10 @@ use serde_json::json;
 use super::{Files, replace_once};
 use crate::process;
 
-const STAGES_IMPORT: &str = r#"import { isBare, isStage, StageNavigator } from "./stages.js";"#;
-
 /// Returns the iframe's script with its styles and its import inlined.
 pub fn frame() -> Result<Vec<u8>> {
     let style = serde_json::to_string(&read("embed/figure.css")?)?;
-    let script = replace_once(&read("embed/frame.js")?, STAGES_IMPORT, &read("embed/stages.js")?)?;
+    let script = super::editor::with_imports("web/embed/frame.js")?;
     Ok(replace_once(&script, "\"STYLE\"", &style)?.into_bytes())
 }
 

@@ -7,7 +7,6 @@
 //!   It adds the files for Node.js programs once one of them is used.
 //! - Every URL is relative, so the site works under any path.
 
-mod inline;
 mod manifest;
 
 use std::collections::BTreeMap;
@@ -117,6 +116,18 @@ pub fn finish(
     Ok(build_id)
 }
 
+/// Lists the guide's files, which are added after [`finish`], in the service worker.
+pub fn store_guide_offline(files: &mut Files) -> Result<()> {
+    let script = take_text(files, "sw.js")?;
+    let names =
+        files.keys().filter(|name| name.starts_with("guide/") || *name == "embed/orrery.js");
+    let urls = Vec::from_iter(names.map(|name| name.trim_end_matches("index.html")));
+
+    let script = replace_once(&script, "[\"GUIDE_FILES\"]", &serde_json::to_string(&urls)?)?;
+    files.insert("sw.js".to_owned(), script.into_bytes());
+    Ok(())
+}
+
 /// Adds the web app manifest and icons, and returns the tags that link to them.
 fn install(files: &mut Files) -> Result<String> {
     let mut icons = Vec::new();
@@ -154,8 +165,8 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
 
     let mut worker = manifest::worker(files)?;
     let script = rename(files, "worker.js")?;
-    let start = replace_once(&inline::read("worker.js")?, "./worker.js", &format!("./{script}"))?;
-    let start = inline::with_imports(&start, Some(&script))?;
+    let start =
+        replace_once(&take_text(files, "worker-start.js")?, "./worker.js", &format!("./{script}"))?;
     worker["start"] = add(files, "worker-start.js", pack("js", start.into_bytes())?).into();
     worker["script"] = script.into();
 
@@ -186,8 +197,7 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
         "runs": runs, "remote": remote, "scenes": scenes, "stills": super::stills::manifest(files),
         "update": update, "languages": languages, "font": font, "sandbox": sandbox,
     });
-    let script = replace_once(&inline::read("start.js")?, "\"FILES\"", &names.to_string())?;
-    let script = inline::with_imports(&script, None)?;
+    let script = replace_once(&take_text(files, "start.js")?, "\"FILES\"", &names.to_string())?;
     Ok(add(files, "start.js", pack("js", script.into_bytes())?))
 }
 
@@ -202,6 +212,11 @@ fn add_late(files: &mut Files, late: &[Late<'_>]) -> serde_json::Value {
         hashes.insert(name, hash);
     }
     json!({"folder": LATE_FOLDER, "hashes": hashes})
+}
+
+/// Removes a file and returns its text.
+fn take_text(files: &mut Files, name: &str) -> Result<String> {
+    Ok(String::from_utf8(files.remove(name).with_context(|| format!("{name} is missing"))?)?)
 }
 
 /// Adds a content hash to a file's name and returns the new name.
@@ -279,6 +294,8 @@ mod tests {
             "worker_rest.bin",
         ];
         let mut files = Files::from(names.map(|name| (name.to_owned(), name.as_bytes().to_vec())));
+        files.insert("start.js".to_owned(), br#"const FILES = "FILES";"#.to_vec());
+        files.insert("worker-start.js".to_owned(), br#"import "./worker.js";"#.to_vec());
         let manifest = json!({"modules": ["worker_bg.bin", "worker_rest.bin"], "visits": {}});
         files.insert("worker.json".to_owned(), manifest.to_string().into_bytes());
         files
@@ -397,6 +414,14 @@ mod tests {
         assert!(files.keys().any(|name| name.contains("/web@1.")));
         let service_worker = text_of(&files, "sw.js");
         assert!(service_worker.contains("/web.") && !service_worker.contains("/web@1."));
+    }
+
+    #[test]
+    fn the_service_worker_stores_a_chapter_by_its_address() {
+        let mut files = finished();
+        files.insert("guide/pod/index.html".to_owned(), Vec::new());
+        store_guide_offline(&mut files).unwrap();
+        assert!(text_of(&files, "sw.js").contains(r#"["guide/pod/"]"#));
     }
 
     #[test]
