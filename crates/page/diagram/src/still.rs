@@ -9,7 +9,7 @@ mod futures;
 mod viewer;
 
 use i18n::t;
-use protocol::{Answer, FutureSide, StageCard, StageOutline, View};
+use protocol::{Answer, FutureSide, StageCard, StageOutline, StatusIcon, View};
 
 use crate::diagrams::{TOP, application};
 use crate::svg::escaped;
@@ -18,8 +18,9 @@ pub use viewer::{Simulator, Viewer};
 
 /// The pane of a figure beside the guide's text.
 pub const WIDE: Size = Size { w: 880.0, h: 480.0 };
-/// The pane of a figure above the guide's text, on a phone.
-pub const NARROW: Size = Size { w: 390.0, h: 400.0 };
+/// The pane of a figure above the guide's text, on a phone. In a lower one, diagrams leave out
+/// parts that the scenes name.
+pub const NARROW: Size = Size { w: 390.0, h: 436.0 };
 /// The canvas of Present mode in a 1366x650 window.
 pub const PROJECTOR: Size = Size { w: 1366.0, h: 437.0 };
 /// The canvas of Present mode in a 390x664 window.
@@ -88,7 +89,8 @@ impl Still {
         let mut background = Scene::default();
         background.w = pane.w;
         background.h = pane.h + TOP;
-        let headline = Answer { text: self.sentence(), ..Answer::default() };
+        let headline =
+            Answer { mark: StatusIcon::Plain, text: self.sentence(), ..Answer::default() };
         let file = svg(&background, &headline, &format!("{TOKENS}{}", style()));
 
         let (scene, scale) = whole(self.view, &self.board, pane);

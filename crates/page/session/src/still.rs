@@ -10,6 +10,8 @@ use scenario::Scene;
 use crate::{Host, Next};
 
 const FRAMES_PER_SECOND: u32 = 8;
+/// How long a scene runs after its stage, which is enough for the diagram to arrive.
+const SCENE_SECONDS: f64 = 0.5;
 
 /// Plays a scene once, and returns the stills of its stages and its task.
 pub fn stages(scene: &Scene) -> Result<SceneStills, String> {
@@ -30,6 +32,11 @@ pub fn stage(scene: &Scene, address: SceneAddress) -> Result<Still, String> {
     viewer.watch(SceneCommand::Restore(address), Some(stage))
 }
 
+/// Like [`play`], for the end of a built-in scene's stage and that stage's diagram.
+pub fn scene(address: SceneAddress, apply: &mut dyn FnMut(&ViewFrame)) -> Result<View, String> {
+    record(Command::Scene(SceneCommand::Restore(address)), None, SCENE_SECONDS, apply)
+}
+
 /// Opens a cluster and passes a diagram's updates to `apply`, for `seconds` after the time at which
 /// it opens. Shows `view`, or else the cluster's own diagram. Returns the diagram that was shown.
 pub fn play(
@@ -38,9 +45,18 @@ pub fn play(
     seconds: f64,
     apply: &mut dyn FnMut(&ViewFrame),
 ) -> Result<View, String> {
+    record(Command::Boot { start }, view, seconds, apply)
+}
+
+fn record(
+    open: Command,
+    view: Option<View>,
+    seconds: f64,
+    apply: &mut dyn FnMut(&ViewFrame),
+) -> Result<View, String> {
     let mut worker = VirtualWorker::default();
     let mut shown = Subscription::new(view.unwrap_or(View::Cluster), None);
-    for message in worker.send(Command::Boot { start })? {
+    for message in worker.send(open)? {
         match message {
             Message::Ready { show: Some(initial), .. }
                 if view.is_none_or(|view| view == initial.view) =>
@@ -141,6 +157,15 @@ scene:
         assert!(html.contains("stage-card") && !html.contains("<script"), "{html}");
         assert!(printed.description().contains("<script>"));
         assert_eq!(idle.command, None);
+    }
+
+    #[test]
+    fn a_played_stage_looks_like_the_restored_one_that_replaces_it() {
+        let scene = Scene::built_in(SceneAddress::find("service").unwrap()).unwrap();
+        let (address, _) = scene.stages(0).last().unwrap();
+
+        let played = stages(&scene).unwrap().stages.pop().unwrap();
+        assert_eq!(played.html(WIDE), stage(&scene, address).unwrap().html(WIDE));
     }
 
     #[test]
