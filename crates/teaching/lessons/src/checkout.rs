@@ -85,10 +85,14 @@ impl Checkout {
     /// Returns the card of each scene, one per line.
     pub fn scene_cards(&self) -> String {
         let mut cards = String::new();
-        for text in self.scenes() {
-            let card = SceneCard::of_file(&text).expect(
-                "a built-in scene has a title, minutes, a group and steps, like the others",
-            );
+        for path in paths(&self.content.join("lecture"), "yaml") {
+            let text = read(&path);
+            let Some(card) = SceneCard::of_file(&text) else {
+                panic!(
+                    "{}: write metadata, group and steps as the other scenes do",
+                    path.display()
+                );
+            };
             cards += &card.to_line();
         }
         cards

@@ -17,7 +17,7 @@ mod scene_card;
 
 pub use edition::Edition;
 pub use parts::{head, join, without_field};
-pub use scene_card::SceneCard;
+pub use scene_card::{SceneCard, scene_diagrams};
 
 /// The name of the asset that holds the metadata of all lessons.
 pub const CARDS: &str = "cards.yaml";
@@ -131,6 +131,20 @@ mod source {
 }
 
 pub use source::*;
+
+/// The name of the asset that held all scenes in earlier releases. See [`scene_asset`].
+pub const LECTURE: &str = "lecture";
+
+/// Separates the scenes in [`lecture`].
+pub const SCENE_SEPARATOR: &str = "\n---\n";
+
+/// Returns the files of all scenes, in order. Prefer [`scene`], which fetches only one.
+pub fn lecture() -> Option<&'static str> {
+    static JOINED: OnceLock<String> = OnceLock::new();
+    let scenes: Vec<String> =
+        (0..scene_cards().lines().count()).map(scene).collect::<Option<_>>()?;
+    Some(JOINED.get_or_init(|| scenes.join(SCENE_SEPARATOR)).as_str())
+}
 
 /// Returns the name under which the scene with this index is fetched, such as `scene.09`.
 pub fn scene_asset(index: usize) -> String {

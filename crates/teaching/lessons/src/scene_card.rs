@@ -1,4 +1,4 @@
-//! What a lecture needs to know of a scene before its file is downloaded.
+//! What the build reads from a scene's file, so that the page knows it before that file is downloaded.
 
 /// The summary of a built-in scene.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,6 +53,23 @@ impl<'a> SceneCard<'a> {
             stage_counts: fields.filter_map(|count| count.parse().ok()).collect(),
         })
     }
+}
+
+/// Returns the names of the diagrams in such a file, each with whether the first stage may show it.
+/// Two futures count as the diagram `futures`.
+pub fn scene_diagrams(text: &str) -> Vec<(&str, bool)> {
+    let mut diagrams = Vec::new();
+    let mut stage_count = 0;
+    for line in text.lines() {
+        stage_count += usize::from(line.trim_start().starts_with("- text:"));
+        let name = match line.split_once("{diagram: ") {
+            Some((_, rest)) => rest.split([',', '}']).next().unwrap_or_default(),
+            None if line.trim() == "futures:" => "futures",
+            None => continue,
+        };
+        diagrams.push((name, stage_count <= 1));
+    }
+    diagrams
 }
 
 /// Splits the block sequence at the start of `text` into its items.

@@ -78,18 +78,11 @@ fn scene_visit(text: &str) -> Visit {
     let mut start = BTreeSet::from([0, SCENE]);
     let mut later = BTreeSet::new();
 
-    let mut stage_count = 0;
-    for line in text.lines() {
-        stage_count += usize::from(line.trim_start().starts_with("- text:"));
-        let name = match line.split_once("{diagram: ") {
-            Some((_, rest)) => rest.split([',', '}']).next().unwrap_or_default(),
-            None if line.trim() == "futures:" => "futures",
-            None => continue,
-        };
+    for (name, is_first) in lessons::scene_diagrams(text) {
         let name = DIAGRAM_MODULES.iter().find(|it| it.0 == name).map_or(name, |it| it.1);
         let Some(module) = MODULES.iter().position(|it| it.0 == name) else { continue };
 
-        let modules = if stage_count <= 1 { &mut start } else { &mut later };
+        let modules = if is_first { &mut start } else { &mut later };
         modules.extend(marker::needs(module));
         modules.insert(module);
     }

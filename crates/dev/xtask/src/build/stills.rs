@@ -7,12 +7,10 @@ use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
 use super::site::Pack;
-use super::{Files, Mode, binaries, content_hash, join, read_dir, write_dir};
+use super::{Files, Mode, binaries, content_hash, read_dir, write_dir};
 use crate::process;
 
 const SCRIPT: &str = "web/tools/stills.js";
-/// Each process compiles the worker again, so more of them gain little.
-const PROCESSES_MAX: usize = 4;
 /// The file with the hash of the inputs. It's written last, so it also marks the result as complete.
 const STAMP: &str = "stamp";
 
@@ -68,17 +66,11 @@ fn render(mode: Mode, out: &Path) -> Result<()> {
 
     println!("playing the scenes for the guide and the stills");
     write_dir(&Files::new(), out)?;
-    let count = std::thread::available_parallelism().map_or(1, usize::from).min(PROCESSES_MAX);
-    std::thread::scope(|scope| {
-        let mut threads = Vec::new();
-        for shard in 1..=count {
-            let mut node = process::command("node");
-            node.arg(SCRIPT).arg(&bindings).arg(&renderer).arg(out);
-            node.arg(format!("--shard={shard}/{count}"));
-            node.args((mode == Mode::Release).then_some("--images"));
-            threads.push(scope.spawn(move || process::run(&mut node)));
-        }
-        threads.into_iter().try_for_each(join)
+    process::in_shards(|index, count| {
+        let mut node = process::command("node");
+        node.arg(SCRIPT).arg(&bindings).arg(&renderer).arg(out);
+        node.arg(format!("--shard={}/{count}", index + 1));
+        process::run(node.args((mode == Mode::Release).then_some("--images")))
     })?;
     Ok(std::fs::write(out.join(STAMP), stamp)?)
 }
