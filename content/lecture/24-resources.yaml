@@ -109,17 +109,18 @@ scene:
     lesson: resources
     task:
       text: >-
-        The node is fully booked again, and one Pod is Pending. Get that very Pod running.
+        The node is fully booked again, and the fourth Pod is Pending. A colleague thinks that it's just stuck, and that
+        a fresh Pod would start. Decide whether you agree, and then test it.
       from: "2/1"
       hint: >-
-        A request stays reserved for as long as its Pod runs, however idle it is. Delete one of the running `web` Pods.
+        Delete the Pending Pod, and the Deployment replaces it. Compare the new Pod's request with the CPU that is free.
       success: >-
-        Deleting a Pod freed its 0.5 CPU, and the scheduler gave that to the waiting one. But the Deployment still wants
-        four, so now the replacement is Pending. A lasting fix takes smaller requests, fewer replicas or another node.
+        The fresh Pod is Pending too, because it requests the same 0.5 CPU and only 0.4 is free. It doesn't matter that
+        the node is nearly idle. A real fix takes smaller requests, fewer replicas or another node.
       checks:
-      - expect: {kind: Pod, metadata: {name: web-7f4464998c-xgbql}, status: {phase: Running}}
+      - expect: {kind: Pod, metadata: {labels: {app: web}, $original: false}, status: {conditions: [{reason: Unschedulable}]}}
       solution:
-      - kubectl delete pod web-7f4464998c-4nl9l
+      - kubectl delete pod web-7f4464998c-xgbql
   steps:
   - name: Request
     text: Each Pod's requests reserve a part of the node.
