@@ -152,8 +152,8 @@ scene:
     - text: Ask for three [Pods](pod/default/*). Now there is [one too many](part/kube-controller-manager#compar*), and the controller [deletes](part/kube-controller-manager#act) it.
       passage: >-
         Ask for three, and there is [one too many](part/kube-controller-manager#compar*), so the controller
-        [deletes](part/kube-controller-manager#act) a Pod. Deployments, Jobs and StatefulSets each have a loop like
-        this. Dozens of them run together in one process, the **controller manager**.
+        [deletes](part/kube-controller-manager#act) a Pod. Deployments, Jobs and StatefulSets each have a controller
+        like this. Dozens of controllers run together in one process, the **controller manager**.
       show: ["part/kube-controller-manager#*", replicaset/default/web]
       point: "part/kube-controller-manager#act '1'"
       timeline:

@@ -90,8 +90,8 @@ scene:
     lesson: scheduler
     task:
       text: >-
-        The **Try a Pod** slider creates a Pod with the CPU request that you choose. Find the largest one that still
-        gets a node.
+        The slider in the queue creates a Pod with the CPU request that you choose. Find the largest one that still gets
+        a node.
       hint: >-
         The total doesn't matter. Look for the single node with the most CPU free, and request exactly that much.
       success: >-
@@ -131,8 +131,8 @@ scene:
     - text: First, it [filters](part/kube-scheduler#filter) out the nodes that can't run the [Pod](pod/default/web). This one fits on all three.
       passage: >-
         First, the scheduler [**filters**](part/kube-scheduler#filter) out the nodes that can't run the
-        [Pod](pod/default/web). A node might have too little CPU or memory, lack a label that the Pod requires, or
-        have a taint that keeps it away. This small Pod passes on all three.
+        [Pod](pod/default/web). A node might have too little CPU or memory, lack a label that the Pod requires, or have
+        a taint, a mark that keeps Pods away. This small Pod passes on all three.
       show: [node/*, "part/kube-scheduler#nodes"]
       hide: ["part/kube-scheduler#score", "part/kube-scheduler#bind"]
       decision: 4
@@ -143,9 +143,9 @@ scene:
           kubectl wait --for=jsonpath='{.spec.nodeName}'=node-1 pod/web --timeout=3s
     - text: Next, it [scores](part/kube-scheduler#score) them. [node-3](node/node-3) wins, with the largest share of its capacity left.
       passage: >-
-        Next, it [**scores**](part/kube-scheduler#score) the remaining nodes by adding up points from several rules.
-        The deciding rule here is `NodeResourcesFit`, which by default favors the node with the largest share still
-        free. The empty [node-3](node/node-3) wins, with 463 points.
+        Next, it [**scores**](part/kube-scheduler#score) the remaining nodes by adding up points from several rules. The
+        deciding rule here is "resource fit", which by default favors the node with the largest share still free. The
+        empty [node-3](node/node-3) wins, with 463 points.
       show: [all]
       hide: ["part/kube-scheduler#bind"]
       decision: 7

@@ -85,9 +85,8 @@ scene:
     - text: The [cloud controller manager](part/cloud-controller-manager) can ask [AWS](part/aws) to create a load balancer for the cluster.
       passage: >-
         The [**cloud controller manager**](part/cloud-controller-manager) runs the controllers that call
-        [AWS](part/aws). Its node controller notices when a VM is gone, and its route controller tells the network
-        where each node's range of Pod addresses, its **Pod CIDR**, belongs. Its service controller looks after load
-        balancers.
+        [AWS](part/aws). The service controller looks after load balancers, and the node controller notices when a VM is
+        gone. The route controller tells AWS which node has which range of Pod addresses, or **Pod CIDR**.
       show: [all]
       point: part/aws#load-balancer 'alancer'
       checks:

@@ -110,9 +110,9 @@ scene:
         output: "3"
     - text: Once a majority, called a [quorum](part/etcd#quorum), has stored it, the [object](part/etcd#value-65) appears under its [key](part/etcd#key-*menu).
       passage: >-
-        The write counts once a majority of the members, a [**quorum**](part/etcd#quorum), has it on disk. Only then
-        does kubectl print "created". etcd has no tables: it stores the [object](part/etcd#value-65) under a
-        [**key**](part/etcd#key-*menu) that looks like a file path, `/registry/configmaps/default/menu`.
+        The write counts once a majority of the members, a [**quorum**](part/etcd#quorum), has it on disk. Here, all
+        three do. etcd has no tables: it stores the [object](part/etcd#value-65) under a [**key**](part/etcd#key-*menu)
+        that looks like a file path, `/registry/configmaps/default/menu`.
       show: [part/etcd-*, "part/etcd#keys"]
       point: "part/etcd#value-* 'miso'"
       checks:
@@ -128,8 +128,8 @@ scene:
     - text: Every [write](part/etcd#value-66) increases a counter, the [revision](part/etcd#revision-65 | part/etcd#revision-66).
       passage: >-
         Next, you change the soup to [leek](part/etcd#value-66). Every write increases a counter, the
-        [**revision**](part/etcd#revision-65 | part/etcd#revision-66), so miso was 65 and leek is 66. The writes
-        marked "renewed" are a node's regular reports that it's still alive.
+        [**revision**](part/etcd#revision-65 | part/etcd#revision-66), which is unrelated to a Deployment's revisions.
+        Miso was 65, and leek is 66. The writes marked "renewed" are a node's regular reports that it's still alive.
       show: ["part/etcd#key*", "part/etcd#value-*", "part/etcd#revision-*"]
       point: "part/etcd#revision-66 '66'"
       timeline:

@@ -120,8 +120,9 @@ scene:
     stages:
     - text: The nginx process is killed, so its [container](container/default/web/nginx) exits.
       passage: >-
-        Now you kill the nginx process, as a crash would. A [container](container/default/web/nginx) lasts only as
-        long as its main process, so it exits with an error. The sandbox and the volumes are untouched.
+        Now you kill the nginx process, as a crash would. A [container](container/default/web/nginx) lasts only as long
+        as its main process, so it exits with an error. The sandbox is untouched, and so is the `token` volume, which
+        holds the Pod's credentials for the API server.
       show: [part/kubelet/node-1#sync, pod/default/web]
       point: "container/default/web/nginx 'Error'"
       timeline:

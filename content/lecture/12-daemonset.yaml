@@ -122,7 +122,7 @@ scene:
     stages:
     - text: A Deployment's [Pods](pod/default/web-*) write logs on their nodes. Each node needs an agent to collect them.
       passage: >-
-        These three [web Pods](pod/default/web-*) write logs, which end up in files on their nodes, the cluster's
+        A Deployment runs three [web Pods](pod/default/web-*) here, one on each node, and their logs stay on those
         machines. To search them in one place, each node needs an **agent**, a small program that forwards them. A
         Deployment of three agents might put two on one node, and none on another.
       hide: [daemonset/default/agent, pod/default/agent-*, box 'No Pod', node/*@metadata.labels]
@@ -187,9 +187,9 @@ scene:
         output: node-1 node-2 node-3
     - text: A [new node](node/node-4) joins the cluster, and gets its agent without any command.
       passage: >-
-        A [fourth node](node/node-4) joins the cluster, and gets its agent with no command from you. Sometimes a node
-        has to be cleared instead, for repairs or for other work. Its Pods are then **evicted**, which means stopped
-        and deleted.
+        A [fourth node](node/node-4) joins the cluster, and gets its agent with no command from you. Now suppose that
+        `node-2` is needed for other work. Its agent and its `web` Pod must both be **evicted**, which means stopped and
+        deleted.
       show: [daemonset/default/agent, pod/default/agent-*]
       point: daemonset/default/agent '4 '
       timeline:

@@ -74,8 +74,8 @@ scene:
       another. That suits a web server, but each server of a database has its own data, and the others need to know
       which one it is.
     outro: >-
-      A StatefulSet supplies names, volumes and an order. Copying data between the Pods is still the database's job,
-      and backups are still yours.
+      A StatefulSet supplies names, volumes and a starting sequence. Copying data between the Pods is still the
+      database's job, and backups are still yours.
     lesson: statefulset
     task:
       text: >-

@@ -93,7 +93,7 @@ scene:
         for the schedule.
       from: "3/1"
       hint: >-
-        **Suspend** stops the CronJob from creating Jobs. **Run now** creates one from its template.
+        **Suspend** stops the CronJob from creating Jobs. The **Run** handle creates one right away.
       success: >-
         Suspending a CronJob stops only its schedule. The Job that you created is an object of its own, so it ran to
         completion regardless.
@@ -182,9 +182,9 @@ scene:
       - expect: {kind: Job, metadata: {ownerReferences: [{kind: CronJob, name: report}]}, status: {succeeded: 1}}
     - text: Five minutes later, the CronJob creates another. Every run has its own [Job](job/default/report-*).
       passage: >-
-        Ten minutes later, there are two [Jobs](job/default/report-*), each with its own Pod. By default, a CronJob
-        keeps its last three successful Jobs and deletes older ones. On rare occasions a run starts twice, so make the
-        work safe to repeat.
+        Ten minutes later, the CronJob has created two [Jobs](job/default/report-*), each with its own Pod. By default,
+        a CronJob keeps its last three successful Jobs and deletes older ones. On rare occasions a run starts twice, so
+        make the work safe to repeat.
       show: [all]
       point: "'00:10'"
       skip: [{from: 0s, to: 4m52s}]

@@ -181,8 +181,8 @@ scene:
       manifest: {file: hpa.yaml, lines: "2, 5, 10-18"}
     - text: With [one client](deployment/default/load), the CPU usage is below the [target](horizontalpodautoscaler/*@spec.metrics), so one Pod is enough.
       passage: >-
-        You apply the HPA while [one client](deployment/default/load) calls the shop about once a second. The gauge
-        shows the Pod using 46% of its CPU request. That's just under the
+        You apply the HPA while [one client](deployment/default/load) from the `load` Deployment calls the shop about
+        once a second. The gauge shows the Pod using 46% of its CPU request. That's just under the
         [target](horizontalpodautoscaler/*@spec.metrics), so one Pod is enough.
       point: "'46%'"
       show: [deployment/*, horizontalpodautoscaler/*, horizontalpodautoscaler/*@spec.metrics]
@@ -245,8 +245,7 @@ scene:
       passage: >-
         Before scaling down, the HPA takes its highest result of the last five minutes, a period called the
         **stabilization window**. Only when that whole window is quiet does it return to
-        [one Pod](deployment/default/web). In the chart, the solid line of current replicas falls five minutes after
-        the dashed line of needed ones.
+        [one Pod](deployment/default/web). Had the customers come back sooner, all four would still have been there.
       show: [all]
       point: horizontalpodautoscaler/* '1 Pod'
       skip: [{from: 500ms, to: 5m}]

@@ -189,10 +189,10 @@ scene:
     stages:
     - text: This NetworkPolicy selects [all Pods]('podSelector') in the namespace, and allows no [incoming traffic]('- Ingress').
       passage: >-
-        A **NetworkPolicy** is a firewall rule for Pods: it selects some by their labels, and lists the connections
-        that they may have. The empty selector here means [all Pods]('podSelector') in the namespace.
-        [**Ingress**]('- Ingress') just means incoming connections, not the Ingress object, and this policy lists
-        none.
+        A **NetworkPolicy** is a firewall rule for Pods: it selects some by their labels, and lists the connections that
+        they may have. The empty selector here means [all Pods]('podSelector') in the namespace.
+        [**Ingress**]('- Ingress') means incoming connections, and has nothing to do with the Ingress object. This
+        policy allows none.
       manifest: {file: deny-all.yaml, lines: 2-8}
     - text: Now [web can't reach db](way/*/web>*/db), but [neither can api](way/*/api>*/db).
       passage: >-

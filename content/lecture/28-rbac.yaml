@@ -127,9 +127,9 @@ scene:
     stages:
     - text: The administrator [olga](clusterrolebinding/*) may do everything. A new developer, ann, needs less access.
       passage: >-
-        This cluster's objects are grouped into the namespaces `dev`, `prod` and `default`. The administrator
-        [olga](clusterrolebinding/*) may do everything in all of them, including deleting things. A new developer,
-        ann, only needs to look at the Pods in `dev`.
+        This table shows who may do what in each namespace, a group of objects such as `dev` or `prod`. The
+        administrator [olga](clusterrolebinding/*) may do everything in all of them, including deleting things. A new
+        developer, ann, only needs to look at the Pods in `dev`.
       show: [all]
       checks:
       - script: kubectl auth can-i '*' '*' -A --as olga
@@ -162,8 +162,8 @@ scene:
       - access: {role: dev/pod-reader, can: [{verbs: [get, list, watch], resources: [pods], namespace: dev}], exactly: true}
     - text: The Role doesn't name any user, so ann's request is [still forbidden]('Forbidden').
       passage: >-
-        You try again, and the request is [still forbidden]('Forbidden'). A Role says what may be done, but not who
-        may do it. Keeping the two apart lets a whole team share one Role.
+        The Role now exists in `dev`, yet ann's request is [still forbidden]('Forbidden'). A Role says what may be done,
+        but not who may do it. Keeping the two apart lets a whole team share one Role.
       output: true
       fails: true
       timeline:
