@@ -91,7 +91,8 @@ impl ScenePlayer {
     /// Creates a player for a task that starts at the end of this stage, which the run replays.
     pub(super) fn for_task(scene: &Scene, address: SceneAddress, task: &SceneTask) -> ScenePlayer {
         let mut player = ScenePlayer::new(scene, address);
-        player.cues.retain(|(_, cue)| matches!(cue, Cue::Finish));
+        player.end = SceneTask::start_after(player.end);
+        player.cues = VecDeque::from([(player.end, Cue::Finish)]);
         player.attempt = Some(task.attempt(player.end));
         player.status.task = Some(TaskState::Open);
         player.status.is_improvised = true;

@@ -60,6 +60,7 @@ impl Lecture {
         let mut run = Run::of_scene(scene, address)?;
         run.replay_stage(scene, task.stage);
         let mut player = ScenePlayer::for_task(scene, address, &task);
+        run.fast_forward_to = player.end;
 
         if let Some(left) = self.left_task.as_ref().filter(|left| left.file == scene.text) {
             run.replay = left.log.clone().into();

@@ -30,6 +30,12 @@ impl SceneTask {
     /// The time after the solution's last action within which the checks must pass.
     pub const WAIT_MAX: Duration = Duration::secs(120);
 
+    /// Returns when a task starts, given the end of its stage: at the next whole second, because
+    /// `$original` compares that time with an object's `creationTimestamp`.
+    pub fn start_after(end: Instant) -> Instant {
+        end + Duration::micros((-end.since(Instant::START).as_micros()).rem_euclid(1_000_000))
+    }
+
     /// Begins an attempt at the time `start`.
     pub fn attempt(&self, start: Instant) -> TaskAttempt {
         let checks = self.checks.iter().map(|check| (check.clone(), Progress::default()));

@@ -180,3 +180,11 @@ fn a_passage_takes_its_colors_from_the_sentence() {
     let scene = Scene::parse(&file(&[&stage])).unwrap();
     assert_eq!(scene.passage(0), format!("[b](#part-2) c {unchanged}"));
 }
+
+#[test]
+fn an_object_from_the_first_second_of_a_task_is_not_original() {
+    let check = "{expect: {kind: ConfigMap, metadata: {name: a, $original: false}}}";
+    let task = format!("text: T, checks: [{check}], solution: kubectl create cm a");
+    let text = format!("{}  chapter: {{task: {{{task}}}}}\n", file(&["text: A, duration: 300ms"]));
+    assert_eq!(problems(&Scene::parse(&text).unwrap()), "");
+}

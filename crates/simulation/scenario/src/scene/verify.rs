@@ -52,7 +52,7 @@ impl Scene {
         for step in 0..self.steps.len() {
             reports.push(scene.verify_step(step, &mut player));
             if let Some(task) = self.chapter.task.as_ref().filter(|task| task.stage == step) {
-                task_report = Some(verify_task(task, &player));
+                task_report = Some(verify_task(task, player.clone()));
             }
         }
         reports.extend(task_report);
@@ -154,9 +154,11 @@ impl Scene {
 }
 
 /// Checks that a task passes with its solution, and not without it.
-fn verify_task(task: &SceneTask, start: &Player) -> StepReport {
+fn verify_task(task: &SceneTask, mut start: Player) -> StepReport {
+    start.run_until(SceneTask::start_after(start.cluster.now()));
+
     let mut report = start.clone().solve(task);
-    if let Some(age) = start.clone().time_to_pass_unaided(task) {
+    if let Some(age) = start.time_to_pass_unaided(task) {
         let age = format_span(age);
         report.problems.push(format!("the checks pass after {age} without any action"));
     }
