@@ -64,6 +64,7 @@ function solveTask(visitor, scene) {
     if (typeof action === "string") visitor.type(action);
     else for (const handle of handlesOf(visitor).filter(({ effect }) => effect.Fault)) press(visitor, handle);
   }
+  enter(visitor, { ResumeTask: scene });
 }
 
 /**
