@@ -63,7 +63,8 @@ test("the live scene has the sentence and the layout of its still", async () => 
   const page = await newPage();
   const goLive = await openWithoutModules(page, "#scene/service/3/99");
   // By this stage, the Pods have been replaced, so their order depends on how the scene got there.
-  const parts = [page.locator("#told"), page.locator(".drawing text", { hasText: /^web-/ }).first()];
+  const pod = (await page.locator(".drawing text", { hasText: /^web-/ }).first().textContent()) ?? "";
+  const parts = [page.locator("#told"), page.locator(".drawing text", { hasText: pod }).first()];
   const measure = () => Promise.all(parts.map(async (part) => ({ x: NaN, y: NaN, text: await part.textContent(), ...(await part.boundingBox()) })));
 
   const before = await measure();
