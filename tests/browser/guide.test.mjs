@@ -65,10 +65,6 @@ test("a tap on a still waits for the cluster, and the task passes with its solut
 
   for (const button of await page.locator(".exercise .runnable button").all()) await button.click();
   await advanceUntil(page, page.locator(".solved"));
-
-  // Rereading a passage keeps the work.
-  await page.locator(".passage").first().click({ position: { x: 1, y: 1 } });
-  await page.locator("#figure > .plate").waitFor();
   await press(page, "Reset the task");
   await advanceUntil(page, page.locator(".unsolved"));
 });

@@ -23,10 +23,6 @@ export class ChapterFigure {
   #condition = this.#status.dataset.loading;
   #taps = new QueuedTap(find("#figure"), (tap) => this.#onTap(tap?.message));
   #settling = 0;
-  /** Whether the cluster has the reader's work on the task. Other passages then show their still over it. */
-  #hasWork = false;
-  /** @type {Element | undefined} */
-  #cover;
 
   /** @param {HTMLElement} box */
   constructor(box) {
@@ -45,10 +41,8 @@ export class ChapterFigure {
     find("#to-figure").addEventListener("click", () => box.focus({ preventScroll: true }));
     find("#reset").addEventListener("click", () => {
       this.#task?.classList.remove("is-solved");
-      this.#go();
+      this.#go({ resume: false });
     });
-    // The frame's clicks don't reach this document, but they take its focus.
-    addEventListener("blur", () => this.#noteWork());
     for (const row of this.#task.querySelectorAll(".runnable")) {
       find("button", row).addEventListener("click", () => this.#run(find("pre", row).textContent ?? ""));
     }
@@ -73,81 +67,51 @@ export class ChapterFigure {
    * @param {boolean} play Whether to play the stage, instead of showing its end.
    */
   show(passage, play) {
-    if (document.activeElement === this.#cluster) this.#noteWork();
     this.#passage.classList.remove("is-current");
     this.#passage = passage;
     passage.classList.add("is-current");
     for (const link of this.#playgroundLinks) link.hash = link.hash.replace(/\d+\/\d+$/, passage.dataset.stage ?? "");
 
     clearTimeout(this.#settling);
-    const still = /** @type {Element} */ (find(".plate", passage).cloneNode(true));
-    if (this.#hasWork) {
-      this.#coverWith(passage === this.#task ? undefined : still);
-    } else if (this.#cluster.live) {
-      this.#settling = window.setTimeout(() => this.#go(play), SETTLE_MS);
+    if (this.#cluster.live) {
+      this.#settling = window.setTimeout(() => this.#go({ play }), SETTLE_MS);
     } else {
-      this.#cluster.replaceChildren(still);
+      this.#cluster.replaceChildren(find(".plate", passage).cloneNode(true));
       this.#go();
     }
   }
 
-  #noteWork() {
-    this.#hasWork ||= this.#passage === this.#task && this.#cluster.live && !this.#settling;
-  }
-
-  /** @param {Element} [still] */
-  #coverWith(still) {
-    this.#cover?.remove();
-    this.#cover = still;
-    this.#cluster.inert = Boolean(still);
-    if (still) this.#cluster.after(still);
-    this.#report();
-  }
-
-  /** Opens the current passage's stage, which discards the reader's changes. */
-  #go(play = false) {
+  /** Opens the current passage's stage. Of the reader's changes, only those in the task can be resumed. */
+  #go({ play = false, resume = true } = {}) {
     clearTimeout(this.#settling);
     this.#settling = 0;
-    this.#hasWork = false;
     this.#taps.take();
-    this.#coverWith(undefined);
+    this.#report();
 
     const stage = this.#passage === this.#task ? "task" : (this.#passage.dataset.stage ?? "");
-    if (this.#cluster.matches(":defined")) this.#cluster.go(stage, { play });
+    if (this.#cluster.matches(":defined")) this.#cluster.go(stage, { play, resume });
     else this.#cluster.setAttribute("stage", stage);
   }
 
   /** @param {string} line */
   #run(line) {
     if (this.#settling) this.#go();
-    this.#noteWork();
     this.#cluster.run(line).catch(({ message }) => this.#report(message));
   }
 
   /** @param {string} [message] */
   #onTap(message) {
-    const isLoading = !this.#progress.hidden;
-    if (!message || isLoading) return this.#report(message);
-
-    // Either the cluster won't start, or the reader leaves the task for this passage.
-    const tap = this.#taps.take();
-    if (!tap || !this.#cover) return;
-    this.#go();
-    this.#press(tap.label);
-  }
-
-  /** @param {string} label */
-  #press(label) {
-    const passage = this.#passage;
-    this.#noteWork();
-    this.#cluster.press(label).catch(({ message }) => passage === this.#passage && this.#report(message));
+    // A tap can't wait for a cluster that won't start.
+    if (message && this.#progress.hidden) this.#taps.take();
+    else this.#report(message);
   }
 
   #onLive() {
     // This also shows the solution's Run buttons.
     document.body.classList.add("is-live");
     const tap = this.#endLoading("");
-    if (tap) this.#press(tap.label);
+    const passage = this.#passage;
+    if (tap) this.#cluster.press(tap.label).catch(({ message }) => passage === this.#passage && this.#report(message));
   }
 
   #onFailure() {
@@ -181,7 +145,7 @@ export class ChapterFigure {
    * @param {MouseEvent} event
    */
   async #openPlayground(event) {
-    if (!this.#cluster.live || this.#cover || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+    if (!this.#cluster.live || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     event.preventDefault();
     location.assign(await this.#cluster.link().catch(() => this.#playgroundLinks[0].href));
   }
