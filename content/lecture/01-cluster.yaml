@@ -70,7 +70,8 @@ scene:
         A controller created a replacement, the scheduler chose its node, and the kubelet there started it. This time
         nothing waited six minutes, because a deletion leaves no doubt that the Pod is going away.
       checks:
-      - expect: {kind: Pod, metadata: {namespace: default, $original: false}, status: {conditions: [{type: Ready, status: "True"}]}}
+      - history: {event: Added, kind: Pod, selector: app=web}
+      - expect: {kind: Pod, metadata: {labels: {app: web}, deletionTimestamp: null}, status: {conditions: [{type: Ready, status: "True"}]}}
       solution:
       - kubectl delete pod web-7887448d46-4n2zv
   steps:

@@ -83,7 +83,7 @@ scene:
         Your command named only a Pod and an image. Mutating admission added the LimitRange's CPU request, and etcd
         stored that edited version.
       checks:
-      - expect: {kind: Pod, metadata: {namespace: default, $original: false}, spec: {containers: [{resources: {requests: {cpu: 100m}}}]}}
+      - expect: {kind: Pod, metadata: {namespace: default, name: {$not: web}}, spec: {containers: [{resources: {requests: {cpu: 100m}}}]}}
       solution:
       - kubectl run demo --image=nginx:1.27
   steps:

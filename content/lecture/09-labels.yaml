@@ -173,8 +173,8 @@ scene:
     stages:
     - text: The selector [app=wbe](service/default/web@spec.selector) has a typo. It's accepted, but it matches none of the [labels](pod/default/web-*#label/app).
       passage: >-
-        This loose connection has a price. Mistype the selector as [`app=wbe`](service/default/web@spec.selector), and
-        it matches none of the [labels](pod/default/web-*#label/app). Kubernetes accepts it anyway, because for all it
+        This flexibility has a price. Mistype the selector as [`app=wbe`](service/default/web@spec.selector), and it
+        matches none of the [labels](pod/default/web-*#label/app). Kubernetes accepts it anyway, because for all it
         knows, you are about to create such Pods.
       show: [all]
       point: service/default/web 'app=wbe'

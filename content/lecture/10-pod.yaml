@@ -98,7 +98,7 @@ scene:
         Give the `web` Pod a new `app` container without interrupting its sidecar. Watch whether `setup` runs again.
       from: "2/2"
       hint: >-
-        Deleting the Pod would stop all its containers. Use **Restart** on just one of them.
+        Deleting the Pod would stop all its containers. Use **Restart**, the circular arrow, on just one of them.
       success: >-
         Only `app` was replaced, and `setup` didn't run again. The IP address and the volume belong to the Pod, so the
         new container serves the same page at the same address.
@@ -128,10 +128,10 @@ scene:
       manifest: {file: web.yaml, lines: "2, 5-7, 18, 20, 22-23"}
     - text: An [init container](container/default/web/setup) runs first, and the [other containers](container/default/web/sidecar | container/default/web/app) wait for it.
       passage: >-
-        The `web` Pod has three, and `kubectl apply` creates it from a description in a file. First comes `setup`, an
-        [**init container**](container/default/web/setup), which does a one-time job. The
-        [other two](container/default/web/sidecar | container/default/web/app) show `PodInitializing`, because it isn't
-        their turn yet.
+        The `web` Pod has three containers, and `kubectl apply` creates it from a description in a file. First comes
+        `setup`, an [**init container**](container/default/web/setup), which does a one-time job. The
+        [other two](container/default/web/sidecar | container/default/web/app) wait their turn. `Init:0/2` counts the
+        steps that must come before the app.
       hide: [volume/*]
       show: [box 'now']
       point: "container/default/web/setup 'Running' | 'Init:0/2'"

@@ -207,8 +207,8 @@ scene:
     stages:
     - text: v2 needs 10 seconds to start. Both rollouts get the same 45 requests.
       passage: >-
-        Here is the same rollout twice, with and without the probe. In each, a client sends 45 requests to the Service,
-        the Pods' shared address. With the probe, all of them succeed. Without it, many fail.
+        Here is the same rollout twice, with and without the probe. In each, a client sends 45 requests to the
+        Service, the Pods' shared address. With the probe, all of them succeed. Without it, more than half fail.
       timeline:
       - at: 4500ms
         run: >-

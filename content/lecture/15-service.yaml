@@ -150,14 +150,14 @@ scene:
     - text: "A Service has one [name]('name: web') and one [IP address]('clusterIP') for all the Pods with a [label]('app: web')."
       passage: >-
         A **Service** gives the client something that lasts: a [name]('name: web'), and an address called the
-        [**cluster IP**]('clusterIP'). You normally let Kubernetes choose that address. The selector says which Pods the
-        Service stands for, here all those with the [label `app: web`]('app: web').
+        [**cluster IP**]('clusterIP'). This file sets the address, but normally Kubernetes picks one. The selector
+        says which Pods the Service stands for, here all those with the [label `app: web`]('app: web').
       view: {diagram: pod, focus: deployment/web}
       hide: [box 'now']
       manifest: {file: service.yaml, lines: "2-8"}
     - text: The [client](client/*) now connects to the [Service](service/default/web), which spreads connections over the [Pods](pod/default/web-*).
       passage: >-
-        Now the [client](client/*) simply calls `http://web`. That name resolves to the cluster IP of the
+        Now the [client](client/*) simply calls `http://web`. That name stands for the cluster IP of the
         [Service](service/default/web), and each new connection goes on to one of the ready [Pods](pod/default/web-*).
         In this cluster, the choice is random, so the Pods share the load about evenly.
       point: "'10.96.0.80'"
@@ -214,9 +214,10 @@ scene:
       manifest: {file: wrong-port.yaml, from: service.yaml, lines: "9-11"}
     - text: Nothing in the [Pods](pod/default/web-*) listens on [port 9090](service/default/web '9090'), so every connection is refused.
       passage: >-
-        The Service does as it's told and forwards to [port 9090](service/default/web '9090'), where nothing listens, so
-        every connection is refused. The [Pods](pod/default/web-*) still count as ready, because their health check uses
-        port 8080. If a Service has ready Pods and still fails, check its `targetPort`.
+        The Service does as it's told and forwards to [port 9090](service/default/web '9090'), where nothing listens,
+        so every connection is refused. The [Pods](pod/default/web-*) still count as ready, because their readiness
+        probe, the health check, still uses port 8080. If a Service has ready Pods and still fails, check its
+        `targetPort`.
       show: [all]
       point: "'refused' | 'Refused'"
       timeline:

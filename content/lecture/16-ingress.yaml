@@ -203,9 +203,9 @@ scene:
       hide: [ingress/*, secret/*]
     - text: An [Ingress](ingress/default/shop) is a list of rules that tell the [controller](pod/ingress-nginx/*) which Service gets which path.
       passage: >-
-        An [**Ingress**](ingress/default/shop) is the list of rules that the [controller](pod/ingress-nginx/*) follows.
-        Each rule sends a **host**, such as `shop.example`, and a **path**, such as `/api`, to a Service. The figure
-        adds the HTTP status that a request would get: 200 for success, or 404 for not found.
+        An [**Ingress**](ingress/default/shop) is the list of rules that the [controller](pod/ingress-nginx/*)
+        follows. Each rule sends the requests for a **host**, such as `shop.example`, and a **path**, such as `/api`,
+        to a Service. The figure adds the HTTP status that a request would get: 200 for success, or 404 for not found.
       show: [service/*]
       hide: [secret/*]
     - text: The [controller](pod/ingress-nginx/*) decrypts [HTTPS]('HTTPS'). Its certificate and key are stored in a [Secret](secret/*).
@@ -278,9 +278,9 @@ scene:
     - text: The [controller](pod/ingress-nginx/*) responds to /api with [error 503](ingress/*/api Prefix). The other rules still work.
       passage: >-
         With `api` scaled to zero, its Service has no endpoints, no Pods to send to. The
-        [controller](pod/ingress-nginx/*) still picks the longest matching path, and answers with
-        [503](ingress/*/api Prefix), Service Unavailable. The other rules keep working. When you see a 503, look at the
-        Pods behind that rule.
+        [controller](pod/ingress-nginx/*) picks the longest matching path, `/api`, even so, and answers with
+        [503](ingress/*/api Prefix), Service Unavailable. The other rules keep working. When you see a 503, look at
+        the Pods behind that rule.
       show: [all]
       point: "'503'"
       timeline:

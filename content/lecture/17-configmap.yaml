@@ -181,9 +181,9 @@ scene:
     stages:
     - text: If you delete the [ConfigMap](configmap/default/settings), the existing [container](container/*) keeps running.
       passage: >-
-        The same delay can hide a mistake. Delete the [ConfigMap](configmap/default/settings), and the running
-        [container](container/*) carries on with the values that it already has. The Pod stays ready, and customers
-        notice nothing.
+        A mistake can stay hidden until the next start, too. Delete the [ConfigMap](configmap/default/settings), and
+        the running [container](container/*) carries on with the values that it already has. The Pod stays ready, and
+        customers notice nothing.
       point: pod/default/web-* 'Ready'
       timeline:
       - {at: 500ms, run: kubectl delete configmap settings}

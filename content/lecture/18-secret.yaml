@@ -76,8 +76,9 @@ scene:
       download the application has it. Put it in a ConfigMap with the ordinary configuration, and everyone who may look
       up the shop's greeting has it too.
     outro: >-
-      What protects a Secret is who may read it, and that includes anyone who can create a Pod that uses it. By default,
-      the cluster also stores Secrets unencrypted, so its administrator should turn on **encryption at rest**.
+      What protects a Secret is who may read it, and that includes anyone who can create a Pod that uses it. By
+      default, the cluster also stores Secrets unencrypted, so its administrator should turn on **encryption at
+      rest**, which encrypts them on disk.
     lesson: secret
     task:
       text: >-
@@ -85,7 +86,8 @@ scene:
         and get rid of it without replacing the Pod.
       from: "3/2"
       hint: >-
-        The file is up to date, but the variable was set when the container started. Use **Restart**.
+        The file is up to date, but the variable was set when the container started. Use the circular arrow on the
+        container. **Restart the Pods** would replace the whole Pod.
       success: >-
         The new container has the new password in both places. To change a password for real, update the database and
         the Secret, and then restart everything that read the old one.
@@ -128,8 +130,8 @@ scene:
       - {script: kubectl exec deploy/web -- printenv PASSWORD, output: s3cret}
     - prediction: ask
       passage: >-
-        From outside the container, the password looks different. This is the Secret's manifest, the file that describes
-        it. You get the same value if you ask the cluster's **API**, the interface that kubectl talks to.
+        From outside the container, the password looks different. The Secret's manifest, the file that describes it,
+        says `czNjcmV0`. You get the same value if you ask the cluster's **API**, the interface that kubectl talks to.
       show: [secret/default/db]
       manifest: {file: secret.yaml, lines: "2-6"}
   - name: Decode
@@ -145,9 +147,9 @@ scene:
       - {script: "kubectl get secret db -o jsonpath='{.data.password}'", output: czNjcmV0}
     - text: But it's only encoded in base64, so one command reveals the [password]('s3cret').
       passage: >-
-        The value is only encoded in **base64**, a way to write any bytes as printable text. Decoding it takes no key,
-        and `base64 -d` reveals the [password]('s3cret'). So keep a Secret's manifest out of Git, just as you would the
-        password itself.
+        The value is only encoded in **base64**, a way to write any bytes as printable text. That isn't encryption,
+        and `base64 -d` reveals the [password]('s3cret'). So keep a Secret's manifest out of Git, just as you would
+        the password itself.
       show: [secret/default/db]
       output: true
       timeline:

@@ -68,7 +68,8 @@ scene:
     lesson: storage
     task:
       text: >-
-        The orders are back. Delete the Pod and the claim again, but this time keep the data.
+        The figure has gone back to before the deletion. Delete the Pod and the claim again, but this time keep the
+        data.
       from: "1/6"
       hint: >-
         Turn on the volume's **Retain** switch before you delete anything. A claim isn't removed while a Pod uses it, so
@@ -109,7 +110,7 @@ scene:
       manifest: {file: db.yaml, lines: "9-15"}
     - text: Once the [Pod](pod/default/db) uses the [claim](persistentvolumeclaim/default/data), this cluster creates a [PersistentVolume](persistentvolume/*) for it.
       passage: >-
-        You recreate the [Pod](pod/default/db) from that file. The cluster sets up a disk, and a
+        You start the [Pod](pod/default/db) from that file. The cluster sets up a disk, and a
         [**PersistentVolume**](persistentvolume/*), or PV, to represent it. The
         [claim](persistentvolumeclaim/default/data) is now **Bound**: this volume is reserved for it. A
         **StorageClass**, here `standard`, decided what kind of disk to create.

@@ -331,9 +331,9 @@ scene:
     - prediction: answer
       text: A third Pod of [web](deployment/dev/web) would exceed the [quota](resourcequota/dev/team), so the API server rejects it.
       passage: >-
-        The command succeeds, because it only changes a number in [`web`](deployment/dev/web). But every new object has
-        to pass the **API server**, the component that checks and stores changes, and it rejects the Pod that would
-        exceed the [quota](resourcequota/dev/team). To see that error, run `kubectl get events -n dev`.
+        Scaling to three succeeds, because it only changes a number in [`web`](deployment/dev/web). But every new
+        object has to pass the **API server**, the component that checks and stores changes, and it rejects the Pod
+        that would exceed the [quota](resourcequota/dev/team). To see that error, run `kubectl get events -n dev`.
       show: [all]
       point: "'exceeded quota' | 'rejected'"
   - name: Whole shop

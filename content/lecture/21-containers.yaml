@@ -53,7 +53,7 @@ scene:
     lesson: containerize
     task:
       text: >-
-        The cart is back in `web-a`. Get rid of that file, but keep the Pod.
+        The figure has gone back in time, so `web-a` has `cart.txt` again. Get rid of that file, but keep the Pod.
       from: "3/1"
       hint: >-
         A new container has only the image's files. Look for the handle that gives you one.
@@ -136,9 +136,9 @@ scene:
       - {script: kubectl exec web-a -- cat /app/cart.txt, output: tea}
     - text: You stop the main process, and the kubelet starts a [new container](container/*) in the same Pod.
       passage: >-
-        To find out, you stop the shop's process with `kill`. Every node runs an agent, the **kubelet**, that looks
-        after its containers. The timeline shows the old container exit, and the kubelet start a [new one](container/*)
-        in the same Pod.
+        To find out, you stop the shop's process with `kill`. Every node runs a background program, the **kubelet**,
+        that looks after its containers. The timeline shows the old container exit, and the kubelet start a
+        [new one](container/*) in the same Pod.
       show: [all]
       point: "'Restarted'"
       timeline:

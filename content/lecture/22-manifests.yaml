@@ -118,8 +118,7 @@ scene:
       passage: >-
         Kubernetes keeps a record, called an **object**, of everything it manages. The shop's
         [`api`](deployment/default/api) is a **Deployment**, an object that keeps a number of identical Pods running.
-        Those copies of the application are its **replicas**. The ReplicaSet around them can wait for the chapter on
-        Deployments.
+        Those copies of the application are its **replicas**. You can ignore the ReplicaSet box for now.
       view: {diagram: deployment, focus: deployment/api}
       show: [all]
       checks:
@@ -207,7 +206,7 @@ scene:
     - text: On a busy day, you scale to [four Pods](pod/default/web-*) by hand, and don't update the file.
       passage: >-
         You can also change a spec without a file. On a busy day, `kubectl scale` gets you
-        [four Pods](pod/default/web-*) in a hurry. The manifest in your repository knows nothing about it.
+        [four Pods](pod/default/web-*) in a hurry. That command doesn't touch your file.
       show: [deployment/default/web]
       point: deployment/default/web '4 '
       timeline:
@@ -233,7 +232,7 @@ scene:
       - expect: {kind: Deployment, metadata: {name: web}, status: {readyReplicas: 5}}
     - text: "Apply sets [replicas](deployment/default/web@spec.replicas) back to the [file's value]('replicas: 3'), so two Pods terminate."
       passage: >-
-        By the time a colleague applies the file again, you have scaled up to five. Apply sets
+        You scale once more, to five, and then a colleague applies the file. Apply sets
         [replicas](deployment/default/web@spec.replicas) back to the [file's value]('replicas: 3') without a warning,
         and two Pods are **Terminating**, or shutting down. To make a change last, put it in the file.
       show: [pod/default/web-*]

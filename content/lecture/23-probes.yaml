@@ -195,7 +195,7 @@ scene:
     - text: With a [readiness probe]('readinessProbe'), the kubelet checks [this path]('/ready') of each Pod [every second]('periodSeconds').
       passage: >-
         A **probe** is a check that the kubelet, the agent on each node, repeats on a container. This
-        [**readiness probe**]('readinessProbe') asks "can you take requests?" by fetching [`/ready`]('/ready')
+        [**readiness probe**]('readinessProbe') asks "are you ready?" by fetching [`/ready`]('/ready')
         [every second]('periodSeconds'). Two errors in a row, the `failureThreshold`, count as a no.
       show: [pod/default/web-*]
       manifest: {lines: 11-16}
@@ -259,8 +259,8 @@ scene:
     - text: After the third failure, the kubelet [kills](box '137') the container and [restarts it]('1/1').
       passage: >-
         Another test URL freezes `web-a` completely. After the third failure, the kubelet
-        [kills the container](box '137'), which is what exit code 137 means, and starts a new one. The Pod is
-        [ready again]('1/1'), with one restart on its record.
+        [kills the container](box '137'), shown as `exit 137`, and starts a new one. The Pod is [ready again]('1/1'),
+        with one restart on its record.
       show: [pod/default/web-a]
       output: true
       timeline:

@@ -133,9 +133,9 @@ scene:
       show: [all]
     - text: A [CPU request]('requests:') reserves a share. Each [web Pod](pod/default/web-*) requests [500m]('cpu:'), which is half a CPU.
       passage: >-
-        The first number is the [**request**]('requests:'), the amount to reserve for a container. Each
-        [`web` Pod](pod/default/web-*) requests 256Mi of memory, roughly 256 megabytes, and [500m]('cpu:') of CPU. The
-        `m` means thousandths, so that's half a CPU.
+        The first number is the [**request**]('requests:'), the amount to reserve for a container (not a web request).
+        Each [`web` Pod](pod/default/web-*) requests 256Mi of memory, roughly 256 megabytes, and [500m]('cpu:') of
+        CPU. The `m` means thousandths, so that's half a CPU.
       show: [box 'web']
       manifest: {lines: "16, 18-21"}
     - text: Three [web Pods](box 'web') reserve most of the CPU, although they use very little.
@@ -178,8 +178,8 @@ scene:
     - text: A CPU request isn't a maximum. The [api Pod]('api') is busy, and uses a whole CPU, or 1000m.
       passage: >-
         You scale `web` back to one Pod, and start a busy [`api`]('api') that requests 0.3 CPU. `kubectl top` shows it
-        using 1000m, which is allowed while the node has CPU to spare. To set a maximum, you need the second number, the
-        **limit**.
+        using 1000m, a whole CPU, which is allowed while the node has CPU to spare. To set a maximum, you need the
+        second number, the **limit**.
       show: [all]
       timeline:
       - {at: 500ms, run: kubectl apply -f api.yaml}
@@ -199,9 +199,9 @@ scene:
       manifest: {file: limit.yaml, from: api.yaml, lines: 13}
     - text: "[api]('api') now gets only 500m, although the node has CPU to spare."
       passage: >-
-        Recreated with a limit of 500m, the dotted line, [`api`]('api') gets exactly that much. The **kernel**, the core
-        of the node's operating system, **throttles** it by making it wait for CPU time. The Pod looks healthy, and is
-        simply slower.
+        Recreated with a limit of 500m, [`api`]('api') gets exactly that much. The **kernel**, the core of the node's
+        operating system, **throttles** it by making it wait for CPU time. The Pod looks healthy, and is simply
+        slower.
       show: [all]
       timeline:
       - {at: 500ms, run: kubectl replace --force -f limit.yaml}

@@ -129,7 +129,7 @@ scene:
     lesson: dns
     task:
       text: >-
-        The client in `test` can't resolve `web`. Change its URL so that the request reaches the shop.
+        The client in `test` can't find an address for `web`. Change its URL so that the request reaches the shop.
       from: "4/1"
       hint: >-
         Use the pencil handle beside the URL, and add a dot and the Service's namespace to the name.
@@ -207,9 +207,9 @@ scene:
       - expect: {kind: Service, metadata: {name: web}, status: {loadBalancer: {ingress: [{ip: 198.18.0.1}]}}}
     - text: This [load balancer](hop/0) picks a healthy [node](hop/1), which forwards the request to the [Pod](pod/default/web-a).
       passage: >-
-        Customers won't type an odd port number, and that node might fail. The type **LoadBalancer** also asks your
-        cloud provider for a [**load balancer**](hop/0), which has a public address and usually costs money. This one
-        passes each connection to a healthy [node](hop/1), and so to the [Pod](pod/default/web-a).
+        Customers won't type a port number, and that node might fail. The type **LoadBalancer** also asks your cloud
+        provider for a [**load balancer**](hop/0), which has a public address and usually costs money. This one passes
+        each connection to a healthy [node](hop/1), and so to the [Pod](pod/default/web-a).
       show: [client/*]
       point: hop/0 '198.18.0.1'
       timeline:
@@ -232,8 +232,8 @@ scene:
     - text: This [client](pod/test/client) is in the test namespace, where [DNS](hop/0) finds no Service named web.
       passage: >-
         A Service's full DNS name includes its namespace. The [client](pod/test/client) completes the short name `web`
-        with its own, and asks [DNS](hop/0) for `web.test.svc.cluster.local`. Neither that name nor its other guesses
-        exist, so it never even tries to connect.
+        with its own namespace, and asks [DNS](hop/0) for `web.test.svc.cluster.local`. Neither that name nor its
+        other guesses exist, so it never even tries to connect.
       show: [hop/*]
       point: hop/0 'web.test'
       timeline:
