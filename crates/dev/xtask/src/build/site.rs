@@ -190,7 +190,7 @@ fn start_script(files: &mut Files, texts: &str, late: &[Late<'_>], pack: Pack) -
     let late = add_late(files, late);
     let mut scenes = BTreeMap::new();
     for scene in super::page_modules::scenes() {
-        scenes.extend(scene.keys.map(|key| (key, format!("scene.{:02}", scene.number))));
+        scenes.extend(scene.keys.map(|key| (key, lessons::scene_asset(scene.number - 1))));
     }
     let names = json!({
         "page": page, "worker": worker, "texts": texts, "late": late, "editor": editor, "figure": figure,
