@@ -187,7 +187,7 @@ fn rejected(report: &RequestReport, stage: Stage) -> Finding {
     let error = report.refusal.as_ref().map_or("", |refusal| refusal.reason.as_str());
     match (stage, report.plugin, invalid_field(report)) {
         (Stage::Authentication, ..) => finding(credential(report), t!("apiserver-is-invalid")),
-        (Stage::Authorization, ..) => finding(t!("apiserver-no-role"), t!("apiserver-allows-it")),
+        (Stage::Authorization, ..) => finding(t!("apiserver-no-role"), t!("apiserver-denied")),
         (_, Some(plugin), _) => finding(t!("apiserver-rejected-by"), plugin),
         (Stage::Validation, _, Some(field)) => {
             finding(field.rsplit('.').next().unwrap_or(field), t!("apiserver-is-invalid"))
