@@ -138,9 +138,10 @@ scene:
         atMost: 2
     - text: The [controller manager](part/kube-controller-manager) sees that a Pod is missing, and creates [one](pod/default/web-*) without a node.
       passage: >-
-        Milliseconds later, the [**controller manager**](part/kube-controller-manager) notices. It runs the
-        controllers, loops that compare what you asked for with what exists. One creates the Deployment's ReplicaSet,
-        and another creates the missing [Pod](pod/default/web-*), which is still only a record without a node.
+        Milliseconds later, the [**controller manager**](part/kube-controller-manager) notices. It runs the controllers,
+        loops that compare what you asked for with what exists. One creates a ReplicaSet, which keeps count of the
+        Deployment's Pods. Another creates the missing [Pod](pod/default/web-*), which is still only a record without a
+        node.
       show: [part/kube-apiserver]
       duration: 5ms
       pause: true
@@ -178,7 +179,8 @@ scene:
     - text: Ask for four copies, or [replicas](pod/default/web-*), and the [scheduler](part/kube-scheduler) spreads them over the nodes.
       passage: >-
         You ask for four [replicas](pod/default/web-*), and the same chain produces three more Pods. The
-        [scheduler](part/kube-scheduler) prefers to spread them out, so each node ends up with two.
+        [scheduler](part/kube-scheduler) prefers to spread them out, so each node ends up with two `web` Pods. The
+        remaining component, kube-proxy, sets up each node's network so that Services can reach them.
       show: [part/kube-apiserver, node/*]
       timeline:
       - {at: 500ms, run: kubectl scale deployment web --replicas=4}

@@ -77,8 +77,8 @@ scene:
         way.
       from: "2/2"
       hint: >-
-        **Create a Pod** sends the request as the administrator. A user without a role only gets as far as
-        authorization.
+        The handle with the play symbol, **Create a Pod**, sends the request as the administrator. A user without a role
+        only gets as far as authorization.
       success: >-
         Your command named only a Pod and an image. Mutating admission added the LimitRange's CPU request, and etcd
         stored that edited version.
@@ -108,10 +108,11 @@ scene:
     stages:
     - text: You change a [Pod](pod/default/web). [Authentication](part/kube-apiserver#authentication) identifies you, and [authorization](part/kube-apiserver#authorization) checks permissions.
       passage: >-
-        Here is its inside, as you add a label to a [Pod](pod/default/web).
-        [**Authentication**](part/kube-apiserver#authentication) establishes who you are: kubectl's certificate, a
-        signed proof of identity, says `kubernetes-admin`. [**Authorization**](part/kube-apiserver#authorization)
-        decides whether you may do this, and your group, `system:masters`, may do anything.
+        Inside, a request passes through several stages. This one edits, or patches, the labels of a
+        [Pod](pod/default/web). [**Authentication**](part/kube-apiserver#authentication) establishes who you are:
+        kubectl's certificate, a signed proof of identity, says `kubernetes-admin`.
+        [**Authorization**](part/kube-apiserver#authorization) decides whether you may do this, and your group,
+        `system:masters`, may do anything.
       show: ["part/kube-apiserver#sender"]
       decision: 2
       timeline:
@@ -121,10 +122,9 @@ scene:
       - expect: {kind: Pod, metadata: {name: web, labels: {tier: front}}}
     - text: The change passes the other checks too, so the API server [stores](part/kube-apiserver#storage) it in [etcd](part/etcd).
       passage: >-
-        Next, **admission** applies the cluster's own policies, and **validation** checks that every field makes
-        sense. Nothing objects, so the API server [stores](part/kube-apiserver#storage) the Pod in [etcd](part/etcd)
-        and answers 200 OK. It also notifies the **watchers**, components that keep a connection open to hear about
-        changes.
+        Next, **admission** applies the cluster's own policies, and **validation** checks that every field makes sense.
+        Both pass, so the API server [stores](part/kube-apiserver#storage) the Pod in [etcd](part/etcd) and answers 200
+        OK. It also notifies the **watchers**, components that keep a connection open to hear about changes.
       show: ["part/kube-apiserver#*ion", "part/kube-apiserver#sender", "part/kube-apiserver#request", pod/default/web]
       point: "'200 OK'"
       checks:
