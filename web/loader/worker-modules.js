@@ -85,8 +85,10 @@ export class WorkerModules {
       const key = keyOfCommand(command);
       if (key) onVisit(key);
 
-      // A boot needn't wait for a scene's other stages.
-      const needed = key ? visitOf(this.manifest, key, !command.Boot).start : [];
+      // A boot needn't wait for a scene's other stages, and neither does taking over from its first still.
+      const { step, stage } = command.Scene?.Restore ?? {};
+      const isStart = command.Boot || (step === 0 && stage === 0);
+      const needed = key ? visitOf(this.manifest, key, !isStart).start : [];
       const missing = needed.filter((index) => !this.#settled.has(index));
       if (command.loader || (held === 0 && missing.length === 0)) return post(command);
 

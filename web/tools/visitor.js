@@ -31,6 +31,13 @@ export class Visitor {
     this.worker.send({ Boot: { start } });
     this.waitUntil(() => this.latest.Ready && this.latest.Frame, `the diagram of ${JSON.stringify(start)}`);
     this.worker.send({ Inspect: undefined });
+
+    // The page takes over from a still, which shows the stage's end.
+    const { scene } = this.latest.Ready;
+    if (scene) {
+      this.sendAndWait({ Scene: { Restore: scene } });
+      this.waitUntil(() => this.latest.Status?.is_finished, `the end of ${JSON.stringify(start)}`);
+    }
   }
 
   /** @param {object} command */
