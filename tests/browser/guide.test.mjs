@@ -45,7 +45,8 @@ test("axe finds nothing in either theme, and the stills follow the reader if the
 });
 
 test("a tap on a still waits for the cluster, and the task passes with its solution until it's reset", async (t) => {
-  const page = await newPage(t);
+  // The test clock doesn't reach a frame in a shadow root.
+  const page = await newPage(t, { realTime: true });
   let release;
   const released = new Promise((resolve) => (release = resolve));
   await page.route("**/embed/orrery.js", (route) => released.then(() => route.continue()));
@@ -57,16 +58,15 @@ test("a tap on a still waits for the cluster, and the task passes with its solut
   release();
 
   const frame = page.frameLocator("#figure iframe");
-  await frame.locator("body > *").first().waitFor({ state: "attached" });
-  const command = frame.locator("code", { hasText: "kubectl label" });
-  await advanceUntil(page, command);
+  const command = frame.locator(".present-last code", { hasText: "kubectl label" });
+  await command.waitFor();
   await press(page, "Reset the task");
-  await advanceUntil(page, async () => (await command.count()) === 0);
+  await command.waitFor({ state: "detached" });
 
   for (const button of await page.locator(".exercise .runnable button").all()) await button.click();
-  await advanceUntil(page, page.locator(".solved"));
+  await page.locator(".solved").waitFor();
   await press(page, "Reset the task");
-  await advanceUntil(page, page.locator(".unsolved"));
+  await page.locator(".unsolved").waitFor();
 });
 
 test("a lesson links back to its chapter", async () => {
