@@ -135,8 +135,9 @@ const pageTurn = Promise.race([loader.nearlyArrived(neededFiles("worker")), mode
 const page = loader.load(FILES.page.modules[0], pageTurn);
 const pageLinked = pageModules.load(pageVisit.start, pageTurn);
 
-/** The modules for a scene's other stages and its handles. */
-const visitLoaded = live.promise.then(() => Promise.all([workerModules.load(workerVisit.later), pageModules.load(pageVisit.later)]));
+/** The modules for a scene's other stages and its handles, or for the usual next steps, which a figure doesn't offer. */
+const laterModules = isFigure && !location.hash.startsWith("#scene/") ? [] : workerVisit.later;
+const visitLoaded = live.promise.then(() => Promise.all([workerModules.load(laterModules), pageModules.load(pageVisit.later)]));
 
 /** Loads the page's code for a scene or lesson that is about to open. */
 function prepareVisit(key) {

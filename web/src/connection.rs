@@ -471,8 +471,12 @@ pub fn use_commands(page: &UseReducerHandle<Page>, bus: &Bus) {
             request.iter().for_each(|request| send.emit(Command::Scene(*request)));
         });
     }
+
+    // A scene has no inspector, so a tap on an object must not download the worker's code for one.
+    let inspects = page.activity.scene().is_none() || crate::deferred::has(crate::deferred::REST);
+    let selected = if inspects { page.run.side.selected.clone() } else { None };
     let send = bus.send.clone();
-    use_effect_with((running, page.run.side.selected.clone()), move |(running, selected)| {
+    use_effect_with((running, selected), move |(running, selected)| {
         if *running {
             send.emit(Command::Inspect(selected.clone()));
         }

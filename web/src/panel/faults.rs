@@ -54,8 +54,13 @@ pub fn Faults(props: &FaultsProps) -> Html {
             </button></li>
         }
     };
+    // In a scene, the selected object's faults are known only once the whole page has loaded.
+    let ontoggle = Callback::from(|_: Event| {
+        crate::deferred::REST.request();
+    });
+
     html! {
-        <details class="menu" id={props.id}>
+        <details class="menu" id={props.id} {ontoggle}>
             <summary class="button harm more">{ icon(icon::BOLT) }<span>{ t!("web-faults-menu") }<span class="wide">{ " " }{ t!("web-faults-menu-suffix") }</span></span></summary>
             <div class="popup faults">
                 { for props.groups.iter().map(|group| html! {
