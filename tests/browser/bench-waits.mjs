@@ -267,7 +267,7 @@ function instrument({ selector, clockSecondsMin }) {
     },
   });
 
-  const isDrawn = () => !document.querySelector("#still") && document.querySelector("[role=treeitem]");
+  const isDrawn = () => !document.querySelector("#still") && document.querySelector("[role=treeitem], .present .drawing text");
   const isLive = () => isDrawn() && document.querySelector(selector) && clockSeconds() >= clockSecondsMin;
   globalThis.bench = {
     live: until(isLive).then(() => ({ wait_s: seconds(), clockSeconds: clockSeconds() })),

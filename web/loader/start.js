@@ -103,11 +103,14 @@ const offline = isFigure || inside ? undefined : new OfflineDemand();
 
 const styles = retried(applyStyles);
 const preview = new Preview({ stills: inside ? undefined : FILES.stills, ready: Promise.all([styles, figure]), runs });
-// No other download may delay what is shown in the meantime.
-await preview.received;
 
 // Every visit needs the worker's first module. It starts its cluster while the page's modules arrive.
+// Requested after the styles, it follows the preview's small files without an idle round trip.
+await Promise.race([preview.received, styles.catch(() => {})]);
 const firstModule = loader.load(FILES.worker.modules[0]);
+
+// No other download may delay what is shown in the meantime.
+await preview.received;
 const texts = FILES.texts && fetched(FILES.texts).then((response) => response.text());
 const scripts = Promise.all([script(FILES.page.script), figure, runs, styles]);
 
@@ -137,7 +140,8 @@ const pageLinked = pageModules.load(pageVisit.start, pageTurn);
 
 /** The modules for a scene's other stages and its handles, or for the usual next steps, which a figure doesn't offer. */
 const laterModules = isFigure && !location.hash.startsWith("#scene/") ? [] : workerVisit.later;
-const visitLoaded = live.promise.then(() => Promise.all([workerModules.load(laterModules), pageModules.load(pageVisit.later)]));
+// Below a preview, they arrive while the cluster starts, when the connection would be idle.
+const visitLoaded = (preview.isShown ? pageLinked : live.promise).then(() => Promise.all([workerModules.load(laterModules), pageModules.load(pageVisit.later)]));
 
 /** Loads the page's code for a scene or lesson that is about to open. */
 function prepareVisit(key) {
