@@ -21,10 +21,10 @@ const NUMBER_BYTES = 4;
 export function installStubs({ signatures, types, modules }, table, load) {
   const slots = [...modules.keys()].filter((slot) => modules[slot] > 0);
   const runStarts = [...slots.keys()].filter((stub) => slots[stub - 1] !== slots[stub] - 1);
-  const out = new WasmWriter().bytes(WASM_HEADER);
+  const out = new WasmWriter().append(WASM_HEADER);
 
-  out.section(SECTION.type, [...signatures, LOAD_SIGNATURE], (signature) => out.bytes(signature));
-  out.byte(SECTION.import).sized(() => out.number(2).bytes(LOAD_IMPORT).number(signatures.length).bytes(TABLE_IMPORT));
+  out.section(SECTION.type, [...signatures, LOAD_SIGNATURE], (signature) => out.append(signature));
+  out.byte(SECTION.import).sized(() => out.number(2).append(LOAD_IMPORT).number(signatures.length).append(TABLE_IMPORT));
   out.section(SECTION.function, slots, (slot) => out.number(types[slot]));
   out.section(SECTION.element, runStarts, (start, run) => {
     const end = runStarts[run + 1] ?? slots.length;
@@ -59,7 +59,7 @@ class WasmWriter {
   }
 
   /** @param {number[]} bytes */
-  bytes(bytes) {
+  append(bytes) {
     for (const byte of bytes) this.byte(byte);
     return this;
   }

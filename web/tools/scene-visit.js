@@ -46,10 +46,6 @@ export function exploreScene(visitor) {
   for (const command of [{ Follow: "End" }, { Clock: "Pause" }, { Clock: { SpeedFor: [{ Times: EFFECT_SPEED }, EVICTION_US] } }]) {
     visitor.sendAndWait(command);
   }
-
-  // A chapter opens its cluster in the playground through a link.
-  visitor.sendAndWait({ Share: { from_start: false } });
-  visitor.save();
   return pressed.size;
 }
 
@@ -121,6 +117,13 @@ function pressHandles(visitor, command, pressed) {
       if (insert(kinds, revealed.kind)) press(visitor, revealed);
     }
   }
+
+  // A tap selects an object, which makes it the diagram's subject.
+  const keysByKind = new Map(itemsOf(visitor).map(({ key }) => [key.split("/")[0], key]));
+  for (const key of keysByKind.values()) {
+    visitor.showSubject({ key, is_request: false });
+    visitor.wait(EFFECT_MS);
+  }
 }
 
 /**
@@ -132,13 +135,18 @@ function insert(set, value) {
   return set.size < set.add(JSON.stringify(value)).size;
 }
 
+/** @param {Visitor} visitor */
+function itemsOf({ diagrams, latest }) {
+  return [...(diagrams.get(latest.Ready.show?.view ?? "Cluster")?.values() ?? [])];
+}
+
 /**
  * Returns the enabled handles of the diagram on screen, as `protocol::Handle`.
  * @param {Visitor} visitor
  * @returns {any[]}
  */
-function handlesOf({ diagrams, latest }) {
-  const items = [...(diagrams.get(latest.Ready.show?.view ?? "Cluster")?.values() ?? [])];
+function handlesOf(visitor) {
+  const items = itemsOf(visitor);
   const handles = items.flatMap((item) => item.handles ?? []).filter(({ effect }) => effect.Disabled === undefined);
   return [...handles, ...items.filter((item) => item.is_deletable).map(deleteHandle)];
 }

@@ -101,9 +101,9 @@ export class Visitor {
     if (continued) latest.Ready = { ...latest.Ready, scene: continued.address, show: continued.show };
     if (message.Ready || continued) {
       for (const kind of ["Status", "Subject", "Frame"]) delete latest[kind];
-      this.#showSubject({ key: latest.Ready.show?.focus, is_request: false });
+      this.showSubject({ key: latest.Ready.show?.focus, is_request: false });
     }
-    if (message.Subject) this.#showSubject(message.Subject);
+    if (message.Subject) this.showSubject(message.Subject);
     if (message.Files?.Load !== undefined) this.restoreFiles(message.Files.Load);
 
     for (const { view, reset, ops } of message.Frame?.views ?? []) {
@@ -120,7 +120,7 @@ export class Visitor {
    * Subscribes to the run's first diagram with a subject, as the page does after a step or a command.
    * @param {{ key?: string, is_request: boolean }} subject
    */
-  #showSubject(subject) {
+  showSubject(subject) {
     const { show } = this.latest.Ready ?? {};
     const views = [show?.view !== "Cluster" && subscription("Cluster"), show].filter(Boolean);
     this.worker.send({ Subscribe: views.map((view) => ({ ...view, subject })) });

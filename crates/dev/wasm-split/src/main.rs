@@ -136,6 +136,8 @@ fn lzma(content: &[u8], preset_dict: Option<Vec<u8>>) -> Result<Vec<u8>> {
     // A hash chain indexes a dictionary much faster than a binary tree, but is slower to search.
     if preset_dict.as_ref().is_some_and(|it| it.len() > LARGE_DICTIONARY_FACTOR * content.len()) {
         (options.mf, options.depth_limit) = (MfType::Hc4, HASH_CHAIN_DEPTH);
+        // A small file has too few literals to train many contexts.
+        options.lc = 2;
     }
     (options.dict_size, options.preset_dict) = (16 << 20, preset_dict);
 

@@ -35,6 +35,8 @@ const VISITS: [(&str, usize); 3] =
 const STARTUP: [&str; 6] = ["index.html", "page-", "runs-", "start-", "web-", "worker-"];
 /// The prefixes of the scripts that an embedded scene needs as well.
 const EMBED: [&str; 2] = ["embed/orrery.js", "figure-"];
+/// The prefixes of the files that all chapters share. A chapter has its stills in its HTML.
+const CHAPTER: [&str; 3] = ["guide/guide.", "guide/icon.", "guide/stills."];
 
 /// The size of the header and trailer that gzip adds to a deflate stream.
 const GZIP_OVERHEAD_BYTES: usize = 18;
@@ -78,9 +80,15 @@ pub fn check() -> Result<()> {
 
     let scenes = page_modules::scenes().into_iter();
     let addresses = Vec::from_iter(scenes.map(|scene| format!("#{}", scene.keys[1])));
+    let mut presses = 0;
     for visit in play(&dist, &addresses, true)? {
         problems.extend(report(&visit, SCENE_BUDGET, &sizes));
+
+        let handles = visit["handles"].as_u64().unwrap_or_default();
+        ensure!(handles > 0, "visit.js found no handle in {}", visit["address"]);
+        presses += handles;
     }
+    println!("pressed {presses} handles, counting both paces");
     ensure!(problems.is_empty(), "{}", problems.join("\n"));
     Ok(())
 }
@@ -107,10 +115,12 @@ fn play(dist: &Path, addresses: &[String], explores: bool) -> Result<Vec<Value>>
 fn report(visit: &Value, budget: Budget, sizes: &BTreeMap<&str, usize>) -> Vec<String> {
     let address = visit["address"].as_str().unwrap_or_default();
     let label = if address.is_empty() { "the first screen" } else { address };
-    let [live, mut all] = downloads(visit).map(|prefixes| {
+    let bytes = |prefixes: Vec<String>| {
         let files = sizes.iter().filter(|(name, _)| prefixes.iter().any(|it| name.starts_with(it)));
         files.map(|(_, bytes)| bytes).sum::<usize>()
-    });
+    };
+    // A scene counts as an embed or as its chapter, whichever is larger.
+    let [live, mut all] = downloads(visit, false).map(bytes).max(downloads(visit, true).map(bytes));
     // The font loads once the cluster is live.
     all += sizes.iter().find(|(name, _)| name.ends_with(".woff2")).map_or(0, |(_, bytes)| *bytes);
 
@@ -138,7 +148,7 @@ fn report(visit: &Value, budget: Budget, sizes: &BTreeMap<&str, usize>) -> Vec<S
 }
 
 /// Returns the prefixes of the files that a visit needs until it's live, and of all that it needs.
-fn downloads(visit: &Value) -> [Vec<String>; 2] {
+fn downloads(visit: &Value, is_chapter: bool) -> [Vec<String>; 2] {
     let names = page_modules::names();
     let prefix = |module: &usize| format!("{}-", names[*module]);
     let page = &page_modules::visits()[visit["key"].as_str().unwrap_or_default()];
@@ -147,8 +157,13 @@ fn downloads(visit: &Value) -> [Vec<String>; 2] {
     live.extend(STARTUP.map(str::to_owned));
     live.extend(page.start.iter().map(prefix));
     match visit["address"].as_str().and_then(|address| address.split_once('/')) {
+        Some(("#scene", name)) if is_chapter => {
+            live.push(format!("guide/{name}/"));
+            live.extend(CHAPTER.into_iter().chain(EMBED).map(str::to_owned));
+        }
         Some(("#scene", name)) => {
             live.extend([format!("stills/{name}.wide."), "stills/style.".to_owned()]);
+            live.extend(EMBED.map(str::to_owned));
         }
         Some(("#lesson", name)) => live.push(format!("stills/lesson-{name}.")),
         _ => {}
@@ -156,7 +171,6 @@ fn downloads(visit: &Value) -> [Vec<String>; 2] {
 
     let mut all = [live.clone(), strings(&visit["all"])].concat();
     all.extend(page.later.iter().map(prefix));
-    all.extend(EMBED.map(str::to_owned));
     [live, all]
 }
 
@@ -195,7 +209,12 @@ mod tests {
 
     #[test]
     fn files_count_in_the_visits_that_wait_for_them() {
-        for file in ["worker_bg-98.bin", "web_pod-98.bin", "stills/pod.wide.98.json"] {
+        for file in [
+            "worker_bg-98.bin",
+            "web_pod-98.bin",
+            "stills/pod.wide.98.json",
+            "guide/pod/index.html",
+        ] {
             check(file, &[], &["until it's live", "in all"]);
         }
         check("worker_part2-98.bin", &[], &["in all"]);
