@@ -133,7 +133,7 @@ const SCENE_BYTES_MAX = 2_000_000;
 for (const [visitor, query] of [["a student", ""], ["an embed", "?embed"]]) {
   test(`${visitor} downloads only what the scene uses`, SPLIT, async (t) => {
     const { asked, url } = await serveForgetful(t);
-    const { page, context } = await open(`${query}#scene/labels`, { url, fullLoad: true });
+    const { page, context } = await open("", { url: `${url}${query}#scene/labels`, fullLoad: true });
     await page.locator("#still").waitFor({ state: "detached" });
     await page.getByRole("button", { name: /^Remove .* from web-a/ }).click();
     await page.locator(".present-last", { hasText: "pod/web-a unlabeled" }).waitFor();
