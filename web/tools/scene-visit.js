@@ -118,7 +118,20 @@ function pressHandles(visitor, command, pressed) {
     }
   }
 
-  // A tap selects an object, which makes it the diagram's subject.
+  // A handle can take another path in this stage than in the one that first had it, for example during a rollout.
+  if (!isFresh) enter(visitor, command);
+  selectEachKind(visitor);
+  const onePerKind = new Map(handles.map((handle) => [JSON.stringify(handle.kind), handle]));
+  for (const handle of onePerKind.values()) {
+    if (handle.effect === "Run") activate(visitor, handle);
+  }
+}
+
+/**
+ * Taps one object of each kind, which makes it the diagram's subject.
+ * @param {Visitor} visitor
+ */
+function selectEachKind(visitor) {
   const keysByKind = new Map(itemsOf(visitor).map(({ key }) => [key.split("/")[0], key]));
   for (const key of keysByKind.values()) {
     visitor.showSubject({ key, is_request: false });
@@ -163,7 +176,7 @@ function deleteHandle({ key, name, namespace }) {
  * @param {Visitor} visitor
  * @param {any} handle
  */
-function press(visitor, handle) {
+function activate(visitor, handle) {
   const { worker } = visitor;
   const { Fault, Slide } = handle.effect;
 
@@ -172,13 +185,24 @@ function press(visitor, handle) {
     const line = commandLine(handle, input);
     if (Slide) for (const Preview of [line, undefined]) visitor.sendAndWait({ Decision: { Preview } });
     worker.send({ Terminal: { Run: { id: 1, line } } });
+    visitor.annotate();
     visitor.wait(EFFECT_MS);
   }
 
   worker.send({ Clock: "Play" });
   visitor.wait(EFFECT_MS);
+}
+
+/**
+ * Activates a handle, and watches its effects on a fast clock.
+ * @param {Visitor} visitor
+ * @param {any} handle
+ */
+function press(visitor, handle) {
+  const { worker } = visitor;
+  activate(visitor, handle);
   worker.send({ Clock: { Speed: { Times: EFFECT_SPEED } } });
-  visitor.wait(Fault?.NodeOff ? EVICTION_US / EFFECT_SPEED / 1000 : EFFECT_MS);
+  visitor.wait(handle.effect.Fault?.NodeOff ? EVICTION_US / EFFECT_SPEED / 1000 : EFFECT_MS);
   worker.send({ Clock: { Speed: { Times: 1 } } });
 }
 

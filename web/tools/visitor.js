@@ -31,6 +31,7 @@ export class Visitor {
     this.worker.send({ Boot: { start } });
     this.waitUntil(() => this.latest.Ready && this.latest.Frame, `the diagram of ${JSON.stringify(start)}`);
     this.worker.send({ Inspect: undefined });
+    if (this.latest.Ready.scene) this.annotate();
 
     // The page takes over from a still, which shows the stage's end.
     const { scene } = this.latest.Ready;
@@ -69,10 +70,16 @@ export class Visitor {
     this.sendAndWait({ Terminal: { Run: { id: 1, line } } });
   }
 
+  /** Sends the terminal's contents, as the page does whenever they change. */
+  annotate() {
+    const terminal = '$\x1fecho "a"\x1ep\x1fa\n\x1e$\x1fls\x1f0\x1f26000000\x1ep\x1fweb\x1fpod/default/web\x1eo\x1f0\x1e';
+    const run = this.latest.Annotated?.[0];
+    if (run !== undefined) this.worker.send({ Time: { Annotate: { run, annotations: { terminal, bookmarks: [] }, is_edit: false } } });
+  }
+
   /** Saves the run as the page's autosave does. */
   save() {
-    const annotations = { terminal: '$\x1fecho "a"\x1ep\x1fa\n\x1e', bookmarks: [] };
-    this.worker.send({ Time: { Annotate: { run: this.latest.Annotated[0], annotations, is_edit: false } } });
+    this.annotate();
     this.sendAndWait({ Time: "Keep" });
   }
 
