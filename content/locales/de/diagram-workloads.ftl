@@ -42,11 +42,6 @@ deployment-label-older = Ältere Revisionen
 deployment-label-image = Image
 deployment-label-paused = Pausiert
 deployment-label-probe = Probe
-deployment-label-budget = PodDisruptionBudget { $name } erlaubt jetzt { $count ->
-    [one] 1 Eviction
-   *[other] { $count } Evictions
-}
-deployment-label-budgets = Mehrere PodDisruptionBudgets wählen diese Pods aus, daher scheitern Evictions
 deployment-label-min-ready = Rollout-Minimum: { $count }
 deployment-label-desired = { $count ->
     [one] Soll: 1 Pod

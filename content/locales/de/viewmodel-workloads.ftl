@@ -60,6 +60,11 @@ daemonset-view-only-control-plane = { $name } hat keinen Pod: Es toleriert den T
 
 ## deployment
 
+deployment-view-budget = PodDisruptionBudget { $name } erlaubt jetzt { $count ->
+    [one] 1 Eviction
+   *[other] { $count } Evictions
+}
+deployment-view-budgets = Mehrere PodDisruptionBudgets wählen diese Pods aus, daher scheitern Evictions
 deployment-view-undo = Zurück zu Revision { $revision }
 deployment-view-rejected = { $name } wurde erstellt, aber der API-Server lehnt die Pods ab.
 deployment-view-no-replicaset = { $name } hat noch kein ReplicaSet.

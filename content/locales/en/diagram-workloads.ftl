@@ -42,11 +42,6 @@ deployment-label-older = Older revisions
 deployment-label-image = Image
 deployment-label-paused = Paused
 deployment-label-probe = Probe
-deployment-label-budget = PodDisruptionBudget { $name } now allows { $count ->
-    [one] 1 eviction
-   *[other] { $count } evictions
-}
-deployment-label-budgets = Several PodDisruptionBudgets select these Pods, so evictions fail
 deployment-label-min-ready = Rollout minimum: { $count }
 deployment-label-desired = { $count ->
     [one] Desired: 1 Pod

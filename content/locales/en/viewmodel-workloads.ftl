@@ -60,6 +60,11 @@ daemonset-view-only-control-plane = { $name } has no Pod: it doesn't tolerate th
 
 ## deployment
 
+deployment-view-budget = PodDisruptionBudget { $name } now allows { $count ->
+    [one] 1 eviction
+   *[other] { $count } evictions
+}
+deployment-view-budgets = Several PodDisruptionBudgets select these Pods, so evictions fail
 deployment-view-undo = Roll back to revision { $revision }
 deployment-view-rejected = { $name } was created, but the API server rejects its Pods.
 deployment-view-no-replicaset = { $name } has no ReplicaSet yet.

@@ -121,9 +121,9 @@ fn describe_budgets(cx: &DiagramContext<'_>, deployment: &Deployment) -> String 
         (None, _) => String::new(),
         (Some((key, budget)), None) => {
             let count = count(budget.status.disruptions_allowed.unwrap_or(0));
-            t!("deployment-label-budget", name = key.name, count)
+            t!("deployment-view-budget", name = key.name, count)
         }
-        (Some(_), Some(_)) => t!("deployment-label-budgets").into(),
+        (Some(_), Some(_)) => t!("deployment-view-budgets").into(),
     }
 }
 

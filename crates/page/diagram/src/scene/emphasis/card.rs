@@ -40,11 +40,13 @@ impl Card {
         let rows_max = rows_fitting(style, view.h - 2.0 * MARGIN);
         let is_cut = rows.len() > rows_max;
         if is_cut && *card == StageCard::Output {
-            // Since it can't be whole anyway, it leaves half of the diagram free. A table's header
+            // Since it can't be whole anyway, it leaves much of the diagram free. A table's header
             // is at the start, and a command's result at the end.
-            let kept = (rows_max / 2).max(2).min(rows.len() - 1);
+            let kept = rows_max / 4;
+            let ends_line = |count: &usize| rows[count - 1].0 != rows[*count].0;
+            let head = (kept.max(1)..2 * kept).find(ends_line).unwrap_or(kept);
             let gap = (lines.len(), String::from("…"));
-            rows.splice(kept / 2..rows.len() - kept / 2, [gap]);
+            rows.splice(head..rows.len() - kept, [gap]);
             lines.push((None, String::new()));
             title = t!("stage-card-excerpt", name = title);
         }
