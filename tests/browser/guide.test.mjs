@@ -65,6 +65,8 @@ test("a tap on a still waits for the cluster, and the task passes with its solut
 
   for (const button of await page.locator(".exercise .runnable button").all()) await button.click();
   await page.locator(".solved").waitFor();
+  await page.reload();
+  await page.locator(".solved").waitFor();
   await press(page, "Reset the task");
   await page.locator(".unsolved").waitFor();
 });

@@ -1,6 +1,7 @@
 // @ts-check
 // A chapter's figure: the current passage's still until the cluster is live, and the controls in the text that act on it.
 import { QueuedTap } from "../loader/queued-tap.js";
+import { rememberSolved, wasSolved } from "./solved.js";
 
 /** A passage that is scrolled past sooner than this isn't simulated. */
 const SETTLE_MS = 120;
@@ -38,9 +39,11 @@ export class ChapterFigure {
     });
     if (!this.#task) return;
 
+    this.#task.classList.toggle("is-solved", wasSolved());
     find("#to-figure").addEventListener("click", () => box.focus({ preventScroll: true }));
     find("#reset").addEventListener("click", () => {
       this.#task?.classList.remove("is-solved");
+      rememberSolved(false);
       this.#go({ resume: false });
     });
     for (const row of this.#task.querySelectorAll(".runnable")) {
@@ -131,6 +134,7 @@ export class ChapterFigure {
 
   #onSolved() {
     this.#task?.classList.add("is-solved");
+    rememberSolved(true);
     this.#report(this.#status.dataset.solved);
   }
 
