@@ -95,7 +95,24 @@ function saveAndReload(visitor) {
   visitor.sendAndWait({ Boot: { start: { Share: visitor.latest.Kept.fragment } } });
 }
 
+/**
+ * The page saves the run as soon as a command starts, and again while its effects unfold.
+ * @param {Visitor} visitor
+ * @param {string} line
+ */
+function typeWithAutosave(visitor, line) {
+  visitor.worker.send({ Terminal: { Run: { id: 1, line } } });
+  for (let pauseMs = 1; pauseMs < 4 * WAIT_MS; pauseMs *= 2) {
+    visitor.worker.send({ Time: "Keep" });
+    visitor.wait(pauseMs);
+  }
+}
+
 function useDefaultCluster() {
+  for (const clockReadMs of [FAST_MS, ...SLOW_CLOCK_READS_MS]) {
+    typeWithAutosave(arrive("Default", { clockReadMs, hasSnapshot: true }), "kubectl create deployment own --image=nginx");
+  }
+
   const visitor = arrive("Default", { hasSnapshot: true });
   const { latest } = visitor;
   for (const view of VIEWS) visitor.sendAndWait({ Subscribe: [subscription(view)] });
@@ -172,7 +189,9 @@ function profilePlayground() {
 /** @returns {Profile} */
 function profileLessons() {
   const lesson = "lesson/self-heal";
-  arrive({ Share: `#${lesson}` }, { clockReadMs: SLOW_MS });
+  // A returning visitor's worker starts from the stored snapshot.
+  typeWithAutosave(arrive({ Share: `#${lesson}` }, { hasSnapshot: true }), "kubectl get nodes");
+  typeWithAutosave(arrive({ Share: `#${lesson}` }, { clockReadMs: SLOW_MS }), "kubectl get nodes");
   const visitor = arrive({ Share: `#${lesson}` });
   visitor.sendAndWait({ Class: { Outline: lesson } });
   visitor.sendAndWait({ Boot: { start: { Pupil: { lesson, name: "Student 1" } } } });
