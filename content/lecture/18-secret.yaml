@@ -92,7 +92,7 @@ scene:
         The new container has the new password in both places. To change a password for real, update the database and
         the Secret, and then restart everything that read the old one.
       checks:
-      - expect: {kind: Secret, metadata: {name: db}, data: {password: {$not: czNjcmV0}}}
+      - expect: {kind: Secret, metadata: {name: db}, stringData: {password: n3w-pass}}
       - expect: {kind: Pod, metadata: {$original: true}, status: {containerStatuses: [{restartCount: {$atLeast: 1}, ready: true}]}}
       solution:
       - kubectl exec web-7fc464ccb8-pcxtx -c web -- sh -c 'kill 1'

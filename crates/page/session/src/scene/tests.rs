@@ -215,7 +215,7 @@ fn early_presses_continue_the_run_and_reach_the_same_state() {
     }
     page.until("the last stage", |page| page.scene.is_finished);
 
-    let trace = scene.verify().unwrap().pop().unwrap().trace;
+    let trace = scene.verify().unwrap()[scene.steps.len() - 1].trace;
     assert_eq!((page.host.boots, page.host.run().unwrap().live().trace_hash()), (boots, trace));
 }
 
