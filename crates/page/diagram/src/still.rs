@@ -181,7 +181,7 @@ pub fn style() -> String {
 /// Returns an invisible element with the symbols that the stills in `html` refer to.
 pub fn symbols(html: &str) -> String {
     let references = html.split("href=\"#").filter_map(|rest| rest.split('"').next());
-    let used: std::collections::BTreeSet<&str> = references.collect();
+    let used: base::BTreeSet<&str> = references.collect();
 
     // Each definition is a line that starts with its ID. The style sheet refers to the patterns.
     let definitions = DEFS.lines().filter(|line| {

@@ -120,6 +120,7 @@ const FORMATS: &[(&str, &[&str])] = &[
             "nodejs",
             "scenario",
             "session",
+            "headless",
             "orrery",
             "xtask",
         ],

@@ -1,7 +1,6 @@
 //! Plays a scene in place of a page, and keeps what that page would show.
 
-use std::collections::BTreeMap;
-
+use base::BTreeMap;
 use protocol::output::plain_text;
 use protocol::{
     Command, FollowCommand, Futures, Message, SceneAddress, SceneCommand, SceneMessage,

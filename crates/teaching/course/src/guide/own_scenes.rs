@@ -1,7 +1,6 @@
 //! The guide that `course build` writes from a course's own scenes.
 
-use std::collections::BTreeSet;
-
+use base::BTreeSet;
 use diagram::still::SceneStills;
 use i18n::t;
 use scenario::{Scene, catalog};
