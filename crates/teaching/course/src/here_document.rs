@@ -1,4 +1,4 @@
-//! Writes the commands that carry a text in a here-document.
+//! Builds shell commands that read their input from a here-document.
 
 use protocol::shell_word;
 

@@ -35,7 +35,7 @@ pub(super) struct Attempt {
     pub command_nodes: Vec<usize>,
     /// A copy of the cluster on which the current block runs at the pace of its **Run** button.
     pub hurried: Option<Box<Player>>,
-    /// Whether the current block needs the student to get this far, for a placeholder or a download.
+    /// Whether the current block stops for the student to fill in a placeholder or allow a download.
     pub is_block_held: bool,
     /// The index of the command after which each Pod was first stuck.
     pub stuck_pods: Vec<(Str, usize)>,

@@ -40,8 +40,8 @@ impl Card {
         let rows_max = rows_fitting(style, view.h - 2.0 * MARGIN);
         let is_cut = rows.len() > rows_max;
         if is_cut && *card == StageCard::Output {
-            // Since it can't be whole anyway, it leaves much of the diagram free. A table's header
-            // is at the start, and a command's result at the end.
+            // Keep the start, which has a table's header, and the end, which has the result. Remove
+            // enough rows in between to leave the diagram visible.
             let kept = rows_max / 4;
             let ends_line = |count: &usize| rows[count - 1].0 != rows[*count].0;
             let head = (kept.max(1)..2 * kept).find(ends_line).unwrap_or(kept);
