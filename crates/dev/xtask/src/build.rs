@@ -6,6 +6,7 @@
 mod binaries;
 mod editor;
 mod figures;
+mod font;
 mod guide;
 mod head;
 pub mod nodejs;
@@ -35,9 +36,6 @@ pub const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'
      worker-src 'self'; connect-src 'self' https: http://localhost:* http://127.0.0.1:*; \
      style-src 'self'; style-src-attr 'unsafe-inline'; \
      img-src 'self' data: blob:; font-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
-
-/// The npm package that provides the page's font.
-const FONT_PACKAGE: &str = "node_modules/@fontsource-variable/inter";
 
 /// File contents by relative path.
 type Files = BTreeMap<String, Vec<u8>>;
@@ -115,8 +113,7 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     for (name, ..) in site::ICONS {
         files.insert(name.to_owned(), std::fs::read(root.join("web/icons").join(name))?);
     }
-    let font = |name: &str| std::fs::read(root.join(FONT_PACKAGE).join(name)).context(FONT_PACKAGE);
-    files.insert("inter.woff2".to_owned(), font("files/inter-latin-wght-normal.woff2")?);
+    files.insert("inter.woff2".to_owned(), font::woff2(mode)?);
     files.extend(translations()?);
     let nodejs_files = nodejs::files()?;
     let late = late_data(&nodejs_files);
@@ -133,7 +130,7 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     files.extend(figures::for_articles(&stills.image_list)?);
     files.extend(stills.images);
     files.extend(read_dir(&root.join("web/site"))?);
-    files.insert("inter-license.txt".to_owned(), font("LICENSE")?);
+    files.insert("inter-license.txt".to_owned(), font::license()?);
     let notices = licenses::notices(Artifact::Page, &nodejs_files)?;
     files.insert(licenses::FILE.to_owned(), notices.into_bytes());
 
