@@ -57,6 +57,25 @@ test("the demo application takes an order, and its error page leads to Follow", 
   assertSiteQuiet(opened);
 });
 
+test("a phone shows the whole explanation of a refused request, below the page", async () => {
+  const { page } = await play();
+  const spec = {
+    volumes: [{ name: "site", configMap: { name: "page", defaultMode: 0o400 } }],
+    containers: [{ name: "site", image: "nginx:1.27", volumeMounts: [{ name: "site", mountPath: "/usr/share/nginx/html" }] }],
+  };
+  await type(page, "kubectl create configmap page --from-literal=index.html=hi");
+  await type(page, `kubectl run site --image=nginx:1.27 --port=80 --expose --overrides='${JSON.stringify({ spec })}'`);
+  await advance(page, STARTUP_SECONDS);
+  await visit(page, "site");
+  const cause = page.locator(".browser-cause", { hasText: "defaultMode" });
+  await advanceUntil(page, cause);
+
+  await page.setViewportSize({ width: 390, height: 664 });
+  await advance(page, 0);
+  assert.equal(await cause.evaluate((element) => element.scrollHeight - element.clientHeight), 0);
+  assert.ok(await page.locator(".browser-page").evaluate((frame) => frame.clientHeight > 30));
+});
+
 test("by keyboard alone: generate YAML, edit it in vim, apply it, expose it and open it", async () => {
   const opened = await play();
   const { page } = opened;
