@@ -1,9 +1,11 @@
 // @ts-check
 // The page's part in saving a whole run: its bookmarks, its terminal and the warning about failed saves.
 
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { after, test } from "node:test";
 import { storedRun } from "./hands.mjs";
-import { assertQuiet, close, play, press, type } from "./harness.mjs";
+import { assertQuiet, close, open, openTab, play, press, type } from "./harness.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -46,6 +48,22 @@ test("a prepared demo keeps its branch, bookmark and output through a lesson and
   await press(page, "Delete");
   await page.locator(".branches").waitFor({ state: "detached" });
   assertQuiet(opened);
+});
+
+test("a command that waits for a replay is offered again after a reload", async () => {
+  const link = execFileSync(process.env.ORRERY ?? "target/debug/orrery", ["link", "tests/browser/slow-programs.yaml"], { encoding: "utf8" });
+  const { page, context } = await open(link.trim(), { realTime: true });
+  await page.locator(".toast:has(progress)").waitFor();
+  await type(page, "kubectl create configmap early");
+  await storedRun(page, ({ text }) => text.includes("configmap early"));
+
+  await page.reload();
+  await page.locator(".toast:has(progress)").waitFor();
+  await openTab(page, "Terminal");
+  await press(page, "Run command");
+  await page.locator(".terminal").getByText("Running.").waitFor();
+  assert.deepEqual(await page.locator(".terminal .typed").allTextContents(), ["$ kubectl create configmap early"]);
+  await context.close();
 });
 
 test("the warning about storage goes away once saving works again", async () => {

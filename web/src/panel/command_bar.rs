@@ -66,6 +66,7 @@ pub fn commands_elsewhere(page: &Page) -> usize {
 fn last_command(entry: &Entry) -> Html {
     let has_failed = entry.has_failed();
     let output = match one_line(entry) {
+        _ if entry.was_unanswered => t!("web-terminal-unanswered").into(),
         Some(output) if output.is_empty() && entry.code.is_none() => {
             t!("web-terminal-running").into()
         }

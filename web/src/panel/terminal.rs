@@ -369,6 +369,33 @@ fn CommandOutput(props: &CommandOutputProps) -> Html {
             if entry.code.is_none() && entry.reads.is_none() {
                 <div class="quiet">{ t!("web-terminal-running") }</div>
             }
+            if entry.was_unanswered {
+                <RunOffer entry={entry.clone()} />
+            }
+        </div>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct RunOfferProps {
+    entry: Rc<Entry>,
+}
+
+/// Offers to run a restored command. That's left to the user, because the command may have started
+/// silently, or have come from another user's run file.
+#[component]
+fn RunOffer(props: &RunOfferProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let entry = props.entry.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        bus.run.emit(entry.line.clone());
+        focus("#command");
+    });
+
+    html! {
+        <div class="quiet">
+            { t!("web-terminal-unanswered") }{ " " }
+            <button type="button" class="link" {onclick}>{ t!("web-terminal-run") }</button>
         </div>
     }
 }

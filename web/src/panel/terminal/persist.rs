@@ -7,13 +7,13 @@
 //!   Empty fields at the end are left out. A style is `attributes,foreground,background`, where a
 //!   color is a palette index or 2^24 plus its RGB value. The text has no escape sequences, so the
 //!   export review reads it as the user does.
+//! - `?` marks that command as one that hadn't responded yet.
 //! - `o` gives the open tab.
 //!
 //! Unknown tags are ignored.
 
 use std::rc::Rc;
 
-use i18n::t;
 use protocol::Annotations;
 use protocol::output::{Color, Link, Piece, Style};
 
@@ -24,8 +24,8 @@ const RECORD: char = Annotations::RECORD;
 const FIELD: char = Annotations::FIELD;
 /// The size limit in bytes, shared equally by the tabs. Each keeps its newest output.
 const BYTES_MAX: usize = 200_000;
-/// An upper bound on the tag, branch, time and separators in a command's record.
-const COMMAND_OVERHEAD_BYTES: usize = 35;
+/// An upper bound on the tags, branch, time and separators in a command's records.
+const COMMAND_OVERHEAD_BYTES: usize = 37;
 /// An upper bound on the tag and separators in a piece's record.
 const PIECE_OVERHEAD_BYTES: usize = 6;
 const STYLE_BYTES_MAX: usize = "255,33554431,33554431".len();
@@ -103,9 +103,9 @@ fn write_tab(tab: &Tab, mut room: usize) -> String {
 /// Returns a command's output with at least `surplus` bytes removed from its start. It removes whole
 /// lines, because a cut within a line could separate a credential from the name that reveals it.
 fn write_output(entry: &Entry, mut surplus: usize) -> String {
-    // A command that waits for its run to open isn't in the log yet, so a reload loses it.
-    if entry.code.is_none() && entry.emulator.is_none() && entry.pieces().next().is_none() {
-        return record(&["p", &format!("# {}\n", t!("web-terminal-unanswered"))]);
+    // A command that waits for its run to open isn't in the log yet, so this is its only copy.
+    if entry.was_unanswered || (entry.code.is_none() && entry.emulator.is_none()) {
+        return record(&["?"]);
     }
 
     let mut pieces = entry.pieces();
@@ -201,7 +201,7 @@ fn read(text: &str) -> Screen {
     let (mut screen, mut entry) = (Screen::default(), None::<Entry>);
     for record in text.split(RECORD) {
         let fields: Vec<&str> = record.split(FIELD).collect();
-        if let Some(whole) = entry.take_if(|_| fields[0] != "p") {
+        if let Some(whole) = entry.take_if(|_| !matches!(fields[0], "p" | "?")) {
             screen.push(whole);
         }
         match (&fields[..], &mut entry) {
@@ -226,6 +226,7 @@ fn read(text: &str) -> Screen {
                 });
             }
             (["p", fields @ ..], Some(entry)) => entry.add(&read_piece(fields)),
+            (["?"], Some(entry)) => entry.was_unanswered = true,
             _ => {}
         }
     }
@@ -239,6 +240,10 @@ mod tests {
 
     fn kept(text: &str) -> String {
         text.replace('|', "\u{1e}").replace(':', "\u{1f}")
+    }
+
+    fn offers(screen: &Screen) -> Vec<bool> {
+        screen.tab().entries.iter().map(|entry| entry.was_unanswered).collect()
     }
 
     #[test]
@@ -287,10 +292,24 @@ mod tests {
         assert_eq!(annotations.terminal_text(), "\nenv\nDB_PASSWORD=swordfish42");
     }
     #[test]
-    fn an_unanswered_command_is_restored_with_a_note() {
-        let mut screen = Screen::default();
-        screen.act(TerminalAction::Run { id: 1, line: "ls".into() }, When::default());
-        assert!(transcript(&read(&screen.save()).tab().entries).contains("may not have run"));
+    fn an_unanswered_command_is_offered_until_it_is_entered_again() {
+        let run = || TerminalAction::Run { id: 1, line: "ls".into() };
+        let mut screen = read(&kept("$:ls|"));
+        screen.act(run(), When::default());
+
+        for _reload in 0..2 {
+            screen = read(&screen.save());
+            assert_eq!(offers(&screen), [false, true]);
+        }
+
+        screen.act(run(), When::default());
+        assert_eq!(offers(&screen), [false, false]);
+    }
+    #[test]
+    fn the_export_review_reads_an_unanswered_command() {
+        let terminal = read(&kept("$:export TOKEN=swordfish42|?|")).save();
+        let annotations = Annotations { terminal, ..Annotations::default() };
+        assert_eq!(annotations.terminal_text(), "\nexport TOKEN=swordfish42\n");
     }
     #[test]
     fn ignores_malformed_records() {

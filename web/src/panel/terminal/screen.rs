@@ -54,6 +54,9 @@ pub struct Entry {
     pub reads: Option<Reads>,
     /// The exit code, or `None` while the command is running.
     pub code: Option<i32>,
+    /// Whether it was restored from a run that was saved before it had responded. It may have been
+    /// waiting for a replay to end, so the terminal offers to run it.
+    pub was_unanswered: bool,
     /// The target of the command's Follow button: the change that it made, or else its last
     /// request.
     pub follow: Option<FollowCommand>,
@@ -285,6 +288,10 @@ impl Screen {
     pub fn act(&mut self, act: TerminalAction, now: When) {
         match act {
             TerminalAction::Run { id, line } => {
+                let is_offer = |entry: &Rc<Entry>| entry.was_unanswered && entry.line == line;
+                if let Some(at) = self.tab().entries.iter().position(is_offer) {
+                    Rc::make_mut(&mut self.tabs[self.open]).entries.remove(at);
+                }
                 self.push(Entry { id, line, when: Some(now), ..Entry::default() })
             }
             // Only panels that need that module send these two.
