@@ -13,6 +13,9 @@ export class OfflineDemand {
   #firstScene;
   /** Resolves at the first such sign. */
   wanted = new Promise((resolve) => (this.#set = resolve));
+  /** @type {(value?: unknown) => void} Call this once the worker has all of its modules, so that preloading can't block it. */
+  allowPreloading = () => {};
+  #preloadingAllowed = new Promise((resolve) => (this.allowPreloading = resolve));
 
   constructor() {
     // An existing copy is kept up to date.
@@ -30,6 +33,7 @@ export class OfflineDemand {
       if (!data.Ready) return;
       const scene = data.Ready.scene?.scene;
       this.#firstScene ??= scene;
+      if (scene !== undefined) this.#preloadingAllowed.then(() => worker.postMessage({ Scene: "Preload" }));
 
       // A lecturer with a clicker does nothing but go on to the next scene.
       if (scene === undefined || (scene !== this.#firstScene && !this.#isTouchDevice)) this.#set();

@@ -269,7 +269,7 @@ else visitLoaded.then(() => loader.finish(), () => {});
 async function keepOffline() {
   await Promise.all([offline.wanted, live.promise]);
   await Promise.allSettled([visitLoaded, pageModules.load(FILES.page.visits.link.start)]);
-  await workerModules.loadAll();
+  if (await workerModules.loadAll()) offline.allowPreloading();
   await loader.finish();
 
   const { keep } = await import(here(FILES.update));

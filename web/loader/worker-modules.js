@@ -43,7 +43,7 @@ export class WorkerModules {
     await this.load([...this.files.keys()].filter((index) => stored.includes(this.manifest.modules[index].name)));
   }
 
-  /** Loads every module, the most used ones first. */
+  /** Loads every module, the most used ones first. Resolves to whether all have arrived. */
   async loadAll() {
     for (const key of ["lesson", "link"]) await this.load(visitOf(this.manifest, key, true).start);
 
@@ -53,6 +53,7 @@ export class WorkerModules {
       for (const index of queue) await this.load([index]);
     };
     await Promise.all([drain(), drain(), drain()]);
+    return this.files.every(({ module }) => module);
   }
 
   /**

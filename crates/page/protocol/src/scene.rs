@@ -124,6 +124,8 @@ pub enum SceneCommand {
     Outline(usize),
     /// Asks for [`SceneMessage::File`] of the scene with this index.
     File(usize),
+    /// Has the worker prepare each next scene from now on, because the whole page is downloaded.
+    Preload,
 }
 
 /// A message about the lecture.

@@ -36,6 +36,8 @@ pub(crate) use player::{COMMAND_ID_MIN, ScenePlayer};
 #[derive(Default)]
 pub(crate) struct Lecture {
     pub(crate) library: Library,
+    /// Whether the page has sent [`SceneCommand::Preload`].
+    is_preload_wanted: bool,
     /// The run of the next scene.
     preloaded: Option<Run>,
     /// The task that the user had begun before going to a stage.
@@ -245,6 +247,10 @@ impl Host {
                 return self.lecture.send_outline_with(scene, &mut self.out);
             }
             SceneCommand::File(scene) => return self.lecture.send_file(scene, &mut self.out),
+            SceneCommand::Preload => {
+                self.lecture.is_preload_wanted = true;
+                return;
+            }
             SceneCommand::Task(scene) => {
                 self.lecture.left_task = None;
                 return self.start_task(scene, wall);

@@ -62,7 +62,8 @@ impl Host {
         let is_checking =
             self.state.tutorial.advance_check(&self.state.workspace, clock, &mut self.out);
         let step = self.run.as_ref().and_then(Run::scene_address);
-        let is_preloading = step.is_some_and(|step| self.lecture.preload_after(step, clock));
+        let is_preloading =
+            step.is_some_and(|step| self.lecture.preload_after(step, clock, &mut self.out));
         is_testing || is_checking || is_preloading
     }
 

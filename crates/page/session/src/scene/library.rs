@@ -142,7 +142,7 @@ mod tests {
         let mut lecture = crate::scene::Lecture::default();
         let address = SceneAddress::start_of(8);
         lecture.library.scene_at(address).unwrap();
-        assert!(!lecture.preload_after(address, &|| 0.0));
+        assert!(!lecture.preload_after(address, &|| 0.0, &mut Vec::new()));
 
         for (index, outline) in lecture.library.outlines().iter().enumerate() {
             assert_eq!(outline.is_blank(), index != address.scene);

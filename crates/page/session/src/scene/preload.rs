@@ -1,6 +1,6 @@
 //! Starts the next scene's cluster in the background, so that it opens at once.
 
-use protocol::{FIRST_OWN_SCENE, LECTURES, SceneAddress};
+use protocol::{FIRST_OWN_SCENE, LECTURES, Message, SceneAddress};
 
 use super::Lecture;
 use crate::run::Run;
@@ -12,7 +12,12 @@ impl Lecture {
     }
 
     /// Works on the scene that follows `open`, for one time slice. Returns whether work remains.
-    pub(crate) fn preload_after(&mut self, open: SceneAddress, clock: &dyn Fn() -> f64) -> bool {
+    pub(crate) fn preload_after(
+        &mut self,
+        open: SceneAddress,
+        clock: &dyn Fn() -> f64,
+        out: &mut Vec<Message>,
+    ) -> bool {
         let next = SceneAddress::start_of(open.scene + 1);
         if open.scene >= FIRST_OWN_SCENE || LECTURES.iter().any(|lecture| lecture.end == next.scene)
         {
@@ -20,7 +25,7 @@ impl Lecture {
         }
 
         // A student or a figure opens one scene, and shouldn't download another.
-        if self.library.downloaded_count() < 2 {
+        if !self.is_preload_wanted && self.library.downloaded_count() < 2 {
             return false;
         }
 
@@ -34,6 +39,10 @@ impl Lecture {
             return self.preloaded.is_some();
         };
         if run.cluster.now() >= run.preload_end() {
+            // Otherwise, the page would have to read the text of all scenes before it draws the next.
+            if !self.library.is_outline_sent {
+                self.send_outline(out);
+            }
             return false;
         }
 
@@ -44,5 +53,38 @@ impl Lecture {
         run.skip_frame();
         run.keep();
         true
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use protocol::{Command, SceneCommand, SceneMessage, Start};
+
+    use super::*;
+    use crate::{Host, Next};
+
+    /// Handles a command and all the work that follows. Returns how many outlines that has sent.
+    fn send(host: &mut Host, command: Command) -> usize {
+        host.handle(command, &|| 0.0, &|| 0.0);
+        while host.slice(&|| 0.0) == Next::Now {}
+
+        let is_outline = |it: &Message| matches!(it, Message::Scene(SceneMessage::Outline(_)));
+        host.take().into_iter().filter(is_outline).count()
+    }
+
+    #[test]
+    fn a_lecturer_has_the_second_scene_and_its_text_before_asking_for_it() {
+        let mut host = Host::default();
+        send(&mut host, Command::Boot { start: Start::Share("#scene/1".into()) });
+        assert!(host.lecture.preloaded.is_none());
+
+        assert_eq!(send(&mut host, Command::Scene(SceneCommand::Preload)), 1);
+        let run = host.lecture.preloaded.as_ref().unwrap();
+        assert_eq!(run.cluster.now(), run.preload_end());
+
+        let next = SceneCommand::Play(SceneAddress::start_of(1));
+        host.handle(Command::Scene(next), &|| 0.0, &|| 0.0);
+        assert!(host.lecture.preloaded.is_none());
+        assert!(matches!(host.take()[0], Message::Ready { .. }));
     }
 }
