@@ -150,12 +150,42 @@ for (const [visitor, query] of [["a student", ""], ["an embed", "?embed"]]) {
   });
 }
 
+test("a scene's fault menu opens without the rest of the page", SPLIT, async (t) => {
+  const { asked, url } = await serveForgetful(t);
+  const { page, context } = await open("", { url: `${url}#scene/labels`, fullLoad: true });
+  await page.locator("#still").waitFor({ state: "detached" });
+  await page.locator("#present-faults summary").click();
+  await page.locator("#present-faults li button").first().hover();
+  await page.waitForFunction(() => globalThis.orreryIsComplete());
+
+  assert.deepEqual(asked.filter((name) => name.startsWith("web_rest")), []);
+  await context.close();
+});
+
 test("the overview opens from a scene, and the lecture then works offline", async () => {
   const { page, context } = await open("#scene/labels", { fullLoad: true });
   await page.locator("#still").waitFor({ state: "detached" });
   await page.locator("#overview").click();
   await page.locator(".speaker-notes").waitFor();
   await page.waitForFunction(() => navigator.serviceWorker.controller);
+  await context.close();
+});
+
+test("a browser that has the offline copy prepares the next scene before it's asked for", async () => {
+  const recordLoadedScenes = () => {
+    globalThis.Worker = class extends Worker {
+      constructor(...parameters) {
+        super(...parameters);
+        this.addEventListener("message", ({ data }) => {
+          if (data.Scene?.Outline) globalThis.loadedScenes = data.Scene.Outline.map(({ steps }) => Boolean(steps[0].name));
+        });
+      }
+    };
+  };
+  const { page, context } = await open("", { fullLoad: true, init: recordLoadedScenes });
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  await page.goto(`${await baseUrl()}?again#scene/1`);
+  await page.waitForFunction(() => globalThis.loadedScenes?.[1]);
   await context.close();
 });
 

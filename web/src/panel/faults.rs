@@ -32,6 +32,9 @@ pub struct FaultsProps {
     /// The element ID.
     #[prop_or("faults")]
     pub id: &'static str,
+    /// Whether an object is selected in Present mode, which may not have loaded its faults yet.
+    #[prop_or_default]
+    pub has_selection: bool,
 }
 
 /// Renders the fault menu.
@@ -55,8 +58,11 @@ pub fn Faults(props: &FaultsProps) -> Html {
         }
     };
     // In a scene, the selected object's faults are known only once the whole page has loaded.
-    let ontoggle = Callback::from(|_: Event| {
-        crate::deferred::REST.request();
+    let has_selection = props.has_selection;
+    let ontoggle = Callback::from(move |_: Event| {
+        if has_selection {
+            crate::deferred::REST.request();
+        }
     });
 
     html! {

@@ -58,7 +58,7 @@ pub fn controls(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
                     { deferred::html(|| html! { <BookmarksMenu presentation={page.present.presentation.clone()} track={time.track.clone()} link={page.present.link.clone()} /> }) }
                 }
             }
-            <Faults id="present-faults" groups={faults} />
+            <Faults id="present-faults" groups={faults} has_selection={page.run.side.selected.is_some()} />
             <button type="button" id="present-type" class="key" aria-label={t!("web-command-bar-type")} title={t!("web-command-bar-type")}
                 aria-keyshortcuts="/" onclick={|_| focus("#present-command")}>{ icon(icon::PROMPT) }</button>
             { more(page, bus) }
