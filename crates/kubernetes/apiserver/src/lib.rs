@@ -93,8 +93,8 @@ pub struct ApiServer {
     pub(crate) assumptions: assumptions::Assumptions,
     pub(crate) services: Arc<alloc::Pools>,
     pub(crate) options: Options,
-    /// See [`ApiServer::set_early_conflicts`].
-    pub(crate) has_early_conflicts: bool,
+    /// See [`ApiServer::set_early_release`].
+    pub(crate) is_early_release: bool,
     /// The CustomResourceDefinitions, by name.
     pub(crate) definitions: BTreeMap<Str, custom::Defined>,
     pub(crate) definition_changes: u64,
@@ -202,7 +202,12 @@ impl Write {
 
     pub(crate) fn validation(&self) -> validation::Ctx {
         let new_events = self.version.as_deref() == Some("events.k8s.io/v1");
-        validation::Ctx { now: self.now, subresource: self.subresource, new_events }
+        validation::Ctx {
+            now: self.now,
+            subresource: self.subresource,
+            new_events,
+            is_early_release: false,
+        }
     }
 }
 
@@ -238,7 +243,7 @@ impl ApiServer {
             ledger: Ledger::default(),
             refusals: evidence::Refusals::default(),
             reporter: stages::Reporter::default(),
-            has_early_conflicts: false,
+            is_early_release: false,
             usage: limits::Usage::default(),
             rng: Rng::stream(seed, "kube-apiserver"),
             service_rng: Rng::stream(seed, "kube-apiserver/services"),

@@ -225,7 +225,9 @@ fn reference(source: &Source<'_>, spec: &Container, var: &EnvVar) -> Result<Opti
     if let Some(field) = &from.resource_field_ref {
         return resource_value(source, spec, field).map(Some);
     }
-    if let Some(selector) = &from.file_key_ref {
+    if let Some(selector) = &from.file_key_ref
+        && !source.machine.early_shell
+    {
         return file::value(source, selector);
     }
 

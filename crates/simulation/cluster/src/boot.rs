@@ -35,7 +35,7 @@ pub(crate) const METRICS_MANIFEST: &str = "metrics.yaml";
 pub(crate) fn cluster(config: Config) -> Cluster {
     let seed = config.seed;
     let mut server = ApiServer::new(seed).with_options(config.api_server);
-    server.set_early_conflicts(config.compat.early_shell);
+    server.set_early_release(config.compat.early_shell);
     server.bootstrap(config.start);
 
     let mut cluster = Cluster {

@@ -160,7 +160,7 @@ impl Cluster {
     /// Changes [`Config::compat`] for the rest of the run. The input log doesn't record this.
     pub fn set_compat(&mut self, compat: Compat) {
         self.config.compat = compat;
-        self.server.set_early_conflicts(compat.early_shell);
+        self.server.set_early_release(compat.early_shell);
         for process in self.processes.iter_mut() {
             if let Body::Kubelet(kubelet) = &mut process.body {
                 kubelet.untracked().set_compat(compat);

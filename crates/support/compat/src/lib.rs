@@ -28,11 +28,12 @@ pub struct Compat {
     /// - `etcdctl` and `etcdutl` share their flags, `minikube docker-env` keeps the terminal's
     ///   containers, and `kubectl get -f` neither watches nor fails for a bad manifest.
     /// - The API server refuses a taken name or an outdated resourceVersion ahead of admission, and
-    ///   newer admission plugins are off.
+    ///   newer admission plugins are off. It accepts any volume in a `fileKeyRef`, and a resize that
+    ///   removes resources or is of a static Pod.
     /// - Provisioners accept every claim, and a deleted or recycled volume keeps its files.
     /// - Probes neither expand variables nor follow redirects. The kubelet ignores dropped
-    ///   capabilities, the image's groups and `setHostnameAsFQDN`, and has its earlier rules for
-    ///   resizes, restarts and mounts.
+    ///   capabilities, the image's groups, `setHostnameAsFQDN` and `spec.os`, leaves a variable with a
+    ///   `fileKeyRef` empty, and has its earlier rules for resizes, restarts and mounts.
     /// - An image's programs are found by the earlier rules, even below a volume.
     /// - Web servers read files as the container's user, and neither list nor redirect to a directory.
     /// - Databases accept each other's SQL and record no assumptions, and `mysql -p` doesn't prompt.

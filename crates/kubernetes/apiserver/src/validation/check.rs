@@ -7,6 +7,7 @@ use api::selector::quote;
 use api::{Quantity, names};
 use base::Str;
 
+use super::Ctx;
 use super::path::Path;
 
 /// A validation error for one field, like upstream's `field.Error`.
@@ -33,7 +34,11 @@ pub enum BrokenRule {
 
 /// The field errors of an object, like upstream's `field.ErrorList`.
 #[derive(Debug, Default)]
-pub struct Errors(Vec<FieldError>);
+pub struct Errors {
+    list: Vec<FieldError>,
+    /// See [`Ctx::is_early_release`].
+    pub is_early_release: bool,
+}
 
 /// A value that can appear in an error message.
 pub trait ErrorValue {
@@ -117,29 +122,39 @@ pub fn json_list(list: &[Str]) -> Raw {
 }
 
 impl Errors {
+    /// Creates an empty list for a request.
+    pub fn new(cx: &Ctx) -> Errors {
+        Errors { list: Vec::new(), is_early_release: cx.is_early_release }
+    }
+
     /// Returns the collected errors.
     pub fn take(self) -> Vec<FieldError> {
-        self.0
+        self.list
     }
 
     /// Returns the number of errors.
     pub fn len(&self) -> usize {
-        self.0.len()
+        self.list.len()
     }
 
     /// Adds errors that were found elsewhere.
     pub fn extend(&mut self, errors: Vec<FieldError>) {
-        self.0.extend(errors);
+        self.list.extend(errors);
     }
 
     fn push(&mut self, reason: &'static str, at: &Path, word: &str, why: &str) {
         let message = if why.is_empty() { word.into() } else { format!("{word}: {why}") };
-        self.0.push(FieldError { reason, field: at.text(), message: message.into(), rule: None });
+        self.list.push(FieldError {
+            reason,
+            field: at.text(),
+            message: message.into(),
+            rule: None,
+        });
     }
 
     /// Sets the rule of the latest error.
     fn set_rule(&mut self, rule: Option<BrokenRule>) {
-        if let Some(error) = self.0.last_mut() {
+        if let Some(error) = self.list.last_mut() {
             error.rule = rule;
         }
     }

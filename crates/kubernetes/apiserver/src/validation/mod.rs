@@ -48,11 +48,13 @@ pub struct Ctx {
     pub subresource: Subresource,
     /// Whether the object is written through `events.k8s.io`.
     pub new_events: bool,
+    /// Whether to leave out the rules that the releases up to f14bd5c7 lacked.
+    pub is_early_release: bool,
 }
 
 /// Validates a new object, including its metadata. Returns the errors in upstream's order.
 pub fn create(object: &Object, cx: &Ctx) -> Vec<FieldError> {
-    let mut errors = Errors::default();
+    let mut errors = Errors::new(cx);
     meta::create(&mut errors, object);
     match object.get::<Event>() {
         Some(event) => core::events::create(&mut errors, event, cx.new_events),
@@ -70,7 +72,7 @@ pub fn embedded_metadata(metadata: &ObjectMeta, at: &str) -> Vec<FieldError> {
 
 /// Validates an update from `old` to `new` through `cx.subresource`.
 pub fn update(new: &Object, old: &Object, cx: &Ctx) -> Vec<FieldError> {
-    let mut errors = Errors::default();
+    let mut errors = Errors::new(cx);
     meta::update(&mut errors, new, old);
     if let (Some(new), Some(old)) = (new.get::<Event>(), old.get::<Event>()) {
         core::events::update(&mut errors, new, old, cx.new_events);

@@ -7,6 +7,13 @@ use base::Instant;
 use super::Ctx;
 use crate::defaults;
 
+const CX: Ctx = Ctx {
+    now: Instant(0),
+    subresource: Subresource::None,
+    new_events: false,
+    is_early_release: false,
+};
+
 fn object(text: &str) -> Object {
     let json = Json::parse(text.as_bytes()).expect("JSON");
     let kind = json.get("kind").and_then(Json::as_str).expect("a kind");
@@ -30,14 +37,12 @@ fn told(errors: &[super::FieldError]) -> String {
 
 /// Decodes and defaults an object, then compares its errors, one per line.
 fn check(manifest: &str, expected: &str) {
-    let cx = Ctx { now: Instant(0), subresource: Subresource::None, new_events: false };
-    assert_eq!(told(&super::create(&object(manifest), &cx)), expected);
+    assert_eq!(told(&super::create(&object(manifest), &CX)), expected);
 }
 
 /// Like `check`, for an update from `old` to `new`.
 fn check_update(old: &str, new: &str, expected: &str) {
-    let cx = Ctx { now: Instant(0), subresource: Subresource::None, new_events: false };
-    assert_eq!(told(&super::update(&object(new), &object(old), &cx)), expected);
+    assert_eq!(told(&super::update(&object(new), &object(old), &CX)), expected);
 }
 
 fn pod(spec: &str) -> String {

@@ -187,7 +187,7 @@ impl ApiServer {
         object: &Object,
         is_cached: bool,
     ) -> Result<(), Refusal> {
-        let cx = write.validation();
+        let cx = self.validation(write);
         let field_errors = match is_cached {
             true => validation::metadata(object, &cx),
             false => match row.custom {

@@ -28,20 +28,25 @@ use crate::errors::{self, Refusal};
 use crate::registry::Row;
 use crate::stages::Stage;
 use crate::subresource;
-use crate::validation::FieldError;
+use crate::validation::{self, FieldError};
 use crate::{ApiServer, Write};
 
 impl ApiServer {
-    /// Sets whether every client's conflicting write is refused ahead of admission, as in the releases
-    /// up to f14bd5c7. That also turns off the admission plugins that those releases lacked.
-    pub fn set_early_conflicts(&mut self, is_on: bool) {
-        self.has_early_conflicts = is_on;
+    /// Sets whether the server behaves as in the releases up to f14bd5c7. Those refused every client's
+    /// conflicting write ahead of admission, and lacked some admission plugins and validation rules.
+    pub fn set_early_release(&mut self, is_on: bool) {
+        self.is_early_release = is_on;
     }
 
     /// Returns whether a taken name or an outdated resourceVersion is refused ahead of admission.
     /// Components run into those all the time, so they take that shortcut.
     fn refuses_conflicts_early(&self, write: &Write) -> bool {
-        self.has_early_conflicts || !write.is_http || !write.is_request
+        self.is_early_release || !write.is_http || !write.is_request
+    }
+
+    /// Returns the context in which a write is validated.
+    fn validation(&self, write: &Write) -> validation::Ctx {
+        validation::Ctx { is_early_release: self.is_early_release, ..write.validation() }
     }
 
     /// Ends the validation stage, which refuses an object that has field errors.

@@ -154,7 +154,7 @@ impl ApiServer {
                 field_errors.extend(custom.validate(new, Some(old), &mut write.warnings));
                 field_errors
             }
-            None => validation::update(new, old, &write.validation()),
+            None => validation::update(new, old, &self.validation(write)),
         };
         self.conclude_validation(row, new, &field_errors)?;
 

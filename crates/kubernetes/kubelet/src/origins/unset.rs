@@ -2,6 +2,7 @@
 
 use api::evidence::{DerivedValue, Origin, Suspicion};
 use base::path::base_name;
+use base::words::is_among;
 
 use super::Inspection;
 use super::variables::closest;
@@ -79,7 +80,7 @@ fn free_variables(script: &str) -> Vec<&str> {
 fn is_free(script: &str, name: &str) -> bool {
     let is_conventional = name.starts_with(|c: char| c.is_ascii_uppercase())
         && !name.contains(|c: char| c.is_ascii_lowercase());
-    if !is_conventional || name.starts_with("BASH_") || BUILT_IN.split(' ').any(|it| it == name) {
+    if !is_conventional || name.starts_with("BASH_") || is_among(name, BUILT_IN) {
         return false;
     }
 

@@ -142,3 +142,22 @@ fn earlier_releases_provision_any_access_mode_and_admit_any_resize() {
         "pod/db patched",
     );
 }
+
+#[test]
+fn earlier_releases_ignore_the_os_and_env_files_and_let_a_resize_remove_a_limit() {
+    let pod = "---\n{apiVersion: v1, kind: Pod, metadata: {name: old}, spec: {os: {name: windows}, \
+        containers: [{name: c, image: nginx, resources: {requests: {cpu: 100m}, limits: {cpu: 200m}}, \
+        env: [{name: MODE, valueFrom: {fileKeyRef: {volumeName: absent, path: env, key: MODE}}}]}]}}";
+    let mut cluster = Cluster::new(Config::default());
+    cluster.set_compat(cluster::Compat { typed_commands: usize::MAX, ..Default::default() });
+    cluster.command(Command::Apply(pod.into()));
+    cluster.run_for(Duration::secs(60));
+
+    let mut world = World(cluster);
+    world.check("kubectl exec old -- sh -c 'echo \"<${MODE-unset}>\"'", "<>");
+    let patch = r#"[{"op":"remove","path":"/spec/containers/0/resources/limits"}]"#;
+    world.check(
+        &format!("kubectl patch pod old --subresource resize --type=json -p '{patch}'"),
+        "pod/old patched",
+    );
+}

@@ -109,7 +109,9 @@ pub fn spec(e: &mut Errors, spec: &PodSpec, meta: Option<&ObjectMeta>, at: &Path
     if let Some(pod_resources) = &spec.resources {
         resources::of_pod(e, spec, pod_resources, &at.child("resources"));
     }
-    env::file_volumes(e, spec, at);
+    if !e.is_early_release {
+        env::file_volumes(e, spec, at);
+    }
     host_ports(e, spec, at);
     let policies = ["Always", "OnFailure", "Never"];
     e.one_of(&at.child("restartPolicy"), &spec.restart_policy, &policies);

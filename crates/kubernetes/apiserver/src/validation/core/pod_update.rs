@@ -191,6 +191,26 @@ fn ephemeral(e: &mut Errors, new: &PodSpec, old: &PodSpec, at: &Path) {
     }
 }
 
+/// A resize applies to no static Pod, and removes no resources.
+fn resizable(e: &mut Errors, spec: &PodSpec, old: &Pod, at: &Path) {
+    if old.metadata.annotations.contains_key("kubernetes.io/config.mirror") {
+        return e.forbidden(at, "static pods cannot be resized");
+    }
+
+    let was: &PodSpec = &old.spec;
+    match (&spec.resources, &was.resources) {
+        (None, Some(_)) => {
+            e.forbidden(&at.child("resources"), "pod-level resources cannot be removed")
+        }
+        (Some(resources), Some(before)) => {
+            keeps_resources(e, resources, before, "pod-level resource", at)
+        }
+        (_, None) => {}
+    }
+    resized_containers(e, &spec.containers, &was.containers, &at.child("containers"));
+    resized_containers(e, &spec.init_containers, &was.init_containers, &at.child("initContainers"));
+}
+
 /// A resize keeps the containers in their order, with all of their requests and limits.
 fn resized_containers(e: &mut Errors, new: &[Container], old: &[Container], list: &Path) {
     if new.len() != old.len() {
@@ -232,22 +252,11 @@ fn resize(e: &mut Errors, new: &Pod, old: &Pod, at: &Path) {
         let why = "Pod QOS Class may not change as a result of resizing";
         e.invalid(at, &class, why);
     }
-    if old.metadata.annotations.contains_key("kubernetes.io/config.mirror") {
-        return e.forbidden(at, "static pods cannot be resized");
-    }
 
     let errors_before = e.len();
-    match (&spec.resources, &was.resources) {
-        (None, Some(_)) => {
-            e.forbidden(&at.child("resources"), "pod-level resources cannot be removed")
-        }
-        (Some(resources), Some(before)) => {
-            keeps_resources(e, resources, before, "pod-level resource", at)
-        }
-        (_, None) => {}
+    if !e.is_early_release {
+        resizable(e, spec, old, at);
     }
-    resized_containers(e, &spec.containers, &was.containers, &at.child("containers"));
-    resized_containers(e, &spec.init_containers, &was.init_containers, &at.child("initContainers"));
     if e.len() > errors_before {
         return;
     }
