@@ -131,6 +131,7 @@ why-command-flag = command ersetzt den Entrypoint des Images, daher nimmt Contai
 why-command-one-word = Container { $name } nimmt „{ $word }“ als Ganzes für den Namen seines Programms. Mache jedes Wort zu einem Listeneintrag oder führe die Zeile mit sh -c aus.
 why-command-operator = Container { $name } führt seinen Befehl ohne Shell aus, daher ist { $word } nur ein Argument. Führe die Zeile mit sh -c aus.
 why-command-variable = Container { $name } hat keine Shell, die ${ $variable } in seiner Befehlszeile ersetzt. Schreibe $({ $variable }), das Kubernetes ersetzt, oder führe die Zeile mit sh -c aus.
+why-assumed = Annahme für { $kind } { $name }: { $message }
 why-unchecked = Orrery kennt den Inhalt von { $images } nicht und konnte daher nicht prüfen, welche Befehle, Dateien, Ports und HTTP-Pfade es dort gibt oder wie viel Speicher und welche Einstellungen das Programm braucht.
 
 why-certificate-expired = Das TLS-Zertifikat für { $host } ist seit { $days ->
@@ -323,6 +324,7 @@ why-service-wrong-port = Der targetPort des Service ist { $port }, aber seine Po
 why-storage-clear-claim-ref = Volume freigeben
 why-storage-no-class = StorageClass { $class } existiert nicht.
 why-storage-no-default-class = Der PVC nennt keine StorageClass, und der Cluster hat keinen Standard.
+why-storage-no-provisioner = StorageClass { $class } braucht den Provisioner { $provisioner }, der in diesem Cluster nicht installiert ist. Installiere ihn, nutze eine andere Klasse oder erstelle ein passendes PersistentVolume.
 why-storage-other-class = Das PersistentVolume { $volume } würde zum PVC passen, aber sein storageClassName ist { $class } und der des PVC { $wanted }.
 why-storage-pv-released = PVC { $claim } wurde gelöscht. Das Volume behält seine Daten und wird erst wieder gebunden, wenn du claimRef entfernst.
 why-storage-left-behind = Das PersistentVolume { $volume } hat Dateien auf { $node }, wo keiner seiner Pods läuft. Ein hostPath ist auf jedem Node ein eigenes Verzeichnis, daher braucht das Volume eine nodeAffinity.

@@ -131,6 +131,7 @@ why-command-flag = command replaces the image's entrypoint, so container { $name
 why-command-one-word = Container { $name } takes all of “{ $word }” as the name of its executable. Make each word a list item, or run the line with sh -c.
 why-command-operator = Container { $name } runs its command without a shell, so { $word } is only an argument. Run the line with sh -c.
 why-command-variable = Container { $name } has no shell to expand ${ $variable } in its command line. Write $({ $variable }), which Kubernetes expands, or run the line with sh -c.
+why-assumed = Assumed for { $kind } { $name }: { $message }
 why-unchecked = Orrery doesn't know what is in { $images }, so it couldn't check which commands, files, ports and HTTP paths exist there, or how much memory and which settings the program needs.
 
 why-certificate-expired = The TLS certificate for { $host } expired { $days ->
@@ -323,6 +324,7 @@ why-service-wrong-port = The Service's targetPort is { $port }, but its Pods lis
 why-storage-clear-claim-ref = Make the volume available
 why-storage-no-class = StorageClass { $class } doesn't exist.
 why-storage-no-default-class = The PVC names no StorageClass, and the cluster has no default.
+why-storage-no-provisioner = StorageClass { $class } needs the provisioner { $provisioner }, which isn't installed in this cluster. Install it, use another class, or create a PersistentVolume that fits.
 why-storage-other-class = PersistentVolume { $volume } would fit the PVC, but its storageClassName is { $class } and the PVC's is { $wanted }.
 why-storage-pv-released = PVC { $claim } was deleted. The volume keeps its data and can't be bound again until you clear claimRef.
 why-storage-left-behind = The PersistentVolume { $volume } has files on { $node }, where none of its Pods runs. A hostPath is a separate directory on each node, so the volume needs a nodeAffinity.

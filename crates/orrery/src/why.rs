@@ -145,6 +145,9 @@ fn line(link: &Link) -> String {
         CauseKind::Healthy => "\nNo problem found in the simulated cluster. Checked: the control \
              plane, status, endpoints, and recent requests, commands, restarts, Events and logs."
             .to_owned(),
+        CauseKind::Inconclusive => "\nOrrery can't tell whether this works, because it didn't \
+             simulate all of the configuration. What it did simulate shows no fault."
+            .to_owned(),
         CauseKind::Unknown => "\nThe cause is unknown: the records lead no further. \
              Check the object's Events, and the logs of its Pods and their clients."
             .to_owned(),

@@ -3,6 +3,7 @@
 
 use api::core::v1::{Event, Node, Pod, Service};
 use api::{Key, Kind as _, Object};
+use base::words::is_among;
 use base::{BTreeSet, Duration, Instant, Str};
 use cluster::{Cluster, ComponentKind, FailedRequest};
 use i18n::t;
@@ -182,7 +183,7 @@ fn of_status(cluster: &Cluster, member: &Object) -> Option<Finding> {
 
     let failed = items(&document, "status.conditions").iter().find(|it| match text(it, "status") {
         "True" => matches!(text(it, "type"), "Failed" | "Denied" | "ReplicaFailure"),
-        _ => REQUIRED.split(' ').any(|required| required == text(it, "type")),
+        _ => is_among(text(it, "type"), REQUIRED),
     });
     if let Some(it) = failed {
         let condition = format!("{}={}", text(it, "type"), text(it, "status"));
@@ -222,13 +223,12 @@ pub(crate) fn of_request(cluster: &Cluster, object: &Object, failure: &FailedReq
     let pod = from.as_ref().and_then(|it| lookup::get::<Pod>(cluster, it));
 
     // The cluster may have changed since.
-    if failure.is_over
-        || cluster.now() - failure.at > OVER_FOR
-        || refusals::is_outdated(cluster, trace)
-    {
+    if failure.is_over || cluster.now() - failure.at > OVER_FOR {
         return finding;
     }
-    read_trace(cluster, trace, pod.as_ref().map_or(Client::Unknown, Client::Pod), finding)
+    let client = pod.as_ref().map_or(Client::Unknown, Client::Pod);
+    let explained = read_trace(cluster, trace, client, finding.clone());
+    if refusals::is_outdated(cluster, failure, &explained) { finding } else { explained }
 }
 
 fn of_restarts(cluster: &Cluster, member: &Object) -> Option<Finding> {

@@ -98,6 +98,15 @@ impl<'a> RunningContainer<'a> {
         node.filter(|node| node.kind != files::Kind::Gone)
     }
 
+    /// Iterates over the files in the volumes and the writable layer that were written after `time`.
+    /// A path starts at its volume.
+    pub(crate) fn written_after(self, time: Instant) -> impl Iterator<Item = (&'a Str, &'a Node)> {
+        let mounts = self.container.set.mounts.iter();
+        let volumes = mounts.filter_map(move |mount| self.volume(mount.volume));
+        let files = self.container.files.iter().chain(volumes.flat_map(|tree| tree.iter()));
+        files.filter(move |(_, node)| node.time > time)
+    }
+
     /// Returns whether the container's user can create files in a directory of a mounted volume.
     pub fn can_write_in(self, directory: &str) -> bool {
         let is_writable = |node: &Node| node.is_dir() && self.container.set.user.may(node, WRITE);

@@ -32,6 +32,7 @@ mod scope;
 mod secrets;
 mod service_health;
 pub mod suggest;
+mod unsimulated;
 mod wording;
 
 pub use cause::{Cause, NodeFault, PolicyFlaw, Severity};
@@ -50,6 +51,7 @@ pub use rules::services::intended_workload;
 pub use scope::unchecked;
 pub use secrets::hide_secrets;
 pub use service_health::{ServiceFault, ServiceHealth};
+pub use unsimulated::unsimulated;
 pub use wording::{
     Explanation, certificate_problem, elaborate, explain, filter_text, listed, sentence,
 };

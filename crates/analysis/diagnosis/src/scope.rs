@@ -136,9 +136,7 @@ fn selects(service: &Object, pod: &Object) -> bool {
 pub fn unchecked(cluster: &Cluster, object: &Object) -> Option<String> {
     let pods = Scope::of(cluster, object).pods;
     let containers = pods.iter().filter_map(Object::get::<Pod>).flat_map(ContainerRef::all);
-    let unknown = containers.filter(|container| {
-        container.process(cluster).is_some_and(|process| process.set.image_context.is_open)
-    });
+    let unknown = containers.filter(|container| container.has_unknown_image(cluster));
     let images: BTreeSet<Str> = unknown.map(|container| container.spec.image.clone()).collect();
     let images: Vec<Str> = images.iter().take(IMAGES_MAX).cloned().collect();
 

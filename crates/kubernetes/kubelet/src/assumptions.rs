@@ -93,13 +93,14 @@ impl Kubelet {
     /// Reports the annotations of a Pod that have no effect.
     pub(crate) fn report_ignored(&mut self, uid: &Str) {
         let Some(worker) = self.agent.workers.get(uid) else { return };
-        for message in ignored(&worker.pod) {
+        for message in ignored_annotations(&worker.pod) {
             self.assume(uid, message);
         }
     }
 }
 
-fn ignored(pod: &Pod) -> Vec<String> {
+/// Returns the assumptions about the annotations of a Pod that ask an absent add-on to change it.
+pub fn ignored_annotations(pod: &Pod) -> Vec<String> {
     let annotations = pod.metadata.annotations.iter().filter_map(|(name, value)| {
         let (_, addon) = INJECTORS.iter().find(|(prefix, _)| name.starts_with(prefix))?;
         (!matches!(value.as_str(), "false" | "disabled")).then(|| {

@@ -53,6 +53,7 @@ mod user;
 mod volumes;
 mod worker;
 
+pub use assumptions::ignored_annotations;
 pub use config::{NodeConfig, Times};
 pub use kubelet::Kubelet;
 pub use node::lease::renewed;

@@ -152,11 +152,7 @@ fn lines(cluster: &Cluster, link: &Link) -> Vec<Cause> {
         if !link.explanation.is_empty() {
             add(link.at, link.explanation.clone(), String::new());
         }
-    } else if link
-        .end
-        .as_ref()
-        .is_none_or(|end| matches!(end.act, CauseKind::Unknown | CauseKind::Healthy))
-    {
+    } else if link.end.as_ref().is_none_or(|end| end.act.is_causeless()) {
         add(link.at, change.clone(), String::new());
         if !link.explanation.is_empty() {
             add(link.at, link.explanation.clone(), String::new());
@@ -174,6 +170,7 @@ fn lines(cluster: &Cluster, link: &Link) -> Vec<Cause> {
         (CauseKind::Start, _) => t!("provenance-cause-start", change),
         (CauseKind::Absent, _) => return rows,
         (CauseKind::Healthy, _) => t!("provenance-no-problem").into(),
+        (CauseKind::Inconclusive, _) => t!("provenance-inconclusive").into(),
         (CauseKind::Unknown, _) => t!("provenance-cause-unknown").into(),
     };
     let wrote_secret = link.place.kind.kind == "Secret";

@@ -102,6 +102,13 @@ impl Platform {
         }
     }
 
+    /// Returns whether a provisioner runs on this platform without the user installing it.
+    pub fn has_provisioner(&self, name: &str) -> bool {
+        use local_path_provisioner::{DOCKER_DESKTOP, MINIKUBE, NAME};
+        matches!(name, NAME | MINIKUBE)
+            || name == DOCKER_DESKTOP && name == self.storage_class.provisioner
+    }
+
     /// Returns the controllers that the platform adds to the controller manager.
     pub(crate) fn controllers(&self) -> Vec<Box<dyn Reconcile>> {
         let mut controllers: Vec<Box<dyn Reconcile>> = Vec::new();

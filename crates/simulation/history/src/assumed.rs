@@ -3,11 +3,12 @@
 use base::Str;
 use cluster::Cluster;
 
-use crate::{CauseKind, Link};
+use crate::Link;
 
 /// Returns the assumptions that may hide a cause, each with its object as `Kind name`.
 ///
 /// Those are the unread inputs of the chain's objects. If the chain found no cause, they are all.
+/// Any that the chain itself quotes is left out.
 pub fn assumptions_behind(cluster: &Cluster, links: &[Link]) -> Vec<(String, Str)> {
     let server = cluster.server();
     let mut found = Vec::new();
@@ -19,7 +20,7 @@ pub fn assumptions_behind(cluster: &Cluster, links: &[Link]) -> Vec<(String, Str
     }
 
     let end = links.last().and_then(|link| link.end.as_ref());
-    if end.is_some_and(|end| matches!(end.act, CauseKind::Unknown | CauseKind::Healthy)) {
+    if end.is_some_and(|end| end.act.is_causeless()) {
         found.extend(server.assumptions());
     }
 
@@ -27,7 +28,8 @@ pub fn assumptions_behind(cluster: &Cluster, links: &[Link]) -> Vec<(String, Str
     for assumption in found {
         let object = format!("{} {}", assumption.kind.kind, assumption.key.name);
         let line = (object, assumption.message.clone());
-        if !lines.contains(&line) {
+        let is_quoted = links.iter().any(|link| link.explanation.contains(line.1.as_str()));
+        if !is_quoted && !lines.contains(&line) {
             lines.push(line);
         }
     }

@@ -81,6 +81,8 @@ pub enum CauseKind {
     Absent,
     /// Nothing is wrong with the object.
     Healthy,
+    /// No fault shows, but the simulator didn't act on all of the object's configuration.
+    Inconclusive,
     /// The records lead no further.
     Unknown,
 }
@@ -94,6 +96,13 @@ pub enum Replay {
     Refuted,
     /// There was no replay, because it would prove nothing or take too long.
     Skipped,
+}
+
+impl CauseKind {
+    /// Returns whether a chain that ends like this has found no cause.
+    pub fn is_causeless(self) -> bool {
+        matches!(self, CauseKind::Healthy | CauseKind::Inconclusive | CauseKind::Unknown)
+    }
 }
 
 impl RootCause {
@@ -181,7 +190,7 @@ impl Link {
                 CauseKind::Start => "start",
                 CauseKind::Absent => "absent",
                 CauseKind::Healthy => "none",
-                CauseKind::Unknown => "unknown",
+                CauseKind::Inconclusive | CauseKind::Unknown => "unknown",
             };
             let mut root = Json::object();
             root.set("act", act);
@@ -280,14 +289,18 @@ fn note_leftover(records: &Records<'_>, found: &[Finding], links: &mut [Link]) {
     }
 }
 
-/// Answers a question about a whole object that diagnosis has found to be healthy.
+/// Answers a question about a whole object that diagnosis has found no fault in.
 fn without_finding(records: &mut Records<'_>, last_write: Link) -> Link {
     let then = records.then();
     let object = last_write.place.get(then);
-    let explanation = object.and_then(|it| diagnosis::unchecked(then, &it)).unwrap_or_default();
+    let unsimulated = object.as_ref().and_then(|it| diagnosis::unsimulated(then, it));
+    let unchecked = object.as_ref().and_then(|it| diagnosis::unchecked(then, it));
+
+    let act = if unsimulated.is_some() { CauseKind::Inconclusive } else { CauseKind::Healthy };
+    let explanation = unsimulated.into_iter().chain(unchecked).collect::<Vec<_>>().join("\n");
 
     let creation = writes::history(records, &last_write.place).pop().unwrap_or(last_write);
-    Link { explanation, end: Some(RootCause::new(CauseKind::Healthy, then.now())), ..creation }
+    Link { explanation, end: Some(RootCause::new(act, then.now())), ..creation }
 }
 
 fn from_ledger(records: &mut Records<'_>, replayer: &mut Replayer, first: Link) -> Vec<Link> {

@@ -176,6 +176,11 @@ impl<'a> ContainerRef<'a> {
         self.slot(cluster)?.current.as_deref()
     }
 
+    /// Returns whether the container was started from an image whose contents are unknown.
+    pub fn has_unknown_image(&self, cluster: &Cluster) -> bool {
+        self.process(cluster).is_some_and(|process| process.set.image_context.is_open)
+    }
+
     fn slot<'c>(&self, cluster: &'c Cluster) -> Option<&'c runtime::Slot> {
         // The runtime counts the init containers first.
         let offset = if self.is_init { 0 } else { self.pod.spec.init_containers.len() };

@@ -2,6 +2,7 @@
 
 mod files;
 mod logins;
+mod outdated;
 mod ports;
 mod routes;
 mod sentences;
@@ -14,6 +15,7 @@ use super::containers::ContainerRef;
 use super::requests::pod_at;
 use crate::{Cause, Finding};
 pub use files::behind_probe;
+pub use outdated::is_outdated;
 
 /// Says what a server looked for and what it found, if it refused the request.
 pub fn describe_refusal(cluster: &Cluster, trace: &Trace) -> Option<String> {
@@ -21,14 +23,6 @@ pub fn describe_refusal(cluster: &Cluster, trace: &Trace) -> Option<String> {
     let server = trace.place.as_ref().and_then(|place| place.pod.clone());
     let server = server.map(|(namespace, name)| Key::new(namespace, name)).unwrap_or_default();
     Some(crate::hide_secrets(cluster, &sentence, &server))
-}
-
-/// Returns whether the file that a server refused has since been created, or got other permissions.
-pub fn is_outdated(cluster: &Cluster, trace: &Trace) -> bool {
-    let Some(refusal) = trace.refusal.as_deref() else { return false };
-    let pod = trace.place.as_ref().and_then(|place| pod_at(cluster, place));
-    let server = pod.as_ref().and_then(|pod| server_in(cluster, pod, trace));
-    server.is_some_and(|server| files::has_changed(cluster, &server, refusal))
 }
 
 /// Returns the container that serves the port which a request reached.

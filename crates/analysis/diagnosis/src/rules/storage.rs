@@ -3,6 +3,7 @@
 
 use api::core::v1::{PersistentVolume, PersistentVolumeClaim, Pod};
 use api::evidence::Topic;
+use api::storage::v1::{CSIDriver, StorageClass};
 use api::{Kind as _, Object};
 use cluster::Cluster;
 use i18n::t;
@@ -78,6 +79,10 @@ fn pending(cluster: &Cluster, object: &Object, claim: &PersistentVolumeClaim) ->
         ("ExternalProvisioning", Some(Finding { cause, observation, .. })) => {
             Finding { cause, observation, ..finding }.because("spec")
         }
+        ("ExternalProvisioning", None) => match absent_provisioner(cluster, claim) {
+            Some(cause) => finding.caused_by(cause),
+            None => finding,
+        },
         ("WaitForFirstConsumer", _) => finding.expected(),
         _ if !lacks_class => finding,
         _ => match claim.class_name() {
@@ -87,6 +92,30 @@ fn pending(cluster: &Cluster, object: &Object, claim: &PersistentVolumeClaim) ->
             name => finding.caused_by(Cause::NoStorageClass(Some(name.into()))),
         },
     })
+}
+
+/// Returns a cause if the provisioner of a claim's class is neither built in nor a CSI driver, and no
+/// Pod is configured with its name.
+fn absent_provisioner(cluster: &Cluster, claim: &PersistentVolumeClaim) -> Option<Cause> {
+    let class = cluster.server().get(StorageClass::INFO, "", claim.class_name())?;
+    let provisioner = class.get::<StorageClass>()?.external_provisioner()?;
+    if cluster.config().platform.has_provisioner(provisioner)
+        || cluster.server().get(CSIDriver::INFO, "", provisioner).is_some()
+    {
+        return None;
+    }
+
+    let pods = list(cluster, Pod::INFO, "");
+    let mut containers =
+        pods.iter().filter_map(Object::get::<Pod>).flat_map(|pod| &pod.spec.containers);
+    let is_named = containers.any(|container| {
+        let mut values = container.env.iter().map(|it| &it.value).chain(&container.args);
+        values.any(|value| value.rsplit('=').next() == Some(provisioner))
+    });
+    if is_named {
+        return None;
+    }
+    Some(Cause::Described(t!("why-storage-no-provisioner", class = class.name(), provisioner)))
 }
 
 /// Returns whether a volume is large enough for a claim, and has its modes.

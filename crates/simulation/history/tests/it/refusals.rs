@@ -86,3 +86,70 @@ fn a_service_does_not_answer_ping() {
     let ping = "kubectl run ping --image=busybox:1.36 -- ping web";
     check(&[WEB, ping], "service/web", "ICMP", "");
 }
+
+/// Checks that the answer says `text` after the lines, but no longer once the `repair` has followed.
+#[track_caller]
+fn check_repaired(lines: &[&str], repair: &str, object: &str, text: &str) {
+    let unrelated = "kubectl create configmap unrelated";
+    for (last, is_said) in [(unrelated, true), (repair, false)] {
+        let links = after(&[lines, &[last]].concat()).ask(object);
+        let texts = links.iter().map(|it| format!("{:?} {}\n", it.evidence, it.explanation));
+        let answer: String = texts.collect();
+        assert_eq!(answer.contains(text), is_said, "after {last}: {answer}");
+    }
+}
+
+const INGRESS: &str = "kubectl create ingress web --class=nginx --rule='web.example/*=web:80'";
+
+#[test]
+fn a_new_rule_ends_its_refusal() {
+    let rule = "kubectl create ingress shop --class=nginx --rule='shop.example/*=web:80'";
+    let lines = [WEB, INGRESS, "curl -s -H 'Host: shop.example' web.example"];
+    check_repaired(&lines, rule, "ingress/web", "web.example/");
+}
+
+#[test]
+fn a_changed_annotation_ends_its_refusal() {
+    let limit =
+        "kubectl annotate --overwrite ingress web nginx.ingress.kubernetes.io/proxy-body-size";
+    let lines = [WEB, INGRESS, &format!("{limit}=4"), "curl -s -d 0123456789 web.example"];
+    check_repaired(&lines, &format!("{limit}=1m"), "ingress/web", "proxy-body-size");
+}
+
+#[test]
+fn a_new_backend_ends_its_refusal() {
+    check_repaired(&[INGRESS, "curl -s web.example"], WEB, "ingress/web", "doesn't exist");
+}
+
+#[test]
+fn new_endpoints_end_their_refusal() {
+    let scale = "kubectl scale deployment web --replicas";
+    let client = "kubectl run client --image=busybox:1.36 -- sleep 1h";
+    let lines = [WEB, client, &format!("{scale}=0"), "kubectl exec client -- wget -qO- web"];
+    after(&lines).check("pod/client", "scaled to 0", "spec.replicas");
+
+    let links = after(&[&lines[..], &[format!("{scale}=1").as_str()]].concat()).ask("pod/client");
+    assert!(links.iter().all(|link| !link.explanation.contains("endpoints")), "{links:?}");
+}
+
+#[test]
+fn a_corrected_client_ends_its_rejected_login() {
+    let blog = "image: wordpress:6, env: [{name: WORDPRESS_DB_HOST, value: db}, \
+        {name: WORDPRESS_DB_USER, value: root}, {name: WORDPRESS_DB_PASSWORD, value: other}]";
+    let visit = "curl -s $(kubectl get pod -l app=app -o jsonpath='{.items[0].status.podIP}')";
+    let repair = "kubectl set env deployment/app WORDPRESS_DB_PASSWORD=example";
+    check_repaired(&[DATABASE, &app(blog, "", ""), visit], repair, "pod/db", "is wrong");
+}
+
+#[test]
+fn a_statement_ends_its_rejected_login() {
+    let mysql = "kubectl exec db -- mysql -h db";
+    for (login, statement, text) in [
+        ("-uroot -pexample shop", "CREATE DATABASE shop", "no database"),
+        ("-ujane -pexample", "CREATE USER jane IDENTIFIED BY 'example'", "no user"),
+    ] {
+        let login = format!("{mysql} {login} -e 'SELECT 1'");
+        let repair = format!("{mysql} -uroot -pexample -e \"{statement}\"");
+        check_repaired(&[DATABASE, &login], &repair, "pod/db", text);
+    }
+}

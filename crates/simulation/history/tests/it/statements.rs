@@ -213,7 +213,7 @@ fn a_contested_field_is_never_confirmed() {
 #[test]
 fn the_name_of_a_program_is_not_a_logged_error() {
     let run = "kubectl run app --image=python:3.12 --command -- python failover.py";
-    assert_eq!(after(&[run]).end("pod/app").0, CauseKind::Healthy);
+    assert_eq!(after(&[run]).end("pod/app").0, CauseKind::Inconclusive);
 }
 
 #[test]
@@ -328,4 +328,18 @@ fn a_binding_names_another_account() {
 fn a_job_replaces_its_failed_pods() {
     let case = after(&["kubectl create job once --image=busybox -- false", WAIT]);
     case.check("job/once", "until more than 6 have failed", "command");
+}
+
+#[test]
+fn a_provisioner_that_is_not_installed_is_named() {
+    let class = "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: disk}, \
+        provisioner: ebs.csi.aws.com}";
+    let claim = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: \
+        {storageClassName: disk, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}";
+    let text = "ebs.csi.aws.com, which isn't installed";
+    after(&[class, claim]).check("pvc/data", text, "provisioner");
+
+    let own = "kubectl run own --image=example.com/own:1 --env=PROVISIONER_NAME=ebs.csi.aws.com";
+    let links = after(&[class, claim, own]).ask("pvc/data");
+    assert!(links.iter().all(|link| !link.explanation.contains(text)), "{links:?}");
 }

@@ -61,6 +61,56 @@ fn a_working_application_has_no_problem() {
     }
 }
 
+/// Checks that the answer is that Orrery can't tell, and that it names the assumption once.
+#[track_caller]
+fn check_inconclusive(lines: &[&str], object: &str, assumed: &str) {
+    let (links, cluster) = ask(lines, object);
+    let last = links.last().expect("the object exists");
+    assert_eq!(last.end.as_ref().unwrap().act, CauseKind::Inconclusive, "{}", describe(&links));
+
+    let json = last.to_json();
+    let text = |field| json.at(&["end", field]).and_then(|it| it.as_str()).unwrap_or_default();
+    assert_eq!(text("act"), "unknown");
+    assert!(text("unchecked").contains(assumed), "{json}");
+    let others = history::assumptions_behind(&cluster, &links);
+    assert!(others.iter().all(|(_, message)| !message.contains(assumed)), "{others:?}");
+}
+
+#[test]
+fn a_field_that_is_not_simulated_rules_out_an_all_clear() {
+    let patch =
+        r#"kubectl patch deployment web -p '{"spec":{"template":{"spec":{"hostPID":true}}}}'"#;
+    for object in ["deployment/web", "service/web"] {
+        check_inconclusive(&[patch], object, "hostPID");
+    }
+    check(&[patch], "node/node-1", "");
+    check(&[&run_pod("nginx:1.27", r#""hostPID":true"#)], "deployment/web", "");
+}
+
+#[test]
+fn an_unknown_image_gets_an_all_clear_unless_its_configuration_is_ignored() {
+    let run = "kubectl run app --image=example.com/app:1 --port=80";
+    check(&[run], "pod/app", "");
+    let injected = format!("{run} --annotations=sidecar.istio.io/inject=true");
+    check_inconclusive(&[&injected], "pod/app", "Istio");
+}
+
+#[test]
+fn an_assumption_about_a_volume_counts_for_its_pod() {
+    let storage = [
+        "{apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}, spec: {storageClassName: manual, \
+         capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], nfs: {server: nas.example, path: /data}}}",
+        "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {storageClassName: manual, \
+         resources: {requests: {storage: 1Gi}}, accessModes: [ReadWriteOnce]}}",
+    ];
+    let pod = apply(
+        "{apiVersion: v1, kind: Pod, metadata: {name: app}, spec: {containers: [{name: app, image: busybox, \
+         command: [sleep, 1h], volumeMounts: [{name: data, mountPath: /data}]}], \
+         volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}}",
+    );
+    check_inconclusive(&[&storage.map(apply).join("; "), &pod], "pod/app", "nfs.server");
+}
+
 #[test]
 fn a_failed_request_counts_for_its_client_and_its_server() {
     for object in ["deployment/web", "service/web", "pod/poll"] {

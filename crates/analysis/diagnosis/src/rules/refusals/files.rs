@@ -31,10 +31,7 @@ pub fn behind_probe(
 }
 
 /// Returns whether a refused file is no longer as the server found it.
-pub fn has_changed(cluster: &Cluster, server: &ContainerRef<'_>, refusal: &Refusal) -> bool {
-    let Some(container) = RunningContainer::find(cluster, server.pod, &server.spec.name) else {
-        return false;
-    };
+pub fn has_changed(container: RunningContainer<'_>, refusal: &Refusal) -> bool {
     let has_file = |path: &str| container.file(path).is_some_and(|node| node.text().is_some());
 
     match refusal {

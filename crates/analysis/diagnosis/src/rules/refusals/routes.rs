@@ -163,7 +163,8 @@ fn unmatched(
     finding
 }
 
-fn routing(trace: &Trace) -> Option<&Routing> {
+/// Returns what the last ingress controller on a request's path looked up.
+pub fn routing(trace: &Trace) -> Option<&Routing> {
     trace.hops.iter().rev().find_map(|hop| match &hop.what {
         HopKind::Arrive { routing, .. } => routing.as_deref(),
         _ => None,
