@@ -3,10 +3,13 @@
 //! Known deviations:
 //! - With `-P`, a lookbehind must start the pattern and a lookahead must end it, and neither can be negative.
 
-use base::glob;
-use base::path::base_name;
-use base::posix_regex::{self, Regex, Syntax};
+mod backreferences;
 
+use base::path::base_name;
+use base::posix_regex::{self, Found, Regex, Syntax};
+use base::{ToolError, glob};
+
+use self::backreferences::Matcher;
 use super::{Done, Invocation};
 
 pub(super) const OPTIONS: &str = "i=ignore-case y v=invert-match c=count n=line-number q=quiet q=silent \
@@ -19,10 +22,34 @@ pub(super) const OPTIONS: &str = "i=ignore-case y v=invert-match c=count n=line-
 const START: &str = "_start";
 const END: &str = "_end";
 
+/// A compiled pattern.
+struct Pattern {
+    regex: Regex,
+    /// The matcher for a pattern with backreferences, whose `regex` only names the groups.
+    matcher: Option<Matcher>,
+}
+
+impl Pattern {
+    fn find_from(&self, line: &str, from: usize) -> Option<Found> {
+        match &self.matcher {
+            Some(matcher) => matcher.find_from(line, from),
+            None => self.regex.find_from(line, from),
+        }
+    }
+
+    fn is_match(&self, line: &str) -> bool {
+        if self.matcher.is_some() {
+            self.find_from(line, 0).is_some()
+        } else {
+            self.regex.is_match(line)
+        }
+    }
+}
+
 /// A search and its output so far.
 struct Search<'a> {
     invocation: &'a Invocation<'a>,
-    patterns: Vec<Regex>,
+    patterns: Vec<Pattern>,
     count_max: usize,
     before: usize,
     after: usize,
@@ -49,6 +76,10 @@ pub(super) fn grep(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
             Some(text) => has_match |= search.file(title, &text),
             None => errors += &invocation.unreadable(name),
         }
+    }
+
+    for matcher in search.patterns.iter().filter_map(|pattern| pattern.matcher.as_ref()) {
+        matcher.check_limits().map_err(failure)?;
     }
 
     let status = match (has_match, errors.is_empty()) {
@@ -119,7 +150,7 @@ impl<'a> Search<'a> {
     /// Searches one file, and returns whether it has a selected line.
     fn new(
         invocation: &'a Invocation<'a>,
-        patterns: Vec<Regex>,
+        patterns: Vec<Pattern>,
         has_several_files: bool,
     ) -> Result<Search<'a>, Done> {
         let context = invocation.number('C')?.unwrap_or(0);
@@ -146,7 +177,7 @@ impl<'a> Search<'a> {
             if by_word {
                 self.find(line, 0).is_some()
             } else {
-                self.patterns.iter().any(|regex| regex.is_match(line))
+                self.patterns.iter().any(|pattern| pattern.is_match(line))
             }
         };
 
@@ -215,14 +246,20 @@ impl<'a> Search<'a> {
 
     /// Returns the leftmost match from byte `from` on, and the longest one on a tie.
     fn find(&self, line: &str, from: usize) -> Option<(usize, usize)> {
-        let matches = self.patterns.iter().filter_map(|regex| self.find_pattern(regex, line, from));
+        let matches =
+            self.patterns.iter().filter_map(|pattern| self.find_pattern(pattern, line, from));
         matches.min_by_key(|(start, end)| (*start, usize::MAX - end))
     }
 
-    fn find_pattern(&self, regex: &Regex, line: &str, mut from: usize) -> Option<(usize, usize)> {
+    fn find_pattern(
+        &self,
+        pattern: &Pattern,
+        line: &str,
+        mut from: usize,
+    ) -> Option<(usize, usize)> {
         let is_word = |c: char| c.is_alphanumeric() || c == '_';
         loop {
-            let groups = regex.find_from(line, from)?;
+            let groups = pattern.find_from(line, from)?;
             let (start, end) = groups[0]?;
 
             // For `-w`, the pattern itself checks only the end of the word.
@@ -233,7 +270,7 @@ impl<'a> Search<'a> {
 
             let mark = |name| {
                 let (offset, _) =
-                    groups[regex.group_names().position(|known| known == Some(name))?]?;
+                    groups[pattern.regex.group_names().position(|known| known == Some(name))?]?;
                 Some(offset)
             };
             return Some((mark(START).unwrap_or(start), mark(END).unwrap_or(end)));
@@ -258,9 +295,43 @@ impl<'a> Search<'a> {
     }
 }
 
-/// Compiles a pattern, anchored to a whole line for `-x` or to the end of a word for `-w`.
-fn compile(invocation: &Invocation<'_>, pattern: &str) -> Result<Regex, Done> {
+fn compile(invocation: &Invocation<'_>, pattern: &str) -> Result<Pattern, Done> {
     let ignore_case = invocation.has('i') || invocation.has('y');
+    let compiled = match translate(invocation, pattern, ignore_case) {
+        Ok(source) => {
+            Regex::build(&source, ignore_case).map(|regex| Pattern { regex, matcher: None })
+        }
+        Err(error) if error.is_gap && !invocation.context.has_early_shell() => {
+            compile_with_backreferences(invocation, pattern, ignore_case)
+        }
+        Err(error) => Err(error),
+    };
+    compiled.map_err(failure)
+}
+
+#[cold]
+#[inline(never)]
+fn compile_with_backreferences(
+    invocation: &Invocation<'_>,
+    pattern: &str,
+    ignore_case: bool,
+) -> Result<Pattern, ToolError> {
+    let source = translate(invocation, &backreferences::with_placeholders(pattern), ignore_case)?;
+    let regex = Regex::build(&source, ignore_case)?;
+    let matcher = Some(Matcher::new(&source, ignore_case)?);
+    Ok(Pattern { regex, matcher })
+}
+
+fn failure(error: ToolError) -> Done {
+    Done::fail(format!("grep: {error}\n"), 2).caused_by(error)
+}
+
+/// Translates a pattern, anchored to a whole line for `-x` or to the end of a word for `-w`.
+fn translate(
+    invocation: &Invocation<'_>,
+    pattern: &str,
+    ignore_case: bool,
+) -> Result<String, ToolError> {
     let source = if invocation.has('F') || invocation.name == "fgrep" {
         Ok(regex_lite::escape(pattern))
     } else if invocation.has('P') {
@@ -271,14 +342,11 @@ fn compile(invocation: &Invocation<'_>, pattern: &str) -> Result<Regex, Done> {
         posix_regex::translate(pattern, Syntax::Basic, ignore_case)
     };
 
-    let source = source.map(|source| match (invocation.has('x'), invocation.has('w')) {
+    source.map(|source| match (invocation.has('x'), invocation.has('w')) {
         (true, _) => format!("^(?:{source})$"),
         (_, true) if !source.contains(END) => format!("(?:{source})(?<{END}>)(?:\\W|$)"),
         _ => source,
-    });
-
-    let regex = source.and_then(|source| Regex::build(&source, ignore_case));
-    regex.map_err(|error| Done::fail(format!("grep: {error}\n"), 2).caused_by(error))
+    })
 }
 
 /// Replaces Perl's `\K`, a leading lookbehind and a trailing lookahead with marks.

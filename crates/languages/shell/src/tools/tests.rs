@@ -286,3 +286,22 @@ fn seq_is_exact() {
     check("seq 2 5 1", "", "");
     check("seq 1e12", "", "seq: output too large (the limit is 8 MiB)\n(1)");
 }
+
+#[test]
+fn grep_follows_backreferences() {
+    let unready = "NAME    READY   STATUS    RESTARTS\nweb-2   0/1     Pending   3\n";
+    check(r"grep -Ev '([0-9]+)/\1'", PODS, unready);
+    check(r"grep -Pv '\s+([1-9]+[\d]*)\/\1\s+'", PODS, unready);
+    check(r"grep -Ew '([[:digit:]]+)/\1'", "1/10\n11/1\n10/10\n", "10/10\n");
+    check(r"grep -o '\(.\)\1\{1,2\}'", "aüüb cccc\n", "üü\nccc\n");
+    check(r"grep -Eix '(a|bc)(x*)\2\1'", "bcBC\naxa\naxxa\n", "bcBC\naxxa\n");
+    check(r"grep -oP 'a\K(.)\1$'", "abb acc\n", "cc\n");
+    check(r"grep -E '(a)\1\\1'", "aa\\1\naaa\n", "aa\\1\n");
+    check(r"grep -E '(a)\2'", "aa\n", "grep: Invalid back reference\n(2)");
+}
+
+#[test]
+fn the_work_for_backreferences_is_limited() {
+    let error = "grep: the backreferences need more work than the simulator allows\n(2)";
+    check(r"grep -E '(a*)*\1b'", &"a".repeat(100), error);
+}

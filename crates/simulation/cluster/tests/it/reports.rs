@@ -117,7 +117,7 @@ fn tools_report_their_gaps() {
     let cluster = &mut cluster();
     for line in [
         r#"awk 'BEGIN { "date" | getline }'"#,
-        r"echo aa | grep '\(a\)\1'",
+        r"echo aa | grep -P 'a(?!b)'",
         r"echo aa | sed 's/\(a\)\1/b/'",
         r#"jq -n '"x" | strptime("%j")'"#,
         "find . -nope",
