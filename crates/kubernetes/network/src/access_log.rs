@@ -6,7 +6,7 @@
 //! Known deviations:
 //! - Only the container log is corrected, and only in the formats of the built-in images.
 //! - `kubectl logs -f` can print a line before it is corrected.
-//! - A proxy keeps its 200 if the client gives up, and so do requests in a batch of generated load.
+//! - A proxy keeps its 200 if the client gives up.
 //! - The logged size of the response is 0.
 
 use core::net::IpAddr;

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use base::{Instant, Str};
 use network::{IpAddr, Payload, Protocol, Refusal, Reply, SocketAddr};
-use software::server::Requests;
 use software::server::error_log::{ErrorEntry, Flavor};
+use software::server::{Requests, Row};
 
 use super::Machine;
 use crate::container::Container;
@@ -45,6 +45,17 @@ impl Machine {
         servers.any(|server| server.has_tls(at.port()) == Some(false))
     }
 
+    /// Returns whether the server at an address may call another one before it responds.
+    pub fn may_relay(&self, at: SocketAddr) -> bool {
+        let mut servers = self.containers_at(at.ip()).flat_map(|container| container.servers());
+        servers.any(|server| {
+            let later_rows = server.triggers.iter().flat_map(|trigger| &trigger.rows);
+            let mut rows = server.rows.iter().chain(later_rows);
+            server.listens(at.port(), Protocol::Tcp)
+                && (server.store.is_some() || rows.any(Row::relays))
+        })
+    }
+
     /// Returns why the server at an address refused its latest request, if it did.
     pub fn last_refusal(&self, at: SocketAddr) -> Option<Arc<Refusal>> {
         let mut containers = self.containers_at(at.ip());
@@ -82,13 +93,8 @@ impl Machine {
     #[cold]
     #[inline(never)]
     pub fn log_refusal(&mut self, at: SocketAddr, entry: &ErrorEntry<'_>, is_nginx: bool) {
-        let Some(uid) = self.uid_at(at.ip()).cloned() else { return };
-        let slots = self.pods.get_mut(&uid).into_iter().flat_map(|pod| &mut pod.slots);
-        let mut containers = slots.filter_map(|slot| slot.current.as_deref_mut());
-        let Some(proxy) = containers.find(|it| it.running() && (is_nginx || it.serves(at.port())))
-        else {
-            return;
-        };
+        let is_proxy = |container: &Container| is_nginx || container.serves(at.port());
+        let Some(proxy) = self.container_at_mut(at.ip(), &is_proxy) else { return };
 
         let flavor =
             if is_nginx { Some(Flavor::Nginx) } else { proxy.servers().find_map(Flavor::of) };
@@ -101,12 +107,21 @@ impl Machine {
     #[cold]
     #[inline(never)]
     pub fn correct_log(&mut self, at: SocketAddr, correction: &network::StatusCorrection<'_>) {
-        let Some(uid) = self.uid_at(at.ip()).cloned() else { return };
-        let slots = self.pods.get_mut(&uid).into_iter().flat_map(|pod| &mut pod.slots);
-        let mut containers = slots.filter_map(|slot| slot.current.as_deref_mut());
-        if let Some(server) = containers.find(|it| it.running() && it.serves(at.port())) {
+        if let Some(server) = self.container_at_mut(at.ip(), &|it| it.serves(at.port())) {
             server.log.correct(correction);
         }
+    }
+
+    /// Returns the first running container of the Pod at an address that `is_wanted` accepts.
+    fn container_at_mut(
+        &mut self,
+        ip: IpAddr,
+        is_wanted: &dyn Fn(&Container) -> bool,
+    ) -> Option<&mut Container> {
+        let uid = self.uid_at(ip)?.clone();
+        let slots = self.pods.get_mut(&uid)?.slots.iter_mut();
+        let mut containers = slots.filter_map(|slot| slot.current.as_deref_mut());
+        containers.find(|container| container.running() && is_wanted(container))
     }
 
     /// Iterates over the running containers that share an address.

@@ -2,9 +2,8 @@
 //!
 //! The node's iptables rules are evaluated once to find the endpoints. Each request then picks an
 //! endpoint, gets a conntrack entry, is checked against egress and ingress NetworkPolicies, and is
-//! served, logged and charged CPU by the Pod's server. With session affinity, SNAT, TLS, guest code or
-//! packet loss, each request is a full [`network::Journey`] instead. Servers don't call their dependencies on
-//! the fast path.
+//! served, logged and charged CPU by the Pod's server. With session affinity, SNAT, TLS, guest code,
+//! packet loss or a server that calls another one, each request is a full [`network::Journey`] instead.
 
 use addons::policy::{Connection, End};
 use api::Object;
@@ -51,8 +50,6 @@ pub(super) struct Batch<'a> {
     sender: Object,
     endpoints: Vec<Endpoint>,
     pub tally: Tally,
-    /// The requests that servers proxied to upstreams.
-    pub passed_on: Vec<Call>,
 }
 
 /// A Service endpoint that requests can be routed to.
@@ -80,7 +77,8 @@ impl Endpoint {
 
         let is_plain = fabric.links.open(client_node, &node)
             && all_hosts.system_pods.get(at.ip()).is_none()
-            && all_hosts.handler(&node, at, protocol).is_none();
+            && all_hosts.handler(&node, at, protocol).is_none()
+            && !all_hosts.may_relay(&node, at);
         is_plain.then(|| Endpoint {
             at,
             delay: fabric.delay(client_node, &node),
@@ -122,7 +120,7 @@ impl<'a> Batch<'a> {
 
         let sender = all_hosts.pod(*client)?;
         let tally = Tally::default();
-        Some(Batch { call, now, packet, node, sender, endpoints, tally, passed_on: Vec::new() })
+        Some(Batch { call, now, packet, node, sender, endpoints, tally })
     }
 
     /// Sends `count` requests.
@@ -184,14 +182,14 @@ impl<'a> Batch<'a> {
             let requests = Requests { at, protocol: *protocol, client, payload, count };
 
             let mut count_reply = |reply| match reply {
-                Reply::Respond { after, .. } | Reply::Calls { after, .. } => {
+                Reply::Respond { after, .. } => {
                     let took = after + round_trip * 2;
                     self.tally.add(took < *timeout, took.min(*timeout));
                 }
                 Reply::NotListening | Reply::Reset => self.tally.add(false, round_trip),
                 Reply::Hang | Reply::Lost | Reply::Pending(_) => self.tally.add(false, *timeout),
-                Reply::Forward { to, port, payload, .. } => {
-                    self.passed_on.push(Call::new(Origin::Pod(at.ip()), to, port, payload));
+                Reply::Forward { .. } | Reply::Calls { .. } => {
+                    unreachable!("a server that relays gets no batch")
                 }
             };
             all_hosts.at_node(&endpoint.node, |node| {

@@ -115,15 +115,17 @@ impl Cluster {
         let sent = self.with_hosts(|all_hosts, tables, rng| {
             let mut batch = Batch::new(all_hosts, tables, call, now)?;
             batch.send(all_hosts, tables, rng, count);
-            Some((batch.tally, batch.passed_on))
+            Some(batch.tally)
         });
+        if let Some(tally) = sent {
+            return tally;
+        }
 
-        // What the fast path hasn't completed is sent one request at a time.
-        let unsent = if sent.is_some() { 0 } else { count as usize };
-        let (mut tally, passed_on) = sent.unwrap_or_default();
-        let calls: Vec<&Call> = std::iter::repeat_n(call, unsent).chain(&passed_on).collect();
-        for group in calls.chunks(WAITING_MAX) {
-            let begun: Vec<_> = group.iter().map(|call| self.begin_request(call)).collect();
+        // Without the fast path, each request is sent on its own.
+        let mut tally = Tally::default();
+        for first in (0..count as usize).step_by(WAITING_MAX) {
+            let group = WAITING_MAX.min(count as usize - first);
+            let begun: Vec<_> = (0..group).map(|_| self.begin_request(call)).collect();
             for request in begun {
                 let trace = request.unwrap_or_else(|id| self.await_response(id));
                 tally.add(trace.outcome.error().is_none(), trace.latency);

@@ -138,6 +138,11 @@ impl Hosts<'_> {
         self.kubelet(node)?.runtime().handler_at(at, protocol)
     }
 
+    /// See [`runtime::Machine::may_relay`].
+    pub fn may_relay(&self, node: &str, at: SocketAddr) -> bool {
+        self.kubelet(node).is_some_and(|kubelet| kubelet.runtime().may_relay(at))
+    }
+
     /// Answers a request between a local container and another one or a Pod, which it can't reach.
     fn answer_locally(
         &mut self,

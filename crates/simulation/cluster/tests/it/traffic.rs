@@ -147,3 +147,33 @@ fn a_pod_without_a_valid_token_cannot_read_secrets() {
     check(&[root[0], root[1], ("Authorization", "Basic YTpi")], 403);
     check(&[("Impersonate-User", "root"), ("Impersonate-Group", "system:masters")], 403);
 }
+
+#[test]
+fn a_proxy_logs_the_status_of_each_request_in_a_batch() {
+    let proxy = "
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: proxy}
+data: {default.conf: 'server { listen 80; location / { proxy_pass http://10.96.7.7/missing; } }'}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: proxy, labels: {app: proxy}}
+spec:
+  containers: [{name: c, image: nginx, volumeMounts: [{name: v, mountPath: /etc/nginx/conf.d}]}]
+  volumes: [{name: v, configMap: {name: proxy}}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: proxy}
+spec: {clusterIP: 10.96.7.8, selector: {app: proxy}, ports: [{port: 80}]}
+";
+    let mut cluster = cluster();
+    cluster.apply_start(proxy).unwrap();
+    cluster.run_for(Duration::secs(30));
+
+    let call = cluster.call_for("client", "10.96.7.8").unwrap();
+    cluster.request_many(&call, 60);
+    let log = get(&mut cluster, "/api/v1/namespaces/default/pods/proxy/log");
+    assert_eq!(log.matches("GET / HTTP/1.1\" 404").count(), 60, "{log}");
+}
