@@ -3,7 +3,7 @@
 - name: redis
   clients: [redis-cli, valkey-cli]
   size: 45M
-  programPaths: [/usr/local/bin/docker-entrypoint.sh, /usr/local/bin/redis-server]
+  programPaths: [/usr/local/bin/docker-entrypoint.sh, /usr/local/bin/redis-server, /usr/local/bin/redis-cli]
   newestVersion: "8.9"
   entrypoint: [docker-entrypoint.sh]
   cmd: [redis-server]

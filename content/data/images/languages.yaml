@@ -18,7 +18,7 @@
   aliases: [pypy]
   knownInputs: ["*"]
   size: 380M
-  programPaths: [/usr/local/bin/python]
+  programPaths: [/usr/local/bin/python, /usr/local/bin/python3]
   newestVersion: "3.16"
   language: true
   cmd: [python3]

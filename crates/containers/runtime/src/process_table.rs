@@ -323,9 +323,19 @@ impl shell::Host for ContainerHost<'_> {
             return false;
         }
         let image_file = || files.own.contains_key(format!("usr/bin/{name}").as_str());
-        (!self.image_context.image.shell || self.system.lacks(self.image_context, name))
+        let is_left_out = (!self.image_context.image.shell
+            || self.system.lacks(self.image_context, name))
             && !self.image_context.has(name)
-            && !image_file()
+            && !image_file();
+        is_left_out || self.hidden_path(name, files).is_some()
+    }
+
+    fn hidden_path(&self, name: &str, files: &Files<'_>) -> Option<String> {
+        if self.set.hiding_mounts.is_empty() {
+            return None;
+        }
+        let (path, mount) = self.image_context.covered_program(name, &self.set.env, files)?;
+        self.set.hiding_mounts.contains(&mount.path).then_some(path)
     }
 
     fn provides(&self, name: &str, files: &Files<'_>) -> bool {
@@ -445,6 +455,11 @@ impl shell::Host for ContainerHost<'_> {
         let mut process_env = ProcessEnv::new(&env, self.hostname, &tree);
         process_env.has_keyboard = ask.process.has_keyboard();
         process_env.has_early_shell = self.early_shell;
+        // A program that wasn't run, such as `su`, may have switched to another user.
+        process_env.is_root = files.user.uid == 0
+            && !self.image_context.is_open
+            && !*self.has_skipped_program
+            && !self.early_shell;
         let act = here.command(ask.words, input, last, &process_env)?;
         files.set_failure(process_env.take_cause());
         self.note_guesses(name, process_env);

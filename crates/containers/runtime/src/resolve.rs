@@ -24,7 +24,6 @@ mod unread;
 
 pub use context::{ImageContext, wrappers};
 pub use error::{ProgramError, not_found};
-pub use presence::is_in_path;
 
 /// The standard Unix tools.
 const USERLAND: &[&str] = &[

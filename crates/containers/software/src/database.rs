@@ -193,7 +193,13 @@ impl Store {
         let result = match self.speaks {
             DbProtocol::Keys => redis::answer(self, question, text, at),
             DbProtocol::Mysql | DbProtocol::Postgres => Ok(match question {
-                Some(question) => tables::answer(&self.as_initialized(&at.files), &question, at),
+                Some(question) => {
+                    let mut store = self.as_initialized(&at.files);
+                    if at.early_shell {
+                        store.trim_names();
+                    }
+                    tables::answer(&store, &question, at)
+                }
                 None => String::new(),
             }),
             DbProtocol::Guestbook => Ok(String::new()),
@@ -213,11 +219,21 @@ impl Store {
     /// Returns the values of a setting, last one first.
     fn setting<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
         let pairs = self.set.iter().rev().filter_map(|line| line.split_once(' '));
-        // A line break at the end of a password is part of it, except for PostgreSQL's initdb.
-        let is_exact = matches!(name, "password" | "user" | "requirepass")
-            && self.speaks != DbProtocol::Postgres;
+        // A line break at the end of a credential is part of it, but initdb reads a password as a line.
+        let is_exact = matches!(name, "user" | "database" | "requirepass")
+            || name == "password" && self.speaks != DbProtocol::Postgres;
         let values = pairs.filter(move |(setting_name, _)| *setting_name == name);
         values.map(move |(_, value)| if is_exact { value.trim_matches(' ') } else { value.trim() })
+    }
+
+    /// Removes the line breaks that earlier releases ignored, after a database's or a role's name.
+    fn trim_names(&mut self) {
+        let has_roles = self.speaks == DbProtocol::Postgres;
+        for line in &mut self.set {
+            if line.starts_with("database ") || has_roles && line.starts_with("user ") {
+                *line = line.trim_end().into();
+            }
+        }
     }
 
     /// Returns the settings that count only when a data directory is initialized, one per line.

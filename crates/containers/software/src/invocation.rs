@@ -196,6 +196,8 @@ pub struct ProcessEnv<'a> {
     pub has_keyboard: bool,
     /// Whether clients log in as in releases up to f14bd5c7, with their first statement.
     pub has_early_shell: bool,
+    /// Whether the real program is known to run as root.
+    pub is_root: bool,
     assumed: RefCell<Vec<Assumption>>,
     cause: Cell<Option<Detail>>,
     has_skipped_program: Cell<bool>,
@@ -212,6 +214,7 @@ impl<'a> ProcessEnv<'a> {
             inputs: Inputs::default(),
             has_keyboard: false,
             has_early_shell: false,
+            is_root: false,
             assumed: RefCell::default(),
             cause: Cell::new(None),
             has_skipped_program: Cell::new(false),

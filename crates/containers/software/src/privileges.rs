@@ -17,6 +17,13 @@ impl Server {
         let stays_root = self.processes.as_ref().is_some_and(|titles| titles.worker_user == "root");
         let is_taken =
             |step: &&RootStep| !stays_root && (line.uses_entrypoint || !step.is_in_entrypoint);
+        let is_final = |path: &Str| path.starts_with('/') && !path.contains("{{");
+        let is_unchanged =
+            |step: &RootStep| is_taken(&step) && step.new_volume.iter().all(is_final);
+        if self.root_steps.iter().all(is_unchanged) {
+            return;
+        }
+
         let expand = |step: &RootStep| RootStep {
             new_volume: step
                 .new_volume

@@ -46,6 +46,32 @@ impl Kubelet {
     }
 }
 
+/// Returns the mount paths at which a volume certainly hides programs of a container's image.
+pub(crate) fn hiding_mounts(pod: &Pod, spec: &Container, context: &ImageContext) -> Vec<Str> {
+    let covers = |path: &str| covers_programs(path.trim_end_matches('/'), context);
+    if !spec.volume_mounts.iter().any(|mount| covers(&mount.mount_path)) {
+        return Vec::new();
+    }
+
+    let mut paths = mount_paths(pod, spec, |volume| has_known_files(pod, spec, volume));
+    paths.retain(|path| covers(path));
+    paths
+}
+
+/// Returns whether a mount path covers a directory with programs of the image.
+pub(crate) fn covers_programs(mount_path: &str, context: &ImageContext) -> bool {
+    let mut programs = context.image.program_paths.iter();
+    !context.compat.early_shell
+        && (mount_path == "/bin" || programs.any(|path| path.starts_with(mount_path)))
+}
+
+/// Returns whether a container's volume has the same files as on a real cluster. A program that the
+/// simulator doesn't run might have filled a disk or a shared `emptyDir`.
+pub(crate) fn has_known_files(pod: &Pod, spec: &Container, volume: &Volume) -> bool {
+    let is_private = volumes::users(pod, volume).all(|user| user.name == spec.name);
+    volumes::is_generated(volume) || volume.empty_dir.is_some() && is_private
+}
+
 /// Returns the assumption that an unknown or repackaged program fits a low memory limit, if it has one.
 pub(crate) fn assumption_of_memory(settings: &Settings) -> Option<String> {
     let context = &settings.image_context;

@@ -4,7 +4,7 @@
 //!
 //! Known deviations:
 //! - A file is missing from a volume only if nothing that the simulator skips could have put it there.
-//! - A volume hides a program of the image only from the container's command, not from scripts or `exec`.
+//! - A volume hides only the programs whose path the image's description states.
 //! - Mount points are compared only with the known files of a known image.
 
 use std::sync::Arc;
@@ -16,7 +16,7 @@ use base::{Duration, Str};
 use runtime::components::misconfigured;
 use runtime::container::Settings;
 use runtime::program::Program;
-use runtime::resolve::{ImageContext, is_in_path, memo, not_found};
+use runtime::resolve::{ImageContext, memo, not_found};
 use runtime::rootfs::RootFs;
 use shell::Env;
 use shell::files::{Files, Mount, clean, join};
@@ -24,7 +24,7 @@ use software::assumption::Assumption;
 use software::server::{DefaultResponse, Server};
 use software::stand_in::GuessedPaths;
 
-use crate::volumes;
+use crate::guesses::{covers_programs, has_known_files};
 
 /// The start of runc's errors.
 pub(crate) const RUNC: &str = "failed to create containerd task: failed to create shim task: OCI runtime create failed: \
@@ -100,7 +100,7 @@ impl Launch<'_> {
         let mut assumed = Vec::from_iter(
             crate::guesses::assumption_of_tag(&settings.image_context).map(Assumption::from),
         );
-        if self.may_hide_programs()
+        if settings.mounts.iter().any(|mount| covers_programs(&mount.path, &settings.image_context))
             && let Some(failure) = self.hidden_program(&command, &args, files, &mut assumed)
         {
             return failure;
@@ -222,20 +222,6 @@ impl Launch<'_> {
         Err(StartError { message, detail, field: Some(field.into()) })
     }
 
-    /// Returns whether a volume covers a directory with programs of the image.
-    fn may_hide_programs(&self) -> bool {
-        let context = &self.settings.image_context;
-        let covers_programs = |mount: &Mount| {
-            mount.path == "/bin"
-                || context
-                    .image
-                    .program_paths
-                    .iter()
-                    .any(|path| path.starts_with(mount.path.as_str()))
-        };
-        !context.compat.early_shell && self.settings.mounts.iter().any(covers_programs)
-    }
-
     /// Returns the failure if a volume hides the entrypoint script, or the program that it starts.
     #[cold]
     #[inline(never)]
@@ -253,11 +239,8 @@ impl Launch<'_> {
         let first = command.first().or(image.entrypoint.first()).map_or(main, Str::as_str);
 
         let (executable, path, mount) = [first, main].into_iter().find_map(|executable| {
-            let path = context.program_path(executable)?;
-            let (mount, _) = files.mounted(&path)?;
-            let is_found =
-                files.node(&path).is_some() || is_in_path(executable, &self.settings.env, files);
-            (!is_found).then_some((executable, path, mount))
+            let (path, mount) = context.covered_program(executable, &self.settings.env, files)?;
+            Some((executable, path, mount))
         })?;
         if !self.has_known_files(mount) {
             assumed.push(Assumption::from(format!(
@@ -307,14 +290,9 @@ impl Launch<'_> {
         is_known.then_some(path)
     }
 
-    /// Returns whether a mount has the same files as on a real cluster. A program that the
-    /// simulator doesn't run might have filled a disk or a shared `emptyDir`.
+    /// Returns whether a mount has the same files as on a real cluster.
     fn has_known_files(&self, mount: &Mount) -> bool {
-        self.volume(mount).is_some_and(|volume| {
-            let is_private =
-                volumes::users(self.pod, volume).all(|user| user.name == self.spec.name);
-            volumes::is_generated(volume) || volume.empty_dir.is_some() && is_private
-        })
+        self.volume(mount).is_some_and(|volume| has_known_files(self.pod, self.spec, volume))
     }
 
     /// Lets a stand-in answer for a site that a program which isn't run should have written.

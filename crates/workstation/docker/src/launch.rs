@@ -81,6 +81,7 @@ impl Launch {
             has_seccomp_filter: true,
             public_config: None,
             unknown_mounts: Vec::new(),
+            hiding_mounts: Vec::new(),
             read_only: false,
             folder: image.working_dir.clone(),
             title: Str::new(),

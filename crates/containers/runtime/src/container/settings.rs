@@ -44,6 +44,8 @@ pub struct Settings {
     pub public_config: Option<Box<PublicConfig>>,
     /// The mount paths of volumes that another container's program may write to, which isn't run.
     pub unknown_mounts: Vec<Str>,
+    /// The mount paths of volumes that cover programs of the image, and whose own files are all known.
+    pub hiding_mounts: Vec<Str>,
     /// Whether the root filesystem is read-only.
     pub read_only: bool,
     /// The working directory.

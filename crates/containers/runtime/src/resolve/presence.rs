@@ -4,7 +4,8 @@
 //! another name isn't known to be missing, so it runs as an unknown program.
 
 use base::path::base_name;
-use base::words::edit_distance;
+use base::words::{edit_distance, is_among};
+use shell::files::Mount;
 use shell::{Env, Files};
 use software::database::client::Client;
 
@@ -43,6 +44,20 @@ impl ImageContext {
         (executable == name || executable == path).then_some(path)
     }
 
+    /// Returns the path of a program of the image and the mount above it, if the container has no
+    /// other file that replaces the program.
+    pub fn covered_program<'f>(
+        &self,
+        executable: &str,
+        env: &Env,
+        files: &'f Files<'_>,
+    ) -> Option<(String, &'f Mount)> {
+        let path = self.program_path(executable)?;
+        let (mount, _) = files.mounted(&path)?;
+        let is_found = files.node(&path).is_some() || is_in_path(executable, env, files);
+        (!is_found).then_some((path, mount))
+    }
+
     /// Returns whether the image may have a program that its description doesn't mention.
     pub fn may_have(&self, executable: &str) -> bool {
         let image = &self.image;
@@ -59,7 +74,6 @@ impl ImageContext {
     #[inline(never)]
     fn is_plausible(&self, executable: &str) -> bool {
         let name = base_name(executable);
-        let is_in = |list: &str| list.split(' ').any(|listed| listed == name);
 
         // A script, or a file outside the directories for programs, is the user's own.
         let directory = executable.strip_suffix(name).unwrap_or(executable);
@@ -72,13 +86,16 @@ impl ImageContext {
             return false;
         }
 
-        if is_in(if images::bases::NAMES[system] == "debian" { DEBIAN } else { BUSYBOX }) {
+        if is_among(name, if images::bases::NAMES[system] == "debian" { DEBIAN } else { BUSYBOX }) {
             return true;
         }
 
         let is_of_other_server =
             catalog().official(name).any(|image| !image.language && image.main() == name);
-        !(self.image.is_exhaustive || is_in(LEFT_OUT) || is_of_other_server || self.is_typo(name))
+        !(self.image.is_exhaustive
+            || is_among(name, LEFT_OUT)
+            || is_of_other_server
+            || self.is_typo(name))
     }
 
     fn is_typo(&self, name: &str) -> bool {
@@ -115,7 +132,7 @@ impl ImageContext {
 }
 
 /// Returns whether a directory in `$PATH` has a file with this name.
-pub fn is_in_path(name: &str, env: &Env, files: &Files<'_>) -> bool {
+fn is_in_path(name: &str, env: &Env, files: &Files<'_>) -> bool {
     let mut directories = env.get("PATH").into_iter().flat_map(|path| path.split(':'));
     directories.any(|directory| files.node(&shell::files::join(directory, name)).is_some())
 }

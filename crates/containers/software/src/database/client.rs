@@ -140,6 +140,12 @@ impl Client {
         process_env: &ProcessEnv<'_>,
     ) -> ProgramAction {
         let mut parsed = self.read(words, process_env);
+
+        // psql's default role has the name of the operating system's user.
+        if self.names[0] == "psql" && parsed.question.user.is_empty() && process_env.is_root {
+            parsed.question.user = "root".into();
+        }
+
         password::apply_answer(&mut parsed, process_env);
         if let Err(why) = parsed.load_script(&self.names[0], folder, process_env) {
             return ProgramAction::Fails(why);

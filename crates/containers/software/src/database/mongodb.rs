@@ -76,15 +76,10 @@ fn answer_driver(
         } else {
             LoginError::AuthSource(question.database.as_str().into())
         };
+        if exchange.request.get("isLogin").is_some() {
+            log_rejection(&error, question, at);
+        }
         at.refusal = Some(Refusal::login(&question.user, error));
-    }
-
-    if !is_root && exchange.request.get("isLogin").is_some() {
-        let line = format!(
-            r#"{{"s":"I","c":"ACCESS","msg":"Failed to authenticate","attr":{{"client":"{}","user":{:?},"db":{:?}}}}}"#,
-            at.client, question.user, question.database
-        );
-        at.log.line(at.now, line.into());
     }
 
     let name = exchange.text("collection").filter(|_| is_root && exchange.is_connected());
@@ -109,6 +104,21 @@ fn answer_driver(
         }
     }
     exchange.reply.set("isWritten", true);
+}
+
+/// Writes the record of a rejected login to the server's log.
+fn log_rejection(error: &LoginError, question: &Question, at: &mut RequestContext<'_>) {
+    let code = match error {
+        LoginError::NoPassword | LoginError::WrongPassword if question.database == "admin" => {
+            "AuthenticationFailed"
+        }
+        _ => "UserNotFound",
+    };
+    let line = format!(
+        r#"{{"s":"I","c":"ACCESS","msg":"Failed to authenticate","attr":{{"client":"{}","user":{:?},"db":{:?},"error":"{code}"}}}}"#,
+        at.client, question.user, question.database
+    );
+    at.log.line(at.now, line.into());
 }
 
 /// Runs `show dbs` or `show collections`, given the files in the data directory.

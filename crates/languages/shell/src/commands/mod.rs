@@ -399,12 +399,16 @@ fn scripted_tool(text: &'static str, cx: &mut Cx<'_, '_>) -> Step {
 }
 
 fn missing(name: &str, cx: &mut Cx<'_, '_>) -> Step {
+    let files = &cx.world.files;
     let path = cx.path(name);
-    let is_in_volume = name.contains('/') && cx.world.files.mounted(&path).is_some();
-    cx.world.files.set_failure(Some(if is_in_volume {
-        Detail::File { path: path.into(), error: FileError::NotFound }
+    let path_in_volume = if name.contains('/') && files.mounted(&path).is_some() {
+        Some(path)
     } else {
-        Detail::MissingProgram(name.into())
+        cx.world.host.hidden_path(name, files)
+    };
+    files.set_failure(Some(match path_in_volume {
+        Some(path) => Detail::File { path: path.into(), error: FileError::NotFound },
+        None => Detail::MissingProgram(name.into()),
     }));
 
     // A plain `sh` is mostly a small image's, where the real program is missing too.

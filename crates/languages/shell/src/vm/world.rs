@@ -69,6 +69,10 @@ pub trait Host {
     fn lacks(&self, _name: &str, _files: &Files<'_>) -> bool {
         false
     }
+    /// Returns the path of a program that the host [lacks](Host::lacks) only because a volume hides it.
+    fn hidden_path(&self, _name: &str, _files: &Files<'_>) -> Option<String> {
+        None
+    }
     /// Returns whether the host ends all processes once [`Processes::full`] is set, as a container's OOM kill does.
     ///
     /// If not, variables have a size limit, and only the process that runs out of memory is killed.

@@ -29,6 +29,11 @@ fn check(fields: &str, status: &str, text: &str) -> Terminal {
     terminal
 }
 
+/// Returns the behavior for the commands of earlier releases.
+fn early() -> Compat {
+    Compat { typed_commands: usize::MAX, ..Compat::default() }
+}
+
 fn mount(path: &str) -> String {
     format!("volumeMounts: [{{name: v, mountPath: {path}}}]")
 }
@@ -79,6 +84,62 @@ fn a_volume_hides_the_programs_of_the_image() {
 }
 
 #[test]
+fn a_volume_hides_programs_from_scripts_and_exec_too() {
+    let script = |text: &str| {
+        format!("image: redis, command: [sh, -c, \"{text}\"], {}", mount("/usr/local/bin"))
+    };
+    check(&script("echo start; redis-server"), "Error", "redis-server: not found");
+    start_with(&script("echo start; redis-server"), early())
+        .succeeds("kubectl get pods", "Running");
+
+    let mut terminal = check(&script("sleep 1d"), "Running", "");
+    terminal.fails("kubectl exec app -- redis-cli --version", "not found");
+    terminal.fails("kubectl exec app -- which redis-cli", "");
+}
+
+/// Returns the fields of a PostgreSQL container with one more variable, which ends in a line break.
+fn postgres_with_line_break(name: &str, value: &str) -> String {
+    POSTGRES.replace('[', &format!(r#"[{{name: {name}, value: "{value}\n"}}, "#))
+}
+
+#[test]
+fn postgres_checks_the_role_of_a_local_client() {
+    let psql = |args: &str| format!("kubectl exec app -- psql {args} -tc 'select 6*7'");
+    let mut terminal = check(POSTGRES, "Running", "");
+    terminal.fails(&psql("-U shop -d postgres"), "FATAL:  role \"shop\" does not exist");
+    terminal.fails(&psql(""), "FATAL:  role \"root\" does not exist");
+    terminal.succeeds("kubectl logs app", "FATAL:  role \"shop\" does not exist");
+
+    terminal.succeeds(&psql("-U postgres -c 'create user shop'"), "42");
+    terminal.succeeds(&psql("-U shop -d postgres"), "42");
+    terminal.succeeds("kubectl exec app -- sh -c 'su postgres; psql -tc \"select 6*7\"'", "42");
+
+    let mut terminal = start_with(POSTGRES, early());
+    terminal.succeeds(&psql("-U shop -d postgres"), "42");
+    terminal.succeeds(&psql(""), "42");
+    terminal.succeeds("docker run -d --name db -e POSTGRES_PASSWORD=x postgres:17; sleep 30", "");
+    terminal.succeeds("docker exec db psql -tc 'select 6*7'", "42");
+}
+
+#[test]
+fn a_line_break_is_part_of_the_name_of_a_role_or_a_database() {
+    let mysql = r#"image: mysql, env: [{name: MYSQL_ROOT_PASSWORD, value: pear}, {name: MYSQL_DATABASE, value: "shop\n"}]"#;
+    for (fields, client, error) in [
+        (postgres_with_line_break("POSTGRES_USER", "shop"), "psql -U shop -c", "role \"shop\""),
+        (
+            postgres_with_line_break("POSTGRES_DB", "shop"),
+            "psql -U postgres shop -c",
+            "database \"shop\"",
+        ),
+        (mysql.to_string(), "mysql -ppear shop -e", "Unknown database 'shop'"),
+    ] {
+        let query = format!("kubectl exec app -- {client} 'select 6*7'");
+        check(&fields, "Running", "").fails(&query, error);
+        start_with(&fields, early()).succeeds(&query, "42");
+    }
+}
+
+#[test]
 fn the_entrypoint_exists_whatever_its_arguments() {
     let script = |text: &str| format!("image: redis, command: [sh, -c, \"{text}\"]");
     check(&script("echo port 7000 > a.conf; docker-entrypoint.sh a.conf"), "Running", "Ready to");
@@ -103,10 +164,9 @@ fn an_unknown_variant_is_refused_or_assumed() {
 
 #[test]
 fn the_commands_of_earlier_releases_keep_their_results() {
-    let compat = Compat { typed_commands: usize::MAX, ..Compat::default() };
     let nginx = format!("image: nginx:1.27-typo, {NO_CAPABILITIES}, {}", mount("/usr/sbin"));
     for fields in [nginx.as_str(), "image: redis, command: [--port=7000]"] {
-        start_with(fields, compat).succeeds("kubectl get pod app", "Running");
+        start_with(fields, early()).succeeds("kubectl get pod app", "Running");
     }
 }
 

@@ -68,6 +68,9 @@ pub(super) fn script(
                 ask(&format!("Password for user {user}: "))
             )
         }
+        Prompt::IfRequired if is_psql && is_interactive && !process_env.has_early_shell => {
+            return Some(format!("export {ANSWER}=\n{log_in} >/dev/null || exit\n{run}"));
+        }
         _ => return None,
     };
     Some(format!("export {ANSWER}=\nif {OPEN_TERMINAL}; then {dialog}; fi\n{run}"))

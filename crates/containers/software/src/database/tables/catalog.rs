@@ -22,6 +22,7 @@ impl Session<'_, '_> {
         let made = made
             .filter(|name| self.cx.files.read(&format!("{root}/{name}/{}", self.mark())).is_some());
         let first = self.store.setting("database").filter(|name| !name.is_empty());
+        let first = first.filter(|name| !self.mysql || !name.ends_with('\n'));
         let first = first.filter(|name| self.cx.files.read(&self.tombstone(name)).is_none());
         let mut all: Vec<String> = built_in
             .iter()

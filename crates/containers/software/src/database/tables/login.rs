@@ -2,7 +2,10 @@
 //!
 //! Known deviations:
 //! - A user can connect from any host, and with any authentication plugin.
+//! - MySQL's entrypoint exits if `MYSQL_DATABASE` ends in a line break. Here, the server starts without
+//!   that database, as the real one does after a restart.
 
+use base::Str;
 use network::refusal::abridged;
 use network::{LoginError, Refusal};
 
@@ -13,77 +16,127 @@ use super::{Answer, Failure, Outcome, Session, failure, near, unknown_database};
 /// The file in the data directory with a name and a password on each line. The last one counts.
 const USERS_FILE: &str = ".users";
 
+/// The number of the error for a role that doesn't exist. Drivers don't retry it with a password.
+const NO_SUCH_USER: u32 = 1449;
+
 /// psql's own error if the server asks for a password and it has none.
 pub const NO_PASSWORD: &str = "fe_sendauth: no password supplied";
 
 impl Session<'_, '_> {
-    /// Checks the user, the password and the database, and logs a rejection as the server does.
+    /// Checks the user, the password and the database. The client's error and the server's log are
+    /// both worded from the record of a rejection.
     pub fn log_in(&mut self, question: &Question) -> Result<(), Failure> {
-        let Err(why) = self.check_login(question) else { return Ok(()) };
-        self.cx.refusal = Some(Refusal::login(&self.user, self.login_error(question, &why)));
+        let Err(error) = self.check_login(question) else { return Ok(()) };
 
-        // At their default verbosity, MySQL 8 and later don't log failed logins.
-        let image = self.cx.subject.image;
-        match &why {
-            (.., postgres) if !self.mysql && postgres != NO_PASSWORD => {
-                self.log(format!("FATAL:  {postgres}"))
-            }
-            (1045, _, text, _) if image.contains("mariadb") => {
-                self.log(format!("[Warning] {text}"))
-            }
-            (1045, _, text, _) if image.contains("mysql:5") => self.log(format!("[Note] {text}")),
-            _ => {}
-        }
-        Err(why)
+        let failure = self.failure_of(&error, question);
+        self.log_rejection(&error, &failure);
+        self.cx.refusal = Some(Refusal::login(&self.user, error));
+        Err(failure)
     }
 
-    /// Tells apart the mistakes that the server reports to a client in the same words.
-    fn login_error(&self, question: &Question, failure: &Failure) -> LoginError {
-        if failure.0 != 1045 {
-            let name = self.database.as_str().into();
-            return LoginError::UnknownDatabase { name, known: abridged(&self.databases()) };
+    fn check_login(&self, question: &Question) -> Result<(), LoginError> {
+        let is_accepted = self.is_trusted() || self.accepts(&question.password);
+        let checks_role = !self.mysql && self.is_strict() && self.knows_all_users();
+        if !is_accepted || checks_role {
+            let users = self.users();
+            if !users.contains(&self.user) {
+                return Err(LoginError::UnknownUser { known: displayed(&users) });
+            }
+        }
+        if !is_accepted {
+            return Err(LoginError::of_password(&question.password));
         }
 
+        // An interactive session connects for each statement, but must outlast its database.
+        let is_session =
+            self.mysql && question.talks && question.text.to_lowercase().contains(" database");
+        if self.database.is_empty() || is_session || self.databases().contains(&self.database) {
+            return Ok(());
+        }
+
+        let name = self.database.as_str().into();
+        Err(LoginError::UnknownDatabase { name, known: displayed(&self.databases()) })
+    }
+
+    /// Returns what the client is told. A server that asks for a password doesn't reveal its users.
+    fn failure_of(&self, error: &LoginError, question: &Question) -> Failure {
+        let user = &self.user;
+        if let LoginError::UnknownDatabase { name, .. } = error {
+            return unknown_database(name);
+        }
+        if self.is_trusted() {
+            let postgres = format!("role \"{user}\" does not exist");
+            return failure(NO_SUCH_USER, "28000", String::new(), postgres);
+        }
+
+        let host = if self.is_local() { "localhost".into() } else { self.cx.client.to_string() };
+        let (using, postgres) = match question.password.as_str() {
+            "" => ("NO", NO_PASSWORD.into()),
+            _ => ("YES", format!("password authentication failed for user \"{user}\"")),
+        };
+        let mysql = format!("Access denied for user '{user}'@'{host}' (using password: {using})");
+        failure(1045, "28000", mysql, postgres)
+    }
+
+    /// Logs a rejected login, if the server does that at its default verbosity. MySQL 8 doesn't.
+    fn log_rejection(&mut self, error: &LoginError, (.., mysql, postgres): &Failure) {
+        if self.mysql {
+            let image = self.cx.subject.image;
+            match error {
+                LoginError::UnknownDatabase { .. } => {}
+                _ if image.contains("mariadb") => self.log(format!("[Warning] {mysql}")),
+                _ if image.contains("mysql:5") => self.log(format!("[Note] {mysql}")),
+                _ => {}
+            }
+            return;
+        }
+
+        // A client without a password hangs up before the server decides.
+        if postgres == NO_PASSWORD {
+            return;
+        }
+
+        self.log(format!("FATAL:  {postgres}"));
+        if matches!(error, LoginError::UnknownUser { .. }) && !self.is_trusted() && self.is_strict()
+        {
+            self.log(format!("DETAIL:  Role \"{}\" does not exist.", self.user));
+        }
+    }
+
+    fn is_local(&self) -> bool {
+        self.cx.client.is_loopback() || self.cx.ip == Some(self.cx.client)
+    }
+
+    /// Returns whether the server asks this client for no password.
+    fn is_trusted(&self) -> bool {
+        !self.mysql
+            && (self.is_local() || self.store.setting("auth").any(|method| method == "trust"))
+    }
+
+    /// Returns the names of the users that the settings and statements have created, sorted.
+    fn users(&self) -> Vec<String> {
         let created = self.cx.files.read(&self.data_file(USERS_FILE)).unwrap_or_default();
         let created = created.lines().filter_map(|line| line.split('\t').next());
 
         // Without a name, a setting starts with its password, so the settings aren't trimmed here.
         let configured =
             self.store.set.iter().filter_map(|line| line.strip_prefix("user ")?.split(' ').next());
-        let names = self.mysql.then_some("root").into_iter().chain(configured).chain(created);
-        let mut known: Vec<String> = names.filter(|name| !name.is_empty()).map(unescape).collect();
-        base::sort::naturally(&mut known);
-        known.dedup();
+        let configured = self.mysql.then_some("root").into_iter().chain(configured);
 
-        if known.contains(&self.user) {
-            return LoginError::of_password(&question.password);
-        }
-        LoginError::UnknownUser { known: abridged(&known) }
+        let mut users: Vec<String> =
+            configured.map(String::from).chain(created.map(unescape)).collect();
+        users.retain(|name| !name.is_empty());
+        base::sort::naturally(&mut users);
+        users.dedup();
+        users
     }
 
-    fn check_login(&self, question: &Question) -> Result<(), Failure> {
-        let Session { user, cx, .. } = self;
-        let is_local = cx.client.is_loopback() || cx.ip == Some(cx.client);
-        let is_trusted =
-            !self.mysql && (is_local || self.store.setting("auth").any(|method| method == "trust"));
-
-        if !is_trusted && !self.accepts(&question.password) {
-            let host = if is_local { "localhost".to_string() } else { cx.client.to_string() };
-            let (using, postgres) = match question.password.as_str() {
-                "" => ("NO", NO_PASSWORD.into()),
-                _ => ("YES", format!("password authentication failed for user \"{user}\"")),
-            };
-            let mysql =
-                format!("Access denied for user '{user}'@'{host}' (using password: {using})");
-            return Err(failure(1045, "28000", mysql, postgres));
-        }
-
-        // An interactive session connects for each statement, but must outlast its database.
-        let is_session =
-            self.mysql && question.talks && question.text.to_lowercase().contains(" database");
-        let is_known =
-            self.database.is_empty() || is_session || self.databases().contains(&self.database);
-        if is_known { Ok(()) } else { Err(unknown_database(&self.database)) }
+    /// Returns whether the real server has no other users. A script or a file could name some.
+    fn knows_all_users(&self) -> bool {
+        let names_file = |name: &Str| name.contains("_USER") && name.ends_with("_FILE");
+        self.store.setting("user").any(|name| !name.is_empty() && !name.contains(' '))
+            && !self.has_skipped_setup()
+            && !self.cx.subject.env.iter().any(|(name, _)| names_file(name))
     }
 
     /// Returns whether the user exists, and has this password.
@@ -131,4 +184,9 @@ impl Session<'_, '_> {
         written.map_err(|why| failure(1396, "HY000", why.into(), why.into()))?;
         Ok(Outcome::Done(tag, 0))
     }
+}
+
+/// Returns the names for a record, in which a line break has to be visible.
+fn displayed(names: &[String]) -> Vec<Str> {
+    abridged(&names.iter().map(|name| escape(name)).collect::<Vec<_>>())
 }

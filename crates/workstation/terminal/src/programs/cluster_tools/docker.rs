@@ -78,6 +78,7 @@ pub(super) fn run_engine(
     let now = call.cluster.now();
     let daemon = daemon_node(call);
     let mut engine = take_engine(call.cluster);
+    engine.containers.machine.early_shell = call.cluster.compat().early_shell;
     let (action, errors) = engine.run(docker::Invocation {
         words,
         ask: call.ask,
