@@ -65,7 +65,7 @@ test("a pupil hands in by mouse, and the teacher sees who solved what", async ()
   const table = readFileSync(await (await download).path(), "utf8");
   assert.ok(table.includes(`"${NAME}","${lessonFile("does-not-start").title}`), table);
   await page.getByRole("button", { name: "View the cluster of" }).first().click();
-  await page.getByText(/^Opened at .* Same state as the author's/).waitFor();
+  await page.getByText(/^Opened at .* The state matches the original/).waitFor();
   assertQuiet(teacher);
 });
 

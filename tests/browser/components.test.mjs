@@ -121,7 +121,7 @@ test("a refusal, a failed request and a Pending Pod lead to their decisions", as
   };
 
   await type(page, "kubectl get pods --as=student");
-  await click("Show the stage");
+  await click("Show the rejection");
   await isOpen(page, "API server");
   assert.match(await description(page), /student/);
 

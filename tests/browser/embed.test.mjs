@@ -242,7 +242,7 @@ test("a figure has the palette and the height of its article, and opens the whol
   const opening = context.waitForEvent("page");
   await frame.getByRole("link", { name: "Open in Orrery" }).click();
   const full = await opening;
-  await full.getByText(`Opened at ${at}. Same state as the author's.`).waitFor();
+  await full.getByText(`Opened at ${at}. The state matches the original.`).waitFor();
   assert.match(await full.getByRole("application").getAttribute("aria-label"), /^Deployment diagram/);
 });
 

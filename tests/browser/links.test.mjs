@@ -182,7 +182,7 @@ test("a run is saved as a file and opens again", async () => {
     clipboardData.setData("text/plain", text);
     window.dispatchEvent(new ClipboardEvent("paste", { clipboardData, cancelable: true }));
   }, text);
-  await other.page.getByText("Same state as the author's.").waitFor();
+  await other.page.getByText("The state matches the original.").waitFor();
   // The opened file is saved without any further command.
   await autosaved(other.page, "create deployment own");
   await other.page.reload();

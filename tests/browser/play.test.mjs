@@ -86,7 +86,7 @@ test("a link opens the same run in another browser: the same pods and the same t
   await release();
 
   const again = await open(link.slice(link.indexOf("#")));
-  await again.page.getByRole("status").getByText("Same state as the author's.").waitFor();
+  await again.page.getByRole("status").getByText("The state matches the original.").waitFor();
   await press(again.page, "Share");
   assert.equal(await again.page.locator("#share-trace").textContent(), trace);
   await again.page.getByRole("dialog").getByRole("button", { name: "Close" }).click();

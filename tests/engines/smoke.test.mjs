@@ -109,7 +109,7 @@ function embedFigure(browser) {
  */
 async function openLink(browser, link) {
   await browser.open(link);
-  await browser.find(`//*[@role='status'][contains(., "Same state as the author's.")]`);
+  await browser.find(`//*[@role='status'][contains(., "The state matches the original.")]`);
   await run(browser, "kubectl get deploy own -o name", "deployment.apps/own");
 }
 

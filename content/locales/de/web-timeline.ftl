@@ -64,7 +64,7 @@ web-compare-removed = Nur rechts
 web-compare-changed = Geändert
 web-compare-same = Zu diesem Zeitpunkt unterscheiden sich die Zweige nicht.
 
-web-follow-refusal = Stufe zeigen
+web-follow-refusal = Ablehnung zeigen
 web-follow-decision = Entscheidung zeigen
 web-follow-path = Pfad zeigen
 web-follow-hint = Uhr anhalten und Schritt für Schritt verfolgen

@@ -64,7 +64,7 @@ web-compare-removed = Only on the right
 web-compare-changed = Changed
 web-compare-same = The branches don't differ at this time.
 
-web-follow-refusal = Show the stage
+web-follow-refusal = Show the rejection
 web-follow-decision = Show the decision
 web-follow-path = Show the path
 web-follow-hint = Pause the clock and step through each hop
