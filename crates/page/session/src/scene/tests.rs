@@ -97,24 +97,29 @@ fn buttons(run: &mut crate::run::Run) -> Vec<protocol::Help> {
     frames.into_iter().filter_map(|frame| frame.answer).flat_map(|answer| answer.help).collect()
 }
 
+/// Checks that the repairs which a scene shows without a trial would pass one. Returns the number of
+/// its buttons.
+fn check_repairs(name: &str) -> usize {
+    let index = SceneAddress::find(name).unwrap();
+    let mut page = open(&format!("#scene/{name}"));
+    let mut count = 0;
+    for (address, _) in scenes().unwrap()[index].stages(index) {
+        finish(&mut page, SceneCommand::Play(address));
+        let run = page.host.run.as_mut().unwrap();
+        let shown = buttons(run);
+
+        // Outside a scene, a repair that fails its trial has no button.
+        let player = run.scene.take();
+        assert_eq!(buttons(run), shown, "{address}");
+        run.scene = player;
+        count += shown.len();
+    }
+    count
+}
+
 #[test]
 fn the_repairs_that_scenes_show_without_a_trial_would_pass_one() {
-    let scenes = scenes().unwrap();
-    let mut count = 0;
-    for name in ["labels", "ingress", "configmap", "secret", "storage", "network-policy"] {
-        let index = SceneAddress::find(name).unwrap();
-        let mut page = open(&format!("#scene/{name}"));
-        for (address, _) in scenes[index].stages(index) {
-            finish(&mut page, SceneCommand::Play(address));
-            let run = page.host.run.as_mut().unwrap();
-            let shown = buttons(run);
-
-            let player = run.scene.take();
-            assert_eq!(buttons(run), shown, "{address}");
-            run.scene = player;
-            count += shown.len();
-        }
-    }
+    let count: usize = SCENES.iter().map(|name| check_repairs(name)).sum();
     assert!(count > 0);
 }
 
