@@ -143,9 +143,23 @@
   tools: [bash]
   directories: [/var/lib/postgresql, /var/lib/postgresql/data]
   programs:
-  - names: [pg_dump, pg_dumpall, pg_restore, pg_basebackup, createdb, dropdb, createuser]
+  - names: [pg_dump, pg_dumpall, pg_restore, pg_basebackup, createdb, dropdb]
     assumed: true
     script: pg_isready -h "${PGHOST:-localhost}" >/dev/null
+  - names: [createuser]
+    script: |
+      connection= role=
+      while [ $# -gt 0 ]; do
+        case $1 in
+          -U|-h|-p|--username|--host|--port) connection="$connection $1 $2"; shift;;
+          --username=*|--host=*|--port=*) connection="$connection $1";;
+          -[acgmv]) echo "orrery: the option $1 of createuser isn't simulated" >&2; shift;;
+          -*) echo "orrery: the option $1 of createuser isn't simulated" >&2;;
+          *) role=$1;;
+        esac
+        shift
+      done
+      psql $connection -d postgres -c "CREATE USER \"${role:?the name of the new role is missing}\"" >/dev/null
   perTag:
   - tag: ">=18"
     env: {PGDATA: "/var/lib/postgresql/{{major|18}}/docker"}

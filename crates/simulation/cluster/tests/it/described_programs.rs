@@ -112,6 +112,8 @@ fn postgres_checks_the_role_of_a_local_client() {
 
     terminal.succeeds(&psql("-U postgres -c 'create user shop'"), "42");
     terminal.succeeds(&psql("-U shop -d postgres"), "42");
+    terminal.succeeds("kubectl exec app -- createuser -U postgres stock", "");
+    terminal.succeeds(&psql("-U stock -d postgres"), "42");
     terminal.succeeds("kubectl exec app -- sh -c 'su postgres; psql -tc \"select 6*7\"'", "42");
 
     let mut terminal = start_with(POSTGRES, early());
