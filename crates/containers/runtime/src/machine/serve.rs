@@ -46,13 +46,12 @@ impl Machine {
     }
 
     /// Returns whether the server at an address may call another one before it responds.
-    pub fn may_relay(&self, at: SocketAddr) -> bool {
+    pub fn may_relay(&self, at: SocketAddr, protocol: Protocol) -> bool {
         let mut servers = self.containers_at(at.ip()).flat_map(|container| container.servers());
         servers.any(|server| {
             let later_rows = server.triggers.iter().flat_map(|trigger| &trigger.rows);
             let mut rows = server.rows.iter().chain(later_rows);
-            server.listens(at.port(), Protocol::Tcp)
-                && (server.store.is_some() || rows.any(Row::relays))
+            server.listens(at.port(), protocol) && (server.store.is_some() || rows.any(Row::relays))
         })
     }
 

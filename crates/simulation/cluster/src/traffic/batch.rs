@@ -78,7 +78,7 @@ impl Endpoint {
         let is_plain = fabric.links.open(client_node, &node)
             && all_hosts.system_pods.get(at.ip()).is_none()
             && all_hosts.handler(&node, at, protocol).is_none()
-            && !all_hosts.may_relay(&node, at);
+            && !all_hosts.may_relay(&node, at, protocol);
         is_plain.then(|| Endpoint {
             at,
             delay: fabric.delay(client_node, &node),

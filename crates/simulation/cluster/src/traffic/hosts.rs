@@ -139,8 +139,8 @@ impl Hosts<'_> {
     }
 
     /// See [`runtime::Machine::may_relay`].
-    pub fn may_relay(&self, node: &str, at: SocketAddr) -> bool {
-        self.kubelet(node).is_some_and(|kubelet| kubelet.runtime().may_relay(at))
+    pub fn may_relay(&self, node: &str, at: SocketAddr, protocol: Protocol) -> bool {
+        self.kubelet(node).is_some_and(|kubelet| kubelet.runtime().may_relay(at, protocol))
     }
 
     /// Answers a request between a local container and another one or a Pod, which it can't reach.
