@@ -2,6 +2,7 @@
 //!
 //! Known deviations:
 //! - The sections for minikube's own logs, the kernel and `describe nodes` are missing.
+//! - The sections of the control plane and kube-proxy are mostly empty.
 //! - `--follow` doesn't wait for more lines.
 
 use kubectl::failure::{Result, fail};
@@ -54,6 +55,7 @@ pub(super) fn run(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramA
         }
     }
     base::sort::naturally(&mut sections);
+    call.note("Most logs of the control plane and kube-proxy aren't simulated");
 
     let report = sections.join("\n");
     let Some(path) = args.text("file") else { return call.print(report) };
