@@ -180,8 +180,8 @@ scene:
     - text: Ask for four copies, or [replicas](pod/default/web-*), and the [scheduler](part/kube-scheduler) spreads them over the nodes.
       passage: >-
         You ask for four [replicas](pod/default/web-*), and the same chain produces three more Pods. The
-        [scheduler](part/kube-scheduler) prefers to spread them out, so each node ends up with two `web` Pods. The
-        remaining component, kube-proxy, sets up each node's network so that Services can reach them.
+        [scheduler](part/kube-scheduler) prefers to spread them out, so each node ends up with two `web` Pods. One more
+        component, kube-proxy, sets up each node's network so that Services can reach them.
       show: [part/kube-apiserver, node/*]
       timeline:
       - {at: 500ms, run: kubectl scale deployment web --replicas=4}
@@ -214,10 +214,10 @@ scene:
       - expect: {kind: Node, metadata: {name: node-2}, status: {conditions: [{type: Ready, status: Unknown}]}}
     - text: Five minutes later, [controllers](part/kube-controller-manager) evict its Pods and create new ones, which run on [node-1](node/node-1).
       passage: >-
-        Five minutes later, [controllers](part/kube-controller-manager) evict the lost Pods, marking them for
-        deletion, and create replacements, which start on [node-1](node/node-1). The old ones stay Terminating, since
-        their kubelet can't confirm that they've stopped. All that time, the two surviving replicas kept the website
-        running.
+        Five minutes later, [controllers](part/kube-controller-manager) evict the lost Pods, marking them for deletion,
+        and create replacements, which start on [node-1](node/node-1). The old ones stay Terminating, since their
+        kubelet can't confirm that they've stopped. The two surviving replicas kept the website running, although
+        requests that went to the lost Pods failed until the node was marked NotReady.
       show: [part/kube-apiserver, node/node-2]
       skip: [{from: 500ms, to: 4m52s}]
       duration: 4m55s

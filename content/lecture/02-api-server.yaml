@@ -168,8 +168,9 @@ scene:
     - text: "[Admission](part/kube-apiserver#mutating-admission) can change an object. Here, it adds that default to the [Pod](pod/default/db)."
       passage: >-
         You apply a manifest for a [db Pod](pod/default/db) that doesn't mention CPU.
-        [Mutating admission](part/kube-apiserver#mutating-admission) adds the `100m`, along with several built-in
-        defaults. That's one reason why an object that you read back is longer than the file that you wrote.
+        [Mutating admission](part/kube-apiserver#mutating-admission) adds the `100m`, along with other defaults, such as
+        the Pod's ServiceAccount. That's one reason why an object that you read back is longer than the file that you
+        wrote.
       show: ["part/kube-apiserver#auth*", "part/kube-apiserver#request", part/etcd]
       point: "'cpu 100m'"
       timeline:

@@ -86,7 +86,8 @@ scene:
       passage: >-
         The [**cloud controller manager**](part/cloud-controller-manager) runs the controllers that call
         [AWS](part/aws). The service controller looks after load balancers, and the node controller notices when a VM is
-        gone. The route controller tells AWS which node has which range of Pod addresses, or **Pod CIDR**.
+        gone. In this cluster, the route controller also tells AWS which node has which range of Pod addresses, or **Pod
+        CIDR**.
       show: [all]
       point: part/aws#load-balancer 'alancer'
       checks:
@@ -139,8 +140,9 @@ scene:
     - text: Delete the [Service](part/kube-apiserver#service), and the [controller](part/cloud-controller-manager#service) deletes the [load balancer](part/aws#load-balancer).
       passage: >-
         Delete the [Service](part/kube-apiserver#service), and the [controller](part/cloud-controller-manager#service)
-        deletes the [load balancer](part/aws#load-balancer). A marker called a **finalizer** keeps the Service around
-        until that's done, so you don't go on paying for a forgotten load balancer.
+        deletes the [load balancer](part/aws#load-balancer). Both are gone now, but the load balancer went first. A
+        marker on the Service, called a **finalizer**, held up its deletion until the controller removed that marker in
+        step 4. That keeps you from paying for a forgotten load balancer.
       show: ["part/cloud-controller-manager#message-*"]
       point: "part/aws#load-balancer 'alancer'"
       timeline:

@@ -188,8 +188,8 @@ scene:
     - prediction: answer
       text: The [runtime](box 'containerd') keeps [nginx](container/default/web/nginx) running, but nothing would restart it after a crash.
       passage: >-
-        Yet [nginx](container/default/web/nginx) is still running, because the [runtime](box 'containerd') is a
-        separate process. That lets you restart a kubelet without interrupting your applications. But while it's away,
+        Yet [nginx](container/default/web/nginx) is still running, because the [runtime](box 'containerd') is a separate
+        process. That lets you quickly restart a kubelet without interrupting your applications. But while it's away,
         nothing probes the containers or restarts one that crashes.
       show: [part/kubelet/node-1#sync, lease/*]
       point: "container/default/web/nginx 'Running'"

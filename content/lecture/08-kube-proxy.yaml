@@ -65,6 +65,9 @@ scene:
     intro: >-
       A [Service](../service/) gives a changing group of Pods one stable IP address. You might expect a server at that
       address, passing requests along. But you could search every machine in the cluster and not find one.
+    outro: >-
+      This is the default setup. kube-proxy can also write its rules with nftables, the successor of iptables, and some
+      network plugins replace kube-proxy altogether. A Service looks the same to its clients either way.
     lesson: kube-proxy
     task:
       text: >-

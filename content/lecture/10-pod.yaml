@@ -229,7 +229,8 @@ scene:
       passage: >-
         The kubelet doesn't give up on the [init container](container/default/api/migrate), but it waits longer after
         each failure, by default up to five minutes. That wait is the **back-off** in `Init:CrashLoopBackOff`. The
-        status only tells you that a container keeps exiting, and `kubectl logs` usually tells you why.
+        status only tells you that a container keeps exiting, and its output, which `kubectl logs` prints, usually tells
+        you why.
       show: [all]
       point: "'Back-off 20' | 'Init:'"
       skip: [{from: 0s, to: 40s}]

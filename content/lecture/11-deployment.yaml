@@ -81,6 +81,10 @@ scene:
     intro: >-
       A Pod that you create yourself is a single copy of your application. If it's deleted, or its node dies, nothing
       brings it back. A real shop needs several copies, and a way to upgrade them while customers keep shopping.
+    outro: >-
+      By default, a rollout may take up to a quarter of the replicas out of service early. That's rounded down, so with
+      three replicas it's none. This template also has a `preStop` hook, a short wait before a container is stopped, so
+      that an old Pod can answer the last requests that were sent its way.
     lesson: deployment
     task:
       text: >-
@@ -134,9 +138,9 @@ scene:
     - text: A [new image](deployment/default/web@spec.template.spec.containers[0].image) starts a rollout, which adds a [ReplicaSet for v2](replicaset/default/web-85dcff495) with one Pod.
       passage: >-
         To release version 2, you put a [new image](deployment/default/web@spec.template.spec.containers[0].image) in
-        the template. That starts a **rollout**. Each version of the template is a **revision** with its own ReplicaSet,
-        and the [new one](replicaset/default/web-85dcff495) begins with a single Pod, while the three old Pods keep
-        serving.
+        the template. That starts a **rollout**, which replaces the Pods gradually. Each version of the template is a
+        **revision** with its own ReplicaSet, and the [new one](replicaset/default/web-85dcff495) begins with a single
+        Pod, while the three old Pods keep serving.
       show: [all]
       timeline:
       - {at: 1s, run: kubectl set image deployment/web web=web:v2}
@@ -148,8 +152,8 @@ scene:
     - text: Here, a [v1](replicaset/default/web-56957db984) Pod is terminated only after a [v2](replicaset/default/web-85dcff495) Pod passes a check, its readiness probe.
       passage: >-
         This template includes a **readiness probe**, a repeated check that the application answers. The first
-        [v2](replicaset/default/web-85dcff495) Pod has now passed it, and counts as ready. Only then does the Deployment
-        shut down a [v1](replicaset/default/web-56957db984) Pod and start the next replacement.
+        [v2](replicaset/default/web-85dcff495) Pod has now passed it, and counts as ready. Only then does this
+        Deployment shut down a [v1](replicaset/default/web-56957db984) Pod and start the next replacement.
       show: [all]
       skip: [{from: 0s, to: 7s}]
       duration: 10s

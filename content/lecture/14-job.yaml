@@ -183,8 +183,8 @@ scene:
     - text: Five minutes later, the CronJob creates another. Every run has its own [Job](job/default/report-*).
       passage: >-
         Ten minutes later, the CronJob has created two [Jobs](job/default/report-*), each with its own Pod. By default,
-        a CronJob keeps its last three successful Jobs and deletes older ones. On rare occasions a run starts twice, so
-        make the work safe to repeat.
+        a CronJob keeps its last three successful Jobs and deletes older ones. On rare occasions a run is skipped or
+        starts twice, so make the work safe to repeat.
       show: [all]
       point: "'00:10'"
       skip: [{from: 0s, to: 4m52s}]

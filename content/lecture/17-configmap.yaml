@@ -69,6 +69,9 @@ scene:
       The shop greets its customers with "hello", and the Spanish branch would like "hola". If the greeting is built
       into the image, the package that a container starts from, one word costs you a new build. You would rather test
       one image, and configure it wherever it runs.
+    outro: >-
+      There is one exception to the refresh. If a Pod mounts a single key with the field `subPath`, instead of the whole
+      directory, a running container never sees that file change.
     lesson: configmap
     task:
       text: >-

@@ -55,10 +55,10 @@ scene:
       text: |
         The figure has gone back in time, so `web-a` has `cart.txt` again. Get rid of that file, but keep the Pod.
 
-        List the files before and after:
+        Look for it before and after:
 
         ```sh
-        kubectl exec web-a -- ls /app
+        kubectl exec web-a -- ls /app/cart.txt
         ```
       from: "3/1"
       hint: >-

@@ -233,8 +233,8 @@ scene:
     - text: This [client](pod/test/client) is in the test namespace, where [DNS](hop/0) finds no Service named web.
       passage: >-
         A Service's full DNS name includes its namespace. The [client](pod/test/client) completes the short name `web`
-        with its own namespace, and asks [DNS](hop/0) for `web.test.svc.cluster.local`. That name doesn't exist, nor do
-        the shorter ones, so the client never even tries to connect.
+        with its own namespace, and asks [DNS](hop/0) for `web.test.svc.cluster.local`. That name doesn't exist, and the
+        other endings that it tries fail too, so the client never even tries to connect.
       show: [hop/*]
       point: hop/0 'web.test'
       timeline:

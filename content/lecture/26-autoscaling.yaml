@@ -175,8 +175,8 @@ scene:
     - text: This [autoscaler]('kind:') (HPA) asks for [1 to 6 Pods]('Replicas:'), to keep CPU usage near [50% of their request]('averageUtilization').
       passage: >-
         A [**HorizontalPodAutoscaler**]('kind:') (HPA) sets the number for you. "Horizontal" means more Pods, rather
-        than bigger ones. This HPA may choose [1 to 6 Pods]('Replicas:'), and aims for each to use
-        [50% of its CPU request]('averageUtilization'), the amount of CPU that is reserved for it.
+        than bigger ones. This HPA may choose [1 to 6 Pods]('Replicas:') (`minReplicas` to `maxReplicas`), and aims for
+        the average Pod to use [50% of its CPU request]('averageUtilization'), the amount of CPU reserved for it.
       view: {diagram: deployment, focus: deployment/web}
       manifest: {file: hpa.yaml, lines: "2, 5, 10-18"}
     - text: With [one client](deployment/default/load), the CPU usage is below the [target](horizontalpodautoscaler/*@spec.metrics), so one Pod is enough.

@@ -196,9 +196,9 @@ scene:
       manifest: {file: deny-all.yaml, lines: 2-8}
     - text: Now [web can't reach db](way/*/web>*/db), but [neither can api](way/*/api>*/db).
       passage: >-
-        Once any ingress policy selects a Pod, that Pod accepts only what a policy lists. So
-        [web can't reach db](way/*/web>*/db) anymore, but [neither can api](way/*/api>*/db). Denying everything is the
-        usual first step, after which you allow what the application needs.
+        Once any ingress policy selects a Pod, that Pod accepts only what a policy lists, and connections from its own
+        node. So [web can't reach db](way/*/web>*/db) anymore, but [neither can api](way/*/api>*/db). Denying everything
+        is the usual first step, after which you allow what the application needs.
       point: "networkpolicy/* 'ingress:' | namespace/default '12'"
       show: [all]
       timeline:

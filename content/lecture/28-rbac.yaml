@@ -135,8 +135,8 @@ scene:
       - script: kubectl auth can-i '*' '*' -A --as olga
     - text: No rule allows ann to list Pods yet, so her request is [forbidden]('Forbidden').
       passage: >-
-        Every kubectl command sends requests to the **API server**, the program that guards the cluster's objects.
-        With `--as ann`, you send one in her name, and `-n dev` picks the namespace. The request is
+        Every kubectl command sends requests to the **API server**, the program that guards the cluster's objects. With
+        `--as ann`, an administrator can send one in her name, and `-n dev` picks the namespace. The request is
         [forbidden]('Forbidden'), because no rule allows it yet.
       output: true
       fails: true
