@@ -25,6 +25,7 @@ mod zoom;
 use std::rc::Rc;
 
 use diagram::diagrams::{TOP, application};
+use diagram::still::scrolls;
 use diagram::{BATCH_FROM, Board, Emphasis, LinkTarget, Scene, Size, whole};
 use i18n::t;
 use protocol::{FollowCommand, GridOptions, Key, Stop, View};
@@ -156,8 +157,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
             (*board).clone(),
             layout_size,
             props.presenting,
-            // A still is scrolled to its stage's parts instead.
-            props.whole && (pane.is_none() || props.emphasis.is_none()),
+            props.whole && !(pane.is_some_and(scrolls) && props.emphasis.is_some()),
             pane.is_some() || props.is_scene && props.presenting && !props.whole,
             (bus.language.clone(), bus.loaded_modules),
         ),

@@ -50,7 +50,7 @@ pub struct Still {
     pub emphasis: Option<Emphasis>,
     /// The two futures that take the diagram's place, from left to right. Usually empty.
     pub futures: Vec<(FutureSide, Board)>,
-    /// The step's last command.
+    /// The step's last command, unless the stage hides it.
     pub command: Option<LastCommand>,
 }
 
@@ -70,10 +70,10 @@ impl Still {
     ///
     /// Each handle is an element whose `data-handle` is the label of the live handle's button.
     pub fn html(&self, pane: Size) -> String {
-        let (mut scene, mut scale) = stage_layout(self.view, &self.board, pane);
-        if self.emphasis.is_none() && !scene.fits(pane, scale) {
-            (scene, scale) = whole(self.view, &self.board, pane);
-        }
+        let (scene, scale) = match self.emphasis {
+            Some(_) if scrolls(pane) => stage_layout(self.view, &self.board, pane),
+            _ => figure_layout(self.view, &self.board, pane),
+        };
 
         format!(
             "<svg class=\"drawing still-drawing\" viewBox=\"0 0 {} {}\" role=\"img\" aria-label=\"{}\" data-arrangement=\"{}\">{}</svg>",
@@ -170,6 +170,18 @@ pub fn stage_layout(view: View, board: &Board, pane: Size) -> (Scene, f64) {
 
     let scale = application::detailed_scale(board, pane).unwrap_or(1.0);
     (at_scale(pane, scale, &lay_out), scale)
+}
+
+/// Like [`stage_layout`], but shrinks a diagram that doesn't fit, as a chapter's figure does.
+pub fn figure_layout(view: View, board: &Board, pane: Size) -> (Scene, f64) {
+    let (scene, scale) = stage_layout(view, board, pane);
+    if scene.fits(pane, scale) { (scene, scale) } else { whole(view, board, pane) }
+}
+
+/// Returns whether a tall diagram scrolls to a stage's parts in this pane. In a chapter's figure it
+/// shrinks instead, because a swipe there scrolls the text.
+pub fn scrolls(pane: Size) -> bool {
+    pane != WIDE && pane != NARROW
 }
 
 /// Returns a stage's sentence as HTML. Words that name a part have that part's class.

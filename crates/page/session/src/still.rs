@@ -123,6 +123,7 @@ impl Simulator for VirtualWorker {
 
 #[cfg(test)]
 mod tests {
+    use diagram::Size;
     use diagram::still::{NARROW, WIDE, symbols};
 
     use super::*;
@@ -157,6 +158,27 @@ scene:
         assert!(html.contains("stage-card") && !html.contains("<script"), "{html}");
         assert!(printed.description().contains("<script>"));
         assert_eq!(idle.command, None);
+    }
+
+    #[test]
+    fn a_question_or_a_manifest_does_not_show_an_earlier_command() {
+        let scene = Scene::built_in(SceneAddress::find("service").unwrap()).unwrap();
+        let stills = stages(&scene).unwrap().stages;
+
+        // The failed request, the Service's manifest, and then scaling and the question.
+        let has_command = [3, 4, 8, 9].map(|index| stills[index].command.is_some());
+        assert_eq!(has_command, [true, false, true, false]);
+    }
+
+    #[test]
+    fn a_chapter_shrinks_a_tall_diagram_and_a_lecture_scrolls_it() {
+        let scene = Scene::built_in(SceneAddress::find("kube-proxy").unwrap()).unwrap();
+        let still = stage(&scene, SceneAddress::default()).unwrap();
+
+        let is_full_size =
+            |pane: Size| still.html(pane).contains(&format!(" {} {}\"><", pane.w, pane.h));
+        assert!(!is_full_size(NARROW));
+        assert!(is_full_size(Size { w: 360.0, ..NARROW }));
     }
 
     #[test]

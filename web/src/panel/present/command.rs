@@ -51,12 +51,19 @@ pub struct SceneLine {
     command: Option<u32>,
     /// Whether the diagram shows that command's output.
     has_output_card: bool,
+    /// Whether that command is about something else than the stage.
+    hides_command: bool,
     choices: Option<Html>,
     /// What Next is going to undo, or why there is no Next.
     warning: Option<String>,
 }
 
 impl SceneLine {
+    /// Returns whether an entry is the scene's own command or fault, rather than the user's.
+    fn has_run(&self, entry: &Entry) -> bool {
+        entry.echo || self.command == Some(entry.id)
+    }
+
     /// Leaves out the prediction's choices, and the warning about Next.
     pub fn without_controls(self) -> SceneLine {
         SceneLine { choices: None, warning: None, ..self }
@@ -72,6 +79,7 @@ pub fn scene_line(page: &Page, bus: &Bus) -> Option<SceneLine> {
         has_output_card: page
             .emphasized_stage()
             .is_some_and(|it| it.card == Some(StageCard::Output)),
+        hides_command: page.emphasized_stage().is_some_and(|it| it.hides_command),
         choices: choices::choices(page, bus),
         warning: warning(page),
     })
@@ -122,9 +130,11 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
         use_effect_with(scene.map(|scene| scene.address), move |_| closed.set(last_id));
     }
 
+    let entry =
+        entry.filter(|entry| !scene.is_some_and(|it| it.hides_command && it.has_run(entry)));
     let inline = entry.and_then(|entry| match scene {
         // The scene's own output never takes space from the diagram.
-        Some(scene) if entry.echo || scene.command == Some(entry.id) => {
+        Some(scene) if scene.has_run(entry) => {
             Some(if scene.has_output_card { String::new() } else { last_line(entry) })
         }
         _ if choices.is_some() => None,

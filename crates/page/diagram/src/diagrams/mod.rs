@@ -136,6 +136,7 @@ fn arrange(view: View, board: &Board, size: Size, place: fn(&Board, Size) -> Sce
 pub fn whole(view: View, board: &Board, size: Size) -> (Scene, f64) {
     /// The zoom levels to try if the diagram does not fit at full size.
     const ZOOMS: [f64; 4] = [1.0, 0.9, 0.8, 0.7];
+    const SCALE_TOLERANCE: f64 = 0.001;
     let at = |zoom: f64| {
         let room = Size { w: size.w / zoom, h: size.h / zoom + TOP };
         let scene = layout(view, board, room);
@@ -147,8 +148,9 @@ pub fn whole(view: View, board: &Board, size: Size) -> (Scene, f64) {
         if best.1 >= zoom {
             return best;
         }
+        // At the same scale, the wider layout leaves less of the pane empty.
         let next = at(zoom);
-        if next.1 > best.1 { next } else { best }
+        if next.1 > best.1 - SCALE_TOLERANCE { next } else { best }
     })
 }
 

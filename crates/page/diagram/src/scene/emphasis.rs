@@ -19,6 +19,7 @@ use crate::diagrams::TOP;
 use card::Card;
 use geometry::{Obstacles, bounds, is_arrowhead, shared_surface};
 use parts::Found;
+use point::Callout;
 
 /// The gap between a part and its outline.
 const RING_GAP: f64 = 3.5;
@@ -123,7 +124,8 @@ impl Scene {
         let mut covers = Vec::from_iter(card.as_ref().map(|card| card.area));
         covers.iter().for_each(|area| obstacles.keep_clear(*area));
         let point = point.filter(|_| emphasis.is_finished);
-        let callout = point.map(|point| point::Callout::new(&scene, point, view, obstacles));
+        let callout =
+            point.as_ref().and_then(|point| Callout::new(&scene, point, view, &obstacles));
         covers.extend(callout.as_ref().map(|callout| callout.area));
 
         for (phrase, color, parts) in mentions {
@@ -140,6 +142,7 @@ impl Scene {
         }
 
         covers.iter().for_each(|area| scene.clear_controls(*area));
+        point.iter().for_each(|point| Callout::mark(point, scene.painter()));
         callout.iter().for_each(|callout| callout.draw(scene.painter()));
         card.iter().for_each(|card| card.draw(scene.painter(), stage));
         scene.flush();

@@ -147,7 +147,10 @@ impl<'a> Viewer<'a> {
                 futures.push((side.clone(), board.clone()));
             }
         }
-        Still { view, board, emphasis, futures, command: self.fault.clone().or(command) }
+
+        let is_hidden = stage.is_some_and(|stage| stage.hides_command);
+        let command = if is_hidden { None } else { self.fault.clone().or(command) };
+        Still { view, board, emphasis, futures, command }
     }
 
     fn clear_terminal(&mut self) {

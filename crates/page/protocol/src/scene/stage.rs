@@ -21,6 +21,9 @@ pub struct StageOutline {
     pub card: Option<StageCard>,
     /// Whether the stage asks or answers the scene's question.
     pub prediction: Option<PredictionRole>,
+    /// Whether the stage runs nothing and turns to a question or a manifest, so that an earlier
+    /// stage's command isn't shown with it.
+    pub hides_command: bool,
     /// The time at which the stage starts.
     pub start: Micros,
     /// The time at which it ends, and the clock stops.

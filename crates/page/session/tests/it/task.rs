@@ -1,7 +1,7 @@
 //! Solves a scene's task as a reader does: with the handles that its diagram shows.
 
 use diagram::Size;
-use diagram::still::{NARROW, WIDE, stage_layout};
+use diagram::still::{NARROW, WIDE, figure_layout};
 use protocol::{
     Command, Effect, FIRST_OWN_SCENE, Handle, SceneCommand, StageOutline, TaskState, View,
 };
@@ -79,11 +79,7 @@ impl Solved {
 }
 
 fn drawn_handles(page: &Page, view: View, pane: Size) -> Vec<Handle> {
-    let board = &page.boards[&view];
-    let (mut drawn, scale) = stage_layout(view, board, pane);
-    if !drawn.fits(pane, scale) {
-        drawn = diagram::whole(view, board, pane).0;
-    }
+    let (drawn, _) = figure_layout(view, &page.boards[&view], pane);
     drawn.knobs().iter().map(|placed| Handle::clone(&placed.knob.handle)).collect()
 }
 

@@ -42,6 +42,10 @@ pub(super) fn read(fields: &Fields<'_>, scene: &SceneOutline, step: &StageOutlin
         fields.report_error("output", "a stage shows either a manifest or an output");
     }
 
+    let has_actions = fields.has("run") || fields.has("timeline");
+    let changes_topic = manifest.is_some() || prediction == Some(PredictionRole::Ask);
+    let hides_command = changes_topic && !has_actions && output.is_none();
+
     let point = fields.typed("point", "a text in single quotes, such as \"'Pending'\"", |value| {
         let parts = parse_parts(value.as_str()?)?;
         parts.iter().all(|part| matches!(part, PartSelector::Text { .. })).then_some(parts)
@@ -58,6 +62,7 @@ pub(super) fn read(fields: &Fields<'_>, scene: &SceneOutline, step: &StageOutlin
         decision: fields.integer("decision", 0, 9).map(|step| step as u8),
         card: manifest.or(output),
         prediction,
+        hides_command,
         ..StageOutline::default()
     }
 }

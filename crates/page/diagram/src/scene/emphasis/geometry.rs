@@ -26,8 +26,7 @@ impl Obstacles {
     const PALE_DETAIL: f64 = 60.0;
 
     pub fn new(scene: &Scene, named: &[Found], shown: &[Found]) -> Obstacles {
-        let texts = scene.texts().into_iter().map(|(_, area)| area);
-        let details = texts.chain(scene.knobs().into_iter().map(|it| it.knob.area)).map(|area| {
+        let details = details(scene).into_iter().map(|area| {
             let is_shown = shown.iter().any(|part| part.area.contains(area));
             (area, if is_shown { Self::SHOWN_DETAIL } else { Self::PALE_DETAIL })
         });
@@ -41,14 +40,16 @@ impl Obstacles {
         self.0.push((area, Self::NAMED * Self::NAMED));
     }
 
-    /// Prepares for a label of this size that describes `source`. It may lie inside the much larger
-    /// parts around that. On any other item, it would seem to describe that item.
-    pub fn for_label(&mut self, scene: &Scene, source: Area, (w, h): (f64, f64)) {
-        self.0.retain(|(area, cost)| {
+    /// Returns the obstacles for a label of this size that describes `source`. It may lie inside the
+    /// much larger parts around that. On any other item, it would seem to describe that item.
+    pub fn for_label(&self, scene: &Scene, source: Area, (w, h): (f64, f64)) -> Obstacles {
+        let mut areas = self.0.clone();
+        areas.retain(|(area, cost)| {
             *cost > Self::NAMED || !area.contains(source) || area.w * area.h < 5.0 * w * h
         });
         let others = scene.figures().map(|it| it.area()).filter(|it| !it.contains(source));
-        self.0.extend(others.map(|area| (area, Self::SHOWN)));
+        areas.extend(others.map(|area| (area, Self::SHOWN)));
+        Obstacles(areas)
     }
 
     /// Returns the place in `view` where a box covers least and is close to `near`. The candidates
@@ -76,6 +77,12 @@ impl Obstacles {
         // The square root penalizes small overlaps, which are enough to make text unreadable.
         self.0.iter().map(|(area, cost)| cost * share(*area).sqrt()).sum()
     }
+}
+
+/// Returns the areas of a diagram's texts and knobs.
+pub(super) fn details(scene: &Scene) -> Vec<Area> {
+    let texts = scene.texts().into_iter().map(|(_, area)| area);
+    texts.chain(scene.knobs().into_iter().map(|it| it.knob.area)).collect()
 }
 
 /// Returns the size of the overlap of two areas, in square pixels.

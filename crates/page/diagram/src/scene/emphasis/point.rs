@@ -1,8 +1,8 @@
 //! Repeats one text of a diagram in large type, in free space near it.
 
-use super::geometry::{Obstacles, nearest};
+use super::geometry::{Obstacles, details, nearest, span_of};
 use super::parts::Found;
-use crate::area::Area;
+use crate::area::{Area, Point};
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::style::{T15, T18, T20, T24, T28, T40, TextStyle};
@@ -10,6 +10,8 @@ use crate::text::{fitting_style, width_of};
 
 /// The number of places to try in each direction.
 const PLACES: u32 = 24;
+/// The gap between the original text and its box.
+const SOURCE_GAP: f64 = 2.0;
 
 /// The large text, with a line to the original.
 pub(super) struct Callout {
@@ -20,29 +22,53 @@ pub(super) struct Callout {
 }
 
 impl Callout {
-    pub fn new(scene: &Scene, point: Found, view: Area, mut obstacles: Obstacles) -> Callout {
-        let text = point.text.unwrap_or_default();
+    /// Places the callout. A phone has little free space, so there it shrinks until neither it nor
+    /// its line covers a text or a handle, and is left out if no size does.
+    pub fn new(scene: &Scene, point: &Found, view: Area, obstacles: &Obstacles) -> Option<Callout> {
+        let text = point.text.as_deref()?;
         let styles = [T40, T28, T24, T20, T18, T15].map(TextStyle::bold);
-        let style = match view.is_narrow() {
-            true => fitting_style(&text, view.w * 0.85, &styles[2..]),
-            false if width_of(&text, styles[0]) < view.w * 0.25 => styles[0],
-            false => fitting_style(&text, view.w * 0.6, &styles[1..]),
+        let place = |style: TextStyle| {
+            let size = (width_of(text, style) + style.size(), style.size() * 1.5);
+            let area =
+                obstacles.for_label(scene, point.area, size).place(size, view, point.area, PLACES);
+            Callout { area, source: point.area.grown(SOURCE_GAP), text: text.into(), style }
         };
 
-        let size = (width_of(&text, style) + style.size(), style.size() * 1.5);
-        obstacles.for_label(scene, point.area, size);
-        let area = obstacles.place(size, view, point.area, PLACES);
-        Callout { area, source: point.area.grown(2.0), text, style }
+        if view.is_narrow() {
+            let details = details(scene);
+            let fitting = styles[2..].iter().filter(|it| width_of(text, **it) <= view.w * 0.85);
+            let mut callouts = fitting.copied().map(place);
+            return callouts.find(|it| !details.iter().any(|detail| it.covers(*detail)));
+        }
+
+        let is_short = width_of(text, styles[0]) < view.w * 0.25;
+        Some(place(if is_short {
+            styles[0]
+        } else {
+            fitting_style(text, view.w * 0.6, &styles[1..])
+        }))
+    }
+
+    /// Draws the box around the original text.
+    pub fn mark(point: &Found, painter: &mut Painter) {
+        painter.rounded(point.area.grown(SOURCE_GAP), 4.0, "point-line");
     }
 
     pub fn draw(&self, painter: &mut Painter) {
-        let Callout { area, source, style, .. } = *self;
-        let end = nearest(source, (area.center_x(), area.center_y()));
-        painter.line(&[nearest(area.grown(-10.0), end), end], "point-line");
-        painter.rounded(source, 4.0, "point-line");
-
+        let Callout { area, style, .. } = *self;
+        painter.line(&self.line(), "point-line");
         painter.rounded(area, 10.0, "point");
         let baseline = area.center_y() + style.size() * 0.35;
         painter.text(area.center_x(), baseline, &self.text, style.centered());
+    }
+
+    /// Returns the ends of the line to the original.
+    fn line(&self) -> [Point; 2] {
+        let end = nearest(self.source, (self.area.center_x(), self.area.center_y()));
+        [nearest(self.area.grown(-10.0), end), end]
+    }
+
+    fn covers(&self, detail: Area) -> bool {
+        self.area.overlaps(detail) || span_of(&self.line()).grown(1.0).overlaps(detail)
     }
 }

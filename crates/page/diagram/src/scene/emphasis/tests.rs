@@ -93,6 +93,25 @@ fn the_point_repeats_only_what_the_diagram_says() {
 }
 
 #[test]
+fn on_a_phone_the_point_covers_no_text() {
+    let callouts_among = |rows: u32| {
+        let mut scene = Scene::default();
+        for row in 0..rows {
+            let y = TOP + 14.0 + 20.0 * f64::from(row);
+            scene.painter().text(0.0, y, "web-a ".repeat(11), T12);
+        }
+        scene.painter().text(20.0, TOP + PANE_H - 4.0, "Ready", T12);
+        scene.close(Size { w: 390.0, h: PANE_H });
+
+        let point = vec![PartSelector::Text { within: String::new(), words: "Ready".into() }];
+        let stage = StageOutline { point, ..naming(&[]) };
+        let emphasis = Emphasis { stage, output: String::new(), is_finished: true };
+        count(&scene.emphasize(&emphasis, PANE_H), ">Ready<") - 1
+    };
+    assert_eq!([10, 19].map(callouts_among), [1, 0]);
+}
+
+#[test]
 fn the_card_avoids_named_parts_and_reports_lines_without_space() {
     let stage = StageOutline { card: Some(StageCard::Output), ..naming(&["a", "b"]) };
     let shown = finished(stage.clone(), &"<größer>\n".repeat(12));
