@@ -7,6 +7,12 @@ import { baseUrl, close, newProfile, open, press, violations } from "./harness.m
 after(close);
 
 const CHAPTER = "guide/labels/";
+const PHONE = { width: 390, height: 664 };
+
+async function isInView(locator) {
+  const { y, height } = await locator.boundingBox();
+  return y >= 0 && y + height <= PHONE.height;
+}
 
 async function newPage(t, options) {
   const context = await newProfile({ viewport: { width: 1366, height: 650 }, reducedMotion: "reduce", ...options });
@@ -27,7 +33,7 @@ test("without JavaScript, each passage has its still and each choice its explana
 });
 
 test("axe finds nothing in either theme, and the stills follow the reader if the cluster doesn't start", async (t) => {
-  const page = await newPage(t, { viewport: { width: 390, height: 664 } });
+  const page = await newPage(t, { viewport: PHONE });
   await page.route("**/embed/orrery.js", (route) => route.abort());
   for (const path of ["guide/", CHAPTER]) {
     await page.goto((await baseUrl()) + path);
@@ -66,10 +72,48 @@ test("a tap on a still waits for the cluster, and the task passes with its solut
   for (const button of await page.locator(".exercise .runnable button").all()) await button.click();
   await frame.locator(".present-last code").waitFor();
   await page.locator(".solved").waitFor();
+
+  // The figure starts over, so the success text would be false.
   await page.reload();
-  await page.locator(".solved").waitFor();
+  await page.getByText("You solved this task earlier.").waitFor();
+  assert.equal(await page.locator(".solved").isVisible(), false);
   await press(page, "Reset the task");
-  await page.locator(".unsolved").waitFor();
+  await page.getByText("Not solved yet.").waitFor();
+});
+
+test("a link back to a chapter returns to where the reader left, unless it has an anchor or comes from the guide", async (t) => {
+  const page = await newPage(t, { viewport: PHONE });
+  const base = await baseUrl();
+  await page.route("**/embed/orrery.js", (route) => route.abort());
+  await page.route(base, (route) => route.fulfill({ contentType: "text/html", body: "The playground" }));
+  const position = () => page.evaluate(() => scrollY);
+
+  /** Leaves from the chapter's end, and returns the position after coming back. */
+  async function returnFrom(path, anchor = "") {
+    await page.getByRole("link", { name: "Next chapter" }).scrollIntoViewIfNeeded();
+    await page.goto(base + path);
+    await page.goto(base + CHAPTER + anchor);
+    return position();
+  }
+
+  await page.goto(base + CHAPTER);
+  assert.equal(await position(), 0);
+  await returnFrom("#lesson/labels");
+  assert.ok(await isInView(page.getByRole("link", { name: "Next chapter" })));
+  await page.locator(".exercise.is-current").waitFor();
+  assert.equal(await returnFrom("#lesson/labels", "#top"), 0);
+  assert.equal(await returnFrom("guide/"), 0);
+});
+
+test("on a phone, the reset button is in view while the task's end isn't", async (t) => {
+  const page = await newPage(t, { viewport: PHONE });
+  await page.route("**/embed/orrery.js", (route) => route.abort());
+  await page.goto((await baseUrl()) + CHAPTER);
+
+  await page.locator(".exercise").evaluate((task) => scrollBy(0, task.getBoundingClientRect().top - 450));
+  await page.locator(".exercise.is-current").waitFor();
+  assert.equal(await isInView(page.locator(".exercise > div")), false);
+  assert.ok(await isInView(page.locator("#reset")));
 });
 
 test("a lesson links back to its chapter", async () => {

@@ -1,7 +1,7 @@
 // @ts-check
 // A chapter's figure: the current passage's still until the cluster is live, and the controls in the text that act on it.
 import { QueuedTap } from "../loader/queued-tap.js";
-import { rememberSolved, wasSolved } from "./solved.js";
+import { rememberSolved, solvedEarlierText, wasSolved } from "./solved.js";
 
 /** A passage that is scrolled past sooner than this isn't simulated. */
 const SETTLE_MS = 120;
@@ -39,10 +39,15 @@ export class ChapterFigure {
     });
     if (!this.#task) return;
 
-    this.#task.classList.toggle("is-solved", wasSolved());
+    // The success text describes the cluster, so it waits until this one passes.
+    const unsolved = find(".unsolved");
+    const unsolvedText = unsolved.textContent;
+    if (wasSolved()) unsolved.textContent = solvedEarlierText();
+
     find("#to-figure").addEventListener("click", () => box.focus({ preventScroll: true }));
     find("#reset").addEventListener("click", () => {
       this.#task?.classList.remove("is-solved");
+      unsolved.textContent = unsolvedText;
       rememberSolved(false);
       this.#go({ resume: false });
     });

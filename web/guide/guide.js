@@ -1,6 +1,7 @@
 // @ts-check
 // The script of the guide's pages. It runs before the body is parsed, so the layout and the theme never change after the first paint.
 import { ChapterFigure } from "./figure.js";
+import { keepPosition } from "./position.js";
 import { followReader } from "./reader.js";
 
 const ELEMENT_URL = new URL("../embed/orrery.js", /** @type {HTMLScriptElement} */ (document.currentScript).src).href;
@@ -30,6 +31,8 @@ addEventListener("click", revealDetails);
 document.documentElement.classList.add("scripted");
 
 addEventListener("DOMContentLoaded", () => {
+  keepPosition();
+
   const box = document.getElementById("figure");
   if (!box) return;
 
