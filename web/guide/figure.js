@@ -1,7 +1,7 @@
 // @ts-check
 // A chapter's figure: the current passage's still until the cluster is live, and the controls in the text that act on it.
 import { QueuedTap } from "../loader/queued-tap.js";
-import { rememberSolved, solvedEarlierText, wasSolved } from "./solved.js";
+import { rememberSolved, wasSolved } from "./solved.js";
 
 /** A passage that is scrolled past sooner than this isn't simulated. */
 const SETTLE_MS = 120;
@@ -40,14 +40,11 @@ export class ChapterFigure {
     if (!this.#task) return;
 
     // The success text describes the cluster, so it waits until this one passes.
-    const unsolved = find(".unsolved");
-    const unsolvedText = unsolved.textContent;
-    if (wasSolved()) unsolved.textContent = solvedEarlierText();
+    this.#task.classList.toggle("was-solved", wasSolved());
 
     find("#to-figure").addEventListener("click", () => box.focus({ preventScroll: true }));
     find("#reset").addEventListener("click", () => {
-      this.#task?.classList.remove("is-solved");
-      unsolved.textContent = unsolvedText;
+      this.#task?.classList.remove("is-solved", "was-solved");
       rememberSolved(false);
       this.#go({ resume: false });
     });

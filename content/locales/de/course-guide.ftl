@@ -41,6 +41,7 @@ course-guide-answer = Antwort
 course-guide-answers = Antworten
 course-guide-task = Probier es aus
 course-guide-unsolved = Noch nicht gelöst. Benutze die Griffe in der Abbildung oder setze die Aufgabe zurück.
+course-guide-solved-earlier = Du hast diese Aufgabe schon einmal gelöst. Die Abbildung beginnt von vorn, du kannst es also noch einmal versuchen.
 course-guide-solved = Aufgabe gelöst
 course-guide-hint = Hinweis
 course-guide-solution = Lösung

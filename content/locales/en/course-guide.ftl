@@ -41,6 +41,7 @@ course-guide-answer = Answer
 course-guide-answers = Answers
 course-guide-task = Try it
 course-guide-unsolved = Not solved yet. Use the handles in the figure, or reset the task if you're stuck.
+course-guide-solved-earlier = You solved this task earlier. The figure has started over, so you can try it again.
 course-guide-solved = Task solved
 course-guide-hint = Hint
 course-guide-solution = Solution

@@ -42,12 +42,14 @@ fn explanation(choice: &SceneChoice) -> String {
 pub(super) fn task(task: &SceneTask) -> String {
     format!(
         r#"<h2 class="eyebrow">{heading}</h2>{text}<button type="button" id="to-figure" class="skip-link">{to_figure}</button>
-<div id="result" role="status"><p class="unsolved">{unsolved}</p><div class="solved"><b>{solved}</b>{success}</div></div>
+<div id="result" role="status"><p class="unsolved">{unsolved}</p><p class="solved-earlier">{solved_earlier}</p>
+<div class="solved"><b>{solved}</b>{success}</div></div>
 {hint}{solution}<button type="button" id="reset">{reset}</button>"#,
         heading = t!("course-guide-task"),
         text = goal(task),
         to_figure = t!("course-guide-to-figure"),
         unsolved = t!("course-guide-unsolved"),
+        solved_earlier = t!("course-guide-solved-earlier"),
         solved = t!("course-guide-solved"),
         success = blocks(&task.success),
         hint = folded(t!("course-guide-hint"), &blocks(&task.hint)),
