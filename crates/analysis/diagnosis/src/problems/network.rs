@@ -15,7 +15,7 @@ use super::scan::{SETTLES_IN, Scan, subject};
 use super::{Call, CallFault, Problem, Symptom, Target, calls};
 use crate::lookup::{get, instant, is_addon, list, open_port, top_controller};
 use crate::rules::containers::LISTENS_IN;
-use crate::rules::{ingresses, services};
+use crate::rules::{ingresses, requests, services};
 use crate::scope::Scope;
 use crate::wording::qualified_name;
 use crate::{Cause, ServiceFault, ServiceHealth, addresses};
@@ -97,10 +97,17 @@ pub fn unexplained_requests(scan: &mut Scan<'_>) {
         return calls::scan(scan, &[call], &[]);
     }
 
+    // If a server fails because its own call does, the client is only affected.
+    let caller = requests::failed_caller(cluster, &failure.trace);
+    let target = caller.map_or_else(|| client.clone(), |pod| top_controller(cluster, pod));
     let problem =
-        Problem::new(&client, Symptom::RequestsFail, t!("problem-requests"), failure.since);
+        Problem::new(&target, Symptom::RequestsFail, t!("problem-requests"), failure.since);
     let finding = crate::health::of_request(cluster, &pod, failure);
-    scan.report(problem.marked(StatusIcon::NotReady).found(cluster, finding));
+    let id = scan.report(problem.marked(StatusIcon::NotReady).found(cluster, finding));
+    if subject(&target) != subject(&client) {
+        let impact = t!("problem-impact-caller", caller = client.name(), name = target.name());
+        scan.affects(id, &client, impact);
+    }
 }
 
 /// Removes the failures that a problem may account for. Returns the number of objects visited.

@@ -106,6 +106,12 @@ fn failed_upstream(trace: &Trace) -> Option<(&Place, &Str, &Trace)> {
     })
 }
 
+/// Returns the Pod that made the innermost of the calls that failed on behalf of a request.
+pub fn failed_caller(cluster: &Cluster, trace: &Trace) -> Option<Object> {
+    let calls = std::iter::successors(failed_upstream(trace), |(.., it)| failed_upstream(it));
+    pod_at(cluster, calls.last()?.0)
+}
+
 /// Returns the Pod at the end of a connection.
 pub fn pod_at(cluster: &Cluster, place: &Place) -> Option<Object> {
     let (namespace, name) = place.pod.as_ref()?;

@@ -5,6 +5,7 @@ use api::core::v1::{Event, Pod};
 use api::object::{Key as ObjectKey, KindInfo};
 use api::wire::Trigger;
 use base::{Duration, Instant};
+use diagnosis::last_message;
 use i18n::t;
 use protocol::{Cause, Key};
 
@@ -99,12 +100,6 @@ fn ended(pod: &Pod, key: &ObjectKey, source: &dyn Source) -> Vec<Cause> {
         out.push(Cause { said: last_line, ..cause(at, text, None) });
     }
     out
-}
-
-/// Returns the last unindented line of a log. Indented lines continue a list or a stack trace.
-fn last_message(log: &str) -> &str {
-    let begins = |line: &&str| line.starts_with(|c: char| !c.is_whitespace());
-    log.lines().rfind(begins).unwrap_or_default().trim_end()
 }
 
 /// Returns the newest Warning for up to two reasons. If `ended` is set, BackOff events are skipped

@@ -58,7 +58,7 @@ fn a_database_rejects_a_login() {
     let root =
         "{name: WORDPRESS_DB_USER, value: root}, {name: WORDPRESS_DB_PASSWORD, value: other}";
     for (env, text, field) in [
-        ("", "WORDPRESS_DB_USER, which isn't set", "env"),
+        ("", "Deployment app reads WORDPRESS_DB_USER, which isn't set", "env"),
         (root, "is wrong", "WORDPRESS_DB_PASSWORD"),
     ] {
         let blog =
@@ -66,6 +66,37 @@ fn a_database_rejects_a_login() {
         let visit = "curl -s $(kubectl get pod -l app=app -o jsonpath='{.items[0].status.podIP}')";
         check(&[DATABASE, &app(&blog, "", ""), visit], "deployment/app", text, field);
     }
+}
+
+#[test]
+fn a_second_server_finds_its_data_locked() {
+    let secret = "kubectl create secret generic db --from-literal=MYSQL_ROOT_PASSWORD=example";
+    let server = app(
+        "image: mysql:8.4, envFrom: [{secretRef: {name: db}}], \
+         volumeMounts: [{name: data, mountPath: /var/lib/mysql}]",
+        "volumes: [{name: data, hostPath: {path: /data}}]",
+        "",
+    );
+    let case = after(&[secret, &server, "kubectl scale deployment app --replicas=2"]);
+    case.check("deployment/app", "has locked its data directory /var/lib/mysql", "");
+
+    let links = case.ask("deployment/app");
+    assert!(links.iter().all(|link| !link.explanation.contains("PASSWORD")), "{links:?}");
+}
+
+#[test]
+fn an_error_of_several_lines_is_quoted_by_its_first() {
+    let case = after(&[&app("image: mysql:8.4", "", "")]);
+    case.check("deployment/app", "after logging: [ERROR] [Entrypoint]: Database is", "");
+}
+
+#[test]
+fn a_corrected_host_ends_its_failed_lookup() {
+    let blog = app("image: wordpress:6, env: [{name: WORDPRESS_DB_HOST, value: mysql}]", "", "");
+    let client = "kubectl expose deployment app --port=80; kubectl run client --image=busybox:1.36 -- sleep 1h";
+    let lines = [&blog, client, "kubectl exec client -- wget -qO- app"];
+    let repair = "kubectl set env deployment/app WORDPRESS_DB_HOST=db";
+    check_repaired(&lines, repair, "deployment/app", "no address for mysql");
 }
 
 #[test]

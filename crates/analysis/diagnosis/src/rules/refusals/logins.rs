@@ -6,8 +6,10 @@ use cluster::Cluster;
 use i18n::t;
 use network::LoginError;
 
+use crate::lookup::workload_of;
 use crate::rules::containers::ContainerRef;
 use crate::rules::origins;
+use crate::wording::label;
 
 /// The maximum number of variables that are named for each side.
 const VARIABLES_MAX: usize = 2;
@@ -46,8 +48,10 @@ impl Login<'_> {
         let values = clients.iter().flat_map(|it| origins::values(cluster, it, &Detail::None));
         let sent: Vec<DerivedValue> = values.filter(|it| self.may_be_sent(it)).collect();
 
-        let of_client = side(t!("refusal-side-client"), &sent)
-            .or_else(|| clients.iter().find_map(|it| self.unset(cluster, it)));
+        // The database's client may be a server that the user's own request went to.
+        let workload = client.map(|pod| label(&workload_of(cluster, pod))).unwrap_or_default();
+        let of_client = side(&t!("refusal-side-client", client = workload), &sent)
+            .or_else(|| clients.iter().find_map(|it| self.unset(cluster, it, &workload)));
         let of_server = side(t!("refusal-side-server"), &expected);
         let is_suspicious =
             |values: &[DerivedValue]| values.iter().any(|it| it.suspicion > Suspicion::None);
@@ -93,7 +97,12 @@ impl Login<'_> {
     }
 
     /// Finds a variable that the client's image reads for its login, and that isn't set.
-    fn unset(&self, cluster: &Cluster, client: &ContainerRef<'_>) -> Option<Origin> {
+    fn unset(
+        &self,
+        cluster: &Cluster,
+        client: &ContainerRef<'_>,
+        workload: &str,
+    ) -> Option<Origin> {
         let settings = &client.process(cluster)?.set;
         let programs = settings.image_context.image.programs.iter();
         let mut names = programs.flat_map(|it| it.call_variables());
@@ -101,7 +110,7 @@ impl Login<'_> {
             names.find(|name| self.is_named_for_it(name) && !settings.env.contains_key(*name))?;
 
         let input = Input::of(client.pod, &client.field("env"));
-        Some(Origin::new(t!("refusal-login-unset", name), vec![input]))
+        Some(Origin::new(t!("refusal-login-unset", client = workload, name), vec![input]))
     }
 }
 

@@ -280,6 +280,45 @@ fn a_call_to_a_deleted_service() {
     assert!(page.waits(Duration::secs(10), |page| page.problems.total == 0));
 }
 
+/// Starts the Deployment `wp`, whose database is at `host`, and the Pod `client`.
+fn with_wordpress(host: &str) -> Page {
+    let mut page = open_on("{nodes: 2, addons: [dns]}", "");
+    page.until(Duration::secs(20));
+    for line in [
+        "kubectl run db --image=mysql:8.4 --port=3306 --expose --env=MYSQL_ROOT_PASSWORD=example",
+        "kubectl run client --image=busybox -- sleep 1h",
+        "kubectl create deployment wp --image=wordpress; kubectl expose deployment wp --port=80",
+        "kubectl set env deployment/wp WORDPRESS_DB_USER=root WORDPRESS_DB_PASSWORD=example",
+        &format!("kubectl set env deployment/wp WORDPRESS_DB_HOST={host}"),
+    ] {
+        page.run(line).unwrap();
+    }
+    page.until(page.at + Duration::secs(60));
+    page
+}
+
+#[test]
+fn one_failed_call_to_a_configured_host_counts_until_its_pod_is_replaced() {
+    let mut page = with_wordpress("mysql");
+    page.run("kubectl exec client -- wget -qO- wp").unwrap_err();
+    expect(&mut page, "Service not found | Deployment wp | …mysql, from WORDPRESS_DB_HOST.…");
+
+    page.run("kubectl set env deployment/wp WORDPRESS_DB_HOST=db").unwrap();
+    assert!(page.waits(Duration::secs(15), |page| page.problems.total == 0), "{}", listed(&page));
+}
+
+#[test]
+fn requests_that_fail_behind_a_server_are_that_servers_problem() {
+    let mut page = with_wordpress("db");
+    page.run("kubectl exec client -- wget -qO- wp").unwrap_err();
+    page.until(page.at + Duration::secs(40));
+    page.run("kubectl exec client -- wget -qO- wp").unwrap_err();
+    expect(
+        &mut page,
+        "Requests keep failing | Deployment wp | …Deployment wp reads WORDPRESS_DB_NAME…",
+    );
+}
+
 #[test]
 fn a_service_whose_stateful_set_is_scaled_to_zero() {
     let set = "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {replicas: 0, \

@@ -91,7 +91,7 @@ impl Graph<'_> {
                 }
             }
         }
-        self.add_observed();
+        self.add_observed(references);
         let probed: Vec<&Probe> = self.edges.iter().filter_map(|it| it.probe.as_ref()).collect();
         let verdicts = probes.check(self.cx, &probed);
         for (edge, verdict) in self.edges.iter_mut().filter(|it| it.probe.is_some()).zip(verdicts) {
@@ -148,11 +148,14 @@ impl Graph<'_> {
         })
     }
 
-    fn add_observed(&mut self) {
+    fn add_observed(&mut self, references: &[Rc<References>]) {
         let unresolved = self.edges.iter().filter(|edge| edge.status == CallStatus::Unresolved);
         let unresolved: Vec<(usize, usize)> = unresolved.map(|edge| (edge.from, edge.to)).collect();
         for (caller, target, seen) in self.cx.traffic.calls.iter() {
             let Some(from) = self.node_of(caller) else { continue };
+            if self.cx.traffic.calls.is_outdated(self.cx.world, caller, target) {
+                continue;
+            }
             // A simulated application tries all of its configured addresses, even optional ones.
             if self.node_of(target).is_some_and(|to| unresolved.contains(&(from, to))) {
                 continue;
@@ -169,6 +172,11 @@ impl Graph<'_> {
             }
             let Some(edge) = self.edges.get_mut(first) else { continue };
             edge.observed = Some(*seen);
+            if edge.status == CallStatus::MissingService {
+                let namespace = &caller.key.namespace;
+                edge.source =
+                    references.get(from).and_then(|it| it.setting_for(&target.key, namespace));
+            }
             let has_just_failed = seen.failed && self.cx.now.since(seen.last) < FAILURE_SHOWN_FOR;
             if has_just_failed && edge.status == CallStatus::Ok {
                 edge.status = CallStatus::RequestFailed;

@@ -1,5 +1,6 @@
 //! Remembers which workloads recently sent requests, and to what.
 
+use api::core::v1::Pod;
 use api::object::Key;
 use base::{BTreeMap, Duration, Instant};
 use diagnosis::addresses;
@@ -19,7 +20,8 @@ const CALLS_MAX: usize = 4_096;
 /// workload whose Pod was called by IP address.
 #[derive(Clone, Debug, Default)]
 pub struct ObservedCalls {
-    calls: BTreeMap<(Subject, Subject), Observation>,
+    /// Each call's requests, and the Pod that sent the latest one.
+    calls: BTreeMap<(Subject, Subject), (Observation, Key)>,
     swept: Option<Instant>,
 }
 
@@ -61,7 +63,7 @@ impl ObservedCalls {
         let service = service.map(|key| Subject { kind: "Service", key });
         let Some(target) = service.or_else(pod) else { return };
         let call = (workloads::of_pod(world, from), target);
-        let earlier = self.calls.get(&call).copied();
+        let earlier = self.calls.get(&call).map(|(seen, _)| *seen);
         if earlier.is_none() && self.calls.len() >= CALLS_MAX {
             return;
         }
@@ -73,14 +75,14 @@ impl ObservedCalls {
             port: port(trace),
             failed,
         };
-        self.calls.insert(call, seen);
+        self.calls.insert(call, (seen, from.clone()));
     }
 
     /// Drops expired calls, at most once a second.
     pub fn forget(&mut self, now: Instant) {
         if self.swept.is_none_or(|swept| now.since(swept) >= Duration::secs(1)) {
             self.swept = Some(now);
-            self.calls.retain(|_, seen| now.since(seen.last) < KEPT_FOR);
+            self.calls.retain(|_, (seen, _)| now.since(seen.last) < KEPT_FOR);
         }
     }
 
@@ -88,7 +90,7 @@ impl ObservedCalls {
     /// result of its latest request.
     pub fn rewind(&mut self, now: Instant) {
         self.swept = None;
-        self.calls.retain(|_, seen| {
+        self.calls.retain(|_, (seen, _)| {
             if seen.last > now {
                 *seen = Observation { last: now, port: None, failed: false, ..*seen };
             }
@@ -98,7 +100,20 @@ impl ObservedCalls {
 
     /// Returns the calls as caller, target and observation.
     pub fn iter(&self) -> impl Iterator<Item = (&Subject, &Subject, &Observation)> {
-        self.calls.iter().map(|((from, to), seen)| (from, to, seen))
+        self.calls.iter().map(|((from, to), (seen, _))| (from, to, seen))
+    }
+
+    /// Returns whether a call failed in a Pod that has been replaced since. Its successor may have
+    /// other settings, and brings the call back if it fails too.
+    pub fn is_outdated(&self, world: &World, caller: &Subject, target: &Subject) -> bool {
+        let call = (caller.clone(), target.clone());
+        let Some((seen, sender)) = self.calls.get(&call) else { return false };
+
+        // A StatefulSet's new Pod has the name of the old one.
+        let created = world.get::<Pod>(sender).and_then(|pod| pod.metadata.creation_timestamp);
+        seen.failed
+            && !matches!(caller.kind, "Job" | "CronJob")
+            && created.is_none_or(|created| created.instant() > seen.last)
     }
 }
 

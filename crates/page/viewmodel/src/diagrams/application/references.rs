@@ -47,6 +47,15 @@ impl References {
         scan.pod(spec);
         scan.found
     }
+
+    /// Returns the variable or file that names a Service, for Pods in `namespace`. A command line
+    /// doesn't count, because it may be a single test.
+    pub fn setting_for(&self, service: &Key, namespace: &Str) -> Option<Str> {
+        let mut settings = self.addresses.iter().filter(|it| it.source != "command");
+        let address =
+            settings.find(|it| addresses::candidates(&it.host, namespace).0.contains(service))?;
+        Some(address.source.clone())
+    }
 }
 
 impl ReferenceCache {
