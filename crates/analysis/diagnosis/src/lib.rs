@@ -53,8 +53,7 @@ pub use secrets::hide_secrets;
 pub use service_health::{ServiceFault, ServiceHealth};
 pub use unsimulated::unsimulated;
 pub use wording::{
-    Explanation, certificate_problem, elaborate, explain, filter_text, last_message, listed,
-    sentence,
+    Explanation, certificate_problem, elaborate, explain, filter_text, listed, sentence,
 };
 
 i18n::catalog!("../../..", "diagnosis");

@@ -294,12 +294,6 @@ pub fn sentence(message: &str) -> String {
     format!("{}{rest}{end}", first.to_uppercase())
 }
 
-/// Returns the last unindented line of a log. Indented lines continue a list or a stack trace.
-pub fn last_message(log: &str) -> &str {
-    let begins = |line: &&str| line.starts_with(|c: char| !c.is_whitespace());
-    log.lines().rfind(begins).unwrap_or_default().trim_end()
-}
-
 /// Joins names as `a, b and c`.
 pub fn listed(names: &[Str]) -> String {
     match names {

@@ -17,7 +17,9 @@ use crate::volumes::FailedVolume;
 use crate::worker::{Stage, Worker};
 use crate::{LogOptions, env, pull, volumes};
 
-/// The maximum number of characters kept of a container's last log line.
+/// The number of a log's last lines that are searched for its last message.
+const LOG_LINES: usize = 20;
+/// The maximum number of characters kept of that message.
 const LINE_MAX: usize = 200;
 /// A shorter argument appears in a log line by coincidence.
 const ARGUMENT_MIN: usize = 3;
@@ -27,6 +29,12 @@ struct SlowStart {
     message: String,
     /// The container's limit that slows the start, if one does.
     limit_field: Option<&'static str>,
+}
+
+/// Returns the last unindented line of a log. Indented lines continue a list or a stack trace.
+pub fn last_message(log: &str) -> &str {
+    let begins = |line: &&str| line.starts_with(|c: char| !c.is_whitespace());
+    log.lines().rfind(begins).unwrap_or_default().trim_end()
 }
 
 /// Returns the name that evidence and steps have for a probe.
@@ -393,9 +401,11 @@ impl Kubelet {
                 continue;
             }
 
-            let options = LogOptions { tail: Some(1), ..LogOptions::default() };
+            let options = LogOptions { tail: Some(LOG_LINES), ..LogOptions::default() };
             let log = self.logs(&pod.metadata.namespace, &pod.metadata.name, &spec.name, &options);
-            let line: String = log.unwrap_or_default().trim().chars().take(LINE_MAX).collect();
+            let log = log.unwrap_or_default();
+            let last_line = log.lines().last().unwrap_or_default();
+            let line: String = last_message(&log).chars().take(LINE_MAX).collect();
             let mut message = format!("Container {} exited with code {}", spec.name, exit.code);
             if let Some(error) = &exit.error {
                 message = format!("{message} after an uncaught {}", error.summary);
@@ -418,7 +428,7 @@ impl Kubelet {
                     None
                 }
                 Detail::Exit(code)
-                    if code != 0 && exit.error.is_none() && !decides_exit(spec, &line) =>
+                    if code != 0 && exit.error.is_none() && !decides_exit(spec, last_line) =>
                 {
                     None
                 }
@@ -531,5 +541,16 @@ fn suspect_all(evidence: &mut Evidence, names: impl IntoIterator<Item = Name>) {
         if let Some(input) = name.input(field) {
             evidence.suspect(input);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn quotes_the_first_line_of_the_last_log_message() {
+        assert_eq!(last_message("up\nno password\n    set one of:\n    - A\n\n"), "no password");
+        assert_eq!(last_message("Traceback:\n  app.py\nKeyError: 'A'\n"), "KeyError: 'A'");
     }
 }

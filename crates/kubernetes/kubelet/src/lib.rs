@@ -55,6 +55,7 @@ mod worker;
 
 pub use assumptions::ignored_annotations;
 pub use config::{NodeConfig, Times};
+pub use evidence::last_message;
 pub use kubelet::Kubelet;
 pub use node::lease::renewed;
 pub use origins::start_order;

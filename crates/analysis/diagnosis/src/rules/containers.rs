@@ -1,8 +1,8 @@
 //! Findings about a container that doesn't start, exits or fails a probe.
 
+use api::Object;
 use api::core::v1::{Container, ContainerStatus, Pod, Probe};
 use api::evidence::{Detail, FileError, ProbeFailure, ProbeKind, Topic};
-use api::{Key, Object};
 use base::{Duration, Instant};
 use cluster::{Cluster, EvidenceRecord, Fault};
 use i18n::t;
@@ -12,7 +12,6 @@ use super::pods::RECENT;
 use super::{command_lines, origins, requests};
 use crate::finding::Step;
 use crate::lookup::{faults, has_assumption, is_closed, latest, open_port};
-use crate::wording::last_message;
 use crate::{Cause, FieldRef, Finding, Stage};
 
 /// The path of the annotation that describes how a Pod's images behave.
@@ -21,12 +20,8 @@ pub const IMAGES: &str = "metadata.annotations[orrery.dev/images]";
 const FLAPPING: Duration = Duration::secs(90);
 /// How long a server gets to open its port while no probe has run.
 pub const LISTENS_IN: Duration = Duration::secs(30);
-/// What precedes the last line of the log in the kubelet's record of an exit.
-const LOG_QUOTE: &str = " after logging: ";
 /// The number of a log's last lines that are read.
 const LOG_LINES: usize = 20;
-/// The length of the longest line that is quoted.
-const LINE_MAX: usize = 200;
 
 /// A container of a Pod, with its status.
 #[derive(Clone, Copy)]
@@ -225,32 +220,16 @@ impl<'a> ContainerRef<'a> {
         })
     }
 
-    /// Returns the end of the log that the kubelet's `message` about an exit quotes, without Secrets.
-    fn quoted_log(&self, cluster: &Cluster, message: &str) -> Option<String> {
-        let (_, quoted) = message.split_once(LOG_QUOTE)?;
+    /// Finds the data directory that another server held, if the end of the log speaks of a lock.
+    fn locked_directory(&self, cluster: &Cluster) -> Option<Cause> {
+        let path = self.process(cluster)?.set.locked.first()?;
         let slot = self.slot(cluster)?;
         let current = slot.current.as_ref().map(|run| &run.log);
         let previous = slot.previous.as_ref().map(|run| &run.log);
 
         let options = LogOptions { tail: Some(LOG_LINES), ..LogOptions::default() };
-        let mut logs = current.into_iter().chain(previous).map(|log| log.text(&options));
-        let log = logs.find(|log| log.lines().last().is_some_and(|line| line.contains(quoted)))?;
-        Some(crate::hide_secrets(cluster, &log, &Key::of(&self.pod.metadata)))
-    }
-
-    /// Rewrites an exit's `message` to quote the log's [`last_message`] in place of its last line.
-    fn with_last_message(&self, cluster: &Cluster, message: &str) -> Option<String> {
-        let (exit, _) = message.split_once(LOG_QUOTE)?;
-        let log = self.quoted_log(cluster, message)?;
-        let line = last_message(&log);
-        (1..=LINE_MAX).contains(&line.len()).then(|| format!("{exit}{LOG_QUOTE}{line}"))
-    }
-
-    /// Finds the data directory that another server held, if the log of an exit speaks of a lock.
-    fn locked_directory(&self, cluster: &Cluster, message: &str) -> Option<Cause> {
-        let path = self.process(cluster)?.set.locked.first()?;
-        let log = self.quoted_log(cluster, message)?;
-        let has_lock = log.contains(" lock");
+        let mut logs = current.into_iter().chain(previous);
+        let has_lock = logs.any(|log| log.text(&options).contains(" lock"));
         has_lock.then(|| Cause::Described(t!("why-pod-data-locked", name = self.spec.name, path)))
     }
 
@@ -342,9 +321,6 @@ impl<'a> ContainerRef<'a> {
         let mut finding =
             Finding::recorded(record, &self.status_path(field)).at_stage(self.stage(step));
         finding.is_assumed = step >= Step::Start && has_assumption(cluster, object);
-        if let Some(message) = self.with_last_message(cluster, &evidence.message) {
-            finding.observation.message = message.into();
-        }
 
         let flaw = command_lines::flaw(self.spec).filter(|flaw| match &evidence.detail {
             Detail::Exit(_) => evidence.reason != "OOMKilled",
@@ -383,9 +359,7 @@ impl<'a> ContainerRef<'a> {
             Detail::Exit(0) if self.spec.command.is_empty() && self.spec.args.is_empty() => {
                 finding.superseded().because(&self.field("command")).caused_by(self.exited(0))
             }
-            Detail::Exit(1..)
-                if let Some(cause) = self.locked_directory(cluster, &evidence.message) =>
-            {
+            Detail::Exit(1..) if let Some(cause) = self.locked_directory(cluster) => {
                 finding.superseded().because(&self.field("volumeMounts")).caused_by(cause)
             }
             Detail::Exit(code) => match self.taken_port(cluster).filter(|_| code != 0) {

@@ -5,8 +5,8 @@ use api::core::v1::{Event, Pod};
 use api::object::{Key as ObjectKey, KindInfo};
 use api::wire::Trigger;
 use base::{Duration, Instant};
-use diagnosis::last_message;
 use i18n::t;
+use kubelet::last_message;
 use protocol::{Cause, Key};
 
 use super::seen;
@@ -237,15 +237,4 @@ pub fn who(actor: &str) -> String {
 pub(crate) fn plain_kind(name: &str) -> String {
     let kind = api::KINDS.iter().find(|info| info.singular == name);
     kind.map_or_else(|| name.replace('-', " "), |info| info.kind.to_string())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn quotes_the_first_line_of_the_last_log_message() {
-        assert_eq!(last_message("up\nno password\n    set one of:\n    - A\n\n"), "no password");
-        assert_eq!(last_message("Traceback:\n  app.py\nKeyError: 'A'\n"), "KeyError: 'A'");
-    }
 }
