@@ -131,7 +131,7 @@ why-command-flag = command ersetzt den Entrypoint des Images, daher nimmt Contai
 why-command-one-word = Container { $name } nimmt „{ $word }“ als Ganzes für den Namen seines Programms. Mache jedes Wort zu einem Listeneintrag oder führe die Zeile mit sh -c aus.
 why-command-operator = Container { $name } führt seinen Befehl ohne Shell aus, daher ist { $word } nur ein Argument. Führe die Zeile mit sh -c aus.
 why-command-variable = Container { $name } hat keine Shell, die ${ $variable } in seiner Befehlszeile ersetzt. Schreibe $({ $variable }), das Kubernetes ersetzt, oder führe die Zeile mit sh -c aus.
-why-assumed = Annahme für { $kind } { $name }: { $message }
+why-assumed-for = Annahme für { $kind } { $name }: { $message }
 why-unchecked = Orrery kennt den Inhalt von { $images } nicht und konnte daher nicht prüfen, welche Befehle, Dateien, Ports und HTTP-Pfade es dort gibt oder wie viel Speicher und welche Einstellungen das Programm braucht.
 
 why-certificate-expired = Das TLS-Zertifikat für { $host } ist seit { $days ->

@@ -131,7 +131,7 @@ why-command-flag = command replaces the image's entrypoint, so container { $name
 why-command-one-word = Container { $name } takes all of “{ $word }” as the name of its executable. Make each word a list item, or run the line with sh -c.
 why-command-operator = Container { $name } runs its command without a shell, so { $word } is only an argument. Run the line with sh -c.
 why-command-variable = Container { $name } has no shell to expand ${ $variable } in its command line. Write $({ $variable }), which Kubernetes expands, or run the line with sh -c.
-why-assumed = Assumed for { $kind } { $name }: { $message }
+why-assumed-for = Assumed for { $kind } { $name }: { $message }
 why-unchecked = Orrery doesn't know what is in { $images }, so it couldn't check which commands, files, ports and HTTP paths exist there, or how much memory and which settings the program needs.
 
 why-certificate-expired = The TLS certificate for { $host } expired { $days ->

@@ -34,7 +34,7 @@ pub fn unsimulated(cluster: &Cluster, object: &Object) -> Option<String> {
     for member in &members {
         for assumption in cluster.server().assumptions_of(member) {
             let Assumption { kind, key, message } = assumption;
-            let line = t!("why-assumed", kind = kind.kind, name = key.name, message);
+            let line = t!("why-assumed-for", kind = kind.kind, name = key.name, message);
             if !lines.contains(&line) && is_about_configuration(cluster, member, assumption) {
                 lines.push(line);
             }
