@@ -106,7 +106,11 @@ impl ImageContext {
             .flat_map(|program| &program.names)
             .chain(&self.image.clients);
         let mut known = own.map(|known| known.as_str()).chain(USERLAND.iter().copied());
+
+        // Short names are all close to each other, but `sh` starts too many commands to leave out.
+        let is_near_sh = name.len() == "sh".len() && edit_distance("sh", name) == 1;
         images::names::list("missing").any(|part| name.contains(part))
+            || is_near_sh
             || name.len() >= TYPO_CHARS_MIN && known.any(|known| edit_distance(known, name) == 1)
     }
 

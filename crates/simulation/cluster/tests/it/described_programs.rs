@@ -153,7 +153,7 @@ fn the_entrypoint_exists_whatever_its_arguments() {
 fn only_a_program_that_is_known_to_be_missing_fails() {
     check("image: mongo:4.4, command: [numactl, -i, all, mongod]", "Running", "Waiting for conn");
     check("image: postgres, command: [pgbench]", "Completed", "assumes that it has pgbench");
-    for program in ["postgress", "redis-server", "/app/run", "backup.sh"] {
+    for program in ["postgress", "sx", "redis-server", "/app/run", "backup.sh"] {
         check(&format!("image: postgres, command: [{program}]"), "StartError", "");
     }
 }
