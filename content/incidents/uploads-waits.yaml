@@ -190,6 +190,8 @@ steps:
         capacity: {storage: 5Gi}
         accessModes: [ReadWriteMany]
         nfs: {server: nfs.example, path: /exports/{app}}
+  accepted:
+  - {change: change PersistentVolume/* metadata.name, reason: A PersistentVolume can have any name.}
   alternatives:
   - - run: kubectl delete pvc {app}
     - apply: |
