@@ -106,7 +106,7 @@ pub const KINDS: &[Kind] = &[
     spec("pull-policy", "containers", r#"[{"name": "$BOX", "image": "redis:7", "imagePullPolicy": "Never"}]"#, "$KIND/$NS/$APP imagePullPolicy"),
     spec("memory-limit", "containers/0/resources/limits/memory", r#""1Mi""#, "$KIND/$NS/$APP limits.memory"),
     spec("failing-command", "containers/0/command", r#"["sh", "-c", "echo no $NEW; exit 3"]"#, "$KIND/$NS/$APP command"),
-    spec("missing-program", "containers/0/command", r#"["$NEW"]"#, "$KIND/$NS/$APP command"),
+    spec("missing-program", "containers/0/command", r#"["/opt/$NEW"]"#, "$KIND/$NS/$APP command"),
     spec("readiness-port", "containers/0/readinessProbe/httpGet/port", "8081", "$KIND/$NS/$APP readinessProbe"),
     spec("liveness-path", "containers/0/livenessProbe", r#"{"httpGet": {"path": "/$NEW", "port": 80}, "periodSeconds": 2}"#, "$KIND/$NS/$APP livenessProbe"),
     spec("startup-probe", "containers/0/startupProbe", r#"{"tcpSocket": {"port": 81}, "periodSeconds": 2}"#, "$KIND/$NS/$APP startupProbe"),

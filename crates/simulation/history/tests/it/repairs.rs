@@ -64,6 +64,12 @@ fn the_views_agree_when_two_revisions_of_a_stateful_set_fail() {
     }
 }
 
+#[test]
+fn a_command_that_always_fails_is_blamed_beside_an_unrelated_variable() {
+    let outcome = play(266);
+    assert!(outcome.is_right, "{}", outcome.description);
+}
+
 fn play(seed: u64) -> Outcome {
     let mut run = Run::new(&KINDS[0], seed);
     run.wait(5);
