@@ -53,7 +53,7 @@ test("an exam hides help, keeps flags, and ends with visible results", async () 
   assert.ok((await score.boundingBox()).y < 400, "the score is visible without scrolling");
   await page.getByText("Pass mark 66%").waitFor();
   await press(page, "Solution");
-  await page.getByRole("heading", { name: "Solution" }).waitFor();
+  await page.getByRole("heading", { name: "Solution", exact: true }).waitFor();
   assert.deepEqual(await violations(page), []);
   await page.getByRole("link", { name: "Review the lesson" }).click();
   await page.getByRole("button", { name: "Reset step" }).waitFor();
