@@ -87,7 +87,7 @@ steps:
   - expect: {apiVersion: v1, kind: Pod, metadata: {ownerReferences: null, $anyOf: [{labels: {tier: front}}, {$original: true}]}}
     atLeast: 0
     atMost: 0
-    text: The extra Pod is gone for good
+    text: The extra Pod is deleted and won't be created again
     why: Five Pods are still running, or there would be five again when Pods are replaced.
   hints:
   - {after: 60s, text: "All five Pods have similar names. Is that how a ReplicaSet counts its Pods?"}

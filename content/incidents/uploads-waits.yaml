@@ -181,7 +181,7 @@ steps:
       spec:
         template: {spec: {volumes: {$not: [{persistentVolumeClaim: {claimName: {$anyOf: [accounts, billing, cache]}}}]}}}
     keep: true
-    text: "{app} takes nothing from the other applications"
+    text: "{app} doesn't use another application's storage"
     why: The Pod uses storage that is meant for another application.
   hints:
   - {after: 60s, text: "What does this Pod need besides CPU and memory before it can be scheduled?"}
