@@ -101,7 +101,7 @@ pub fn use_navigation(page: &Page, bus: &Bus) {
         } else if autosave::names_unknown_run() && autosave::saved_run().is_none() {
             refuse_unknown_run(&handler_bus);
         } else if let Some(slide) = other_slide(&previous, &address()) {
-            let position = recorded_position(slide).unwrap_or(Position::start_of(slide));
+            let position = position_in(slide);
             handler_bus.act.emit(Action::Present(PresentAction::Move(Move::To(position))));
         } else {
             leave(&previous, &handler_bus);
@@ -196,7 +196,7 @@ fn use_visits(page: &Page, bus: &Bus) {
     let has_commands = notes.as_ref().map(|notes| notes.command_scene.is_some());
     use_effect_with((mode, has_commands), move |_| match (mode, notes) {
         (Some(Mode::Slide(slide)), Some(notes)) => {
-            let position = recorded_position(slide).unwrap_or(Position::start_of(slide));
+            let position = position_in(slide);
             deferred::REST.run(|| tutorial::present(&notes, position, &bus));
         }
         (Some(Mode::Visit), _) => match recorded_visit() {
@@ -227,6 +227,11 @@ fn use_slide_position(page: &Page) {
             let _ = history.replace_state(&format!("{step}/{stage}").into(), "");
         }
     });
+}
+
+/// Returns the position at which a slide opens: where it was left, or else at its start.
+fn position_in(slide: usize) -> Position {
+    recorded_position(slide).unwrap_or(Position::start_of(slide))
 }
 
 fn recorded_position(slide: usize) -> Option<Position> {

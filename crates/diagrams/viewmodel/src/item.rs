@@ -136,14 +136,18 @@ fn volume_label(name: &str) -> String {
 /// Creates the basic item for an API object.
 pub fn of_object(object: &dyn Resource, key: &ObjectKey) -> Item {
     let info = object.info();
-    let is_deleted = object.meta().deletion_timestamp.is_some();
     Item {
         namespace: key.namespace.to_string(),
         spoken: format!("{} {key}", info.singular),
-        is_deletable: !is_deleted,
-        is_terminating: is_deleted && info.kind != "Pod",
+        is_deletable: object.meta().deletion_timestamp.is_none(),
+        is_terminating: is_marked_terminating(object),
         ..plain(&key_of(info, key), kind_of(info), &key.name)
     }
+}
+
+/// Returns whether an object's item is marked as terminating. A Pod's status says that already.
+pub fn is_marked_terminating(object: &dyn Resource) -> bool {
+    object.meta().deletion_timestamp.is_some() && object.info().kind != "Pod"
 }
 
 /// Creates the item for a Pod, without a parent.

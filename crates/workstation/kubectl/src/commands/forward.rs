@@ -177,6 +177,7 @@ fn is_taken(cx: &Cx<'_>, port: u16) -> bool {
 
 /// Says how to free a port. After a reload, the page no longer shows the command that has it as running.
 fn explain_taken_port(cx: &mut Cx<'_>, port: u16) {
+    // `port-forward 80 80` fails on its own listener, which it has released by now.
     if is_taken(cx, port) {
         cx.eprint(&format!(
             "# An earlier kubectl command still listens on port {port}. Find it with `ps`, and end it with `kill PID`.\n"

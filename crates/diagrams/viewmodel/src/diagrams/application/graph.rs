@@ -19,7 +19,7 @@ use super::references::References;
 use super::services::Backend;
 use super::workloads::{self, Workload};
 use crate::diagrams::{DiagramContext, Subject};
-use crate::item::{fact, kind_of, of_pod, plain, state};
+use crate::item::{fact, is_marked_terminating, kind_of, of_pod, plain, state};
 use crate::status::is_failing;
 use crate::world::World;
 
@@ -148,15 +148,14 @@ impl<'a> Graph<'a> {
 
 /// Creates the item of an object, which need not exist.
 pub fn item_of(world: &World, kind: &str, key: &Key) -> Item {
-    let is_deleted =
-        world.object(kind, key).is_some_and(|object| object.meta().deletion_timestamp.is_some());
+    let object = world.object(kind, key);
     let info = api::KINDS.iter().find(|info| info.kind == kind);
     let singular = kind.to_ascii_lowercase();
     let shape = info.map_or(Kind::Ingress, |info| kind_of(info));
     Item {
         namespace: key.namespace.to_string(),
         spoken: format!("{singular} {key}"),
-        is_terminating: is_deleted && kind != "Pod",
+        is_terminating: object.is_some_and(|object| is_marked_terminating(object.resource())),
         ..plain(&format!("{singular}/{}/{}", key.namespace, key.name), shape, &key.name)
     }
 }
