@@ -1,10 +1,16 @@
-//! Tests the flags of `orrery serve` and its request size limit.
+//! Tests the flags of `orrery serve`, its request size limit, and its connection upgrades.
 
 use crate::server;
 
+use std::io::{BufRead as _, BufReader, Write as _};
+use std::net::TcpStream;
 use std::process::Command;
+use std::time::{Duration, Instant};
 
 use server::Server;
+
+const WEBSOCKET: &str = "connection: Upgrade\r\nupgrade: websocket\r\nsec-websocket-version: 13\r\n\
+    sec-websocket-key: dGhlIHNhbXBsZSBub25jZQ==\r\nsec-websocket-protocol: v5.channel.k8s.io\r\n";
 
 fn has(server: &Server, path: &str, fragments: &[&str]) {
     let answer = server.ask("GET", path, b"").expect("an answer");
@@ -35,10 +41,10 @@ fn addresses_come_from_the_blocks_that_were_named_and_plugins_can_be_left_out() 
     let made = server.ask("POST", pods, pod).expect("an answer");
     assert!(made.starts_with("HTTP/1.1 201"), "{made}");
     assert!(!made.contains("kube-api-access-") && !made.contains("\"priority\""), "{made}");
-    let end = std::time::Instant::now() + std::time::Duration::from_secs(60);
+    let end = Instant::now() + Duration::from_secs(60);
     while !server.ask("GET", "/api/v1/nodes", b"").expect("an answer").contains("\"podCIDR\"") {
-        assert!(std::time::Instant::now() < end, "the node has no block after a minute");
-        std::thread::sleep(std::time::Duration::from_millis(50));
+        assert!(Instant::now() < end, "the node has no block after a minute");
+        std::thread::sleep(Duration::from_millis(50));
     }
     has(&server, "/api/v1/nodes", &["\"podCIDR\":\"10.60."]);
 }
@@ -87,21 +93,17 @@ fn flags_that_make_no_sense_are_refused() {
 
 #[test]
 fn unusable_credentials_are_rejected_on_upgrades_and_orrery_routes() {
-    use std::io::{BufRead as _, Write as _};
-
     const EXEC: &str = "/api/v1/namespaces/default/pods/a/exec?command=ls&stdout=true";
     const FORWARD: &str = "/api/v1/namespaces/default/pods/a/portforward";
-    const WEBSOCKET: &str = "connection: Upgrade\r\nupgrade: websocket\r\nsec-websocket-version: 13\r\n\
-        sec-websocket-key: dGhlIHNhbXBsZSBub25jZQ==\r\nsec-websocket-protocol: v5.channel.k8s.io\r\n";
     const SPDY: &str = "connection: Upgrade\r\nupgrade: SPDY/3.1\r\n\
         x-stream-protocol-version: v4.channel.k8s.io\r\nx-stream-protocol-version: portforward.k8s.io\r\n";
     let server = Server::start("credentials", &["--authorization-mode", "RBAC"]);
     let status = |method: &str, path: &str, headers: &str| {
-        let mut stream = std::net::TcpStream::connect(&server.address).unwrap();
+        let mut stream = TcpStream::connect(&server.address).unwrap();
         write!(stream, "{method} {path} HTTP/1.1\r\nhost: {}\r\n{headers}\r\n", server.address)
             .unwrap();
         let mut line = String::new();
-        std::io::BufReader::new(stream).read_line(&mut line).unwrap();
+        BufReader::new(stream).read_line(&mut line).unwrap();
         line.split(' ').nth(1).unwrap_or_default().to_owned()
     };
     // The last column is what the administrator gets: the Pod does not exist, and the queries are empty.
@@ -124,4 +126,31 @@ fn unusable_credentials_are_rejected_on_upgrades_and_orrery_routes() {
             assert_eq!(actual, expected, "{method} {path} {credentials}");
         }
     }
+}
+
+/// kubectl 1.32 discards a message that arrives together with the upgrade, and can still exit with 0.
+#[test]
+fn a_websocket_client_has_time_to_set_up_before_the_first_output() {
+    const PODS: &str = "/api/v1/namespaces/default/pods";
+    let server = Server::start("setup", &["--nodes=1"]);
+    let pod = br#"{"apiVersion":"v1","kind":"Pod","metadata":{"name":"a"},
+        "spec":{"containers":[{"name":"c","image":"nginx:1.27"}]}}"#;
+    server.ask("POST", PODS, pod).expect("an answer");
+
+    let end = Instant::now() + Duration::from_secs(60);
+    while !server.ask("GET", PODS, b"").expect("an answer").contains("\"phase\":\"Running\"") {
+        assert!(Instant::now() < end, "the Pod isn't running after a minute");
+        std::thread::sleep(Duration::from_millis(50));
+    }
+
+    let mut stream = TcpStream::connect(&server.address).unwrap();
+    stream.set_read_timeout(Some(Duration::from_secs(60))).unwrap();
+    let exec = format!("{PODS}/a/exec?command=echo&command=hello&stdout=true");
+    let asked = Instant::now();
+    write!(stream, "GET {exec} HTTP/1.1\r\nhost: {}\r\n{WEBSOCKET}\r\n", server.address).unwrap();
+
+    let mut lines = BufReader::new(stream).split(b'\n').map(Result::unwrap);
+    assert!(lines.any(|line| line.ends_with(b"\x01hello")), "no output on stdout");
+    // A slow machine only makes this longer.
+    assert!(asked.elapsed() >= Duration::from_millis(50));
 }

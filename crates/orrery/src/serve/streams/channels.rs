@@ -1,11 +1,20 @@
 //! exec and attach over WebSocket, where each message starts with its channel number.
 
+use std::time::Duration;
+
 use tokio::sync::mpsc::Receiver;
 
 use super::protocol::Protocol;
 use super::wire::{Gone, Wire};
 use super::{ERRORS, OUTPUT, STATUS};
 use crate::serve::host::{Open, Said};
+
+/// How long a client gets to set up its channels before the first message.
+///
+/// Older versions of kubectl, such as 1.32, discard the messages that arrive earlier, and the protocol
+/// has no signal that a client is ready (kubernetes/kubernetes#131203). A real node takes long enough
+/// to start a command that this is rarely noticed, but a simulated command can end at once.
+const CLIENT_SETUP: Duration = Duration::from_millis(50);
 
 /// Relays data in both directions until the command exits or the client disconnects. `wanted` are
 /// the channels that the request asks for.
@@ -16,6 +25,8 @@ pub async fn run(
     protocol: Protocol,
     mut wire: Wire,
 ) {
+    tokio::time::sleep(CLIENT_SETUP).await;
+
     // An empty message tells the client that the connection is established.
     let first = [OUTPUT, ERRORS].into_iter().find(|channel| wanted.contains(channel));
     if protocol.send(&mut wire, first.unwrap_or(STATUS), Vec::new()).await.is_ok()
@@ -28,6 +39,8 @@ pub async fn run(
 
 /// Sends an error status on a connection whose stream couldn't be opened.
 pub async fn refuse(status: Vec<u8>, protocol: Protocol, mut wire: Wire) {
+    tokio::time::sleep(CLIENT_SETUP).await;
+
     let payload = protocol.payload(STATUS, status).unwrap_or_default();
     if protocol.send(&mut wire, STATUS, payload).await.is_ok() {
         wire.close().await;

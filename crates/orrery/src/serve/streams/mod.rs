@@ -4,6 +4,7 @@
 //!
 //! Known deviations:
 //! - An SPDY client has to name its subprotocol.
+//! - On a WebSocket, `exec` and `attach` send their first message after a short delay.
 
 mod channels;
 mod forward;
