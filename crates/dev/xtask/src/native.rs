@@ -70,23 +70,8 @@ fn target_arg(Target { kind, name }: &Target) -> String {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeSet;
-
     use super::*;
-    use crate::workspace;
-
-    /// Lists each crate that the selected packages use, with its features.
-    fn features(selection: &[&str]) -> BTreeSet<String> {
-        let mut cargo = process::cargo([
-            "tree",
-            "--locked",
-            "--color=never",
-            "--prefix=none",
-            "--format={p} {f}",
-        ]);
-        let tree = process::output(cargo.args(selection)).unwrap();
-        tree.lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
-    }
+    use crate::workspace::{self, features};
 
     #[test]
     fn one_package_is_built_with_the_features_of_the_workspace() {

@@ -100,6 +100,15 @@ pub fn sources() -> Result<Vec<Source>> {
     Ok(sources.collect())
 }
 
+/// Lists each crate that the selected packages use, with its features.
+#[cfg(test)]
+pub fn features(selection: &[&str]) -> std::collections::BTreeSet<String> {
+    let mut cargo =
+        process::cargo(["tree", "--locked", "--color=never", "--prefix=none", "--format={p} {f}"]);
+    let tree = process::output(cargo.args(selection)).unwrap();
+    tree.lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
+}
+
 fn text<'a>(object: &'a Value, key: &str) -> &'a str {
     object[key].as_str().unwrap_or_default()
 }

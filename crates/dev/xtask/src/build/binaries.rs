@@ -27,6 +27,15 @@ const WASM_OPT_FLAGS: &[&str] = &[
     "--reorder-functions",
 ];
 
+/// Every build selects the same packages, so that their dependencies get the same features each time.
+const PACKAGES: [&str; 5] = [
+    "--package=web",
+    "--package=worker",
+    "--package=selftest",
+    "--package=headless",
+    "--features=worker/external-assets",
+];
+
 /// Returns `NAME.js` and `NAME_bg.wasm` for `web` and `worker`. A release has compressed modules
 /// (`.bin`) and `worker.json` instead of the latter. `prebuilt` is a directory in which Trunk
 /// has already put the files for `web`.
@@ -96,9 +105,7 @@ pub fn node_package(mode: Mode, name: &str) -> Result<PathBuf> {
 /// Compiles the named binaries, and returns them with their JavaScript bindings.
 fn compile(mode: Mode, names: &[&str]) -> Result<Files> {
     let mut cargo = cargo_for_wasm(mode);
-    // The same packages are always selected, so that their dependencies get the same features each time.
-    cargo.args(["--package=web", "--package=worker", "--package=selftest", "--package=headless"]);
-    cargo.arg("--features=worker/external-assets");
+    cargo.args(PACKAGES);
     cargo.args(names.iter().map(|name| format!("--bin={name}")));
 
     // The last crate leaves a core idle, so the binaries before it are bound in the meantime.
@@ -247,4 +254,22 @@ fn optimize(name: &str, wasm: &[u8]) -> Result<Files> {
     let optimized = std::fs::read(&file)?;
     std::fs::remove_file(&file)?;
     Ok(Files::from([(name.to_owned(), optimized)]))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::workspace;
+
+    /// Trunk selects only `web`. If a dependency got other features, it would compile the page again.
+    #[test]
+    fn trunk_builds_the_page_with_the_same_features() {
+        let features = |selection: &[&str]| {
+            let for_wasm = ["--edges=no-dev", "--target", tools::WASM_TARGET];
+            workspace::features(&[selection, &for_wasm].concat())
+        };
+
+        let different = &features(&["--package=web"]) - &features(&PACKAGES);
+        assert!(different.is_empty(), "ask for the missing features in `web`: {different:#?}");
+    }
 }

@@ -60,8 +60,9 @@ const STEPS: &[Step] = &[
     Step { name: "size", suites: FULL, run: |_, _| size::check() },
     Step { name: "browser", suites: BROWSER, run: browser::check },
     Step { name: "engines", suites: FULL, run: |_, report| node::engines(report) },
-    Step { name: "trunk", suites: FULL, run: |_, report| trunk::check(report) },
     Step { name: "package", suites: FULL, run: |_, report| node::package(report) },
+    // Trunk's build can replace the cached modules that `package` reuses.
+    Step { name: "trunk", suites: FULL, run: |_, report| trunk::check(report) },
 ];
 
 /// The command's flags.
@@ -297,7 +298,7 @@ mod tests {
             options.left_to_ci().join(" "),
             "fmt tidy lint workflows clippy cases clients wasm"
         );
-        assert_eq!(options.left_to_full().join(" "), "deny build size engines trunk package");
+        assert_eq!(options.left_to_full().join(" "), "deny build size engines package trunk");
     }
 
     #[test]
@@ -324,7 +325,7 @@ mod tests {
     #[test]
     fn the_full_run_tests_the_release_build() {
         let steps = "fmt tidy lint workflows deny clippy native cases clients build wasm size \
-                     browser engines trunk package";
+                     browser engines package trunk";
         check("--full", steps, Mode::Release);
     }
 
@@ -332,7 +333,7 @@ mod tests {
     fn flags_select_steps() {
         check("--quick", "fmt tidy lint clippy native", Mode::Play);
         check("--only size,build --only wasm", "build wasm size", Mode::Release);
-        check("--only trunk,package", "trunk package", Mode::Play);
+        check("--only trunk,package", "package trunk", Mode::Play);
         check("--skip build,wasm,native,cases,clients", "browser", Mode::Play);
     }
 
