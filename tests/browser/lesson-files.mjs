@@ -2,30 +2,21 @@
 
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 
 const CONTENT = new URL("../../content/", import.meta.url);
 
-/**
- * Returns the value of a one-line YAML scalar.
- * @param {string} text
- * @returns {string}
- */
-function scalar(text) {
-  if (text.startsWith('"')) return JSON.parse(text);
-  return text.startsWith("'") ? text.slice(1, -1).replaceAll("''", "'") : text;
-}
+// Every build of the page installs this parser for Node.js programs.
+const { load } = createRequire(new URL("../../web/nodejs/", import.meta.url))("js-yaml");
 
 /**
  * Returns the heading of a step, and the text of the correct option if it has a quiz.
- * @param {string} text The step's YAML.
+ * @param {{ text?: string, quiz?: { options: string[], answer: number } }} step
  * @returns {{ heading?: string, answer?: string }}
  */
-function step(text) {
-  const heading = /^ {4}# (.+)$/m.exec(text)?.[1];
-  const quiz = /^ {4}options:\n((?: {4}- .+\n)+) {4}answer: (\d+)$/m.exec(text);
-  if (!quiz) return { heading };
-  const option = quiz[1].split("\n")[Number(quiz[2])].replace(/^ +- /, "");
-  return { heading, answer: scalar(option).replaceAll("`", "") };
+function step({ text = "", quiz }) {
+  const heading = /^# (.+)$/m.exec(text)?.[1];
+  return quiz ? { heading, answer: quiz.options[quiz.answer].replaceAll("`", "") } : { heading };
 }
 
 /**
@@ -36,9 +27,8 @@ function step(text) {
 export function lessonFile(name) {
   const path = ["lessons", "incidents"].map((folder) => new URL(`${folder}/${name}.yaml`, CONTENT)).find(existsSync);
   assert.ok(path, `no lesson or incident is named ${name}`);
-  const text = readFileSync(path, "utf8");
-  const steps = text.slice(text.indexOf("\nsteps:\n")).split(/^- name: /m).slice(1);
-  return { title: scalar(/^ {2}title: (.+)$/m.exec(text)[1]), steps: steps.map(step) };
+  const { metadata, steps } = load(readFileSync(path, "utf8"));
+  return { title: metadata.title, steps: steps.map(step) };
 }
 
 /**
