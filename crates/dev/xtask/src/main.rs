@@ -91,7 +91,7 @@ const COMMANDS: &[Command] = &[
         about: "run the native tests, and a browser test of each main use",
         details: &[
             ("--quick", "run only the linters and the native tests, compiled incrementally"),
-            ("--rest", "run the steps that the default run leaves to CI, such as the linters"),
+            ("--rest", "run the linters, the other browser tests and the remaining short steps"),
             ("--full", "run everything, with the release checks and the long sweeps"),
             (
                 "--changed[=COMMIT]",

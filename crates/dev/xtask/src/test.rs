@@ -141,27 +141,22 @@ fn summarize(outcomes: &[Outcome], options: &Options) -> Result<()> {
     Ok(())
 }
 
-/// Names what this run left out, and the commands that run it.
+/// Names what this run left out.
 fn print_omitted(options: &Options) {
-    let mut left_to_ci = options.left_to_ci();
-    if !left_to_ci.contains(&"native") {
-        left_to_ci.extend(rust::left_to_ci(options));
+    let mut omitted = options.omitted_steps();
+    if !omitted.contains(&"native") {
+        omitted.extend(rust::omitted_tests(options));
     }
-    if !left_to_ci.contains(&"browser") && options.browser_coverage() == Coverage::MainUses {
-        left_to_ci.push("the browser tests beyond the main uses");
-    }
-
-    println!();
-    if options.suite == Suite::Rest {
-        println!(
-            "`cargo xtask test` runs the native tests, and the browser tests of the main uses."
-        );
-    } else if !left_to_ci.is_empty() {
-        println!("Left to CI (`.ci/run`): {}.", left_to_ci.join(", "));
+    if !omitted.contains(&"browser") {
+        match options.browser_coverage() {
+            Coverage::MainUses => omitted.push("the browser tests beyond the main uses"),
+            Coverage::Others => omitted.push("the browser tests of the main uses"),
+            Coverage::All => {}
+        }
     }
 
-    let left_to_full = options.left_to_full();
-    if !left_to_full.is_empty() {
-        println!("Left to `cargo xtask test --full`: {}.", left_to_full.join(", "));
+    if !omitted.is_empty() {
+        println!("\nNot run: {}.", omitted.join(", "));
+        println!("`cargo xtask test --full` runs everything.");
     }
 }

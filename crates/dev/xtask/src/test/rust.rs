@@ -13,7 +13,7 @@ const SLOW_TESTS: &[&str] = &["every_lesson_and_incident_is_valid", "real_kubect
 /// Filters for the sweeps that have no short form, and run only with `--full`.
 const LONG_SWEEPS: &[&str] = &["restarts::"];
 
-/// Makes `sweep::sample` take every Nth input. `.ci/run` sets it to 1.
+/// Makes `sweep::sample` take every Nth input.
 const SAMPLE: &str = "ORRERY_SAMPLE";
 const SAMPLE_STEP: usize = 8;
 
@@ -53,8 +53,8 @@ pub fn native(options: &Options, report: &mut Report) -> Result<()> {
     results.into_iter().collect()
 }
 
-/// Describes the native tests that CI runs and this run doesn't.
-pub fn left_to_ci(options: &Options) -> Vec<&'static str> {
+/// Describes the native tests that this run leaves out.
+pub fn omitted_tests(options: &Options) -> Vec<&'static str> {
     let mut left = Vec::new();
     if options.scope.is_some() {
         left.push("the lints and tests of the packages that --changed didn't select");

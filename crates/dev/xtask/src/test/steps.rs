@@ -22,7 +22,7 @@ pub enum Suite {
     /// The README's command: the native tests, and a browser test of each main use.
     #[default]
     Short,
-    /// `--rest`: what CI runs after the short suite.
+    /// `--rest`: the linters, the other browser tests and the remaining short steps.
     Rest,
     /// `--changed` alone: the steps of both, as far as the changed files select them.
     Changed,
@@ -144,19 +144,13 @@ impl Options {
         needs
     }
 
-    /// Returns the names of the steps that CI runs and this run doesn't.
-    pub fn left_to_ci(&self) -> Vec<&'static str> {
-        let omitted = STEPS.iter().filter(|step| !self.selects(step) && !step.builds_page());
-        omitted.filter(|step| step.suites != FULL).map(|step| step.name).collect()
+    /// Returns the names of the steps that `--full` has and this run doesn't.
+    pub fn omitted_steps(&self) -> Vec<&'static str> {
+        let all = STEPS.iter().filter(|step| step.suites.contains(&Suite::Full));
+        all.filter(|step| !self.selects(step)).map(|step| step.name).collect()
     }
 
-    /// Returns the names of the steps that only `--full` has, unless this run has them.
-    pub fn left_to_full(&self) -> Vec<&'static str> {
-        let omitted = STEPS.iter().filter(|step| !self.selects(step));
-        omitted.filter(|step| step.suites == FULL).map(|step| step.name).collect()
-    }
-
-    /// Returns whether `--only` names a step. Such a step runs all the tests that CI runs in it.
+    /// Returns whether `--only` names a step. Such a step runs all its tests, without sampling.
     pub fn names(&self, step: &str) -> bool {
         self.only.contains(&step)
     }
@@ -295,14 +289,14 @@ mod tests {
 
         let options = parse("").unwrap();
         assert_eq!(
-            options.left_to_ci().join(" "),
-            "fmt tidy lint workflows clippy cases clients wasm"
+            options.omitted_steps().join(" "),
+            "fmt tidy lint workflows deny clippy cases clients build wasm size engines package trunk"
         );
-        assert_eq!(options.left_to_full().join(" "), "deny build size engines package trunk");
+        assert!(parse("--full").unwrap().omitted_steps().is_empty());
     }
 
     #[test]
-    fn the_rest_has_what_the_default_run_leaves_to_ci() {
+    fn the_rest_has_what_the_default_run_leaves_out() {
         check(
             "--rest",
             "fmt tidy lint workflows clippy cases clients play wasm browser",
