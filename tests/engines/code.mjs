@@ -8,6 +8,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 const ANSWERS = "kubectl get configmaps -l order -o jsonpath='{.items[*].metadata.annotations.answer}'";
+/** Shows why an answer is missing. */
+const STATE = "date; kubectl get pods,configmaps; for pod in server controller; do kubectl logs $pod; kubectl logs $pod --previous; done";
 /** A time at which the server hasn't answered the first request yet. */
 const PENDING_AT = 42;
 
@@ -31,7 +33,10 @@ export async function compareWithNative(call) {
   const check = async (expected) => {
     const link = await call("link");
     const { text } = await call("run", ANSWERS);
-    assert.match(text, expected);
+    if (!expected.test(text)) {
+      const state = await call("run", STATE);
+      assert.fail(`The answers are ${JSON.stringify(text)}, which doesn't match ${expected}.\n${state.text}\nTo replay the run: ${link}`);
+    }
     assertSameNatively(link, text.trim());
   };
 
