@@ -41,11 +41,7 @@ fn addresses_come_from_the_blocks_that_were_named_and_plugins_can_be_left_out() 
     let made = server.ask("POST", pods, pod).expect("an answer");
     assert!(made.starts_with("HTTP/1.1 201"), "{made}");
     assert!(!made.contains("kube-api-access-") && !made.contains("\"priority\""), "{made}");
-    let end = Instant::now() + Duration::from_secs(60);
-    while !server.ask("GET", "/api/v1/nodes", b"").expect("an answer").contains("\"podCIDR\"") {
-        assert!(Instant::now() < end, "the node has no block after a minute");
-        std::thread::sleep(Duration::from_millis(50));
-    }
+    server.wait_for("/api/v1/nodes", "\"podCIDR\"");
     has(&server, "/api/v1/nodes", &["\"podCIDR\":\"10.60."]);
 }
 
@@ -136,12 +132,7 @@ fn a_websocket_client_has_time_to_set_up_before_the_first_output() {
     let pod = br#"{"apiVersion":"v1","kind":"Pod","metadata":{"name":"a"},
         "spec":{"containers":[{"name":"c","image":"nginx:1.27"}]}}"#;
     server.ask("POST", PODS, pod).expect("an answer");
-
-    let end = Instant::now() + Duration::from_secs(60);
-    while !server.ask("GET", PODS, b"").expect("an answer").contains("\"phase\":\"Running\"") {
-        assert!(Instant::now() < end, "the Pod isn't running after a minute");
-        std::thread::sleep(Duration::from_millis(50));
-    }
+    server.wait_for(PODS, "\"phase\":\"Running\"");
 
     let mut stream = TcpStream::connect(&server.address).unwrap();
     stream.set_read_timeout(Some(Duration::from_secs(60))).unwrap();

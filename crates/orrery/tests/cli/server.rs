@@ -33,16 +33,17 @@ impl Server {
         BufReader::new(out).read_line(&mut line).expect("the server prints its address");
         let address = line.trim().rsplit("http://").next().unwrap_or_default().to_owned();
         let server = Server { process, address, dir };
-        let end = Instant::now() + Duration::from_secs(60);
-        while !server.is_ready() {
-            assert!(Instant::now() < end, "not ready after a minute");
-            std::thread::sleep(Duration::from_millis(50));
-        }
+        server.wait_for("/readyz", "HTTP/1.1 200");
         server
     }
 
-    fn is_ready(&self) -> bool {
-        self.ask("GET", "/readyz", b"").is_ok_and(|answer| answer.starts_with("HTTP/1.1 200"))
+    /// Polls `path` until the raw response contains `fragment`. Panics after a minute.
+    pub fn wait_for(&self, path: &str, fragment: &str) {
+        let deadline = Instant::now() + Duration::from_secs(60);
+        while !self.ask("GET", path, b"").is_ok_and(|answer| answer.contains(fragment)) {
+            assert!(Instant::now() < deadline, "{path} has no {fragment} after a minute");
+            std::thread::sleep(Duration::from_millis(50));
+        }
     }
 
     /// Sends a request and returns the raw response, including headers.

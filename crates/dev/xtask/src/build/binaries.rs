@@ -28,7 +28,7 @@ const WASM_OPT_FLAGS: &[&str] = &[
 ];
 
 /// Every build selects the same packages, so that their dependencies get the same features each time.
-const PACKAGES: [&str; 5] = [
+const SELECTION_ARGS: [&str; 5] = [
     "--package=web",
     "--package=worker",
     "--package=selftest",
@@ -105,7 +105,7 @@ pub fn node_package(mode: Mode, name: &str) -> Result<PathBuf> {
 /// Compiles the named binaries, and returns them with their JavaScript bindings.
 fn compile(mode: Mode, names: &[&str]) -> Result<Files> {
     let mut cargo = cargo_for_wasm(mode);
-    cargo.args(PACKAGES);
+    cargo.args(SELECTION_ARGS);
     cargo.args(names.iter().map(|name| format!("--bin={name}")));
 
     // The last crate leaves a core idle, so the binaries before it are bound in the meantime.
@@ -269,7 +269,7 @@ mod tests {
             workspace::features(&[selection, &for_wasm].concat())
         };
 
-        let different = &features(&["--package=web"]) - &features(&PACKAGES);
+        let different = &features(&["--package=web"]) - &features(&SELECTION_ARGS);
         assert!(different.is_empty(), "ask for the missing features in `web`: {different:#?}");
     }
 }

@@ -14,7 +14,7 @@ use crate::serve::host::{Open, Said};
 /// Older versions of kubectl, such as 1.32, discard the messages that arrive earlier, and the protocol
 /// has no signal that a client is ready (kubernetes/kubernetes#131203). A real node takes long enough
 /// to start a command that this is rarely noticed, but a simulated command can end at once.
-const CLIENT_SETUP: Duration = Duration::from_millis(50);
+const CLIENT_SETUP_DELAY: Duration = Duration::from_millis(50);
 
 /// Relays data in both directions until the command exits or the client disconnects. `wanted` are
 /// the channels that the request asks for.
@@ -25,7 +25,7 @@ pub async fn run(
     protocol: Protocol,
     mut wire: Wire,
 ) {
-    tokio::time::sleep(CLIENT_SETUP).await;
+    tokio::time::sleep(CLIENT_SETUP_DELAY).await;
 
     // An empty message tells the client that the connection is established.
     let first = [OUTPUT, ERRORS].into_iter().find(|channel| wanted.contains(channel));
@@ -39,7 +39,7 @@ pub async fn run(
 
 /// Sends an error status on a connection whose stream couldn't be opened.
 pub async fn refuse(status: Vec<u8>, protocol: Protocol, mut wire: Wire) {
-    tokio::time::sleep(CLIENT_SETUP).await;
+    tokio::time::sleep(CLIENT_SETUP_DELAY).await;
 
     let payload = protocol.payload(STATUS, status).unwrap_or_default();
     if protocol.send(&mut wire, STATUS, payload).await.is_ok() {
