@@ -2,12 +2,9 @@
 
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
-import { createRequire } from "node:module";
+import { load } from "../../web/tools/yaml.js";
 
 const CONTENT = new URL("../../content/", import.meta.url);
-
-// Every build of the page installs this parser for Node.js programs.
-const { load } = createRequire(new URL("../../web/nodejs/", import.meta.url))("js-yaml");
 
 /**
  * Returns the heading of a step, and the text of the correct option if it has a quiz.
@@ -36,6 +33,6 @@ export function lessonFile(name) {
  * @returns {string[]}
  */
 export function courseOrder() {
-  const text = readFileSync(new URL("course.yaml", CONTENT), "utf8");
-  return [...text.matchAll(/^ +([\w-]+): (?:\d+$|\{id: )/gm)].map(([, name]) => name);
+  const { tracks, incidents } = load(readFileSync(new URL("course.yaml", CONTENT), "utf8"));
+  return [...tracks.flatMap(({ lessons }) => Object.keys(lessons ?? {})), ...Object.keys(incidents)];
 }

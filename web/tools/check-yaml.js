@@ -4,15 +4,12 @@
 // a missing lesson or Pod. The native tests check their meaning.
 
 import { readFileSync, readdirSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join } from "node:path";
+import { loadAll } from "./yaml.js";
 
 const LOADED_FILE = /^((data|data\/images|exam|incidents|lecture|lessons)\/)?[^./][^/]*\.yaml$/;
 /** A line that the simulator replaces before it parses the file. */
 const PLACEHOLDER = /^ *[A-Z]+(_[A-Z]+)+$/gm;
-
-// Every build of the page installs this parser for Node.js programs.
-const { loadAll } = createRequire(new URL("../nodejs/", import.meta.url))("js-yaml");
 
 const [content] = process.argv.slice(2);
 const names = readdirSync(content, { recursive: true, encoding: "utf8" }).filter((name) => LOADED_FILE.test(name));

@@ -2,12 +2,10 @@
 // Does everything that a scene offers: its stages, its handles and its chapter's task.
 
 import { readFileSync, readdirSync } from "node:fs";
-import { createRequire } from "node:module";
 import { subscription } from "./visitor.js";
+import { load } from "./yaml.js";
 
 /** @typedef {import("./visitor.js").Visitor} Visitor */
-
-const { load } = createRequire(new URL("../nodejs/", import.meta.url))("js-yaml");
 
 const LECTURE = new URL("../../content/lecture/", import.meta.url);
 /** The built-in scenes, in their order. */
