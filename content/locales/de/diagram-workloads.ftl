@@ -102,7 +102,7 @@ statefulset-label-waits = { $name } wartet auf { $earlier }
 statefulset-label-after = Nach { $earlier }
 statefulset-label-removed = { $name } entfernt
 statefulset-label-retained = PVC bleibt erhalten
-statefulset-label-parallel = Parallel
+statefulset-label-parallel = Skaliert parallel
 
 ## ingress
 

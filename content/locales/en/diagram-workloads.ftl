@@ -107,7 +107,7 @@ statefulset-label-waits = { $name } waits for { $earlier }
 statefulset-label-after = After { $earlier }
 statefulset-label-removed = { $name } removed
 statefulset-label-retained = PVC retained
-statefulset-label-parallel = In parallel
+statefulset-label-parallel = Scales in parallel
 
 ## ingress
 
