@@ -4,6 +4,7 @@ export-hidden-input = Eingabe bei einer Passwortabfrage
 export-applied-text = Text, den du angewendet oder einem Befehl übergeben hast
 export-line = Zeile { $line }
 export-line-and-name = Zeile { $line }, nach „{ $name }“
+export-because-of-name = wegen ihres Namens
 export-terminal-output = Die Ausgabe des Terminals
 export-suggested-fix = Der Diff einer vorgeschlagenen Lösung
 

@@ -4,6 +4,7 @@ export-hidden-input = Input at a password prompt
 export-applied-text = Text that you applied or gave to a command
 export-line = line { $line }
 export-line-and-name = line { $line }, after “{ $name }”
+export-because-of-name = because of its name
 export-terminal-output = The terminal's output
 export-suggested-fix = The diff of a suggested fix
 

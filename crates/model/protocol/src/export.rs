@@ -81,7 +81,8 @@ pub struct LinkContents {
     /// chart's templates and subcharts last. An audience may see these names, so they never have the
     /// credential itself.
     pub credentials: Vec<String>,
-    /// For some of those files, the path and where its first credential is, such as `line 3, token`.
+    /// For some of those files, the path and where its first credential is, such as `line 3, token`,
+    /// or a note that the file counts because of its name.
     pub positions: Vec<(String, String)>,
     /// The paths of its other files, sorted.
     pub files: Vec<String>,

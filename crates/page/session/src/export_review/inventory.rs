@@ -86,13 +86,16 @@ impl Inventory {
     }
 
     /// Describes where the latest version of a file has its first credential, if the text shows that.
+    /// Otherwise, says whether the file's name makes it count.
     fn position_in(&self, path: &str) -> Option<String> {
         let (text, values) = (self.files.get(path)?, self.credentials.get(path)?);
-        let Occurrence { line, name } = first_in_text(text, &|value| values.contains(value))?;
-        Some(match name {
-            Some(name) => t!("export-line-and-name", line, name),
-            None => t!("export-line", line),
-        })
+        match first_in_text(text, &|value| values.contains(value)) {
+            Some(Occurrence { line, name: Some(name) }) => {
+                Some(t!("export-line-and-name", line, name))
+            }
+            Some(Occurrence { line, name: None }) => Some(t!("export-line", line)),
+            None => counts_by_name(path, text).then(|| t!("export-because-of-name").into()),
+        }
     }
 
     /// Keeps only the credentials that a text shows.
@@ -272,8 +275,7 @@ impl Inventory {
     fn add_contents(&mut self, name: &str, text: &str, place: &str) {
         self.add_documents(text, Some(place));
 
-        // Of a manifest such as `secret.yaml`, the values say more than the name.
-        if is_credential_file(name) && !text.contains("kind: Secret") {
+        if counts_by_name(name, text) {
             self.add_credentials(place, vec![text.trim().to_owned()]);
         }
     }
@@ -444,6 +446,12 @@ impl Inventory {
 
         value.trim().is_empty() || MADE_UP.contains(&value) || self.known.contains(value)
     }
+}
+
+/// Returns whether a file's name makes all of its text a likely credential.
+fn counts_by_name(path: &str, text: &str) -> bool {
+    // Of a manifest such as `secret.yaml`, the values say more than the name.
+    is_credential_file(path) && !text.contains("kind: Secret")
 }
 
 /// Returns whether a text has a credential, other than by chance.

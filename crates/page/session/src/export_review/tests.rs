@@ -774,6 +774,15 @@ fn a_file_is_named_with_its_line_and_before_the_parts_of_a_chart() {
 }
 
 #[test]
+fn a_file_that_counts_because_of_its_name_says_so() {
+    let mut inventory = Inventory::default();
+    inventory.add_file("tokens.txt", "Read chapter five before class.");
+
+    let expected = ("tokens.txt".to_owned(), "because of its name".to_owned());
+    assert_eq!(inventory.finish().positions, [expected]);
+}
+
+#[test]
 fn the_placeholders_of_a_public_chart_are_no_credentials() {
     let values = "authKey: auth\nclientSecret: XXXXXXXX\n# password: password\n\
         # AWS_SECRET_ACCESS_KEY: <YOUR_ACCESS_KEY:>\n# redis://username:password@localhost\n";
