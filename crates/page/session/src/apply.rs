@@ -2,7 +2,9 @@
 
 use api::KindInfo;
 use cluster::Cluster;
-use cluster::report::{Change, ErrorKind, ErrorReport, FieldCause, ObjectReport, Report};
+use cluster::report::{
+    Change, ErrorKind, ErrorReport, FieldCause, ObjectReport, Rejection, Report,
+};
 use i18n::t;
 use manifest::Document;
 use protocol::{AppliedLine, Problem};
@@ -28,7 +30,7 @@ pub fn outcome(
                 lines.push(AppliedLine { text: object.text.trim_end().into(), key: key(object) });
             }
             Report::Warning(text) => lines.push(AppliedLine { text: single_line(text), key: None }),
-            Report::Error(error) => errors.push(error),
+            Report::Error(error) => errors.extend(split_by_field(error)),
             Report::Note(_) => {}
         }
     }
@@ -37,8 +39,29 @@ pub fn outcome(
     (lines, problems)
 }
 
+/// Splits the rejection of an invalid object into one error for each field, so that each gets its
+/// own line. They have the text that kubectl prints when only one field is invalid.
+fn split_by_field(error: &ErrorReport) -> Vec<ErrorReport> {
+    let ErrorKind::Rejected(rejection) = &error.kind else { return vec![error.clone()] };
+    if rejection.reason != "Invalid" || rejection.causes.len() < 2 {
+        return vec![error.clone()];
+    }
+
+    let Rejection { reason, kind, name, causes } = rejection;
+    let error_of = |cause: &FieldCause| ErrorReport {
+        text: format!("The {kind} \"{name}\" is invalid: {}: {}", cause.field, cause.message),
+        kind: ErrorKind::Rejected(Rejection {
+            reason: reason.clone(),
+            kind: kind.clone(),
+            name: name.clone(),
+            causes: vec![cause.clone()],
+        }),
+    };
+    causes.iter().map(error_of).collect()
+}
+
 /// Finds the position and the advice for each error.
-fn explain(text: &str, errors: &[&ErrorReport], cluster: &Cluster) -> Vec<Problem> {
+fn explain(text: &str, errors: &[ErrorReport], cluster: &Cluster) -> Vec<Problem> {
     let documents = manifest::parse(text).unwrap_or_default();
 
     // The editor's own check finds the same mistakes, and knows their lines and how to fix them.
@@ -95,10 +118,7 @@ fn pod_update_problem(
     }
 
     let name = rejection.name.as_str();
-    let document = documents.iter().find(|document| {
-        let text = |path: &[&str]| document.value.at(path).and_then(api::Json::as_str);
-        text(&["kind"]) == Some("Pod") && text(&["metadata", "name"]) == Some(name)
-    })?;
+    let document = rejected_document(error, documents)?;
 
     // A field that was removed has no line of its own.
     let path = editor::immutable_pod_field(document, cluster);
@@ -110,6 +130,15 @@ fn pod_update_problem(
         column: at.column as u32,
         message: shortened(single_line(&error.text).trim()),
         advice: t!("advice-pod-immutable", command = format!("kubectl delete pod {name}{flag}")),
+    })
+}
+
+/// Finds the document of the object that an error calls invalid.
+fn rejected_document<'a>(error: &ErrorReport, documents: &'a [Document]) -> Option<&'a Document> {
+    let ErrorKind::Rejected(Rejection { kind, name, .. }) = &error.kind else { return None };
+    documents.iter().find(|document| {
+        let text = |path: &[&str]| document.value.at(path).and_then(api::Json::as_str);
+        text(&["kind"]) == Some(kind) && text(&["metadata", "name"]) == Some(name)
     })
 }
 
@@ -154,6 +183,8 @@ fn problem(error: &ErrorReport, line: &str, documents: &[Document]) -> Problem {
         paths.extend(field_paths(line));
     }
 
+    // Other objects in the file may have the same field.
+    let documents = rejected_document(error, documents).map_or(documents, std::slice::from_ref);
     let exact = paths.iter().find_map(|path| {
         documents.iter().find_map(|document| document.locate(path).filter(|found| found.exact))
     });
@@ -200,6 +231,32 @@ mod tests {
     #[test]
     fn an_error_about_a_field_gets_a_position() {
         check(TEXT, "6:3 strict decoding error: unknown field \"spec.replica\"");
+    }
+    #[test]
+    fn each_invalid_field_gets_its_own_position() {
+        check(
+            "apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec:\n  ports:\n  - port: 70000\n    \
+             targetPort: 80000\n",
+            "6:5 The Service \"web\" is invalid: spec.ports[0].port: Invalid value: 70000: \
+             must be between 1 and 65535, inclusive\n\
+             7:5 The Service \"web\" is invalid: spec.ports[0].targetPort: Invalid value: 80000: \
+             must be between 1 and 65535, inclusive",
+        );
+    }
+    #[test]
+    fn an_error_is_placed_in_the_rejected_object() {
+        let service = |name| {
+            format!(
+                "apiVersion: v1\nkind: Service\nmetadata: {{name: {name}}}\nspec:\n  type: NodePort\n  \
+                 ports:\n  - port: 80\n    nodePort: 30007\n"
+            )
+        };
+        check(
+            &["a", "b"].map(service).join("---\n"),
+            "service/a created service/default/a\n\
+             17:5 The Service \"b\" is invalid: spec.ports[0].nodePort: Invalid value: 30007: \
+             provided port is already allocated",
+        );
     }
     #[test]
     fn an_error_without_a_field_has_no_position() {

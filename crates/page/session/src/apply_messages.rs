@@ -2,8 +2,9 @@
 //!
 //! As in Kubernetes, the `Status` has no cause for the field that is unknown or has the wrong type.
 
-/// Maximum length of an error message. Longer ones keep their end, which holds the cause.
-const MESSAGE_MAX: usize = 400;
+/// How much of a long message is kept at each end. The start names the field and the end has the
+/// cause. Between them, the API server may quote a whole object.
+const KEPT_CHARS: usize = 250;
 
 /// Returns whether a message is about a value of the wrong type, in an object or in a patch.
 pub(crate) fn is_type_error(message: &str) -> bool {
@@ -12,17 +13,19 @@ pub(crate) fn is_type_error(message: &str) -> bool {
         .any(|words| message.contains(words))
 }
 
-/// Trims a message to its strict decoding error, or else to its last `MESSAGE_MAX` characters.
+/// Trims a message to its strict decoding error, or else to its start and its end.
 pub(crate) fn shortened(message: &str) -> String {
     if let Some(at) = message.rfind("strict decoding error") {
         return message[at..].to_owned();
     }
     let count = message.chars().count();
-    if count <= MESSAGE_MAX {
+    if count <= 2 * KEPT_CHARS {
         return message.to_owned();
     }
-    let end: String = message.chars().skip(count - MESSAGE_MAX).collect();
-    format!("… {end}")
+
+    let start: String = message.chars().take(KEPT_CHARS).collect();
+    let end: String = message.chars().skip(count - KEPT_CHARS).collect();
+    format!("{start} … {end}")
 }
 
 /// Returns the field paths in an error message: reported unknown fields first, then words that look
@@ -42,4 +45,16 @@ pub(crate) fn is_field_path(word: &str) -> bool {
     let root = word.split(['.', '[']).next().unwrap_or_default();
     let is_known = matches!(root, "spec" | "metadata" | "data" | "status" | "rules" | "subjects");
     is_known && word.len() > root.len()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_message_keeps_its_field_and_its_cause() {
+        let message = shortened(&format!("spec.template: {}: field is immutable", "ä".repeat(900)));
+        assert!(message.starts_with("spec.template: ä") && message.contains("ä … ä"), "{message}");
+        assert!(message.ends_with("ä: field is immutable"), "{message}");
+    }
 }
