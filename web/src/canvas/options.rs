@@ -135,8 +135,9 @@ enum Format {
 /// Downloads the diagram as a picture. The browser reports a blocked download itself.
 fn save(props: &OptionsProps, format: Format, bus: &Bus) {
     let name = props.view.row().name;
-    let still = props.scene.still(&props.board.pulses);
-    let picture = protocol::ExportKind::Rendering.of(export::text(&still, &props.board.answer));
+    // This leaves out the board's pulses, which may have ended long ago.
+    let picture =
+        protocol::ExportKind::Rendering.of(export::text(&props.scene, &props.board.answer));
     crate::panel::gate::pass(&bus.send, picture, move |svg| {
         let _ = match format {
             Format::Svg => export::save_text(&format!("{name}.svg"), "image/svg+xml", &svg),
