@@ -106,7 +106,11 @@ impl Page {
         self.mark_differences();
 
         self.run.traffic.requests = frame.requests;
-        self.simulator.logged += frame.log.len() as u32;
+        // The events up to the first diagram are the run's past, so a screen reader doesn't get them.
+        if self.run.has_diagram {
+            self.simulator.logged += frame.log.len() as u32;
+        }
+        self.run.has_diagram |= !frame.views.is_empty();
         self.run.time.apply_frame(frame);
     }
 
@@ -119,5 +123,52 @@ impl Page {
             self.run.side.selected = Some(about);
         }
         self.question = question.map(Rc::new);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use protocol::{LogLine, Requests, View, ViewFrame};
+
+    use super::*;
+
+    /// Shows a frame with one event, and returns how many events there have been to announce.
+    fn log_event(page: &mut Page, diagram: Option<View>) -> u32 {
+        let view_frame = |view| ViewFrame {
+            view,
+            reset: None,
+            answer: None,
+            grid: None,
+            choices: None,
+            ops: Vec::new(),
+        };
+        page.show_frame(Frame {
+            seq: 0,
+            at: 0,
+            clock: page.run.time.clock,
+            views: diagram.into_iter().map(view_frame).collect(),
+            log: vec![LogLine {
+                at: 0,
+                text: "Node is not ready".into(),
+                about: None,
+                warning: true,
+            }],
+            requests: Requests::default(),
+            beside: Vec::new(),
+            progress: None,
+        });
+        page.simulator.logged
+    }
+
+    #[test]
+    fn events_from_before_a_run_opened_are_listed_but_not_announced() {
+        let mut page = Page::default();
+        assert_eq!(log_event(&mut page, None), 0);
+        assert_eq!(log_event(&mut page, Some(View::Cluster)), 0);
+        assert_eq!(log_event(&mut page, None), 1);
+        assert_eq!(page.run.time.log.len(), 3);
+
+        page.open_run(None, None);
+        assert_eq!(log_event(&mut page, Some(View::Cluster)), 1);
     }
 }

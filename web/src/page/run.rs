@@ -48,6 +48,8 @@ pub struct RunState {
     pub link_steps: Rc<Vec<Milestone>>,
     /// Whether the user has been offered the terminal's oldest output as a file.
     pub has_offered_output: bool,
+    /// Whether the worker has sent a diagram, which it does once the run has opened.
+    pub has_diagram: bool,
 }
 
 /// What the page knows about a run before the worker has opened it.

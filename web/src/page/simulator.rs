@@ -18,7 +18,7 @@ pub struct SimulatorState {
     pub version: String,
     /// Reports of the crashes that the simulator was restarted after, oldest first.
     pub reports: Vec<Rc<Report>>,
-    /// The number of events that the worker has sent, in all of its runs.
+    /// The number of events that happened while a run was open, in all of the worker's runs.
     pub logged: u32,
     /// The benchmark result, as JSON.
     pub bench: Option<Rc<str>>,
