@@ -100,7 +100,7 @@ fn announce(mode: Mode) {
         return;
     }
 
-    let minutes = if mode == Mode::Release { "5 to 15" } else { "3 to 8" };
+    let minutes = if mode == Mode::Release { "10 to 25" } else { "4 to 10" };
     println!(
         "The first build takes about {minutes} minutes, depending on your machine. Later starts \
          compile only what has changed.\n"
