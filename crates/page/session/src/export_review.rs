@@ -9,6 +9,7 @@ mod inventory;
 pub(crate) mod notes;
 #[cfg(test)]
 mod tests;
+mod typed_input;
 pub(crate) mod unnamed;
 
 use base::BTreeSet;

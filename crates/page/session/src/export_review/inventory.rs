@@ -16,6 +16,7 @@ use scenario::credentials::{
 };
 use scenario::{Origin, Scenario, TimelineEvent, catalog};
 
+use super::typed_input::{Write, piped_passwords, writes};
 use super::unnamed::{Presence, Unnamed};
 use super::{REMOVED, notes};
 
@@ -328,6 +329,12 @@ impl Inventory {
             None => self.add_manifests(stdin),
         }
 
+        for Write { path, text } in writes(command) {
+            if counts_by_name(&path, &text) {
+                self.add_credentials(&path, vec![text]);
+            }
+        }
+
         let line = command.replacen(stdin, "", 1);
         let mut values = in_text(&line);
         values.extend(piped_passwords(command));
@@ -470,25 +477,6 @@ fn shows(text: &str, value: &str) -> bool {
 
 fn decode_base64(value: &str) -> Option<String> {
     String::from_utf8(STANDARD.decode(value).ok()?).ok()
-}
-
-/// Returns what a line prints or redirects into a command with `--password-stdin`.
-fn piped_passwords(line: &str) -> Vec<String> {
-    let commands = cluster::invocation::outline::commands(line);
-    let Some(login) = commands.iter().position(|it| Invocation::of(it).has("password-stdin"))
-    else {
-        return Vec::new();
-    };
-
-    let inputs =
-        commands[login].redirects.iter().filter(|(operator, _)| operator.starts_with("<<"));
-    let mut values: Vec<String> = inputs.map(|(_, word)| word.text.trim().to_owned()).collect();
-    if let Some(mut source) = commands[..login].last().map(Invocation::of)
-        && matches!(source.program.as_str(), "echo" | "printf")
-    {
-        values.extend(source.operands.pop());
-    }
-    values
 }
 
 /// Returns whether a text is a built-in lesson, which a run file has in full.

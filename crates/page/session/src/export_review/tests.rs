@@ -723,6 +723,30 @@ fn names_a_password_that_is_given_on_stdin() {
 }
 
 #[test]
+fn names_a_credential_file_that_a_command_writes() {
+    for (line, name) in [
+        ("echo Pear3 > api-token.txt", "api-token.txt"),
+        ("mkdir k; printf '%s' Pear3 >> k/tls.key", "k/tls.key"),
+        ("echo -n 'Pear 3' | base64 | tee ~/password.txt", "password.txt"),
+        ("cat <<EOF > id_rsa\nPear3\nEOF", "id_rsa"),
+        ("cat > id_rsa <<EOF\nPear3\nEOF", "id_rsa"),
+    ] {
+        check("", &[Input::Terminal(line.into())], &[name], &[]);
+    }
+}
+
+#[test]
+fn ignores_other_text_and_files_that_a_command_writes() {
+    for line in [
+        "echo Pear3 > notes.txt",
+        "echo saving; kubectl create token default > token.txt",
+        "echo saving || kubectl get secrets -o yaml > secrets.yaml",
+    ] {
+        check("", &[Input::Terminal(line.into())], &[], &[]);
+    }
+}
+
+#[test]
 fn a_long_command_is_named_by_its_start_and_by_the_flag_with_the_password() {
     let line =
         "kubectl exec db -- sh -c 'redis-cli -a $PASSWORD ping; date; redis-cli -a Pear3 ping'";
