@@ -15,7 +15,7 @@ folder-rendered =
        *[other] { $count } Objekte. Im Terminal: { $command }
     }
 
-advice-pod-immutable = Das lässt sich in einem bestehenden Pod nicht ändern. Führe `{ $command }` aus und wende die Datei erneut an.
+advice-immutable = Das lässt sich in einem bestehenden { $kind } nicht ändern. Führe `{ $command }` aus und wende die Datei erneut an.
 file-unreadable = { $name } lässt sich nicht öffnen. { $reason }
 file-differs-from-object = { $path } weicht vom Objekt im Cluster ab. Dein Text bleibt erhalten. Wenn du ihn anwendest, kann das neuere Änderungen rückgängig machen.
 file-conflict-command = Der Befehl hat die Terminal-Version von { $path } verwendet. Wähle im Editor eine Version.

@@ -68,6 +68,7 @@ editor-exit = Fertig
 editor-save = Speichern
 editor-saved = Gespeichert
 editor-position = Z. { $line }, Sp. { $column }
+web-editor-errors = { $count } Fehler
 web-editor-line = Zeile { $line }
 web-editor-line-column = Zeile { $line }, Spalte { $column }
 

@@ -15,7 +15,7 @@ folder-rendered =
        *[other] { $count } objects. In the terminal: { $command }
     }
 
-advice-pod-immutable = This can't be changed in an existing Pod. Run `{ $command }`, and apply the file again.
+advice-immutable = This can't be changed in an existing { $kind }. Run `{ $command }`, and apply the file again.
 file-unreadable = Can't open { $name }. { $reason }
 file-differs-from-object = { $path } differs from the object in the cluster. Your text was kept, so applying it can undo newer changes.
 file-conflict-command = The command used the terminal's version of { $path }. Choose a version in the editor.

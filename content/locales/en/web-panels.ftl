@@ -68,6 +68,7 @@ editor-exit = Save and exit
 editor-save = Save
 editor-saved = Saved
 editor-position = Ln { $line }, Col { $column }
+web-editor-errors = { $count } errors
 web-editor-line = Line { $line }
 web-editor-line-column = Line { $line }, column { $column }
 

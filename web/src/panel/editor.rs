@@ -127,6 +127,9 @@ pub fn Editor(props: &EditorProps) -> Html {
                 }
                 <div id="apply-result" role="status">
                     <ul class="plain">
+                        if problems.len() > 1 {
+                            <li><strong>{ t!("web-editor-errors", count = problems.len()) }</strong></li>
+                        }
                         { for problems.iter().map(problem_item) }
                         { for lines.iter().map(|line| result_item(line, &bus)) }
                     </ul>

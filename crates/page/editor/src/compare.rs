@@ -43,12 +43,24 @@ pub(crate) fn diagnostic(document: &Document, path: &str, message: String) -> Pr
     Problem { line: line as u32, column: column as u32, message, advice: String::new() }
 }
 
-/// Returns the path of the first field in a Pod's manifest that differs from the live Pod, although
-/// an update can't change it.
-pub fn immutable_pod_field(document: &Document, cluster: &Cluster) -> Option<String> {
-    const MUTABLE: [&str; 3] = [".image", ".activeDeadlineSeconds", ".tolerations"];
+/// Returns the path of the first field in the manifest of a Pod or a StatefulSet that differs from the
+/// live object, although an update can't change it.
+pub fn immutable_field(document: &Document, cluster: &Cluster) -> Option<String> {
+    let mutable: &[&str] = match document.value.at(&["kind"])?.as_str()? {
+        "Pod" => &[".image", ".activeDeadlineSeconds", ".tolerations"],
+        "StatefulSet" => &[
+            "spec.replicas",
+            "spec.ordinals",
+            "spec.template",
+            "spec.updateStrategy",
+            "spec.revisionHistoryLimit",
+            "spec.persistentVolumeClaimRetentionPolicy",
+            "spec.minReadySeconds",
+        ],
+        _ => return None,
+    };
     let is_immutable = |path: &String| {
-        path.starts_with("spec.") && !MUTABLE.iter().any(|field| path.contains(field))
+        path.starts_with("spec.") && !mutable.iter().any(|field| path.contains(field))
     };
 
     let paths = differences(document, cluster).into_iter().map(|(path, _)| path);

@@ -23,7 +23,7 @@ mod templates;
 pub use authored::Authored;
 pub use check::{problems, scenario_problems};
 pub use clean::clean;
-pub use compare::{immutable_pod_field, live_differences};
+pub use compare::{immutable_field, immutable_field as immutable_pod_field, live_differences};
 pub use completion::complete;
 pub use lines::{Line, excerpt, fields_of_file};
 pub use listing::{Listing, ListingSource, MASK, is_masked, masked_yaml};

@@ -71,7 +71,7 @@ fn explain(text: &str, errors: &[ErrorReport], cluster: &Cluster) -> Vec<Problem
     let mut problems = Vec::new();
     for (index, error) in errors.iter().enumerate() {
         let searched = if index < LOCATED_MAX { documents.as_slice() } else { &[] };
-        if let Some(problem) = pod_update_problem(error, searched, cluster) {
+        if let Some(problem) = forbidden_update_problem(error, searched, cluster) {
             problems.push(problem);
             continue;
         }
@@ -91,6 +91,8 @@ fn explain(text: &str, errors: &[ErrorReport], cluster: &Cluster) -> Vec<Problem
             None => problem,
         });
     }
+
+    base::sort::by_key(&mut problems, |problem| (problem.line == 0, problem.line));
     problems
 }
 
@@ -105,31 +107,32 @@ fn single_line(text: &str) -> String {
     joined
 }
 
-/// Explains the rejected update of a Pod. Its message names only the fields that may change, so the
-/// line comes from a comparison with the live Pod.
-fn pod_update_problem(
+/// Explains the rejected update of a Pod or a StatefulSet. Its message names only the fields that may
+/// change, so the line comes from a comparison with the live object.
+fn forbidden_update_problem(
     error: &ErrorReport,
     documents: &[Document],
     cluster: &Cluster,
 ) -> Option<Problem> {
     let ErrorKind::Rejected(rejection) = &error.kind else { return None };
-    if rejection.kind != "Pod" || !rejection.causes.iter().any(forbids_pod_update) {
+    let (kind, name) = (rejection.kind.as_str(), rejection.name.as_str());
+    if !matches!(kind, "Pod" | "StatefulSet") || !rejection.causes.iter().any(forbids_update) {
         return None;
     }
 
-    let name = rejection.name.as_str();
     let document = rejected_document(error, documents)?;
 
     // A field that was removed has no line of its own.
-    let path = editor::immutable_pod_field(document, cluster);
+    let path = editor::immutable_field(document, cluster);
     let at = document.locate(path.as_deref().unwrap_or("spec"))?.mark();
     let namespace = document.value.at(&["metadata", "namespace"]).and_then(api::Json::as_str);
     let flag = namespace.map(|namespace| format!(" -n {namespace}")).unwrap_or_default();
+    let command = format!("kubectl delete {} {name}{flag}", kind.to_ascii_lowercase());
     Some(Problem {
         line: at.line as u32,
         column: at.column as u32,
         message: shortened(single_line(&error.text).trim()),
-        advice: t!("advice-pod-immutable", command = format!("kubectl delete pod {name}{flag}")),
+        advice: t!("advice-immutable", kind, command),
     })
 }
 
@@ -142,8 +145,8 @@ fn rejected_document<'a>(error: &ErrorReport, documents: &'a [Document]) -> Opti
     })
 }
 
-/// Returns whether a cause rejects a change to a Pod's immutable fields, or to its list of containers.
-fn forbids_pod_update(cause: &FieldCause) -> bool {
+/// Returns whether a cause rejects a change to a spec's immutable fields, or to a list of containers.
+fn forbids_update(cause: &FieldCause) -> bool {
     cause.reason == "FieldValueForbidden"
         && matches!(cause.field.as_str(), "spec" | "spec.containers" | "spec.initContainers")
 }
@@ -182,6 +185,10 @@ fn problem(error: &ErrorReport, line: &str, documents: &[Document]) -> Problem {
     if paths.is_empty() {
         paths.extend(field_paths(line));
     }
+    // The API server validates a Service's `clusterIP` as the first of its `clusterIPs`.
+    if paths.iter().any(|path| path.starts_with("spec.clusterIPs")) {
+        paths.push("spec.clusterIP");
+    }
 
     // Other objects in the file may have the same field.
     let documents = rejected_document(error, documents).map_or(documents, std::slice::from_ref);
@@ -205,13 +212,21 @@ mod tests {
     const TEXT: &str =
         "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\nspec:\n  replica: 3\n";
 
+    fn apply(cluster: &mut Cluster, text: &str) -> (Vec<AppliedLine>, Vec<Problem>) {
+        let mut command = RunningCommand::start(cluster, Command::Apply(text.into()));
+        assert!(command.poll(cluster).is_some());
+        outcome(text, &command.reports, cluster)
+    }
+
+    /// Applies `texts` to a new cluster in turn, and returns the errors of the last one.
+    fn last_problems(texts: &[&str]) -> Vec<Problem> {
+        let mut cluster = Cluster::new(Default::default());
+        texts.iter().fold(Vec::new(), |_, text| apply(&mut cluster, text).1)
+    }
+
     /// Applies `text` to a new cluster.
     fn check(text: &str, want: &str) {
-        let mut cluster = Cluster::new(Default::default());
-        let mut command = RunningCommand::start(&mut cluster, Command::Apply(text.into()));
-        assert!(command.poll(&mut cluster).is_some());
-
-        let (lines, problems) = outcome(text, &command.reports, &cluster);
+        let (lines, problems) = apply(&mut Cluster::new(Default::default()), text);
         let lines = lines
             .iter()
             .map(|line| format!("{} {}", line.text, line.key.as_deref().unwrap_or("-")));
@@ -257,6 +272,38 @@ mod tests {
              17:5 The Service \"b\" is invalid: spec.ports[0].nodePort: Invalid value: 30007: \
              provided port is already allocated",
         );
+    }
+    #[test]
+    fn errors_are_in_the_order_of_their_lines() {
+        let service = "apiVersion: v1\nkind: Service\nspec:\n  ports: [{port: 70000}]\n\
+                       metadata: {name: Web}\n";
+        let lines: Vec<_> = last_problems(&[service]).iter().map(|problem| problem.line).collect();
+        assert!(lines.is_sorted() && lines.starts_with(&[4]) && lines.ends_with(&[5]), "{lines:?}");
+    }
+    #[test]
+    fn a_changed_cluster_ip_is_placed_at_its_field() {
+        let service = |ip| {
+            format!(
+                "apiVersion: v1\nkind: Service\nmetadata: {{name: web}}\nspec:\n  \
+                 ports: [{{port: 80}}]\n  clusterIP: {ip}\n"
+            )
+        };
+        assert_eq!(last_problems(&[&service("10.96.5.5"), &service("10.96.5.6")])[0].line, 6);
+    }
+    #[test]
+    fn a_stateful_sets_immutable_field_gets_its_line_and_advice() {
+        let set = |replicas, policy| {
+            format!(
+                "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {{name: db}}\nspec:\n  \
+                 replicas: {replicas}\n  podManagementPolicy: {policy}\n  \
+                 selector: {{matchLabels: {{app: db}}}}\n  template:\n    \
+                 metadata: {{labels: {{app: db}}}}\n    \
+                 spec: {{containers: [{{name: db, image: nginx}}]}}\n"
+            )
+        };
+        let problem = last_problems(&[&set(1, "Parallel"), &set(2, "OrderedReady")]).remove(0);
+        assert_eq!(problem.line, 6);
+        assert!(problem.advice.contains("`kubectl delete statefulset db`"), "{}", problem.advice);
     }
     #[test]
     fn an_error_without_a_field_has_no_position() {
