@@ -247,6 +247,7 @@ shared-view-describe-pod = Pod untersuchen
 
 statefulset-view-failing = { $name }-{ $n } kann nicht starten.
 statefulset-view-not-ready = { $name }-{ $n } ist noch nicht bereit.
+statefulset-view-starting-in-parallel = { $count } Pods sind noch nicht bereit. Sie starten, ohne aufeinander zu warten.
 statefulset-view-blocked = { $name }-{ $n } startet nicht, deshalb müssen die folgenden Pods warten.
 statefulset-view-recreated-and-retained = { $name }-{ $n } wird mit demselben Namen und PVC neu erstellt. Der PVC von { $name }-{ $removed } bleibt.
 statefulset-view-recreated = { $name }-{ $n } wird mit demselben Namen und PVC neu erstellt.

@@ -250,6 +250,7 @@ shared-view-describe-pod = Describe the Pod
 
 statefulset-view-failing = { $name }-{ $n } can't start.
 statefulset-view-not-ready = { $name }-{ $n } isn't ready yet.
+statefulset-view-starting-in-parallel = { $count } Pods aren't ready yet. They start without waiting for each other.
 statefulset-view-blocked = { $name }-{ $n } can't start, so the Pods after it have to wait.
 statefulset-view-recreated-and-retained = { $name }-{ $n } is recreated with the same name and PVC. { $name }-{ $removed } is gone, but its PVC remains.
 statefulset-view-recreated = { $name }-{ $n } is recreated with the same name and PVC.

@@ -270,6 +270,13 @@ fn answer(cx: &DiagramContext<'_>, model: &model::StatefulSet, replicas: &Replic
         };
         return marked(StatusIcon::Creating, text);
     }
+
+    let ready_count = replicas.range(desired.clone()).filter(|(n, _)| is_ready(**n)).count();
+    let unready_count = desired.len() - ready_count;
+    if model.parallel && unready_count > 1 {
+        let text = t!("statefulset-view-starting-in-parallel", count = unready_count);
+        return marked(StatusIcon::Creating, text);
+    }
     if let Some(n) = desired.clone().find(|n| !is_ready(*n)) {
         let text = match replicas.get(&n).and_then(Replica::mark) {
             Some(StatusIcon::Terminating) => t!("statefulset-view-terminating", name, n),

@@ -287,6 +287,20 @@ fn a_daemonset_names_its_nodes_and_reports_a_failing_pod() {
 }
 
 #[test]
+fn the_summary_counts_all_pods_that_start_in_parallel() {
+    let probe = "readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 600}";
+    let spec = format!(
+        "replicas: 3, podManagementPolicy: Parallel, selector: {{matchLabels: {{app: db}}}}, \
+         template: {{metadata: {{labels: {{app: db}}}}, \
+         spec: {{containers: [{{name: db, image: nginx, {probe}}}]}}}}"
+    );
+    let mut page = open("{nodes: 3}", &object("apps/v1", "StatefulSet", "db", &spec), 30);
+
+    page.show(View::StatefulSet, "statefulset/default/db");
+    assert!(page.answer().text.starts_with("3 Pods aren't ready yet."), "{}", page.answer().text);
+}
+
+#[test]
 fn every_claim_is_drawn_or_counted() {
     let request = "accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}";
     let claims =
