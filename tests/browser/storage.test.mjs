@@ -103,7 +103,7 @@ test("the plain address offers the cluster that was changed last, which is liste
   await storedRun(page, ({ key, editor }) => key === "#own/9" && editor?.tabs.length > 0);
 
   const later = await newTab(context);
-  await press(later.getByRole("status").filter({ hasText: `${RESUMED} Your latest work is in another cluster.` }), "Open");
+  await press(later.getByRole("status").filter({ hasText: `${RESUMED} Another of your clusters has more recent changes.` }), "Open");
   await later.waitForURL(/#own\/9/);
   await later.getByText("Your draft of crash.yaml was restored.").waitFor();
 
