@@ -32,10 +32,10 @@ function assertSameNatively(link, answers) {
 export async function compareWithNative(call) {
   const check = async (expected) => {
     const link = await call("link");
-    const { text } = await call("run", ANSWERS);
+    const { text, code } = await call("run", ANSWERS);
     if (!expected.test(text)) {
       const state = await call("run", STATE);
-      assert.fail(`The answers are ${JSON.stringify(text)}, which doesn't match ${expected}.\n${state.text}\nTo replay the run: ${link}`);
+      assert.fail(`The answers are ${JSON.stringify(text)}, which doesn't match ${expected}. The exit code is ${code}.\n${state.text}\nTo replay the run: ${link}`);
     }
     assertSameNatively(link, text.trim());
   };
