@@ -717,6 +717,7 @@ fn names_a_password_that_is_given_on_stdin() {
     for (line, name) in [
         ("echo -n Pear3 | docker login -u bob --password-stdin", "echo -n …"),
         ("docker login --password-stdin <<< Pear3", "docker login --password-stdin <<< …"),
+        ("echo Pear3 > p; docker login --password-stdin < p", "echo …"),
     ] {
         check("", &[Input::Terminal(line.into())], &[name], &[]);
     }
@@ -728,6 +729,7 @@ fn names_a_credential_file_that_a_command_writes() {
         ("echo Pear3 > api-token.txt", "api-token.txt"),
         ("mkdir k; printf '%s' Pear3 >> k/tls.key", "k/tls.key"),
         ("echo -n 'Pear 3' | base64 | tee ~/password.txt", "password.txt"),
+        ("kubectl exec db -- sh -c 'echo Pear3 > /tmp/token'", "/tmp/token"),
         ("cat <<EOF > id_rsa\nPear3\nEOF", "id_rsa"),
         ("cat > id_rsa <<EOF\nPear3\nEOF", "id_rsa"),
     ] {

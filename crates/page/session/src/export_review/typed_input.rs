@@ -12,15 +12,22 @@ pub(super) struct Write {
 /// Returns what a line prints or redirects into a command with `--password-stdin`.
 pub(super) fn piped_passwords(line: &str) -> Vec<String> {
     let commands = outline::commands(line);
-    let logins = pipelines(line, &commands)
-        .filter(|pipeline| pipeline.iter().any(|it| Invocation::of(it).has("password-stdin")));
-    logins.flatten().flat_map(spelled_out).collect()
+    let is_login = |command: &SourceCommand| Invocation::of(command).has("password-stdin");
+    let logins = pipelines(line, &commands).filter(|pipeline| pipeline.iter().any(is_login));
+
+    // The previous command may also pass the password in a file or a variable.
+    let previous = commands.windows(2).filter(|pair| is_login(&pair[1])).map(|pair| &pair[0]);
+    logins.flatten().chain(previous).flat_map(spelled_out).collect()
 }
 
-/// Returns the texts that a line writes to files, with a redirection or with `tee`.
+/// Returns the texts that a line writes to files, with a redirection or with `tee`. This includes
+/// the scripts that it passes to `sh -c`.
 pub(super) fn writes(line: &str) -> Vec<Write> {
     let commands = outline::commands(line);
-    let mut writes = Vec::new();
+    let word_pairs = commands.iter().flat_map(|command| command.words.windows(2));
+    let scripts = word_pairs.filter(|pair| pair[0].text == "-c").map(|pair| &pair[1].text);
+    let mut writes: Vec<Write> = scripts.flat_map(|script| writes(script)).collect();
+
     for pipeline in pipelines(line, &commands) {
         for path in pipeline.iter().flat_map(output_files) {
             let path = path.trim_start_matches("~/");
