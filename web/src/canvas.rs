@@ -46,7 +46,7 @@ use animation::Animations;
 pub use draw::Drawing;
 use draw::SvgDefs;
 use emphasis::use_emphasis;
-pub use export::{save_bytes, save_text};
+pub use export::{save_bytes, save_text, svg_url};
 pub use focus::{awaited_focus, focus, focus_now};
 use handles::Handles;
 use highlight::HopHighlight;

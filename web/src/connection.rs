@@ -338,12 +338,12 @@ fn start(
                 Message::NewActivity => autosave.expect_new_activity(),
                 Message::Rebuilding => autosave.keep_current_run(),
                 Message::Saved { text } => {
-                    let export = protocol::ExportKind::RunFile.of(text.as_str());
+                    let export = protocol::Export::RunFile(text.clone());
                     gate::download(&reply, export, "orrery-run.txt".into(), "text/plain");
                 }
-                Message::Resilience(protocol::ResilienceMessage::Download(html)) => {
-                    let export = protocol::ExportKind::ResilienceReport.of(html.as_str());
-                    gate::download(&reply, export, "resilience-report.html".into(), "text/html");
+                Message::Resilience(protocol::ResilienceMessage::Download(report)) => {
+                    let name = "resilience-report.html".into();
+                    gate::download(&reply, report.clone(), name, "text/html");
                 }
                 Message::Crashed { .. } => autosave.crashed(),
                 Message::ExamDrawn(text) => exam::begin(text),

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Address, Command, ExportKind, FileCommand, LinkCommand, TimeCommand};
+use protocol::{Address, Command, Export, FileCommand, LinkCommand, TimeCommand};
 
 use crate::page::{Action, Bus, Dialog, DialogAction, Guest};
 use crate::panel::{gate, share};
@@ -77,7 +77,7 @@ impl NoticeAction {
             NoticeAction::SaveFile => bus.send.emit(Command::Link(LinkCommand::Save)),
             NoticeAction::Share => share::ask(bus, false),
             NoticeAction::SaveOutput(text) => {
-                let export = ExportKind::Transcript.of(&**text);
+                let export = Export::Transcript(text.to_string());
                 gate::download(&bus.send, export, OUTPUT_FILE.into(), "text/plain");
             }
             NoticeAction::SaveEarlierOutput(text) => gate::download_unchecked(text, OUTPUT_FILE),

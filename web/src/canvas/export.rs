@@ -1,7 +1,7 @@
 //! Exports the diagram as an SVG file, or as a PNG file at twice its size.
 
-use diagram::{STYLE, Scene, svg};
-use protocol::Answer;
+use diagram::{STYLE, Scene, svg, svg_text};
+use protocol::{Answer, Export};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, HtmlCanvasElement, HtmlImageElement, Url};
@@ -12,10 +12,20 @@ use crate::panel::gate::Cleared;
 const SCALE: f64 = 2.0;
 
 /// Returns the diagram as an SVG document in the current theme.
-pub fn text(scene: &Scene, answer: &Answer) -> String {
+pub fn picture(scene: &Scene, answer: &Answer) -> Export {
     let root = web_sys::window().and_then(|w| w.document()).and_then(|d| d.document_element());
     let theme = root.and_then(|root| root.get_attribute("data-theme")).unwrap_or_default();
-    svg(scene, answer, STYLE).replacen("<svg ", &format!("<svg data-theme=\"{theme}\" "), 1)
+    let start = format!("<svg data-theme=\"{theme}\" ");
+    Export::Rendering {
+        markup: svg(scene, answer, STYLE).replacen("<svg ", &start, 1),
+        text: svg_text(scene, answer),
+    }
+}
+
+/// Returns an SVG document as a `data:` URL.
+pub fn svg_url(svg: &str) -> String {
+    let data = js_sys::encode_uri_component(svg);
+    format!("data:image/svg+xml;charset=utf-8,{}", String::from(data))
 }
 
 /// Downloads `text` as a file with the given media type. Errors come from the DOM.
@@ -54,7 +64,7 @@ pub fn save_png(name: &str, svg: &Cleared) -> Result<(), JsValue> {
         let _ = paint(&canvas, &drawn, name);
     });
     image.set_onload(Some(ready.unchecked_ref()));
-    image.set_src(&svg.svg_url());
+    image.set_src(&svg_url(svg));
     Ok(())
 }
 

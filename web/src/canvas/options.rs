@@ -136,8 +136,7 @@ enum Format {
 fn save(props: &OptionsProps, format: Format, bus: &Bus) {
     let name = props.view.row().name;
     // This leaves out the board's pulses, which may have ended long ago.
-    let picture =
-        protocol::ExportKind::Rendering.of(export::text(&props.scene, &props.board.answer));
+    let picture = export::picture(&props.scene, &props.board.answer);
     crate::panel::gate::pass(&bus.send, picture, move |svg| {
         let _ = match format {
             Format::Svg => export::save_text(&format!("{name}.svg"), "image/svg+xml", &svg),

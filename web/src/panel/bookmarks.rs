@@ -165,7 +165,7 @@ fn copy_link(fragment: &str, bookmarks: String, bus: &Bus) {
         return notify.emit(Notice::bad(t!("web-notice-too-long")));
     }
 
-    gate::pass(&bus.send, protocol::ExportKind::Link.of(fragment), move |run| {
+    gate::pass(&bus.send, protocol::Export::Link(fragment.into()), move |run| {
         let link = share::url(&run.wrap(|run| crate::presentation::join(&bookmarks, run)));
         notify.emit(if crate::clipboard::copy(&link) {
             Notice::of(t!("web-bookmark-copied"))

@@ -135,7 +135,7 @@ pub struct SubmissionCodeProps {
 #[component]
 pub fn SubmissionCode(props: &SubmissionCodeProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let gate = use_gate(&bus.send, Some(protocol::ExportKind::Submission.of(&*props.code)));
+    let gate = use_gate(&bus.send, Some(protocol::Export::Submission(props.code.to_string())));
     use_effect_with(gate.cleared.clone(), |_| focus("#hand-in"));
     html! {
         <section class="handed" aria-labelledby="handed">

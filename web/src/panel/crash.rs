@@ -6,7 +6,7 @@ mod outdated;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::ExportKind;
+use protocol::Export;
 use yew::prelude::*;
 
 use crate::page::{Bus, Phase};
@@ -113,7 +113,7 @@ pub fn CrashReport(props: &CrashReportProps) -> Html {
         Ok(worker) => worker.send(command),
         Err(_) => gate::fail_all(),
     });
-    let gate = use_gate(&send, Some(ExportKind::RunFile.of(log)));
+    let gate = use_gate(&send, Some(Export::RunFile(log.clone())));
 
     html! {
         <>

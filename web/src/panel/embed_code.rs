@@ -3,12 +3,13 @@
 use std::rc::Rc;
 
 use diagram::still::for_article;
-use diagram::{STYLE, Size, svg, whole};
+use diagram::{STYLE, Size, svg, svg_text, whole};
 use i18n::t;
-use protocol::{ExportKind, SCENES, View};
+use protocol::{Export, SCENES, View};
 use yew::prelude::*;
 
 use crate::board::Board;
+use crate::canvas::svg_url;
 use crate::clipboard::copy;
 use crate::page::{Action, Bus, Notice, ToastAction};
 use crate::panel::dialogs::Copy;
@@ -19,8 +20,6 @@ use crate::panel::share::here;
 const IMAGE_WIDTHS: [f64; 2] = [720.0, 358.0];
 /// The height of a figure's summary and its bar, which the diagram can't use.
 const FRAME_HEIGHT: u32 = 96;
-/// Separates the parts of a [`preview`], which pass the gate as one export.
-const SEPARATOR: &str = "\0";
 
 /// Properties of [`EmbedCode`].
 #[derive(Clone, PartialEq, Properties)]
@@ -81,7 +80,7 @@ pub fn EmbedCode(props: &EmbedCodeProps) -> Html {
 
     // The summary and the picture can show a value of a file that was taken out of the link.
     let preview = props.board.as_ref().map(|board| preview(props.view, board, options));
-    let gate = use_gate(&bus.send, preview.map(|text| ExportKind::Rendering.of(text)));
+    let gate = use_gate(&bus.send, preview);
     let content = content(props.view, gate.cleared.as_ref());
     let code = props.link.wrap(|link| embed_code(link, props.view, options, &content));
     html! {
@@ -108,40 +107,35 @@ pub fn EmbedCode(props: &EmbedCodeProps) -> Html {
     }
 }
 
-/// Returns the diagram's summary and, if the options ask for them, its wide and its narrow image.
-/// The images leave out the board's pulses, which may have ended long ago.
-fn preview(view: View, board: &Board, options: EmbedOptions) -> String {
-    let mut parts = vec![board.answer.text.replace(SEPARATOR, "")];
-    if options.image {
-        let h = f64::from(options.height() - FRAME_HEIGHT);
-        parts.extend(IMAGE_WIDTHS.map(|w| {
-            let (scene, _) = whole(view, board, Size { w, h });
-            for_article(&svg(&scene, &board.answer, STYLE))
-        }));
+/// Returns the HTML for the diagram's summary and, if the options ask for them, its wide and its
+/// narrow image. The images leave out the board's pulses, which may have ended long ago.
+fn preview(view: View, board: &Board, options: EmbedOptions) -> Export {
+    let summary = base::xml::escape(&board.answer.text);
+    if !options.image {
+        return Export::Rendering { markup: summary, text: board.answer.text.clone() };
     }
-    parts.join(SEPARATOR)
+
+    let h = f64::from(options.height() - FRAME_HEIGHT);
+    let scenes = IMAGE_WIDTHS.map(|w| whole(view, board, Size { w, h }).0);
+    let text = scenes.each_ref().map(|scene| svg_text(scene, &board.answer)).join("\n");
+    let [wide, narrow] =
+        scenes.map(|scene| svg_url(&for_article(&svg(&scene, &board.answer, STYLE))));
+    let markup = format!(
+        "{summary}\n\
+         <picture><source media=\"(max-width: 600px)\" srcset=\"{narrow}\">\
+         <img alt=\"\" src=\"{wide}\" style=\"width: 100%; height: 100%; object-fit: contain\"></picture>"
+    );
+    Export::Rendering { markup, text }
 }
 
 /// Returns the HTML that the element shows until it's live. Without a [`preview`], that only names
 /// the diagram.
 fn content(view: View, preview: Option<&Cleared>) -> String {
     let title = t!("web-share-embed-alternative", title = view.row().title.text());
-    let Some(preview) = preview else { return title };
-    let part =
-        |index| preview.wrap(|all| all.split(SEPARATOR).nth(index).unwrap_or_default().into());
-
-    let summary = base::xml::escape(&part(0));
-    let (wide, narrow) = (part(1), part(2));
-    if wide.is_empty() {
-        return format!("{title} {summary}");
+    match preview {
+        Some(preview) => format!("{title} {}", &**preview),
+        None => title,
     }
-    format!(
-        "{title} {summary}\n\
-         <picture><source media=\"(max-width: 600px)\" srcset=\"{}\">\
-         <img alt=\"\" src=\"{}\" style=\"width: 100%; height: 100%; object-fit: contain\"></picture>",
-        narrow.svg_url(),
-        wide.svg_url()
-    )
 }
 
 /// Returns a click handler that copies the code for the built-in scene with this index.
@@ -225,9 +219,13 @@ mod tests {
 
     #[test]
     fn the_text_alternative_has_the_summary_as_text() {
-        let summary = Cleared::without_run("<none> & more");
-        let title = "Service diagram.";
+        let mut board = Board::default();
+        Rc::make_mut(&mut board.answer).text = "<none> & more".into();
+        let export = preview(View::Service, &board, EmbedOptions::default());
+        assert!(matches!(&export, Export::Rendering { text, .. } if *text == board.answer.text));
 
+        let summary = Cleared::without_run(export.into_payload());
+        let title = "Service diagram.";
         assert_eq!(content(View::Service, None), title);
         assert_eq!(
             content(View::Service, Some(&summary)),

@@ -15,7 +15,7 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Command, Export, ExportKind, LinkChoices, LinkContents, Review};
+use protocol::{Command, Export, LinkChoices, LinkContents, Review};
 use yew::prelude::*;
 
 use crate::panel::link_contents::{link_choices, review_contents};
@@ -46,12 +46,6 @@ impl Cleared {
         Cleared(form(self).into())
     }
 
-    /// Returns an SVG document as a `data:` URL.
-    pub fn svg_url(&self) -> String {
-        let data = js_sys::encode_uri_component(self);
-        format!("data:image/svg+xml;charset=utf-8,{}", String::from(data))
-    }
-
     /// Returns the text, for a field that shows it.
     pub fn value(&self) -> AttrValue {
         self.0.clone()
@@ -78,7 +72,7 @@ impl Decisions {
     /// Like [`pass`], for another form of the export that these decisions are about.
     pub fn pass(self, send: &Callback<Command>, export: Export, deliver: Callback<Cleared>) {
         let Decisions { choices, agreed } = self;
-        let (text, removed) = (export.text.clone(), choices.removed.clone());
+        let (text, removed) = (export.clone().into_payload(), choices.removed.clone());
         let onreview = Callback::from(move |review: Review| {
             let cleared = Cleared(review.changed_link.as_ref().unwrap_or(&text).clone().into());
             let has_agreed = agreed.is_some() && agreed == review.contents;
@@ -153,7 +147,7 @@ pub fn use_gate(send: &Callback<Command>, export: Option<Export>) -> Gate {
     let set_answer = answer.setter();
     use_effect_with((export.clone(), (*choices).clone()), move |request| {
         let (Some(export), choices) = request.clone() else { return };
-        if matches!(export.kind, ExportKind::Link | ExportKind::SharedFile) {
+        if matches!(export, Export::Link(_) | Export::SharedFile(_)) {
             REMOVED.set(choices.removed.clone());
         }
         reviews::request(
@@ -183,7 +177,7 @@ pub fn use_gate(send: &Callback<Command>, export: Option<Export>) -> Gate {
         agreed.as_ref().is_some_and(|earlier| earlier.review.contents == review.contents);
     let question = if has_agreed { None } else { question(review, &answer.choices.removed) };
     let is_asking = question.is_some();
-    let text = review.changed_link.clone().unwrap_or(export.text);
+    let text = review.changed_link.clone().unwrap_or_else(|| export.into_payload());
     let cleared = (!is_asking && answer.choices == *choices).then(|| Cleared(text.into()));
 
     // Notes count as chosen only while their checkbox is shown.

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Command, ExportKind, ResilienceCommand, Start};
+use protocol::{Command, Export, ResilienceCommand, Start};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
@@ -60,7 +60,7 @@ fn press(bus: &Bus, event: &MouseEvent) -> Option<()> {
         if action == "replay" {
             bus.send.emit(Command::Boot { start: Start::Share(link) });
         } else {
-            gate::pass(&bus.send, ExportKind::Link.of(link), |fragment| {
+            gate::pass(&bus.send, Export::Link(link), |fragment| {
                 crate::clipboard::copy(&url(&fragment));
             });
         }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Command, ExportKind, FIRST_OWN_SCENE, SceneAddress, SceneCommand};
+use protocol::{Command, Export, FIRST_OWN_SCENE, SceneAddress, SceneCommand};
 use yew::prelude::*;
 
 use crate::page::{Action, Bus, LectureState, Notice, ToastAction};
@@ -92,7 +92,7 @@ fn copy(
         return notify.emit(Notice::bad(t!("present-scene-too-long")));
     }
 
-    gate::pass(send, ExportKind::Link.of(link), move |link| {
+    gate::pass(send, Export::Link(link.into()), move |link| {
         let start = SceneAddress { scene: FIRST_OWN_SCENE, step, stage: 0 };
         let text = link.wrap(|link| format(&start.to_fragment(link)));
         if clipboard::copy(&text) {

@@ -5,7 +5,7 @@ mod local_address;
 use std::rc::Rc;
 
 use i18n::{Message, msg, t};
-use protocol::{Command, ExportKind, Item, LinkCommand, Moment, Question, View};
+use protocol::{Command, Export, Item, LinkCommand, Moment, Question, View};
 use qrcodegen::{QrCode, QrCodeEcc};
 use web_sys::{HtmlFormElement, HtmlInputElement};
 use yew::prelude::*;
@@ -196,9 +196,9 @@ fn LinkDetails(props: &LinkDetailsProps) -> Html {
     let embed = use_state(|| None);
     let is_too_long = fragment.as_deref() == Some("");
     let export = if is_too_long {
-        file.as_deref().map(|file| ExportKind::SharedFile.of(file))
+        file.as_deref().map(|file| Export::SharedFile(file.into()))
     } else {
-        fragment.as_deref().map(|fragment| ExportKind::Link.of(fragment))
+        fragment.as_deref().map(|fragment| Export::Link(fragment.into()))
     };
     let gate = use_gate(&bus.send, export);
     let link = if is_too_long { None } else { gate.cleared.as_ref().map(url) };
@@ -330,7 +330,7 @@ fn save_button(file: Rc<str>, decisions: Option<Decisions>, is_primary: bool, bu
         let Some(decisions) = decisions.clone() else { return };
         // The browser reports a blocked download itself.
         let save = |text: Cleared| drop(save_text("orrery-shared-run.txt", "text/plain", &text));
-        decisions.pass(&send, ExportKind::SharedFile.of(&*file), save.into());
+        decisions.pass(&send, Export::SharedFile(file.to_string()), save.into());
     };
     html! {
         <button type="button" class={classes!("button", is_primary.then_some("primary"))} {disabled} {onclick}>

@@ -44,7 +44,7 @@ pub use scene::{
     Scene, ShownField, Size, Way, along,
 };
 pub use shapes::{Knob, pod_status};
-pub use svg::{STYLE, markup, svg};
+pub use svg::{STYLE, markup, svg, svg_text};
 pub use symptoms::{explains_faults, symptoms_only};
 pub use text::{fit, width_of};
 

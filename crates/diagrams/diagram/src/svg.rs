@@ -58,6 +58,28 @@ pub fn svg(scene: &Scene, answer: &Answer, style: &str) -> String {
     out + "</svg>"
 }
 
+/// Returns all text that [`svg`] shows, without escapes. Each label starts a line.
+pub fn svg_text(scene: &Scene, answer: &Answer) -> String {
+    let shapes = scene.parts.iter().flat_map(|part| match part {
+        Part::Loose(shapes) => shapes.iter(),
+        Part::Figure(figure) => figure.shapes.iter(),
+    });
+
+    let mut lines = vec![answer.text.as_str()];
+    for shape in shapes {
+        // There is no catch-all, because the review of an exported picture relies on this text.
+        match shape {
+            Shape::Text { runs, .. } => lines.extend(runs.iter().map(|run| run.text.as_str())),
+            Shape::Rect { .. }
+            | Shape::Circle { .. }
+            | Shape::Path { .. }
+            | Shape::Glyph { .. }
+            | Shape::Knob(_) => {}
+        }
+    }
+    lines.join("\n")
+}
+
 /// Appends the elements of a scene's parts.
 pub(crate) fn put_parts(out: &mut String, parts: &[Part]) {
     for part in parts {
@@ -227,6 +249,7 @@ mod tests {
         assert!(!text.contains("<script") && !text.contains('\u{1}'));
         assert!(text.contains("aria-label=\"a &quot;b&quot; &amp; &lt;c&gt;\""));
         assert!(text.contains("&lt;script&gt;alert(1)&lt;/script&gt;\u{fffd}"));
+        assert_eq!(svg_text(&scene, &answer), "a \"b\" & <c>\n<script>alert(1)</script>\u{1}");
         assert_eq!(escaped("\u{fffe}\u{ffff}"), "\u{fffd}\u{fffd}");
         assert_eq!(markup("</title><script>", &[]), "<title>&lt;/title&gt;&lt;script&gt;</title>");
     }

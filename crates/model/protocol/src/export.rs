@@ -2,40 +2,55 @@
 
 use serde::{Deserialize, Serialize};
 
-/// A text that the user wants to copy, download or show as a QR code.
+/// Something that the user wants to copy, download or show as a QR code.
+///
+/// The review decodes a link, a run or a lesson as its recipient would. Markup is only for display,
+/// so it comes with the values that it was written from.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Export {
-    /// The text's format.
-    pub kind: ExportKind,
-    /// The text as it would leave.
-    pub text: String,
-}
-
-/// The format of an [`Export`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum ExportKind {
+pub enum Export {
     /// The fragment of a share link.
-    Link,
+    Link(String),
     /// The run file that comes with a share link. It takes the same [`LinkChoices`].
-    SharedFile,
+    SharedFile(String),
     /// A run file that is the user's own backup, or a crash report.
-    RunFile,
+    RunFile(String),
     /// A submission code.
-    Submission,
+    Submission(String),
     /// A lesson file, which may be invalid.
-    Lesson,
-    /// A picture of the current run, as SVG or HTML.
-    Rendering,
-    /// The report of a resilience test, as HTML.
-    ResilienceReport,
-    /// The terminal's commands and their output, as text.
-    Transcript,
+    Lesson(String),
+    /// A picture of the current run.
+    Rendering {
+        /// The SVG or HTML.
+        markup: String,
+        /// All text that it shows, without escapes.
+        text: String,
+    },
+    /// The report of a resilience test.
+    ResilienceReport {
+        /// The web page.
+        html: String,
+        /// The fragments of its findings' links.
+        links: Vec<String>,
+        /// For each suggested fix, the lines that it quotes from the tested files.
+        fixes: Vec<String>,
+    },
+    /// The terminal's commands and their output, or a manifest, as text.
+    Transcript(String),
 }
 
-impl ExportKind {
-    /// Returns an export of this kind.
-    pub fn of(self, text: impl Into<String>) -> Export {
-        Export { kind: self, text: text.into() }
+impl Export {
+    /// Returns what leaves the browser.
+    pub fn into_payload(self) -> String {
+        match self {
+            Export::Link(payload)
+            | Export::SharedFile(payload)
+            | Export::RunFile(payload)
+            | Export::Submission(payload)
+            | Export::Lesson(payload)
+            | Export::Rendering { markup: payload, .. }
+            | Export::ResilienceReport { html: payload, .. }
+            | Export::Transcript(payload) => payload,
+        }
     }
 }
 

@@ -68,7 +68,7 @@ pub use exam::{
     TaskResult, exam_domain_title,
 };
 pub use example::Example;
-pub use export::{Export, ExportKind, LinkChoices, LinkContents, Review};
+pub use export::{Export, LinkChoices, LinkContents, Review};
 pub use field::Field;
 pub use files::{
     Callout, EditorState, FileCommand, FileDraft, FileMessage, FileTab, FileView, FolderFiles,

@@ -3,6 +3,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::Export;
+
 /// A button press in the Resilience test view.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ResilienceCommand {
@@ -26,6 +28,6 @@ pub enum ResilienceMessage {
         /// The first line that the fix changes, counted from 1.
         line: u32,
     },
-    /// Downloads a report with this HTML.
-    Download(String),
+    /// Downloads an [`Export::ResilienceReport`].
+    Download(Export),
 }

@@ -1,7 +1,7 @@
 //! Reviews what is about to leave the browser, for the page's gate.
 //!
-//! The review decodes the export itself, as a recipient would. So it doesn't depend on the code that
-//! wrote the export, and it works for a stored run or a crash report, which have no cluster.
+//! The review decodes a link or a file itself, as a recipient would. So it doesn't depend on the code
+//! that wrote it, and it works for a stored run or a crash report, which have no cluster.
 //!
 //! The user's choices are applied here too, so that a link and its file get the same contents.
 
@@ -16,7 +16,7 @@ use base::BTreeSet;
 use cluster::{Command as Input, Entry, read_log, write_log};
 use grading::Submission;
 use i18n::t;
-use protocol::{Export, ExportKind, FROM, LinkChoices, LinkContents, Review};
+use protocol::{Export, FROM, LinkChoices, LinkContents, Review};
 use scenario::{Fragment, Origin, Report, Share, parse_fragment};
 
 use crate::run::Run;
@@ -41,16 +41,16 @@ pub(crate) fn review(
 ) -> Review {
     let mut reviewer =
         Reviewer { run, workspace, inventory: Inventory::default(), review: Review::default() };
-    let read = match export.kind {
-        ExportKind::Link => reviewer.link(&export.text, choices),
-        ExportKind::SharedFile => reviewer.shared_file(&export.text, choices),
-        ExportKind::RunFile => reviewer.run_file(&export.text),
-        ExportKind::Submission => reviewer.submission(&export.text),
-        ExportKind::Rendering => reviewer.rendering(&export.text),
-        ExportKind::ResilienceReport => reviewer.resilience_report(&export.text),
-        ExportKind::Transcript => reviewer.transcript(&export.text),
-        ExportKind::Lesson => {
-            return Review { contents: Some(lesson_contents(&export.text)), ..Review::default() };
+    let read = match export {
+        Export::Link(fragment) => reviewer.link(fragment, choices),
+        Export::SharedFile(text) => reviewer.shared_file(text, choices),
+        Export::RunFile(text) => reviewer.run_file(text),
+        Export::Submission(code) => reviewer.submission(code),
+        Export::Rendering { text, .. } => reviewer.rendering(text),
+        Export::ResilienceReport { links, fixes, .. } => reviewer.resilience_report(links, fixes),
+        Export::Transcript(text) => reviewer.transcript(text),
+        Export::Lesson(file) => {
+            return Review { contents: Some(lesson_contents(file)), ..Review::default() };
         }
     };
 
@@ -173,8 +173,8 @@ impl<'a> Reviewer<'a> {
         Some(())
     }
 
-    /// Markup separates names from their values, so this looks for the run's credentials in it.
-    fn rendering(&mut self, markup: &str) -> Option<()> {
+    /// A picture separates names from their values, so this looks for the run's credentials in its text.
+    fn rendering(&mut self, text: &str) -> Option<()> {
         let run = self.run?;
         let mut all = Inventory::default();
         all.add_origin(&run.origin);
@@ -185,25 +185,20 @@ impl<'a> Reviewer<'a> {
             all.add_log(run.cluster.log());
         }
         all.add_cluster(&run.cluster);
-        self.inventory = all.shown_in(&unescape(markup));
+        self.inventory = all.shown_in(text);
         Some(())
     }
 
     /// A report has nothing of the open run. Its links and diffs are what it has of the tested files.
-    fn resilience_report(&mut self, html: &str) -> Option<()> {
-        for link in html.split("<code>#").skip(1) {
-            let (link, _) = link.split_once("</code>")?;
+    fn resilience_report(&mut self, links: &[String], fixes: &[String]) -> Option<()> {
+        for link in links {
             let Fragment::Share(share) = parse_fragment(link).ok()? else { return None };
             self.inventory.add_origin(&share.origin);
             self.add_actions(&share, &read_log(&share.log).ok()?, None);
         }
 
-        for diff in html.split("<pre ").skip(1) {
-            // Each line is an element, and its first character says whether it was added or removed.
-            let (diff, _) = diff.split_once("</pre>")?;
-            let lines = diff.split('>').filter_map(|part| part.split('<').next()?.get(1..));
-            let text = unescape(&lines.collect::<Vec<_>>().join("\n"));
-            self.inventory.add_text(t!("export-suggested-fix"), &text);
+        for fix in fixes {
+            self.inventory.add_text(t!("export-suggested-fix"), fix);
         }
         Some(())
     }
@@ -245,17 +240,6 @@ impl<'a> Reviewer<'a> {
         let has_same_origin = origin.file().trim().lines().eq(run.origin.file().trim().lines());
         (has_same_log && has_same_origin).then_some(run)
     }
-}
-
-/// Replaces the character references of SVG and HTML.
-fn unescape(markup: &str) -> String {
-    let mut text = markup.to_owned();
-    for (entity, character) in
-        [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#39;", "'"), ("&amp;", "&")]
-    {
-        text = text.replace(entity, character);
-    }
-    text
 }
 
 /// Returns the paths of the files that the sender of a log took out of it, sorted.

@@ -6,9 +6,9 @@ mod tests;
 mod view;
 
 use base::Duration;
-use drill::{ImageSetting, Options, Report, Runner, Source, Test, Upgrades, formats};
+use drill::{Fix, ImageSetting, Options, Report, Runner, Source, Test, Upgrades, formats};
 use i18n::t;
-use protocol::{EditorReply, Message, ResilienceCommand, ResilienceMessage};
+use protocol::{EditorReply, Export, Message, ResilienceCommand, ResilienceMessage};
 
 use crate::folder::Revision;
 use crate::run::Run;
@@ -94,8 +94,8 @@ impl Resilience {
                 out.extend(message);
             }
             ("download", _) => {
-                let html = self.results().map(|report| formats::html::document(report, ""));
-                out.extend(html.map(ResilienceMessage::Download).map(Message::Resilience));
+                let export = self.results().map(report_export);
+                out.extend(export.map(ResilienceMessage::Download).map(Message::Resilience));
             }
             _ => {}
         }
@@ -223,4 +223,21 @@ impl Resilience {
             }
         }
     }
+}
+
+/// Returns a report as a web page, with what that has of the tested files.
+fn report_export(report: &Report) -> Export {
+    let fixes = report.findings.iter().filter_map(|finding| finding.fix.as_ref());
+    Export::ResilienceReport {
+        html: formats::html::document(report, ""),
+        links: report.findings.iter().map(|finding| finding.link.clone()).collect(),
+        fixes: fixes.map(quoted_lines).collect(),
+    }
+}
+
+/// Returns a fix's Helm flags, and the lines of its diff without the signs that they start with.
+fn quoted_lines(fix: &Fix) -> String {
+    let flags = fix.values.iter().map(String::as_str);
+    let lines = fix.patch.lines().filter_map(|line| line.get(1..));
+    flags.chain(lines).collect::<Vec<_>>().join("\n")
 }

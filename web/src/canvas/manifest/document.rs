@@ -4,8 +4,7 @@ use std::rc::Rc;
 
 use diagram::glyph_of;
 use protocol::{
-    Command, ExportKind, FileCommand, Fit, Key, LineChange, Manifest, ManifestDocument,
-    ManifestLine,
+    Command, Export, FileCommand, Fit, Key, LineChange, Manifest, ManifestDocument, ManifestLine,
 };
 use yew::prelude::*;
 
@@ -121,13 +120,13 @@ fn actions(
             if is_on_screen {
                 deliver(Cleared::on_screen(text.clone()))
             } else {
-                gate::pass(&send, ExportKind::Transcript.of(&text), deliver.clone())
+                gate::pass(&send, Export::Transcript(text.clone()), deliver.clone())
             }
         }
     };
     let save = {
         let (send, name) = (bus.send.clone(), file_name(document));
-        let export = ExportKind::Transcript.of(text);
+        let export = Export::Transcript(text.into());
         move |_| gate::download(&send, export.clone(), name.clone(), "application/yaml")
     };
 

@@ -1,7 +1,7 @@
 //! The page's header while a lesson is written: the breadcrumb, Export, Preview and Assign.
 
 use i18n::t;
-use protocol::{AuthorCommand, AuthorMessage, ExportKind};
+use protocol::{AuthorCommand, AuthorMessage, Export};
 use yew::prelude::*;
 
 use super::background::Job;
@@ -63,7 +63,7 @@ fn preview(state: &AuthorState, bus: &Bus) {
 
 fn export_yaml(state: &AuthorState, bus: &Bus) {
     let name = format!("{}.yaml", state.draft.name);
-    gate::download(&bus.send, ExportKind::Lesson.of(&state.draft.yaml), name, "application/yaml");
+    gate::download(&bus.send, Export::Lesson(state.draft.yaml.clone()), name, "application/yaml");
 }
 
 fn export_scorm(state: &AuthorState, bus: &Bus) {
@@ -71,7 +71,7 @@ fn export_scorm(state: &AuthorState, bus: &Bus) {
     if !state.is_valid() {
         return notify.emit(Notice::bad(t!("web-author-not-valid")));
     }
-    gate::pass(&bus.send, ExportKind::Lesson.of(&state.draft.yaml), move |lesson| {
+    gate::pass(&bus.send, Export::Lesson(state.draft.yaml.clone()), move |lesson| {
         package(lesson, notify.clone())
     });
 }

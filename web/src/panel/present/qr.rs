@@ -2,7 +2,7 @@
 //! if another device can open its address.
 
 use i18n::t;
-use protocol::{Command, ExportKind, SceneAddress};
+use protocol::{Command, Export, SceneAddress};
 use yew::prelude::*;
 
 use super::on_click;
@@ -115,7 +115,7 @@ struct LinkCodeProps {
 #[component]
 fn LinkCode(props: &LinkCodeProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let gate = use_gate(&bus.send, Some(ExportKind::Link.of(props.fragment.as_str())));
+    let gate = use_gate(&bus.send, Some(Export::Link(props.fragment.to_string())));
     use_effect_with(gate.cleared.is_some(), |_| crate::canvas::focus("#close-overlay"));
 
     if let Some(fragment) = gate.cleared {

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::{
-    ClassCommand, ClassLink, ClassMessage, Command, EXAM_PRESETS, Exam, ExportKind, FROM,
-    LessonCard, Locks, Message,
+    ClassCommand, ClassLink, ClassMessage, Command, EXAM_PRESETS, Exam, Export, FROM, LessonCard,
+    Locks, Message,
 };
 use yew::prelude::*;
 
@@ -76,7 +76,7 @@ pub fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
     let is_own_lesson = props.share.lesson.as_ref().is_some_and(|lesson| lesson.fragment == value);
 
     // Every other choice is the name of built-in content, or an address that the teacher typed.
-    let export = (is_cluster || is_own_lesson).then(|| ExportKind::Link.of(&value));
+    let export = (is_cluster || is_own_lesson).then(|| Export::Link(value.clone()));
     let gate = use_gate(&bus.send, export.clone());
     let target =
         if export.is_some() { gate.cleared } else { Some(Cleared::without_run(value.clone())) };

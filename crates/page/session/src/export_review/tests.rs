@@ -33,7 +33,7 @@ impl Page {
 
     fn link_export(&mut self) -> Export {
         self.send(Command::Share { from_start: false });
-        ExportKind::Link.of(&self.fragment)
+        Export::Link(self.fragment.clone())
     }
 }
 
@@ -53,18 +53,17 @@ fn recipient_of(link: String) -> Page {
 
 /// Returns what a recipient can read of an export.
 fn decoded(export: &Export) -> String {
-    match export.kind {
-        ExportKind::Link => format!("{:?}", parse_fragment(&export.text).unwrap()),
-        ExportKind::Submission => decoded(
-            &ExportKind::Link.of(Submission::read_all(&export.text).remove(0).unwrap().link),
-        ),
-        ExportKind::SharedFile
-        | ExportKind::RunFile
-        | ExportKind::Lesson
-        | ExportKind::Rendering
-        | ExportKind::ResilienceReport
-        | ExportKind::Transcript => export.text.clone(),
+    match export {
+        Export::Link(link) => format!("{:?}", parse_fragment(link).unwrap()),
+        Export::Submission(code) => {
+            decoded(&Export::Link(Submission::read_all(code).remove(0).unwrap().link))
+        }
+        other => other.clone().into_payload(),
     }
+}
+
+fn picture(text: &str) -> Export {
+    Export::Rendering { markup: format!("<text>{text}</text>"), text: text.into() }
 }
 
 /// Each planted credential, and the places of which a review has to name one.
@@ -138,35 +137,35 @@ fn no_export_has_a_credential_that_is_not_named() {
         about: None,
     }));
     let question = page.fragment.clone();
-    check_named(page, ExportKind::Link.of(&question), 8);
+    check_named(page, Export::Link(question.clone()), 8);
 
     let mut colleague = recipient_of(question);
     colleague.send(Command::Link(LinkCommand::Answer { says: "No".into(), by: String::new() }));
-    let answer = ExportKind::Link.of(&colleague.fragment);
+    let answer = Export::Link(colleague.fragment.clone());
     check_named(&mut colleague, answer, 8);
 
     let code = submit(page, "Kim");
-    check_named(page, ExportKind::Submission.of(code), 7);
+    check_named(page, Export::Submission(code), 7);
 
     page.send(Command::Time(TimeCommand::Keep));
     let stored = LinkCommand::Export(page.fragment.clone(), Box::new(page.stored_files.clone()));
     for command in [LinkCommand::Save, stored] {
         page.send(Command::Link(command));
-        let file = ExportKind::RunFile.of(std::mem::take(&mut page.saved));
+        let file = Export::RunFile(std::mem::take(&mut page.saved));
         check_named(page, file, 7);
     }
 
     // After a crash, a worker without a cluster reviews the report.
     let report = page.record.report("dev", "a test").write();
-    check_named(&mut Page::default(), ExportKind::RunFile.of(report), 7);
-    check_named(page, ExportKind::Rendering.of("<text>planted-env</text>"), 1);
-    assert!(!page.review(ExportKind::Rendering.of("<text>cfg</text>")).needs_consent());
+    check_named(&mut Page::default(), Export::RunFile(report), 7);
+    check_named(page, picture("planted-env"), 1);
+    assert!(!page.review(picture("cfg")).needs_consent());
 
     page.send(Command::Lesson(protocol::LessonCommand::Leave));
     page.author(AuthorCommand::Open(DraftSource::Cluster));
     page.records("kubectl create namespace lab");
     for export in
-        [ExportKind::Lesson.of(&page.draft().yaml), ExportKind::Link.of(&page.draft().link)]
+        [Export::Lesson(page.draft().yaml.clone()), Export::Link(page.draft().link.clone())]
     {
         check_named(page, export, 2);
     }
@@ -177,9 +176,9 @@ fn a_short_credential_is_not_found_in_a_picture_by_chance() {
     let mut page = with_folder(&[("a.yaml", "authToken: '-'\npassword: web\n")]);
     page.prints("wc app/a.yaml");
 
-    let mut asks = |markup| page.review(ExportKind::Rendering.of(markup)).needs_consent();
-    assert!(!asks("<text>node-1 - webhook</text>"));
-    assert!(asks("<text>PASSWORD=web</text>"));
+    let mut asks = |text| page.review(picture(text)).needs_consent();
+    assert!(!asks("node-1 - webhook"));
+    assert!(asks("PASSWORD=web"));
 }
 
 #[test]
@@ -194,7 +193,7 @@ fn a_run_file_names_the_credentials_of_other_branches_and_of_drafts() {
     assert!(!page.review(link).needs_consent());
 
     page.send(Command::Link(LinkCommand::Save));
-    let contents = page.review(ExportKind::RunFile.of(&page.saved)).contents.unwrap();
+    let contents = page.review(Export::RunFile(page.saved.clone())).contents.unwrap();
     assert_eq!(
         contents.credentials,
         ["app/a.txt", "kubectl create configmap a --from-literal=token=…"]
@@ -257,8 +256,8 @@ fn check_left_out(page: &mut Page, expected: &[&str]) {
     let link = page.link_export();
     let notices = notices_of_saving(page);
 
-    for export in [link, ExportKind::RunFile.of(&page.saved)] {
-        let is_link = export.kind == ExportKind::Link;
+    for export in [link, Export::RunFile(page.saved.clone())] {
+        let is_link = matches!(export, Export::Link(_));
         let review = page.review(export);
         let LinkContents { files, credentials, .. } = review.contents.unwrap();
         assert!(review.left_out.iter().all(|path| expected.contains(&path.as_str())));
@@ -413,7 +412,7 @@ fn downloaded_output_names_the_credentials_of_other_branches_and_its_own() {
     page.send(Command::Time(TimeCommand::Undo));
     page.pass(500.0);
 
-    let mut asks = |output| page.review(ExportKind::Transcript.of(output)).needs_consent();
+    let mut asks = |output: &str| page.review(Export::Transcript(output.into())).needs_consent();
     assert!(asks("$ cat x\nhunter2\n"));
     assert!(asks("$ env\nAPI_TOKEN=hunter3\n"));
     assert!(!asks("$ ls\napp\n"));
@@ -421,8 +420,9 @@ fn downloaded_output_names_the_credentials_of_other_branches_and_its_own() {
 
 #[test]
 fn an_export_that_cannot_be_read_needs_consent() {
-    for kind in [ExportKind::Link, ExportKind::RunFile, ExportKind::Submission] {
-        assert!(Page::default().review(kind.of("damaged")).needs_consent(), "{kind:?}");
+    for kind in [Export::Link, Export::RunFile, Export::Submission] {
+        let export = kind("damaged".into());
+        assert!(Page::default().review(export.clone()).needs_consent(), "{export:?}");
     }
 }
 
@@ -501,7 +501,7 @@ fn a_mounted_file_can_be_taken_out_of_a_link() {
     assert_eq!(review.left_out, ["app/.env"]);
 
     let link = review.changed_link.unwrap();
-    assert!(!decoded(&ExportKind::Link.of(&link)).contains("hunter2"));
+    assert!(!decoded(&Export::Link(link.clone())).contains("hunter2"));
     let mut recipient = recipient_of(link);
     assert!(recipient.differences.is_empty(), "{:?}", recipient.differences);
     assert_eq!(recipient.removed_files, ["app/.env"]);
@@ -542,7 +542,7 @@ fn a_link_has_the_open_notes_on_request() {
 
     for from_start in [false, true] {
         page.send(Command::Share { from_start });
-        let link = ExportKind::Link.of(&page.fragment);
+        let link = Export::Link(page.fragment.clone());
         let review = page.review(link.clone());
         assert_eq!(review.notes.as_deref(), Some(PATH));
         assert_eq!(review.left_out, [PATH]);
@@ -614,8 +614,8 @@ fn check_shared_file(from_start: bool, choices: LinkChoices, expected: &[&str]) 
 
     page.send(Command::Share { from_start });
     let file = page.shared_file.clone().unwrap();
-    let of_link = page.review_with(ExportKind::Link.of(&page.fragment), choices.clone());
-    let of_file = page.review_with(ExportKind::SharedFile.of(&file), choices);
+    let of_link = page.review_with(Export::Link(page.fragment.clone()), choices.clone());
+    let of_file = page.review_with(Export::SharedFile(file.clone()), choices);
     let file = of_file.changed_link.clone().unwrap_or(file);
     assert_eq!(Review { changed_link: None, ..of_file }, Review { changed_link: None, ..of_link });
 
@@ -669,7 +669,7 @@ fn check_chart(value: &str, flags: &str, expected: &[&str]) {
     files.retain(|path| !path.ends_with(".yaml"));
     assert_eq!(files, expected);
 
-    let mut recipient = recipient_of(link.text);
+    let mut recipient = recipient_of(link.into_payload());
     assert_eq!(recipient.repeated.clone().unwrap().1, Some(true));
     assert_eq!(recipient.prints("kubectl get cm a -o jsonpath={.data.a}").trim(), "hello");
 }

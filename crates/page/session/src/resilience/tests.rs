@@ -3,7 +3,7 @@
 use std::cell::Cell;
 
 use protocol::{
-    Command, ExportKind, FileCommand, FolderFiles, Message, ResilienceCommand, ResilienceMessage,
+    Command, Export, FileCommand, FolderFiles, Message, ResilienceCommand, ResilienceMessage,
 };
 
 use crate::Host;
@@ -74,14 +74,20 @@ fn run_again_tests_the_fix_of_a_test_of_the_cluster() {
 fn credentials_in_report(page: &mut Page, action: &str) -> Vec<String> {
     press(&mut page.host, action);
     finish(&mut page.host);
-    let html = press(&mut page.host, "download").into_iter().find_map(|message| match message {
-        Message::Resilience(ResilienceMessage::Download(html)) => Some(html),
+    let export = press(&mut page.host, "download").into_iter().find_map(|message| match message {
+        Message::Resilience(ResilienceMessage::Download(export)) => Some(export),
         _ => None,
     });
-    let html = html.expect("the test has a report");
-    assert!(html.contains("<code>#") && html.contains("<pre "), "{html}");
+    let Some(Export::ResilienceReport { html, links, fixes }) = &export else {
+        panic!("no report")
+    };
 
-    page.review(ExportKind::ResilienceReport.of(html)).contents.unwrap().credentials
+    // The review gets every link and diff that the web page has.
+    assert!(!links.is_empty() && links.iter().all(|link| html.contains(link)), "{html}");
+    assert_eq!(html.matches("<code>#").count(), links.len());
+    assert_eq!(html.matches("<pre ").count(), fixes.len());
+
+    page.review(export.unwrap()).contents.unwrap().credentials
 }
 
 #[test]

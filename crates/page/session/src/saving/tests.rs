@@ -112,7 +112,7 @@ fn the_review_finds_a_credential_that_colors_have_split() {
     time(&mut page, TimeCommand::Annotate { run: 1, annotations, is_edit: true });
 
     let [file, _] = run_files(&mut page);
-    let contents = page.review(protocol::ExportKind::RunFile.of(&file)).contents.unwrap();
+    let contents = page.review(protocol::Export::RunFile(file.clone())).contents.unwrap();
     assert_eq!(contents.credentials, [i18n::t!("export-terminal-output")]);
 }
 

@@ -38,7 +38,7 @@ impl Page {
     fn shared(&mut self) -> (String, LinkContents) {
         self.send(Command::Share { from_start: false });
         let Ok(Fragment::Share(share)) = parse_fragment(&self.fragment) else { panic!("no link") };
-        let contents = self.review(protocol::ExportKind::Link.of(&self.fragment)).contents.unwrap();
+        let contents = self.review(protocol::Export::Link(self.fragment.clone())).contents.unwrap();
         (format!("{:?}\n{}", share.origin, share.log), contents)
     }
 

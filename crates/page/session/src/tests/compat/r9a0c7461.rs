@@ -1,6 +1,6 @@
 //! Opens the links and files that the build of commit 9a0c7461 saved. See `tests/compat/README.md`.
 
-use protocol::{Address, Command, ExportKind, Mode, Start, StoredFiles, TimeCommand};
+use protocol::{Address, Command, Export, Mode, Start, StoredFiles, TimeCommand};
 
 use super::{check, find_link, whole};
 use crate::tests::page::Page;
@@ -30,7 +30,7 @@ fn hidden_input_is_replayed_and_stays_hidden() {
         check(&mut page, "kubectl get configmap word -o jsonpath={.data.length}", "14");
     }
 
-    let contents = Page::default().review(ExportKind::Link.of(link)).contents;
+    let contents = Page::default().review(Export::Link(link)).contents;
     assert_eq!(contents.expect("it can be read").credentials, ["Input at a password prompt"]);
 }
 
