@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use base::{Instant, Str};
+use base::Instant;
 use network::ResolvConf;
 use runtime::node_tools::{ContainerCall, ToolOutput};
 use runtime::{Machine, node_files, rootfs};
@@ -137,13 +137,6 @@ impl Kubelet {
     /// Returns the node's container runtime.
     pub fn runtime(&self) -> &Machine {
         &self.machine
-    }
-
-    /// Returns the name of a Pod's container.
-    pub fn container_name(&self, uid: &str, index: usize) -> Option<&Str> {
-        let worker =
-            self.agent.workers.get(uid).filter(|worker| index < worker.containers.len())?;
-        Some(&worker.spec(index).name)
     }
 
     /// Returns the errors that the kubelet keeps logging: invalid manifests, and containers that

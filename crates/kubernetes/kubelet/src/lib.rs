@@ -15,6 +15,7 @@ mod conditions;
 mod config;
 mod endpoints;
 mod env;
+mod ephemeral;
 mod eviction;
 mod evidence;
 mod exec;

@@ -6,7 +6,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use api::core::v1::{Container, EphemeralContainer, Pod};
+use api::core::v1::Pod;
 use api::object::Key;
 use base::{Duration, Instant, Str};
 
@@ -23,7 +23,7 @@ impl Kubelet {
             return;
         }
 
-        let (pod, ephemeral_targets) = with_ephemeral_containers(pod);
+        let (pod, ephemeral_targets) = self.with_ephemeral_containers(pod);
         let uid = pod.metadata.uid.clone();
         let Some(worker) = self.agent.workers.get_mut(&uid) else {
             return self.pod_added(pod, ephemeral_targets);
@@ -360,50 +360,6 @@ impl Kubelet {
         worker.failed = Some((base::lit!("DeadlineExceeded"), message.into()));
         self.pod_event(uid, None, "Normal", "DeadlineExceeded", message);
         self.terminate(uid);
-    }
-}
-
-/// Appends a Pod's ephemeral containers to `containers`. Also returns the `targetContainerName` of
-/// each.
-fn with_ephemeral_containers(pod: Arc<Pod>) -> (Arc<Pod>, Vec<Str>) {
-    if pod.spec.ephemeral_containers.is_empty() {
-        return (pod, Vec::new());
-    }
-
-    let ephemeral_targets = pod
-        .spec
-        .ephemeral_containers
-        .iter()
-        .map(|ephemeral| ephemeral.target_container_name.clone());
-    let ephemeral_targets = ephemeral_targets.collect();
-
-    let mut pod = (*pod).clone();
-    let spec = pod.spec.edit();
-    let ephemeral: Vec<Container> = spec.ephemeral_containers.iter().map(to_container).collect();
-    spec.containers.extend(ephemeral);
-    (Arc::new(pod), ephemeral_targets)
-}
-
-/// Converts an ephemeral container into a regular one with `restartPolicy: Never`.
-fn to_container(ephemeral: &EphemeralContainer) -> Container {
-    Container {
-        name: ephemeral.name.clone(),
-        image: ephemeral.image.clone(),
-        image_pull_policy: ephemeral.image_pull_policy.clone(),
-        command: ephemeral.command.clone(),
-        args: ephemeral.args.clone(),
-        env: ephemeral.env.clone(),
-        env_from: ephemeral.env_from.clone(),
-        working_dir: ephemeral.working_dir.clone(),
-        volume_mounts: ephemeral.volume_mounts.clone(),
-        security_context: ephemeral.security_context.clone(),
-        stdin: ephemeral.stdin,
-        stdin_once: ephemeral.stdin_once,
-        tty: ephemeral.tty,
-        termination_message_path: ephemeral.termination_message_path.clone(),
-        termination_message_policy: ephemeral.termination_message_policy.clone(),
-        restart_policy: Some(base::lit!("Never")),
-        ..Container::default()
     }
 }
 

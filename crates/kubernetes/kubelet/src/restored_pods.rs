@@ -72,9 +72,9 @@ fn undoes_changes(pod: &Pod, known: &Pod) -> bool {
     let is_undeleted =
         known.metadata.deletion_timestamp.is_some() && pod.metadata.deletion_timestamp.is_none();
 
-    let mut containers = pod.spec.ephemeral_containers.iter();
     let keeps_containers = known.spec.ephemeral_containers.iter().all(|old| {
-        containers.next().is_some_and(|new| new.name == old.name && new.image == old.image)
+        let mut containers = pod.spec.ephemeral_containers.iter();
+        containers.any(|new| new.name == old.name && new.image == old.image)
     });
 
     is_undeleted || !keeps_containers

@@ -203,6 +203,7 @@ impl Kubelet {
         let allocated = container_of(&worker.allocated, index);
 
         Settings {
+            name: spec.name.clone(),
             hiding_mounts: crate::guesses::hiding_mounts(pod, spec, &image_context),
             system: rootfs::system_of(&image_context),
             folder: image_context.folder.clone(),

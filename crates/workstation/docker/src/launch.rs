@@ -70,6 +70,7 @@ impl Launch {
         let home = (base::lit!("HOME"), base::lit!("/root"));
 
         let settings = Settings {
+            name: Str::new(),
             system: rootfs::system_of(&image_context),
             image_context,
             env: Arc::new([home].into_iter().chain(image.env.iter().cloned()).collect()),

@@ -20,6 +20,8 @@ const RESIZED_MEMORY_MIN: i64 = 128 << 20;
 /// The configuration of a container. Identical replicas on a node share one value.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Settings {
+    /// The container's name in its Pod. Empty outside Kubernetes.
+    pub name: Str,
     /// The image and the container's role in the Pod.
     pub image_context: ImageContext,
     /// The index of the image's base OS in [`crate::rootfs`].

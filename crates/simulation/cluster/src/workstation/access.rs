@@ -448,10 +448,6 @@ impl NodeAccess for Cluster {
         Some(&self.kubelet(node)?.config().runtime_version)
     }
 
-    fn container_name(&self, node: &str, uid: &str, index: usize) -> Option<&Str> {
-        self.kubelet(node)?.container_name(uid, index)
-    }
-
     fn stop_container(&mut self, node: &str, pod: &api::Key, container: &str, exit_code: i32) {
         self.note_direct_effect();
         let now = self.now;

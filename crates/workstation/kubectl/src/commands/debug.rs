@@ -215,7 +215,15 @@ fn in_pod(cx: &mut Cx<'_>, args: &Args, pod: &Json) -> Result<DebugContainer> {
         ephemeral.set("targetContainerName", target);
     }
 
-    let patch = object([("spec", object([("ephemeralContainers", Json::Array(vec![ephemeral]))]))]);
+    // Without an order, a strategic merge puts the new container first.
+    let existing = pod.list("spec.ephemeralContainers").iter().map(|other| other.text("name"));
+    let order = existing.chain([debugger.as_str()]).map(|name| object([("name", name.into())]));
+    let spec = object([
+        ("$setElementOrder/ephemeralContainers", Json::Array(order.collect())),
+        ("ephemeralContainers", Json::Array(vec![ephemeral])),
+    ]);
+
+    let patch = object([("spec", spec)]);
     let path = resource::path(&resource::known("pods"), namespace, name)? + "/ephemeralcontainers";
     cx.patch(&path, STRATEGIC, &patch)?;
     Ok(DebugContainer { namespace: namespace.into(), pod: name.into(), container: debugger })

@@ -63,9 +63,6 @@ pub trait NodeAccess {
     /// Returns the version of that runtime, as a Node's status has it.
     fn container_runtime_version(&self, node: &str) -> Option<&str>;
 
-    /// Returns the name of a Pod's container, given the Pod's UID and the container's index.
-    fn container_name(&self, node: &str, uid: &str, index: usize) -> Option<&Str>;
-
     /// Ends a container with an exit code.
     fn stop_container(&mut self, node: &str, pod: &api::Key, container: &str, exit_code: i32);
 

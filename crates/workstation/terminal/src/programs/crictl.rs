@@ -122,12 +122,11 @@ pub(super) fn instances<'a>(cluster: &'a dyn ClusterAccess, node: &str) -> Vec<I
 
     let mut containers = Vec::new();
     for (uid, pod) in machine.pods() {
-        for (index, slot) in pod.slots.iter().enumerate() {
+        for slot in &pod.slots {
             let Some(current) = &slot.current else { continue };
-            let name = cluster.container_name(node, uid, index);
             let instance = || Instance {
                 id: current.id.trim_start_matches("containerd://"),
-                name: name.unwrap_or(&current.set.image_context.name),
+                name: &current.set.name,
                 image: &current.image,
                 image_id: &current.image_id,
                 command: &current.set.title,
