@@ -65,19 +65,39 @@ function dispatch(type, globals) {
   return new Promise((waitUntil) => listeners[type]({ waitUntil }));
 }
 
-test("a refusal in the browser's cache doesn't keep a file from being stored", async () => {
-  const stored = [];
+/** Installs the worker, and returns the stored texts. Each file has the text `cached` in the browser's cache, and `served` on the server. */
+async function install({ cached, served }) {
+  const stored = {};
+  const fetch = async (_, { cache } = {}) => (["reload", "no-cache"].includes(cache) ? new Response(served) : cached());
+  const put = async (url, response) => (stored[url] = await response.text());
   const add = async (request) => {
-    if (request.cache === "force-cache") throw new TypeError("status 429");
-    stored.push(request.url ?? request);
+    const response = await fetch(request.url, request);
+    if (!response.ok) throw new TypeError(`status ${response.status}`);
+    await put(request.url ?? request, response);
   };
-  const caches = { open: async () => ({ add }), delete: async () => {}, keys: async () => [] };
+  const caches = { open: async () => ({ add, put }), delete: async () => {}, keys: async () => [] };
   function Request(url, { cache }) {
     return { url, cache };
   }
 
-  await dispatch("install", { caches, Request });
-  assert.deepEqual(stored, ["./", "FILES", "GUIDE_FILES"]);
+  await dispatch("install", { caches, fetch, Request });
+  return stored;
+}
+
+test("a refusal in the browser's cache doesn't keep a file from being stored", async () => {
+  const stored = await install({ cached: () => new Response("", { status: 429 }), served: "BUILD_ID" });
+  assert.deepEqual(stored, { "./": "BUILD_ID", FILES: "BUILD_ID", GUIDE_FILES: "BUILD_ID" });
+});
+
+test("the previous build's page and guide are never stored", async () => {
+  const cached = () => new Response("previous");
+  const stored = await install({ cached, served: "BUILD_ID" });
+  assert.deepEqual([stored["./"], stored.GUIDE_FILES], ["BUILD_ID", "BUILD_ID"]);
+
+  await assert.rejects(install({ cached, served: "previous" }), /another build's page/);
+
+  const fetch = async (_, options) => new Response(options?.cache === "no-cache" ? "current" : "previous");
+  assert.equal(await respond(REQUESTS.chapter, fetch, "cache"), "current");
 });
 
 test("earlier builds stay stored while other tabs are open", async () => {

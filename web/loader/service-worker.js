@@ -23,6 +23,15 @@ async function storeFile(cache, name) {
   await cache.add(new Request(name, { cache: "force-cache" })).catch(() => cache.add(new Request(name, { cache: "reload" })));
 }
 
+// The page has no hash in its name, so the browser's cache, or the host's, can still have the previous build's.
+// Refusing that page fails the installation, which the browser tries again on a later visit.
+async function storePage(cache) {
+  const response = await fetch("./", { cache: "reload" });
+  const page = await response.clone().text();
+  if (!response.ok || !page.includes(BUILD)) throw new Error("the server has another build's page");
+  await cache.put("./", response);
+}
+
 async function storeNodejsFiles() {
   const cache = await caches.open(CACHE);
   await Promise.all(NODEJS_FILES.map(async (name) => (await cache.match(name)) ?? storeFile(cache, name)));
@@ -42,9 +51,9 @@ addEventListener("install", (event) => {
     // The newest is the last one.
     await caches.delete(CACHE);
     const cache = await caches.open(CACHE);
-    await Promise.all([cache.add("./"), ...FILES.map((name) => storeFile(cache, name))]);
+    await Promise.all([storePage(cache), ...FILES.map((name) => storeFile(cache, name))]);
     // A copy of the site, such as a SCORM package, may have no guide.
-    await Promise.allSettled(GUIDE_FILES.map((name) => cache.add(name)));
+    await Promise.allSettled(GUIDE_FILES.map((name) => cache.add(new Request(name, { cache: "reload" }))));
     await hasUsedNodejs().then((hasUsed) => hasUsed && storeNodejsFiles()).catch(() => {});
   };
   event.waitUntil(keep());
@@ -86,7 +95,7 @@ addEventListener("fetch", (event) => {
     event.respondWith(orStored(fetch(request), page));
   } else if (STORED_ON_USE.test(path)) {
     const key = path.replace(/index\.html$/, "");
-    const fetching = fetch(request).then((response) => (response.ok ? store(response, key) : response));
+    const fetching = fetch(request, { cache: "no-cache" }).then((response) => (response.ok ? store(response, key) : response));
     event.respondWith(orStored(fetching, async () => (await caches.match(key, { cacheName: CACHE })) ?? caches.match(key)));
   } else if (request.cache === "no-cache" && /\.ya?ml$/.test(request.url)) {
     // The site's own course and lessons have no hash in their names, so the cache is only their fallback.
