@@ -9,6 +9,7 @@ mod figures;
 mod font;
 mod guide;
 mod head;
+mod link_previews;
 pub mod nodejs;
 mod order;
 pub mod page_modules;
@@ -90,6 +91,7 @@ fn trunk_hook() -> Result<()> {
 
 fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     tools::for_page()?;
+    let site_address = link_previews::site_address()?;
     let root = process::root();
     let page = std::fs::read_to_string(root.join("index.html"))?;
 
@@ -140,6 +142,9 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     files.extend(stills.guide);
     files.extend(guide::assets(&files, pack)?);
     site::store_guide_offline(&mut files)?;
+    if let Some(address) = site_address {
+        link_previews::use_absolute_picture(&mut files, &address)?;
+    }
     println!("built {build_id}: {} files", files.len());
     Ok(files)
 }

@@ -5,7 +5,7 @@ use anyhow::{Context, Result};
 
 use super::figures::read;
 use super::site::Pack;
-use super::{Files, editor, replace_once};
+use super::{Files, editor, link_previews, replace_once};
 
 const DARK_SELECTOR: &str = ":root[data-theme=\"dark\"]";
 
@@ -25,7 +25,7 @@ pub fn assets(site: &Files, pack: Pack) -> Result<Files> {
     Ok(Files::from([
         ("guide/guide.css".to_owned(), pack("css", style.into_bytes())?),
         ("guide/guide.js".to_owned(), pack("js", script.into_bytes())?),
-        ("guide/preview.png".to_owned(), site[icon].clone()),
+        (link_previews::PICTURE.to_owned(), site[icon].clone()),
         ("guide/icon.svg".to_owned(), read("icon.svg")?.into_bytes()),
     ]))
 }
