@@ -5,6 +5,9 @@ inputs:
   page:
     description: Whether the job builds the page, which needs an x64 Ubuntu runner.
     default: "true"
+  conda:
+    description: Whether xtask may install tools from conda-forge, which no lock file covers.
+    default: "true"
 
 runs:
   using: composite
@@ -30,7 +33,7 @@ runs:
         restore-keys: ${{ github.job }}-${{ runner.os }}-
     # Without it, xtask skips actionlint, compiles Trunk and cargo-deny, and uses a slower wasm-opt of another version.
     - name: Install micromamba
-      if: inputs.page == 'true'
+      if: inputs.page == 'true' && inputs.conda == 'true'
       shell: bash
       run: |
         "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/micromamba" --override-channels --channel conda-forge micromamba
