@@ -14,6 +14,8 @@
 //! - `split-worker FILE LINKED DIR GROUPS MEMORY TEXTS` writes modules that link in any order. Each
 //!   line of `GROUPS` lists the function indexes of one, and further modules have the rest. The first
 //!   has the file `TEXTS` as a custom section, and the second restores the snapshot `MEMORY`.
+//!
+//! Under the name `wasm-bindgen`, it answers [`trunk`] instead.
 
 mod binary;
 mod instrument;
@@ -25,6 +27,7 @@ mod reachable;
 mod snapshot;
 mod split;
 mod statics;
+mod trunk;
 
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
@@ -43,7 +46,11 @@ const HASH_CHAIN_DEPTH: i32 = 512;
 const LARGE_DICTIONARY_FACTOR: usize = 4;
 
 fn main() -> Result<()> {
-    let mut args = std::env::args_os().skip(1);
+    let mut args = std::env::args_os();
+    if args.next().is_some_and(|program| Path::new(&program).ends_with("wasm-bindgen")) {
+        return trunk::run();
+    }
+
     let command = args.next().unwrap_or_default();
     let files: Vec<PathBuf> = args.map(PathBuf::from).collect();
     match (command.to_str(), &files[..]) {

@@ -24,6 +24,13 @@ pub fn build(targets: &[&str]) -> Result<()> {
     process::run(compiler::cargo(Incremental::OnRebuild, args).args(WORKSPACE).args(targets))
 }
 
+/// Builds [`WASM_SPLIT`], and returns its path.
+pub fn wasm_split() -> Result<PathBuf> {
+    let args = ["build", "--quiet", "--locked", "--package", WASM_SPLIT];
+    process::run(&mut compiler::cargo(Incremental::OnRebuild, args))?;
+    Ok(binary(WASM_SPLIT))
+}
+
 /// Returns the path of a binary that [`build`] built.
 pub fn binary(name: &str) -> PathBuf {
     process::target_dir().join(format!("debug/{name}{}", std::env::consts::EXE_SUFFIX))

@@ -5,43 +5,17 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-use crate::process;
+use crate::{native, process};
 
-/// A command-line tool from crates.io.
+/// A command-line tool from crates.io. Its build on conda-forge saves minutes of compiling.
 struct Tool {
     package: &'static str,
-    binary: &'static str,
     version: &'static str,
-    /// Whether conda-forge has this version, which saves minutes of compiling.
-    on_conda_forge: bool,
-    flags: &'static [&'static str],
 }
 
-/// The wasm-bindgen CLI, whose version must match the `wasm-bindgen` crate. It's installed without
-/// `--locked`, because its lock file names a yanked crate.
-const WASM_BINDGEN: Tool = Tool {
-    package: "wasm-bindgen-cli",
-    binary: "wasm-bindgen",
-    version: "0.2.130",
-    on_conda_forge: false,
-    flags: &["--bin=wasm-bindgen"],
-};
+const CARGO_DENY: Tool = Tool { package: "cargo-deny", version: "0.19.0" };
 
-const CARGO_DENY: Tool = Tool {
-    package: "cargo-deny",
-    binary: "cargo-deny",
-    version: "0.19.0",
-    on_conda_forge: true,
-    flags: &["--locked"],
-};
-
-const TRUNK: Tool = Tool {
-    package: "trunk",
-    binary: "trunk",
-    version: "0.21.14",
-    on_conda_forge: true,
-    flags: &["--locked"],
-};
+const TRUNK: Tool = Tool { package: "trunk", version: "0.21.14" };
 
 /// The major and minor version that ESLint needs.
 const NODE_MIN: [u32; 2] = [20, 19];
@@ -63,10 +37,13 @@ pub fn cargo_deny() -> Result<()> {
     install(&CARGO_DENY)
 }
 
-/// Installs Trunk and the wasm-bindgen CLI that it calls.
+/// Installs Trunk, and `wasm-split` as the wasm-bindgen CLI that Trunk calls. That CLI's own lock file
+/// names a yanked crate, whereas ours pins the library that does its work.
 pub fn for_trunk() -> Result<()> {
     for_page()?;
-    install(&WASM_BINDGEN)?;
+    let folder = process::tools_dir().join("bin");
+    std::fs::create_dir_all(&folder)?;
+    std::fs::copy(native::wasm_split()?, folder.join("wasm-bindgen"))?;
     install(&TRUNK)
 }
 
@@ -81,7 +58,7 @@ pub fn wasm_opt() -> Result<()> {
 
 /// Returns whether actionlint is available, installing it from conda-forge if possible.
 pub fn actionlint() -> bool {
-    process::find(&["actionlint"]).is_some() || install_from_conda_forge("actionlint")
+    process::find(&["actionlint"]).is_some() || install_from_conda_forge("actionlint=1.7.12")
 }
 
 /// Tries to install a package from conda-forge, and returns whether it succeeded.
@@ -98,17 +75,17 @@ fn install_from_conda_forge(package: &str) -> bool {
 /// versions alone. Uses light optimization, because the tools run for seconds but take minutes to
 /// compile.
 fn install(tool: &Tool) -> Result<()> {
-    let Tool { package, binary, version, on_conda_forge, flags } = *tool;
-    if version_of(process::command(binary).arg("--version")).as_deref() == Some(version) {
+    let Tool { package, version } = *tool;
+    if version_of(process::command(package).arg("--version")).as_deref() == Some(version) {
         return Ok(());
     }
-    if on_conda_forge && install_from_conda_forge(&format!("{package}={version}")) {
+    if install_from_conda_forge(&format!("{package}={version}")) {
         return Ok(());
     }
     println!("installing {package} {version} (once; a few minutes)");
     let root = process::tools_dir();
     let mut install = process::cargo(["install", package, "--version", version, "--root"]);
-    install.arg(root).args(flags);
+    install.arg(root).arg("--locked");
     for (key, value) in [("LTO", "off"), ("OPT_LEVEL", "1"), ("CODEGEN_UNITS", "16")] {
         install.env(format!("CARGO_PROFILE_RELEASE_{key}"), value);
     }
@@ -238,7 +215,7 @@ pub fn web_drivers() {
         }
     }
     if is_missing("geckodriver") && !is_missing("firefox") {
-        install_from_conda_forge("geckodriver");
+        install_from_conda_forge("geckodriver=0.37.1");
     }
 }
 

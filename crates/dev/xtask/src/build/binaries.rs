@@ -143,8 +143,7 @@ fn run_reporting_binaries(mut cargo: Command, binaries: Sender<PathBuf>) -> Resu
 /// Builds `wasm-split`, and binds the binaries as they arrive. Cargo locks each profile separately, so
 /// this can run during the build for wasm.
 fn bind_each(binaries: Receiver<PathBuf>, bound: &Path) -> Result<()> {
-    let args = ["build", "--quiet", "--locked", "--package", WASM_SPLIT];
-    process::run(&mut compiler::cargo(Incremental::OnRebuild, args))?;
+    native::wasm_split()?;
 
     std::thread::scope(|scope| {
         let threads: Vec<_> =
