@@ -35,8 +35,6 @@ pub struct Installation {
     pub is_strict: bool,
     /// The ID of the image, if it was built in this run.
     pub image_id: Str,
-    /// Whether npm 6 and Yarn need a `package.json` to install, as they do for `Compat::early_shell`.
-    pub always_needs_manifest: bool,
 }
 
 impl Default for Installation {
@@ -49,7 +47,6 @@ impl Default for Installation {
             is_server: false,
             is_strict: false,
             image_id: Str::new(),
-            always_needs_manifest: false,
         }
     }
 }

@@ -86,9 +86,6 @@ pub fn run(
 
 /// Returns whether a package manager installs without a `package.json`, as Yarn 1 and npm up to 6 do.
 fn is_manifest_optional(program: &str, installation: &Installation) -> bool {
-    if installation.always_needs_manifest {
-        return false;
-    }
     match base_name(program) {
         "npm" => major(&installation.version).is_some_and(|major| major < FIRST_NODEJS_WITH_NPM_7),
         name => name == "yarn",

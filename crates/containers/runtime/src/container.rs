@@ -129,8 +129,8 @@ pub struct Host<'a> {
     pub calls: &'a mut Vec<(u64, Call)>,
     /// The ID of the next network call.
     pub next_call: &'a mut u64,
-    /// See [`compat::Compat::early_shell`].
-    pub early_shell: bool,
+    /// The changes that apply to the run's latest command.
+    pub compat: compat::Compat,
     /// The sockets for pending replies and chunks.
     pub sockets: &'a mut Sockets,
     /// The limits on guest code. Its usage leaves out this container.
@@ -337,7 +337,7 @@ impl Container {
             streams: host.streams,
             outgoing: host.calls,
             next_call: host.next_call,
-            early_shell: host.early_shell,
+            compat: host.compat,
             calls,
             planned,
             tool_calls,

@@ -105,8 +105,8 @@ pub struct Machine {
     pub free: u64,
     /// The issuer of ServiceAccount tokens for the node's Pods.
     pub issuer: Issuer,
-    /// See [`compat::Compat::early_shell`].
-    pub early_shell: bool,
+    /// The changes that apply to the run's latest command.
+    pub compat: compat::Compat,
     timers: BTreeSet<(Instant, Str, usize)>,
     pool: Option<PodPool>,
     calls: HashMap<u64, (Str, usize, Str)>,
@@ -179,7 +179,7 @@ impl Machine {
             streams: Streams::default(),
             free: 80 << 30,
             issuer: Issuer::default(),
-            early_shell: false,
+            compat: compat::Compat::CURRENT,
             timers: BTreeSet::new(),
             pool: None,
             calls: HashMap::default(),
@@ -600,7 +600,7 @@ impl Machine {
             pod_cidr: self.pool.as_ref().filter(|_| !sandbox.host_network).map(PodPool::block),
             calls: &mut self.outgoing,
             next_call: &mut self.next_call,
-            early_shell: self.early_shell,
+            compat: self.compat,
             sockets: &mut self.sockets,
             quota: &mut self.quota,
             streams: &mut self.streams,

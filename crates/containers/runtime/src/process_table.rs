@@ -113,8 +113,8 @@ pub struct ContainerHost<'a> {
     pub outgoing: &'a mut Vec<(u64, Call)>,
     /// The ID of the next network call.
     pub next_call: &'a mut u64,
-    /// See [`compat::Compat::early_shell`].
-    pub early_shell: bool,
+    /// The changes that apply to the run's latest command.
+    pub compat: compat::Compat,
     /// In-flight network calls. See [`ProcessTable::calls`].
     pub calls: &'a mut Vec<(u64, u64, Tool)>,
     /// The processes that run servers.
@@ -342,10 +342,6 @@ impl shell::Host for ContainerHost<'_> {
         self.image_context.has(name) || may_be_installed(name, files)
     }
 
-    fn has_early_shell(&self) -> bool {
-        self.early_shell
-    }
-
     fn program_names(&self) -> Vec<String> {
         let image = &self.image_context.image;
         let own = image.programs.iter().flat_map(|program| &program.names).chain(&image.clients);
@@ -363,10 +359,8 @@ impl shell::Host for ContainerHost<'_> {
     }
 
     fn judge(&mut self, failure: &Detail, files: &Files<'_>) -> Option<Basis> {
-        match failure {
-            Detail::File { .. } => *self.failed_access = Some(Box::new(failure.clone())),
-            Detail::LockedDirectory(_) if self.early_shell => return None,
-            _ => {}
+        if matches!(failure, Detail::File { .. }) {
+            *self.failed_access = Some(Box::new(failure.clone()));
         }
 
         if let Detail::File { path, error: FileError::NotFound } = failure
@@ -456,12 +450,10 @@ impl shell::Host for ContainerHost<'_> {
         let tree = FileTree(files);
         let mut process_env = ProcessEnv::new(&env, self.hostname, &tree);
         process_env.has_keyboard = ask.process.has_keyboard();
-        process_env.has_early_shell = self.early_shell;
+        process_env.compat = self.compat;
         // A program that wasn't run, such as `su`, may have switched to another user.
-        process_env.is_root = files.user.uid == 0
-            && !self.image_context.is_open
-            && !*self.has_skipped_program
-            && !self.early_shell;
+        process_env.is_root =
+            files.user.uid == 0 && !self.image_context.is_open && !*self.has_skipped_program;
         let act = here.command(ask.words, input, last, &process_env)?;
         files.set_failure(process_env.take_cause());
         self.note_guesses(name, process_env);

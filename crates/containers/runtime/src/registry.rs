@@ -389,7 +389,7 @@ impl ImageRegistry {
             (None, Some(image))
                 if image.tags.unknown_variant(&reference.tag).is_some()
                     && catalog().has_word("commonVariantsOnly", &image.name)
-                    && !compat.early_shell =>
+                    && compat.has(compat::Change::ImageVariants) =>
             {
                 static NO_TAGS: Tags = Tags::Only(Vec::new());
                 Repository::BuiltIn(&image.name, &NO_TAGS)

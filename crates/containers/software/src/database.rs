@@ -195,7 +195,7 @@ impl Store {
             DbProtocol::Mysql | DbProtocol::Postgres => Ok(match question {
                 Some(question) => {
                     let mut store = self.as_initialized(&at.files);
-                    if at.early_shell {
+                    if !at.compat.has(compat::Change::StrictSql) {
                         store.trim_names();
                     }
                     tables::answer(&store, &question, at)

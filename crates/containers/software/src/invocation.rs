@@ -188,8 +188,8 @@ pub struct ProcessEnv<'a> {
     pub inputs: Inputs,
     /// Whether input can arrive on the program's terminal, whatever its stdin is.
     pub has_keyboard: bool,
-    /// Whether clients log in as in releases up to f14bd5c7, with their first statement.
-    pub has_early_shell: bool,
+    /// The changes that apply to the run's latest command.
+    pub compat: compat::Compat,
     /// Whether the real program is known to run as root.
     pub is_root: bool,
     assumed: RefCell<Vec<Assumption>>,
@@ -207,7 +207,7 @@ impl<'a> ProcessEnv<'a> {
             has_read_hostname: Cell::new(false),
             inputs: Inputs::default(),
             has_keyboard: false,
-            has_early_shell: false,
+            compat: compat::Compat::CURRENT,
             is_root: false,
             assumed: RefCell::default(),
             cause: Cell::new(None),

@@ -50,7 +50,7 @@ fn with_log<R>(
         gap_note: None,
         unenforced: &mut Vec::new(),
         refusal: None,
-        early_shell: false,
+        compat: compat::Compat::CURRENT,
     })
 }
 

@@ -211,7 +211,7 @@ impl ApiServer {
             paths.iter().map(|path| path.trim_start_matches("spec.").to_owned()).collect();
 
         // The Event's UID has its own stream. Saved commands name PVs, which are named after later UIDs.
-        // Other assumptions must stay on the main stream, where the releases up to f14bd5c7 had them.
+        // Other assumptions must stay on the main stream, where releases 1 to 5 had them.
         let stream = base::Rng::stream(self.etcd.revision() as u64, "kube-apiserver/assumptions");
         let rng = std::mem::replace(&mut self.rng, stream);
         self.assume(write, object, api::unread::fields_message(&paths).into());

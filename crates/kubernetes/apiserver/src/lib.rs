@@ -94,8 +94,8 @@ pub struct ApiServer {
     pub(crate) assumptions: assumptions::Assumptions,
     pub(crate) services: Arc<alloc::Pools>,
     pub(crate) options: Options,
-    /// See [`ApiServer::set_early_release`].
-    pub(crate) is_early_release: bool,
+    /// The changes that apply to the run's latest command.
+    pub(crate) compat: compat::Compat,
     /// The CustomResourceDefinitions, by name.
     pub(crate) definitions: BTreeMap<Str, custom::Defined>,
     pub(crate) definition_changes: u64,
@@ -196,13 +196,19 @@ impl Write {
         }
     }
 
+    /// Returns whether a taken name or an outdated resourceVersion is refused ahead of admission.
+    /// Components run into those all the time, so they take that shortcut.
+    pub(crate) fn refuses_conflicts_early(&self) -> bool {
+        !self.is_http || !self.is_request
+    }
+
     pub(crate) fn validation(&self) -> validation::Ctx {
         let new_events = self.version.as_deref() == Some("events.k8s.io/v1");
         validation::Ctx {
             now: self.now,
             subresource: self.subresource,
             new_events,
-            is_early_release: false,
+            compat: compat::Compat::CURRENT,
         }
     }
 }
@@ -239,7 +245,7 @@ impl ApiServer {
             ledger: Ledger::default(),
             refusals: evidence::Refusals::default(),
             reporter: stages::Reporter::default(),
-            is_early_release: false,
+            compat: compat::Compat::CURRENT,
             usage: limits::Usage::default(),
             rng: Rng::stream(seed, "kube-apiserver"),
             service_rng: Rng::stream(seed, "kube-apiserver/services"),

@@ -25,8 +25,8 @@ pub struct Caches {
     pub measured: Option<Arc<api::usage::Measurements>>,
     /// The endpoints of APIServices that NetworkPolicies keep the API server from reaching.
     pub denied_backends: Vec<core::net::SocketAddr>,
-    /// Whether the controllers behave as in the releases up to f14bd5c7. See `Compat::early_shell`.
-    pub is_early_release: bool,
+    /// The changes that apply to the run's latest command.
+    pub compat: compat::Compat,
     store_indexes: HashMap<&'static KindInfo, usize>,
     stores: Vec<Store>,
     is_pod_index_off: bool,

@@ -203,9 +203,9 @@ impl Runner {
         self.caches.measured = measured;
     }
 
-    /// Sets [`Caches::is_early_release`], which outlasts a restart.
-    pub fn set_early_release(&mut self, is_on: bool) {
-        self.caches.is_early_release = is_on;
+    /// Sets [`Caches::compat`], which outlasts a restart.
+    pub fn set_compat(&mut self, compat: compat::Compat) {
+        self.caches.compat = compat;
     }
 
     /// Replaces [`Caches::denied_backends`]. Returns whether they changed, so that the process must wake.
@@ -261,9 +261,9 @@ impl Runner {
         self.listed = vec![false; self.declared_watches];
         // These describe the network, which a restart doesn't change.
         let denied_backends = std::mem::take(&mut self.caches.denied_backends);
-        let is_early_release = self.caches.is_early_release;
+        let compat = self.caches.compat;
         self.caches = Caches::new();
-        self.caches.is_early_release = is_early_release;
+        self.caches.compat = compat;
         self.caches.denied_backends = denied_backends;
         self.flights.clear();
         self.due.fill(Due::Now);

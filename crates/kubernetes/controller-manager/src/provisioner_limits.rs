@@ -32,7 +32,7 @@ pub(crate) fn check(
 ) -> Option<Unsupported> {
     let spec = &claim.spec;
     let is_ordinary = shared_mode(claim).is_none() && !is_block(claim) && spec.selector.is_none();
-    if is_ordinary || cx.caches.is_early_release {
+    if is_ordinary || !cx.caches.compat.has(compat::Change::ProvisionerLimits) {
         return None;
     }
     find(claim, class, program)

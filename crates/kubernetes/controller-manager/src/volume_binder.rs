@@ -130,7 +130,7 @@ pub fn awaits_recycling(volume: &PersistentVolume) -> bool {
 fn release(cx: &Cx<'_>, volume: &PersistentVolume, plan: &mut Plan) {
     if awaits_recycling(volume) {
         let has_recycler = volume.spec.host_path.is_some() || volume.spec.nfs.is_some();
-        if !has_recycler && !cx.caches.is_early_release {
+        if !has_recycler && cx.caches.compat.has(compat::Change::VolumeReclaim) {
             let message = "No recycler plugin found for the volume!";
             plan.event(volume, "Warning", "VolumeFailedRecycle", message);
             return set_phase_with(cx.now, volume.clone(), "Failed", message.into(), plan);

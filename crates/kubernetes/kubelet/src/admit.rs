@@ -28,7 +28,9 @@ impl Kubelet {
     pub(crate) fn refusal(&self, pod: &Pod) -> Option<(&'static str, String)> {
         self.under_pressure(pod)
             .or_else(|| self.check_sysctls(pod))
-            .or_else(|| if self.compat.early_shell { None } else { check_os(pod) })
+            .or_else(|| {
+                if self.machine.compat.has(compat::Change::PodOs) { check_os(pod) } else { None }
+            })
             .or_else(|| self.check_resources(pod))
             .or_else(|| self.check_affinity_and_taints(pod))
             .or_else(|| self.check_host_ports(pod))

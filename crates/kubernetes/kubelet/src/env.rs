@@ -226,7 +226,7 @@ fn reference(source: &Source<'_>, spec: &Container, var: &EnvVar) -> Result<Opti
         return resource_value(source, spec, field).map(Some);
     }
     if let Some(selector) = &from.file_key_ref
-        && !source.machine.early_shell
+        && source.machine.compat.has(compat::Change::EnvFiles)
     {
         return file::value(source, selector);
     }

@@ -61,7 +61,7 @@ pub(crate) fn hiding_mounts(pod: &Pod, spec: &Container, context: &ImageContext)
 /// Returns whether a mount path covers a directory with programs of the image.
 pub(crate) fn covers_programs(mount_path: &str, context: &ImageContext) -> bool {
     let mut programs = context.image.program_paths.iter();
-    !context.compat.early_shell
+    context.compat.has(compat::Change::HiddenImageFiles)
         && (mount_path == "/bin" || programs.any(|path| path.starts_with(mount_path)))
 }
 

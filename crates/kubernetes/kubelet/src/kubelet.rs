@@ -29,7 +29,6 @@ use runtime::{ImageRegistry, Machine};
 #[derive(Clone, Debug)]
 pub struct Kubelet {
     pub(crate) config: Arc<NodeConfig>,
-    pub(crate) compat: Compat,
     pub(crate) machine: Machine,
     pub(crate) agent: KubeletState,
     pub(crate) now: Instant,
@@ -174,7 +173,6 @@ impl Kubelet {
         let boot_id = rng.uuid().into();
         Kubelet {
             config: Arc::new(config),
-            compat: Compat::default(),
             machine,
             agent,
             now,
@@ -193,10 +191,9 @@ impl Kubelet {
         &self.config
     }
 
-    /// Turns on behaviors of earlier releases, for all shells and the containers that start from now on.
+    /// Sets the changes that apply from now on. A container keeps the programs that it started with.
     pub fn set_compat(&mut self, compat: Compat) {
-        self.compat = compat;
-        self.machine.early_shell = compat.early_shell;
+        self.machine.compat = compat;
     }
 
     /// Returns whether a Pod has running containers and none of them serves the TCP port.

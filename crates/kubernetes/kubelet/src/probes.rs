@@ -236,7 +236,7 @@ impl Kubelet {
         }
         let timeout = Duration::secs(i64::from(probe.timeout_seconds.max(1)));
         if let Some(exec) = &probe.exec {
-            if exec.command.iter().any(|word| word.contains('$')) && !self.compat.early_shell {
+            if exec.command.iter().any(|word| word.contains('$')) {
                 let command = expand_command(&exec.command, &spec);
                 return self.run_exec_probe(uid, index, probe_index, &command, timeout);
             }

@@ -240,7 +240,7 @@ impl Kubelet {
         let refused = self
             .machine
             .image_registry
-            .refusal_with(&image, reference, has_access, self.compat)
+            .refusal_with(&image, reference, has_access, self.machine.compat)
             .is_some();
         let duration = match (refused, present) {
             (true, _) => Duration::millis(self.rng.between(700, 1_400)).min(duration * 4),
@@ -274,9 +274,12 @@ impl Kubelet {
         let (duration, waited) = times.unwrap_or((Duration::ZERO, Duration::ZERO));
 
         let has_access = self.credentials(uid, &reference.registry, false);
-        if let Some((error, why)) =
-            self.machine.image_registry.refusal_with(&image, &reference, has_access, self.compat)
-        {
+        if let Some((error, why)) = self.machine.image_registry.refusal_with(
+            &image,
+            &reference,
+            has_access,
+            self.machine.compat,
+        ) {
             let text = format!("Failed to pull image \"{image}\": {why}");
             self.pull_event(uid, index, ("Warning", "Failed"), &text);
             self.pull_event(uid, index, ("Warning", "Failed"), "Error: ErrImagePull");

@@ -169,7 +169,7 @@ impl Kubelet {
 
     /// Returns the error if a memory limit would drop below the usage, which would cause an OOM kill.
     fn memory_limit_error(&self, uid: &Str) -> Option<Str> {
-        if self.compat.early_shell {
+        if !self.machine.compat.has(compat::Change::ResizeLimits) {
             return None;
         }
         let error = |subject: &str, limit: i64, used: i64| {

@@ -169,7 +169,7 @@ impl Kubelet {
         let pod = &worker.pod;
         let spec = worker.spec(index);
         let mut image_context = ImageContext::described(&self.machine.image_registry, pod, index);
-        image_context.compat = self.compat;
+        image_context.compat = self.machine.compat;
         for (name, value) in image_context.env() {
             // These two already have the runtime's defaults, which a Dockerfile overrides.
             let is_default = matches!(name.as_str(), "PATH" | "HOME")
@@ -187,7 +187,8 @@ impl Kubelet {
         let container_context = spec.security_context.as_deref();
 
         let capabilities = crate::capabilities::of(container_context);
-        let dropped = if self.compat.early_shell { 0 } else { !capabilities };
+        let is_enforced = self.machine.compat.has(compat::Change::DroppedCapabilities);
+        let dropped = if is_enforced { !capabilities } else { 0 };
 
         let pid_namespace = match worker.target(index).and_then(|name| worker.index_of(name)) {
             _ if pod.spec.share_process_namespace == Some(true) => PidNamespace::Pod,

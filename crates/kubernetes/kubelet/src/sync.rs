@@ -80,7 +80,7 @@ impl Kubelet {
         self.set_job(uid, Job::Fetching, None);
         let pod = self.agent.workers[uid].pod.clone();
         let mut names = env::references(&pod);
-        if !names.is_empty() && self.is_restarting(uid) && !self.compat.early_shell {
+        if !names.is_empty() && self.is_restarting(uid) {
             self.agent.refs.expire_configuration(&names);
         }
         let mut containers = pod.spec.init_containers.iter().chain(&pod.spec.containers);
@@ -322,7 +322,7 @@ impl Kubelet {
         };
 
         let mut hostname = Str::from(self.hostname(&pod));
-        if pod.spec.set_hostname_as_fqdn == Some(true) && !self.compat.early_shell {
+        if pod.spec.set_hostname_as_fqdn == Some(true) {
             match self.qualified_hostname(&pod) {
                 Ok(name) => hostname = name,
                 Err(error) => return self.sandbox_failed(uid, &error),

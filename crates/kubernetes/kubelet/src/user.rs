@@ -25,7 +25,7 @@ pub(crate) fn resolve(pod: &Pod, spec: &Container, context: &ImageContext) -> Us
         container_context.and_then(|c| c.run_as_group).or(pod_context.and_then(|c| c.run_as_group));
 
     let uid = run_as_user.map_or(image_user, |uid| uid as u32);
-    let account = if uid == 0 || context.compat.early_shell { None } else { account(context, uid) };
+    let account = if uid == 0 { None } else { account(context, uid) };
     let gid = match (run_as_group, run_as_user) {
         (Some(gid), _) => gid as u32,
         (None, Some(_)) => account.as_ref().map_or(0, |account| account.gid),

@@ -583,7 +583,7 @@ impl Kubelet {
         let Some(worker) = self.agent.workers.get(uid) else { return };
         let pod = worker.pod.clone();
 
-        if !self.compat.early_shell {
+        if self.machine.compat.has(compat::Change::ReadOnlySources) {
             for mount in mounts.iter_mut() {
                 mount.read_only |=
                     pod.spec.volumes.get(mount.volume).is_some_and(has_read_only_source);

@@ -43,19 +43,6 @@ pub fn expand_aliases(aliases: &BTreeMap<Str, Str>, mut words: Vec<String>) -> V
     }
 }
 
-/// Expands only the first alias, for [`Host::has_early_shell`](crate::Host::has_early_shell).
-pub(crate) fn expand_first_alias(aliases: &BTreeMap<Str, Str>, words: Vec<String>) -> Vec<String> {
-    let Some(text) = aliases.get(words[0].as_str()) else { return words };
-    if !has_syntax(text) {
-        let args = words.into_iter().skip(1);
-        return text.split_whitespace().map(String::from).chain(args).collect();
-    }
-
-    let bypass = if text.split_whitespace().next() == Some(&words[0]) { "command" } else { "" };
-    let args = words[1..].iter().map(|word| shell_quoted(word));
-    ["eval", bypass, text].into_iter().map(String::from).chain(args).collect()
-}
-
 fn has_syntax(text: &str) -> bool {
     text.contains(|c| "|&;<>()$`\\\"'*~".contains(c))
 }

@@ -103,7 +103,7 @@ impl Processes {
 
             Code::StartTimer(slot) => process.slots[*slot] = world.now.0.to_string().into(),
             Code::StopTimer { slot, is_posix, has_program } => {
-                if !has_program || process.has_time_keyword(world) {
+                if !has_program || process.has_time_keyword() {
                     let report = process.time_report(*slot, *is_posix, world.now);
                     self.print(at, 2, &report, world);
                 }

@@ -105,7 +105,6 @@ fn submission(args: &Args, lesson: &Scenario, name: String) -> Result<Submission
     let share = Share {
         step: Some(variant.steps.len() as u32),
         opened: Some(at - Instant::START),
-        standing: None,
         ..Share::of_run(origin, &cluster)
     };
     Ok(Submission {

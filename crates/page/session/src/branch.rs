@@ -81,16 +81,11 @@ impl BranchState {
         let now = cluster.now();
         let actions =
             self.actions.iter().filter(|action| action.number as usize <= cluster.log().len());
-        let copy = |session: &LessonSession| {
-            let mut session = session.clone();
-            session.set_compat(cluster.config().compat);
-            session
-        };
         let lessons = self.lessons.iter().filter(|(at, _)| *at <= now);
         BranchState {
             history: self.history.until(now),
-            session: self.session.as_ref().and(self.lesson(now)).map(copy),
-            lessons: lessons.map(|(at, session)| (*at, copy(session))).collect(),
+            session: self.session.as_ref().and(self.lesson(now)).cloned(),
+            lessons: lessons.cloned().collect(),
             actions: actions.cloned().collect(),
             ..BranchState::default()
         }
@@ -232,11 +227,7 @@ impl Run {
     /// Gives the displayed cluster's next commands the current behavior. In the past, they would
     /// otherwise count as the commands of an earlier release that had their log positions.
     pub(crate) fn end_early_commands(&mut self) {
-        let mut compat = self.cluster.config().compat;
-        if compat.typed_commands > self.cluster.log().len() {
-            compat.typed_commands = self.cluster.log().len();
-            self.cluster.set_compat(compat);
-        }
+        self.cluster.set_releases(self.cluster.releases());
     }
 
     /// Starts a branch at the live cluster's time, for a [`SecondCluster`] to run.

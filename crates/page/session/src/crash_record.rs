@@ -91,7 +91,7 @@ impl CrashRecord {
         let lesson = run.last_lesson();
         self.step = lesson.map(|lesson| (lesson.at() as u32 + 1, lesson.opened() - Instant::START));
         self.progress =
-            run.lesson_progress().or_else(|| scenario::legacy::playground_progress(cluster));
+            run.lesson_progress().or_else(|| Some(LessonProgress::of_releases(cluster.releases())));
         self.draft = run.editor.as_ref().map(|editor| editor.stored.clone());
         self.seen = Some(Seen {
             at: cluster.now() - Instant::START,

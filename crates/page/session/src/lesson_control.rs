@@ -147,7 +147,7 @@ impl Host {
                 rebuilt,
                 help: run.help.clone(),
                 skip_record,
-                ..progress
+                ..progress.in_cluster(run.live())
             }),
             ..Share::new(run.origin.clone())
         };

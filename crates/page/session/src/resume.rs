@@ -23,7 +23,11 @@ impl Run {
         let pending = self.pending_restore.progress.clone();
         let progress = pending.or_else(|| self.last_lesson().map(LessonSession::progress))?;
         let skip_record = self.skip_record.clone();
-        Some(LessonProgress { help: self.help.clone(), skip_record, ..progress })
+        Some(LessonProgress {
+            help: self.help.clone(),
+            skip_record,
+            ..progress.in_cluster(self.live())
+        })
     }
 
     /// Resumes the lesson that the user left.

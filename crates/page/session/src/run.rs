@@ -4,13 +4,13 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use base::{BTreeMap, Duration, Instant, Str};
-use cluster::{Cluster, Compat, Entry, read_log};
+use cluster::{Cluster, Entry, Releases, read_log};
 use history::{BranchId, RunHistory};
 use i18n::t;
 use protocol::{Annotations, Key, LogLine, Message, Moment, Start, Subscription, View, ViewFrame};
 use scenario::{
-    Fragment, History, InputKind, LessonProgress, LessonSession, LinkError, Origin, Replayer,
-    Report, Scenario, Share, ViewSpec, Way, catalog, classify, copy, parse_fragment, way_to,
+    Fragment, History, InputKind, LessonSession, LinkError, Origin, Replayer, Report, Scenario,
+    Share, ViewSpec, Way, catalog, classify, copy, parse_fragment, way_to,
 };
 use viewmodel::{HistorySnapshot, Views};
 
@@ -286,16 +286,16 @@ impl Run {
         let (log, end) = share.run_within(max).map_err(|error| t!("open-link-error", error))?;
 
         let first_stop = log.first().map_or(end, |entry| entry.at.min(end));
-        let compat = scenario::legacy::lesson_compat(share);
+        let releases = scenario::legacy::releases(share);
         let mut run = match preloaded {
             Some(run)
                 if run.origin == share.origin
-                    && run.cluster.config().compat == compat
+                    && run.cluster.config().releases == releases
                     && run.cluster.now() < first_stop =>
             {
                 Run { title: scenario.title.clone(), ..run }
             }
-            _ => Run::with_compat(&scenario, share.origin.clone(), compat)?,
+            _ => Run::with_releases(&scenario, share.origin.clone(), releases)?,
         };
 
         run.opening_link = Some(Box::new(share.clone()));
@@ -325,10 +325,7 @@ impl Run {
         }
 
         run.begin(scenario, step, Instant::START + share.opened.unwrap_or_default());
-        if let Some(session) = &mut run.branch_state.session {
-            session.set_compat(compat);
-        }
-        run.expect(PendingRestore { progress: share.standing.clone() });
+        run.expect(PendingRestore { progress: share.progress().cloned() });
         if !share.recording.is_empty() {
             run.editor = LessonEditor::restore(&share.recording);
             run.branch_state.session.take_if(|_| run.editor.is_some());
@@ -348,12 +345,16 @@ impl Run {
     }
 
     pub(crate) fn of(scenario: &Scenario, origin: Origin) -> Result<Run, StartError> {
-        Run::with_compat(scenario, origin, Compat::default())
+        Run::with_releases(scenario, origin, Releases::default())
     }
 
-    fn with_compat(scenario: &Scenario, origin: Origin, compat: Compat) -> Result<Run, StartError> {
+    fn with_releases(
+        scenario: &Scenario,
+        origin: Origin,
+        releases: Releases,
+    ) -> Result<Run, StartError> {
         let mut cluster = Cluster::new(scenario.config());
-        cluster.set_compat(compat);
+        cluster.set_releases(releases);
         cluster
             .apply_start(&scenario.manifests)
             .map_err(|error| t!("open-manifests-error", error))?;
@@ -461,19 +462,18 @@ impl Run {
     /// Returns the share link data for this run at `cluster`'s time.
     pub fn share_at(&self, cluster: &Cluster) -> Share {
         let session = self.branch_state.lesson(cluster.now());
-        // A link has no quiz answers, but it says which steps were skipped or rebuilt, and which
-        // commands come from an earlier release.
-        let progress = session.map(LessonSession::progress).filter(|progress| {
-            !progress.skipped.is_empty() || progress.rebuilt > 0 || progress.typed_commands > 0
-        });
+        // A link has no quiz answers, but it says which steps were skipped or rebuilt.
+        let progress = session
+            .map(LessonSession::progress)
+            .filter(|progress| !progress.skipped.is_empty() || progress.rebuilt > 0);
+        let share = Share::of_run(self.origin.clone(), cluster);
         Share {
-            standing: match session {
-                Some(_) => progress.map(LessonProgress::at_start),
-                None => scenario::legacy::playground_progress(cluster),
-            },
+            standing: progress
+                .map(|progress| progress.at_start().in_cluster(cluster))
+                .or(share.standing),
             step: session.map(|session| session.at() as u32 + 1),
             opened: session.map(|session| session.opened() - Instant::START),
-            ..Share::of_run(self.origin.clone(), cluster)
+            ..share
         }
     }
 

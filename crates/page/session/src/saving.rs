@@ -11,7 +11,7 @@ mod tests;
 use base::{Duration, Instant};
 use i18n::t;
 use protocol::{Annotations, Message, StoredFiles, TimeMessage};
-use scenario::{Fragment, LessonProgress, LessonSession, Report, Share, ViewSpec, parse_fragment};
+use scenario::{Fragment, LessonProgress, Report, Share, ViewSpec, parse_fragment};
 
 use crate::feed::micros;
 use crate::run::{Run, StartError};
@@ -176,7 +176,8 @@ impl Run {
         let mut live = self.live().clone();
         live.run_until(live.now());
 
-        let progress = self.branch_state.lesson(live.now()).map(LessonSession::progress);
+        let session = self.branch_state.lesson(live.now());
+        let progress = session.map(|session| session.progress().in_cluster(&live));
         let link = self.share_at(&live);
         let share = Share { view, standing: progress.or(link.standing), ..link };
         let mut attachments = Attachments::of(self, &share.log);

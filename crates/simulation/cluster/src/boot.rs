@@ -35,7 +35,7 @@ pub(crate) const METRICS_MANIFEST: &str = "metrics.yaml";
 pub(crate) fn cluster(config: Config) -> Cluster {
     let seed = config.seed;
     let mut server = ApiServer::new(seed).with_options(config.api_server);
-    server.set_early_release(config.compat.early_shell);
+    server.set_compat(config.compat);
     server.bootstrap(config.start);
 
     let mut cluster = Cluster {
@@ -372,7 +372,7 @@ pub(crate) fn fresh(
             if let Some(elector) = elector {
                 runner = runner.with_election(elector);
             }
-            runner.set_early_release(config.compat.early_shell);
+            runner.set_compat(config.compat);
             Body::ControllerManager(Shared::new(runner))
         }
         ComponentKind::CloudControllerManager => {

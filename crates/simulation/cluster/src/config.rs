@@ -2,7 +2,7 @@
 
 use base::{Instant, Str};
 pub use cloud_controller_manager::{NodeGroup, Provider};
-use compat::Compat;
+use compat::{Compat, Releases};
 pub use scheduler::Config as SchedulerConfig;
 
 use crate::command::Entry;
@@ -66,9 +66,11 @@ pub struct Config {
     pub timeline: Vec<Entry>,
     /// The names and contents of the files that the terminal's home directory starts with.
     pub files: Vec<(Str, Str)>,
-    /// The behaviors of earlier releases that are turned on. They also apply to every cluster that
-    /// replaces this one.
+    /// The changes that apply. From the first command on, they are those of the latest command's release.
     pub compat: Compat,
+    /// The releases in which the commands were entered. This and `compat` also apply to every cluster
+    /// that replaces this one.
+    pub releases: Releases,
 }
 
 /// The enabled control plane components and add-ons.
@@ -222,6 +224,7 @@ impl Default for Config {
             timeline: Vec::new(),
             files: Vec::new(),
             compat: Compat::default(),
+            releases: Releases::default(),
         }
     }
 }

@@ -121,8 +121,7 @@ impl Cluster {
     /// helper Pod would.
     pub(crate) fn remove_reclaimed_files(&mut self, event: &WatchEvent) {
         let Some(volume) = event.object.get::<PersistentVolume>() else { return };
-        // The commands of earlier releases could still read those files.
-        if self.config.compat.early_shell {
+        if !self.config.compat.has(compat::Change::VolumeReclaim) {
             return;
         }
 

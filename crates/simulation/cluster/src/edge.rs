@@ -314,10 +314,9 @@ impl Cluster {
             self.inputs.effects.note(number, crate::Effect::Direct);
         }
 
-        let compat = self.config.compat;
-        let is_early = self.log().len() <= compat.typed_commands;
-        if is_early != compat.early_shell {
-            self.set_compat(crate::Compat { early_shell: is_early, ..compat });
+        let compat = self.compat_of_entry(self.log().len() - 1);
+        if compat != self.config.compat {
+            self.set_compat(compat);
         }
 
         // A scenario's own commands stay out of the history, where they would give away an incident.

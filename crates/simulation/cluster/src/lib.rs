@@ -56,7 +56,7 @@ use sim::Queue;
 pub use apply_error::ApplyError;
 pub use cloud_controller_manager::Cloud;
 pub use command::{Command, Entry, LogError, read_log, write_log};
-pub use compat::Compat;
+pub use compat::{Compat, Release, Releases};
 pub use config::{Components, Config, NodeGroup, Provider, SchedulerConfig};
 pub use edge::{HttpAnswer, HttpWatch};
 pub use effects::Effect;
@@ -160,15 +160,30 @@ impl Cluster {
         &self.workstation.invocations
     }
 
+    /// Returns the changes that apply to the log entry with this index.
+    pub fn compat_of_entry(&self, index: usize) -> Compat {
+        self.config.compat.in_release(self.config.releases.of_entry(index))
+    }
+
+    /// Changes [`Config::releases`], for the commands that follow.
+    pub fn set_releases(&mut self, releases: Releases) {
+        self.config.releases = releases;
+    }
+
+    /// Returns the releases of the commands so far, as this build saves them.
+    pub fn releases(&self) -> Releases {
+        self.config.releases.continued(self.log().len())
+    }
+
     /// Changes [`Config::compat`] for the rest of the run. The input log doesn't record this.
     pub fn set_compat(&mut self, compat: Compat) {
         self.config.compat = compat;
-        self.server.set_early_release(compat.early_shell);
+        self.server.set_compat(compat);
         for process in self.processes.iter_mut() {
             if let Body::Kubelet(kubelet) = &mut process.body {
                 kubelet.untracked().set_compat(compat);
             } else if let Body::ControllerManager(runner) = &mut process.body {
-                runner.set_early_release(compat.early_shell);
+                runner.set_compat(compat);
             }
         }
     }

@@ -140,7 +140,7 @@ impl<'a> RunningContainer<'a> {
             pod_cidr: self.machine.pod_cidr().filter(|_| !self.sandbox.host_network),
             calls: &mut Vec::new(),
             next_call: &mut 0,
-            early_shell: false,
+            compat: self.machine.compat,
             sockets: &mut Default::default(),
             quota: &mut self.machine.quota.clone(),
             streams: &mut Default::default(),

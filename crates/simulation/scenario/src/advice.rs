@@ -241,7 +241,12 @@ impl Reader<'_> {
             &registry::Cx { now, user: &UserInfo::default(), subresource, labels_defaulted: false },
         );
 
-        let cx = validation::Ctx { now, subresource, new_events: false, is_early_release: false };
+        let cx = validation::Ctx {
+            now,
+            subresource,
+            new_events: false,
+            compat: compat::Compat::CURRENT,
+        };
         for error in validation::create(&object, &cx).into_iter().take(PROBLEMS_MAX) {
             let message = format!("{}: {}", error.field, error.message);
             let finding = self.finding(&error.field, message, invalid_value(&error));

@@ -1,25 +1,13 @@
-//! Decides which behaviors of earlier releases apply to a recorded run.
+//! Tells which releases a recorded run comes from.
 //!
-//! Every [`Compat`] other than the default is chosen here. A submission's format selects the grading
-//! rules. It doesn't tell what the simulator accepted at the time, so the grader turns on
-//! [`LENIENT_TOOLS`] and [`GUESSED_PROGRAMS`] only when it retries a submission from another version.
+//! Since release 7, a run records them in [`crate::LessonProgress::releases`]. Earlier runs are recognized
+//! here by what they lack. That can't tell releases 1 to 5 apart, so they all count as release 5, and
+//! the grader leaves out the changes of release 4 only when it retries a submission.
 
-use cluster::{Cluster, Command, CommandOutcome};
-use compat::Compat;
+use cluster::{Command, CommandOutcome};
+use compat::{Release, Releases};
 
-use crate::{LessonProgress, Origin, Share};
-
-/// Accepts the commands that earlier releases accepted, although the real tools don't.
-pub const LENIENT_TOOLS: Compat = Compat {
-    lenient_kustomize: true,
-    guessed_programs: false,
-    early_grading: false,
-    typed_commands: 0,
-    early_shell: false,
-};
-
-/// Also accepts the programs and image builds that earlier releases didn't run.
-pub const GUESSED_PROGRAMS: Compat = Compat { guessed_programs: true, ..LENIENT_TOOLS };
+use crate::{Origin, Share};
 
 /// The kubectl commands whose words after `--` are a container's command.
 const TAKES_COMMAND: [&str; 4] = ["exec", "run", "debug", "create"];
@@ -27,7 +15,7 @@ const TAKES_COMMAND: [&str; 4] = ["exec", "run", "debug", "create"];
 /// The format of a submission code.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum SubmissionFormat {
-    /// The format of release 8ddf9770 and earlier, whose metadata has no format number.
+    /// The format before release 4, whose metadata has no format number.
     V1,
     /// The current format.
     #[default]
@@ -35,38 +23,49 @@ pub enum SubmissionFormat {
 }
 
 impl SubmissionFormat {
-    /// Returns the behaviors with which a submission in this format is graded.
-    pub fn compat(self) -> Compat {
-        Compat { early_grading: self == SubmissionFormat::V1, ..Compat::default() }
+    /// Returns the release whose rules grade a run that was submitted in this format.
+    pub fn release(self, run: &Share) -> Release {
+        match self {
+            SubmissionFormat::V1 => Release::R3,
+            SubmissionFormat::V2 => saved_releases(run).last(),
+        }
     }
 }
 
-/// Returns the behaviors with which a saved or submitted run is replayed, and judged by its lesson.
-///
-/// A student can continue a run in a later release, so each command keeps the rules under which it
-/// was entered. A playground's run without [`playground_progress`] is from a release up to f14bd5c7.
-/// A lesson's link without progress gets the current rules, unless it's from an early release.
-pub fn lesson_compat(run: &Share) -> Compat {
-    let entries = run.log.lines().count();
-    let typed_commands = match &run.standing {
-        _ if is_from_early_release(run.trace, &run.outcomes) => entries,
-        Some(progress) => progress.typed_commands.min(entries),
-        None if run.step.is_some() || matches!(run.origin, Origin::Lesson(_)) => 0,
-        None if run.outcomes.is_empty() || has_only_files(run) => 0,
-        None => run.outcomes.len().min(entries),
-    };
-    Compat { typed_commands, ..Compat::default() }
+/// Returns the releases of a run that this build replays, and that its user may continue.
+pub fn releases(run: &Share) -> Releases {
+    saved_releases(run).continued(run.log.lines().count())
 }
 
-/// Returns the progress that is saved with a run outside a lesson, once it has a command. It says only
-/// how many commands come from an earlier release.
-pub fn playground_progress(cluster: &Cluster) -> Option<LessonProgress> {
-    let entries = cluster.log().len();
-    let typed_commands = cluster.config().compat.typed_commands.min(entries);
-    (entries > 0).then(|| LessonProgress { typed_commands, ..LessonProgress::default() })
+/// Returns the releases that a run records, or else those that its form suggests.
+pub(crate) fn saved_releases(run: &Share) -> Releases {
+    let is_lesson = run.step.is_some() || matches!(run.origin, Origin::Lesson(_));
+    match &run.standing {
+        _ if !run.log.is_empty() && is_from_early_release(run.trace, &run.outcomes) => {
+            Releases::only(Release::R5)
+        }
+        Some(progress) => progress.releases.clone(),
+        // Release 6 shared lessons without progress too, but no playground run with a command.
+        None if is_lesson || run.outcomes.is_empty() || has_only_files(run) => {
+            Releases::only(Release::R6)
+        }
+        None => of_release_6(run.outcomes.len()),
+    }
 }
 
-/// Notes and drafts are appended to a saved run, even to one that has no command and so no progress.
+/// Returns the releases of a run from release 6, which counted the leading entries of earlier ones.
+pub fn of_release_6(earlier_entries: usize) -> Releases {
+    Releases::only(Release::R5).continued_in(Release::R6, earlier_entries)
+}
+
+/// Reads the field of saved progress that has its releases. Release 6 wrote a count there, and earlier
+/// ones nothing.
+pub(crate) fn read_releases(field: Option<&str>) -> Releases {
+    let counted = || field?.parse().ok().map(of_release_6);
+    field.and_then(Releases::parse).or_else(counted).unwrap_or(Releases::only(Release::R5))
+}
+
+/// Release 6 appended notes and drafts even to a run that had no command, and so no progress.
 fn has_only_files(run: &Share) -> bool {
     let log = cluster::read_log(&run.log).unwrap_or_default();
     log.iter().all(|entry| matches!(entry.command, Command::File { .. }))
@@ -111,6 +110,23 @@ fn without_ignored_words(line: &str) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_shortened_run_forgets_the_releases_of_its_lost_entries() {
+        let releases = Releases::parse("r5:3,6:9,7").unwrap();
+        let continued = [0, 2, 3, 4, 20].map(|entries| releases.continued(entries).to_string());
+        assert_eq!(continued, ["r7", "r5:2,7", "r5:3,7", "r5:3,6:4,7", "r5:3,6:9,7"]);
+
+        let numbers = [0, 2, 3, 8, 9, usize::MAX].map(|index| releases.of_entry(index).to_string());
+        assert_eq!(numbers, ["5", "5", "6", "6", "7", "7"]);
+    }
+
+    #[test]
+    fn damaged_releases_are_not_read() {
+        for text in ["", "r", "7", "r5:3", "r5,7", "r5:9,6:3,7", "r5:-1,7", "r70000", "r5:3,"] {
+            assert_eq!(Releases::parse(text), None, "{text}");
+        }
+    }
 
     #[test]
     fn removes_only_the_words_that_had_no_effect() {

@@ -82,8 +82,8 @@ pub struct Share {
     pub talk: Option<Question>,
     /// The author's name. May be empty.
     pub by: Str,
-    /// Progress in the current step. Links meant for other people omit it, so that they don't
-    /// reveal answers. Outside a lesson, it is the [`crate::legacy::playground_progress`].
+    /// Progress in the current step. Links meant for other people omit that, so that they don't
+    /// reveal answers. They have only the run's releases here, as does a run outside a lesson.
     pub standing: Option<LessonProgress>,
     /// The lesson editor's draft, as JSON. Empty if there is none.
     pub recording: Str,
@@ -243,12 +243,21 @@ impl Share {
             trace: Some(cluster.trace_hash()),
             places: crate::places(cluster.log(), cluster),
             outcomes: cluster.outcomes(),
-            standing: match origin {
-                Origin::Lesson(_) => None,
-                _ => crate::legacy::playground_progress(cluster),
-            },
+            standing: Some(LessonProgress::of_releases(cluster.releases())),
             ..Share::new(origin)
         }
+    }
+
+    /// Returns the learner's progress, unless the share has none or only its releases.
+    pub fn progress(&self) -> Option<&LessonProgress> {
+        self.standing.as_ref().filter(|progress| !progress.has_only_releases)
+    }
+
+    /// Returns the learner's progress. If there is none, `initial` becomes it, with the run's releases.
+    pub fn progress_or_insert(&mut self, initial: LessonProgress) -> &mut LessonProgress {
+        let releases = crate::legacy::saved_releases(self);
+        self.standing.take_if(|progress| progress.has_only_releases);
+        self.standing.get_or_insert(LessonProgress { releases, ..initial })
     }
 
     /// Returns the short `#lesson/…` form, or `None` if the share holds more than a built-in lesson

@@ -69,7 +69,7 @@ pub fn replay(
     on_checkpoint: &mut dyn FnMut(Checkpoint),
 ) -> Result<Outcome, ApplyError> {
     let (mut cluster, recorder) = HistoryRecorder::start(scenario)?;
-    cluster.set_compat(replayer.compat);
+    cluster.set_releases(replayer.releases.clone());
     let progress = vec![Progress::default(); scenario.checks.len()];
     let mut playback = Playback { scenario, log, replayer, cluster, recorder, progress };
     let end = Instant::START + until;

@@ -6,7 +6,7 @@
 use std::borrow::Cow;
 
 use base::{BTreeMap, Duration, Str};
-use cluster::{Cluster, Command, CommandOutcome, Compat, Entry};
+use cluster::{Cluster, Command, CommandOutcome, Entry, Releases};
 use i18n::t;
 
 use crate::names::Names;
@@ -23,8 +23,8 @@ pub struct Replayer {
     names: Option<Names>,
     outcomes: Vec<CommandOutcome>,
     trace: Option<u64>,
-    /// The behaviors of earlier releases that the cluster needs from its start.
-    pub(crate) compat: Compat,
+    /// The releases of the commands, which the cluster needs from its start.
+    pub(crate) releases: Releases,
     /// The recorded names that fit several objects, by index in the log.
     guesses: BTreeMap<usize, Str>,
 }
@@ -58,7 +58,7 @@ impl Replayer {
             names: Some(Names::new(&share.log, &share.places)),
             outcomes: share.outcomes.clone(),
             trace: share.trace.filter(|_| share.moment.is_some()),
-            compat: legacy::lesson_compat(share),
+            releases: legacy::releases(share),
             guesses: BTreeMap::new(),
         }
     }

@@ -15,7 +15,6 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 use base::{Duration, Instant, Str};
-use compat::Compat;
 use protocol::{Callout, Key, LessonCard, LessonState, StepState};
 
 use crate::catalog;
@@ -47,8 +46,6 @@ pub struct LessonSession {
     rebuilt: usize,
     /// The number of leading steps that were already solved in the class link.
     inherited: usize,
-    /// The behaviors of earlier releases that the checks have.
-    compat: Compat,
     /// The diagram and file of each step. Grading never needs them.
     displays: Rc<OnceCell<Vec<StepDisplay>>>,
 }
@@ -69,7 +66,6 @@ impl LessonSession {
             skipped: Vec::new(),
             rebuilt: 0,
             inherited: 0,
-            compat: Compat::default(),
             displays: Rc::default(),
         })
     }
@@ -99,7 +95,6 @@ impl LessonSession {
             skipped: self.skipped.clone(),
             rebuilt: self.rebuilt,
             inherited: self.inherited,
-            typed_commands: self.compat.typed_commands,
             ..self.steps[self.at].progress()
         }
     }
@@ -129,11 +124,6 @@ impl LessonSession {
     /// Records that someone else solved the first `steps` steps, which then earn nothing.
     pub fn mark_inherited(&mut self, steps: usize) {
         self.inherited = steps;
-    }
-
-    /// Sets the cluster's [`Compat`], which the saved progress has to include.
-    pub fn set_compat(&mut self, compat: Compat) {
-        self.compat = compat;
     }
 
     /// Returns the lesson.

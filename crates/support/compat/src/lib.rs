@@ -1,46 +1,55 @@
-//! The behaviors of earlier releases that can be turned on, so that old submissions keep their grades.
+//! Orrery's releases, and the changes between them that an old run must not get.
 //!
-//! `scenario::legacy` chooses a [`Compat`], and `cluster::Config` carries it to the components.
+//! A run records the [`Releases`] in which its commands were entered. Before each command, the
+//! cluster gives its components the [`Compat`] of that command's release, and they ask it whether
+//! a [`Change`] applies.
 
-/// The behaviors of earlier releases that are turned on. The default has none.
+mod change;
+mod release;
+
+pub use change::Change;
+pub use release::{Release, Releases};
+
+/// The changes that apply. The default has all of them.
 ///
-/// This value is never saved. Links and submissions record facts, such as their format, and the
-/// value is derived from those.
+/// This value is never saved. Runs record their [`Releases`], and it's derived from those.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Compat {
-    /// Whether Kustomize accepts the mistakes that releases up to 529e93fd accepted.
-    pub lenient_kustomize: bool,
-    /// Whether programs are guessed from their literals and image builds are assumed to work, as in
-    /// the releases that couldn't run them.
-    pub guessed_programs: bool,
-    /// Whether the grading rules of release 8ddf9770 apply: checks compare literally, inherited
-    /// steps count, and an exam task stays solved.
-    pub early_grading: bool,
-    /// The number of leading log entries that come from releases up to f14bd5c7. For those, a `ran`
-    /// check compares the typed text instead of the commands that ran.
-    pub typed_commands: usize,
-    /// Whether the simulator behaves as in those releases. The cluster keeps this on while its latest
-    /// command is one of the `typed_commands`.
-    ///
-    /// - Shells expand one alias, ask no questions, skip `~/.bashrc`, and lack `history` and the
-    ///   keyword `time`. A line that mentions kubectl's completion is dropped.
-    /// - Of overlapping command lines, only the last to end keeps its variables and directory.
-    /// - `etcdctl` and `etcdutl` share their flags, `minikube docker-env` keeps the terminal's
-    ///   containers, and `kubectl get -f` neither watches nor fails for a bad manifest.
-    /// - `kubectl drain` accepts `--delete-local-data`, and `create pdb` only selectors of `key=value`.
-    /// - The API server refuses a taken name or an outdated resourceVersion ahead of admission, and
-    ///   newer admission plugins are off. It accepts any volume in a `fileKeyRef`, and a resize that
-    ///   removes resources or is of a static Pod.
-    /// - Provisioners accept every claim, and a deleted or recycled volume keeps its files.
-    /// - The rolling update of a `Parallel` StatefulSet doesn't wait for a Pod that is being recreated.
-    /// - Probes neither expand variables nor follow redirects. The kubelet ignores dropped
-    ///   capabilities, the image's groups, `setHostnameAsFQDN` and `spec.os`, leaves a variable with a
-    ///   `fileKeyRef` empty, and has its earlier rules for resizes, restarts and mounts.
-    /// - An image's programs are found by the earlier rules, even below a volume.
-    /// - `yarn install` fails without a `package.json`, and so does `npm install` in every image.
-    /// - Web servers read files as the container's user, and neither list nor redirect to a directory.
-    /// - Databases accept each other's SQL and record no assumptions, and `mysql -p` doesn't prompt.
-    ///   A user can be created twice, `createdb`, `dropdb` and `createuser` do nothing, and MongoDB logs
-    ///   no reason for a rejected login. `mysqladmin` and `nodetool` print their status for any subcommand.
-    pub early_shell: bool,
+    release: Release,
+    /// The bits of the changes that apply whatever the release is.
+    added: u64,
+    /// The bits of the changes that don't apply, unless they're also `added`.
+    removed: u64,
+}
+
+impl Compat {
+    /// The rules of this build.
+    pub const CURRENT: Compat = Compat { release: Release::CURRENT, added: 0, removed: 0 };
+
+    /// Returns whether a change applies.
+    pub fn has(self, change: Change) -> bool {
+        let is_removed = self.removed & change.bit() != 0;
+        self.added & change.bit() != 0 || (change.release() <= self.release && !is_removed)
+    }
+
+    /// Switches to the rules of a release, apart from the changes that were added or removed.
+    pub fn in_release(self, release: Release) -> Compat {
+        Compat { release, ..self }
+    }
+
+    /// Applies a change in every release, which shows what an old run would lose by it.
+    pub fn with(self, change: Change) -> Compat {
+        Compat { added: self.added | change.bit(), ..self }
+    }
+
+    /// Leaves out a change, for a run that may be older than it.
+    pub fn without(self, change: Change) -> Compat {
+        Compat { removed: self.removed | change.bit(), ..self }
+    }
+
+    /// Returns whether these are the rules of release 5 or an earlier one.
+    #[deprecated = "ask `Compat::has` about one `Change`"]
+    pub fn early_shell(self) -> bool {
+        self.release <= Release::R5
+    }
 }

@@ -165,9 +165,9 @@ fn span(duration: Duration) -> Json {
 }
 
 /// Creates a scenario's cluster.
-fn start(scenario: &Scenario, compat: cluster::Compat) -> Result<Cluster, String> {
+fn start(scenario: &Scenario, releases: cluster::Releases) -> Result<Cluster, String> {
     let mut cluster = Cluster::new(scenario.config());
-    cluster.set_compat(compat);
+    cluster.set_releases(releases);
     cluster.apply_start(&scenario.manifests).map_err(|error| error.to_string())?;
     Ok(cluster)
 }

@@ -255,9 +255,10 @@ impl Part {
         let mut start = self.start.clone();
         let step = start.step.unwrap_or(1).saturating_sub(1) as usize;
         let inherited = step + usize::from(solves_open_step(&start, &lesson, step));
-        let progress = start
-            .standing
-            .get_or_insert(LessonProgress { begun: lesson.opens, ..LessonProgress::default() });
+        let progress = start.progress_or_insert(LessonProgress {
+            begun: lesson.opens,
+            ..LessonProgress::default()
+        });
         progress.inherited = inherited;
         Ok(start)
     }

@@ -2,6 +2,7 @@
 
 use base::{Duration, Instant};
 use cluster::{Command, Entry, read_log, write_log};
+use compat::Change;
 use protocol::{Graded, Locks};
 use scenario::{Fragment, LessonProgress, Origin, Share, parse_fragment};
 
@@ -30,8 +31,22 @@ const OF_F14BD5C7: Fixtures = Fixtures {
     sample: &["scheduler", "connection-refused", "exam-etcd-restore"],
 };
 
+const ALL_OF_F14BD5C7: Fixtures = Fixtures {
+    lines: include_str!("../../../../tests/compat/f14bd5c7/all-submissions.txt"),
+    sample: &["pod-security", "storage", "exam-drain", "exam-static-volume"],
+};
+
+/// Submissions that depend on an earlier behavior. The second field of a line names its [`Change`].
+const BEFORE_CHANGES: [&str; 2] = [
+    include_str!("../../../../tests/compat/6a373d20/change-submissions.txt"),
+    include_str!("../../../../tests/compat/f14bd5c7/change-submissions.txt"),
+];
+
 fn grade(code: &str) -> Graded {
-    let mut grader = Grader::new(code, VERSION);
+    finish(Grader::new(code, VERSION))
+}
+
+fn finish(mut grader: Grader) -> Graded {
     while grader.work() {}
     grader.report().all.remove(0)
 }
@@ -50,17 +65,23 @@ fn check_fixtures(Fixtures { lines, sample }: Fixtures, edit: fn(&str) -> String
             continue;
         }
 
-        let Graded { done, steps, percent, missing, .. } = grade(&edit(code));
-        let actual =
-            if expected.ends_with('%') { format!("{percent}%") } else { format!("{done}/{steps}") };
-        if actual != expected {
-            failures.push(format!("{lesson} {moment}: {actual}, not {expected}. {missing}"));
-        }
+        let graded = grade(&edit(code));
+        failures.extend(mismatch(&graded, expected).map(|why| format!("{lesson} {moment}: {why}")));
         lessons.push(lesson);
     }
 
     assert!(sample.iter().all(|lesson| lessons.contains(lesson)));
     assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+/// Says how a grade differs from the expected one, which is a percentage or a number of steps.
+fn mismatch(
+    Graded { done, steps, percent, missing, .. }: &Graded,
+    expected: &str,
+) -> Option<String> {
+    let actual =
+        if expected.ends_with('%') { format!("{percent}%") } else { format!("{done}/{steps}") };
+    (actual != expected).then(|| format!("{actual}, not {expected}. {missing}"))
 }
 
 /// Halves every interval of a submission, as if its release had been twice as fast.
@@ -108,6 +129,53 @@ fn submissions_of_f2b31c35_keep_their_grade() {
 #[test]
 fn submissions_of_f14bd5c7_keep_their_grade() {
     check_fixtures(OF_F14BD5C7, str::to_owned);
+}
+
+#[test]
+fn every_lesson_of_f14bd5c7_keeps_its_grade() {
+    check_fixtures(ALL_OF_F14BD5C7, str::to_owned);
+}
+
+/// Returns the submissions that depend on the behavior before a change, as lesson, grade and code.
+fn fixtures_before(change: Change) -> Vec<[&'static str; 3]> {
+    if change == Change::GradingRules {
+        let mut lines = include_str!("../../../../tests/compat/8ddf9770/classes.txt").lines();
+        let code = lines.find_map(|line| line.strip_prefix("deleted-answer ")).unwrap();
+        return vec![["deleted-answer", "1/1", code]];
+    }
+
+    let mut fixtures = Vec::new();
+    for line in BEFORE_CHANGES.iter().flat_map(|lines| lines.lines()) {
+        let fields: Vec<&str> = line.split(' ').collect();
+        let [lesson, name, expected, code] = fields[..] else { panic!("{line}") };
+        if name == format!("{change:?}") {
+            fixtures.push([lesson, expected, code]);
+        }
+    }
+    fixtures
+}
+
+#[test]
+fn each_change_would_cost_an_old_submission_its_grade() {
+    guest_native::install();
+    let mut failures = Vec::new();
+
+    for &change in Change::ALL {
+        let fixtures = fixtures_before(change);
+        if fixtures.is_empty() {
+            failures.push(format!("{change:?} has no fixture"));
+        }
+
+        for [lesson, expected, code] in fixtures {
+            let kept = grade(code);
+            failures.extend(mismatch(&kept, expected).map(|why| format!("{lesson}: {why}")));
+
+            if finish(Grader::new(code, VERSION).with_change(change)).percent >= kept.percent {
+                failures.push(format!("{lesson} loses nothing by {change:?}"));
+            }
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 #[test]

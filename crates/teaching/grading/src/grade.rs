@@ -6,9 +6,10 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use base::Instant;
+use compat::Compat;
 use i18n::t;
 use protocol::{ClassReport, Graded, GradedRow as Row};
-use scenario::{Origin, Scenario, Share, catalog};
+use scenario::{LessonProgress, Origin, Scenario, Share, catalog};
 
 use crate::assignment::{Assignment, Part};
 use crate::identity::{lesson_id, name_in};
@@ -36,6 +37,8 @@ pub struct Grader {
     attempts: VecDeque<Attempt>,
     current: Option<(Attempt, Grading)>,
     done: Rows,
+    /// The changes that apply, before a submission's release is considered.
+    compat: Compat,
 }
 
 impl Grader {
@@ -60,12 +63,19 @@ impl Grader {
             attempts: VecDeque::new(),
             current: None,
             done: Rows::default(),
+            compat: Compat::CURRENT,
         }
     }
 
     /// Grades against the assigned lessons, instead of those that the submissions bring along.
     pub fn with_assignment(self, assignment: Option<Assignment>) -> Grader {
         Grader { assignment, ..self }
+    }
+
+    /// Applies a change even to the submissions that are older than it.
+    #[cfg(test)]
+    pub(crate) fn with_change(self, change: compat::Change) -> Grader {
+        Grader { compat: self.compat.with(change), ..self }
     }
 
     /// Takes over the lessons that another grader has started.
@@ -190,8 +200,8 @@ impl Grader {
                 is_regraded = true;
             }
 
-            if let Some(progress) = start.standing.filter(|_| run.log.starts_with(&*start.log)) {
-                run.standing.get_or_insert_default().inherited = progress.inherited;
+            if let Some(progress) = start.progress().filter(|_| run.log.starts_with(&*start.log)) {
+                run.progress_or_insert(LessonProgress::default()).inherited = progress.inherited;
             }
             let (wanted, actual) = (assignment.locks, submission.locks);
             if (wanted.hints && !actual.hints) || (wanted.solution && !actual.solution) {
@@ -204,7 +214,7 @@ impl Grader {
         let is_shortened = run.shorten_pauses();
         notes.extend(is_shortened.then(|| t!("grade-pauses-shortened")));
 
-        let mut attempt = Attempt::new(submission.clone(), run, lesson);
+        let mut attempt = Attempt::new(submission.clone(), run, lesson, self.compat);
         attempt.may_differ = is_regraded || is_shortened;
         attempt.row.position = position;
         attempt.row.is_assigned = self.assignment.is_some();
@@ -217,7 +227,8 @@ impl Grader {
             return self.done.0.push(attempt.not_started());
         }
         match self.replay(&attempt) {
-            Ok(replay) => {
+            Ok(mut replay) => {
+                replay.set_compat(self.compat);
                 let grading = attempt.grading(replay, self.version);
                 self.current = Some((attempt, grading));
             }

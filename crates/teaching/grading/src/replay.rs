@@ -6,7 +6,7 @@ use std::rc::Rc;
 use api::Json;
 use base::{Duration, Instant};
 use cluster::invocation::outline;
-use cluster::{Cluster, Command, Compat, Entry, Invocation};
+use cluster::{Cluster, Command, Compat, Entry, Invocation, Releases};
 use i18n::t;
 use scenario::{
     Answer, Ask, Change, CheckContext, HistoryRecorder, LessonSession, Query, ReplayError,
@@ -92,7 +92,7 @@ pub struct Plan {
     /// The indexes of the steps that the student skipped.
     skipped: Vec<usize>,
     skip_record: Rc<SkipRecord>,
-    compat: Compat,
+    releases: Releases,
     opened: Instant,
     end: Instant,
 }
@@ -106,12 +106,12 @@ impl Plan {
         let skip_record = share.standing.as_ref().map(|progress| progress.skip_record.clone());
         Ok(Plan {
             skip_record: Rc::new(skip_record.unwrap_or_default()),
-            compat: scenario::legacy::lesson_compat(share),
+            releases: scenario::legacy::releases(share),
             replayer: Replayer::new(share),
             log: log.into(),
             step: step.min(lesson.steps.len().saturating_sub(1)),
             skipped: share.standing.iter().flat_map(|progress| progress.skipped.clone()).collect(),
-            was_checked: share.standing.as_ref().map(|progress| progress.checked),
+            was_checked: share.progress().map(|progress| progress.checked),
             opened: share.opened.map_or(opens, |opened| Instant::START + opened),
             end: if share.moment.is_none() { end.max(opens) } else { end },
         })
@@ -177,8 +177,7 @@ impl Replay {
         let StartState { lesson, mut cluster, recorder } = start;
         let mut session = LessonSession::start(lesson, opens)?;
         session.mark_skipped(&plan.skipped);
-        session.set_compat(plan.compat);
-        cluster.set_compat(plan.compat);
+        cluster.set_releases(plan.releases.clone());
         let revision = cluster.server().revision();
         let mut replay = Replay {
             transcript: None,
@@ -313,10 +312,14 @@ impl Replay {
         self.cluster.events_done()
     }
 
-    /// Turns on behaviors of earlier releases for the rest of the replay.
+    /// Returns the changes that apply.
+    pub fn compat(&self) -> Compat {
+        self.cluster.config().compat
+    }
+
+    /// Adds or removes changes for the rest of the replay.
     pub fn set_compat(&mut self, compat: Compat) {
-        let typed_commands = self.plan.compat.typed_commands;
-        self.cluster.set_compat(Compat { typed_commands, ..compat });
+        self.cluster.set_compat(compat);
     }
 
     /// Adds a pause before each command, and lets the final step open as soon as the previous one

@@ -5,18 +5,22 @@
 //! the copy, and the remaining commands run that much later. Otherwise the copy is discarded.
 
 use base::Duration;
-use cluster::Compat;
-use scenario::legacy::{GUESSED_PROGRAMS, LENIENT_TOOLS};
+use compat::Change;
 
 use crate::replay::Replay;
 
 /// The extra time of each retry. The smallest comes first, because some steps need quick action.
 pub const ALLOWANCES: [Allowance; 4] = [
-    Allowance { pause: Duration::ZERO, wait: Duration::secs(30), compat: LENIENT_TOOLS },
-    Allowance { pause: Duration::secs(5), wait: Duration::secs(30), compat: LENIENT_TOOLS },
-    Allowance { pause: Duration::secs(30), wait: WAIT_MAX, compat: LENIENT_TOOLS },
-    Allowance { pause: Duration::ZERO, wait: Duration::secs(30), compat: GUESSED_PROGRAMS },
+    Allowance { pause: Duration::ZERO, wait: Duration::secs(30), without: LENIENT_TOOLS },
+    Allowance { pause: Duration::secs(5), wait: Duration::secs(30), without: LENIENT_TOOLS },
+    Allowance { pause: Duration::secs(30), wait: WAIT_MAX, without: LENIENT_TOOLS },
+    Allowance { pause: Duration::ZERO, wait: Duration::secs(30), without: GUESSED_PROGRAMS },
 ];
+
+/// Accepts what the real tools refuse. A submission doesn't say whether it's older than these changes.
+const LENIENT_TOOLS: &[Change] = &[Change::StrictKustomize];
+/// Also accepts the programs and image builds that the first releases didn't run.
+const GUESSED_PROGRAMS: &[Change] = &[Change::StrictKustomize, Change::RealPrograms];
 
 /// The longest wait. A fix that now just misses a restart takes effect after the kubelet's backoff,
 /// which is up to five minutes.
@@ -34,8 +38,8 @@ pub struct Allowance {
     pause: Duration,
     /// How long a command waits for the open step's checks to become true.
     wait: Duration,
-    /// The behaviors of earlier releases that the cluster has after the lesson has opened.
-    compat: Compat,
+    /// The changes that are left out once the lesson has opened.
+    without: &'static [Change],
 }
 
 /// A replay with extra time.
@@ -52,7 +56,9 @@ impl Retry {
     /// Takes a replay that hasn't run yet. Only the first `steps_claimed` steps are waited for.
     pub fn new(mut replay: Replay, allowance: Allowance, steps_claimed: usize) -> Retry {
         replay.relax_timing(allowance.pause);
-        replay.set_compat(allowance.compat);
+        for change in allowance.without {
+            replay.set_compat(replay.compat().without(*change));
+        }
         Retry { replay, fork: None, wait: allowance.wait, wait_events: 0, steps_claimed }
     }
 

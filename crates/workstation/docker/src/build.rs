@@ -47,8 +47,6 @@ pub struct Options {
     pub is_verbose: bool,
     /// The registries that the user is logged in to.
     pub logins: Vec<String>,
-    /// Whether `RUN` behaves as in earlier releases. See `Compat::early_shell`.
-    pub early_shell: bool,
 }
 
 /// What a build prints.

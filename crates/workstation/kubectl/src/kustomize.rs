@@ -123,7 +123,7 @@ fn read_kustomization(folder: &mut Folder<'_, '_>) -> Result<Json> {
         _ => return folder.invalid("kind should be Kustomization or Component"),
     };
     if !["", version].contains(&kustomization.text("apiVersion"))
-        && !folder.compat().lenient_kustomize
+        && folder.compat().has(compat::Change::StrictKustomize)
     {
         let kind = kustomization.look("kind").as_str().unwrap_or("Kustomization");
         return folder.invalid(&format!("apiVersion for {kind} should be {version}"));
@@ -163,7 +163,7 @@ impl Accumulator {
     fn add_entry(&mut self, folder: &mut Folder<'_, '_>, entry: &str) -> Result<()> {
         if !folder.is_directory(entry) {
             let mut resources = Resource::from_documents(folder.documents(entry)?, entry)?;
-            if folder.compat().lenient_kustomize {
+            if !folder.compat().has(compat::Change::StrictKustomize) {
                 resources.retain(|resource| !self.contains(resource));
             }
             return self.append(resources);

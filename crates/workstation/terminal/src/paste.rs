@@ -2,15 +2,9 @@
 //! dashes, and a manifest pasted below the command that reads it.
 
 use base::shell_lines::LineScanner;
-use compat::Compat;
 
 /// Converts pasted text to a shell script. The error explains why the text isn't one.
 pub fn script(text: &str) -> Result<String, String> {
-    script_with(text, Compat::default())
-}
-
-/// Like [`script`], with behaviors of earlier releases.
-pub(crate) fn script_with(text: &str, compat: Compat) -> Result<String, String> {
     let invisible = ['\u{feff}', '\u{200b}', '\u{200c}', '\u{200d}', '\u{2060}', '\r'];
     let text = text.replace(invisible, "").replace(['\u{a0}', '\u{202f}', '\u{2007}'], " ");
     let first = text.lines().find(|line| !is_remark(line)).unwrap_or("");
@@ -42,9 +36,7 @@ pub(crate) fn script_with(text: &str, compat: Compat) -> Result<String, String> 
             None if prompted && !is_command(line) => continue,
             None => line,
         };
-        if only_loads_completion(command)
-            || compat.early_shell && command.contains("<(kubectl completion")
-        {
+        if only_loads_completion(command) {
             continue;
         }
 

@@ -77,7 +77,7 @@ impl Container {
             gap_note: None,
             unenforced: &mut self.unenforced,
             refusal: None,
-            early_shell: host.early_shell,
+            compat: host.compat,
         };
         let route = server.costly_route(requests.payload, &cx);
         let cost = route.and_then(|row| row.cost).unwrap_or(server.cost);

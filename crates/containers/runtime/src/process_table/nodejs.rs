@@ -42,7 +42,6 @@ impl ContainerHost<'_> {
         installation.has_unknown_files |= may_exist(format!("{}/node_modules", context.folder));
         installation.is_server = is_main && !context.runs_to_completion;
         installation.is_exec = ask.process.terminal != Some(0);
-        installation.always_needs_manifest = self.early_shell;
 
         let is_watched = installation.is_exec || ask.open;
         let mut gap_notes = String::new();

@@ -181,7 +181,7 @@ impl ImageContext {
         }
         // Only the entrypoint, which a `command` replaces, would put the program before its flags.
         if let Some(flag) = command.first().filter(|first| first.starts_with('-'))
-            && !self.compat.early_shell
+            && self.compat.has(compat::Change::FlagCommands)
         {
             return Err(ProgramError::NotFound(flag.to_string()));
         }

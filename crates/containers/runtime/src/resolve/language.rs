@@ -2,7 +2,7 @@
 //!
 //! Known deviations:
 //! - A program's port, response, output and exit code are guessed from its plain literals.
-//! - JavaScript gets here only if it's described, or for an old submission (`Compat::guessed_programs`).
+//! - JavaScript gets here only if it's described, or for an old submission (`Change::RealPrograms`).
 
 use base::Str;
 use base::path::base_name;
@@ -55,11 +55,12 @@ pub fn act(
          its literals. Shell scripts and Node.js programs do run.",
         image_context.container
     ));
-    let note = match image_context.compat.guessed_programs {
-        true => String::new(),
-        false => format!(
+    let note = if image_context.compat.has(compat::Change::RealPrograms) {
+        format!(
             "orrery: {name} code isn't run. The output shows only the plain text that it prints.\n"
-        ),
+        )
+    } else {
+        String::new()
     };
     Some(ends_with_note(200, note.into(), printed(text, image_context), code(text)))
 }
@@ -121,7 +122,7 @@ fn quoted_after<'t>(text: &'t str, words: &[&str], is_lenient: bool) -> Option<&
 fn printed(text: &str, image_context: &ImageContext) -> String {
     const WORDS: &[&str] =
         &["print(", "console.log(", "Println(", "println(", "puts ", "echo ", "print ", "say "];
-    if image_context.compat.guessed_programs {
+    if !image_context.compat.has(compat::Change::RealPrograms) {
         let literals = text.split(['\n', ';']).filter_map(|line| quoted_after(line, WORDS, true));
         return literals.map(|literal| format!("{literal}\n")).collect();
     }
@@ -182,7 +183,7 @@ pub fn skipped_note(
 ) -> String {
     let name = words.first().map_or("", |word| base_name(word));
     let is_interpreter = NAMES.contains(&name) && words.get(1).is_some_and(|word| word != "build");
-    if image_context.compat.guessed_programs
+    if !image_context.compat.has(compat::Change::RealPrograms)
         || !is_interpreter
         || source(image_context, words, process_env).is_none()
     {
@@ -213,6 +214,6 @@ pub fn answer(source: &str, image_context: &ImageContext) -> Option<String> {
         "Fprintln(w, ",
         "return ",
     ];
-    quoted_after(source, WORDS, image_context.compat.guessed_programs)
+    quoted_after(source, WORDS, !image_context.compat.has(compat::Change::RealPrograms))
         .map(|text| text.replace("\\n", "\n"))
 }

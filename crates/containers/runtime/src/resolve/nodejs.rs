@@ -18,7 +18,10 @@ impl ImageContext {
     pub(crate) fn runs_nodejs(&self, words: &[String], is_main: bool, files: &dyn Tree) -> bool {
         let name = words.first().map_or("", |word| base_name(word));
         let is_known = nodejs::knows(name) || nodejs::is_launcher(words);
-        if !is_known || self.compat.guessed_programs || !self.is_unknown_program(name) {
+        if !is_known
+            || !self.compat.has(compat::Change::RealPrograms)
+            || !self.is_unknown_program(name)
+        {
             return false;
         }
 
@@ -68,8 +71,8 @@ impl ImageContext {
         let text = path
             .filter(|path| path.ends_with("js") || !files.is_from_image(path))
             .and_then(|path| files.read(&path));
-        let has_shebang =
-            !self.compat.guessed_programs && text.is_some_and(|text| images::is_javascript(&text));
+        let has_shebang = self.compat.has(compat::Change::RealPrograms)
+            && text.is_some_and(|text| images::is_javascript(&text));
         if !has_shebang && !self.runs_nodejs(words, true, files) {
             return None;
         }

@@ -27,7 +27,7 @@ impl ImageContext {
         }
 
         // Some catalog servers start as `node`, which says nothing about another image's program.
-        if nodejs::knows(name) && !self.compat.guessed_programs {
+        if nodejs::knows(name) && self.compat.has(compat::Change::RealPrograms) {
             return None;
         }
 
@@ -45,7 +45,7 @@ impl ImageContext {
 
     /// Like [`find`], but gives an earlier release's run the stand-in that a program had then.
     fn find<'a>(&self, image: &'a Image, name: &str, line: &Line<'_>) -> Option<&'a Behavior> {
-        if self.compat.early_shell
+        if !self.compat.has(compat::Change::StrictSql)
             && is_among(name, "createdb createuser dropdb")
             && let Some(assumed) = find(image, "pg_dump", line)
         {

@@ -63,11 +63,7 @@ impl ImageContext {
         let image = &self.image;
         let is_stock =
             image.known_inputs.is_some() && image.built.is_none() && self.description.is_none();
-        is_stock
-            && image.shell
-            && !self.compat.early_shell
-            && !self.has(executable)
-            && self.is_plausible(executable)
+        is_stock && image.shell && !self.has(executable) && self.is_plausible(executable)
     }
 
     #[cold]

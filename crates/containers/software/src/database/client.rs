@@ -146,7 +146,8 @@ impl Client {
         let mut parsed = self.read(words, process_env);
 
         // psql's default role has the name of the operating system's user.
-        if self.names[0] == "psql" && parsed.question.user.is_empty() && process_env.is_root {
+        let is_root = process_env.is_root && process_env.compat.has(compat::Change::StrictSql);
+        if self.names[0] == "psql" && parsed.question.user.is_empty() && is_root {
             parsed.question.user = "root".into();
         }
 
@@ -185,7 +186,7 @@ impl Client {
             }
             _ => Payload::Text(parsed.question.write().into()),
         };
-        let is_skipped = !self.is_simulated(&words[1..]) && !process_env.has_early_shell;
+        let is_skipped = !self.is_simulated(&words[1..]);
         if is_skipped {
             process_env.assume(format!(
                 "The simulator only checks that {} can connect, and assumes that its command succeeds and changes nothing.",

@@ -76,11 +76,8 @@ fn answer_driver(
         }
     });
 
-    // Earlier releases logged no reason, and also logged a user whom the real server may know.
-    if is_login && !is_root && at.early_shell {
-        log_rejection(None, question, at);
-    } else if is_login && error.is_some() {
-        log_rejection(error.as_ref(), question, at);
+    if is_login && let Some(error) = &error {
+        log_rejection(error, question, at);
     }
     if let Some(error) = error {
         at.refusal = Some(Refusal::login(&question.user, error));
@@ -111,15 +108,12 @@ fn answer_driver(
 }
 
 /// Writes the record of a rejected login to the server's log.
-fn log_rejection(error: Option<&LoginError>, question: &Question, at: &mut RequestContext<'_>) {
+fn log_rejection(error: &LoginError, question: &Question, at: &mut RequestContext<'_>) {
     let reason = match error {
-        None => "",
-        Some(LoginError::NoPassword | LoginError::WrongPassword)
-            if question.database == "admin" =>
-        {
+        LoginError::NoPassword | LoginError::WrongPassword if question.database == "admin" => {
             r#","error":"AuthenticationFailed""#
         }
-        Some(_) => r#","error":"UserNotFound""#,
+        _ => r#","error":"UserNotFound""#,
     };
     let line = format!(
         r#"{{"s":"I","c":"ACCESS","msg":"Failed to authenticate","attr":{{"client":"{}","user":{:?},"db":{:?}{reason}}}}}"#,

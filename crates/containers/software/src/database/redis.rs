@@ -69,7 +69,7 @@ pub fn answer(
 
 /// Records a note as an assumption, once for each container.
 fn assume(note: &'static str, at: &mut RequestContext<'_>) {
-    if !at.early_shell && !at.unenforced.contains(&note) {
+    if !at.unenforced.contains(&note) {
         at.unenforced.push(note);
     }
 }
@@ -85,10 +85,10 @@ fn identity(at: &RequestContext<'_>) -> String {
 
     match name {
         // Valkey also reports the version of Redis that it was forked from.
-        "valkey" if !at.early_shell => {
+        "valkey" => {
             format!("redis_version:7.2.4\nserver_name:valkey\nvalkey_version:{version}")
         }
-        "redis" if !at.early_shell => format!("redis_version:{version}"),
+        "redis" => format!("redis_version:{version}"),
         _ => "redis_version:7.4.7".into(),
     }
 }

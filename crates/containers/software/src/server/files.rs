@@ -62,8 +62,9 @@ impl Server {
         let file = [site.root, path, index].concat();
         let node = at.files.node(&file);
         let mounted = at.files.mounted(&file);
+        let hides_page = at.compat.has(compat::Change::HiddenImageFiles);
         let is_mounted =
-            mounted.as_ref().is_some_and(|(mount, _)| !at.early_shell || mount.path == site.root);
+            mounted.as_ref().is_some_and(|(mount, _)| hides_page || mount.path == site.root);
 
         // The image's own files are public, so most requests need no check of permissions.
         let is_private = node.as_ref().is_some_and(|node| node.mode & READ_BY_ALL != READ_BY_ALL)
@@ -75,7 +76,7 @@ impl Server {
                     .is_some_and(|it| has_private_ancestor(it, &inner))
             });
         if is_private
-            && !at.early_shell
+            && at.compat.has(compat::Change::WorkerPermissions)
             && let Some(refusal) = self.unreadable(&file, &at.files)
         {
             at.refusal = Some(refusal);
@@ -160,7 +161,7 @@ impl Server {
             }
         }
 
-        let is_directory = directory == requested && (path == "/" || !at.early_shell);
+        let is_directory = directory == requested;
         if is_directory && !wants_index {
             return site.error(301, "Moved Permanently");
         }
@@ -189,10 +190,8 @@ impl Server {
             return site.not_found();
         }
         match flavor {
-            Some(Flavor::Apache) if !at.early_shell => (200, listing("Index of", path, &names)),
-            Some(Flavor::Python) if !at.early_shell => {
-                (200, listing("Directory listing for", path, &names))
-            }
+            Some(Flavor::Apache) => (200, listing("Index of", path, &names)),
+            Some(Flavor::Python) => (200, listing("Directory listing for", path, &names)),
             _ => {
                 at.refusal = Some(Refusal::NoIndex { directory: directory.into(), entries });
                 if site.welcome.is_empty() {
@@ -255,7 +254,7 @@ mod tests {
 
     /// Checks the status of a page in a directory that only root can enter.
     #[track_caller]
-    fn check(name: &str, early_shell: bool, status: u16) {
+    fn check(name: &str, status: u16) {
         let welcome = Str::from("welcome");
         let name = Str::from(name);
         let server = Server::new(
@@ -266,7 +265,6 @@ mod tests {
         layer.insert("www".into(), Node::new(Kind::Dir, 0o700));
 
         with_request_context(&mut layer, |at| {
-            at.early_shell = early_shell;
             let response = server.file(&HttpRequest::get("web", "/"), "/www", &welcome, &name, at);
             assert_eq!((response.status, at.refusal.is_some()), (status, status != 200));
         });
@@ -274,13 +272,8 @@ mod tests {
 
     #[test]
     fn workers_have_their_own_user() {
-        check("nginx/1.27", false, 403);
-        check("Apache/2.4", false, 403);
-        check("Caddy", false, 200);
-    }
-
-    #[test]
-    fn earlier_releases_read_as_root() {
-        check("nginx/1.27", true, 200);
+        check("nginx/1.27", 403);
+        check("Apache/2.4", 403);
+        check("Caddy", 200);
     }
 }

@@ -43,8 +43,8 @@ pub struct RequestContext<'a> {
     pub unenforced: &'a mut Vec<&'static str>,
     /// Why the server refuses the requests, if it does.
     pub refusal: Option<Refusal>,
-    /// Whether to serve files and accept SQL as earlier releases did. See `Compat::early_shell`.
-    pub early_shell: bool,
+    /// The changes that apply to the run's latest command.
+    pub compat: compat::Compat,
 }
 
 impl RequestContext<'_> {

@@ -168,7 +168,7 @@ impl ApiServer {
     /// refusal is reported as that of the last one asked about.
     fn admits(&self, plugin: Plugin) -> bool {
         self.report(|report| report.last_plugin = Some(plugin));
-        let is_too_recent = self.is_early_release && plugin.is_recent();
+        let is_too_recent = plugin.change().is_some_and(|change| !self.compat.has(change));
         !is_too_recent && !self.options.disabled.has(plugin)
     }
 }
@@ -285,7 +285,7 @@ pub(crate) fn validate_update(
     }
 
     if write.subresource == Subresource::Resize {
-        if !server.is_early_release && server.admits(Plugin::LimitRanger) {
+        if server.compat.has(compat::Change::ResizeLimits) && server.admits(Plugin::LimitRanger) {
             limit_ranger::validate(server, new)?;
         }
         pod_resize::validate(server, old, new)?;

@@ -96,17 +96,17 @@ impl Plugins {
 }
 
 impl Plugin {
-    /// Returns whether the releases up to f14bd5c7 lacked the plugin.
-    pub(crate) fn is_recent(self) -> bool {
-        matches!(
-            self,
+    /// Returns the change that added the plugin, if earlier runs must do without it.
+    pub(crate) fn change(self) -> Option<compat::Change> {
+        match self {
             Plugin::CertificateApproval
-                | Plugin::CertificateSigning
-                | Plugin::CertificateSubjectRestriction
-                | Plugin::NodeDeclaredFeatureValidator
-                | Plugin::PodResizeValidator
-                | Plugin::PodTopologyLabels
-        )
+            | Plugin::CertificateSigning
+            | Plugin::CertificateSubjectRestriction => Some(compat::Change::CertificateAdmission),
+            Plugin::NodeDeclaredFeatureValidator | Plugin::PodResizeValidator => {
+                Some(compat::Change::ResizeLimits)
+            }
+            _ => None,
+        }
     }
 
     pub(crate) fn name(self) -> &'static str {

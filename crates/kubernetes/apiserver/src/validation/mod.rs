@@ -48,8 +48,8 @@ pub struct Ctx {
     pub subresource: Subresource,
     /// Whether the object is written through `events.k8s.io`.
     pub new_events: bool,
-    /// Whether to leave out the rules that the releases up to f14bd5c7 lacked.
-    pub is_early_release: bool,
+    /// The changes that apply to the request.
+    pub compat: compat::Compat,
 }
 
 /// Validates a new object, including its metadata. Returns the errors in upstream's order.

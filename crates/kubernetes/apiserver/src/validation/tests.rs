@@ -11,7 +11,7 @@ const CX: Ctx = Ctx {
     now: Instant(0),
     subresource: Subresource::None,
     new_events: false,
-    is_early_release: false,
+    compat: compat::Compat::CURRENT,
 };
 
 fn object(text: &str) -> Object {

@@ -207,7 +207,7 @@ impl ApiServer {
         let storable = self.check_storable(write, row, object);
         if storable.is_ok() {
             self.usage.check(None, object)?;
-        } else if self.refuses_conflicts_early(write) {
+        } else if write.refuses_conflicts_early() {
             return self.report_stage(Stage::Storage, row.info, storable);
         }
 

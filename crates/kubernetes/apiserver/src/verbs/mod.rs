@@ -32,21 +32,14 @@ use crate::validation::{self, FieldError};
 use crate::{ApiServer, Write};
 
 impl ApiServer {
-    /// Sets whether the server behaves as in the releases up to f14bd5c7. Those refused every client's
-    /// conflicting write ahead of admission, and lacked some admission plugins and validation rules.
-    pub fn set_early_release(&mut self, is_on: bool) {
-        self.is_early_release = is_on;
-    }
-
-    /// Returns whether a taken name or an outdated resourceVersion is refused ahead of admission.
-    /// Components run into those all the time, so they take that shortcut.
-    fn refuses_conflicts_early(&self, write: &Write) -> bool {
-        self.is_early_release || !write.is_http || !write.is_request
+    /// Sets the changes that apply to the next requests.
+    pub fn set_compat(&mut self, compat: compat::Compat) {
+        self.compat = compat;
     }
 
     /// Returns the context in which a write is validated.
     fn validation(&self, write: &Write) -> validation::Ctx {
-        validation::Ctx { is_early_release: self.is_early_release, ..write.validation() }
+        validation::Ctx { compat: self.compat, ..write.validation() }
     }
 
     /// Ends the validation stage, which refuses an object that has field errors.

@@ -68,7 +68,7 @@ impl ApiServer {
         mut new: Object,
     ) -> Result<Object, Refusal> {
         let version_check = check_version(row, &old, &new);
-        if self.refuses_conflicts_early(write) {
+        if write.refuses_conflicts_early() {
             version_check.clone()?;
         }
 

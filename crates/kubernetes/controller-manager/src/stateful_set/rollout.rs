@@ -47,9 +47,6 @@ impl StatefulSetSync<'_> {
         for ordinal in self.ordinals().rev() {
             // With Parallel Pod management, this reconcile has only just created a missing Pod.
             let Some(pod) = self.replicas.get(&ordinal).copied() else {
-                if self.cx.caches.is_early_release {
-                    continue;
-                }
                 return;
             };
 

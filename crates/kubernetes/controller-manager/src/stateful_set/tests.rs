@@ -226,12 +226,11 @@ fn supports_start_ordinal() {
 }
 
 /// Starts an update of three Pods, in which no new Pod becomes ready.
-fn stuck_update(policy: &str, is_early_release: bool) -> World {
+fn stuck_update(policy: &str) -> World {
     let strategy =
         r#""updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 0}}"#;
     let mut world =
         world(&format!(r#""replicas": 3, "podManagementPolicy": "{policy}", {strategy}"#));
-    world.component.set_early_release(is_early_release);
     settle(&mut world);
 
     edit(&mut world, |spec| spec.template.spec.containers[0].image = lit!("v2"));
@@ -242,7 +241,7 @@ fn stuck_update(policy: &str, is_early_release: bool) -> World {
 #[test]
 fn a_rolling_update_stops_at_the_first_pod_that_is_not_ready() {
     for policy in ["OrderedReady", "Parallel"] {
-        let mut world = stuck_update(policy, false);
+        let mut world = stuck_update(policy);
         assert!(describe(&world).starts_with("db-0 db-1 db-2* "), "{policy}");
 
         world.remove::<Pod>("d", "db-2");
@@ -251,12 +250,6 @@ fn a_rolling_update_stops_at_the_first_pod_that_is_not_ready() {
         settle(&mut world);
         assert!(describe(&world).starts_with("db-0* db-1* db-2* "), "{policy}");
     }
-}
-
-#[test]
-fn early_releases_update_two_parallel_pods_at_once() {
-    let pods = describe(&stuck_update("Parallel", true));
-    assert!(pods.starts_with("db-0 db-1* db-2* "), "{pods}");
 }
 
 #[test]

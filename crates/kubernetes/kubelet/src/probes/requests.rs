@@ -225,7 +225,7 @@ impl Kubelet {
 
         let payload = Payload::Http(request(http, &authority(ip, port)));
         let mut reply = self.send_probe(ip, port, &payload, timeout);
-        if reply.redirect().is_some() && !self.compat.early_shell {
+        if reply.redirect().is_some() {
             reply = self
                 .follow_redirects(SocketAddr::new(ip, port), http, kind, reply, timeout)
                 .ok_or_else(|| (Duration::ZERO, error(HttpFailure::RedirectLoop)))?;

@@ -137,15 +137,9 @@ fn probes_that_cannot_change_cost_nothing() {
 }
 
 #[test]
-fn variables_in_a_command_are_expanded_except_in_early_releases() {
+fn variables_in_a_command_are_expanded() {
     let json = web(
         r#""env":[{"name":"A","value":"b"}],"readinessProbe":{"exec":{"command":["test","$(A)","!=","b"]}}"#,
     );
     check(&json, 12.0, "Running c=running SI", "");
-
-    let mut bench = Bench::new();
-    bench.kubelet.set_compat(compat::Compat { early_shell: true, ..Default::default() });
-    bench.put(&json);
-    bench.run(12.0);
-    assert_eq!(bench.history("web").last().unwrap(), "Running c+=running SICR");
 }

@@ -20,13 +20,14 @@ use crate::refs::References;
 
 /// Returns whether a new Pod's volume is a `local` directory. Earlier releases gave it a new disk.
 pub(super) fn is_on_host(source: &Source<'_>, spec: &Volume) -> bool {
-    !source.machine.early_shell && directory(source.pod, spec, source.refs).is_some()
+    source.machine.compat.has(compat::Change::LocalVolumes)
+        && directory(source.pod, spec, source.refs).is_some()
 }
 
 /// Returns the kubelet's error if the node lacks the volume's directory.
 pub(super) fn check(source: &Source<'_>, spec: &Volume) -> Result<(), String> {
     let Some(path) = directory(source.pod, spec, source.refs) else { return Ok(()) };
-    let may_exist = source.machine.early_shell
+    let may_exist = !source.machine.compat.has(compat::Change::LocalVolumes)
         || host_path::kind_at(&host_files(source), &path).is_some()
         || source.machine.has_skipped_privileged_program();
     if may_exist { Ok(()) } else { Err(format!("path \"{path}\" does not exist")) }

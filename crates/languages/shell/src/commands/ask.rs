@@ -53,11 +53,6 @@ impl Cx<'_, '_> {
 
     /// Returns whether `-i` is given, and none of the `overriding` options follows it.
     pub(super) fn is_interactive(&mut self, overriding: &str) -> Result<bool, Step> {
-        if self.has('i') && self.world.host.has_early_shell() {
-            self.fail("-i", "not supported by the release that recorded this run");
-            return Err(Step::Done(2));
-        }
-
         let reads_keyboard =
             self.process.has_keyboard() && matches!(self.process.stream(0), Handle::Terminal(..));
         if self.has('i') && reads_keyboard && !self.has_user()? {
@@ -75,9 +70,6 @@ impl Cx<'_, '_> {
 
     /// Returns whether a user watches the controlling terminal.
     fn has_user(&mut self) -> Result<bool, Step> {
-        if self.world.host.has_early_shell() {
-            return Ok(false);
-        }
         if self.process.keyboard == Keyboard::Open && !self.running.dialog.has_awaited_user {
             self.running.dialog.has_awaited_user = true;
             return Err(Step::Again(USER_TIMEOUT));

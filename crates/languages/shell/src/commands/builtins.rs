@@ -34,7 +34,6 @@ pub(super) fn run(cx: &mut Cx<'_, '_>) -> Option<Step> {
             if cx.has('v') || cx.has('V') { describe(cx) } else { Step::Becomes(cx.plain()) }
         }),
         "alias" | "unalias" => ("+ a p", alias),
-        "history" if cx.world.host.has_early_shell() => return None,
         "history" if cx.process.flags.bash || cx.process.history_owner != 0 => {
             ("+ c | a d n p r s w", super::history::history)
         }
@@ -242,8 +241,7 @@ fn alias(cx: &mut Cx<'_, '_>) -> Step {
 
     let is_shown = |name: &Str| words.is_empty() || words.iter().any(|word| name == word.as_str());
     let shown = aliases.iter().filter(|(name, _)| is_shown(name));
-    let keyword =
-        if cx.process.flags.bash && !cx.world.host.has_early_shell() { "alias " } else { "" };
+    let keyword = if cx.process.flags.bash { "alias " } else { "" };
     cx.out = shown.map(|(name, text)| format!("{keyword}{name}='{text}'\n")).collect();
 
     let defined = words.iter().filter_map(|word| word.split_once('='));

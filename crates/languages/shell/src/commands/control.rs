@@ -145,11 +145,6 @@ fn top(rows: &[Row], cx: &mut Cx<'_, '_>) -> Step {
     cx.out += "CPU:   0% usr   0% sys 100% idle\n";
     ps(rows, cx);
 
-    if cx.world.host.has_early_shell() {
-        let runs_once = cx.has('b') && cx.options.value('n') == Some("1");
-        return if runs_once { Step::Done(0) } else { Step::Again(Duration::secs(5)) };
-    }
-
     cx.running.state += 1;
     let number = |letter| cx.options.value(letter)?.parse::<u32>().ok().map(i64::from);
     if number('n') == Some(cx.running.state) {

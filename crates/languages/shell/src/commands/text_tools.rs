@@ -121,10 +121,6 @@ impl Context for Cx<'_, '_> {
         )
     }
 
-    fn has_early_shell(&self) -> bool {
-        self.world.host.has_early_shell()
-    }
-
     fn error(&self, path: &str) -> Why {
         self.load(path).err().unwrap_or(MISSING)
     }

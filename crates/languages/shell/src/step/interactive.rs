@@ -76,8 +76,7 @@ impl Processes {
 /// Returns the path of `~/.bashrc`, if it exists and a new interactive shell reads it.
 fn startup_file(process: &Process, world: &World<'_>) -> Option<String> {
     let path = format!("{}/.bashrc", process.get("HOME")?.trim_end_matches('/'));
-    let is_read =
-        process.flags.bash && !process.flags.skips_bashrc && !world.host.has_early_shell();
+    let is_read = process.flags.bash && !process.flags.skips_bashrc;
     (is_read && world.files.node(&path).is_some()).then_some(path)
 }
 

@@ -24,7 +24,7 @@ impl Processes {
         let process = &mut self.list[at];
         process.causes.begin_command();
         let mut words = process.fields(&simple.words, world);
-        if simple.is_timed && !process.has_time_keyword(world) {
+        if simple.is_timed && !process.has_time_keyword() {
             words.insert(0, "time".into());
         }
         let substitution_status = process.substituted.take();
@@ -58,9 +58,7 @@ impl Processes {
 
         // Quoting bypasses an alias, as in `\rm`.
         let first_piece = simple.words.first().and_then(|word| word.first());
-        if world.host.has_early_shell() {
-            words = crate::alias::expand_first_alias(&process.aliases, words);
-        } else if !matches!(first_piece, Some(Piece::Text(text, true)) if !text.is_empty()) {
+        if !matches!(first_piece, Some(Piece::Text(text, true)) if !text.is_empty()) {
             words = crate::expand_aliases(&process.aliases, words);
         }
         let function = words.first().and_then(|name| process.functions.get(name.as_str()));

@@ -6,15 +6,14 @@
 use base::Instant;
 
 use crate::process::Process;
-use crate::vm::World;
 
 const DEFAULT_FORMAT: &str = "\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS";
 const POSIX_FORMAT: &str = "real %2R\nuser %2U\nsys %2S";
 
 impl Process {
     /// Returns whether `time` is a keyword. Otherwise it's a program, as in BusyBox.
-    pub(super) fn has_time_keyword(&self, world: &World<'_>) -> bool {
-        self.flags.bash && !world.host.has_early_shell()
+    pub(super) fn has_time_keyword(&self) -> bool {
+        self.flags.bash
     }
 
     /// Formats the time since the one in `slot`, as `TIMEFORMAT` says.

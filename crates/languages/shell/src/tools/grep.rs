@@ -301,9 +301,7 @@ fn compile(invocation: &Invocation<'_>, pattern: &str) -> Result<Pattern, Done> 
         Ok(source) => {
             Regex::build(&source, ignore_case).map(|regex| Pattern { regex, matcher: None })
         }
-        Err(error) if error.is_gap && !invocation.context.has_early_shell() => {
-            compile_with_backreferences(invocation, pattern, ignore_case)
-        }
+        Err(error) if error.is_gap => compile_with_backreferences(invocation, pattern, ignore_case),
         Err(error) => Err(error),
     };
     compiled.map_err(failure)

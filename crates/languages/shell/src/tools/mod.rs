@@ -91,10 +91,6 @@ pub(crate) trait Context {
     fn now(&self) -> Instant {
         Instant::START
     }
-    /// See [`crate::Host::has_early_shell`].
-    fn has_early_shell(&self) -> bool {
-        false
-    }
 }
 
 impl Context for () {}

@@ -41,10 +41,6 @@ pub trait Host {
     fn provides(&self, _name: &str, _files: &Files<'_>) -> bool {
         false
     }
-    /// Returns whether the shell must behave as in releases up to f14bd5c7, to replay their commands.
-    fn has_early_shell(&self) -> bool {
-        false
-    }
     /// Returns the names of the host's programs, for tab completion.
     fn program_names(&self) -> Vec<String> {
         Vec::new()

@@ -1,7 +1,7 @@
 //! Saves a run's branches as logs, and restores them without replaying any.
 
 use base::{Instant, Str};
-use cluster::{Cluster, CommandOutcome, Entry, read_log, write_log};
+use cluster::{Cluster, CommandOutcome, Entry, Releases, read_log, write_log};
 use history::BranchId;
 use protocol::Micros;
 use scenario::{LessonProgress, Origin, Share};
@@ -46,9 +46,12 @@ pub(crate) struct BranchLog {
     trace: u64,
     places: Vec<u32>,
     outcomes: Vec<(Option<i32>, u32)>,
-    /// The number of leading commands that come from an earlier release.
-    #[serde(default)]
-    typed_commands: usize,
+    /// The releases of the commands, as text. Release 6 has `typed_commands` instead.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    releases: String,
+    /// The number of leading commands from before release 6.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    typed_commands: Option<usize>,
     /// The 1-based positions of the user's actions in the log.
     actions: Vec<u32>,
     lesson: Option<SavedLesson>,
@@ -171,12 +174,13 @@ impl BranchLog {
                 .iter()
                 .map(|outcome| (outcome.status, outcome.objects))
                 .collect(),
-            typed_commands: cluster.config().compat.typed_commands.min(cluster.log().len()),
+            releases: cluster.releases().to_string(),
+            typed_commands: None,
             actions: state.actions.iter().map(|action| action.number).collect(),
             lesson: session.map(|session| SavedLesson {
                 step: session.at() as u32 + 1,
                 opened: micros(session.opened()),
-                progress: session.progress().to_string(),
+                progress: session.progress().in_cluster(&cluster).to_string(),
             }),
         }
     }
@@ -195,13 +199,15 @@ impl BranchLog {
             opened: lesson.map(|lesson| instant(lesson.opened.min(self.end)) - Instant::START),
             standing: match lesson {
                 Some(lesson) => LessonProgress::parse(&lesson.progress),
-                None => Some(LessonProgress {
-                    typed_commands: self.typed_commands,
-                    ..LessonProgress::default()
-                }),
+                None => Some(LessonProgress::of_releases(self.releases())),
             },
             ..Share::new(origin)
         }
+    }
+
+    fn releases(&self) -> Releases {
+        let counted = || scenario::legacy::of_release_6(self.typed_commands.unwrap_or(0));
+        Releases::parse(&self.releases).unwrap_or_else(counted)
     }
 
     /// Returns the user's actions, for the timeline. Loading the branch reports a damaged log.

@@ -1,9 +1,9 @@
 //! Opens the links and files that release 6a373d20 saved. See `tests/compat/README.md`.
 
-mod early_shell;
 pub(crate) mod f14bd5c7;
 pub(crate) mod f2b31c35;
 mod r9a0c7461;
+mod releases;
 
 use api::Json;
 use protocol::{ClassLink, Exam, Locks, Start};

@@ -55,7 +55,8 @@ impl Cluster {
     pub(crate) fn replace_cluster(&mut self, config: Config) {
         (0..self.processes.len()).for_each(|pid| self.stop(pid));
         self.drop_events();
-        self.config = Config { compat: self.config.compat, ..config };
+        let releases = self.config.releases.clone();
+        self.config = Config { compat: self.config.compat, releases, ..config };
         workstation::note_stopped_clusters(self);
         self.reset_state();
         workstation::provide_authority(self);

@@ -155,21 +155,6 @@ fn docker_env_switches_to_the_daemon_of_the_node() {
 }
 
 #[test]
-fn commands_of_earlier_releases_keep_their_results() {
-    let mut terminal = Terminal::on("minikube", 0);
-    terminal
-        .cluster
-        .set_compat(cluster::Compat { typed_commands: usize::MAX, ..Default::default() });
-
-    terminal.succeeds("eval $(minikube docker-env); docker run -d -p 7000:80 nginx", "");
-    terminal.reaches("localhost:7000");
-    terminal.prints("etcdctl snapshot save a.db --data-dir x", "Snapshot saved at a.db");
-    terminal.succeeds("etcdctl snapshot status a.db", "kB");
-    terminal.succeeds("etcdutl --endpoints=x snapshot restore a.db", "restored snapshot");
-    terminal.prints("time true 2>/dev/null", "");
-}
-
-#[test]
 fn kind_follows_its_configuration_file() {
     let mut terminal = terminal();
     terminal.succeeds(KIND_CLUSTER, "kind-dev");

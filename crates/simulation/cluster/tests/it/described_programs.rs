@@ -1,7 +1,7 @@
 //! Described programs have their container's capabilities and mounts, and gaps in a description aren't failures.
 
 use base::Duration;
-use cluster::{Compat, Config};
+use cluster::{Config, Release, Releases};
 
 use crate::terminal::Terminal;
 
@@ -9,8 +9,8 @@ const NO_CAPABILITIES: &str = "securityContext: {capabilities: {drop: [ALL]}}";
 const POSTGRES: &str = "image: postgres:17, env: [{name: POSTGRES_PASSWORD, value: pear}]";
 
 /// Runs a Pod `app` with these fields of its container. It can mount the empty volume `v`.
-fn start_with(fields: &str, compat: Compat) -> Terminal {
-    let mut terminal = Terminal::new(Config { nodes: 1, compat, ..Config::default() });
+fn start_with(fields: &str, releases: Releases) -> Terminal {
+    let mut terminal = Terminal::new(Config { nodes: 1, releases, ..Config::default() });
     let pod = format!(
         "apiVersion: v1\nkind: Pod\nmetadata: {{name: app}}\nspec:\n  restartPolicy: Never\n  \
          volumes: [{{name: v, emptyDir: {{}}}}]\n  containers: [{{name: app, {fields}}}]"
@@ -23,15 +23,14 @@ fn start_with(fields: &str, compat: Compat) -> Terminal {
 /// Checks the Pod's status, and a text in its log or description.
 #[track_caller]
 fn check(fields: &str, status: &str, text: &str) -> Terminal {
-    let mut terminal = start_with(fields, Compat::default());
+    let mut terminal = start_with(fields, Releases::default());
     terminal.succeeds("kubectl get pod app", status);
     terminal.succeeds("kubectl logs app; kubectl describe pod app; kubectl get events", text);
     terminal
 }
 
-/// Returns the behavior for the commands of earlier releases.
-fn early() -> Compat {
-    Compat { typed_commands: usize::MAX, ..Compat::default() }
+fn early() -> Releases {
+    Releases::only(Release::R5)
 }
 
 fn mount(path: &str) -> String {
@@ -161,12 +160,10 @@ fn a_subcommand_that_is_not_simulated_says_so() {
         ("image: cassandra", "cqlsh -e help"),
         (mysql, "mysqladmin create shop"),
     ] {
-        let mut terminal = start_with(fields, Compat::default());
+        let mut terminal = start_with(fields, Releases::default());
         terminal.cluster.run_for(Duration::mins(1));
         terminal.succeeds(&format!("kubectl exec app -- {line}"), "isn't simulated");
     }
-
-    start_with(mysql, early()).succeeds("kubectl exec app -- mysqladmin create shop", "is alive");
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Tests local containers, the registry, and built images in Pods.
 
 use cluster::Config;
+use compat::{Change, Compat};
 
 use crate::terminal::Terminal;
 
@@ -151,7 +152,7 @@ fn cluster_tools_put_built_images_on_the_nodes() {
 
 #[test]
 fn the_behaviors_of_earlier_releases_outlast_the_cluster() {
-    let compat = cluster::Compat { guessed_programs: true, ..Default::default() };
+    let compat = Compat::CURRENT.without(Change::RealPrograms);
     let mut terminal = terminal();
     terminal.cluster.set_compat(compat);
 
@@ -162,7 +163,7 @@ fn the_behaviors_of_earlier_releases_outlast_the_cluster() {
 #[test]
 fn an_old_submission_keeps_the_image_that_it_never_pushed() {
     let mut terminal = with_site(terminal());
-    terminal.cluster.set_compat(cluster::Compat { guessed_programs: true, ..Default::default() });
+    terminal.cluster.set_compat(Compat::CURRENT.without(Change::RealPrograms));
     terminal
         .succeeds("docker build -t kim/site:1 . && kubectl run site --image=kim/site:1", "assumes");
     terminal.succeeds("kubectl wait --for=condition=Ready pod/site", "met");

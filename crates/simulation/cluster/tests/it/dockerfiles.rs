@@ -192,10 +192,6 @@ fn yarn_and_npm_6_install_without_a_package_json() {
     check("FROM node:22\nRUN yarn install\nCMD echo built", "built");
     with("FROM node:15\nRUN npm i").fails("docker build app", "ENOENT");
     with("FROM node:14\nRUN npm ci").fails("docker build app", "ENOENT");
-
-    let mut early = with("FROM node:8\nRUN npm i");
-    early.cluster.set_compat(cluster::Compat { typed_commands: usize::MAX, ..Default::default() });
-    early.fails("docker build app", "ENOENT");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Volumes that are a directory or a socket of the node.
 
-use cluster::{Compat, Config};
+use cluster::Config;
 
 use crate::terminal::Terminal;
 
@@ -23,8 +23,8 @@ metadata: {name: ssd}
 spec: {accessModes: [ReadWriteOnce], storageClassName: manual, resources: {requests: {storage: 1Gi}}}";
 const CLAIM: &str = "persistentVolumeClaim: {claimName: ssd}";
 
-fn terminal(compat: Compat) -> Terminal {
-    let mut terminal = Terminal::new(Config { nodes: 1, compat, ..Config::default() });
+fn terminal() -> Terminal {
+    let mut terminal = Terminal::new(Config { nodes: 1, ..Config::default() });
     terminal.succeeds(&format!("echo '{LOCAL}' | kubectl apply -f -"), "created");
     terminal
 }
@@ -45,7 +45,7 @@ fn start(terminal: &mut Terminal, name: &str, volume: &str, command: &str, statu
 
 #[test]
 fn a_local_volume_waits_for_its_directory_and_shares_its_files() {
-    let mut terminal = terminal(Compat::default());
+    let mut terminal = terminal();
     start(&mut terminal, "app", CLAIM, "sleep, 1d", "ContainerCreating");
     terminal.succeeds("kubectl describe pod app", "path \"/mnt/ssd\" does not exist");
 
@@ -54,14 +54,8 @@ fn a_local_volume_waits_for_its_directory_and_shares_its_files() {
 }
 
 #[test]
-fn earlier_releases_needed_no_directory() {
-    let mut terminal = terminal(Compat { typed_commands: usize::MAX, ..Compat::default() });
-    start(&mut terminal, "app", CLAIM, "sleep, 1d", "Running");
-}
-
-#[test]
 fn a_listener_creates_a_socket() {
-    let mut terminal = terminal(Compat::default());
+    let mut terminal = terminal();
     start(&mut terminal, "server", "hostPath: {path: /tmp}", "nc, -lU, /v/s", "Running");
     start(&mut terminal, "right", "hostPath: {path: /tmp/s, type: Socket}", "sleep, 1d", "Running");
     start(

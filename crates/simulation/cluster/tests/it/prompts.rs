@@ -121,7 +121,7 @@ fn scripts_and_earlier_logs_are_never_asked() {
     let mut user = User::start(&terminal, "kubectl exec -it db -- bash");
     user.sees("").types("touch /tmp/a; rm -i /tmp/a").types("echo $? /tmp/a*").sees("2 /tmp/a\n");
 
-    user.cluster.set_compat(cluster::Compat { typed_commands: usize::MAX, ..Default::default() });
+    user.cluster.set_releases(cluster::Releases::only(cluster::Release::R5));
     user.types("mysql -p").types("select 1;").sees("(using password: NO)");
 }
 

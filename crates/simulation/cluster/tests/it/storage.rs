@@ -121,19 +121,15 @@ fn the_binder_owns_the_volume_name_of_a_claim() {
 }
 
 #[test]
-fn a_read_only_claim_stays_writable_for_earlier_releases() {
+fn a_read_only_claim_cannot_be_written() {
     let manifests = STORAGE.replace("claimName: data", "claimName: data, readOnly: true");
-    for early_shell in [false, true] {
-        let mut cluster = Cluster::new(Config { zones: vec!["b".into()], ..Config::default() });
-        let typed_commands = if early_shell { usize::MAX } else { 0 };
-        cluster.set_compat(cluster::Compat { typed_commands, ..Default::default() });
-        cluster.run_for(Duration::secs(10));
-        cluster.command(Command::Apply(manifests.as_str().into()));
-        cluster.run_for(Duration::secs(60));
+    let mut cluster = Cluster::new(Config { zones: vec!["b".into()], ..Config::default() });
+    cluster.run_for(Duration::secs(10));
+    cluster.command(Command::Apply(manifests.as_str().into()));
+    cluster.run_for(Duration::secs(60));
 
-        let output = World(cluster).type_in("kubectl exec db -- touch /data/new", 2);
-        assert_eq!(output.contains("Read-only file system"), !early_shell, "{output}");
-    }
+    let output = World(cluster).type_in("kubectl exec db -- touch /data/new", 2);
+    assert!(output.contains("Read-only file system"), "{output}");
 }
 
 #[test]
@@ -143,7 +139,7 @@ fn earlier_releases_provision_any_access_mode_and_admit_any_resize() {
         .replace("ReadWriteOnce", "ReadWriteMany")
         .replace("image: nginx", "image: nginx, resources: {requests: {cpu: 1}}");
     let mut cluster = Cluster::new(Config { zones: vec!["b".into()], ..Config::default() });
-    cluster.set_compat(cluster::Compat { typed_commands: usize::MAX, ..Default::default() });
+    cluster.set_releases(cluster::Releases::only(cluster::Release::R5));
     cluster.command(Command::Apply(manifests.into()));
     cluster.run_for(Duration::secs(60));
 
@@ -162,7 +158,7 @@ fn earlier_releases_ignore_the_os_and_env_files_and_let_a_resize_remove_a_limit(
         containers: [{name: c, image: nginx, resources: {requests: {cpu: 100m}, limits: {cpu: 200m}}, \
         env: [{name: MODE, valueFrom: {fileKeyRef: {volumeName: absent, path: env, key: MODE}}}]}]}}";
     let mut cluster = Cluster::new(Config::default());
-    cluster.set_compat(cluster::Compat { typed_commands: usize::MAX, ..Default::default() });
+    cluster.set_releases(cluster::Releases::only(cluster::Release::R5));
     cluster.command(Command::Apply(pod.into()));
     cluster.run_for(Duration::secs(60));
 

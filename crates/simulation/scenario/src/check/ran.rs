@@ -4,6 +4,7 @@ use base::Instant;
 use base::path::base_name;
 use cluster::invocation::{kind_named, outline};
 use cluster::{Cluster, Command, Invocation, InvocationRecord};
+use compat::Change;
 
 /// The programs whose arguments are only text.
 const PRINTERS: [&str; 2] = ["echo", "printf"];
@@ -24,10 +25,10 @@ impl<'a> CommandPattern<'a> {
         CommandPattern { text, wanted: Invocation::parse(&words), must_succeed }
     }
 
-    /// Returns whether any input at or after `since` ran the command. For the entries that
-    /// [`compat::Compat::typed_commands`] covers, only the typed text counts.
+    /// Returns whether any input at or after `since` ran the command. For entries from before
+    /// [`Change::RanChecks`], only the typed text counts.
     pub fn has_run(&self, cluster: &Cluster, since: Instant) -> bool {
-        let typed_commands = cluster.config().compat.typed_commands;
+        let is_typed = |index: usize| !cluster.compat_of_entry(index).has(Change::RanChecks);
         let log = cluster.log();
         let first = log.partition_point(|entry| entry.at < since);
 
@@ -36,10 +37,10 @@ impl<'a> CommandPattern<'a> {
         let is_eligible = |index: usize| !self.must_succeed || outcomes[index].status == Some(0);
 
         // Entries are numbered from 1, and the commands of a timeline are beyond the log.
-        let numbers = first.max(typed_commands) + 1..=log.len();
+        let numbers = first + 1..=log.len();
+        let counts = |number: usize| numbers.contains(&number) && !is_typed(number - 1);
         let records = cluster.invocations().all();
-        let records: Vec<_> =
-            records.filter(|it| numbers.contains(&(it.command as usize))).collect();
+        let records: Vec<_> = records.filter(|it| counts(it.command as usize)).collect();
         let mut eligible = records.iter().filter(|it| !self.must_succeed || it.status == Some(0));
         if eligible.any(|it| is_eligible(it.command as usize - 1) && self.matches(&it.invocation)) {
             return true;
@@ -49,7 +50,7 @@ impl<'a> CommandPattern<'a> {
             let Command::Terminal(line) = &log[index].command else { return false };
             let ran = records.iter().copied().filter(|it| it.command as usize == index + 1);
             self.is_spelled_in(line)
-                && (index < typed_commands || self.matches_line(line, ran))
+                && (is_typed(index) || self.matches_line(line, ran))
                 && is_eligible(index)
         })
     }

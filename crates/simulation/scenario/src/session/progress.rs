@@ -3,9 +3,12 @@
 use std::fmt;
 
 use base::{Duration, Str};
+use cluster::Cluster;
+use compat::Releases;
 use protocol::HelpUsed;
 
 use super::SkipRecord;
+use crate::legacy;
 
 /// A learner's progress in the current step, saved so that it survives a page reload.
 ///
@@ -36,15 +39,26 @@ pub struct LessonProgress {
     pub help: Vec<HelpUsed>,
     /// What Skip ran and replaced. Submissions have it, but share links don't.
     pub skip_record: SkipRecord,
-    /// The number of leading log entries that come from a release that didn't record what ran. It's
-    /// `usize::MAX` if such a release saved this progress.
-    pub typed_commands: usize,
+    /// The releases in which the run's commands were entered.
+    pub releases: Releases,
+    /// Whether the other fields are absent, as in a playground's run or a link for other people.
+    pub has_only_releases: bool,
 }
 
 /// The serialized form of an absent value.
 const NONE: &str = "-";
 
 impl LessonProgress {
+    /// Returns the record of a run that saves no progress.
+    pub fn of_releases(releases: Releases) -> LessonProgress {
+        LessonProgress { releases, has_only_releases: true, ..LessonProgress::default() }
+    }
+
+    /// Adds the releases of a cluster's commands, which a lesson's session doesn't know.
+    pub fn in_cluster(self, cluster: &Cluster) -> LessonProgress {
+        LessonProgress { releases: cluster.config().releases.clone(), ..self }
+    }
+
     /// Returns the progress as it was when the current step opened.
     pub fn at_start(self) -> LessonProgress {
         LessonProgress {
@@ -55,14 +69,18 @@ impl LessonProgress {
             inherited: self.inherited,
             help: self.help,
             skip_record: self.skip_record,
-            typed_commands: self.typed_commands,
+            releases: self.releases,
             ..LessonProgress::default()
         }
     }
 
-    /// Parses the [`fmt::Display`] format: one line of space-separated fields. Extra fields from
-    /// later versions are ignored.
+    /// Parses the [`fmt::Display`] format: one line of space-separated fields, or only the releases.
+    /// Extra fields from later versions are ignored.
     pub fn parse(text: &str) -> Option<LessonProgress> {
+        if let Some(releases) = text.split(' ').next().and_then(Releases::parse) {
+            return Some(LessonProgress::of_releases(releases));
+        }
+
         let mut words = text.split(' ').map(|word| Some(word).filter(|word| *word != NONE));
         let mut next = || words.next();
         Some(LessonProgress {
@@ -82,10 +100,8 @@ impl LessonProgress {
                 .flatten()
                 .map_or_else(Vec::new, |list| list.split(',').map(parse_help).collect()),
             skip_record: next().flatten().map(SkipRecord::parse).unwrap_or_default(),
-            typed_commands: next()
-                .flatten()
-                .and_then(|count| count.parse().ok())
-                .unwrap_or(usize::MAX),
+            releases: legacy::read_releases(next().flatten()),
+            has_only_releases: false,
         })
     }
 }
@@ -99,6 +115,10 @@ fn parse_help(text: &str) -> HelpUsed {
 
 impl fmt::Display for LessonProgress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.has_only_releases {
+            return self.releases.fmt(f);
+        }
+
         let answer = self.answer.map(|answer| answer.to_string());
         write!(f, "{} {}", self.first, self.begun.as_micros())?;
         [
@@ -110,50 +130,27 @@ impl fmt::Display for LessonProgress {
         .into_iter()
         .try_for_each(|word| write!(f, " {}", word.unwrap_or(NONE)))?;
 
-        for (position, index) in self.skipped.iter().enumerate() {
-            write!(f, "{}{index}", if position == 0 { ' ' } else { ',' })?;
-        }
+        let help = self.help.iter().map(|help| {
+            format!("{}:{}:{}", help.hints, u8::from(help.solution), help.quiz_attempts)
+        });
+        let skipped = write_list(self.skipped.iter().map(usize::to_string));
+        write!(f, " {skipped} {} {} {}", self.rebuilt, self.inherited, write_list(help))?;
 
-        // Trailing fields are left out while they are empty.
         let has_record = self.skip_record != SkipRecord::default();
-        let has_count = self.typed_commands != usize::MAX;
-        let has_class_fields =
-            self.inherited > 0 || !self.help.is_empty() || has_record || has_count;
-        if self.rebuilt > 0 || has_class_fields {
-            if self.skipped.is_empty() {
-                write!(f, " {NONE}")?;
-            }
-            write!(f, " {}", self.rebuilt)?;
-        }
-        if has_class_fields {
-            write!(f, " {}", self.inherited)?;
-        }
-        for (position, help) in self.help.iter().enumerate() {
-            let separator = if position == 0 { ' ' } else { ',' };
-            write!(
-                f,
-                "{separator}{}:{}:{}",
-                help.hints,
-                u8::from(help.solution),
-                help.quiz_attempts
-            )?;
-        }
-        if has_record || has_count {
-            if self.help.is_empty() {
-                write!(f, " {NONE}")?;
-            }
-            let record: &dyn fmt::Display = if has_record { &self.skip_record } else { &NONE };
-            write!(f, " {record}")?;
-        }
-        if has_count {
-            write!(f, " {}", self.typed_commands)?;
-        }
-        Ok(())
+        let record: &dyn fmt::Display = if has_record { &self.skip_record } else { &NONE };
+        write!(f, " {record} {}", self.releases)
     }
+}
+
+fn write_list(items: impl Iterator<Item = String>) -> String {
+    let text = items.collect::<Vec<_>>().join(",");
+    if text.is_empty() { NONE.into() } else { text }
 }
 
 #[cfg(test)]
 mod tests {
+    use compat::Release;
+
     use super::*;
 
     #[test]
@@ -167,7 +164,7 @@ mod tests {
             answer: Some(0),
             picked,
             came,
-            typed_commands: usize::MAX,
+            releases: Releases::only(Release::R5),
             ..LessonProgress::default()
         };
         assert_eq!(LessonProgress::parse("1 20000000 1 0 pod/default/a b"), Some(far.clone()));
@@ -179,10 +176,12 @@ mod tests {
             vec![HelpUsed::default(), HelpUsed { hints: 2, solution: true, quiz_attempts: 3 }];
         let helped = LessonProgress { help, ..far.clone() };
         let recorded = LessonProgress { skip_record: SkipRecord::parse("0@5,"), ..far.clone() };
-        let continued = LessonProgress { typed_commands: 3, ..recorded.clone() };
+        let releases = Releases::parse("r5:3,6:9,7").unwrap();
+        let continued = LessonProgress { releases: releases.clone(), ..recorded.clone() };
         for progress in [
             far,
             continued,
+            LessonProgress::of_releases(releases),
             recorded,
             inherited,
             helped,

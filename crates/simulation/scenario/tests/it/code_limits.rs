@@ -109,7 +109,7 @@ fn replicas_beyond_the_limit_are_stand_ins_and_ended_processes_are_released() {
 #[test]
 fn code_is_guessed_for_an_old_submission() {
     let mut case = Case::new();
-    case.0.set_compat(scenario::legacy::GUESSED_PROGRAMS);
+    case.0.set_compat(compat::Compat::CURRENT.without(compat::Change::RealPrograms));
     case.deploy(r#"consle.log(1); console.log("sum", 2)"#, 1, "")
         .check(LOG, "sum\n")
         .check(EXITS, "Completed");

@@ -63,7 +63,7 @@ pub(super) struct Action {
 
 impl Demo {
     pub fn replay(scenario: &Scenario, source: &SceneSource<'_>) -> Result<Demo, String> {
-        let mut cluster = super::start(scenario, source.cluster.config().compat)?;
+        let mut cluster = super::start(scenario, source.cluster.releases())?;
         let mut demo = Demo { files: scenario.files.clone(), ..Demo::default() };
         let log = &source.cluster.log()[..source.moments.last().map_or(0, |last| last.log_length)];
         let mut mentions = log.to_vec();

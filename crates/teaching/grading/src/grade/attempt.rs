@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use cluster::Compat;
+use compat::{Change, Compat};
 use i18n::t;
 use protocol::{ActionSource, Graded, GradedRow as Row, StepResult};
 use scenario::{Origin, Scenario, Share, catalog};
@@ -21,7 +21,8 @@ const VERSION_CHARS_MAX: usize = 40;
 /// One lesson of a submission.
 pub(super) struct Attempt {
     submission: Rc<Submission>,
-    compat: Compat,
+    /// Whether the submission is older than [`Change::GradingRules`].
+    has_early_rules: bool,
     pub run: Share,
     pub lesson: Rc<Scenario>,
     /// Whether the replay may differ from the student's run, because they worked on another text of
@@ -55,10 +56,16 @@ impl Grading {
 }
 
 impl Attempt {
-    pub fn new(submission: Rc<Submission>, run: Share, mut lesson: Scenario) -> Attempt {
-        let compat = submission.format.compat();
+    pub fn new(
+        submission: Rc<Submission>,
+        run: Share,
+        mut lesson: Scenario,
+        compat: Compat,
+    ) -> Attempt {
+        let release = submission.format.release(&run);
+        let has_early_rules = !compat.in_release(release).has(Change::GradingRules);
         let mut help = Vec::new();
-        if compat.early_grading {
+        if has_early_rules {
             lesson.compare_literally();
         } else {
             help.extend(run.standing.iter().flat_map(|progress| &progress.help));
@@ -83,7 +90,14 @@ impl Attempt {
             graded,
             ..Row::default()
         };
-        Attempt { submission, compat, run, lesson: Rc::new(lesson), may_differ: false, row }
+        Attempt {
+            submission,
+            has_early_rules,
+            run,
+            lesson: Rc::new(lesson),
+            may_differ: false,
+            row,
+        }
     }
 
     /// Gives the lesson its weight among several: a task's points, or else the number of steps.
@@ -94,19 +108,19 @@ impl Attempt {
 
     /// Returns false for a lesson that is only listed in the submission.
     pub fn is_started(&self) -> bool {
-        self.compat.early_grading || self.run.moment.is_some() || !self.run.log.is_empty()
+        self.has_early_rules || self.run.moment.is_some() || !self.run.log.is_empty()
     }
 
     /// Returns the quiz option chosen in the open step.
     pub fn answer(&self) -> Option<usize> {
-        let saved = self.run.standing.as_ref().filter(|_| !self.compat.early_grading);
+        let saved = self.run.standing.as_ref().filter(|_| !self.has_early_rules);
         self.submission.answer.or(saved.and_then(|progress| progress.answer))
     }
 
     /// Starts grading with a replay that hasn't run yet.
     pub fn grading(&self, mut replay: Replay, version: &str) -> Grading {
         let is_task = catalog::task(&self.lesson.name).is_some() && self.lesson.steps.len() == 1;
-        let grades_final_state = is_task && !self.compat.early_grading;
+        let grades_final_state = is_task && !self.has_early_rules;
         replay.evaluates_checks = !grades_final_state;
 
         // A cluster that gets time to settle needs no retries.
@@ -130,7 +144,7 @@ impl Attempt {
         let Grading { assessment, final_state } = grading;
         let progress = self.run.standing.clone().unwrap_or_default();
         let inherited =
-            if self.compat.early_grading { 0 } else { progress.inherited.max(progress.first) };
+            if self.has_early_rules { 0 } else { progress.inherited.max(progress.first) };
 
         let graded = &mut self.row.graded;
         graded.results = assessment.results(inherited);

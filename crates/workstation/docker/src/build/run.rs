@@ -185,7 +185,6 @@ impl Builder<'_, '_> {
         let id = base::lit!("build");
         let mut machine = containers::machine(Arc::default(), self.store.executed);
         machine.free = IMAGE_BYTES_MAX * 2;
-        machine.early_shell = self.options.early_shell;
         let process = format!("process {:?}", run.command.join(" "));
         let failed =
             |why: Error| why.with_prefix(&format!("{process} did not complete successfully"));

@@ -177,7 +177,6 @@ fn options(command: &Command<'_, '_>, args: &Args) -> Result<Options> {
 
     let label = |text: &str| if text.contains('=') { text.into() } else { format!("{text}=") };
     Ok(Options {
-        early_shell: command.containers.machine.early_shell,
         arguments: command.assignments(&args.all("build-arg")),
         secrets,
         target: args.text("target").map(String::from),

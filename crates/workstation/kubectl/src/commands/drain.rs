@@ -71,7 +71,7 @@ struct FailedDrain {
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     // The parser still knows this flag, because the commands of earlier releases may use it.
-    if args.has("delete-local-data") && !cx.server.compat().early_shell {
+    if args.has("delete-local-data") && cx.server.compat().has(compat::Change::DrainFlags) {
         return Err(unknown_flag("drain", "delete-local-data"));
     }
 

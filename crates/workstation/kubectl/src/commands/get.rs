@@ -79,9 +79,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 }
 
 fn show(cx: &mut Cx<'_>, args: &Args, targets: &[Target], format: Format) -> Result<Outcome> {
-    // Earlier releases ignored `--watch` beside `-f`.
-    let ignores_watch = args.has_files() && cx.server.compat().early_shell;
-    if (args.is("watch") || args.is("watch-only")) && !ignores_watch {
+    if args.is("watch") || args.is("watch-only") {
         return watch(cx, args, targets, format);
     }
     match &format {
@@ -103,7 +101,7 @@ fn of_files(cx: &mut Cx<'_>, args: &Args, format: Format) -> Result<Outcome> {
         .collect();
 
     let loading = end(cx, failures);
-    if loading.is_ok() || cx.server.compat().early_shell {
+    if loading.is_ok() {
         return show(cx, args, &targets, format);
     }
     if !targets.is_empty() && !args.is("watch") && !args.is("watch-only") {

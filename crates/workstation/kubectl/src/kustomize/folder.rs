@@ -109,7 +109,7 @@ impl<'a, 'b> Folder<'a, 'b> {
         let path = self.resolve(name);
         let Some(text) = self.cx.server.file(&path) else { return remote_text(self.cx, name) };
         let is_restricted = self.limits.restriction == LoadRestriction::RootOnly
-            && !self.compat().lenient_kustomize;
+            && self.compat().has(compat::Change::StrictKustomize);
         if is_restricted && self.is_outside(name) {
             return fail(format!("security; file '{name}' is not in or below '{}'", self.path));
         }

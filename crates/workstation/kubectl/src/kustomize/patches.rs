@@ -75,7 +75,7 @@ fn targets(
     let mut positions = Vec::new();
     for (position, resource) in resources.iter().enumerate() {
         let is_target = match target {
-            Json::Null if compat.lenient_kustomize => {
+            Json::Null if !compat.has(compat::Change::StrictKustomize) => {
                 resource.ids().any(|other| other.kind == id.kind && other.name == id.name)
             }
             Json::Null => resource.has_id(&id),

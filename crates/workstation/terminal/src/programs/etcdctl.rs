@@ -57,7 +57,7 @@ fn run_subcommand(
 ) -> ToolResult {
     let args = arguments(call);
     let options = Options::parse(&call.name, OPTIONS, &args)?;
-    if !cluster.compat().early_shell {
+    if cluster.compat().has(compat::Change::EtcdFlags) {
         usage::check(&call.name, &options)?;
     }
 
@@ -67,9 +67,7 @@ fn run_subcommand(
             let text = format!("{} version: 3.6.6\nAPI version: 3.6\n", call.name);
             Ok(after_asking_members(cluster, ToolOutput::of(text)))
         }
-        ["snapshot", "status", path] => {
-            snapshot::status(cluster, call, path, options.get("write-out"))
-        }
+        ["snapshot", "status", path] => snapshot::status(call, path, options.get("write-out")),
         ["snapshot", "status", ..] => {
             Err(failure("snapshot status requires exactly one argument", BAD_ARGUMENTS))
         }

@@ -13,11 +13,7 @@ pub(super) fn run(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
     }
 
     let mut processes = Vec::new();
-    let installation = Installation {
-        has_init: true,
-        always_needs_manifest: launch.cluster.compat().early_shell,
-        ..Installation::default()
-    };
+    let installation = Installation { has_init: true, ..Installation::default() };
     let mut gap_notes = String::new();
     let action =
         nodejs::begin(launch.ask, installation, launch.files, &mut processes, &mut gap_notes);
@@ -54,5 +50,5 @@ pub(super) fn reject_package_program(launch: &Launch<'_, '_>) -> Option<ProgramA
 }
 
 fn is_installed(launch: &Launch<'_, '_>) -> bool {
-    launch.files.root.is_none() && !launch.cluster.compat().guessed_programs
+    launch.files.root.is_none() && launch.cluster.compat().has(compat::Change::RealPrograms)
 }

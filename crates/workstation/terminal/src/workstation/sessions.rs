@@ -104,7 +104,7 @@ pub fn open_session(cluster: &mut dyn ClusterAccess, text: &str) {
         return apply(cluster, manifests);
     }
 
-    let script = paste::script_with(text, cluster.compat());
+    let script = paste::script(text);
     let now = cluster.now();
     let command = cluster.command_number();
     let sessions = &mut cluster.workstation_mut().sessions;
@@ -429,7 +429,7 @@ impl Sessions {
     fn keep_state(&mut self, number: usize, mut state: State, cluster: &dyn ClusterAccess) {
         let latest = Arc::new(self.state.take().unwrap_or_else(|| State::new(HOME.into())));
         if let Some(inherited) = self.lines[number].inherited.take()
-            && !cluster.compat().early_shell
+            && cluster.compat().has(compat::Change::OverlappingLines)
         {
             state.merge(&inherited, &latest);
         }

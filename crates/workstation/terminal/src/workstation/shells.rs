@@ -98,10 +98,6 @@ impl Host for Shells<'_> {
         programs::is_installed(name, self.cluster, files)
     }
 
-    fn has_early_shell(&self) -> bool {
-        self.cluster.compat().early_shell
-    }
-
     fn program_names(&self) -> Vec<String> {
         programs::names()
     }

@@ -37,9 +37,10 @@ pub(super) fn script(
     let is_local = matches!(parsed.host.as_str(), "" | "localhost" | "127.0.0.1");
     let run = format!("{} \"$@\"", shell_quoted(program));
     let log_in = format!("{LOGIN_ONLY}=1 {run} </dev/null");
+    let logs_in_first = is_interactive && process_env.compat.has(compat::Change::DatabaseLogin);
 
     // This client reads its terminal anyway, so it needn't know whether a user is there.
-    if is_interactive && client.names[0] == "mysql" && !process_env.has_early_shell {
+    if logs_in_first && client.names[0] == "mysql" {
         let question = match parsed.prompt {
             Prompt::Always => format!("IFS= read -rs -p 'Enter password: ' {ANSWER}"),
             Prompt::IfRequired => String::new(),
@@ -68,7 +69,7 @@ pub(super) fn script(
                 ask(&format!("Password for user {user}: "))
             )
         }
-        Prompt::IfRequired if is_psql && is_interactive && !process_env.has_early_shell => {
+        Prompt::IfRequired if is_psql && logs_in_first => {
             return Some(format!("export {ANSWER}=\n{log_in} >/dev/null || exit\n{run}"));
         }
         _ => return None,

@@ -44,7 +44,7 @@ const POSTGRES_FUNCTIONS: &str = "current_database gen_random_uuid random uuid_g
 impl Session<'_, '_> {
     /// Returns whether these checks apply. They don't for the commands of earlier releases.
     pub fn is_strict(&self) -> bool {
-        !self.cx.early_shell
+        self.cx.compat.has(compat::Change::StrictSql)
     }
 
     /// Returns whether the server is MySQL itself, and not MariaDB.

@@ -27,7 +27,7 @@ impl Session<'_, '_> {
 
     /// Records a note as an assumption, and returns whether it's new.
     pub fn record(&mut self, note: &'static str) -> bool {
-        let is_new = self.is_strict() && !self.cx.unenforced.contains(&note);
+        let is_new = !self.cx.unenforced.contains(&note);
         if is_new {
             self.cx.unenforced.push(note);
         }

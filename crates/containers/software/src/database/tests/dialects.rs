@@ -23,20 +23,22 @@ fn run(speaks: DbProtocol, user: &str, text: &str, is_early: bool) -> String {
     };
 
     with_request_context(&mut Tree::new(), |cx| {
-        cx.early_shell = is_early;
+        if is_early {
+            cx.compat = cx.compat.without(compat::Change::StrictSql);
+        }
         assert_eq!(store.answer(&question("", SETUP).write(), cx).unwrap(), "");
         store.answer(&question(user, text).write(), cx).unwrap() + &cx.unenforced.concat()
     })
 }
 
-/// Checks a statement's error or note, and that it has neither as a command of an earlier release.
+/// Checks a statement's error or note, and that it has no error as a command of an earlier release.
 #[track_caller]
 fn check(speaks: DbProtocol, text: &str, expected: &str) {
     let output = run(speaks, "", text, false);
     assert!(output.contains(expected), "{output}");
 
     let early = run(speaks, "", text, true);
-    assert!(!early.contains("ERROR") && !early.contains("orrery"), "{early}");
+    assert!(!early.contains("ERROR"), "{early}");
 }
 
 #[test]
@@ -104,19 +106,16 @@ fn the_name_of_a_dropped_or_renamed_user_is_free() {
 }
 
 #[test]
-fn mongodb_logs_a_rejected_login_of_an_earlier_release_without_its_reason() {
+fn mongodb_logs_the_reason_for_a_rejected_login() {
     let set = vec!["user root pear".into()];
     let store = Store { speaks: DbProtocol::Documents, folder: "/data".into(), set };
     let text = "\u{1e}driver{\"isLogin\":true}".into();
     let question = Question { user: "ann".into(), text, ..Question::default() };
 
-    for (is_early, ending) in [(false, r#""error":"UserNotFound"}}"#), (true, r#""db":""}}"#)] {
-        let log = log_of(|cx| {
-            cx.early_shell = is_early;
-            store.answer(&question.write(), cx).unwrap();
-        });
-        assert!(log.ends_with(ending), "{log}");
-    }
+    let log = log_of(|cx| {
+        store.answer(&question.write(), cx).unwrap();
+    });
+    assert!(log.ends_with(r#""error":"UserNotFound"}}"#), "{log}");
 }
 
 #[test]

@@ -109,7 +109,7 @@ pub fn spec(e: &mut Errors, spec: &PodSpec, meta: Option<&ObjectMeta>, at: &Path
     if let Some(pod_resources) = &spec.resources {
         resources::of_pod(e, spec, pod_resources, &at.child("resources"));
     }
-    if !e.cx.is_early_release {
+    if e.cx.compat.has(compat::Change::EnvFiles) {
         env::file_volumes(e, spec, at);
     }
     host_ports(e, spec, at);

@@ -254,7 +254,7 @@ fn resize(e: &mut Errors, new: &Pod, old: &Pod, at: &Path) {
     }
 
     let errors_before = e.len();
-    if !e.cx.is_early_release {
+    if e.cx.compat.has(compat::Change::ResizeLimits) {
         resizable(e, spec, old, at);
     }
     if e.len() > errors_before {

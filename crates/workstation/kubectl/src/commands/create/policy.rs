@@ -40,7 +40,7 @@ pub(super) fn disruption_budget(cx: &Cx<'_>, args: &Args, name: &str) -> Result<
     let Some(selector) = args.text("selector").filter(|text| !text.is_empty()) else {
         return fail("a selector must be specified");
     };
-    if cx.server.compat().early_shell {
+    if !cx.server.compat().has(compat::Change::SetSelectors) {
         for text in selector.split(',') {
             pair(text, "selector")?;
         }

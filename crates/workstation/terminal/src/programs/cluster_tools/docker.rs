@@ -78,7 +78,7 @@ pub(super) fn run_engine(
     let now = call.cluster.now();
     let daemon = daemon_node(call);
     let mut engine = take_engine(call.cluster);
-    engine.containers.machine.early_shell = call.cluster.compat().early_shell;
+    engine.containers.machine.compat = call.cluster.compat();
     let (action, errors) = engine.run(docker::Invocation {
         words,
         ask: call.ask,
@@ -92,7 +92,7 @@ pub(super) fn run_engine(
         now,
         internet: call.cluster.internet(),
         may_assume_build: !nodes.is_empty(),
-        assumes_every_build: call.cluster.compat().guessed_programs,
+        assumes_every_build: !call.cluster.compat().has(compat::Change::RealPrograms),
     });
 
     errors.into_iter().for_each(|error| call.report(error));
@@ -118,9 +118,6 @@ pub(super) fn run_engine(
 
 /// Returns the node whose daemon a command is for, or `None` for that of the user's machine.
 fn daemon_node(call: &Invocation<'_, '_>) -> Option<Str> {
-    if call.cluster.compat().early_shell {
-        return None;
-    }
     if let Some(root) = &call.files.root {
         return call.cluster.current_cluster().is("minikube").then(|| root.hostname.clone());
     }

@@ -23,20 +23,12 @@ const STORAGE_VERSION: &str = "3.6.0";
 /// Runs `snapshot save`.
 pub(super) fn save(cluster: &mut dyn ClusterAccess, path: &str) -> ToolOutput {
     let snapshot = Some(Box::new((path.into(), EtcdFile::Snapshot(cluster.save_snapshot()))));
-    let mut text = format!("Snapshot saved at {path}\n");
-    if !cluster.compat().early_shell {
-        text += &format!("Server version {STORAGE_VERSION}\n");
-    }
+    let text = format!("Snapshot saved at {path}\nServer version {STORAGE_VERSION}\n");
     ToolOutput { snapshot, ..ToolOutput::of(text) }
 }
 
 /// Runs `snapshot status`.
-pub(super) fn status(
-    cluster: &dyn ClusterAccess,
-    call: &ToolCall,
-    path: &str,
-    format: Option<&str>,
-) -> ToolResult {
+pub(super) fn status(call: &ToolCall, path: &str, format: Option<&str>) -> ToolResult {
     let SnapshotFile { summary, bump, .. } = read(call, path, "stat")?;
     let [hash, revision, keys, size] =
         Summary { revision: summary.revision + bump, ..summary }.cells();
@@ -50,9 +42,8 @@ pub(super) fn status(
 
     let head = ["HASH", "REVISION", "TOTAL KEYS", "TOTAL SIZE", "VERSION"].map(String::from);
     let cells = [hash, revision, keys, size, STORAGE_VERSION.into()];
-    let columns = cells.len() - usize::from(cluster.compat().early_shell);
     match format {
-        None | Some("simple") => Ok(ToolOutput::of(cells[..columns].join(", ") + "\n")),
+        None | Some("simple") => Ok(ToolOutput::of(cells.join(", ") + "\n")),
         Some("table") => Ok(ToolOutput::of(table(&[head, cells]))),
         Some(other) => {
             Err(failure(format!("the format {other} is not simulated"), 1).not_simulated())
