@@ -351,7 +351,12 @@ fn start(
                 Message::Lesson(Some(lesson)) => {
                     // The rules stay until the lesson closes, although the address changes earlier.
                     if !has_lesson.replace(true) && !is_guest {
-                        act.emit(Action::LessonRules(learn::rules(&lesson.card.name)));
+                        let rules = learn::rules(&lesson.card.name);
+                        if rules.is_exam || rules.locks_solution {
+                            let lock = protocol::ClassCommand::Lock(lesson.card.name.clone());
+                            reply.emit(Command::Class(lock));
+                        }
+                        act.emit(Action::LessonRules(rules));
                     }
                     // Checks can pass long after the last command, so save again when they do.
                     let mut checks = lesson.steps.last().into_iter().flat_map(|step| &step.checks);

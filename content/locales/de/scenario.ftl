@@ -79,6 +79,7 @@ link-error-not-a-link = das ist kein Orrery-Link
 link-error-version = der Link nutzt die Formatversion { $version }, die diese Seite nicht unterstützt; lade die Seite neu, um sie zu aktualisieren
 link-error-truncated = der Link ist abgeschnitten ({ $arrived } von { $expected } Zeichen); kopiere den ganzen Link
 link-error-download = die Lektion „{ $name }“ konnte nicht heruntergeladen werden. Prüfe deine Verbindung und versuche es erneut
+link-error-withheld = dem Lauf fehlt seine Lektion „{ $name }“, deren Lösungen gesperrt waren. Öffne zuerst diese Lektion oder ihren Klassenlink, und zieh dann die Datei auf diese Seite oder füge dort den Link ein. Gib bei `orrery run --replay` auch die Lektionsdatei an
 link-error-checksum = der Link ist beschädigt (falsche Prüfsumme); kopiere ihn noch einmal
 link-error-invalid = der Link ist ungültig: { $reason }
 link-error-scenario = das Szenario im Link ist ungültig: { $reason }

@@ -15,3 +15,5 @@ export-scene-other-branch = { $count ->
     [one] Die Szene lässt 1 Lesezeichen aus, das auf einem anderen Zweig liegt.
    *[other] Die Szene lässt { $count } Lesezeichen aus, die auf anderen Zweigen liegen.
     }
+
+export-lesson-locked = Dabei würde die Lektion kopiert, die deine Prüfung oder dein Klassenlink sperrt.

@@ -79,6 +79,7 @@ link-error-not-a-link = this isn't an Orrery link
 link-error-version = the link uses format version { $version }, which this page doesn't support; reload the page to update it
 link-error-truncated = the link is truncated ({ $arrived } of { $expected } characters); copy the whole link
 link-error-download = the lesson "{ $name }" couldn't be downloaded. Check your connection and try again
+link-error-withheld = the run lacks its lesson "{ $name }", whose solutions were locked. Open that lesson or its class link first, and then drop the run file or paste the link on that page. For `orrery run --replay`, pass the lesson file too
 link-error-checksum = the link is corrupted (checksum mismatch); copy it again
 link-error-invalid = the link is invalid: { $reason }
 link-error-scenario = the scenario in the link is invalid: { $reason }

@@ -15,3 +15,7 @@ export-scene-other-branch = { $count ->
     [one] The scene leaves out 1 bookmark, which is on another branch.
    *[other] The scene leaves out { $count } bookmarks, which are on other branches.
     }
+
+## A locked lesson
+
+export-lesson-locked = This would copy the lesson, which is locked by your exam or class link.

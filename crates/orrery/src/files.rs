@@ -58,6 +58,14 @@ impl StartFile {
         Ok(StartFile { scenario, path: path.to_owned(), origin })
     }
 
+    /// Returns the scenario, in the variant of a run that lacks this lesson file.
+    pub fn scenario_of(&self, run: &scenario::Report) -> Result<Scenario> {
+        match run.origin().and_then(|origin| origin.restored(&self.origin)) {
+            Some(origin) => Ok(Scenario::parse(&origin.file())?),
+            None => Ok(self.scenario.clone()),
+        }
+    }
+
     /// Returns the file's scene with all of its times, if it has one.
     pub fn scene(&self) -> Result<Option<scenario::Scene>> {
         match &self.origin {

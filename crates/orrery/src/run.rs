@@ -7,7 +7,7 @@ use anyhow::{Context as _, Result, anyhow, bail};
 use api::Json;
 use base::{Duration, Instant};
 use cluster::ApplyError;
-use scenario::{Checkpoint, Fragment, InputKind, Replayer, Report, Scenario, Script, Verification};
+use scenario::{Checkpoint, Fragment, InputKind, Replayer, Report, Script, Verification};
 
 use crate::download::Downloader;
 use crate::files::StartFile;
@@ -66,16 +66,16 @@ pub fn main(args: Args) -> Result<ExitCode> {
         None => anyhow!(error),
     };
     let scenario = match &file {
-        Some(start) => start.scenario.clone(),
+        Some(start) => start.scenario_of(&report)?,
         None if report == Report::default() => {
             bail!(
                 "the replay file is empty: it has no scenario and no commands; save the run again"
             )
         }
-        None if report.scenario.is_empty() => {
+        None if report.origin().is_none() => {
             bail!("the log doesn't include a scenario; pass the scenario file too")
         }
-        None => Scenario::parse(&report.scenario).context("the scenario in the log")?,
+        None => report.to_share().scenario().context("the scenario in the log")?,
     };
 
     // A recorded run of a scene has the scene's commands already.

@@ -39,6 +39,8 @@ pub struct LessonRules {
     pub is_assigned: bool,
     /// Whether that link turns hints off.
     pub locks_hints: bool,
+    /// Whether that link turns solutions off.
+    pub locks_solution: bool,
 }
 
 /// What the page offers during an activity.

@@ -125,6 +125,8 @@ pub struct Gate {
     pub view: Html,
     /// Whether the view waits for the user's consent.
     pub is_asking: bool,
+    /// Whether the export opens only where its locked lesson is open.
+    pub lacks_lesson: bool,
     /// What the user has decided in the view, once it shows a review.
     pub decisions: Option<Decisions>,
 }
@@ -201,7 +203,7 @@ pub fn use_gate(send: &Callback<Command>, export: Option<Export>) -> Gate {
             }
         </div>
     };
-    Gate { cleared, view, is_asking, decisions }
+    Gate { cleared, view, is_asking, lacks_lesson: review.lacks_lesson, decisions }
 }
 
 /// Returns what the user has to agree to before an export leaves, if anything. `removed` are the

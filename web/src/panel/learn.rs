@@ -138,7 +138,8 @@ pub fn rules(name: &str) -> LessonRules {
         is_exam: assigns_exam || is_copy_of_task || is_graded,
         is_graded,
         is_assigned: link.is_some(),
-        locks_hints: link.is_some_and(|link| link.locks.hints),
+        locks_hints: link.as_ref().is_some_and(|link| link.locks.hints),
+        locks_solution: link.is_some_and(|link| link.locks.solution),
     }
 }
 

@@ -18,6 +18,9 @@ pub fn review_contents(review: &Review) -> Html {
     html! {
         <>
             { review.contents.as_ref().map(link_contents).unwrap_or_default() }
+            if review.lacks_lesson {
+                <p class="note">{ t!("web-gate-lacks-lesson") }</p>
+            }
             if count > 0 {
                 <div class="link-contents left-out"><dl class="facts">
                     { row(label, &review.left_out[..count.min(LEFT_OUT_MAX)], None) }

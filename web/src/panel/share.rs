@@ -225,6 +225,8 @@ fn LinkDetails(props: &LinkDetailsProps) -> Html {
     let moment =
         if gate.cleared.as_deref() == fragment.as_deref() { moment.as_ref() } else { None };
     let board = (!props.share.from_start).then(|| props.share.board.clone());
+    // A figure or a class link has to open on its own.
+    let view = if gate.lacks_lesson { None } else { props.view };
     html! {
         <div class="made">
             { link.as_ref().map(|link| link_field(link, *copies)).unwrap_or_default() }
@@ -232,7 +234,7 @@ fn LinkDetails(props: &LinkDetailsProps) -> Html {
             if let Some(link) = link.clone() {
                 <QrCodePanel {link} />
             }
-            <ShareOptions {link} view={props.view} {board} has_lesson={props.has_lesson} {embed} {save} />
+            <ShareOptions {link} {view} {board} has_lesson={props.has_lesson} {embed} {save} />
             if *copies && gate.is_asking {
                 <p role="status">{ t!("web-share-awaits-consent") }</p>
             }

@@ -183,6 +183,9 @@ pub enum ClassCommand {
     },
     /// Records that the current step's solution was opened.
     SolutionShown,
+    /// Says that an exam or a class link locks the solutions of the open lesson, which has this name.
+    /// No export has its file from then on. The lock ends with the run, or when the user leaves the lesson.
+    Lock(String),
     /// Says that the page runs in a SCORM package, so that saved runs can leave out its lesson. Send
     /// it before the first boot.
     Package {

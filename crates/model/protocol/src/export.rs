@@ -68,7 +68,7 @@ pub struct LinkChoices {
 pub struct Review {
     /// The number of the request.
     pub id: u32,
-    /// The link or shared file after the user's choices, if they changed it.
+    /// What leaves in place of the export, if the user's choices or a lesson's lock changed it.
     pub changed_link: Option<String>,
     /// What the export reveals. `None` if it couldn't be read.
     pub contents: Option<LinkContents>,
@@ -76,6 +76,8 @@ pub struct Review {
     pub left_out: Vec<String>,
     /// Whether it has an applied text of unknown origin, which may be from one of those files after all.
     pub has_untraced_text: bool,
+    /// Whether it lacks its lesson's file, because that is locked.
+    pub lacks_lesson: bool,
     /// The paths of the files that the user can take out of a link, sorted.
     pub removable: Vec<String>,
     /// The path of the open notes, if the user can add them to a link.

@@ -119,3 +119,47 @@ fn a_run_of_400_days_needs_an_end() {
     assert!(errors(&output).contains("limit of 366 days"), "{}", errors(&output));
     assert!(run("400-days", &report, &["--until", "20s"]).status.success());
 }
+
+/// Returns a run file in which a student creates a ConfigMap.
+fn run_file(origin: scenario::Origin) -> String {
+    let log = "30000000 terminal \"kubectl create configmap by-hand\"\n".into();
+    let share = scenario::Share { log, ..scenario::Share::new(origin) };
+    let opens = base::Duration::secs(30);
+    scenario::Report::with_start(&share, "dev", 1, opens).unwrap().write()
+}
+
+#[test]
+fn a_run_file_that_names_a_lesson_replays_like_one_that_quotes_it() {
+    for address in ["exam-fix-dns~1", "exam-fix-dns@1~2"] {
+        let named = scenario::Origin::Lesson(address.into());
+        let quoted = scenario::Origin::File(named.file().into());
+        let [named, quoted] =
+            [named, quoted].map(|origin| run("named", &run_file(origin), &["--until", "35s"]));
+
+        assert!(named.status.success(), "{}", errors(&named));
+        assert!(String::from_utf8_lossy(&named.stdout).contains("name: by-hand"));
+        assert_eq!(named.stdout, quoted.stdout);
+    }
+}
+
+#[test]
+fn a_run_without_its_locked_lesson_replays_with_that_file() {
+    let lesson = "apiVersion: orrery.dev/v1\nkind: Lesson\nmetadata: {name: quiz}\n\
+        variants: {map: [alpha, beta]}\ncluster: {nodes: 1}\nsteps: [{name: look, text: Look.}]\n\
+        timeline: [{at: 12s, run: 'kubectl create configmap {map}'}]\n";
+    let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("locked-lesson.yaml");
+    std::fs::write(&path, lesson).expect("failed to write a test file");
+
+    for variant in 0..2 {
+        let whole = scenario::Origin::File(format!("variant: {variant}\n{lesson}").into());
+        let file = run_file(whole.withheld("quiz"));
+
+        let alone = run("locked", &file, &[]);
+        assert_eq!(alone.status.code(), Some(2));
+        assert!(errors(&alone).contains("pass the lesson file too"), "{}", errors(&alone));
+
+        let output = run("locked", &file, &["--until", "35s", path.to_str().unwrap()]);
+        assert!(output.status.success(), "{}", errors(&output));
+        assert_eq!(output.stdout, run("locked", &run_file(whole), &["--until", "35s"]).stdout);
+    }
+}

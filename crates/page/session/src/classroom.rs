@@ -188,6 +188,11 @@ impl Classroom {
             ClassCommand::Package { lesson, name } => {
                 self.package = Some(Package::new(lesson, name));
             }
+            ClassCommand::Lock(name) => {
+                if let Some(run) = run {
+                    run.lock(name);
+                }
+            }
             ClassCommand::SolutionShown => {
                 if let Some(help) = run.and_then(Run::help_used) {
                     help.solution = true;

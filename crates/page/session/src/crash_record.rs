@@ -4,10 +4,11 @@
 use base::{Duration, Instant};
 use cluster::{CommandOutcome, Entry, write_log};
 use protocol::{Command, Start};
-use scenario::{LessonProgress, Report, Seen};
+use scenario::{LessonProgress, Origin, Report, Seen};
 
 use crate::Host;
 use crate::host::input;
+use crate::lock::LOCKED;
 use crate::run::Run;
 use crate::saving::Attachments;
 
@@ -17,7 +18,9 @@ pub struct CrashRecord {
     boot: u32,
     /// The stored draft of the lesson editor, if it is open.
     draft: Option<base::Str>,
-    scenario: String,
+    origin: Option<Origin>,
+    /// See [`Run::locked_lesson`].
+    locked_lesson: Option<base::Str>,
     seed: String,
     log: String,
     /// Number of entries in `log`. While a link replays, this includes entries that haven't run
@@ -54,6 +57,8 @@ impl CrashRecord {
             }
             // Objects from a real cluster are private, so leave them out of the report.
             (_, None) if is_copy(command) => "# a copied cluster\n".into(),
+            // Another task of the exam, or a class link, can come with its lesson file.
+            (Some(run), None) if run.locked_lesson.is_some() => String::new(),
             (_, None) if matches!(command, Command::Boot { .. }) => format!("# {command:?}\n"),
             _ => String::new(),
         };
@@ -92,6 +97,7 @@ impl CrashRecord {
         self.step = lesson.map(|lesson| (lesson.at() as u32 + 1, lesson.opened() - Instant::START));
         self.progress =
             run.lesson_progress().or_else(|| Some(LessonProgress::of_releases(cluster.releases())));
+        self.locked_lesson.clone_from(&run.locked_lesson);
         self.draft = run.editor.as_ref().map(|editor| editor.stored.clone());
         self.seen = Some(Seen {
             at: cluster.now() - Instant::START,
@@ -107,7 +113,7 @@ impl CrashRecord {
         }
         CrashRecord {
             boot,
-            scenario: run.scenario_text(),
+            origin: Some(run.origin.clone()),
             seed: run.seed.to_string(),
             log: write_log(&log),
             written: log.len(),
@@ -118,21 +124,28 @@ impl CrashRecord {
 
     /// Creates the crash report.
     pub fn report(&self, version: &str, message: &str) -> Report {
-        Report {
+        let lock = self.locked_lesson.as_ref().map(|name| format!("{LOCKED}{name}\n"));
+        let log = format!("{}{}{}", lock.unwrap_or_default(), self.log, self.pending_command);
+
+        let report = Report {
             build: version.into(),
             seed: self.seed.clone(),
             message: message.into(),
             seen: self.seen.filter(|seen| seen.at > Duration::ZERO),
             step: self.step,
             progress: self.progress.clone(),
-            scenario: self.scenario.clone(),
-            log: self.attachments.join(&format!("{}{}", self.log, self.pending_command)),
+            log: self.attachments.join(&log),
             places: self.places.clone(),
             outcomes: self.outcomes.clone(),
             extras: self
                 .draft
                 .clone()
                 .map(|recording| scenario::Share { recording, ..Report::default().to_share() }),
+            ..Report::default()
+        };
+        match &self.origin {
+            Some(origin) => report.with_origin(origin),
+            None => report,
         }
     }
 }

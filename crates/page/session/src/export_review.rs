@@ -3,7 +3,8 @@
 //! The review decodes a link or a file itself, as a recipient would. So it doesn't depend on the code
 //! that wrote it, and it works for a stored run or a crash report, which have no cluster.
 //!
-//! The user's choices are applied here too, so that a link and its file get the same contents.
+//! The user's choices are applied here too, so that a link and its file get the same contents. So is
+//! a lesson's [`lock`].
 
 mod inventory;
 pub(crate) mod notes;
@@ -19,6 +20,7 @@ use i18n::t;
 use protocol::{Export, FROM, LinkChoices, LinkContents, Review};
 use scenario::{Fragment, Origin, Report, Share, parse_fragment};
 
+use crate::lock;
 use crate::run::Run;
 use crate::saving::Attachments;
 use crate::workspace::Workspace;
@@ -39,6 +41,9 @@ pub(crate) fn review(
     run: Option<&Run>,
     workspace: &Workspace,
 ) -> Review {
+    let concealed = lock::conceal(export, run);
+    let export = concealed.as_ref().unwrap_or(export);
+
     let mut reviewer =
         Reviewer { run, workspace, inventory: Inventory::default(), review: Review::default() };
     let read = match export {
@@ -55,7 +60,8 @@ pub(crate) fn review(
     };
 
     let Reviewer { inventory, review, .. } = reviewer;
-    Review { contents: read.map(|()| inventory.finish()), ..review }
+    let changed_link = review.changed_link.or_else(|| concealed.map(Export::into_payload));
+    Review { contents: read.map(|()| inventory.finish()), changed_link, ..review }
 }
 
 /// Lists what a lesson file reveals.
@@ -212,6 +218,7 @@ impl<'a> Reviewer<'a> {
 
     /// Adds everything of a share but its origin. `run` is the open run, if the share is of it.
     fn add_actions(&mut self, share: &Share, log: &[Entry], run: Option<&Run>) {
+        self.review.lacks_lesson |= share.origin.withheld_lesson().is_some();
         self.inventory.add_log(log);
         self.inventory.add_scenario(&share.recording);
         let replaced = share.standing.iter().flat_map(|progress| &progress.skip_record.replaced);
@@ -237,7 +244,8 @@ impl<'a> Reviewer<'a> {
         // A link omits downloads, so only the times of the entries are comparable.
         let has_same_log = log.iter().zip(run.cluster.log()).all(|(a, b)| a.at == b.at);
         // A run file doesn't keep the scenario's line endings.
-        let has_same_origin = origin.file().trim().lines().eq(run.origin.file().trim().lines());
+        let file = origin.restored(&run.origin).as_ref().unwrap_or(origin).file();
+        let has_same_origin = file.trim().lines().eq(run.origin.file().trim().lines());
         (has_same_log && has_same_origin).then_some(run)
     }
 }

@@ -20,6 +20,7 @@ use std::collections::VecDeque;
 
 use base::Duration;
 use cluster::Command as Input;
+use i18n::t;
 use protocol::{
     Clock, Command, EditorCommand, EditorMessage, FollowCommand, Message, Question, Start,
     Subscription, TerminalCommand,
@@ -154,6 +155,10 @@ impl Host {
     /// Executes a command at once. If that boots a cluster that continues the user's work, the files
     /// follow.
     fn execute(&mut self, command: Command, clock: &dyn Fn() -> f64, memory: &dyn Fn() -> f64) {
+        if self.run.as_ref().is_some_and(|run| run.refuses(&command)) {
+            return self.notice(t!("export-lesson-locked"));
+        }
+
         let carried =
             self.run.as_ref().and_then(|run| self.state.workspace.carried_by(&command, run));
         let wall = clock();

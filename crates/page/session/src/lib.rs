@@ -28,6 +28,7 @@ mod import;
 mod lesson_control;
 mod lesson_editor;
 mod lesson_forecast;
+mod lock;
 mod manifest_pane;
 mod milestones;
 mod opening;

@@ -77,6 +77,9 @@ impl Host {
     /// Returns the run that `start` describes, and the attachments that belong to its workspace.
     fn create_run(&mut self, mut start: Start) -> Result<(Run, Attachments), StartError> {
         let mut attachments = Attachments::take_from(&mut start)?;
+        if let Some(open) = self.run.as_ref().filter(|run| run.last_lesson().is_some()) {
+            crate::lock::restore(&mut start, open);
+        }
         let expected = self.expected.take();
         if let Some(run) = self.lecture.open(&start) {
             return Ok((run?, attachments));

@@ -91,6 +91,8 @@ pub struct Run {
     pub(crate) help: Vec<protocol::HelpUsed>,
     /// What Skip ran and replaced, for the transcript of a submission.
     pub(crate) skip_record: scenario::SkipRecord,
+    /// The lesson's name, while an exam or a class link [locks](crate::lock) it.
+    pub(crate) locked_lesson: Option<Str>,
     /// The object that the inspector shows.
     pub inspected: Option<Key>,
     /// The seed of the random number generator.
@@ -339,7 +341,8 @@ impl Run {
         self.origin = origin;
     }
 
-    /// Returns the scenario file that starts this run.
+    /// Returns the scenario file that starts this run. A command that shows the user any of it belongs
+    /// in `Run::refuses`.
     pub fn scenario_text(&self) -> String {
         self.origin.file()
     }
@@ -397,6 +400,7 @@ impl Run {
             pending_restore: PendingRestore::default(),
             help: Vec::new(),
             skip_record: Default::default(),
+            locked_lesson: None,
             inspected: None,
             seed: scenario.seed,
             title: scenario.title.clone(),

@@ -204,6 +204,28 @@ pub fn text(address: &str) -> Option<String> {
     })
 }
 
+/// The inverse of [`text`]: returns the address of `file` if it's an edition of the lesson `name`.
+pub fn address_of(name: &str, file: &str) -> Option<Str> {
+    let (variant, file) = split_variant(file);
+    let prefix = format!("{name}@");
+    let earlier = archived().filter(|other| other.starts_with(&prefix) && !other.contains('.'));
+
+    // A run file doesn't keep the line endings.
+    let is_same = |text: String| text.trim().lines().eq(file.trim().lines());
+    let mut editions = std::iter::once(name).chain(earlier.map(|other| -> &str { other }));
+    let edition = editions.find(|edition| text(edition).is_some_and(is_same))?;
+    Some(variant.map_or_else(|| edition.into(), |number| with_variant(edition, number)))
+}
+
+/// Returns the variant that a file's first line selects, and the file without that line.
+pub(crate) fn split_variant(file: &str) -> (Option<u64>, &str) {
+    let line = file.strip_prefix("variant: ").and_then(|rest| rest.split_once('\n'));
+    match line.and_then(|(number, rest)| Some((number.trim().parse().ok()?, rest))) {
+        Some((number, rest)) => (Some(number), rest),
+        None => (None, file),
+    }
+}
+
 /// Returns the summary cards of all lessons: the course first, then the incidents.
 pub fn cards() -> Vec<LessonCard> {
     static CARDS: LazyLock<Vec<LessonCard>> = LazyLock::new(read_cards);

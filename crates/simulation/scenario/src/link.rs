@@ -15,6 +15,7 @@ mod compress;
 pub(crate) mod fields;
 mod pauses;
 mod question;
+mod withheld;
 
 use base::words::edit_distance;
 use base::{Duration, Instant, Str};
@@ -162,6 +163,9 @@ pub enum LinkError {
     /// The lesson exists, but its file couldn't be downloaded.
     #[error("{}", t!("link-error-download", name = .0))]
     Download(String),
+    /// The file of the lesson with this name is [withheld](Origin::withheld).
+    #[error("{}", t!("link-error-withheld", name = .0))]
+    Withheld(String),
     /// The scenario file in the link is invalid.
     #[error("{}", t!("link-error-scenario", reason = .0))]
     Invalid(#[from] Invalid),
@@ -311,6 +315,10 @@ impl Share {
 
     /// Loads the scenario that the run starts from.
     pub fn scenario(&self) -> Result<Scenario, LinkError> {
+        if let Some(name) = self.origin.withheld_lesson() {
+            return Err(LinkError::Withheld(name.into()));
+        }
+
         match &self.origin {
             Origin::Lesson(address) => catalog::lesson(address).ok_or_else(|| no_lesson(address)),
             Origin::File(text) => Ok(Scenario::parse(text)?),

@@ -2,6 +2,9 @@
 //!
 //! The format is a command log for [`cluster::read_log`], with the other data in comments. So the
 //! text that the page shows can be saved and passed to `orrery run --replay`.
+//!
+//! A built-in lesson is named with its edition, as in a link. Any other scenario file is quoted, and
+//! releases up to d3f79be5 quoted built-in lessons too.
 
 use std::fmt::Write as _;
 
@@ -11,6 +14,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use cluster::{CommandOutcome, LogError, read_log, write_log};
 use i18n::t;
 
+use crate::catalog;
 use crate::link::{LinkError, Origin, Share, fields};
 use crate::replayer::{read_outcomes, write_outcomes};
 use crate::session::LessonProgress;
@@ -30,7 +34,9 @@ pub struct Report {
     pub step: Option<(u32, Duration)>,
     /// The learner's progress in that step.
     pub progress: Option<LessonProgress>,
-    /// The scenario file of the run.
+    /// The address of the built-in lesson that the run starts from. See [`Report::origin`].
+    pub lesson: Option<Str>,
+    /// The scenario file of any other run. Empty for a bare log.
     pub scenario: String,
     /// The commands, in the format of `cluster::write_log`. The last one may have caused the crash.
     pub log: String,
@@ -74,6 +80,8 @@ pub struct Seen {
 const CRASHED: &str = "# Orrery stopped.";
 const SAVED: &str = "# A run of Orrery.";
 const SCENARIO: &str = "#|";
+/// Starts the line that names a built-in lesson, in place of the scenario.
+const LESSON: &str = "# lesson ";
 /// The last line of a saved run. A file without it is truncated.
 const END: &str = "# end";
 /// Chats and issue trackers put a report between lines that start with this.
@@ -107,26 +115,45 @@ impl Report {
 
         // An empty report blanks out exactly the fields that have their own lines.
         let extras = Report { extras: Some(share.clone()), ..Report::default() }.to_share();
-        Ok(Report {
+        let report = Report {
             build: build.into(),
             seed: seed.to_string(),
             message: String::new(),
             seen: Some(seen),
             step: share.step.map(|step| (step, share.opened.unwrap_or(opens))),
             progress: share.standing.clone(),
-            scenario: share.origin.file(),
             log: write_log(&log),
             places: share.places.clone(),
             outcomes: share.outcomes.clone(),
             extras: Some(extras).filter(|extras| *extras != Report::default().to_share()),
-        })
+            ..Report::default()
+        };
+        Ok(report.with_origin(&share.origin))
+    }
+
+    /// Returns what the run starts from, or `None` for a bare log.
+    pub fn origin(&self) -> Option<Origin> {
+        match &self.lesson {
+            Some(address) => Some(Origin::Lesson(address.clone())),
+            None if self.scenario.is_empty() => None,
+            None => Some(Origin::File(self.scenario.as_str().into())),
+        }
+    }
+
+    /// Replaces what the run starts from.
+    pub fn with_origin(self, origin: &Origin) -> Report {
+        let (lesson, scenario) = match origin {
+            Origin::Lesson(address) => (Some(address.clone()), String::new()),
+            Origin::File(_) | Origin::Bare { .. } => (None, origin.file()),
+        };
+        Report { lesson, scenario, ..self }
     }
 
     /// Returns the run up to the last checkpoint, which leaves out a command that crashed.
     pub fn to_share(&self) -> Share {
         let done = self.seen.map_or(usize::MAX, |seen| seen.done);
         Share {
-            origin: Origin::File(self.scenario.as_str().into()),
+            origin: self.origin().unwrap_or_else(|| Origin::File(Str::new())),
             log: self.log.split_inclusive('\n').take(done).collect::<String>().into(),
             moment: self.seen.map(|seen| seen.at),
             // A run that was saved while it was opening has no trace hash.
@@ -151,6 +178,9 @@ impl Report {
         // Writing to a `String` can't fail.
         for (name, value) in self.headers() {
             let _ = writeln!(text, "# {name} {value}");
+        }
+        if let Some(address) = &self.lesson {
+            let _ = writeln!(text, "{LESSON}{}", catalog::for_link(address));
         }
         for line in self.scenario.lines() {
             let _ = writeln!(text, "{SCENARIO} {line}");
@@ -214,12 +244,20 @@ impl Report {
         let mut report = Report::default();
         let mut commands = String::new();
         for (line, number) in text.lines().zip(1..) {
+            // Among the commands and in a bare log, a comment may only resemble a header.
+            let is_in_head =
+                !report.build.is_empty() && report.lesson.is_none() && report.scenario.is_empty();
+
             if let Some(line) = line.strip_prefix(SCENARIO) {
                 report.scenario.extend([line.strip_prefix(' ').unwrap_or(line), "\n"]);
+            } else if is_in_head && let Some(address) = line.strip_prefix(LESSON).map(str::trim) {
+                if !catalog::is_address(address) {
+                    return Err(ReportError::Damaged(number));
+                }
+                report.lesson = Some(catalog::from_link(address, false).into());
             } else if let Some(header) = line.strip_prefix("# ") {
-                // Among the commands and in a bare log, a comment may only resemble a header.
                 let is_valid = report.read_header(header.trim_end()).is_some();
-                if !is_valid && report.scenario.is_empty() && !report.build.is_empty() {
+                if !is_valid && is_in_head {
                     return Err(ReportError::Damaged(number));
                 }
             } else if !line.starts_with(FENCE) {
@@ -316,6 +354,7 @@ mod tests {
             seen,
             step: Some((2, Duration::secs(5))),
             progress: Some(LessonProgress { answer: Some(1), ..LessonProgress::default() }),
+            lesson: None,
             scenario: scenario.into(),
             log: log.into(),
             places: vec![2, 0],
@@ -350,6 +389,30 @@ mod tests {
         assert_eq!(Report::parse(&colored), Err(ReportError::Colored(1)));
 
         check("kind: Scenario\n", "5 terminal \"echo \x1b[32m\"\n");
+    }
+
+    #[test]
+    fn a_run_file_names_a_built_in_lesson_and_its_edition() {
+        for address in ["exam-fix-dns", "exam-fix-dns~3", "self-heal.de", "self-heal@4"] {
+            let origin = Origin::Lesson(address.into());
+            let text = Report::of(&Share::new(origin.clone()), "dev").unwrap().write();
+            assert!(
+                text.contains(&format!("\n# lesson {}\n", catalog::for_link(address))),
+                "{text}"
+            );
+            assert!(!text.contains(SCENARIO), "{text}");
+
+            let commented = text.replace(END, "# lesson two\n# step by step\n# end");
+            assert_eq!(Report::parse(&commented).unwrap().origin(), Some(origin));
+        }
+    }
+
+    #[test]
+    fn a_lesson_that_was_named_in_its_first_edition_opens_in_that_one() {
+        let parse = |name| Report::parse(&format!("{CRASHED}\n# build a\n{LESSON}{name}\n"));
+        let first = parse("exam-fix-dns~3").unwrap().origin();
+        assert_eq!(first, Some(Origin::Lesson("exam-fix-dns@1~3".into())));
+        assert_eq!(parse("../a"), Err(ReportError::Damaged(3)));
     }
 
     #[test]

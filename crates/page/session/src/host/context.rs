@@ -241,7 +241,10 @@ impl CommandContext<'_> {
                     Err(text) => Message::Notice { text },
                 });
             }
-            LessonCommand::Leave => self.run.branch_state.session = None,
+            LessonCommand::Leave => {
+                self.run.branch_state.session = None;
+                self.run.locked_lesson = None;
+            }
             LessonCommand::Return => self.run.return_to_lesson(),
             LessonCommand::Next => {
                 if let Some(session) = &mut self.run.branch_state.session {

@@ -3,6 +3,7 @@
 
 mod assignments;
 pub(crate) mod exams;
+mod locked_exports;
 mod no_causes;
 
 use grading::Submission;

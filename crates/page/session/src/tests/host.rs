@@ -9,7 +9,7 @@ use protocol::{
     Clock, Command, Fault, Kind, Message, Outcome, Speed, Start, TerminalCommand, TimeCommand,
     TimeMessage, UserAction, View,
 };
-use scenario::{Fragment, Report, Scenario, Share, parse_fragment};
+use scenario::{Fragment, Report, Share, parse_fragment};
 
 use crate::tests::page::{Page, VERSION, crash, running};
 use crate::{Host, Next};
@@ -285,8 +285,8 @@ fn another_trace_hash_alone_is_neither_a_match_nor_a_difference() {
 
 fn check_report(mut page: Page) {
     let report = crash(&mut page);
-    let Report { scenario, seen, .. } = Report::parse(&report).unwrap();
-    let (scenario, seen) = (Scenario::parse(&scenario).unwrap(), seen.unwrap());
+    let parsed = Report::parse(&report).unwrap();
+    let (scenario, seen) = (parsed.to_share().scenario().unwrap(), parsed.seen.unwrap());
     let log = cluster::read_log(&report).unwrap();
     assert_eq!(log.len(), seen.done + 1, "the last line is what crashed\n{report}");
     let outcome = scenario::run(&scenario, &log[..seen.done], seen.at).unwrap();
