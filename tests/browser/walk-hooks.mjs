@@ -182,6 +182,9 @@ export function inspect() {
     excessWidth: document.scrollingElement.scrollWidth - innerWidth,
     failure: document.querySelector(".crash")?.textContent,
     hasDialog: Boolean(document.querySelector("dialog:modal")),
+    isWorkAtRisk: globalThis.orreryRuns.savingState().unsaved.some(({ status, isDownloaded }) => status !== "pending" && !isDownloaded),
+    // No other error lacks a Close button.
+    hasSavingWarning: [...document.querySelectorAll(".toast.bad:not(:has(.icon))")].some((toast) => toast.checkVisibility()),
     canGoBack: hasAppEntry(-1),
     canGoForward: hasAppEntry(1),
   };

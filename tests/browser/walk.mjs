@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFileSync, readdirSync } from "node:fs";
 import { WAIT_MS_MAX, advance } from "./clock.mjs";
+import { hookStorage, setStorageFull } from "./full-storage.mjs";
 import { baseUrl, open } from "./harness.mjs";
 import { aim, findControls, hookWalk, inspect } from "./walk-hooks.mjs";
 
@@ -16,6 +17,7 @@ import { aim, findControls, hookWalk, inspect } from "./walk-hooks.mjs";
 const COMMANDS = [
   "kubectl get pods -A -o wide",
   "kubectl get pods --watch",
+  "while true; do kubectl get deployments; sleep 10; done",
   "kubectl describe deployment web",
   "kubectl create deployment api --image=nginx:1.27 --replicas=2",
   "kubectl expose deployment api --port=80",
@@ -84,7 +86,7 @@ function readMessages() {
  * @returns {Promise<string[]>} The actions.
  */
 export async function randomWalk({ seed, stream = "", actions, size, address = "", prepare }) {
-  const opened = await open(address, { ...size, init: hookWalk });
+  const opened = await open(address, { ...size, init: `(${hookWalk})(); (${hookStorage})();` });
   const walk = new Walk(opened, `${seed}/${stream}`);
   const unwatch = await walk.watch();
 
@@ -163,7 +165,7 @@ class Walk {
   async check() {
     await this.settle();
     [this.#state, this.#controls] = await Promise.all([this.page.evaluate(inspect), this.page.evaluate(findControls)]);
-    const { texts, repeatedIds, excessWidth, failure, hasDialog } = this.#state;
+    const { texts, repeatedIds, excessWidth, failure, hasDialog, isWorkAtRisk, hasSavingWarning } = this.#state;
 
     const errors = this.errors.filter((error) => !this.foreign.some((url) => error.includes(url)));
     const isBroken = (text) => MESSAGES.has(text) || /\bundefined\b|\bNaN\b|\[object \w+\]|\{ ?\$\w+ ?\}/.test(text);
@@ -172,6 +174,7 @@ class Walk {
       ...texts.filter(isBroken).map((text) => `the page shows "${text}"`),
       ...repeatedIds.map((id) => `two elements have the ID "${id}"`),
       ...this.#controls.filter(({ name }) => !name).map(({ kind }) => `a ${kind} has no name`),
+      isWorkAtRisk !== hasSavingWarning && `the warning about unsaved work is ${isWorkAtRisk ? "missing" : "wrong"}`,
       failure && `the page has failed: ${failure}`,
       excessWidth > 1 && `the page scrolls sideways by ${excessWidth} px`,
       !hasDialog && this.#exits().length === 0 && "no control leads to the playground",
@@ -275,7 +278,9 @@ class Walk {
     const actions = [
       ...KEYS.map((key) => this.#keyPress(key)),
       { name: `wait ${WAIT_SECONDS} s`, weight: 8, run: () => advance(page, WAIT_SECONDS) },
-      { name: "reload", weight: 1, run: () => page.reload() },
+      { name: "reload", weight: 2, run: () => page.reload() },
+      { name: "fill the storage", weight: 2, run: () => setStorageFull(page, true) },
+      { name: "free the storage", weight: 1, run: () => setStorageFull(page, false) },
     ];
     if (this.#state.canGoBack) actions.push({ name: "go back", weight: 4, run: () => page.goBack() });
     if (this.#state.canGoForward) actions.push({ name: "go forward", weight: 8, run: () => page.goForward() });

@@ -17,7 +17,7 @@ use crate::deferred;
 use crate::navigation::{self, use_navigation};
 use crate::page::{
     Action, BottomTab, Bus, LayoutAction, LayoutState, MobilePanel, Page, PanelLayout, Phase,
-    PresentState, Screen,
+    PresentState, SavingState, Screen,
 };
 use crate::panel::announce::Announce;
 use crate::panel::command_bar::{CommandBar, shown_command};
@@ -83,6 +83,7 @@ pub fn App() -> Html {
 
     html! {
         <ContextProvider<Bus> context={bus.clone()}>
+        <ContextProvider<Rc<SavingState>> context={page.saving.clone()}>
             { panes::exam_banner(&page) }
             <div {class} hidden={has_crashed} data-show={page.view.row().name} {style}
                 onkeydown={move |event| on_key(&event, &act)} onclick={menus::close_other_menus}>
@@ -110,6 +111,7 @@ pub fn App() -> Html {
                 { deferred::html(|| panes::dialogs(&page)) }
             }
             <Crash phase={page.simulator.phase.clone()} reports={page.simulator.reports.clone()} />
+        </ContextProvider<Rc<SavingState>>>
         </ContextProvider<Bus>>
     }
 }

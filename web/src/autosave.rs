@@ -64,6 +64,8 @@ struct State {
     /// Whether the user has changed the run since this page opened it.
     is_edited: bool,
     is_scheduled: bool,
+    /// Whether the user has changed the run since the worker was last asked for it.
+    has_later_change: bool,
     /// The other user's cluster that is being viewed. Saving is suspended meanwhile.
     visit: Option<Visit>,
     /// The step of the lecture that the worker plays, whose changes are meant to be discarded.
@@ -179,6 +181,10 @@ impl Autosave {
                 Some(NextRun { key: new_draft_key(), is_edited: true, ..NextRun::default() })
             }
             Command::Files(protocol::FileCommand::OpenFolder(_)) => return self.save_now(),
+            // These may replace the run too, but are too frequent to save it each time.
+            Command::Scene(_) | Command::Tutorial(_) if self.state.borrow().has_later_change => {
+                return self.save_now();
+            }
             Command::Author(AuthorCommand::Record | AuthorCommand::AddStep) => None,
             Command::Lesson(LessonCommand::Anew) => new_run(false),
             Command::Lesson(LessonCommand::Again | LessonCommand::Skip) => None,
@@ -236,6 +242,27 @@ impl Autosave {
             };
             Timeout::new(DELAY_MS, save).forget();
         }
+
+        let is_open = state.booting.is_empty();
+        drop(state);
+        if is_open {
+            self.mark_unsaved();
+        }
+    }
+
+    /// Tells the storage that it lacks a change of the current run.
+    fn mark_unsaved(&self) {
+        if self.is_saving() {
+            self.state.borrow_mut().has_later_change = true;
+            call("markChanged", &[]);
+        }
+    }
+
+    /// Handles commands that were still running when the run opened. They go on changing a saved run.
+    pub fn commands_continued(&self) {
+        if !self.is_opening() && saved_runs::current().is_some_and(|run| run.flag("text")) {
+            self.changed();
+        }
     }
 
     /// Marks the run as changed. Files are stored with their run, so a new one is saved at once.
@@ -250,6 +277,7 @@ impl Autosave {
     /// Saves the run and its lesson progress, if the user has worked on it.
     pub fn progressed(&self) {
         self.state.borrow_mut().is_lms_due = true;
+        self.mark_unsaved();
         self.save_now();
     }
 
@@ -269,6 +297,7 @@ impl Autosave {
 
     fn save_now(&self) {
         if self.is_saving() {
+            self.state.borrow_mut().has_later_change = false;
             self.request.emit(());
         }
     }
@@ -322,8 +351,8 @@ impl Autosave {
         }
     }
 
-    /// Handles the start of a cluster. Returns the ID of the run that it replaced, if that is saved
-    /// and the user may return to it.
+    /// Handles the start of a cluster. Returns the ID of the run that it replaced, if the user may
+    /// return to that.
     pub fn ready(&self) -> Option<String> {
         let mut state = self.state.borrow_mut();
         if state.visit.is_some() || is_figure() {
@@ -338,7 +367,7 @@ impl Autosave {
         }
 
         let mut next = state.booting.pop_front().or_else(|| state.expected.take())?;
-        state.is_edited = false;
+        (state.is_edited, state.has_later_change) = (false, false);
         let is_latest = state.booting.is_empty();
         drop(state);
 
@@ -449,7 +478,8 @@ impl Autosave {
         if !state.is_edited {
             return true;
         }
-        call("save", &[text.into(), title.into(), detail.into()]);
+        let is_latest = !state.has_later_change;
+        call("save", &[text.into(), title.into(), detail.into(), is_latest.into()]);
 
         // A save that was already under way at the last action has cleared the flag, but lacked that action.
         let is_due = std::mem::take(&mut state.is_lms_due) || has_progressed;

@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::{
-    Command, FileCommand, Message, Micros, Start, Subscription, TerminalCommand, TimeCommand,
-    TimeMessage, View,
+    Command, FileCommand, Message, Micros, Start, Subscription, TerminalCommand, TerminalMessage,
+    TimeCommand, TimeMessage, View,
 };
 use yew::prelude::*;
 
@@ -28,7 +28,7 @@ use crate::presentation;
 use crate::query::{self, is_figure};
 use crate::window_events::use_window_event;
 use crate::worker_handle::WorkerHandle;
-use crate::{lms, navigation, saved_runs, stored_files};
+use crate::{backup, lms, navigation, saved_runs, stored_files};
 
 type WorkerSlot = Rc<RefCell<Option<WorkerHandle>>>;
 
@@ -317,6 +317,9 @@ fn start(
                     return autosave.elapsed(*unsaved_until);
                 }
                 Message::Time(TimeMessage::TooLong) if is_figure() => return,
+                Message::Terminal(TerminalMessage::Attached(commands)) if !commands.is_empty() => {
+                    autosave.commands_continued();
+                }
                 Message::OpenLink(fragment) => navigation::go(fragment),
                 Message::Course(_) => crate::panel::remote::keep_course(),
                 Message::Fetch(request) => {
@@ -338,8 +341,7 @@ fn start(
                 Message::NewActivity => autosave.expect_new_activity(),
                 Message::Rebuilding => autosave.keep_current_run(),
                 Message::Saved { text } => {
-                    let export = protocol::Export::RunFile(text.clone());
-                    gate::download(&reply, export, "orrery-run.txt".into(), "text/plain");
+                    backup::deliver(&reply, protocol::Export::RunFile(text.clone()));
                 }
                 Message::Resilience(protocol::ResilienceMessage::Download(report)) => {
                     let name = "resilience-report.html".into();

@@ -7,6 +7,7 @@
 mod about;
 mod app;
 mod autosave;
+mod backup;
 mod board;
 mod canvas;
 mod clipboard;

@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Address, Command, Export, FileCommand, LinkCommand, TimeCommand};
+use protocol::{Address, Command, Export, FileCommand, TimeCommand};
 
 use crate::page::{Action, Bus, Dialog, DialogAction, Guest};
 use crate::panel::{gate, share};
-use crate::{autosave, navigation};
+use crate::{autosave, backup, navigation};
 
 const OUTPUT_FILE: &str = "orrery-terminal.txt";
 
@@ -18,8 +18,13 @@ pub enum NoticeAction {
     To(String),
     /// Opens the saved run with this ID, which the user changed last.
     Latest(String),
-    /// Downloads the run as a file, with the user's drafts and branches.
-    SaveFile,
+    /// Downloads a run as a file, with the user's drafts and branches.
+    SaveFile {
+        /// Its ID among the saved runs.
+        id: String,
+        /// Whether the worker has it, with changes that the page may not have received yet.
+        is_in_worker: bool,
+    },
     /// Opens the Share dialog.
     Share,
     /// Downloads this terminal output as a file.
@@ -51,7 +56,7 @@ impl NoticeAction {
         match self {
             NoticeAction::To(_) => t!("web-notice-back"),
             NoticeAction::Latest(_) => t!("web-clusters-open"),
-            NoticeAction::SaveFile => t!("web-share-save"),
+            NoticeAction::SaveFile { .. } => t!("web-share-save"),
             NoticeAction::Share => t!("web-header-share"),
             NoticeAction::SaveOutput(_) | NoticeAction::SaveEarlierOutput(_) => {
                 t!("web-clusters-download")
@@ -74,7 +79,8 @@ impl NoticeAction {
     pub fn go(&self, bus: &Bus) {
         match self {
             NoticeAction::To(id) | NoticeAction::Latest(id) => autosave::reopen(bus, id),
-            NoticeAction::SaveFile => bus.send.emit(Command::Link(LinkCommand::Save)),
+            NoticeAction::SaveFile { id, is_in_worker: true } => backup::download_live(bus, id),
+            NoticeAction::SaveFile { id, .. } => backup::download_stored(bus, id),
             NoticeAction::Share => share::ask(bus, false),
             NoticeAction::SaveOutput(text) => {
                 let export = Export::Transcript(text.to_string());

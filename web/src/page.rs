@@ -21,6 +21,7 @@ mod place;
 mod present;
 mod room;
 mod run;
+mod saving;
 mod scene;
 mod side;
 mod simulator;
@@ -61,6 +62,7 @@ pub use place::{PlaceAction, PlaceState, Request, Screen};
 pub use present::{Overlay, PresentAction, PresentState};
 pub use room::{PaneUse, Room};
 pub use run::{OpeningState, RunState};
+pub use saving::{SavingState, UnsavedRun, WriteStatus};
 pub use scene::{OutputPlace, Picture};
 pub use side::{Intent, SideAction, SideState, SideTab};
 pub use simulator::{Phase, SimulatorAction, SimulatorState};
@@ -78,6 +80,8 @@ pub struct Page {
     pub run: RunState,
     /// The run that is about to replace it.
     pub opening: OpeningState,
+    /// Which runs have unsaved changes. Components get it as a context too.
+    pub saving: Rc<SavingState>,
     /// What the user is doing.
     pub activity: Activity,
     /// The address.
@@ -116,6 +120,7 @@ impl Default for Page {
             simulator: SimulatorState::default(),
             run: RunState::default(),
             opening: OpeningState::default(),
+            saving: Rc::default(),
             activity: Activity::default(),
             place: PlaceState::default(),
             view: View::Cluster,
@@ -142,6 +147,8 @@ pub enum Action {
     Worker(Box<Message>),
     /// The worker or its run is being replaced.
     Simulator(SimulatorAction),
+    /// The browser's storage has reported on its writes.
+    Saving(SavingState),
     /// Begins a visit, or ends it for `None`.
     Guest(Option<Guest>),
     /// Sets the conditions of the lesson that is about to open.
@@ -189,6 +196,7 @@ impl Reducible for Page {
         match action {
             Action::Worker(message) => page.receive(*message),
             Action::Simulator(action) => page.apply_simulator(action),
+            Action::Saving(saving) => page.set_saving(saving),
             Action::Guest(guest) => page.set_guest(guest),
             Action::LessonRules(rules) => page.run.lesson_rules = rules,
             Action::Place(action) => page.apply_place(action),

@@ -6,6 +6,7 @@ use js_sys::{Array, Function};
 use wasm_bindgen::{JsCast, JsValue};
 
 use crate::js::property;
+use crate::page::{SavingState, UnsavedRun, WriteStatus};
 
 /// An object from `web/storage/`, such as a saved run. The JSDoc types there document its fields.
 pub struct JsRecord(pub JsValue);
@@ -38,6 +39,27 @@ pub fn call(name: &str, args: &[JsValue]) -> Option<JsRecord> {
 /// Returns the run that this tab has open, which may not be saved yet.
 pub fn current() -> Option<JsRecord> {
     call("current", &[])
+}
+
+/// Returns which runs have unsaved changes.
+pub fn saving_state() -> SavingState {
+    let Some(state) = call("savingState", &[]) else { return SavingState::default() };
+    let unsaved_run = |run: JsRecord| UnsavedRun {
+        id: run.text("id"),
+        status: match run.text("status").as_str() {
+            "pending" => WriteStatus::Pending,
+            "stalled" => WriteStatus::Stalled,
+            _ => WriteStatus::Failed,
+        },
+        is_open: run.flag("isOpen"),
+        is_downloaded: run.flag("isDownloaded"),
+    };
+
+    let runs: Array = property(&state.0, "unsaved").unchecked_into();
+    SavingState {
+        unsaved: runs.iter().map(JsRecord).map(unsaved_run).collect(),
+        is_unavailable: state.flag("isUnavailable"),
+    }
 }
 
 /// Lists the runs that can be reopened from the URL and student `key`, newest first.

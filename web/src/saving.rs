@@ -1,21 +1,21 @@
-//! Has the worker save the terminal's output and the bookmarks, and reports whether saving works.
+//! Has the worker save the terminal's output and the bookmarks, and tells the page what is unsaved.
 
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use i18n::t;
 use protocol::{Annotations, Command, TimeCommand};
 use yew::prelude::*;
 
-use crate::page::{Action, Bus, Notice, Page, ToastAction};
+use crate::page::{Action, Bus, Page, SavingState};
 use crate::panel::terminal::Screen;
 use crate::presentation::Presentation;
+use crate::saved_runs;
 use crate::window_events::use_window_event;
 
 /// How often the output of a command that is still running is saved.
 const RUNNING_MS: u32 = 1_000;
 
-/// Keeps the run's annotations and the warning about failed saves current.
+/// Keeps the run's annotations and the page's [`SavingState`] current.
 #[hook]
 pub fn use_saving(page: &Page, bus: &Bus) {
     let sender = use_mut_ref(Sender::default);
@@ -48,14 +48,17 @@ pub fn use_saving(page: &Page, bus: &Bus) {
         }
     });
 
-    let warn = bus
-        .act
-        .reform(|text: &'static str| Action::Toast(ToastAction::Show(Notice::of_storage(text))));
-    let failed = warn.clone();
-    use_window_event("orrery-save-failed", move |_| failed.emit(t!("web-notice-save-failed")));
-    use_window_event("orrery-save-stalled", move |_| warn.emit(t!("web-notice-save-stalled")));
-    let act = bus.act.clone();
-    use_window_event("orrery-save-recovered", move |_| act.emit(Action::Toast(ToastAction::Saved)));
+    // A write can have failed before the page started.
+    let refresh = bus.act.reform(|()| Action::Saving(saved_runs::saving_state()));
+    let refresh_now = refresh.clone();
+    use_effect_with((), move |()| refresh_now.emit(()));
+    use_window_event("orrery-saving", move |_| refresh.emit(()));
+}
+
+/// Returns which runs have unsaved changes. A figure has none, because it saves nothing.
+#[hook]
+pub fn use_saving_state() -> Rc<SavingState> {
+    use_context().unwrap_or_default()
 }
 
 #[derive(Default)]
@@ -99,7 +102,7 @@ impl PageState {
             .tabs
             .iter()
             .flat_map(|tab| &tab.entries)
-            .filter(|entry| entry.code.is_some())
+            .filter(|entry| entry.code.is_some() && !entry.is_detached)
             .count()
     }
 }

@@ -3,6 +3,9 @@
 //
 // A tab also keeps its open run in session storage, so a reload gets that run back whatever other tabs did. Tabs take no locks,
 // which plain HTTP lacks. A write checks the record's revision instead, and stores a copy if another tab has changed it.
+//
+// This module alone knows which runs have unsaved changes. A run is in `unsaved` from a change until a write of it has committed,
+// whether or not it's still open. The page shows what `savingState` returns, and reads that again after each `orrery-saving` event.
 
 /**
  * @typedef {object} Run
@@ -24,7 +27,15 @@
 /**
  * The tab's open run. `base` is the stored revision that it continues, `isAuthor` is set once this tab has saved it, and
  * `deletedAt` holds its last command when the user deleted it.
- * @typedef {Run & { base: string, isAuthor?: boolean, deletedAt?: string, hasWarned?: boolean }} OpenRun
+ * @typedef {Run & { base?: string, isAuthor?: boolean, deletedAt?: string }} OpenRun
+ */
+
+/**
+ * @typedef {object} UnsavedChanges
+ * @property {"pending" | "stalled" | "failed"} status
+ * @property {number} number The number of the latest change among all of this page's.
+ * @property {boolean} isSerialized Whether the run's text has that change. The worker sends it a moment later.
+ * @property {boolean} isDownloaded Whether the user has a file with that change.
  */
 
 /** @typedef {{drafts: {text: string}[]}} EditorState See `crates/model/protocol/src/files.rs`. */
@@ -37,6 +48,10 @@ const WAIT_MS_MAX = 15_000;
 const TIMED_OUT = "timed out";
 /** How long saves may keep timing out before the user is told. */
 const STALLED_MS_MAX = 45_000;
+/** A write that has taken longer than this isn't about to finish, so closing the tab would lose it. */
+const WRITE_MS_USUAL_MAX = 2_000;
+/** The pause before a failed write is repeated. No event tells that storage has room again. */
+const RETRY_MS = 3_000;
 const CLASS_LINK = "#class/";
 /** The IDs of stored folders consist of this, the Unix milliseconds of saving and a random part. */
 const FOLDERS = "folders";
@@ -60,10 +75,18 @@ let chosen;
 /** @type {Promise<IDBDatabase> | undefined} */
 let connection;
 let isFailing = false;
-/** @type {{since: number, hasWarned: boolean} | undefined} Set while saves time out. */
-let stall;
+/** @type {Map<OpenRun, UnsavedChanges>} The runs that the database lacks, or lacks a change of, oldest first. */
+const unsaved = new Map();
+let changeCount = 0;
+/** @type {number | undefined} Since when a write has waited for its outcome, in Unix milliseconds. */
+let writingSince;
+let isRetryScheduled = false;
+/** What the page last heard about saving, as JSON. */
+let reported = "";
 /** @type {Map<string, object[]>} The folders that aren't in the database yet, by their ID. */
 const unsavedFolders = new Map();
+/** @type {Map<string, [name: string, text: string][]>} The downloads that aren't in the database yet, by their record's ID. */
+const unsavedDownloads = new Map();
 /** @type {OpenRun | undefined} The run that takes over the editor files of an earlier release. */
 let migrating;
 let hasAskedToPersist = false;
@@ -117,6 +140,7 @@ async function transact(body) {
     return "failed";
   } finally {
     settled.abort();
+    report();
   }
 }
 
@@ -150,20 +174,33 @@ async function update(run, change) {
 function patch(id, fields) {
   for (const run of [runs.get(id), open]) if (run?.id === id) Object.assign(run, fields);
   rememberTab();
-  void update({ id }, (stored) => stored && { ...stored, ...fields });
+  return update({ id }, (stored) => stored && { ...stored, ...fields });
 }
 
 /** @type {(run: OpenRun, stored: Run) => boolean} */
 const isChangedElsewhere = (run, { revision }) => ![run.base, run.revision].includes(revision) && !revision.startsWith(WRITER);
 
-/** @param {OpenRun} run */
+/**
+ * Stores a run with its files, and notes the outcome in `unsaved`.
+ * @param {OpenRun} run
+ */
 async function write(run) {
-  const { revision, foldersId = "" } = run;
+  const contents = () => {
+    const { revision, foldersId = "", downloadsId = "" } = run;
+    return { revision, foldersId, downloadsId, downloads: unsavedDownloads.get(downloadsId) };
+  };
+  let written = contents();
   runs.set(run.id, run);
   rememberTab();
+
+  const since = (writingSince ??= Date.now());
   const outcome = await update(run, (stored, imported) => {
+    // The run may have changed while the transaction waited for its turn.
+    written = contents();
+    const { foldersId, downloadsId, downloads } = written;
     const folders = unsavedFolders.get(foldersId);
     if (folders) imported.put({ id: foldersId, folders });
+    if (downloads) addDownloads(imported, downloadsId, downloads);
     if (stored?.id === run.id && isChangedElsewhere(run, stored)) {
       runs.set(stored.id, stored);
       visited[run.key] = run.id = randomId();
@@ -171,37 +208,128 @@ async function write(run) {
     }
     return run.text ? run : undefined;
   });
-  if (outcome === "slow") return retry(run, revision);
 
-  const isCommitted = outcome === "committed";
-  if (isCommitted && (run.hasWarned || stall?.hasWarned)) dispatchEvent(new Event("orrery-save-recovered"));
-  stall = undefined;
-  if (isCommitted) {
+  if (outcome !== "slow" || !run.text) writingSince = undefined;
+  // The user may have deleted the run meanwhile.
+  if (!run.text) return;
+
+  const { revision, foldersId, downloadsId, downloads } = written;
+  const changes = unsavedChanges(run);
+  if (outcome === "committed") {
     run.base = revision;
+    changes.status = "pending";
     unsavedFolders.delete(foldersId);
+    if (unsavedDownloads.get(downloadsId) === downloads) unsavedDownloads.delete(downloadsId);
     if (run === migrating) finishMigration(run);
-  } else if (!run.hasWarned) dispatchEvent(new Event("orrery-save-failed"));
-  run.hasWarned = !isCommitted;
+  } else if (outcome === "failed") {
+    markFailed(run);
+  } else {
+    if (Date.now() - since >= STALLED_MS_MAX) changes.status = "stalled";
+    // A later write takes over from this one.
+    if (run.revision === revision) void write(run);
+  }
+  settle(run);
   rememberTab();
 }
 
 /**
- * Repeats a write that timed out, unless the run has since been deleted or a later write has taken over.
- * @param {OpenRun} run
- * @param {string} revision
+ * Adds files to a record of downloads. A write that is repeated adds them once.
+ * @param {IDBObjectStore} imported
+ * @param {string} id
+ * @param {[name: string, text: string][]} files
  */
-function retry(run, revision) {
-  stall ??= { since: Date.now() - WAIT_MS_MAX, hasWarned: false };
-  if (!stall.hasWarned && Date.now() - stall.since >= STALLED_MS_MAX) {
-    stall.hasWarned = true;
-    dispatchEvent(new Event("orrery-save-stalled"));
-  }
-  if (runs.get(run.id) === run && run.revision === revision) void write(run);
+function addDownloads(imported, id, files) {
+  imported.get(id).onsuccess = ({ target }) => {
+    const stored = /** @type {IDBRequest} */ (target).result?.downloads ?? [];
+    imported.put({ id, downloads: [...new Map([...stored, ...files])] });
+  };
+}
+
+/**
+ * Returns a run's entry in `unsaved`, which it adds if there is none.
+ * @param {OpenRun} run
+ */
+function unsavedChanges(run) {
+  const changes = unsaved.get(run) ?? { status: "pending", number: ++changeCount, isSerialized: true, isDownloaded: false };
+  unsaved.set(run, changes);
+  return changes;
+}
+
+/**
+ * Notes that the user has changed a run, so that an earlier download no longer has all of it.
+ * @param {OpenRun} run
+ */
+const addChange = (run) => Object.assign(unsavedChanges(run), { number: ++changeCount, isDownloaded: false });
+
+/**
+ * Counts a run as saved if the database has all of it, and tells the page.
+ * @param {OpenRun} run
+ */
+function settle(run) {
+  const changes = unsaved.get(run);
+  const isStored = !run.text || run.base === run.revision;
+  if (changes?.status === "pending" && changes.isSerialized && isStored) unsaved.delete(run);
+  report();
+}
+
+/**
+ * Notes that a write has failed, and repeats it until it succeeds.
+ * @param {OpenRun} run
+ */
+function markFailed(run) {
+  unsavedChanges(run).status = "failed";
+  report();
+  if (isRetryScheduled) return;
+
+  isRetryScheduled = true;
+  setTimeout(() => {
+    isRetryScheduled = false;
+    for (const [run, { status }] of unsaved) if (status === "failed") void write(run);
+  }, RETRY_MS);
+}
+
+/** Returns the runs with unsaved changes, and whether the last use of the database failed. */
+export function savingState() {
+  const describe = (/** @type {[OpenRun, UnsavedChanges]} */ [run, { status, isDownloaded }]) => ({ id: run.id, status, isDownloaded, isOpen: run === open });
+  return { unsaved: [...unsaved].map(describe), isUnavailable: isFailing };
+}
+
+/** Tells the page if `savingState` has changed. */
+function report() {
+  const state = JSON.stringify(savingState());
+  if (state === reported) return;
+  reported = state;
+  dispatchEvent(new Event("orrery-saving"));
+}
+
+/** Returns whether closing the tab would lose work. The moment that an ordinary save takes doesn't count. */
+function isWorkAtRisk() {
+  const isSlow = writingSince !== undefined && Date.now() - writingSince > WRITE_MS_USUAL_MAX;
+  return [...unsaved.values()].some(({ status, isDownloaded }) => !isDownloaded && (status !== "pending" || isSlow));
+}
+
+/**
+ * Returns a run with its unsaved changes.
+ * @param {string} id
+ */
+export const get = (id) => [...unsaved.keys()].find((run) => run.id === id) ?? runs.get(id);
+
+/**
+ * Returns a function to call once the user has a file of a run as it is now.
+ * @param {string} id
+ */
+export function beginDownload(id) {
+  const number = changeCount;
+  return () => {
+    for (const [run, changes] of unsaved) if (run.id === id && changes.number <= number) changes.isDownloaded = true;
+    report();
+  };
 }
 
 function rememberTab() {
-  // If the open run doesn't fit, its ID in `visited` still finds it.
-  for (const state of [{ visited, open }, { visited }]) {
+  // Session storage has a quota of its own. If the open run doesn't fit, its ID in `visited` still finds what was stored of it.
+  const left = [...unsaved.keys()].filter((run) => run !== open && run.text);
+  for (const state of [{ visited, open, left }, { visited, open }, { visited }]) {
     try {
       return sessionStorage.setItem(NAME, JSON.stringify(state));
     } catch {
@@ -254,20 +382,29 @@ export async function load() {
   });
   isFailing = outcome !== "committed";
   if (isFailing) for (const run of legacy) if (!runs.has(run.id)) runs.set(run.id, run);
+  addEventListener("beforeunload", (event) => isWorkAtRisk() && event.preventDefault());
+
+  /** @type {OpenRun[]} The runs that this tab left before they were stored. */
+  let left = [];
   try {
-    ({ visited = {}, open } = JSON.parse(sessionStorage.getItem(NAME) ?? "{}"));
+    ({ visited = {}, open, left = [] } = JSON.parse(sessionStorage.getItem(NAME) ?? "{}"));
     channel = Object.assign(new BroadcastChannel(NAME), { onmessage: changedElsewhere });
   } catch {
     // Storage is disabled, so the tab starts with the newest run.
   }
-  if (!open) return;
-  const stored = runs.get(open.id);
-  Object.assign(open, { hasWarned: false, name: stored?.name ?? open.name });
-  if (open.isAuthor && open.text && stored?.revision !== open.revision) await write(open);
+
+  if (open) open.name = runs.get(open.id)?.name ?? open.name;
+  for (const run of open?.isAuthor && open.text ? [...left, open] : left) {
+    if (runs.get(run.id)?.revision === run.revision) run.base = run.revision;
+    else unsavedChanges(run);
+  }
+  await Promise.all([...unsaved.keys()].map(write));
 }
 
 /** @param {MessageEvent<Run>} event A record that another tab has written, or only the ID of one that it has deleted. */
 function changedElsewhere({ data: stored }) {
+  // This tab's own changes stay in view. Their next write makes a copy if it has to.
+  if ([...unsaved.keys()].some((run) => run.id === stored.id && run.base !== run.revision)) return;
   if (!stored.text) return void runs.delete(stored.id);
   runs.set(stored.id, stored);
   if (open?.id !== stored.id) return;
@@ -304,7 +441,6 @@ export function studentNamed(name) {
 }
 
 export const current = () => open;
-export const isUnavailable = () => isFailing;
 
 /**
  * Makes `find` return this run for its key, and returns it.
@@ -313,7 +449,7 @@ export const isUnavailable = () => isFailing;
 export const choose = (id) => (chosen = runs.get(id));
 
 /**
- * Switches the tab to the saved run at `key`, or to a new one. Returns the previous run if it was saved.
+ * Switches the tab to the saved run at `key`, or to a new one. Returns the previous run if the user can return to it.
  * @param {string} key
  * @param {boolean} isResumed
  */
@@ -322,18 +458,49 @@ export function activate(key, isResumed) {
   chosen = undefined;
   if (next === previous) return undefined;
   if (previous?.key === key) patch(previous.id, { isReplaced: true });
-  open = { ...next, base: next.revision, isAuthor: false, hasWarned: false };
+  open = unsaved.has(next) ? next : { ...next, base: next.revision, isAuthor: false };
   visited[key] = open.id;
   if (open.isReplaced) patch(open.id, { isReplaced: false });
+
+  // The worker has sent the last text of the previous run, whose write may still be under way.
+  if (previous) {
+    unsavedChanges(previous).isSerialized = true;
+    settle(previous);
+  }
   rememberTab();
   return previous && runs.get(previous.id);
 }
 
-/** @type {(text: string, title: string, detail: string) => void} */
-export function save(text, title, detail) {
+/** Notes that the user has changed the open run, whose new text will follow. */
+export function markChanged() {
+  if (!open) return;
+  addChange(open).isSerialized = false;
+  report();
+}
+
+/**
+ * Saves the open run's text. `isLatest` is false if the user has changed the run since the worker was asked for it.
+ * @type {(text: string, title: string, detail: string, isLatest: boolean) => void}
+ */
+export function save(text, title, detail, isLatest) {
+  if (!open) return;
   // A deleted run is saved again only after another command.
-  if (!open || open.deletedAt === detail || open.text === text) return;
-  revise({ text, title, detail, unsavedUntil: 0 });
+  if (open.deletedAt !== detail && open.text !== text) revise({ text, title, detail, unsavedUntil: 0 });
+
+  const changes = unsaved.get(open);
+  if (changes && isLatest) changes.isSerialized = true;
+  settle(open);
+}
+
+/**
+ * Saves a change of the open run's files.
+ * @param {Partial<Run>} fields
+ */
+function reviseFiles(fields) {
+  if (!open) return;
+  addChange(open);
+  revise(fields);
+  settle(open);
 }
 
 /**
@@ -348,7 +515,7 @@ function revise(fields) {
 
 /** @param {EditorState} editor */
 export function saveEditor(editor) {
-  revise({ editor });
+  reviseFiles({ editor });
 
   // Drafts exist nowhere else, so the browser shouldn't evict them when it runs short of space.
   if (hasAskedToPersist || editor.drafts.length === 0) return;
@@ -370,7 +537,7 @@ async function persistSilently() {
 export function saveFolders(folders) {
   const foldersId = `${FOLDERS} ${Date.now()} ${randomId()}`;
   unsavedFolders.set(foldersId, folders);
-  revise({ foldersId });
+  reviseFiles({ foldersId });
 }
 
 /**
@@ -380,14 +547,8 @@ export function saveFolders(folders) {
 export function saveDownloads(files) {
   if (!open || files.length === 0) return;
   const id = open.downloadsId ?? `${FOLDERS} ${Date.now()} ${randomId()}`;
-  if (!open.downloadsId) revise({ downloadsId: id });
-
-  void transact((_, imported) => {
-    imported.get(id).onsuccess = ({ target }) => {
-      const stored = /** @type {IDBRequest} */ (target).result?.downloads ?? [];
-      imported.put({ id, downloads: [...stored, ...files] });
-    };
-  });
+  unsavedDownloads.set(id, [...(unsavedDownloads.get(id) ?? []), ...files]);
+  reviseFiles({ downloadsId: id });
 }
 
 /**
@@ -395,9 +556,6 @@ export function saveDownloads(files) {
  * @param {(files: object) => void} done
  */
 export async function loadFiles(done) {
-  // The page drops its warning whenever a cluster boots.
-  if (open) open.hasWarned = false;
-
   // Earlier releases kept one set of files for all runs. It goes to Play's cluster, not into a lesson.
   migrating = open?.key === "" ? open : undefined;
   const legacy = migrating && legacyFiles();
@@ -411,7 +569,8 @@ export async function loadFiles(done) {
  */
 export async function readFiles({ editor, foldersId = "", downloadsId = "" }, done) {
   let folders = unsavedFolders.get(foldersId);
-  /** @type {object[] | undefined} */
+  const recent = unsavedDownloads.get(downloadsId) ?? [];
+  /** @type {[name: string, text: string][] | undefined} */
   let downloads;
   if ((foldersId && !folders) || downloadsId) {
     await transact((_, imported) => {
@@ -419,7 +578,7 @@ export async function readFiles({ editor, foldersId = "", downloadsId = "" }, do
       imported.get(downloadsId).onsuccess = ({ target }) => (downloads = /** @type {IDBRequest} */ (target).result?.downloads);
     });
   }
-  done({ editor: editor ?? {}, folders: folders ?? [], downloads: downloads ?? [] });
+  done({ editor: editor ?? {}, folders: folders ?? [], downloads: [...new Map([...(downloads ?? []), ...recent])] });
 }
 
 /** Returns the editor files and the folder of an earlier release, unless a run has taken them over. */
@@ -458,8 +617,12 @@ function finishMigration(run) {
 /** @param {number} unsavedUntil */
 export const markUnsaved = (unsavedUntil) => open && patch(open.id, { unsavedUntil });
 
-/** @type {(id: string, name: string) => void} */
-export const rename = (id, name) => patch(id, { name });
+/** @type {(id: string, name: string) => Promise<void>} */
+export async function rename(id, name) {
+  const outcome = await patch(id, { name });
+  const run = open?.id === id ? open : get(id);
+  if (outcome === "failed" && run?.text) markFailed(run);
+}
 
 /**
  * Makes `key` open from the start. Its runs stay in the list.
@@ -487,9 +650,16 @@ export function moveCurrent(key) {
 
 /** @param {string} id */
 export function remove(id) {
-  const { foldersId, downloadsId } = runs.get(id) ?? {};
+  const deleted = get(id);
+  const { foldersId, downloadsId } = deleted ?? {};
   runs.delete(id);
+  if (deleted) {
+    // Without a text, a write that is under way stores nothing, and isn't repeated.
+    deleted.text = "";
+    unsaved.delete(deleted);
+  }
   if (open?.id === id) Object.assign(open, { text: "", name: "", deletedAt: open.detail });
+  report();
   rememberTab();
   for (const [name, run] of legacyRuns()) if (run.id === id) localStorage.setItem(name, "");
   void transact((store, imported) => {

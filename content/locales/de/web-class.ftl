@@ -11,6 +11,7 @@ web-assignment-exam-note = Du hast { $minutes ->
    *[other] { $count } Aufgaben
 }, ohne Hinweise und Lösungen. Die Zeit lässt sich nicht anhalten. Am Ende erhältst du einen Code für deine Lehrkraft.
 web-assignment-note = Deine Arbeit wird in diesem Browser gespeichert. Beim Abgeben erhältst du einen Code für alle Lektionen.
+web-assignment-note-unsaved = Dieser Browser kann deine Arbeit nicht speichern. Gib sie ab, bevor du den Tab schließt. Beim Abgeben erhältst du einen Code für alle Lektionen.
 web-assignment-not-started = Nicht begonnen
 web-assignment-overview = Übersicht
 

@@ -172,7 +172,7 @@ web-terminal-dropped = { $rows ->
 } verworfen
 web-terminal-running = Läuft. Mit Strg-C abbrechen.
 web-terminal-unanswered = Dieser Befehl hatte beim Speichern noch nicht geantwortet und wurde vielleicht nicht ausgeführt.
-web-terminal-session-ended = Diese Sitzung endete beim erneuten Öffnen. Führe den Befehl noch einmal aus, um fortzufahren.
+web-terminal-ended = Dieser Befehl endete beim erneuten Öffnen. Führe ihn noch einmal aus, um fortzufahren.
 web-terminal-run = Befehl ausführen
 web-terminal-ctrl-w = Mit Strg-W schließt der Browser den Tab. In der Befehlszeile löscht Alt-W ein Wort.
 web-terminal-key-row = Zusatztasten

@@ -11,6 +11,7 @@ web-assignment-exam-note = You have { $minutes ->
    *[other] { $count } tasks
 }, without hints or solutions. The timer can't be paused. At the end, you get a code to send to your teacher.
 web-assignment-note = Your work is saved in this browser. Submit gives you one code for all lessons.
+web-assignment-note-unsaved = This browser can't save your work, so submit it before you close the tab. Submit gives you one code for all lessons.
 web-assignment-not-started = Not started
 web-assignment-overview = Overview
 

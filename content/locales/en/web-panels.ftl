@@ -172,7 +172,7 @@ web-terminal-dropped = { $rows ->
 } discarded
 web-terminal-running = Running. Press Ctrl-C to stop.
 web-terminal-unanswered = This command hadn't responded when the run was saved, so it may not have run.
-web-terminal-session-ended = This session ended when the run was reopened. Run the command again to continue.
+web-terminal-ended = This command ended when the run was reopened. Run it again to continue.
 web-terminal-run = Run command
 web-terminal-ctrl-w = The browser keeps Ctrl-W for closing the tab. At the prompt, Alt-W deletes a word.
 web-terminal-key-row = Extra keys

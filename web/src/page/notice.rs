@@ -17,8 +17,8 @@ const READING_MS_PER_BYTE: u32 = 100;
 pub struct ToastState {
     /// The current toast, such as the reason why a link was rejected.
     pub notice: Option<Notice>,
-    /// The warnings about work that could be lost. Each stays until the user closes it or it no
-    /// longer applies.
+    /// The warnings about a run's limits. Each stays until the user closes it or it no longer applies.
+    /// The one about failed saves is [derived](super::Page::saving_warning) instead.
     pub warnings: Vec<Notice>,
 }
 
@@ -31,8 +31,6 @@ pub enum ToastAction {
     Dismiss,
     /// Dismisses a warning.
     DismissWarning(Notice),
-    /// Withdraws the warning that the browser's storage fails.
-    Saved,
 }
 
 impl ToastState {
@@ -41,7 +39,6 @@ impl ToastState {
             ToastAction::Show(notice) => self.show(notice),
             ToastAction::Dismiss => self.notice = None,
             ToastAction::DismissWarning(warning) => self.warnings.retain(|shown| *shown != warning),
-            ToastAction::Saved => self.warnings.retain(|warning| !warning.is_about_storage),
         }
     }
 
@@ -55,11 +52,8 @@ impl ToastState {
         }
     }
 
-    /// Adds a warning. Only the newest one about the browser's storage is kept.
+    /// Adds a warning, unless it's shown already.
     pub(super) fn warn(&mut self, warning: Notice) {
-        if warning.is_about_storage {
-            self.warnings.retain(|shown| !shown.is_about_storage);
-        }
         if !self.warnings.contains(&warning) {
             self.warnings.push(warning);
         }
@@ -111,8 +105,8 @@ pub struct Notice {
     pub bad: bool,
     /// Whether it warns that work isn't saved.
     pub is_unsaved: bool,
-    /// Whether it's true only until the next successful save.
-    pub is_about_storage: bool,
+    /// Whether it only says how far the run that the user has left is saved.
+    pub is_about_left_run: bool,
     /// Whether it only says that the saved run is back.
     pub is_about_resuming: bool,
     /// The message text.
@@ -134,7 +128,7 @@ impl Notice {
         Notice {
             bad: false,
             is_unsaved: false,
-            is_about_storage: false,
+            is_about_left_run: false,
             is_about_resuming: false,
             text: text.into(),
             undo: None,
@@ -161,11 +155,6 @@ impl Notice {
     /// Creates a warning that work isn't saved. It stays until it's closed.
     pub fn unsaved(text: impl Into<String>) -> Notice {
         Notice { is_unsaved: true, ..Notice::bad(text) }
-    }
-
-    /// Creates a warning that the browser's storage fails, which offers a run file instead.
-    pub fn of_storage(text: &str) -> Notice {
-        Notice { is_about_storage: true, ..Notice::unsaved(text).with(NoticeAction::SaveFile) }
     }
 
     /// Returns how long the notice is shown. It stays if its button is the only way to go on.
@@ -198,7 +187,7 @@ mod tests {
 
     #[test]
     fn a_warning_about_unsaved_work_outlasts_other_notices() {
-        let warning = Notice::unsaved("Storage is full.");
+        let warning = Notice::unsaved("Too long for a link.");
         let actions = [
             Action::Toast(ToastAction::Show(warning.clone())),
             Action::Toast(ToastAction::Show(Notice::bad("No such lesson."))),

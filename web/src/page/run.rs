@@ -74,8 +74,7 @@ impl Page {
         }
         self.simulator.phase = Phase::Running;
         if let Some(id) = self.opening.left.take().filter(|_| scene.is_none()) {
-            let notice = Notice::of(t!("web-notice-previous-saved"));
-            self.toasts.show(notice.with(NoticeAction::To(id)));
+            self.toasts.show(self.saving.notice_of_left_run(id));
         }
 
         let previous = std::mem::take(&mut self.run);

@@ -68,6 +68,7 @@ impl Page {
         let old = take(self);
         *self = Page {
             simulator: SimulatorState { reports: old.simulator.reports, ..Default::default() },
+            saving: old.saving,
             view: old.view,
             layout: LayoutState::new(old.layout.panels),
             terminal: old.terminal,
@@ -82,7 +83,7 @@ impl Page {
             visit: old.visit,
             ..Page::default()
         };
-        Rc::make_mut(&mut self.terminal).end_all();
+        Rc::make_mut(&mut self.terminal).detach_all();
 
         if let Phase::Crashed(report) = old.simulator.phase {
             self.simulator.reports.truncate(REPORTS_MAX - 1);

@@ -48,9 +48,16 @@ impl Page {
         }
 
         let opens_pager = matches!(message, TerminalMessage::Page { .. });
+        let attaches = matches!(&message, TerminalMessage::Attached(commands)
+            if commands.iter().any(|command| !command.is_background));
         let shown = self.shown();
         Rc::make_mut(&mut self.terminal).hear(message, shown);
         self.limit_output();
+
+        // The command bar has room for only the last command, and can't stop it.
+        if attaches && self.shows_command_bar() && self.screen() != super::Screen::Present {
+            self.open_bottom_tab(BottomTab::Terminal);
+        }
 
         let Some(id) = self.layout.background_command else { return };
         if opens_pager || self.needs_terminal(id) {
@@ -161,10 +168,13 @@ mod tests {
         assert_eq!(page.toasts.warnings, []);
 
         // Neither an earlier nor a later warning takes the question's place.
-        page.toasts.show(Notice::of_storage("Storage is full."));
+        let others = ["Earlier.", "Later."].map(Notice::unsaved);
+        page.toasts.show(others[0].clone());
         fill(&mut page);
-        page.toasts.show(Notice::of_storage("Storage is blocked."));
-        page.toasts.apply(ToastAction::Saved);
+        page.toasts.show(others[1].clone());
+        for other in others {
+            page.toasts.apply(ToastAction::DismissWarning(other));
+        }
 
         assert!(!page.terminal.save().contains("oldest"));
         let button = page.toasts.warnings.remove(0).back;
@@ -187,6 +197,8 @@ mod tests {
     #[test]
     fn commands_are_offered_as_a_file_before_they_leave_the_scrollback() {
         check_offer(|page| {
+            // A running command would stay.
+            print(page, "", Some(0));
             for _ in 0..250 {
                 run(page, "", Some(0));
             }

@@ -68,6 +68,7 @@ impl Page {
     /// Begins a visit, or ends it for `None`.
     pub(super) fn set_guest(&mut self, guest: Option<Guest>) {
         let (place, draft) = (self.place.clone(), self.editor.draft.clone());
+        let saving = self.saving.clone();
         if let Some(visit) = self.visit.take() {
             *self = Rc::unwrap_or_clone(visit.home);
         }
@@ -95,6 +96,7 @@ impl Page {
         }
 
         self.place = place;
+        self.saving = saving;
         self.editor.draft = draft;
         if self.visit.is_none() {
             self.place.end_visit();

@@ -65,16 +65,21 @@ pub fn Crash(props: &CrashProps) -> Html {
     let set_outdated = is_outdated.setter();
     use_window_event("orrery-outdated", move |_| set_outdated.set(true));
 
+    // These windows hide the page with its toasts, and no worker is there to make a file.
+    let saving = crate::saving::use_saving_state();
+    let warning = saving.warning().map(|(text, _)| html! { <p class="problem">{ text }</p> });
+
     match &props.phase {
         Phase::Starting | Phase::Running if *is_outdated => {
-            outdated::notice(Callback::from(move |_| is_outdated.set(false)))
+            outdated::notice(&saving, Callback::from(move |_| is_outdated.set(false)))
         }
         Phase::Starting | Phase::Running => Html::default(),
-        Phase::Lost(_) if *is_outdated => outdated::window(),
+        Phase::Lost(_) if *is_outdated => outdated::window(&saving),
         Phase::Lost(why) => html! {
             <main><section class="window crash" role="alertdialog" aria-labelledby="crash-title">
                 <h1 id="crash-title">{ t!("web-crash-unavailable") }</h1>
                 <p>{ why }</p>
+                { for warning }
                 <p><button type="button" class="button primary" onclick={start(None)}>{ t!("web-crash-retry") }</button></p>
             </section></main>
         },
@@ -82,6 +87,7 @@ pub fn Crash(props: &CrashProps) -> Html {
         Phase::Crashed(report) => html! {
             <main><section class="window crash" role="alertdialog" aria-labelledby="crash-title">
                 <h1 id="crash-title">{ t!("web-crash-again") }</h1>
+                { for warning }
                 { crate::deferred::panel(|| html! { <CrashReport report={report.clone()} /> }) }
                 <p class="end">
                     <button type="button" class="button" onclick={start(None)}>{ t!("web-crash-restart") }</button>

@@ -1,17 +1,16 @@
 //! The My clusters dialog: the runs saved in this browser, to name, reopen, download or delete.
 
 use i18n::t;
-use protocol::{Command, LinkCommand, StoredFiles};
 use wasm_bindgen::JsValue;
-use wasm_bindgen::closure::Closure;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::autosave;
 use crate::canvas::focus;
 use crate::js::property;
-use crate::page::{Action, Bus, DialogAction};
+use crate::page::{Action, Bus, DialogAction, WriteStatus};
 use crate::saved_runs::{self, JsRecord, call};
+use crate::saving::use_saving_state;
+use crate::{autosave, backup};
 
 /// Properties of [`MyClusters`].
 #[derive(Clone, PartialEq, Properties)]
@@ -30,21 +29,39 @@ pub fn MyClusters(props: &MyClustersProps) -> Html {
     let mut runs = saved_runs::list(&autosave::key());
     runs.retain(|run| !props.only_drafts || run.text("key").starts_with(autosave::DRAFT));
     let open = saved_runs::current().map(|run| run.text("id"));
+    let saving = use_saving_state();
+    let introduction = if !saving.is_working() {
+        t!("web-clusters-unavailable")
+    } else if props.only_drafts {
+        t!("web-author-drafts-note")
+    } else if runs.is_empty() {
+        t!("web-clusters-empty")
+    } else {
+        t!("web-clusters-intro")
+    };
+    let item = |run: &JsRecord| {
+        let id = run.text("id");
+        row(run, open.as_ref() == Some(&id), saving.status_of(&id), &deleting, &bus)
+    };
+
     html! {
         <>
-            if call("isUnavailable", &[]).is_some() {
-                <p class="problem">{ t!("web-clusters-unavailable") }</p>
-            }
             // Otherwise the dialog would focus the first name, which opens a phone's keyboard.
-            <p tabindex="-1" autofocus={!props.only_drafts}>{ if props.only_drafts { t!("web-author-drafts-note") } else if runs.is_empty() { t!("web-clusters-empty") } else { t!("web-clusters-intro") } }</p>
+            <p class={classes!((!saving.is_working()).then_some("problem"))} tabindex="-1" autofocus={!props.only_drafts}>{ introduction }</p>
             <ul class="saved-runs">
-                { for runs.iter().map(|run| row(run, open == Some(run.text("id")), &deleting, &bus)) }
+                { for runs.iter().map(item) }
             </ul>
         </>
     }
 }
 
-fn row(run: &JsRecord, is_open: bool, deleting: &UseStateHandle<String>, bus: &Bus) -> Html {
+fn row(
+    run: &JsRecord,
+    is_open: bool,
+    unsaved: Option<WriteStatus>,
+    deleting: &UseStateHandle<String>,
+    bus: &Bus,
+) -> Html {
     let id = run.text("id");
     let is_deleting = **deleting == id;
     let button = |class: &'static str, label: &'static str, act: fn(&Bus, &str)| {
@@ -65,6 +82,8 @@ fn row(run: &JsRecord, is_open: bool, deleting: &UseStateHandle<String>, bus: &B
     let title = [run.text("title"), run.text("key").replace(autosave::LESSON, ""), first_file(run)];
     let title = title.into_iter().find(|title| !title.is_empty() && !title.starts_with('#'));
     let saved = match run.number("savedAt") {
+        _ if unsaved == Some(WriteStatus::Pending) => t!("web-clusters-saving").into(),
+        _ if unsaved.is_some() => t!("web-clusters-unsaved").into(),
         _ if is_open => t!("web-clusters-open-now").into(),
         at if at > 0.0 => local_time(at, &bus.language),
         _ => t!("web-clusters-earlier").into(),
@@ -76,7 +95,7 @@ fn row(run: &JsRecord, is_open: bool, deleting: &UseStateHandle<String>, bus: &B
             <p class="note quiet">{ saved }<code>{ run.text("detail") }</code></p>
             <p>
                 { if is_deleting { button("harm", t!("web-clusters-confirm"), delete) } else { button("soft", t!("web-clusters-open"), open) } }
-                { if is_deleting { Html::default() } else { button("", t!("web-clusters-download"), download) } }
+                { if is_deleting { Html::default() } else { button("", t!("web-clusters-download"), backup::download_stored) } }
                 { if is_deleting { button("", t!("web-clusters-cancel"), |_, _| ()) } else { button("plain", t!("web-clusters-delete"), |_, _| ()) } }
             </p>
         </li>
@@ -97,23 +116,6 @@ fn open(bus: &Bus, id: &str) {
     if saved_runs::current().is_none_or(|run| run.text("id") != id) {
         autosave::reopen(bus, id);
     }
-}
-
-fn download(bus: &Bus, id: &str) {
-    let runs = saved_runs::list(&autosave::key());
-    let Some(run) = runs.iter().find(|run| run.text("id") == id) else { return };
-
-    let text = run.text("text");
-    let bus = bus.clone();
-    let on_loaded = Closure::once_into_js(move |value: JsValue| {
-        let files: StoredFiles = serde_wasm_bindgen::from_value(value).unwrap_or_default();
-        if !files.folders.is_empty() {
-            // The dialog would cover the notice about unused files.
-            bus.act.emit(Action::Dialog(DialogAction::Close));
-        }
-        bus.send.emit(Command::Link(LinkCommand::Export(text, Box::new(files))));
-    });
-    call("readFiles", &[run.0.clone(), on_loaded]);
 }
 
 fn delete(_: &Bus, id: &str) {

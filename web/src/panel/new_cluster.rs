@@ -57,6 +57,8 @@ struct ClusterForm {
 #[component]
 pub fn NewCluster() -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
+    let saving = crate::saving::use_saving_state();
+    let is_saved = !saving.is_unavailable && saving.status_of_open_run().is_none();
     let start = {
         let bus = bus.clone();
         Callback::from(move |start: Start| {
@@ -124,7 +126,7 @@ pub fn NewCluster() -> Html {
     };
     html! {
         <>
-            <p>{ t!("web-cluster-intro") }</p>
+            <p>{ if is_saved { t!("web-cluster-intro") } else { t!("web-cluster-intro-unsaved") } }</p>
             <form class="form" {onsubmit}>
                 <label>
                     <span>{ t!("web-cluster-platform") }</span>

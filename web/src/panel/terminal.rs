@@ -1,5 +1,6 @@
 //! The terminal. Object names in its output are links that select the object.
 
+mod attach;
 mod colors;
 mod hidden_input;
 mod input;
@@ -178,6 +179,15 @@ fn Shell(props: &ShellProps) -> Html {
         })
     };
 
+    // Like a real terminal's, a tab that closes ends its commands.
+    let close = {
+        let (stop, close) = (stop.clone(), act(TerminalAction::Close(props.at)));
+        Callback::from(move |event: MouseEvent| {
+            close.emit(event.clone());
+            stop.emit(event);
+        })
+    };
+
     // A program's prompt moves from its output to the input row.
     let mut entries = tab.entries.clone();
     let reader = entries.iter_mut().rfind(|entry| entry.reads.is_some());
@@ -254,7 +264,7 @@ fn Shell(props: &ShellProps) -> Html {
                             <button type="button" class="button icon split" aria-label={t!("web-terminal-split")} title={t!("web-terminal-split")}
                                 aria-pressed={props.screen.beside.is_some().to_string()} onclick={act(TerminalAction::Split)}>{ icon(icon::SPLIT) }</button>
                         </div>
-                        { tabs(&props.screen, &act) }
+                        { tabs(&props.screen, &act, close) }
                     </div>
                 }
             </div>
@@ -285,7 +295,11 @@ fn CopyOutput(props: &CopyOutputProps) -> Html {
     }
 }
 
-fn tabs(screen: &Screen, act: &dyn Fn(TerminalAction) -> Callback<MouseEvent>) -> Html {
+fn tabs(
+    screen: &Screen,
+    act: &dyn Fn(TerminalAction) -> Callback<MouseEvent>,
+    close: Callback<MouseEvent>,
+) -> Html {
     let several = screen.tabs.len() > 1;
     let button = |(i, tab): (usize, &Rc<screen::Tab>)| {
         let open = i == screen.open;
@@ -300,7 +314,7 @@ fn tabs(screen: &Screen, act: &dyn Fn(TerminalAction) -> Callback<MouseEvent>) -
             if several {
                 { for screen.tabs.iter().enumerate().map(button) }
                 <button type="button" aria-label={t!("web-terminal-close")} title={t!("web-terminal-close")}
-                    onclick={act(TerminalAction::Close(screen.open))}>{ "×" }</button>
+                    onclick={close}>{ "×" }</button>
             }
             <button type="button" aria-label={t!("web-terminal-new")} title={t!("web-terminal-new")}
                 onclick={act(TerminalAction::Add)}>{ "+" }</button>

@@ -19,13 +19,16 @@ pub fn toasts(page: &Page, bus: &Bus) -> Html {
         Callback::from(move |_: MouseEvent| crate::autosave::open_new_run(&bus))
     };
     let warning =
-        |warning: &Notice| toast(warning, ToastAction::DismissWarning(warning.clone()), bus);
+        |warning: &Notice| toast(warning, Some(ToastAction::DismissWarning(warning.clone())), bus);
 
     html! {
         <div class="toasts">
+            if let Some(warning) = page.saving_warning() {
+                { toast(&warning, None, bus) }
+            }
             { for page.toasts.warnings.iter().map(warning) }
             if let Some(notice) = &page.toasts.notice {
-                { toast(notice, ToastAction::Dismiss, bus) }
+                { toast(notice, Some(ToastAction::Dismiss), bus) }
             } else if let Some(progress) = page.run.time.progress.as_ref().filter(|_| page.activity.scene().is_none()) {
                 // This is no live region, because it changes too often.
                 <div class="toast">
@@ -54,8 +57,9 @@ fn is_leaving_scene(page: &Page) -> bool {
         && !crate::query::is_figure()
 }
 
-fn toast(notice: &Notice, dismiss: ToastAction, bus: &Bus) -> Html {
-    let close = bus.act.reform(move |_: MouseEvent| Action::Toast(dismiss.clone()));
+/// Renders a toast. Without `dismiss`, it stays for as long as its cause does.
+fn toast(notice: &Notice, dismiss: Option<ToastAction>, bus: &Bus) -> Html {
+    let close = dismiss.map(|it| bus.act.reform(move |_: MouseEvent| Action::Toast(it.clone())));
     let label = match &notice.undo {
         Some(_) => Some(t!("web-undo")),
         None => notice.back.as_ref().map(|action| action.words()),
@@ -65,7 +69,9 @@ fn toast(notice: &Notice, dismiss: ToastAction, bus: &Bus) -> Html {
         let notice = notice.clone();
         let close = close.clone();
         Callback::from(move |event: MouseEvent| {
-            close.emit(event);
+            if let Some(close) = &close {
+                close.emit(event);
+            }
             if let Some(undo) = &notice.undo {
                 bus.perform(undo);
             } else if let Some(action) = &notice.back {
@@ -80,7 +86,9 @@ fn toast(notice: &Notice, dismiss: ToastAction, bus: &Bus) -> Html {
             if let Some(label) = label {
                 <button type="button" class="button" {onclick}>{ label }</button>
             }
-            <button type="button" class="button icon" onclick={close} aria-label={t!("web-close")}>{ icon(icon::CLOSE) }</button>
+            if let Some(close) = close {
+                <button type="button" class="button icon" onclick={close} aria-label={t!("web-close")}>{ icon(icon::CLOSE) }</button>
+            }
         </div>
     }
 }

@@ -114,7 +114,9 @@ pub use scene::{
     SCENE_CLUSTER, SCENES, SceneAddress, SceneChoice, SceneCommand, SceneMessage, SceneOutline,
     SceneStatus, StageCard, StageOutline, StepOutline, TaskState,
 };
-pub use terminal::{Completion, EditorProgram, Mention, Reads, TerminalCommand, TerminalMessage};
+pub use terminal::{
+    AttachedCommand, Completion, EditorProgram, Mention, Reads, TerminalCommand, TerminalMessage,
+};
 pub use text::{CommandBlock, ImageSize, LinkTarget, TextElement, TextNode};
 pub use time::{
     ATTACHMENTS, Annotations, Branch, Compared, Difference, Differs, Look, Milestone, Requests,

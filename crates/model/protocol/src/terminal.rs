@@ -101,6 +101,21 @@ pub enum Reads {
     HiddenAnswer,
 }
 
+/// A command that runs without having been entered in this worker, as after a reload.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AttachedCommand {
+    /// The ID that its output and input have from now on.
+    pub id: u32,
+    /// The command line.
+    pub line: String,
+    /// The end of what it printed during the replay, for a terminal that has none of its output.
+    pub text: String,
+    /// What it takes the user's next line as, if it reads input.
+    pub reads: Option<Reads>,
+    /// Whether the command line has exited, so that only its background jobs run.
+    pub is_background: bool,
+}
+
 /// A tab completion.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Completion {
@@ -128,6 +143,9 @@ pub enum TerminalMessage {
         /// The exit code, once the command has finished.
         code: Option<i32>,
     },
+    /// The running commands that had no ID, oldest first. A run sends this once it has opened, even
+    /// if there are none, and again whenever another branch has some.
+    Attached(Vec<AttachedCommand>),
     /// The context and namespace for the prompt.
     Prompt {
         /// The current kubeconfig context.

@@ -240,6 +240,11 @@ impl Futures {
         out.push(Message::Time(TimeMessage::Futures(None)));
     }
 
+    /// Returns whether the terminal shows a session's output from the other side.
+    pub(crate) fn shows_other_output(&self, session: usize) -> bool {
+        self.other_commands.contains_key(&session)
+    }
+
     /// Returns whether the futures can't go on without a branch.
     pub(crate) fn needs(&self, branch: BranchId) -> bool {
         [self.parent, self.other.branch].contains(&branch)

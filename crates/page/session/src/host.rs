@@ -7,6 +7,7 @@
 //! 3. `execute_input` chooses its cluster: the live one, a copy of the past or a new branch.
 //! 4. `act` runs it there, through a [`CommandContext`].
 
+mod attach;
 mod beside;
 mod context;
 mod displayed;
@@ -37,6 +38,7 @@ use crate::resilience::Resilience;
 use crate::resources::Resources;
 use crate::run::Run;
 use crate::scene::Lecture;
+pub(crate) use attach::Attaching;
 pub(crate) use beside::Beside;
 pub(crate) use context::{CommandContext, input, sender};
 pub(crate) use displayed::Displayed;

@@ -19,7 +19,7 @@ use crate::branch::{BranchState, SuspendedCluster};
 use crate::decisions::{Decisions, Displayed};
 use crate::feed::{ClusterFacts, Feed};
 use crate::futures::SavedFutures;
-use crate::host::Beside;
+use crate::host::{Attaching, Beside};
 use crate::lesson_editor::LessonEditor;
 use crate::questions::QuestionThread;
 use crate::resume::PendingRestore;
@@ -57,6 +57,8 @@ pub struct Run {
     /// The page's IDs of the live cluster's commands that have exited but still have background jobs,
     /// by session number.
     pub(crate) background_commands: BTreeMap<usize, u32>,
+    /// The state of attaching commands that are in neither map, as after a replay.
+    pub(crate) attaching: Attaching,
     /// The number of workloads that each running command has created so far.
     pub created_workloads: BTreeMap<usize, usize>,
     /// The input that may still set the page's subject.
@@ -383,6 +385,7 @@ impl Run {
             decisions: Decisions::default(),
             running_commands: BTreeMap::new(),
             background_commands: BTreeMap::new(),
+            attaching: Attaching::default(),
             created_workloads: BTreeMap::new(),
             latest_input: None,
             replay: VecDeque::new(),

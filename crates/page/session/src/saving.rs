@@ -6,6 +6,8 @@ mod loading;
 #[cfg(test)]
 mod random_tests;
 #[cfg(test)]
+mod running_tests;
+#[cfg(test)]
 mod tests;
 
 use base::{Duration, Instant};

@@ -33,12 +33,7 @@ pub(crate) fn input(command: &TerminalCommand) -> Option<Input> {
 /// Converts a shell session's output to a message for the page.
 pub(crate) fn printed(cluster: &Cluster, id: u32, output: &TerminalOutput) -> Message {
     let text = format!("{}{}", output.job_notice, output.text);
-    let reads = match output.question {
-        _ if output.done.is_some() => None,
-        Some(question) if question.is_hidden => Some(Reads::HiddenAnswer),
-        Some(_) => Some(Reads::Answer),
-        None => output.reads.then_some(Reads::Commands),
-    };
+    let reads = if output.done.is_some() { None } else { reads(output.question, output.reads) };
 
     Message::Terminal(TerminalMessage::Printed {
         id,
@@ -48,6 +43,15 @@ pub(crate) fn printed(cluster: &Cluster, id: u32, output: &TerminalOutput) -> Me
         reads,
         code: output.done,
     })
+}
+
+/// Returns what a running session takes the user's next line as.
+pub(crate) fn reads(question: Option<shell::Question>, takes_input: bool) -> Option<Reads> {
+    match question {
+        Some(question) if question.is_hidden => Some(Reads::HiddenAnswer),
+        Some(_) => Some(Reads::Answer),
+        None => takes_input.then_some(Reads::Commands),
+    }
 }
 
 /// Returns the message for output that a pager shows.

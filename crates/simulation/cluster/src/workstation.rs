@@ -13,7 +13,7 @@ use shell::terminal::{USER_PRESENT, USER_TIMEOUT};
 use terminal::download::DownloadError;
 use terminal::workstation::{
     self, Checkout, DownloadTrial, EditRequest, FileTrial, FileWatch, PrivateFileTrial,
-    TerminalOutput, TrialScope,
+    RunningSession, TerminalOutput, TrialScope,
 };
 
 use crate::{Cluster, Command};
@@ -27,6 +27,17 @@ impl Cluster {
     /// Returns whether any command line or background job of the terminal hasn't ended.
     pub fn has_running_commands(&self) -> bool {
         self.workstation.has_running_commands()
+    }
+
+    /// Returns the log's command lines that haven't ended, or whose background jobs haven't, oldest
+    /// first. A scenario's own commands aren't in the log.
+    pub fn running_lines(&self) -> Vec<(RunningSession, Str)> {
+        let with_line = |running: RunningSession| {
+            let entry = self.log().get(running.started_by.checked_sub(1)? as usize)?;
+            let Command::Terminal(line) = &entry.command else { return None };
+            Some((running, line.clone()))
+        };
+        self.workstation.running_sessions().into_iter().filter_map(with_line).collect()
     }
 
     /// Returns whether a session has ended, with its background jobs.

@@ -31,8 +31,8 @@ pub use output::{Asked, TerminalOutput};
 pub use prompt::{complete, complete_input};
 pub use questions::StreamQuestions;
 pub use sessions::{
-    advance_sessions, apply, interrupt, open_session, resume_command, resume_sessions,
-    resume_waiting_commands, type_into,
+    RunningSession, advance_sessions, apply, interrupt, open_session, resume_command,
+    resume_sessions, resume_waiting_commands, type_into,
 };
 pub use trial::{DownloadTrial, FileTrial, FileUse, FileWatch, PrivateFileTrial, TrialScope};
 

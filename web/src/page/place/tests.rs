@@ -1,5 +1,7 @@
 //! Drives the reducer as the browser and the worker do.
 
+mod work;
+
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
@@ -12,6 +14,7 @@ use yew::Reducible;
 use super::*;
 use crate::page::test_support::lesson;
 use crate::page::{Action, Allowed, Diagnosis, LessonRules, Move, PresentAction, SimulatorAction};
+use work::Work;
 
 const OWN: &str = "#own/1";
 const TUTORIAL: &str = "#own/2";
@@ -34,6 +37,7 @@ struct Tab {
     booting: VecDeque<String>,
     /// The run that it has.
     open_run: Option<String>,
+    work: Work,
 }
 
 impl Tab {
@@ -50,6 +54,7 @@ impl Tab {
 
     fn reload(&mut self) {
         self.open_run = None;
+        self.work.reload();
         self.page = Rc::new(Page::default().loaded_at(self.address()));
         self.booting = [self.address().run].into();
     }
@@ -130,7 +135,8 @@ impl Tab {
 
     /// Sends the messages with which the worker opens a run.
     fn open(&mut self, run: &str) {
-        self.open_run = Some(run.into());
+        let previous = self.open_run.replace(run.into());
+        self.report_left_run(previous);
         let outline = |number: u32| SceneOutline {
             title: format!("Scene {number}"),
             steps: vec![StepOutline::default(); 2],
@@ -148,6 +154,7 @@ impl Tab {
         });
         self.act(Action::LessonRules(LessonRules { is_exam: run == EXAM, ..Default::default() }));
         self.receive(Message::Lesson(run.strip_prefix(LESSON).map(lesson)));
+        self.restore_terminal(run);
         self.receive(Message::Author(AuthorMessage::Draft((run == DRAFT).then(Box::default))));
         if run == TUTORIAL {
             self.receive(Message::Tutorial(TutorialMessage::Contents(Some(Box::default()))));
@@ -171,16 +178,18 @@ fn pick<T: Copy>(choices: &[T], rng: &mut Rng) -> T {
 }
 
 #[test]
-fn after_any_sequence_the_page_shows_what_its_address_opens() {
+fn after_any_sequence_the_page_shows_its_address_its_unsaved_work_and_its_commands() {
     const MOVES: [Move; 4] = [Move::Next, Move::Previous, Move::NextSlide, Move::Reset];
 
     let mut opened = BTreeMap::new();
     for seed in 0..500 {
         let mut rng = Rng::new(seed);
         let mut tab = Tab::at(pick(&RUNS, &mut rng));
+        // The test's output is shown only if it fails.
+        println!("seed {seed}");
 
-        for step in 0..40 {
-            match rng.below(15) {
+        for step in 0..60 {
+            match rng.below(23) {
                 0 | 1 => tab.go(Address::of_run(pick(&RUNS, &mut rng))),
                 2..=4 => tab.act(Action::Screen(pick(&SCREENS, &mut rng))),
                 5 | 6 => tab.act(Action::Present(PresentAction::Move(pick(&MOVES, &mut rng)))),
@@ -188,12 +197,18 @@ fn after_any_sequence_the_page_shows_what_its_address_opens() {
                 9 => pick::<fn(&mut Tab)>(&[Tab::reload, Tab::crash], &mut rng)(&mut tab),
                 10 | 11 => tab.answer(),
                 12 => tab.go(Address::of_run(MISSING)),
+                13..=15 => tab.start_command(rng.below(2) == 0),
+                16 => tab.fill_or_free_storage(),
+                17 | 18 => tab.finish_writes(),
+                19 => pick::<fn(&mut Tab)>(&[Tab::download, Tab::visit], &mut rng)(&mut tab),
                 _ => tab.settle(),
             }
 
             let address = tab.address();
             assert_eq!(tab.page.place.address, address, "seed {seed}, step {step}");
+            tab.check_saving();
             if tab.booting.is_empty() {
+                tab.check_commands();
                 let expected = opened
                     .entry(address.to_string())
                     .or_insert_with_key(|fragment| Tab::at(fragment).shown());

@@ -6,13 +6,16 @@ use yew::prelude::*;
 
 use super::background::Job;
 use super::{menu, send};
+use crate::autosave;
 use crate::canvas::save_bytes;
 use crate::icon::{self, icon};
-use crate::page::{Action, AuthorState, Bus, DialogAction, Guest, Notice, ToastAction};
+use crate::page::{
+    Action, AuthorState, Bus, DialogAction, Guest, Notice, ToastAction, WriteStatus,
+};
 use crate::panel::gate::{self, Cleared};
 use crate::panel::link_contents::link_contents;
 use crate::panel::{learn, remote};
-use crate::{autosave, saved_runs};
+use crate::saving::use_saving_state;
 
 const PLAY: &str = "M7 5l12 7-12 7z";
 
@@ -27,7 +30,6 @@ pub fn header(state: &AuthorState, bus: &Bus) -> Html {
         (t!("web-author-export-yaml"), action(export_yaml)),
         (t!("web-author-export-scorm"), action(export_scorm)),
     ];
-    let is_saved = saved_runs::call("isUnavailable", &[]).is_none();
     let assign = action(|state, bus| {
         bus.act.emit(Action::Dialog(DialogAction::Assign(state.draft.link.clone())))
     });
@@ -40,7 +42,7 @@ pub fn header(state: &AuthorState, bus: &Bus) -> Html {
                 <h2 aria-current="page">
                     <button type="button" class="link" title={t!("web-author-rename")} onclick={send(bus, AuthorCommand::Select(None))}>{ &draft.title }</button>
                 </h2>
-                <span class="quiet wide source">{ if is_saved { t!("web-author-saved") } else { t!("web-author-unsaved") } }</span>
+                <DraftStatus />
             </nav>
             { menu(t!("web-author-export"), t!("web-author-export"), exports, link_contents(&draft.contents)) }
             <button type="button" class="button outlined" disabled={draft.link.is_empty()} onclick={action(preview)}>
@@ -50,6 +52,19 @@ pub fn header(state: &AuthorState, bus: &Bus) -> Html {
                 title={(!state.is_valid()).then(|| t!("web-author-not-valid"))}>{ icon(icon::LINK) }{ t!("web-author-assign") }</button>
         </>
     }
+}
+
+/// Says whether the draft is saved.
+#[component]
+fn DraftStatus() -> Html {
+    crate::language::use_language();
+    let saving = use_saving_state();
+    let text = match saving.status_of_open_run() {
+        None => t!("web-author-saved"),
+        Some(WriteStatus::Pending) => t!("web-clusters-saving"),
+        Some(WriteStatus::Stalled | WriteStatus::Failed) => t!("web-author-unsaved"),
+    };
+    html! { <span class="quiet wide source">{ text }</span> }
 }
 
 fn show_drafts(_: &AuthorState, bus: &Bus) {

@@ -30,6 +30,7 @@ pub struct OverviewProps {
 pub fn Overview(props: &OverviewProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let render = use_force_update();
+    let saving = crate::saving::use_saving_state();
     let link = &props.link;
     let is_exam = matches!(link.assigned(), Assigned::Exam { .. });
     let finished = exam::finished().filter(|_| is_exam);
@@ -73,7 +74,7 @@ pub fn Overview(props: &OverviewProps) -> Html {
                 </>
             }
         }
-        (Some(outline), _) => lessons(link, outline, &bus),
+        (Some(outline), _) => lessons(link, outline, saving.is_working(), &bus),
     };
 
     html! {
@@ -98,7 +99,7 @@ pub fn Overview(props: &OverviewProps) -> Html {
     }
 }
 
-fn lessons(link: &ClassLink, outline: &Rc<AssignmentOutline>, bus: &Bus) -> Html {
+fn lessons(link: &ClassLink, outline: &Rc<AssignmentOutline>, is_saving: bool, bus: &Bus) -> Html {
     let row = |(key, title): &(String, String)| {
         let url = link.with_part(key).to_string();
         let progress = storage::get(&progress_key(url.clone())).unwrap_or_default();
@@ -132,7 +133,7 @@ fn lessons(link: &ClassLink, outline: &Rc<AssignmentOutline>, bus: &Bus) -> Html
 
     html! {
         <>
-            <p class="quiet">{ t!("web-assignment-note") }</p>
+            <p class="quiet">{ if is_saving { t!("web-assignment-note") } else { t!("web-assignment-note-unsaved") } }</p>
             <ol class="cards">{ for outline.parts.iter().map(row) }</ol>
             <p><button type="button" class="button primary" {onclick}>{ t!("web-lesson-submit") }</button></p>
         </>

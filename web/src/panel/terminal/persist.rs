@@ -8,6 +8,7 @@
 //!   color is a palette index or 2^24 plus its RGB value. The text has no escape sequences, so the
 //!   export review reads it as the user does.
 //! - `?` marks that command as one that hadn't responded yet.
+//! - `r` marks that command as one that was still running.
 //! - `f` ends that command with the target of its Follow button: the number of a change, or a
 //!   decision's diagram, time and number. A request's trace doesn't outlive the worker, so it has none.
 //! - `o` gives the open tab.
@@ -16,7 +17,6 @@
 
 use std::rc::Rc;
 
-use i18n::t;
 use protocol::output::{Color, Link, Piece, Style};
 use protocol::{Annotations, DecisionId, FollowCommand, View};
 
@@ -125,9 +125,8 @@ fn write_output(entry: &Entry, mut surplus: usize) -> String {
     }
     records.extend(pieces.map(|piece| piece_record(piece, &piece.text)));
 
-    // A restored command takes no input, but its last prompt would suggest that it does.
-    if entry.reads.is_some() {
-        records += &record(&["p", &format!("\n{}\n", t!("web-terminal-session-ended"))]);
+    if entry.code.is_none() || entry.is_detached {
+        records += &record(&["r"]);
     }
     records
 }
@@ -232,7 +231,7 @@ fn read(text: &str) -> Screen {
     let (mut screen, mut entry) = (Screen::default(), None::<Entry>);
     for record in text.split(RECORD) {
         let fields: Vec<&str> = record.split(FIELD).collect();
-        if let Some(whole) = entry.take_if(|_| !matches!(fields[0], "p" | "?" | "f")) {
+        if let Some(whole) = entry.take_if(|_| !matches!(fields[0], "p" | "?" | "r" | "f")) {
             screen.push(whole);
         }
         match (&fields[..], &mut entry) {
@@ -259,6 +258,7 @@ fn read(text: &str) -> Screen {
             (["p", fields @ ..], Some(entry)) => entry.add(&read_piece(fields)),
             (["f", fields @ ..], Some(entry)) => entry.follow = read_follow(fields),
             (["?"], Some(entry)) => entry.was_unanswered = true,
+            (["r"], Some(entry)) => entry.is_detached = true,
             _ => {}
         }
     }
@@ -267,8 +267,6 @@ fn read(text: &str) -> Screen {
 
 #[cfg(test)]
 mod tests {
-    use protocol::{Reads, TerminalMessage};
-
     use super::super::screen::transcript;
     use super::*;
 
@@ -351,28 +349,6 @@ mod tests {
 
         screen.act(run(), When::default());
         assert_eq!(offers(&screen), [false, false]);
-    }
-    #[test]
-    fn a_restored_session_says_once_that_it_has_ended() {
-        let (text, reads) = ("root@node-2:~# ".into(), Some(Reads::Commands));
-        let prompt = TerminalMessage::Printed {
-            id: 1,
-            text,
-            mentions: Vec::new(),
-            fresh: false,
-            reads,
-            code: None,
-        };
-        let mut screen = Screen::default();
-        screen.act(TerminalAction::Run { id: 1, line: "ssh node-2".into() }, When::default());
-        screen.hear(prompt, When::default());
-
-        let ended = t!("web-terminal-session-ended");
-        for _reload in 0..2 {
-            screen = read(&screen.save());
-            let shown = transcript(&screen.tab().entries);
-            assert_eq!(shown, format!("$ ssh node-2\nroot@node-2:~# \n{ended}\n"));
-        }
     }
     #[test]
     fn the_commands_of_a_closed_page_are_offered_once_each() {

@@ -16,7 +16,7 @@ pub const BLOCK_ROWS: usize = 100;
 /// The maximum number of blocks per command, which bounds long-running watches.
 const BLOCKS_MAX: usize = 50;
 /// The exit code after Ctrl-C.
-const INTERRUPTED: i32 = 130;
+pub(super) const INTERRUPTED: i32 = 130;
 /// What `clear` prints.
 const CLEAR_SCREEN: &str = "\x1b[H\x1b[J";
 
@@ -57,6 +57,9 @@ pub struct Entry {
     /// Whether it was restored from a run that was saved before it had responded. It may have been
     /// waiting for a replay to end, so the terminal offers to run it.
     pub was_unanswered: bool,
+    /// Whether it was running when its run was saved or its worker was replaced, and the worker has
+    /// yet to say if it still is.
+    pub is_detached: bool,
     /// The target of the command's Follow button: the change that it made, or else its last
     /// request.
     pub follow: Option<FollowCommand>,
@@ -104,7 +107,9 @@ pub struct Screen {
     tabs_made: u32,
     /// The commands that had no response when the cluster was replaced. One that was entered while
     /// the new cluster started runs there, and is shown again with its first output.
-    unanswered: Vec<Rc<Entry>>,
+    pub(super) unanswered: Vec<Rc<Entry>>,
+    /// The commands that were interrupted when their tab closed. One that goes on is shown again.
+    closed: Vec<Rc<Entry>>,
 }
 
 impl Default for Screen {
@@ -119,6 +124,7 @@ impl Default for Screen {
             may_have_raw_output: false,
             tabs_made: 1,
             unanswered: Vec::new(),
+            closed: Vec::new(),
         }
     }
 }
@@ -226,6 +232,12 @@ impl Screen {
                     let entry = Rc::unwrap_or_clone(self.unanswered.remove(at));
                     self.push(Entry { when: None, ..entry });
                 }
+                if let Some(at) = self.closed.iter().position(|entry| entry.id == id) {
+                    let entry = Rc::unwrap_or_clone(self.closed.remove(at));
+                    if code.is_none() {
+                        self.push(entry);
+                    }
+                }
                 if let Some(entry) = self.entry_mut(id) {
                     if fresh {
                         entry.print(CLEAR_SCREEN, &[]);
@@ -236,6 +248,7 @@ impl Screen {
                     entry.code = code.or(entry.code);
                 }
             }
+            TerminalMessage::Attached(commands) => self.attach_all(commands),
             TerminalMessage::Prompt { context, namespace } => self.place = (context, namespace),
             TerminalMessage::Completions { id, from, choices } => {
                 self.choices = Rc::new(Choices { id, from: from as usize, all: choices });
@@ -325,7 +338,8 @@ impl Screen {
             }
             TerminalAction::Close(at) => {
                 if self.tabs.len() > 1 && at < self.tabs.len() {
-                    self.tabs.remove(at);
+                    let tab = self.tabs.remove(at);
+                    self.closed.extend(tab.entries.iter().filter(|it| it.code.is_none()).cloned());
                     // The other half of a split takes over.
                     self.open = self.beside.take().filter(|_| at == self.open).unwrap_or(self.open);
                     self.open = if self.open > at {
@@ -352,15 +366,18 @@ impl Screen {
     }
 
     fn clear(&mut self) {
-        // Without the command that reads it, the next line would run in the wrong place.
+        // A running command stays, so that the user can see it, answer it and stop it.
         let entries = &mut Rc::make_mut(&mut self.tabs[self.open]).entries;
-        entries.retain(|entry| entry.reads.is_some());
+        entries.retain(|entry| entry.code.is_none() || entry.reads.is_some());
         for entry in entries.iter_mut().map(Rc::make_mut) {
-            if entry.reads == Some(Reads::Commands)
+            if matches!(entry.reads, None | Some(Reads::Commands))
                 && let Some(emulator) = &mut entry.emulator
             {
+                let had_cleared = entry.has_cleared;
                 let update = Rc::make_mut(emulator).clear_above_prompt();
                 entry.update(update);
+                // One running command must not hide another.
+                entry.has_cleared = had_cleared;
             }
         }
     }
@@ -386,17 +403,20 @@ impl Screen {
         }
     }
 
-    /// Marks all commands as finished, after the worker has been replaced.
-    pub fn end_all(&mut self) {
+    /// Detaches all commands, after the worker has been replaced.
+    pub fn detach_all(&mut self) {
+        self.closed.clear();
         for entry in self.tabs.iter_mut().flat_map(|tab| &mut Rc::make_mut(tab).entries) {
             let entry = Rc::make_mut(entry);
+            entry.is_detached |= entry.code.is_none();
             (entry.code, entry.reads, entry.follow) = (entry.code.or(Some(0)), None, None);
-            entry.when = None;
+            (entry.id, entry.when) = (0, None);
         }
     }
 
     /// Clears every tab, because its output describes a cluster that has been replaced.
     pub fn clear_all(&mut self) {
+        self.closed.clear();
         let entries = self.tabs.iter_mut().flat_map(|tab| Rc::make_mut(tab).entries.drain(..));
         self.unanswered =
             entries.filter(|entry| entry.code.is_none() && entry.blocks.is_empty()).collect();
@@ -410,10 +430,10 @@ impl Screen {
         entries.filter(|entry| entry.is_unanswered()).map(|entry| entry.line.as_str()).collect()
     }
 
-    /// Adds a Run command button for each line, unless the saved output already has one.
+    /// Adds a Run command button for each line, unless the terminal has one or runs that line.
     fn offer(&mut self, mut lines: Vec<String>) {
         for entry in self.tabs.iter().flat_map(|tab| &tab.entries) {
-            if entry.was_unanswered
+            if (entry.was_unanswered || entry.is_detached || entry.code.is_none())
                 && let Some(at) = lines.iter().position(|line| *line == entry.line)
             {
                 lines.remove(at);
@@ -430,8 +450,8 @@ impl Screen {
         let entries = &mut Rc::make_mut(&mut self.tabs[self.open]).entries;
         entries.push(Rc::new(entry));
         let surplus = if entries.len() > LINES_MAX { LINES_DROPPED } else { 0 };
-        entries.drain(..surplus);
-        Rc::make_mut(&mut self.tabs[self.open]).dropped += surplus;
+        let dropped = entries.extract_if(..surplus, |entry| entry.code.is_some()).count();
+        Rc::make_mut(&mut self.tabs[self.open]).dropped += dropped;
     }
 }
 
@@ -442,7 +462,7 @@ impl Entry {
     }
 
     /// Appends output, turning the object names and values in `mentions` into links.
-    fn print(&mut self, text: &str, mentions: &[Mention]) {
+    pub(super) fn print(&mut self, text: &str, mentions: &[Mention]) {
         let update = Rc::make_mut(self.emulator.get_or_insert_default()).write(text, mentions);
         self.update(update);
     }
@@ -696,9 +716,42 @@ mod tests {
     #[test]
     fn a_command_keeps_its_position_when_older_ones_are_discarded() {
         let mut screen = Screen::default();
-        (0..LINES_MAX as u32 + 7).for_each(|id| run(&mut screen, id, "true"));
+        for id in 0..LINES_MAX as u32 + 7 {
+            screen.push(Entry { id, code: Some(0), ..Entry::default() });
+        }
         let tab = screen.tab();
+        assert_eq!(tab.dropped, LINES_DROPPED);
         assert!((tab.dropped..).zip(&tab.entries).all(|(at, entry)| at == entry.id as usize));
+    }
+
+    #[test]
+    fn a_running_command_outlasts_the_scrollback_and_clear() {
+        let mut screen = Screen::default();
+        run(&mut screen, 1, "watch");
+        screen.hear(printed(1, "old\n", vec![]), START);
+        for _ in 0..LINES_MAX {
+            screen.push(Entry { code: Some(0), ..Entry::default() });
+        }
+        screen.act(TerminalAction::Clear, START);
+        screen.hear(printed(1, "new\n", vec![]), START);
+        assert_eq!(transcript(&screen.tab().entries), "$ watch\nnew\n");
+    }
+
+    #[test]
+    fn a_command_that_survives_its_tab_is_shown_again() {
+        let mut screen = Screen::default();
+        run(&mut screen, 1, "ssh");
+        run(&mut screen, 2, "sleep 9");
+        screen.act(TerminalAction::Add, START);
+        screen.act(TerminalAction::Close(0), START);
+
+        let (text, mentions) = Default::default();
+        let code = Some(INTERRUPTED);
+        let ended =
+            TerminalMessage::Printed { id: 2, text, mentions, fresh: false, reads: None, code };
+        screen.hear(ended, START);
+        screen.hear(printed(1, "^C\n", vec![]), START);
+        assert_eq!(transcript(&screen.tab().entries), "$ ssh\n^C\n");
     }
 
     #[test]

@@ -113,11 +113,10 @@ impl CommandContext<'_> {
                         self.out.push(Message::Applied { lines, problems });
                     }
                 }
-                None if is_live => {
-                    let id = self.run.background_commands.get(&output.session);
-                    self.out
-                        .extend(id.map(|id| terminal::printed(&self.run.cluster, *id, &output)));
-                }
+                None if is_live => match self.run.background_commands.get(&output.session) {
+                    Some(id) => self.out.push(terminal::printed(&self.run.cluster, *id, &output)),
+                    None => self.run.attaching.keep(&output, &self.run.cluster),
+                },
                 None => {}
             }
             if output.done.is_some()
@@ -132,6 +131,7 @@ impl CommandContext<'_> {
         if is_live {
             let cluster = &self.run.cluster;
             self.run.background_commands.retain(|session, _| !cluster.has_session_ended(*session));
+            self.attach_commands();
         }
     }
 

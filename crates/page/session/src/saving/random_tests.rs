@@ -1,16 +1,25 @@
-//! Mixes commands, time travel, files, other activities, reloads and crashes, and looks for lost work.
+//! Mixes commands, time travel, files, other activities, reloads and crashes, and looks for lost work
+//! and for commands that run unseen.
 
 use base::{BTreeMap, Rng};
+use cluster::Command as Input;
 use history::BranchId;
 use protocol::{Clock, Command, FileCommand, FolderFiles, FuturesCommand, Start, TimeCommand};
 
 use super::tests::{create, time, tiny};
 use crate::tests::page::{Page, crash};
 
-const STEPS: u32 = 20;
+const STEPS: u32 = 24;
+/// Commands that outlast the test.
+const ENDLESS: [&str; 4] = [
+    "while true; do echo tick; sleep 1; done",
+    "sleep 9999; kubectl create configmap late",
+    "kubectl get configmaps --watch",
+    "read answer",
+];
 
 #[test]
-fn no_action_or_file_is_lost() {
+fn no_work_is_lost_and_no_command_runs_unseen() {
     let seeds = if std::env::var_os("ORRERY_FULL").is_some() { 500 } else { 24 };
     sweep::in_parallel(sweep::sample(0..seeds), |seed| {
         // A `Page` is large, and unoptimized code keeps a copy on the stack for each move.
@@ -33,22 +42,57 @@ fn check(seed: u64) {
         User { page: tiny(), rng: Rng::new(seed), config_maps: Vec::new(), texts: Vec::new() };
     for step in 0..STEPS {
         let name = format!("work-{step:02}");
-        match user.rng.below(10) {
+        match user.rng.below(13) {
             0..=2 => {
                 create(&mut user.page, &name);
                 user.config_maps.push(name);
             }
             3..=6 => user.travel(),
             7 => user.add_file(name),
+            8 | 9 => {
+                let line = ENDLESS[user.rng.below(ENDLESS.len() as u64) as usize];
+                user.page.start(100 + step, line);
+            }
+            10 => user.interrupt_oldest(),
             _ => user.leave_and_return(),
         }
+        user.find_all_commands();
     }
 
     user.leave_and_return();
+    user.find_all_commands();
     user.find_all_work();
 }
 
 impl User {
+    fn interrupt_oldest(&mut self) {
+        time(&mut self.page, TimeCommand::Now);
+        if let Some(id) = self.page.running.keys().next().copied() {
+            self.page.interrupt(id);
+            assert!(self.page.ended.contains(&id), "Ctrl-C didn't end command {id}");
+        }
+    }
+
+    /// Checks that the terminal shows as running exactly the commands that the log has left running.
+    fn find_all_commands(&mut self) {
+        self.page.pass(20.0);
+        let run = self.page.host.run().unwrap();
+        if run.copy_ends().is_some() {
+            return;
+        }
+
+        let mut running = Vec::new();
+        for (entry, outcome) in run.cluster.log().iter().zip(run.cluster.outcomes()) {
+            if let (Input::Terminal(line), None) = (&entry.command, outcome.status) {
+                running.push(line.as_str());
+            }
+        }
+        let mut shown: Vec<&str> = self.page.running.values().map(String::as_str).collect();
+        running.sort_unstable();
+        shown.sort_unstable();
+        assert_eq!(shown, running, "the terminal doesn't show what runs");
+    }
+
     fn travel(&mut self) {
         let branches = &self.page.branches.1;
         let branch = &branches[self.rng.below(branches.len() as u64) as usize];

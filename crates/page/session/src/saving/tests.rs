@@ -14,7 +14,7 @@ pub(super) fn tiny() -> Page {
     open(Start::File(TINY.into()))
 }
 
-fn open(start: Start) -> Page {
+pub(super) fn open(start: Start) -> Page {
     let mut page = Page::open(start);
     page.file(FileCommand::Restore(page.host.boots, StoredFiles::default()));
     page.pass(300.0);
@@ -31,7 +31,7 @@ pub(super) fn create(page: &mut Page, name: &str) {
     page.pass(20.0);
 }
 
-fn has(page: &mut Page, name: &str) -> bool {
+pub(super) fn has(page: &mut Page, name: &str) -> bool {
     page.finish(&format!("kubectl get configmap {name}"));
     page.code == Some(0)
 }
@@ -57,7 +57,7 @@ fn run_files(page: &mut Page) -> [String; 2] {
     })
 }
 
-fn ways_back(mut page: Page) -> [Start; 4] {
+pub(super) fn ways_back(mut page: Page) -> [Start; 4] {
     let [saved, exported] = run_files(&mut page).map(Start::File);
     [saved, exported, Start::Share(page.fragment.clone()), Start::Report(crash(&mut page))]
 }

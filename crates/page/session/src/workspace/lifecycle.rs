@@ -192,7 +192,7 @@ impl Workspace {
     pub(super) fn stored_editor(&self) -> EditorState {
         let mut editor = self.editor.clone();
         for (path, program) in self.programs.iter().filter(|(path, _)| self.is_open(path)) {
-            // No command will wait for the editor then, and its startup commands have run.
+            // Its command will get another ID, and its startup commands have run.
             let program = EditorProgram { command: None, commands: Vec::new(), ..program.clone() };
             editor.programs.push((path.clone(), program));
         }

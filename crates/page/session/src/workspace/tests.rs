@@ -483,7 +483,8 @@ fn vim_stays_open_after_a_reload_until_it_exits() {
 
     let mut page = page.reloaded();
     let program = page.front().program.unwrap();
-    assert_eq!((program.vim, program.command, program.commands.len()), (true, None, 0));
+    assert_eq!((program.vim, program.commands.len()), (true, 0));
+    assert_eq!(program.command, Some(page.attached[0].id));
 
     page.file(FileCommand::Save("note.txt".into()));
     page.file(FileCommand::Exit("note.txt".into()));

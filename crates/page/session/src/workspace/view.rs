@@ -48,7 +48,7 @@ impl Workspace {
         self.reconcile(run);
         self.follow_repositories(run);
         if run.suspended.is_none() {
-            self.forget_ended_commands(run);
+            self.follow_waiting_commands(run);
             lesson.into_iter().for_each(|lesson| self.follow_step(lesson, run));
         }
 
@@ -154,13 +154,22 @@ impl Workspace {
         ShownFile { path, text: text.into(), ..ShownFile::default() }
     }
 
-    /// Notes which commands no longer wait for their editor, such as after Ctrl-C.
-    fn forget_ended_commands(&mut self, run: &Run) {
+    /// Notes which commands no longer wait for their editor, such as after Ctrl-C, and which do
+    /// again, as after a reload.
+    fn follow_waiting_commands(&mut self, run: &Run) {
         let is_running = |id: &u32| {
             run.running_commands.values().any(|target| *target == OutputTarget::Line(*id))
         };
         for program in self.programs.values_mut() {
             program.command = program.command.filter(is_running);
+        }
+
+        for (running, _) in run.cluster.running_lines() {
+            if let Some(program) = running.edited_file.and_then(|path| self.programs.get_mut(&path))
+                && let Some(OutputTarget::Line(id)) = run.running_commands.get(&running.session)
+            {
+                program.command.get_or_insert(*id);
+            }
         }
     }
 }

@@ -39,6 +39,8 @@ pub struct EditRequest {
 pub(super) struct OpenEditor {
     pub asked: u64,
     pub line: usize,
+    /// See [`EditRequest::name`].
+    pub name: String,
     /// When the editor exits, unless the host application shows it by then.
     pub expires: Option<Instant>,
 }
@@ -88,7 +90,8 @@ impl Sessions {
         for (asked, edit) in edits {
             if edit.waits {
                 let expires = Some(now + USER_TIMEOUT);
-                self.editors.push(OpenEditor { asked, line: edit.session, expires });
+                let name = edit.name.clone();
+                self.editors.push(OpenEditor { asked, line: edit.session, name, expires });
             }
             // Only the newest request of a session can still be shown.
             self.edits.retain(|earlier| earlier.session != edit.session);

@@ -62,7 +62,7 @@ impl Workstation {
         printed
     }
 
-    fn is_reading(&self, session: usize) -> bool {
+    pub(super) fn is_reading(&self, session: usize) -> bool {
         let terminal = session as u32;
         self.sessions.lines.get(session).is_some_and(|line| line.reads)
             || self.sessions.processes.is_at_prompt(terminal).is_some()

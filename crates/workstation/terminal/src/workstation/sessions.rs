@@ -7,7 +7,7 @@
 
 use std::sync::Arc;
 
-use base::{BTreeMap, Duration, Instant, Str, lit};
+use base::{BTreeMap, BTreeSet, Duration, Instant, Str, lit};
 use etcd::members::NoAnswer;
 use kubectl::kubeconfig::HOME;
 use kubectl::{Call, Home};
@@ -78,11 +78,28 @@ pub(super) struct Sessions {
 pub(super) struct Line {
     /// The number of the log entry that its writes are attributed to.
     pub command: u32,
+    /// The number of the log entry that started it.
+    started_by: u32,
     pid: Option<u32>,
     /// The state that its shell started with, if another command line has replaced that since.
     inherited: Option<Arc<State>>,
     /// Whether one of its commands is reading input.
     pub reads: bool,
+}
+
+/// A session whose command line, or a background job of it, hasn't ended.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RunningSession {
+    /// The session number.
+    pub session: usize,
+    /// The number of the log entry that started it.
+    pub started_by: u32,
+    /// Whether the command line has exited, so that only its background jobs run.
+    pub is_background: bool,
+    /// Whether a shell or a program takes the next line that the user types.
+    pub reads: bool,
+    /// The name of the file whose editor it waits for.
+    pub edited_file: Option<String>,
 }
 
 /// A working directory, and the root directory that it is in if that is a node's.
@@ -254,6 +271,28 @@ impl Workstation {
         self.sessions.processes.all().next().is_some() || !self.sessions.running.is_empty()
     }
 
+    /// Returns the sessions that still have a process, oldest first.
+    pub fn running_sessions(&self) -> Vec<RunningSession> {
+        let Sessions { processes, lines, editors, .. } = &self.sessions;
+        let terminals: BTreeSet<u32> =
+            processes.all().filter_map(|process| process.terminal).collect();
+
+        let mut running = Vec::new();
+        for terminal in &terminals {
+            let session = *terminal as usize;
+            let Some(line) = lines.get(session) else { continue };
+            let editor = editors.iter().find(|editor| editor.line == session);
+            running.push(RunningSession {
+                session,
+                started_by: line.started_by,
+                is_background: line.pid.is_none(),
+                reads: self.is_reading(session),
+                edited_file: editor.map(|editor| editor.name.clone()),
+            });
+        }
+        running
+    }
+
     /// Returns whether a session has ended, with its background jobs.
     pub fn has_session_ended(&self, session: usize) -> bool {
         let terminal = Some(session as u32);
@@ -302,7 +341,8 @@ impl Sessions {
 
     /// Adds a session for a log entry, and returns its number.
     fn add_line(&mut self, command: u32) -> usize {
-        self.lines.push(Line { command, pid: None, inherited: None, reads: false });
+        let line = Line { command, started_by: command, pid: None, inherited: None, reads: false };
+        self.lines.push(line);
         self.lines.len() - 1
     }
 

@@ -78,6 +78,10 @@ pub(crate) struct Page {
     pub(crate) written: Option<Written>,
     pub(crate) compared: Option<Compared>,
     pub(crate) futures: Option<protocol::Futures>,
+    /// The commands that the terminal shows as running, by ID, if a test or the host has added them.
+    pub(crate) running: BTreeMap<u32, String>,
+    /// The commands that the host has attached, oldest first.
+    pub(crate) attached: Vec<protocol::AttachedCommand>,
     /// IDs of the terminal commands that were interrupted.
     pub(crate) ended: Vec<u32>,
     /// The live branch's ID, and all branches.
@@ -111,6 +115,15 @@ impl Page {
                     self.printed.push_str(&text);
                     self.ended.extend(code.filter(|code| *code == 130).map(|_| id));
                     self.code = code.or(self.code);
+                    if code.is_some() {
+                        self.running.remove(&id);
+                    }
+                }
+                Message::Terminal(TerminalMessage::Attached(commands)) => {
+                    for command in commands.iter().filter(|command| !command.is_background) {
+                        self.running.insert(command.id, command.line.clone());
+                    }
+                    self.attached.extend(commands);
                 }
                 Message::Applied { lines, problems } => {
                     self.applied = (lines.into_iter().map(|line| line.text).collect(), problems);
@@ -146,7 +159,7 @@ impl Page {
                 Message::Tutorial(message) => self.tutorial.push(message),
                 Message::Ready { show, .. } => {
                     self.opening_view = show;
-                    (self.scene, self.futures) = Default::default();
+                    (self.scene, self.futures, self.running, self.attached) = Default::default();
                 }
                 Message::Time(TimeMessage::Futures(state)) => self.futures = state.map(|it| *it),
                 Message::Scene(protocol::SceneMessage::Status(status)) => self.scene = status,
