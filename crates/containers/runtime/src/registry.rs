@@ -355,7 +355,7 @@ impl ImageRegistry {
         self.refusal_with(text, reference, secrets, compat::Compat::default())
     }
 
-    /// Like [`Self::refusal`], with the behaviors of earlier releases.
+    /// Like [`Self::refusal`], with only the changes of `compat`.
     pub fn refusal_with(
         &self,
         text: &str,

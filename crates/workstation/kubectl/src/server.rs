@@ -77,7 +77,7 @@ pub trait Server {
         false
     }
 
-    /// Returns the behaviors of earlier releases that are turned on.
+    /// Returns the changes that apply to the run's latest command.
     fn compat(&self) -> compat::Compat {
         compat::Compat::default()
     }

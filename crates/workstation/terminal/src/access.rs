@@ -67,7 +67,7 @@ pub trait ClusterAccess:
     /// Records that guest code has run on the user's machine.
     fn note_code_run(&mut self);
 
-    /// Returns the behaviors of earlier releases that are turned on.
+    /// Returns the changes that apply to the run's latest command.
     fn compat(&self) -> compat::Compat;
 }
 

@@ -53,7 +53,7 @@ pub struct ImageContext {
     pub is_operator_image: bool,
     /// Whether the image may have any file or program, beyond those that are known.
     pub is_open: bool,
-    /// The behaviors of earlier releases that are turned on.
+    /// The changes that applied when the container started.
     pub compat: compat::Compat,
     /// The container's name.
     pub container: Str,

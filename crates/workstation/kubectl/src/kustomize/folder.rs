@@ -53,7 +53,7 @@ impl<'a, 'b> Folder<'a, 'b> {
         Folder { cx, path: path.into(), depth: 0, limits }
     }
 
-    /// Returns the behaviors of earlier releases that are turned on.
+    /// Returns the changes that apply to the run's latest command.
     pub fn compat(&self) -> compat::Compat {
         self.cx.server.compat()
     }
