@@ -5,6 +5,7 @@ export-applied-text = Text, den du angewendet oder einem Befehl übergeben hast
 export-line = Zeile { $line }
 export-line-and-name = Zeile { $line }, nach „{ $name }“
 export-because-of-name = wegen ihres Namens
+export-unknown-secret-values = Befehle, die eine Variable, eine Datei oder anderen Text in ein Secret schreiben könnten
 export-terminal-output = Die Ausgabe des Terminals
 export-suggested-fix = Der Diff einer vorgeschlagenen Lösung
 

@@ -5,6 +5,7 @@ export-applied-text = Text that you applied or gave to a command
 export-line = line { $line }
 export-line-and-name = line { $line }, after “{ $name }”
 export-because-of-name = because of its name
+export-unknown-secret-values = Commands that may put a variable, a file or other text in a Secret
 export-terminal-output = The terminal's output
 export-suggested-fix = The diff of a suggested fix
 

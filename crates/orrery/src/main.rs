@@ -99,9 +99,14 @@ fn run_command() -> ExitCode {
 }
 
 fn link(file: &Path) -> Result<ExitCode> {
-    let fragment = fragment(file)?;
+    let (_, origin) = files::read_start(file)?;
+    let fragment = scenario::Share::new(origin.clone()).to_fragment();
     if let Err(error) = scenario::parse_fragment(&fragment) {
         anyhow::bail!("{}: a link to this file wouldn't open: {error}", file.display());
+    }
+
+    if let Some(warning) = session::link_warning(&file.display().to_string(), &origin) {
+        eprintln!("{warning}");
     }
     println!("{fragment}");
     Ok(ExitCode::SUCCESS)

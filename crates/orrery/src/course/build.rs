@@ -63,7 +63,8 @@ pub fn main(args: &Args) -> Result<ExitCode> {
         write(&site.join(name), text.as_bytes())?;
     }
 
-    for line in warning.into_iter().chain(listing.warnings()).chain(guide.notes) {
+    let credentials = [listing.warnings(), session::course_warnings(listing.texts())].concat();
+    for line in warning.into_iter().chain(credentials).chain(guide.notes) {
         eprintln!("{line}");
     }
     println!("{}: the page and {} course files", args.out.display(), paths.len());

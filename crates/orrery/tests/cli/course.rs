@@ -128,6 +128,40 @@ fn build_writes_a_chapter_for_each_scene() {
 }
 
 #[test]
+fn link_and_build_warn_about_credentials_without_showing_them() {
+    let dir = directory("credentials");
+    let scene = "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: demo}\nscene:\n  steps:\n  \
+        - {text: One, run: 'P=Vq7xLm92Tz; kubectl create secret generic db --from-literal=login=$P'}\n";
+    write(&dir, "shop/scene.yaml", scene);
+    write(
+        &dir,
+        "shop/db.yaml",
+        "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData: {a: Vq7xLm92Tz}",
+    );
+    write(
+        &dir,
+        "shop/secret-reader.yaml",
+        "apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: a}",
+    );
+
+    let warnings = |line: &str| {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_orrery"));
+        let output = command.args(line.split(' ')).current_dir(&dir).output().unwrap();
+        assert!(output.status.success(), "{output:?}");
+        assert!(!String::from_utf8(output.stdout).unwrap().contains("warning"));
+        String::from_utf8(output.stderr).unwrap()
+    };
+    let of_scene =
+        "scene.yaml has likely credentials, which every recipient can read:\n  Secret db\n";
+    assert_eq!(warnings("link shop/scene.yaml"), format!("warning: shop/{of_scene}"));
+    assert_eq!(warnings("link shop/secret-reader.yaml"), "");
+
+    let of_site = warnings("course build shop --out site");
+    assert!(of_site.contains(of_scene) && of_site.contains("warning: db.yaml has"), "{of_site}");
+    assert!(!of_site.contains("secret-reader") && !of_site.contains("Vq7x"), "{of_site}");
+}
+
+#[test]
 fn build_deletes_nothing_that_it_did_not_write() {
     let dir = directory("keep");
     std::fs::create_dir_all(dir.join("site/course")).unwrap();

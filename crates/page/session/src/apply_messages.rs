@@ -18,13 +18,18 @@ pub(crate) fn shortened(message: &str) -> String {
     if let Some(at) = message.rfind("strict decoding error") {
         return message[at..].to_owned();
     }
-    let count = message.chars().count();
-    if count <= 2 * KEPT_CHARS {
-        return message.to_owned();
+    without_middle(message, KEPT_CHARS)
+}
+
+/// Keeps `kept_chars` characters at each end of a text.
+pub(crate) fn without_middle(text: &str, kept_chars: usize) -> String {
+    let count = text.chars().count();
+    if count <= 2 * kept_chars {
+        return text.to_owned();
     }
 
-    let start: String = message.chars().take(KEPT_CHARS).collect();
-    let end: String = message.chars().skip(count - KEPT_CHARS).collect();
+    let start: String = text.chars().take(kept_chars).collect();
+    let end: String = text.chars().skip(count - kept_chars).collect();
     format!("{start} … {end}")
 }
 

@@ -6,8 +6,11 @@
 //! The user's choices are applied here too, so that a link and its file get the same contents. So is
 //! a lesson's [`lock`].
 
+mod facts;
+mod finder;
 mod inventory;
 pub(crate) mod notes;
+pub(crate) mod published;
 #[cfg(test)]
 mod tests;
 mod typed_input;
@@ -191,6 +194,7 @@ impl<'a> Reviewer<'a> {
             all.add_log(run.cluster.log());
         }
         all.add_cluster(&run.cluster);
+        all.add_branches(run);
         self.inventory = all.shown_in(text);
         Some(())
     }
@@ -234,6 +238,7 @@ impl<'a> Reviewer<'a> {
         if !log.is_empty() {
             self.inventory.add_cluster(&run.cluster);
         }
+        self.inventory.add_branches(run);
         // A submission has several links, and a later one may have more files.
         self.inventory.add_own_files(&self.workspace.own_files(), &mut self.review);
     }

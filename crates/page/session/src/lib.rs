@@ -60,6 +60,7 @@ mod why;
 mod workspace;
 
 pub use crash_record::CrashRecord;
+pub use export_review::published::{course_warnings, link_warning};
 pub use faults::of_page as cluster_fault;
 pub use host::{Host, Next};
 pub use scene::{SceneCheck, check_scene};

@@ -164,6 +164,7 @@ impl Cluster {
         request: HttpRequest,
         has_client: bool,
     ) -> Result<HttpRequest, Later> {
+        self.secret_values.writes.add_request(&request.method, &request.path, &request.body);
         let Some(needs) = self.must_wait(|| Needs::of_http(&request)) else { return Ok(request) };
         let request = Box::new(request);
         Err(Later(match needs {

@@ -1,6 +1,8 @@
-//! Records the values of Secrets and of hidden input, so that quoted text can be shown without them.
+//! Records the values of Secrets and of hidden input, so that quoted text can be shown without them,
+//! and an export can be checked for them.
 
 mod index;
+mod writes;
 
 use api::core::v1::Secret;
 use api::wire::WatchSpec;
@@ -10,6 +12,7 @@ use apiserver::ledger::WriteRecord;
 
 use crate::Cluster;
 pub use index::{ValueIndex, is_word_part};
+pub use writes::SecretWrites;
 
 /// How much the index may grow before it forgets the values that no Secret has any more.
 const GROWTH_BYTES_MAX: usize = 16 << 20;
@@ -23,6 +26,7 @@ pub(crate) struct SecretValues {
     current_bytes: usize,
     /// What the user has typed at hidden prompts.
     typed: ValueIndex,
+    pub writes: SecretWrites,
 }
 
 impl SecretValues {
@@ -65,6 +69,11 @@ impl Cluster {
     /// Returns the values that Secrets have had.
     pub fn secret_values(&self) -> &ValueIndex {
         &self.secret_values.stored
+    }
+
+    /// Returns what commands and clients have put in Secrets, or have tried to.
+    pub fn secret_writes(&self) -> &SecretWrites {
+        &self.secret_values.writes
     }
 
     /// Returns what the user has typed at hidden prompts.

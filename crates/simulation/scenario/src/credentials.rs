@@ -1,6 +1,8 @@
 //! Recognizes likely credentials: in files by their names, and in text and objects by the rules of
 //! [`redact`](crate::redact).
 
+use api::Json;
+use base::path::base_name;
 use base::words::is_among;
 
 pub use crate::redact::find::{Occurrence, first_in_text, in_object, in_secret_entry, in_text};
@@ -30,6 +32,31 @@ pub fn is_credential_file(path: &str) -> bool {
         || extensions.into_iter().any(|extension| is_among(extension, EXTENSIONS))
         || directory.split('/').any(|part| is_among(part, DIRECTORIES))
         || WORDS.split(' ').any(|word| path.contains(word))
+}
+
+/// Returns whether a file's name makes all of its text a likely credential. It never does for
+/// manifests, whose contents say what they hold.
+pub fn counts_by_name(path: &str, text: &str) -> bool {
+    is_credential_file(path) && !has_only_manifests(path, text)
+}
+
+fn has_only_manifests(path: &str, text: &str) -> bool {
+    match manifest::parse(text) {
+        _ if base_name(path).starts_with("kustomization.y") => true,
+        // A chart's template is YAML only once it's rendered.
+        _ if text.contains("{{") && text.lines().any(|line| line.starts_with("kind: ")) => true,
+        Ok(documents) => {
+            let mut values = documents.iter().map(|it| &it.value).filter(|it| !it.is_null());
+            values.next().is_some_and(is_object) && values.all(is_object)
+        }
+        Err(_) => false,
+    }
+}
+
+/// Returns whether a document is a Kubernetes object, or a list of them.
+pub fn is_object(value: &Json) -> bool {
+    value.get("kind").is_some()
+        && ["metadata", "items"].iter().any(|field| value.get(field).is_some())
 }
 
 #[cfg(test)]

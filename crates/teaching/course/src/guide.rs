@@ -21,7 +21,7 @@ use scenario::Scene;
 
 pub use html::html;
 pub use lesson_text::lesson_steps;
-pub use own_scenes::{CourseGuide, OWN_FOLDER, course_guide};
+pub use own_scenes::{CourseGuide, OWN_FOLDER, course_guide, scene_texts};
 
 /// The index of the built-in scene that illustrates the contents page.
 pub const COVER: usize = 14;

@@ -4,7 +4,7 @@
 mod selection;
 
 use api::Json;
-use scenario::credentials::is_credential_file;
+use scenario::credentials::counts_by_name;
 use sha2::{Digest as _, Sha256};
 use terminal::hidden_files::visible_copy;
 
@@ -81,7 +81,8 @@ impl Listing {
         &self.texts
     }
 
-    /// Returns a line for the command line about each file whose name suggests credentials.
+    /// Returns a line for the command line about each file whose name suggests credentials, unless
+    /// it has only manifests.
     pub fn warnings(&self) -> Vec<String> {
         let paths = self.files.iter().filter_map(|file| file.get("path")?.as_str());
         let warn = |path: &str| {
@@ -90,7 +91,8 @@ impl Listing {
                  to leave it out, add it to .gitignore"
             )
         };
-        paths.filter(|path| is_credential_file(path)).map(warn).collect()
+        let text = |path: &str| self.texts.read(path).unwrap_or_default();
+        paths.filter(|path| counts_by_name(path, &text(path))).map(warn).collect()
     }
 
     /// Returns the paths and texts of the files to add to the built page, whose `index.html` is `page`.

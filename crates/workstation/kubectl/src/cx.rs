@@ -11,6 +11,7 @@ use crate::json_ext::JsonExt;
 use crate::load::DryRun;
 use crate::report::{Change, ErrorKind, ErrorReport, ObjectReport, Report};
 use crate::resource::{self, Kind};
+use crate::secrets;
 use crate::server::{Response, Server};
 use crate::text::output::{self, Format};
 use crate::text::verbose;
@@ -253,8 +254,14 @@ impl<'a> Cx<'a> {
         }
     }
 
+    /// Records the values of a manifest that the command has read or built, if it's a Secret.
+    pub fn note_manifest(&mut self, object: &Json) {
+        self.server.note_secret(secrets::in_manifest(object));
+    }
+
     /// Sends one request with the authentication headers.
     fn ask(&mut self, method: &str, path: &str, body: (&str, &[u8]), accept: &str) -> Response {
+        self.server.note_secret(secrets::in_request(method, path, body.1));
         if let Some(error) = &self.place.connection_error {
             return Response { body: error.clone().into_bytes(), ..Response::default() };
         }

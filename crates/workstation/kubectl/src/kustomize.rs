@@ -90,7 +90,12 @@ pub(crate) fn build(
         marker.is_none_or(|value| scalar(value) == "false")
     });
     order::sort(&mut resources, kustomization.look("sortOptions"))?;
-    Ok(resources.into_iter().map(Resource::into_object).collect())
+
+    let objects: Vec<Json> = resources.into_iter().map(Resource::into_object).collect();
+    for object in &objects {
+        cx.note_manifest(object);
+    }
+    Ok(objects)
 }
 
 /// Formats objects as `kubectl kustomize` prints them.

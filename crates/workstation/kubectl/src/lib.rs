@@ -28,6 +28,7 @@ mod kustomize;
 pub mod load;
 pub mod report;
 pub mod resource;
+pub mod secrets;
 mod server;
 mod session;
 pub mod text;

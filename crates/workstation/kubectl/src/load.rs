@@ -190,6 +190,7 @@ fn read(
         return;
     }
 
+    cx.note_manifest(&value);
     match resolve(cx, args, value, source) {
         Ok(loaded) => objects.push(loaded),
         Err(failure) => failures.push(failure),

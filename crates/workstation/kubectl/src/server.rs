@@ -3,6 +3,7 @@
 use base::Str;
 
 use crate::DownloadError;
+use crate::secrets::SecretEntry;
 
 /// An HTTP response from the API server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -29,6 +30,9 @@ pub trait Server {
         headers: Headers<'_>,
         body: &[u8],
     ) -> Response;
+
+    /// Records what a command has put together for a Secret, which it may never send.
+    fn note_secret(&mut self, _entries: Vec<SecretEntry>) {}
 
     /// Opens a watch and returns its ID. The query must include `watch=true`.
     fn watch(&mut self, path_and_query: &str, headers: Headers<'_>) -> Result<u64, Response>;

@@ -5,6 +5,8 @@
 
 use std::ops::Range;
 
+use base::BTreeMap;
+
 use super::{Lexer, Raw, Token, is_name};
 
 /// The reserved words that a command can follow.
@@ -17,6 +19,10 @@ pub struct SourceCommand {
     pub words: Vec<SourceWord>,
     /// Each redirection's operator and target. For `<<`, the target's text is the here-document.
     pub redirects: Vec<(&'static str, SourceWord)>,
+    /// The bodies of its here-documents, as they were written.
+    pub here_documents: Vec<String>,
+    /// Whether a pipe leads to it from the previous command.
+    pub reads_pipe: bool,
     /// The scripts of its command and process substitutions.
     substitutions: Vec<String>,
 }
@@ -46,8 +52,19 @@ pub fn commands(script: &str) -> Vec<SourceCommand> {
     let mut commands = Vec::new();
     let mut command = SourceCommand::default();
     let mut redirect = None;
-    for (token, range) in tokens(script) {
+    let mut bodies = BTreeMap::new();
+    for (index, (token, range)) in tokens(script, &mut bodies).into_iter().enumerate() {
+        command.here_documents.extend(bodies.remove(&index));
         match token {
+            // A pipeline can continue on the next line.
+            Token::Op("\n") if command.words.is_empty() && command.redirects.is_empty() => {
+                redirect = None;
+            }
+            Token::Op("|" | "|&") => {
+                commands.push(std::mem::take(&mut command));
+                command.reads_pipe = true;
+                redirect = None;
+            }
             Token::Op(_) | Token::Sum(_) => {
                 commands.push(std::mem::take(&mut command));
                 redirect = None;
@@ -81,8 +98,9 @@ pub fn all_commands(script: &str) -> Vec<SourceCommand> {
     all
 }
 
-/// Returns the tokens up to the first error, each with its bytes.
-fn tokens(script: &str) -> impl Iterator<Item = (Token, Range<usize>)> {
+/// Returns the tokens up to the first error, each with its bytes. Adds the here-documents to `bodies`,
+/// by the index of their token.
+fn tokens(script: &str, bodies: &mut BTreeMap<usize, String>) -> Vec<(Token, Range<usize>)> {
     let offsets: Vec<usize> = script.char_indices().map(|(offset, _)| offset).collect();
     let offset_of = |index: usize| offsets.get(index).copied().unwrap_or(script.len());
 
@@ -94,16 +112,29 @@ fn tokens(script: &str) -> impl Iterator<Item = (Token, Range<usize>)> {
         let start = lexer.at;
         let result = if lexer.eat("\n") {
             tokens.push(Token::Op("\n"));
+            bodies.extend(pending_bodies(&mut lexer));
             lexer.read_here(&mut tokens)
         } else {
             lexer.token(&mut tokens, &mut Vec::new())
         };
 
         if result.is_err() || lexer.at == start {
-            return tokens.into_iter().zip(ranges);
+            return tokens.into_iter().zip(ranges).collect();
         }
         ranges.resize(tokens.len(), offset_of(start)..offset_of(lexer.at));
     }
+}
+
+/// Returns the here-documents that the lexer reads next, each with the index of its token.
+fn pending_bodies(lexer: &mut Lexer) -> Vec<(usize, String)> {
+    let start = lexer.at;
+    let documents = std::mem::take(&mut lexer.here);
+    let bodies = documents.iter().map_while(|it| Some((it.token, lexer.here_body(it).ok()?)));
+    let bodies = bodies.collect();
+
+    lexer.at = start;
+    lexer.here = documents;
+    bodies
 }
 
 /// Returns the text of a word, and collects the scripts of its substitutions.

@@ -1,27 +1,30 @@
 //! Collects the files, Secrets and likely credentials of an export.
+//!
+//! A credential is a value that the run [has used as one](super::facts), or that looks like one by its
+//! name or syntax.
+
+mod search;
 
 use api::Json;
 use api::json::text_at;
-use api::wire::WatchSpec;
-use base::path::{base_name, is_archive};
+use base::path::is_archive;
+use base::words::is_among;
 use base::{BTreeMap, BTreeSet, Str};
-use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD;
 use cluster::download::{Downloaded, Resource};
 use cluster::{Cluster, Command as Input, Entry, Invocation};
 use i18n::t;
+use kubectl::secrets::decoded;
 use protocol::{LinkContents, Review};
-use scenario::credentials::{
-    Occurrence, first_in_text, in_object, in_secret_entry, in_text, is_credential_file,
-};
+use scenario::credentials::{counts_by_name, in_object, in_secret_entry, in_text, is_object};
 use scenario::{Origin, Scenario, TimelineEvent, catalog};
 
-use super::typed_input::{Write, piped_passwords, writes};
+use super::facts::Facts;
+use super::typed_input::{TypedLine, has_secret_command, has_secret_kind};
 use super::unnamed::{Presence, Unnamed};
 use super::{REMOVED, notes};
+use crate::run::Run;
+use search::{Place, Text, Writer};
 
-/// Types of the Secrets that Helm and the cluster create for themselves.
-const GENERATED_TYPES: [&str; 2] = ["helm.sh/release.v1", "kubernetes.io/service-account-token"];
 /// The passwords of the built-in examples, scenes and templates.
 const MADE_UP: [&str; 7] = [
     "change-me",
@@ -32,12 +35,6 @@ const MADE_UP: [&str; 7] = [
     "s3cret",
     "the model looks at the certificate alone",
 ];
-/// The most characters that are quoted of a line, to name it.
-const QUOTE_CHARS_MAX: usize = 60;
-/// How much of a credential identifies it in a picture, which may cut it short.
-const SHOWN_CHARS_MAX: usize = 12;
-/// A shorter credential is likely to be part of an unrelated word.
-const DISTINCT_BYTES_MIN: usize = 6;
 
 /// What has been found so far.
 #[derive(Default)]
@@ -53,12 +50,19 @@ pub(super) struct Inventory {
     input_count: usize,
     /// The credentials that the recipient has anyway, both as written and decoded.
     known: BTreeSet<String>,
-    /// The user's files and typed lines.
-    written: String,
+    /// Everything that the export has, which is searched at the end.
+    texts: Vec<Text>,
+    facts: Facts,
+    /// The lines that do more than show something.
+    writers: Vec<Writer>,
+    /// Whether a script or a template could write a Secret with values that it doesn't spell out.
+    has_secret_template: bool,
 }
 
 impl Inventory {
     pub fn finish(mut self) -> LinkContents {
+        self.search();
+
         let listed_count = self.listed.iter().filter(|path| !self.has_file(path)).count();
         let positions = self
             .credentials
@@ -84,25 +88,6 @@ impl Inventory {
             input_count: self.input_count,
             secrets: self.secrets.into_iter().collect(),
         }
-    }
-
-    /// Describes where the latest version of a file has its first credential, if the text shows that.
-    /// Otherwise, says whether the file's name makes it count.
-    fn position_in(&self, path: &str) -> Option<String> {
-        let (text, values) = (self.files.get(path)?, self.credentials.get(path)?);
-        match first_in_text(text, &|value| values.contains(value)) {
-            Some(Occurrence { line, name: Some(name) }) => {
-                Some(t!("export-line-and-name", line, name))
-            }
-            Some(Occurrence { line, name: None }) => Some(t!("export-line", line)),
-            None => counts_by_name(path, text).then(|| t!("export-because-of-name").into()),
-        }
-    }
-
-    /// Keeps only the credentials that a text shows.
-    pub fn shown_in(mut self, text: &str) -> Inventory {
-        self.credentials.retain(|_, values| values.iter().any(|value| shows(text, value)));
-        Inventory { credentials: self.credentials, ..Inventory::default() }
     }
 
     fn has_file(&self, path: &str) -> bool {
@@ -135,9 +120,10 @@ impl Inventory {
     pub fn add_known(&mut self, lesson: &str) {
         let mut of_lesson = Inventory::default();
         of_lesson.add_variant(lesson);
+        of_lesson.search();
 
         for value in of_lesson.credentials.into_values().flatten() {
-            self.known.extend(decode_base64(&value));
+            self.known.extend(decoded(&value));
             self.known.insert(value);
         }
     }
@@ -189,7 +175,10 @@ impl Inventory {
             }
             ("manifests" | "apply", Json::Str(text)) => self.add_manifests(text),
             ("solution" | "run" | "script" | "output", Json::Str(line)) => self.add_command(line),
-            ("manifests" | "apply" | "expect", Json::Object(_)) => self.add_object(value, None),
+            ("manifests" | "apply" | "expect", Json::Object(_)) => {
+                self.add_object(value, None);
+                self.add_searched(Place::Named(name_of(value)), &value.to_string());
+            }
             ("files", Json::Object(_)) => {
                 for (name, text) in value.fields() {
                     self.add_file(name, text.as_str().unwrap_or_default());
@@ -245,9 +234,16 @@ impl Inventory {
             // The user can't see what was typed, so it counts even if it's a well-known password.
             Input::HiddenInput { text, .. } => {
                 let place = t!("export-hidden-input").to_owned();
+                self.add_searched(Place::Named(place.clone()), text);
                 self.credentials.entry(place).or_default().insert(text.trim().to_owned());
             }
-            Input::Http { body, who, .. } => {
+            Input::Http { method, path, body, who, .. } => {
+                // A patch doesn't say which kind it's for.
+                for entry in kubectl::secrets::in_request(method, path, body.as_bytes()) {
+                    self.add_secret(&entry.secret);
+                    let values = in_secret_entry(&entry.key, &entry.value);
+                    self.add_credentials(&format!("Secret {}", entry.secret), values);
+                }
                 self.add_manifests(body);
                 self.add_typed(who);
             }
@@ -287,7 +283,10 @@ impl Inventory {
 
     /// Adds a text that may be manifests. Without a `file`, its objects name the credentials.
     fn add_documents(&mut self, text: &str, file: Option<&str>) {
-        self.written.push_str(text);
+        if let Some(path) = file {
+            self.add_searched(Place::File(path.to_owned()), text);
+        }
+        let is_prose = file.is_some_and(course::is_markdown);
 
         // Documents are parsed separately, so that an invalid one doesn't hide the others.
         for text in text.split("\n---") {
@@ -297,15 +296,23 @@ impl Inventory {
             } else {
                 Vec::new()
             };
-            let Some(document) = documents.iter().find(|document| is_object(&document.value))
-            else {
-                self.add_text(place, text);
+            let object = documents.iter().map(|document| &document.value).find(|it| is_object(it));
+
+            let is_template = object.is_none() || text.contains('$') || text.contains("{{");
+            if !is_prose && (is_template && has_secret_kind(text) || has_secret_command(text)) {
+                self.has_secret_template = true;
+            }
+            if file.is_none() {
+                self.add_searched(Place::Named(object.map_or(place.to_owned(), name_of)), text);
+            }
+
+            let Some(object) = object else {
+                self.add_credentials(place, in_text(text));
                 continue;
             };
-
-            self.add_object(&document.value, file);
+            self.add_object(object, file);
             for (_, comment) in text.lines().filter_map(|line| line.split_once('#')) {
-                self.add_text(place, comment);
+                self.add_credentials(place, in_text(comment));
             }
         }
     }
@@ -321,111 +328,78 @@ impl Inventory {
         self.add_credentials(file.unwrap_or(&name_of(object)), in_object(object));
     }
 
-    /// Adds a command with its here-document, and the Secret that it tries to create.
+    /// Adds a command line with its here-documents, and the Secrets that it tries to write.
     fn add_command(&mut self, command: &str) {
-        let stdin = authoring::stdin(command).unwrap_or_default();
-        match authoring::written_file(command) {
-            Some(path) => self.add_file(path, stdin),
-            None => self.add_manifests(stdin),
-        }
+        let typed = TypedLine::read(command);
 
-        for Write { path, text } in writes(command) {
+        let mut line = command.to_owned();
+        for (path, text) in &typed.documents {
+            line = line.replacen(text, "", 1);
+            match path {
+                Some(path) => self.add_file(path, text),
+                None => self.add_manifests(text),
+            }
+        }
+        for (path, text) in typed.writes {
             if counts_by_name(&path, &text) {
                 self.add_credentials(&path, vec![text]);
             }
         }
 
-        let line = command.replacen(stdin, "", 1);
-        let mut values = in_text(&line);
-        values.extend(piped_passwords(command));
-        for invocation in Invocation::all_in(command) {
-            if invocation.kubectl_verb() != "create" || invocation.operand(0) != "secret" {
-                continue;
-            }
-
-            self.add_secret(invocation.operand(2));
-            for (flag, argument) in &invocation.flags {
-                let (key, value) = argument.split_once('=').unwrap_or(("", argument));
-                match flag.as_str() {
-                    "from-literal" => values.extend(in_secret_entry(key, value)),
-                    "from-file" | "from-env-file" => self.add_secret_files(value),
-                    _ => {}
-                }
-            }
+        let mut values = typed.passwords;
+        for entry in &typed.entries {
+            self.add_secret(&entry.secret);
+            values.extend(in_secret_entry(&entry.key, &entry.value));
         }
-        self.add_line(&line, values);
-    }
-
-    /// Counts the file or directory that a Secret is made from as a credential. The command's working
-    /// directory is unknown, so any with that name counts.
-    fn add_secret_files(&mut self, source: &str) {
-        let name = base_name(source.trim_end_matches('/'));
-        let named =
-            self.files.iter().filter(|(path, _)| path.rsplit('/').take(2).any(|part| part == name));
-        let named: Vec<_> =
-            named.map(|(path, text)| (path.clone(), text.trim().to_owned())).collect();
-        for (path, text) in named {
-            self.add_credentials(&path, vec![text]);
+        for invocation in &typed.invocations {
+            self.facts.add_parsed(invocation);
         }
+
+        // Unlike the other commands that only show something, these can render a Secret.
+        let may_write = |it: &Invocation| !it.is_read_only() || is_among(&it.verb, "template diff");
+        if typed.has_unknown_values || typed.invocations.iter().any(may_write) {
+            self.writers.push(Writer {
+                line: command.to_owned(),
+                secret_files: typed.secret_files,
+                has_unknown_values: typed.has_unknown_values,
+            });
+        }
+        self.add_searched(Place::Line(values), &line);
     }
 
     /// Adds a short text that has no name but its own beginning.
     pub fn add_typed(&mut self, text: &str) {
-        self.add_line(text, in_text(text));
+        self.add_searched(Place::Line(Vec::new()), text);
     }
 
-    /// Adds a line's credentials, and names it by what comes before the first.
-    fn add_line(&mut self, line: &str, values: Vec<String>) {
-        self.written.push_str(line);
-
-        // A literal with quotes or escapes inside is spelled differently in the line.
-        let starts = values.iter().map(|value| line.find(value).or(line.find('=')).unwrap_or(0));
-        let Some(first) = starts.min() else { return };
-        let before = line[..first].rsplit('\n').next().unwrap_or_default();
-        self.add_credentials(&format!("{}…", without_middle(before)), values);
-    }
-
-    /// Adds the terminal's output, without what `kubectl describe` prints in place of a value.
+    /// Adds the terminal's output.
     pub fn add_output(&mut self, output: &str) {
-        let mut values = in_text(output);
-        values.retain(|value| !value.starts_with('<') && !value.ends_with(" bytes"));
-        self.add_credentials(t!("export-terminal-output"), values);
+        self.add_searched(Place::Output, output);
     }
 
     pub fn add_text(&mut self, place: &str, text: &str) {
+        self.add_searched(Place::Named(place.to_owned()), text);
         self.add_credentials(place, in_text(text));
     }
 
-    /// Adds what only running the commands shows: the Secrets of a chart, or that a file with an
-    /// ordinary name has become a password. Call it after the log has been added.
+    fn add_searched(&mut self, place: Place, text: &str) {
+        self.texts.push(Text { place, text: text.to_owned() });
+    }
+
+    /// Adds what only running the commands shows: which Secrets they write, and with which values.
     pub fn add_cluster(&mut self, cluster: &Cluster) {
-        for kind in
-            api::KINDS.iter().copied().filter(|info| matches!(info.kind, "Secret" | "ConfigMap"))
-        {
-            let objects = cluster.server().list(&WatchSpec::all(kind)).map(|list| list.items);
-            for object in objects.unwrap_or_default().iter().map(|object| object.to_json()) {
-                if GENERATED_TYPES.contains(&text_at(&object, &["type"])) {
-                    continue;
-                }
-                if kind.kind == "Secret" {
-                    self.add_secret(text_at(&object, &["metadata", "name"]));
-                }
-
-                // A key or password that the simulator has generated protects nothing.
-                let mut values = in_object(&object);
-                values.retain(|value| self.written.contains(value));
-                self.add_credentials(&name_of(&object), values);
-            }
+        self.facts.add_records(cluster);
+        self.facts.add_config_maps(cluster);
+        for entry in cluster.secret_writes().entries() {
+            self.add_secret(&entry.secret);
         }
+    }
 
-        // Rewinding shows deleted Secrets too.
-        for write in cluster.server().writes() {
-            if write.kind.kind == "Secret"
-                && write.verb == "delete"
-                && !write.key.name.starts_with("sh.helm.")
-            {
-                self.add_secret(&write.key.name);
-            }
+    /// Adds what a run's other branches and its present know about the values in the export.
+    pub fn add_branches(&mut self, run: &Run) {
+        let others = run.others.keys().filter_map(|id| run.newest(*id));
+        for cluster in others.chain([run.live()]).filter(|it| !std::ptr::eq(*it, &run.cluster)) {
+            self.facts.add_records(cluster);
         }
     }
 
@@ -439,44 +413,24 @@ impl Inventory {
 
     fn add_credentials(&mut self, place: &str, values: Vec<String>) {
         for value in values {
-            let decoded = decode_base64(&value);
-            if !self.is_public(&value) && !decoded.is_some_and(|plain| self.is_public(&plain)) {
+            if !is_public(&value, &self.known) {
                 self.credentials.entry(place.to_owned()).or_default().insert(value);
             }
         }
     }
-
-    fn is_public(&self, value: &str) -> bool {
-        if value.starts_with("-----BEGIN CERTIFICATE-----") && !value.contains("PRIVATE KEY") {
-            return true;
-        }
-
-        value.trim().is_empty() || MADE_UP.contains(&value) || self.known.contains(value)
-    }
 }
 
-/// Returns whether a file's name makes all of its text a likely credential.
-fn counts_by_name(path: &str, text: &str) -> bool {
-    // Of a manifest such as `secret.yaml`, the values say more than the name.
-    is_credential_file(path) && !text.contains("kind: Secret")
-}
-
-/// Returns whether a text has a credential, other than by chance.
-fn shows(text: &str, value: &str) -> bool {
-    if value.len() >= DISTINCT_BYTES_MIN {
-        return text.contains(start_of(value, SHOWN_CHARS_MAX));
-    }
-
-    let is_whole_word = |start: usize| {
-        !text[..start].ends_with(char::is_alphanumeric)
-            && !text[start + value.len()..].starts_with(char::is_alphanumeric)
+/// Returns whether a value, or what it encodes in base64, is no news to the recipient.
+fn is_public(value: &str, known: &BTreeSet<String>) -> bool {
+    let is_plain_public = |value: &str| {
+        let is_certificate =
+            value.starts_with("-----BEGIN CERTIFICATE-----") && !value.contains("PRIVATE KEY");
+        is_certificate
+            || value.trim().is_empty()
+            || MADE_UP.contains(&value)
+            || known.contains(value)
     };
-    value.contains(char::is_alphanumeric)
-        && text.match_indices(value).any(|(start, _)| is_whole_word(start))
-}
-
-fn decode_base64(value: &str) -> Option<String> {
-    String::from_utf8(STANDARD.decode(value).ok()?).ok()
+    is_plain_public(value) || decoded(value).is_some_and(|plain| is_plain_public(&plain))
 }
 
 /// Returns whether a text is a built-in lesson, which a run file has in full.
@@ -487,26 +441,6 @@ fn is_built_in(text: &str) -> bool {
         .is_some_and(|built_in| built_in.trim() == variant.map_or(text, |(_, rest)| rest).trim())
 }
 
-fn is_object(value: &Json) -> bool {
-    value.get("kind").is_some()
-        && ["metadata", "items"].iter().any(|field| value.get(field).is_some())
-}
-
 fn name_of(object: &Json) -> String {
     format!("{} {}", text_at(object, &["kind"]), text_at(object, &["metadata", "name"]))
-}
-
-/// Shortens what precedes a credential. Its start names the command, and its end the flag.
-fn without_middle(text: &str) -> String {
-    let count = text.chars().count();
-    if count <= QUOTE_CHARS_MAX {
-        return text.to_owned();
-    }
-
-    let end: String = text.chars().skip(count - QUOTE_CHARS_MAX / 2).collect();
-    format!("{}…{end}", start_of(text, QUOTE_CHARS_MAX / 2))
-}
-
-fn start_of(text: &str, chars_max: usize) -> &str {
-    text.char_indices().nth(chars_max).map_or(text, |(end, _)| &text[..end])
 }

@@ -1,5 +1,7 @@
 //! Plants credentials, and checks what the review of each export says.
 
+mod secret_values;
+
 use std::path::Path;
 
 use cluster::Cluster;
@@ -752,7 +754,7 @@ fn ignores_other_text_and_files_that_a_command_writes() {
 fn a_long_command_is_named_by_its_start_and_by_the_flag_with_the_password() {
     let line =
         "kubectl exec db -- sh -c 'redis-cli -a $PASSWORD ping; date; redis-cli -a Pear3 ping'";
-    let name = "kubectl exec db -- sh -c 'redi…WORD ping; date; redis-cli -a …";
+    let name = "kubectl exec db -- sh -c 'redi … WORD ping; date; redis-cli -a …";
     check("", &[Input::Terminal(line.into())], &[name], &[]);
 }
 

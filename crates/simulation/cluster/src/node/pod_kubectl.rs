@@ -7,6 +7,7 @@
 use apiserver::http::HttpRequest;
 use base::{Duration, Str};
 use kubectl::report::Report;
+use kubectl::secrets::SecretEntry;
 use kubectl::{Headers, Home, Progress, Response, Session};
 use network::{Origin, Payload, To};
 use runtime::node_tools::{ContainerCall, KUBECTL, SERVICE_ACCOUNT, ToolOutput};
@@ -221,6 +222,10 @@ impl kubectl::Server for Connection<'_> {
         self.request_once(method, &request.path, &|context| {
             send_for_kubectl(context.cluster, &request)
         })
+    }
+
+    fn note_secret(&mut self, entries: Vec<SecretEntry>) {
+        self.cluster.note_secret(entries);
     }
 
     fn watch(&mut self, path: &str, headers: Headers<'_>) -> Result<u64, Response> {

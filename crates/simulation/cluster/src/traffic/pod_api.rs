@@ -46,6 +46,8 @@ impl Cluster {
         journey: &mut Journey,
         request: &HttpRequest,
     ) -> Poll<()> {
+        let body = request.body.as_bytes();
+        self.secret_values.writes.add_request(&request.method, &request.path, body);
         if !self.server_running {
             journey.unanswered();
             return Poll::Ready(());

@@ -10,6 +10,7 @@ use base::{Instant, Str};
 use etcd::Etcd;
 use etcd::members::{MemberState, NoAnswer};
 use kubectl::Response;
+use kubectl::secrets::SecretEntry;
 use network::{Call, IpAddr, Journey, Segment, Trace};
 use runtime::etcd_files::Summary;
 use runtime::{Image, ImageRegistry, Machine, Reference};
@@ -119,6 +120,10 @@ impl ApiAccess for Cluster {
 
     fn send_api_request(&mut self, request: &ApiRequest<'_>) -> Result<Response, ParkedId> {
         send_for_kubectl(self, &http_request(request))
+    }
+
+    fn note_secret(&mut self, entries: Vec<SecretEntry>) {
+        self.secret_values.writes.add(entries);
     }
 
     fn take_api_result(&mut self, id: ParkedId) -> Option<ApiResult> {

@@ -8,7 +8,7 @@ const FINAL_WORDS: &str = "auth basicauth masterauth pw psw rootpw bindpw dbpw c
     pin salt pepper sig signature cookie jwt bearer hmac p12 pfx jks keytab";
 /// Ordinary words with one of the credential endings.
 const LOOKALIKES: &str = "bypass compass surpass overpass multipass sshpass askpass oldpwd monkey \
-    valkey turkey hockey hotkey pubkey publickey";
+    valkey turkey hockey hotkey newkey pubkey publickey";
 /// Last words of names that say where a credential is or how it's used.
 const SETTING_ENDINGS: &str = "file filename path dir directory location mount name namespace ref \
     url uri endpoint host hostname addr address port domain region bucket user username issuer \
@@ -70,7 +70,8 @@ pub(super) fn is_credential(name: &str, value: &str) -> bool {
         return false;
     }
 
-    // A bare `key` is usually the key of a map or a label.
+    // A bare `key`, or one such as `key1`, is usually the key of a map or a label.
+    let name = name.trim_end_matches(char::is_numeric);
     let is_random = value.contains(char::is_numeric) || value.contains(char::is_uppercase);
     !matches!(name, "key" | "keys") || value.len() >= 8 && is_random
 }

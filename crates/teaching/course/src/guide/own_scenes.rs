@@ -57,7 +57,7 @@ pub fn course_guide(
 
 /// Returns the path and the text of each scene: those that the chapters use, in their order, and then
 /// the other scene files.
-fn scene_texts(files: &dyn Files, outline: &Outline) -> Vec<(String, String)> {
+pub fn scene_texts(files: &dyn Files, outline: &Outline) -> Vec<(String, String)> {
     let mut texts = Vec::new();
     for entry in &outline.chapters {
         let scenes = crate::chapter(&entry.path, files).scenes;

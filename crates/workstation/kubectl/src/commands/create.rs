@@ -204,6 +204,7 @@ pub(crate) fn submit(
     let kind = resource::of_object(manifest.text("apiVersion"), manifest.text("kind"));
     let Some(kind) = kind else { return fail("the generator made an unknown kind") };
 
+    cx.note_manifest(&manifest);
     apply::save_config(args, &mut manifest);
     let namespace = cx.place.namespace.clone();
     if kind.namespaced && (dry_run != DryRun::Client || args.has("namespace")) {

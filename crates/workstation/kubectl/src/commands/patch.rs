@@ -10,6 +10,7 @@ use crate::failure::{Failure, Result, fail, missing_file};
 use crate::flags::{Args, Flag, optional, switch, text};
 use crate::load::DryRun;
 use crate::resource::{self, Kind};
+use crate::secrets;
 use crate::text::output::{self, Format};
 
 pub(crate) const COMMAND: Command = Command {
@@ -38,10 +39,17 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let dry_run = DryRun::of(args)?;
     let patch = Patch::of(cx, args)?;
 
+    // The patch isn't sent in a dry run, or if the Secret can't be read.
+    let target = args.words.first().and_then(|word| word.split('/').next()).unwrap_or_default();
+    if resource::kind_named(target, []).is_some_and(|kind| kind.kind == "Secret") {
+        cx.server.note_secret(secrets::in_body("", &patch.body));
+    }
+
     let (objects, mut failures) = selected(cx, args)?;
     for selected in objects {
         match patch.apply(cx, args, selected, dry_run) {
             Ok(Patched { before, after }) => {
+                cx.note_manifest(&after);
                 let is_unchanged = before == after && dry_run == DryRun::No;
                 let result = if is_unchanged { "patched (no change)" } else { "patched" };
                 let text = output::changed(&format, &after, &dry_run.note(result))?;

@@ -41,7 +41,7 @@ impl Limits {
 
 /// The directory of a kustomization.
 pub(super) struct Folder<'a, 'b> {
-    cx: &'a mut Cx<'b>,
+    pub cx: &'a mut Cx<'b>,
     path: String,
     /// How deeply this kustomization is nested in others.
     depth: usize,

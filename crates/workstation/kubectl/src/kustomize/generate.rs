@@ -8,6 +8,7 @@ use super::{strings, unsupported_plugin};
 use crate::commands::encoded;
 use crate::failure::{Result, fail};
 use crate::json_ext::{JsonExt, object, put, scalar};
+use crate::secrets::SecretEntry;
 
 /// Kustomize breaks longer base64 text into lines, and the name's hash depends on that.
 const BASE64_COLUMNS: usize = 70;
@@ -107,7 +108,13 @@ fn generate(
         put(&mut manifest, "type", generator.look("type").as_str().unwrap_or("Opaque"));
         manifest.set("data", Json::object());
     }
-    for (key, value) in entries(folder, generator)? {
+    let entries = entries(folder, generator)?;
+    if kind == "Secret" {
+        // The build may still fail, and the Secret doesn't have its final name yet.
+        let values = entries.iter().map(|(key, value)| SecretEntry::new("", key, value));
+        folder.cx.server.note_secret(values.collect());
+    }
+    for (key, value) in entries {
         if manifest.look("data").get(&key).is_some() {
             let name = generator.text("name");
             return fail(format!("configmap {name} illegally repeats the key `{key}`"));

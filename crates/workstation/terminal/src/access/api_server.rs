@@ -1,6 +1,7 @@
 //! Access to the API server.
 
 use api::{KindInfo, Object};
+use kubectl::secrets::SecretEntry;
 use kubectl::{Headers, Response};
 
 /// An HTTP request from the user's machine.
@@ -55,6 +56,9 @@ pub trait ApiAccess {
 
     /// Sends a request. Fails with an ID if the response has to wait for guest code.
     fn send_api_request(&mut self, request: &ApiRequest<'_>) -> Result<Response, ParkedId>;
+
+    /// See [`kubectl::Server::note_secret`].
+    fn note_secret(&mut self, entries: Vec<SecretEntry>);
 
     /// Removes the result of a parked request, if it has arrived.
     fn take_api_result(&mut self, id: ParkedId) -> Option<ApiResult>;

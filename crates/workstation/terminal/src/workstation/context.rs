@@ -2,6 +2,7 @@
 
 use base::{BTreeMap, Str};
 use etcd::members::NoAnswer;
+use kubectl::secrets::SecretEntry;
 use kubectl::{Headers, Response};
 use shell::Files;
 use shell::files::{NOT_DOWNLOADED, Node, WITHHELD, is_placeholder, join};
@@ -155,6 +156,10 @@ impl kubectl::Server for KubectlContext<'_, '_> {
         self.request_once(method, request.path(), &|context| {
             context.cluster.send_api_request(&request)
         })
+    }
+
+    fn note_secret(&mut self, entries: Vec<SecretEntry>) {
+        self.cluster.note_secret(entries);
     }
 
     fn watch(&mut self, path: &str, headers: Headers<'_>) -> Result<u64, Response> {

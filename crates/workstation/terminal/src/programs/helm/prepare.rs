@@ -85,6 +85,7 @@ pub fn template(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         Some("server") => render_in_cluster(cx, &chart, &values, options)?,
         _ => helm::render(&chart, &values, &options).map_err(render_failure)?,
     };
+    note_manifests(cx, &rendered);
     rendered
         .hooks
         .retain(|hook| !(args.is("no-hooks") || args.is("skip-tests") && hook.runs_at("test")));
@@ -145,6 +146,12 @@ fn render_in_cluster(
         .map_err(render_failure)
 }
 
+fn note_manifests(cx: &mut Cx<'_>, rendered: &Rendered) {
+    for manifest in rendered.manifests.iter().chain(&rendered.hooks) {
+        cx.note_manifest(&manifest.object);
+    }
+}
+
 fn render_failure(error: helm::Error) -> Failure {
     base::ToolError { message: error.message, is_gap: error.is_gap }.into()
 }
@@ -201,6 +208,7 @@ pub fn release(
     let options =
         Options { revision, is_upgrade: current.is_some(), ..options(cx, args, name, &namespace)? };
     let rendered = render_in_cluster(cx, &chart, &values, options)?;
+    note_manifests(cx, &rendered);
     let mut release = Release::new(&chart, &values, &rendered);
     release.0.set("name", name);
     release.0.set("namespace", namespace);

@@ -123,8 +123,9 @@ fn send_through_proxy(
     headers.retain(|(name, _)| !name.to_ascii_lowercase().starts_with("x-remote-"));
     headers.extend(credentials.iter().map(|(name, value)| (name.as_str(), value.as_str())));
 
-    let response =
-        cx.server.http(&request.method, &request.path, &headers, request.body.as_bytes());
+    let body = request.body.as_bytes();
+    cx.server.note_secret(kubectl::secrets::in_request(&request.method, &request.path, body));
+    let response = cx.server.http(&request.method, &request.path, &headers, body);
     // The proxy reports an unreachable API server as its own error.
     let status = if response.code == 0 { 500 } else { response.code };
     let body = Str::from(&*String::from_utf8_lossy(&response.body));
