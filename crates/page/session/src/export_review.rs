@@ -17,7 +17,7 @@ mod typed_input;
 pub(crate) mod unnamed;
 
 use base::BTreeSet;
-use cluster::{Command as Input, Entry, read_log, write_log};
+use cluster::{Cluster, Command as Input, Entry, read_log, write_log};
 use grading::Submission;
 use i18n::t;
 use protocol::{Export, FROM, LinkChoices, LinkContents, Review};
@@ -58,7 +58,8 @@ pub(crate) fn review(
         Export::ResilienceReport { links, fixes, .. } => reviewer.resilience_report(links, fixes),
         Export::Transcript(text) => reviewer.transcript(text),
         Export::Lesson(file) => {
-            return Review { contents: Some(lesson_contents(file)), ..Review::default() };
+            let contents = lesson_contents(file, run.map(Run::live));
+            return Review { contents: Some(contents), ..Review::default() };
         }
     };
 
@@ -67,10 +68,13 @@ pub(crate) fn review(
     Review { contents: read.map(|()| inventory.finish()), changed_link, ..review }
 }
 
-/// Lists what a lesson file reveals.
+/// Lists what a lesson file reveals. `cluster` is the open one, in which it may have been recorded.
 #[inline(never)]
-pub(crate) fn lesson_contents(file: &str) -> LinkContents {
+pub(crate) fn lesson_contents(file: &str, cluster: Option<&Cluster>) -> LinkContents {
     let mut inventory = Inventory::default();
+    if let Some(cluster) = cluster {
+        inventory.add_values(cluster);
+    }
     inventory.add_scenario(file);
     inventory.finish()
 }
@@ -141,6 +145,12 @@ impl<'a> Reviewer<'a> {
             }
         }
 
+        // The link may be to a lesson or a scene that was made from the open run.
+        if let Some(open) = self.run
+            && (run.is_none() || log.is_empty())
+        {
+            self.inventory.add_values(open.live());
+        }
         self.inventory.add_origin(&share.origin);
         self.add_actions(&share, &log, run);
         Some(())

@@ -178,7 +178,7 @@ impl Host {
         let left_out = editor.follow(run, &self.state.workspace);
 
         let mut view = editor.view();
-        view.contents = export_review::lesson_contents(&view.yaml);
+        view.contents = export_review::lesson_contents(&view.yaml, Some(run.live()));
         files::list(&editor.draft, &self.state.workspace.files(run), &mut view);
 
         let has_changed = editor.store();

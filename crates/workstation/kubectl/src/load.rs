@@ -19,6 +19,7 @@ use crate::json_ext::{JsonExt, put};
 use crate::kustomize;
 use crate::report::ErrorKind;
 use crate::resource::{self, Kind};
+use crate::secrets;
 
 /// An object loaded from a manifest.
 #[derive(Clone, Debug)]
@@ -69,6 +70,7 @@ pub(crate) fn load(cx: &mut Cx<'_>, args: &Args) -> Result<(Vec<Loaded>, Vec<Fai
             match document {
                 Ok(document) => read(cx, args, document.value, name, &mut objects, &mut failures),
                 Err(error) => {
+                    cx.server.note_secret(secrets::in_invalid_manifests(text));
                     failures.push(Failure::Plain(error.in_file(name)));
                     break;
                 }

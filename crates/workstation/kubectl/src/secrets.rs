@@ -39,6 +39,31 @@ pub fn in_manifest(object: &Json) -> Vec<SecretEntry> {
     }
 }
 
+/// Returns the entries of the Secrets in a text that isn't valid YAML, by reading it line by line.
+pub fn in_invalid_manifests(text: &str) -> Vec<SecretEntry> {
+    let mut entries = Vec::new();
+    for document in text.split("\n---").filter(|document| document.contains("kind: Secret")) {
+        let mut field = "";
+        for line in document.lines() {
+            let Some((key, value)) = line.split_once(':') else { continue };
+            if !line.starts_with(char::is_whitespace) {
+                field = key;
+            }
+
+            let value = value.trim().trim_matches(['"', '\'']);
+            match field {
+                "data" => {
+                    let plain = decoded(value).unwrap_or_else(|| value.into());
+                    entries.push(SecretEntry::new("", key.trim(), &plain));
+                }
+                "stringData" => entries.push(SecretEntry::new("", key.trim(), value)),
+                _ => {}
+            }
+        }
+    }
+    entries
+}
+
 /// Returns the entries of a request to the API server, if it writes a Secret.
 pub fn in_request(method: &str, target: &str, body: &[u8]) -> Vec<SecretEntry> {
     if !matches!(method, "POST" | "PUT" | "PATCH") {

@@ -40,8 +40,8 @@ pub(super) struct Facts {
 }
 
 impl Facts {
-    /// Adds what a cluster has recorded of its Secrets and its commands.
-    pub fn add_records(&mut self, cluster: &Cluster) {
+    /// Adds the values that a cluster has recorded for its Secrets and its commands.
+    pub fn add_values(&mut self, cluster: &Cluster) {
         for entry in cluster.secret_writes().entries() {
             self.add_entry(entry);
         }
@@ -51,7 +51,11 @@ impl Facts {
             self.add_invocation(&record.invocation, previous);
             previous = Some(&record.invocation);
         }
+    }
 
+    /// Like [`Facts::add_values`], for a cluster that has run the export's commands.
+    pub fn add_records(&mut self, cluster: &Cluster) {
+        self.add_values(cluster);
         if !cluster.secret_writes().is_complete() {
             return;
         }
@@ -69,7 +73,8 @@ impl Facts {
         let list = cluster.server().list(&WatchSpec::all(ConfigMap::INFO)).unwrap_or_default();
         for object in list.items.iter().map(|object| object.to_json()) {
             let name = format!("ConfigMap {}", text_at(&object, &["metadata", "name"]));
-            for value in in_object(&object) {
+            // The lines of a file are judged by themselves, whatever its key is.
+            for value in in_object(&object).into_iter().filter(|value| !value.contains('\n')) {
                 self.add(Some(name.clone()), &value, vec![value.clone()]);
             }
         }
@@ -77,7 +82,7 @@ impl Facts {
 
     fn add_entry(&mut self, SecretEntry { secret, key, value }: &SecretEntry) {
         let value = value.trim();
-        let mut spellings = in_secret_entry(key, value);
+        let mut spellings = in_secret_entry(key.trim_end_matches(".txt"), value);
 
         // A command may have put the value together, or encoded it once too often.
         let counts_whole = spellings.iter().any(|spelling| spelling == value);

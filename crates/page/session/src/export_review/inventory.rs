@@ -395,6 +395,11 @@ impl Inventory {
         }
     }
 
+    /// Adds the values to look for from a cluster that may not have run the export's commands.
+    pub fn add_values(&mut self, cluster: &Cluster) {
+        self.facts.add_values(cluster);
+    }
+
     /// Adds what a run's other branches and its present know about the values in the export.
     pub fn add_branches(&mut self, run: &Run) {
         let others = run.others.keys().filter_map(|id| run.newest(*id));
@@ -423,14 +428,19 @@ impl Inventory {
 /// Returns whether a value, or what it encodes in base64, is no news to the recipient.
 fn is_public(value: &str, known: &BTreeSet<String>) -> bool {
     let is_plain_public = |value: &str| {
-        let is_certificate =
-            value.starts_with("-----BEGIN CERTIFICATE-----") && !value.contains("PRIVATE KEY");
-        is_certificate
+        is_certificate(value)
             || value.trim().is_empty()
             || MADE_UP.contains(&value)
             || known.contains(value)
     };
     is_plain_public(value) || decoded(value).is_some_and(|plain| is_plain_public(&plain))
+}
+
+/// Returns whether a text has nothing but certificates.
+fn is_certificate(text: &str) -> bool {
+    let starts_one = |block: &str| block.trim_start().starts_with("-----BEGIN CERTIFICATE-----");
+    let mut blocks = text.trim_end().split_inclusive("-----END CERTIFICATE-----");
+    starts_one(text) && blocks.all(starts_one) && !text.contains("PRIVATE KEY")
 }
 
 /// Returns whether a text is a built-in lesson, which a run file has in full.

@@ -475,7 +475,7 @@ fn built_in_content_needs_no_consent() {
         for entry in std::fs::read_dir(content.join(folder)).unwrap() {
             let path = entry.unwrap().path();
             if path.extension().is_some_and(|extension| extension == "yaml") {
-                let contents = lesson_contents(&std::fs::read_to_string(&path).unwrap());
+                let contents = lesson_contents(&std::fs::read_to_string(&path).unwrap(), None);
                 found.extend(contents.credentials.iter().map(|place| format!("{path:?}: {place}")));
             }
         }

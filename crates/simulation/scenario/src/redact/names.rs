@@ -166,7 +166,8 @@ fn is_path(value: &str) -> bool {
 /// Returns whether a value is filled in later, by Kubernetes, a shell or a template.
 pub(super) fn is_reference(value: &str) -> bool {
     let openings = ["$(", "$$(", "${", "$__", "{{", "%(", "<%", "`"];
-    let is_variable = value.strip_prefix('$').is_some_and(|name| {
+    // The quote of a string around the variable may follow it.
+    let is_variable = value.trim_end_matches('"').strip_prefix('$').is_some_and(|name| {
         name.chars().all(|c| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_')
             || name.chars().all(|c| c.is_ascii_lowercase() || c == '_')
     });

@@ -4,7 +4,7 @@ use base::{BTreeMap, BTreeSet, HashMap, HashSet};
 use i18n::t;
 use scenario::credentials::{Occurrence, counts_by_name, first_in_text};
 
-use super::{Inventory, is_public};
+use super::{Inventory, is_certificate, is_public};
 use crate::apply_messages::without_middle;
 use crate::export_review::facts::is_random;
 use crate::export_review::finder::{Finder, Match, ValueId};
@@ -61,7 +61,8 @@ impl Inventory {
             let mut values = self.spelled_in(&place, &text);
             values.retain(|value| !is_public(value, &self.known));
 
-            let matches = used.finder.find(&text);
+            // A certificate shares its public key with the private key.
+            let matches = if is_certificate(&text) { Vec::new() } else { used.finder.find(&text) };
             for Match { id, .. } in &matches {
                 let spelling = &used.spellings[id];
                 let is_first = found.insert(*id);

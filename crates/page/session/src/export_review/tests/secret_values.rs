@@ -6,7 +6,7 @@ use std::time::Instant;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use cluster::{ComponentKind, Fault};
-use scenario::Script;
+use scenario::{Scenario, Script};
 
 use super::*;
 use crate::tests::page::running;
@@ -47,7 +47,7 @@ const ROUTES: &[(&str, &str)] = &[
         "",
         "kubectl apply -f - <<EOF\n{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": [PLAIN]}\nEOF",
     ),
-    ("", "kubectl create --raw URL -f - <<EOF\nENCODED\nEOF"),
+    ("", "kubectl apply -f - <<EOF\nkind: Secret\nstringData:\n  login: $P\n invalid\nEOF"),
     (CREATE, "kubectl apply -f - <<EOF\nPLAIN\nEOF"),
     (CREATE, "kubectl replace -f - <<EOF\nENCODED\nEOF"),
     (CREATE, r#"kubectl patch secret s -p "{\"data\": {\"login\": \"$B\"}}""#),
@@ -185,8 +185,9 @@ impl Case {
 
             // The cluster knows the values, so the warning mustn't be a guess.
             let is_guess = places.iter().any(|place| place == t!("export-unknown-secret-values"));
-            let is_named = !places.is_empty() && (!is_guess || name.ends_with("without a cluster"));
-            let is_right = if is_exported { is_named } else { name.starts_with("lesson") };
+            let may_guess = name == "lesson" || name.ends_with("without a cluster");
+            let is_named = !places.is_empty() && (!is_guess || may_guess);
+            let is_right = if is_exported { is_named } else { name == "lesson" };
             if !is_right || has_value(&format!("{review:?}")) {
                 faults.push(format!("{self:?}: {name}: {places:?}"));
             }
@@ -223,7 +224,7 @@ impl Case {
             let page = &mut running();
             page.author(AuthorCommand::Open(DraftSource::Cluster));
             self.play(page);
-            check("lesson without a cluster", page, Export::Lesson(page.draft().yaml.clone()));
+            check("lesson", page, Export::Lesson(page.draft().yaml.clone()));
         }
         faults
     }
@@ -304,7 +305,7 @@ fn a_line_is_named_without_the_value_of_a_secret_in_it() {
 fn a_password_that_reaches_a_program_in_a_variable_is_named() {
     check_link(&["P=Vq7xLm92Tz", "docker login -u kim -p $P"], &["P=…"]);
     check_link(
-        &["P=Vq7xLm92Tz", "alias in='docker login -u kim --password-stdin'", "echo $P | in"],
+        &["P=Vq7xLm92Tz", "alias login='docker login -u kim --password-stdin'", "echo $P | login"],
         &["P=…"],
     );
 }
@@ -376,8 +377,48 @@ fn taints_labels_flags_and_manifests_without_credentials_get_no_warning() {
     check_link(&["alias t='kubectl taint nodes node-1'", "t key1=value1:NoSchedule"], &[]);
 }
 
+#[test]
+fn the_secrets_of_a_built_in_solution_get_no_warning() {
+    let names = catalog::names().chain(catalog::task_names());
+    for name in names.filter(|name| catalog::text(name).unwrap().contains("kubectl create secret"))
+    {
+        let mut page = Page::open(Start::Lesson(name.into()));
+        page.pass(500.0);
+        let lesson = Scenario::parse(&page.host.run().unwrap().origin.file()).unwrap();
+        for event in lesson.steps.iter().flat_map(|step| &step.solution) {
+            if let TimelineEvent::Run(line) = event {
+                page.run(line);
+                page.pass(200.0);
+            }
+        }
+
+        let link = page.link_export();
+        assert_eq!(page.review(link).contents.unwrap().credentials, [""; 0], "{name}");
+    }
+}
+
 /// The scripts whose commands or files hold a credential, with the places that a link names.
-const DOCUMENTED_CREDENTIALS: &[(&str, &[&str])] = &[];
+const DOCUMENTED_CREDENTIALS: &[(&str, &[&str])] = &[
+    ("certificate-issue-client-csr", &["myuser.key"]),
+    ("configure-projected-volume-storage", &["./password.txt", "Secret pass"]),
+    (
+        "configure-service-account",
+        &[
+            "Secret myregistrykey",
+            "kubectl create secret docker-r … rname=robot --docker-password=…",
+        ],
+    ),
+    ("connect-applications-service", &["tls.key", "Secret nginxsecret"]),
+    ("distribute-credentials-secure", &["Secret test-secret"]),
+    (
+        "mysql-wordpress-persistent-volume",
+        &["Secret mysql-pass", "kubectl create secret generic  … -pass --from-literal=password=…"],
+    ),
+    (
+        "pull-image-private-registry",
+        &["Secret regcred", "kubectl create secret docker-r … e=stargazer --docker-password=…"],
+    ),
+];
 
 /// Plays the scripts that have a word such as "secret" or "key", or all with `ORRERY_FULL`.
 #[test]
@@ -409,7 +450,7 @@ fn the_documentation_gets_a_warning_only_for_its_credentials() {
     });
     warnings.retain(|(_, places)| !places.is_empty());
     warnings.sort();
-    assert_eq!(format!("{warnings:#?}"), format!("{DOCUMENTED_CREDENTIALS:#?}"));
+    assert_eq!(format!("{warnings:?}"), format!("{DOCUMENTED_CREDENTIALS:?}"));
 }
 
 #[test]
