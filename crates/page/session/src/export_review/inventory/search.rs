@@ -56,21 +56,30 @@ impl Inventory {
         }
 
         let used = self.used_values();
-        let mut found = BTreeSet::new();
+        let mut findings = Vec::new();
+        let mut named: HashSet<ValueId> = used.objects.keys().copied().collect();
         for Text { place, text } in std::mem::take(&mut self.texts) {
             let mut values = self.spelled_in(&place, &text);
             values.retain(|value| !is_public(value, &self.known));
 
             // A certificate shares its public key with the private key.
             let matches = if is_certificate(&text) { Vec::new() } else { used.finder.find(&text) };
-            for Match { id, .. } in &matches {
-                let spelling = &used.spellings[id];
-                let is_first = found.insert(*id);
+            if !values.is_empty() {
+                named.extend(matches.iter().map(|found| found.id));
+            }
+            findings.push((place, text, values, matches));
+        }
 
-                // A file can be taken out of a link, so it's worth naming beside the object.
+        let mut found = BTreeSet::new();
+        for (place, text, mut values, matches) in findings {
+            for id in matches.iter().map(|found| found.id).collect::<BTreeSet<ValueId>>() {
+                found.insert(id);
+                let spelling = &used.spellings[&id];
+
+                // A file can be taken out of a link, so it's worth naming in any case.
                 let is_file = matches!(place, Place::File(_));
-                let fills_file = is_file && (is_random(spelling) || text.trim() == spelling);
-                if fills_file || is_first && !used.objects.contains_key(id) {
+                let lacks_name = named.insert(id);
+                if lacks_name || is_file && (is_random(spelling) || text.trim() == spelling) {
                     values.push(spelling.clone());
                 }
             }

@@ -311,6 +311,11 @@ fn a_password_that_reaches_a_program_in_a_variable_is_named() {
 }
 
 #[test]
+fn a_password_that_is_an_ordinary_word_is_named_only_where_it_is_one() {
+    check_link(&["echo metadata", "export DB_PASSWORD=metadata"], &["export DB_PASSWORD=…"]);
+}
+
+#[test]
 fn a_password_that_is_hashed_is_named() {
     let lines = ["htpasswd -cb auth kim Vq7xLm92Tz", "openssl passwd -apr1 Vq7xLm92Tz"];
     check_link(&lines, &["htpasswd -cb auth kim …", "openssl passwd -apr1 …"]);
@@ -400,6 +405,10 @@ fn the_secrets_of_a_built_in_solution_get_no_warning() {
 /// The scripts whose commands or files hold a credential, with the places that a link names.
 const DOCUMENTED_CREDENTIALS: &[(&str, &[&str])] = &[
     ("certificate-issue-client-csr", &["myuser.key"]),
+    (
+        "coarse-parallel-processing-work-queue",
+        &["job.yaml", "Text that you applied or gave to a command"],
+    ),
     ("configure-projected-volume-storage", &["./password.txt", "Secret pass"]),
     (
         "configure-service-account",
@@ -433,7 +442,7 @@ fn the_documentation_gets_a_warning_only_for_its_credentials() {
             }
         }
     }
-    let words = ["secret", "passw", "token", "key"];
+    let words = ["secret", "passw", "token", "key", "@"];
     scripts
         .retain(|(_, text)| is_full() || words.iter().any(|it| text.to_lowercase().contains(it)));
 
