@@ -292,11 +292,8 @@ impl Run {
         let first_stop = log.first().map_or(end, |entry| entry.at.min(end));
         let releases = scenario::legacy::releases(share);
         let mut run = match preloaded {
-            Some(run)
-                if run.origin == share.origin
-                    && run.cluster.config().releases == releases
-                    && run.cluster.now() < first_stop =>
-            {
+            Some(mut run) if run.origin == share.origin && run.cluster.now() < first_stop => {
+                run.cluster.set_releases(releases);
                 Run { title: scenario.title.clone(), ..run }
             }
             _ => Run::with_releases(&scenario, share.origin.clone(), releases)?,
