@@ -3,6 +3,8 @@
 use std::path::PathBuf;
 use std::{env, fs, io};
 
+#[path = "src/archive.rs"]
+mod archive;
 #[path = "src/checkout.rs"]
 #[allow(dead_code, reason = "the library uses the other functions")]
 mod checkout;
@@ -24,9 +26,6 @@ fn main() -> io::Result<()> {
 
     let checkout = checkout::Checkout::read(content);
     let lessons = checkout.all();
-    for (name, _) in lessons.iter().filter(|(_, text)| text.is_empty()) {
-        println!("cargo::warning=links to {name} don't open. Run `cargo xtask archive`.");
-    }
 
     let out_dir = PathBuf::from(env::var("OUT_DIR").expect("cargo sets OUT_DIR"));
     fs::write(out_dir.join("lessons.rs"), format!("&{lessons:?}"))?;

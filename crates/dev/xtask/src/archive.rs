@@ -1,16 +1,19 @@
-//! `cargo xtask archive`: archives the committed edition of every lesson that has changed since.
+//! `cargo xtask archive`: archives the editions of the lessons that a release ships.
 
 use std::collections::BTreeMap;
 use std::fs;
+use std::io::Write as _;
 use std::path::Path;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, bail};
 use lessons::Edition;
 use lexopt::prelude::*;
 
 use crate::process;
 
 const ARCHIVE: &str = "content/archive";
+/// The hash of every released edition, with which a test notices damage to the archive.
+const HASHES: &str = "tests/compat/texts.txt";
 /// The directories whose files have editions.
 const FOLDERS: [&str; 3] = ["content/lessons", "content/incidents", "content/exam"];
 /// The number of unchanged lines around each change of a patch.
@@ -19,9 +22,7 @@ const CONTEXT_LINES: usize = 3;
 /// The texts of files, by name without the extension.
 type Texts = BTreeMap<String, String>;
 
-/// Writes the patches that lead from the working tree back to a commit, which defaults to `HEAD`.
-///
-/// It replaces the patches that the commit doesn't have, so it can run again after further edits.
+/// Adds the editions of a commit, which defaults to `HEAD`, unless the archive has them already.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
     let mut commit = None;
     while let Some(arg) = args.next()? {
@@ -32,65 +33,121 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
     }
     let commit = commit.as_deref().unwrap_or("HEAD");
 
-    let published = lessons_at(commit)?;
-    let archived: Vec<String> = paths_at(commit, ARCHIVE)?.iter().map(|path| stem(path)).collect();
-    let current = lessons::all().iter().map(|(name, text)| (name.to_string(), text.to_string()));
-    let patches = new_patches(&published, &archived, &current.collect());
-
-    let folder = process::root().join(ARCHIVE);
-    for (name, _) in lessons::all() {
-        let is_unpublished = name.contains('@') && !archived.iter().any(|other| other == name);
-        if is_unpublished && !patches.contains_key(*name) {
-            fs::remove_file(folder.join(format!("{name}.patch")))?;
-            println!("removed {ARCHIVE}/{name}.patch");
-        }
-    }
-    for (name, patch) in &patches {
-        fs::write(folder.join(format!("{name}.patch")), patch)?;
-        println!("wrote {ARCHIVE}/{name}.patch");
+    let released = lessons_at(commit)?;
+    let archived_then: Vec<String> = paths_at(commit, ARCHIVE)?.iter().map(stem).collect();
+    let editions = new_editions(&released, &archived_then, &read_archive()?)
+        .with_context(|| format!("archiving {commit}"))?;
+    if editions.is_empty() {
+        println!("The archive already has every lesson of {commit}.");
     }
 
-    if patches.is_empty() {
+    let mut hashes = fs::OpenOptions::new().append(true).open(process::root().join(HASHES))?;
+    for (name, text) in &editions {
+        let edition = Edition::parse(name).expect("the name has a number");
+        store(edition, text)?;
+
+        // The hash of a translation also covers its lesson.
+        let lesson = if edition.language.is_some() { &released[edition.lesson] } else { "" };
+        let hash = base::fnv::fnv64a(format!("{lesson}{text}").as_bytes());
+        writeln!(hashes, "{name} {hash:016x}")?;
+        println!("archived {name}");
+    }
+    Ok(())
+}
+
+/// Prints a warning if the working tree has editions that the archive lacks.
+pub fn warn_of_new_editions() -> Result<()> {
+    let archive = read_archive()?;
+    let archived: Vec<String> = archive.keys().cloned().collect();
+    let current = lessons::all().iter().filter(|(name, _)| !name.contains('@'));
+    let current = current.map(|(name, text)| (name.to_string(), text.to_string())).collect();
+
+    let names: Vec<String> = new_editions(&current, &archived, &archive)?.into_keys().collect();
+    if !names.is_empty() {
         println!(
-            "No lesson differs from {commit}. If your change is committed, name the commit before it."
-        );
-    } else {
-        println!(
-            "Now run `cargo test -p scenario --test it compat`, and add the lines that it prints."
+            "warning: these editions aren't archived: {}. If you publish this build, run \
+             `cargo xtask archive`, so that its links keep their text after further edits.",
+            names.join(", ")
         );
     }
     Ok(())
 }
 
-/// Returns the patches that archive the `published` text of each lesson that has changed.
-///
-/// A lesson and its translations are archived together, because a link has one number for both.
-fn new_patches(published: &Texts, archived: &[String], current: &Texts) -> Texts {
-    let changed = published.iter().filter(|(name, text)| current.get(*name) != Some(text));
-    let changed: Vec<&str> = changed.map(|(name, _)| lesson_of(name)).collect();
+/// Returns the `released` files that `archive` lacks, under the names that the release's links
+/// give them. `archived_then` has the names in the release's own archive.
+fn new_editions(released: &Texts, archived_then: &[String], archive: &Texts) -> Result<Texts> {
+    let editions_then: Vec<Edition<'_>> =
+        archived_then.iter().filter_map(|name| Edition::parse(name)).collect();
+    let is_unchanged = |edition: &Edition<'_>| {
+        archive.get(&edition.to_string()) == released.get(&edition.current_name())
+    };
 
-    let mut patches = Texts::new();
-    for (name, old) in published.iter().filter(|(name, _)| changed.contains(&lesson_of(name))) {
-        let lesson = lesson_of(name);
-        let editions = archived.iter().filter_map(|name| Edition::parse(name));
-        let numbers = editions.filter(|other| other.lesson == lesson).map(|other| other.number);
-        let number = numbers.max().unwrap_or(0) + 1;
-
+    let mut editions = Texts::new();
+    for (name, text) in released {
         let language = name.split_once('.').map(|(_, language)| language);
-        let edition = Edition { lesson, number, language };
-        let next = Edition { number: number + 1, ..edition };
+        let lesson = name.split_once('.').map_or(name.as_str(), |(lesson, _)| lesson);
 
-        let new = current.get(name).map_or("", String::as_str);
-        let hunks = base::diff::unified(new, old, CONTEXT_LINES, &|_| false).unwrap_or_default();
-        patches
-            .insert(edition.to_string(), format!("--- {next}.yaml\n+++ {edition}.yaml\n{hunks}"));
+        // A lesson and its translations change their number together, because a link has only one.
+        let history = editions_then.iter().filter(|edition| edition.lesson == lesson);
+        let number = match history.clone().map(|edition| edition.number).max() {
+            Some(last) if history.filter(|edition| edition.number == last).all(is_unchanged) => {
+                last
+            }
+            Some(last) => last + 1,
+            None => 1,
+        };
+
+        let edition = Edition { lesson, number, language }.to_string();
+        match archive.get(&edition) {
+            Some(archived) if archived == text => {}
+            Some(_) => bail!(
+                "another text is already archived as {edition}. Archive only releases, and commit \
+                 the archive of one before you make the next."
+            ),
+            None => {
+                editions.insert(edition, text.clone());
+            }
+        }
     }
-    patches
+    Ok(editions)
 }
 
-/// Returns the lesson's name in the name of a lesson or a translation.
-fn lesson_of(name: &str) -> &str {
-    name.split_once('.').map_or(name, |(lesson, _)| lesson)
+/// Writes an edition whole, and replaces the one before it with a patch.
+fn store(edition: Edition<'_>, text: &str) -> Result<()> {
+    let folder = process::root().join(ARCHIVE);
+    fs::write(folder.join(format!("{edition}.yaml")), text)?;
+
+    let previous = Edition { number: edition.number - 1, ..edition };
+    let previous_path = folder.join(format!("{previous}.yaml"));
+    if previous_path.exists() {
+        let old = read(&previous_path)?;
+        let hunks = base::diff::unified(text, &old, CONTEXT_LINES, &|_| false).unwrap_or_default();
+        let patch = format!("--- {edition}.yaml\n+++ {previous}.yaml\n{hunks}");
+        fs::write(previous_path.with_extension("patch"), patch)?;
+        fs::remove_file(previous_path)?;
+    }
+    Ok(())
+}
+
+/// Returns every edition in the working tree's archive.
+fn read_archive() -> Result<Texts> {
+    let earlier = lessons::all().iter().filter(|(name, _)| name.contains('@'));
+    let mut archive: Texts =
+        earlier.map(|(name, text)| (name.to_string(), text.to_string())).collect();
+
+    // The editions that are still current aren't among those, but they are stored whole.
+    for entry in fs::read_dir(process::root().join(ARCHIVE))? {
+        let path = entry?.path();
+        if path.extension().is_some_and(|extension| extension == "yaml") {
+            archive.insert(stem(&path), read(&path)?);
+        }
+    }
+    Ok(archive)
+}
+
+/// Reads a file with LF line endings, as the `lessons` crate does.
+fn read(path: &Path) -> Result<String> {
+    Ok(fs::read_to_string(path)?.replace("\r\n", "\n"))
 }
 
 /// Reads the lessons, exam tasks and translations of a commit, each joined with its base.
@@ -117,8 +174,8 @@ fn paths_at(commit: &str, folder: &str) -> Result<Vec<String>> {
     Ok(listing.lines().map(str::to_owned).collect())
 }
 
-fn stem(path: &str) -> String {
-    Path::new(path).file_stem().unwrap_or_default().to_string_lossy().into_owned()
+fn stem(path: impl AsRef<Path>) -> String {
+    path.as_ref().file_stem().unwrap_or_default().to_string_lossy().into_owned()
 }
 
 #[cfg(test)]
@@ -129,31 +186,53 @@ mod tests {
         files.iter().map(|(name, text)| (name.to_string(), text.to_string())).collect()
     }
 
-    /// Checks the patches after `edits`, where `dns` is new and `pods` has ten archived editions.
+    const ARCHIVED: [(&str, &str); 4] =
+        [("dns@1", "a\n"), ("pods@9", "old\n"), ("pods@10", "b\n"), ("pods@10.de", "c\n")];
+
+    /// Archives a release that made `edits` after [`ARCHIVED`]. The archive has since got `later`.
+    fn archive(edits: &[(&str, &str)], later: &[(&str, &str)]) -> Result<Texts> {
+        let mut released = texts(&[("dns", "a\n"), ("pods", "b\n"), ("pods.de", "c\n")]);
+        released.extend(texts(edits));
+
+        let archived_then = ARCHIVED.map(|(name, _)| name.to_owned());
+        new_editions(&released, &archived_then, &texts(&[&ARCHIVED[..], later].concat()))
+    }
+
+    /// Checks the editions that such a release adds, and that it adds them only once.
+    #[track_caller]
     fn check(edits: &[(&str, &str)], expected: &[(&str, &str)]) {
-        let published = texts(&[("dns", "a\n"), ("pods", "b\n"), ("pods.de", "c\n")]);
-        let archived = ["pods@10", "pods@9", "pods@9.de"].map(str::to_owned);
-        let mut current = published.clone();
-        current.extend(texts(edits));
-
-        assert_eq!(new_patches(&published, &archived, &current), texts(expected));
+        assert_eq!(archive(edits, &[]).unwrap(), texts(expected));
+        assert_eq!(archive(edits, expected).unwrap(), texts(&[]));
     }
 
     #[test]
-    fn a_new_lesson_or_translation_needs_no_patch() {
-        check(&[("jobs", "x\n"), ("dns.de", "x\n")], &[]);
+    fn unchanged_lessons_add_nothing() {
+        check(&[], &[]);
     }
 
     #[test]
-    fn the_first_change_archives_edition_1() {
-        let patch = "--- dns@2.yaml\n+++ dns@1.yaml\n@@ -1 +1 @@\n-x\n+a\n";
-        check(&[("dns", "x\n")], &[("dns@1", patch)]);
+    fn a_new_lesson_is_edition_1() {
+        check(&[("jobs", "x\n")], &[("jobs@1", "x\n")]);
+    }
+
+    #[test]
+    fn a_new_translation_joins_its_lessons_edition() {
+        check(&[("dns.de", "x\n")], &[("dns@1.de", "x\n")]);
+    }
+
+    #[test]
+    fn a_changed_lesson_gets_the_next_number() {
+        check(&[("dns", "x\n")], &[("dns@2", "x\n")]);
     }
 
     #[test]
     fn a_changed_translation_archives_its_lesson_too() {
-        let lesson = "--- pods@12.yaml\n+++ pods@11.yaml\n";
-        let german = "--- pods@12.de.yaml\n+++ pods@11.de.yaml\n@@ -1 +1 @@\n-x\n+c\n";
-        check(&[("pods.de", "x\n")], &[("pods@11", lesson), ("pods@11.de", german)]);
+        check(&[("pods.de", "x\n")], &[("pods@11", "b\n"), ("pods@11.de", "x\n")]);
+    }
+
+    #[test]
+    fn an_archived_edition_is_never_replaced() {
+        let error = archive(&[("dns", "x\n")], &[("dns@2", "y\n")]).unwrap_err();
+        assert!(error.to_string().contains("already archived as dns@2"), "{error}");
     }
 }

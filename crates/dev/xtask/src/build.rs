@@ -119,11 +119,8 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     files.extend(translations()?);
     let nodejs_files = nodejs::files()?;
     let late = late_data(&nodejs_files);
-    for (name, _) in lessons::all().iter().filter(|(_, text)| text.is_empty()) {
-        println!(
-            "warning: a lesson has changed, so links to its earlier edition {name} don't open. \
-             Run `cargo xtask archive` before you commit."
-        );
+    if mode == Mode::Release {
+        crate::archive::warn_of_new_editions()?;
     }
     let pack: site::Pack = if mode == Mode::Release { editor::minify } else { |_, text| Ok(text) };
     let stills = stills::build(mode, pack)?;

@@ -162,8 +162,8 @@ const COMMANDS: &[Command] = &[
     Command {
         name: "archive",
         options: "[COMMIT]",
-        about: "archive the edition in COMMIT (default: HEAD) of every lesson that you have changed",
-        details: &[("COMMIT", "the commit with the published lessons (default: HEAD)")],
+        about: "archive the lessons of a release, so that its links keep their text",
+        details: &[("COMMIT", "the release's commit (default: HEAD)")],
         run: archive::run,
     },
     Command {

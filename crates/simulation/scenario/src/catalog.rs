@@ -4,8 +4,8 @@
 //! A lesson is identified by an address: `quota` is the lesson, `quota~17` a variant, `quota.de` a
 //! translation (if there is a file for it), and `quota~17.de` both.
 //!
-//! A share link must replay against the lesson it was created with. So when a published lesson
-//! changes, the previous edition is archived: `quota@1` is the first edition and `quota@1.de` its
+//! A share link must replay against the lesson it was created with. So the editions that
+//! releases have shipped are archived: `quota@1` is the first edition and `quota@1.de` its
 //! German translation. `quota@0` predates edition numbers, and is what links from the first release
 //! refer to.
 
@@ -79,7 +79,7 @@ impl<'a> Address<'a> {
             Some(number) => Some(number.parse().ok()?),
             None => None,
         };
-        // The current edition has a number too, but no file in the archive.
+        // The current edition has a number too, but its file is named without it.
         let edition = edition.filter(|number| Some(*number) != editions(name).map(|last| last + 1));
         let fine = is_name(name) && language.is_none_or(is_name);
         fine.then_some(Address { name, edition, variant, language })
@@ -91,12 +91,12 @@ pub(crate) fn is_address(text: &str) -> bool {
     Address::parse(text).is_some()
 }
 
-/// Returns the file names of archived editions, without the extension.
+/// Returns the file names of earlier editions, without the extension.
 fn archived() -> impl Iterator<Item = &'static str> {
     lessons::cards().lines().filter_map(|line| line.strip_prefix(lessons::EDITION))
 }
 
-/// Returns the number of a lesson's latest archived edition, or `None` if it has never changed.
+/// Returns the number of the edition before the current one, or `None` if there is none.
 fn editions(name: &str) -> Option<u32> {
     let numbers =
         archived().filter_map(|file| file.strip_prefix(name)?.strip_prefix('@')?.parse().ok());

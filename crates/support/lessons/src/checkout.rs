@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
-use crate::edition::Edition;
+use crate::archive::{Archive, Stored};
 use crate::parts;
 use crate::scene_card::SceneCard;
 
@@ -17,13 +17,12 @@ pub struct Checkout {
     lessons: Vec<File>,
     /// The exam tasks, which have no cards.
     tasks: Vec<File>,
-    /// The patch of each archived edition.
-    patches: Vec<PathBuf>,
-    /// Few runs need these, so the patches are applied on first use.
+    archive: Archive,
+    /// The earlier editions. Few runs need them, so the patches are applied on first use.
     editions: OnceLock<Vec<File>>,
 }
 
-/// A lesson, a translation or an archived edition.
+/// A lesson, a translation or an earlier edition.
 struct File {
     /// The file name without its extension.
     name: String,
@@ -40,12 +39,12 @@ impl Checkout {
             content: content.to_owned(),
             lessons,
             tasks: read_lessons(&content.join("exam")),
-            patches: paths(&content.join("archive"), "patch"),
+            archive: read_archive(&content.join("archive")),
             editions: OnceLock::new(),
         }
     }
 
-    /// Returns the name and text of every lesson, archived edition and exam task.
+    /// Returns the name and text of every lesson, earlier edition and exam task.
     pub fn all(&self) -> Vec<(&str, &str)> {
         let files = self.lessons.iter().chain(self.editions()).chain(&self.tasks);
         files.map(|file| (file.name.as_str(), file.text.as_str())).collect()
@@ -58,7 +57,7 @@ impl Checkout {
         files.find(|file| file.name == name).map(|file| file.text.as_str())
     }
 
-    /// Returns the course, the exam, the header of each lesson and the name of each archived
+    /// Returns the course, the exam, the header of each lesson and the name of each earlier
     /// edition, as YAML documents.
     pub fn cards(&self) -> String {
         let course = read(&self.content.join("course.yaml"));
@@ -70,7 +69,7 @@ impl Checkout {
             lines.filter(|line| !line.starts_with('#')).flat_map(|line| [line, "\n"]).collect();
 
         let heads = self.lessons.iter().map(|lesson| parts::head(&lesson.text));
-        let names = self.patches.iter().map(|path| format!("edition: {}\n", stem(path)));
+        let names = self.earlier_names().into_iter().map(|name| format!("edition: {name}\n"));
         for card in heads.chain(names) {
             writeln!(cards, "---\n{card}").expect("writing to a String cannot fail");
         }
@@ -98,9 +97,17 @@ impl Checkout {
         cards
     }
 
-    fn editions(&self) -> &[File] {
+    fn earlier_names(&self) -> Vec<&str> {
         let current = self.lessons.iter().chain(&self.tasks);
-        self.editions.get_or_init(|| expand_archive(&self.patches, current))
+        self.archive.earlier_names(&current.map(|file| (&*file.name, &*file.text)).collect())
+    }
+
+    fn editions(&self) -> &[File] {
+        self.editions.get_or_init(|| {
+            let texts = self.archive.expand();
+            let names = self.earlier_names().into_iter();
+            names.map(|name| File { name: name.to_owned(), text: texts[name].clone() }).collect()
+        })
     }
 }
 
@@ -115,42 +122,15 @@ fn read_lessons(folder: &Path) -> Vec<File> {
     lessons
 }
 
-/// Applies each patch to the next edition, starting from the `current` files.
-///
-/// A patch that doesn't apply gives an empty edition, which fails the tests. It must not panic,
-/// because `cargo xtask archive` repairs it and depends on this crate.
-fn expand_archive<'a>(paths: &[PathBuf], current: impl Iterator<Item = &'a File>) -> Vec<File> {
-    let mut editions: Vec<File> =
-        paths.iter().map(|path| File { name: stem(path), text: String::new() }).collect();
-
-    let mut histories: BTreeMap<String, BTreeMap<u32, usize>> = BTreeMap::new();
-    for (index, File { name, .. }) in editions.iter().enumerate() {
-        let edition = Edition::parse(name)
-            .unwrap_or_else(|| panic!("{name}.patch isn't named like NAME@1 or NAME@1.de"));
-        histories.entry(edition.current_name()).or_default().insert(edition.number, index);
+fn read_archive(folder: &Path) -> Archive {
+    let mut files = BTreeMap::new();
+    for path in paths(folder, "yaml") {
+        files.insert(stem(&path), Stored::Whole(read(&path)));
     }
-
-    let current: BTreeMap<&str, &str> = current.map(|file| (&*file.name, &*file.text)).collect();
-    for (name, history) in histories {
-        // A translation that has been removed counts as empty.
-        let mut next = current.get(name.as_str()).copied().unwrap_or_default().to_owned();
-        for index in history.into_values().rev() {
-            let Some(text) = apply(&paths[index], &next) else {
-                break;
-            };
-            editions[index].text.clone_from(&text);
-            next = text;
-        }
+    for path in paths(folder, "patch") {
+        files.insert(stem(&path), Stored::Patch(read(&path)));
     }
-    editions
-}
-
-/// Applies a patch file to a text, or returns `None` if its context isn't in the text.
-fn apply(path: &Path, text: &str) -> Option<String> {
-    let patch = read(path);
-    let patch = diffy::Patch::from_str(&patch)
-        .unwrap_or_else(|error| panic!("{} is invalid: {error}", path.display()));
-    diffy::apply(text, &patch).ok()
+    Archive(files)
 }
 
 /// Returns the sorted files of a directory that have an extension, or none if it doesn't exist.

@@ -2,13 +2,16 @@
 //! editions in `content/archive`. The exam tasks in `content/exam` and the scenes in `content/lecture`
 //! are served the same way.
 //!
-//! An archived edition is stored as a unified diff from the next edition. `cargo xtask archive`
-//! writes these patches.
+//! `cargo xtask archive` archives the editions that a release ships. A lesson that has changed since
+//! has the next number, however often it changes. Only earlier editions have a name here, such as
+//! `quota@1`, because the current one is `quota`.
 //!
 //! As in the `assets` crate, a native release embeds them, and a debug build reads them from the
 //! checkout. The browser worker is built with the `external-assets` feature and fetches each lesson
 //! when it is opened. It gets the metadata for the lesson cards from the startup bundle of `assets`.
 
+#[cfg(content = "checkout")]
+mod archive;
 #[cfg(content = "checkout")]
 mod checkout;
 mod edition;
@@ -25,7 +28,7 @@ pub const CARDS: &str = "cards.yaml";
 /// The name of the asset that holds the [`SceneCard`]s.
 pub const SCENE_CARDS: &str = "scene-cards.txt";
 
-/// The prefix of a line in [`CARDS`] that names an archived edition.
+/// The prefix of a line in [`CARDS`] that names an earlier edition.
 pub const EDITION: &str = "edition: ";
 
 #[cfg(content = "embedded")]
@@ -190,12 +193,5 @@ mod tests {
             assert_eq!(cards().contains(&card), !is_task, "{name}");
         }
         assert_eq!(lesson("none"), None);
-    }
-
-    #[test]
-    fn every_patch_applies() {
-        for (name, text) in all() {
-            assert!(!text.is_empty(), "{name}.patch doesn't apply. Run `cargo xtask archive`.");
-        }
     }
 }

@@ -3,7 +3,7 @@
 
 use api::Kind as _;
 use api::apps::v1::Deployment;
-use base::{Duration, Instant, Str, lit};
+use base::{Duration, Instant, lit};
 use cluster::{Cluster, Provider, read_log, write_log};
 use scenario::{Fragment, Origin, Report, Scenario, Share, ViewSpec, catalog, parse_fragment};
 
@@ -100,12 +100,12 @@ fn links_run_up_to_their_moment() {
     }
 }
 
-/// A link to each published lesson, from the first release with editions, and a hash of the
-/// lesson's starting state.
+/// A link to each lesson, mostly from the first release with editions, and a hash of the lesson's
+/// starting state.
 const LESSONS: &str = include_str!("../../../../../tests/compat/lessons.txt");
 
-const HOW_TO_ARCHIVE: &str = "To publish a new edition, run `cargo xtask archive`. If your change is \
-    already committed, add the commit before it. Then run this test again, and add the lines that it prints.";
+const HOW_TO_REPAIR: &str =
+    "Only `cargo xtask archive` may change content/archive, so restore that folder.";
 
 /// Hashes everything in a lesson that a run depends on.
 fn start_of(text: &str) -> String {
@@ -123,7 +123,6 @@ fn hash(text: &str) -> String {
 
 #[test]
 fn a_link_to_a_lesson_finds_the_start_that_it_was_made_with() {
-    let mut known = Vec::new();
     for line in LESSONS.lines() {
         let (link, start) = line.split_once(' ').unwrap_or_else(|| panic!("{line}"));
         let Ok(Fragment::Share(share)) = parse_fragment(link) else { panic!("{link}") };
@@ -131,60 +130,33 @@ fn a_link_to_a_lesson_finds_the_start_that_it_was_made_with() {
         assert_eq!(
             start_of(&share.origin.file()),
             start,
-            "{address} starts another cluster now, so links to it would replay differently. {HOW_TO_ARCHIVE}"
+            "{address} starts another cluster now, so links to it would replay differently. {HOW_TO_REPAIR}"
         );
-        known.push(address.to_string());
     }
-    let missing = catalog::names().filter(|name| !known.iter().any(|candidate| candidate == name));
-    let lines = missing.map(|name| {
-        let share = Share::new(Origin::Lesson(name.into()));
-        format!("{} {}\n", share.to_fragment(), start_of(&share.origin.file()))
-    });
-    let lines: String = lines.collect();
-    assert!(
-        lines.is_empty(),
-        "add to tests/compat/lessons.txt, and change no other line:\n{lines}"
-    );
 }
 
-/// A hash of every published edition of each lesson and exam task, keyed by the address in links.
+/// A hash of every released edition of each lesson and exam task, keyed by the address in links.
+/// `cargo xtask archive` adds the lines.
 const TEXTS: &str = include_str!("../../../../../tests/compat/texts.txt");
 /// The same for the exam tasks that were published before tasks had editions.
 const TASKS: &str = include_str!("../../../../../tests/compat/8ddf9770/tasks.txt");
 
 /// Resolves an address from a link, and hashes the lesson's text in the address's language.
-fn opens(address: &str) -> (Str, String) {
+fn opened_hash(address: &str) -> String {
     let link = Share::new(Origin::Lesson(address.into())).to_fragment();
     let Ok(Fragment::Share(share)) = parse_fragment(&link) else { panic!("{address}: {link}") };
     let Origin::Lesson(opens) = &share.origin else { panic!("{address}: {link}") };
     let lesson_texts = catalog::texts(opens).unwrap_or_default();
-    (opens.clone(), hash(&(share.origin.file() + &lesson_texts)))
+    hash(&(share.origin.file() + &lesson_texts))
 }
 
 #[test]
 fn a_link_to_a_lesson_opens_the_text_that_it_was_made_for() {
-    let mut known = Vec::new();
     for line in TEXTS.lines().chain(TASKS.lines()) {
-        let (address, text) = line.split_once(' ').unwrap_or_else(|| panic!("{line}"));
-        let (opens, says) = opens(address);
-        assert_eq!(says, text, "{address} differs from the published text. {HOW_TO_ARCHIVE}");
-        known.push(opens);
+        let (address, released) = line.split_once(' ').unwrap_or_else(|| panic!("{line}"));
+        let opened = opened_hash(address);
+        assert_eq!(opened, released, "{address} differs from the released text. {HOW_TO_REPAIR}");
     }
-    let translated = catalog::cards().into_iter().flat_map(|card| {
-        let languages = card.languages.into_iter();
-        languages.map(move |(language, _)| format!("{}.{language}", card.name))
-    });
-    let all = catalog::names().chain(catalog::task_names()).map(str::to_owned).chain(translated);
-    let missing = all.filter(|address| !known.iter().any(|candidate| **candidate == **address));
-    let lines = missing.map(|address| {
-        let link = catalog::for_link(&address);
-        let (name, language) =
-            address.split_once('.').map_or((&*address, ""), |(n, _)| (n, &address[n.len()..]));
-        let link = if link.contains('@') { link } else { format!("{name}@1{language}") };
-        format!("{link} {}\n", opens(&address).1)
-    });
-    let lines: String = lines.collect();
-    assert!(lines.is_empty(), "add to tests/compat/texts.txt, and change no other line:\n{lines}");
 }
 
 #[test]
@@ -194,7 +166,7 @@ fn every_archived_edition_expands_to_its_published_text() {
         // The hash of a translation also covers its lesson.
         let lesson = name.split_once('.').and_then(|(lesson, _)| lessons::lesson(lesson));
         let line = format!("{name} {}", hash(&(lesson.unwrap_or_default() + text)));
-        assert!(hashes.contains(&&*line), "{name} was never published like this. {HOW_TO_ARCHIVE}");
+        assert!(hashes.contains(&&*line), "{name} was never released like this. {HOW_TO_REPAIR}");
     }
 }
 
