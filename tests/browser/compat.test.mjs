@@ -130,24 +130,90 @@ test("a presentation link keeps its bookmark, and a progress code its incident",
   await page.locator("#told").getByText("Scale to five").waitFor();
 });
 
-test("a run file of 9a0c7461 keeps its styled output and its bookmark", async () => {
-  const { page } = await play();
-  await drop(page, { "run.txt": fixture("branches-run.txt", "9a0c7461") });
-  await page.getByText("Opened at").waitFor();
-  await openTab(page, "Terminal");
+for (const release of ["9a0c7461", "d3f79be5"]) {
+  test(`a run file of ${release} keeps its styled output and its bookmark`, async () => {
+    const { page } = await play();
+    await drop(page, { "run.txt": fixture("branches-run.txt", release) });
+    await page.getByText("Opened at").waitFor();
+    await openTab(page, "Terminal");
 
-  const style = (text, name) => page.locator(".terminal pre").getByText(text, { exact: true }).evaluate((piece, name) => getComputedStyle(piece)[name], name);
-  assert.ok(Number(await style("red", "fontWeight")) > 400);
-  assert.equal(await style("blue", "backgroundColor"), "rgb(0, 0, 255)");
+    const style = (text, name) => page.locator(".terminal pre").getByText(text, { exact: true }).evaluate((piece, name) => getComputedStyle(piece)[name], name);
+    assert.ok(Number(await style("red", "fontWeight")) > 400);
+    assert.equal(await style("blue", "backgroundColor"), "rgb(0, 0, 255)");
 
-  await press(page, "Present");
-  await page.keyboard.press("PageDown");
-  await page.locator("#told").getByText("create configmap kept").waitFor();
-});
+    await press(page, "Present");
+    await page.keyboard.press("PageDown");
+    await page.locator("#told").getByText("create configmap kept").waitFor();
+  });
+}
 
 test("a slide's address of 9a0c7461 opens that slide of the link's notes", async () => {
   const [, address] = /^slide (.+)$/m.exec(fixture("addresses.txt", "9a0c7461"));
   const { page } = await open(address);
   await page.locator("#overview", { hasText: /2\D+2/ }).waitFor();
   await page.getByText("The tide turns twice a day.").filter({ visible: true }).first().waitFor();
+});
+
+test("the cluster, settings, lesson, deck and exam that d3f79be5 stored still open", async () => {
+  const saved = JSON.parse(fixture("storage.json", "d3f79be5"));
+  // Move the exam's start to the present, so that it's still running whatever today's date is.
+  const exam = Object.keys(saved.localStorage).find((key) => saved.localStorage[key].startsWith("v2 "));
+  saved.localStorage[exam] = saved.localStorage[exam].replace(/^v2 \d+/, `v2 ${Math.floor(Date.now() / 1000)}`);
+  const opened = await open("", { fresh: true, init: `(${restore})(${JSON.stringify(saved)})` });
+  const { page } = opened;
+  const go = (hash) => page.evaluate((hash) => void (location.hash = hash), hash);
+
+  await page.locator(".branches").waitFor();
+  assert.equal(await page.locator("html").getAttribute("data-theme"), "dark");
+  await openTab(page, "Terminal");
+  await page.locator(".terminal pre", { hasText: "configmap/kept created" }).waitFor();
+  await page.locator("#command").press("ArrowUp");
+  assert.match(await page.locator("#command").inputValue(), /^kubectl /);
+
+  await go("#lesson/self-heal");
+  await page.locator(".lesson .prose", { hasText: "--replicas=5" }).waitFor();
+
+  await go(/^slide (.+)$/m.exec(fixture("links.txt", "d3f79be5"))[1]);
+  await page.locator(".deck-slide", { hasText: "The tide turns twice a day." }).waitFor();
+
+  await go("#class/no-hints/no-solution/part/exam-fix-dns/exam/30/exam-fix-dns");
+  await page.locator(".terminal .typed", { hasText: "set selector" }).waitFor();
+  page.once("dialog", (dialog) => dialog.accept());
+  await press(page, "End exam");
+  await page.getByText("Send this code to your teacher").waitFor();
+  assertQuiet(opened);
+});
+
+test("the guide of d3f79be5 keeps its addresses and its solved chapter", async () => {
+  const base = await baseUrl();
+  const context = await newProfile();
+  for (const line of fixture("guide-addresses.txt", "d3f79be5").trim().split("\n")) {
+    const [chapter, scene] = line.split(" ");
+    const response = await context.request.get(base + chapter);
+    assert.ok((await response.text()).includes(`${scene}"`), line);
+  }
+
+  const { localStorage: stored } = JSON.parse(fixture("storage.json", "d3f79be5"));
+  await context.addInitScript((stored) => void Object.assign(localStorage, stored), stored);
+  const page = await context.newPage();
+  await page.goto(`${base}guide/`);
+  assert.equal(await page.getByRole("link", { name: "Task solved" }).getAttribute("href"), "labels/");
+});
+
+test("an article for d3f79be5 opens its stage, starts its task and presses a handle", async () => {
+  const address = `${await baseUrl()}article.html`;
+  const page = await (await newProfile({ realTime: true, reducedMotion: "reduce" })).newPage();
+  await page.route(address, (route) => route.fulfill({ contentType: "text/html", body: fixture("bare-embed.html", "d3f79be5") }));
+  await page.goto(address);
+
+  await press(page, "Start");
+  await page.getByText(/^\d+ of \d+ bytes$/).waitFor();
+  const frame = page.frameLocator("orrery-cluster iframe");
+  await frame.locator(".present-last", { hasText: "--replicas=2" }).waitFor();
+  assert.equal(await frame.getByRole("button", { name: "Next" }).count(), 0);
+
+  await press(page, "Start the task");
+  await page.getByText("passed: false").waitFor();
+  await press(page, "Solve the task");
+  await page.getByText("passed: true").waitFor();
 });

@@ -5,7 +5,7 @@ use std::fs;
 use std::io::Write as _;
 use std::path::Path;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use lessons::Edition;
 use lexopt::prelude::*;
 
@@ -34,6 +34,8 @@ pub fn run(mut args: lexopt::Parser) -> Result<()> {
     let commit = commit.as_deref().unwrap_or("HEAD");
 
     let released = lessons_at(commit)?;
+    ensure!(!released.is_empty(), "{commit} has no lessons in content/");
+
     let archived_then: Vec<String> = paths_at(commit, ARCHIVE)?.iter().map(stem).collect();
     let editions = new_editions(&released, &archived_then, &read_archive()?)
         .with_context(|| format!("archiving {commit}"))?;

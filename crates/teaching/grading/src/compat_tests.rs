@@ -30,6 +30,10 @@ const OF_F14BD5C7: Fixtures = Fixtures {
     lines: include_str!("../../../../tests/compat/f14bd5c7/submissions.txt"),
     sample: &["scheduler", "connection-refused", "exam-etcd-restore"],
 };
+const OF_D3F79BE5: Fixtures = Fixtures {
+    lines: include_str!("../../../../tests/compat/d3f79be5/submissions.txt"),
+    sample: &["first-manifest", "expired-certificate", "exam-fix-dns"],
+};
 
 const ALL_OF_F14BD5C7: Fixtures = Fixtures {
     lines: include_str!("../../../../tests/compat/f14bd5c7/all-submissions.txt"),
@@ -129,6 +133,11 @@ fn submissions_of_f2b31c35_keep_their_grade() {
 #[test]
 fn submissions_of_f14bd5c7_keep_their_grade() {
     check_fixtures(OF_F14BD5C7, str::to_owned);
+}
+
+#[test]
+fn submissions_of_d3f79be5_keep_their_grade() {
+    check_fixtures(OF_D3F79BE5, str::to_owned);
 }
 
 #[test]

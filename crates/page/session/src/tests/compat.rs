@@ -1,5 +1,7 @@
 //! Opens the links and files that release 6a373d20 saved. See `tests/compat/README.md`.
 
+mod d3f79be5;
+mod editions;
 pub(crate) mod f14bd5c7;
 pub(crate) mod f2b31c35;
 mod r9a0c7461;
