@@ -34,9 +34,10 @@ const HEAVY_NAMES: &[(&str, &str)] = &[
 const SORT: &str = "use base::sort, which generates less code";
 
 /// The modules in the simulator's layers that no release links, and so may access the host. Build
-/// scripts and debug builds read `content/` through the first two, and only tests use the third.
+/// scripts and debug builds read `content/` through the first three, and only tests use the last.
 const DEVELOPMENT_ONLY: &[&str] = &[
     "crates/support/assets/src/checkout.rs",
+    "crates/support/lessons/src/archive.rs",
     "crates/support/lessons/src/checkout.rs",
     "crates/support/sweep/src/lib.rs",
 ];
