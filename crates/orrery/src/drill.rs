@@ -1,6 +1,5 @@
 //! `orrery drill`: runs the resilience test on all cores and writes its reports.
 
-mod input;
 mod values;
 
 use std::io::{IsTerminal as _, Write as _};
@@ -12,7 +11,7 @@ use anyhow::{Context as _, Result, anyhow};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use drill::{Class, Options, Report, Runner, Severity, Test, formats};
 
-use crate::files;
+use crate::{files, manifests};
 
 /// Exits with 0 if there are no findings, 1 if there are, and 2 if the input is unusable or
 /// nothing could be tested.
@@ -103,14 +102,14 @@ fn test(args: &Args) -> Result<Report> {
     }
 
     let values = args.values.read()?;
-    let input::Input { sources, upgrades } = input::read(&args.paths, &values)?;
+    let manifests::Input { sources, upgrades } = manifests::read(&args.paths, &values)?;
     options.upgrades = upgrades;
 
     let test = Test::new(sources, options.clone()).map_err(|error| anyhow!(error))?;
     let mut report = run(test, &show_progress).report().map_err(|error| anyhow!(error))?;
 
     if let [path] = &args.paths[..]
-        && input::is_chart(path)
+        && manifests::is_chart(path)
         && let Ok(chart) = crate::chart::load(path)
     {
         values::suggest(&mut report, &chart, &values, &options);

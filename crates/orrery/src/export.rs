@@ -1,9 +1,10 @@
 //! `orrery export`: writes a scenario or lesson as files for a real cluster.
 //!
-//! Timeline faults and checks that need the simulator's internals can't be exported. They become
-//! manual steps.
+//! The commands of a scene, a script or a recorded run join the timeline. Faults, and checks that need
+//! the simulator's internals, can't be exported. They become manual steps.
 
 mod checks;
+mod log;
 mod pattern;
 
 use std::fmt::Write as _;
@@ -12,9 +13,10 @@ use std::process::ExitCode;
 
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use api::Json;
-use cluster::Cluster;
 use manifest::Document;
 use scenario::{Addon, Scenario, TimelineEvent, format_span};
+
+use crate::start::{Options, Start};
 
 const KUSTOMIZATION: &str = "\
 apiVersion: kustomize.config.k8s.io/v1beta1
@@ -26,7 +28,7 @@ resources:
 /// Arguments of `orrery export`.
 #[derive(clap::Args)]
 pub struct Args {
-    /// Scenario or lesson file.
+    /// Any file, folder or link that `orrery run` accepts.
     file: PathBuf,
     /// Output directory. It's created if needed and must be empty.
     dir: PathBuf,
@@ -34,8 +36,11 @@ pub struct Args {
 
 /// Writes the exported files and prints their paths.
 pub fn main(args: &Args) -> Result<ExitCode> {
-    let scenario = crate::files::read_scenario(&args.file)?;
-    let files = files(&scenario).with_context(|| args.file.display().to_string())?;
+    let start = Start::open(&args.file, Options::default())?;
+    let mut scenario = start.scenario.clone();
+    scenario.timeline.extend(log::timeline(&start)?);
+    let files = files(&scenario).context(start.name)?;
+
     let dir = args.dir.display();
     std::fs::create_dir_all(&args.dir).with_context(|| format!("creating {dir}"))?;
     ensure!(std::fs::read_dir(&args.dir)?.next().is_none(), "{dir} is not empty");
@@ -61,10 +66,10 @@ type Files = Vec<(&'static str, String)>;
 fn files(scenario: &Scenario) -> Result<Files> {
     let documents =
         manifest::parse(&scenario.manifests).map_err(|error| anyhow!("{}", error.reason()))?;
-    accepted(scenario, &documents)?;
+    accepted(&documents)?;
     ensure!(
-        !documents.is_empty() || !scenario.steps.is_empty(),
-        "the file has no manifests or steps, so there is nothing to export"
+        !documents.is_empty() || !scenario.steps.is_empty() || !scenario.timeline.is_empty(),
+        "it has no manifests, commands or steps, so there is nothing to export"
     );
 
     let mut files =
@@ -88,8 +93,8 @@ fn starter_files(scenario: &Scenario) -> Vec<(String, String)> {
     scenario.files.iter().map(|(name, text)| (format!("files/{name}"), text.to_string())).collect()
 }
 
-/// Fails if the API server or kustomize would reject the manifests.
-fn accepted(scenario: &Scenario, documents: &[Document]) -> Result<()> {
+/// Fails if kustomize would reject the manifests.
+fn accepted(documents: &[Document]) -> Result<()> {
     let mut names: Vec<String> = Vec::new();
     for document in documents {
         let text =
@@ -106,10 +111,7 @@ fn accepted(scenario: &Scenario, documents: &[Document]) -> Result<()> {
         );
         names.push(id);
     }
-    let mut cluster = Cluster::new(scenario.config());
-    cluster
-        .apply_start(&scenario.manifests)
-        .map_err(|why| anyhow!("the manifests were rejected: {why}"))
+    Ok(())
 }
 
 /// Returns a kind configuration with the same node names and zones as the simulated cluster.

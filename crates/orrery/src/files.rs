@@ -1,12 +1,10 @@
 //! Reads the files named on the command line.
 
 use std::io::Read as _;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use anyhow::{Context as _, Result, anyhow, bail};
-use cluster::ApplyError;
-use cluster::report::{ErrorKind, Report};
-use scenario::{InputKind, Origin, Scenario, advice, classify};
+use scenario::{InputKind, Origin, Scenario, classify};
 
 /// The most that is read from standard input, which may never end.
 const STDIN_BYTES_MAX: u64 = 256 << 20;
@@ -43,81 +41,8 @@ pub fn read_start(path: &Path) -> Result<(Scenario, Origin)> {
     parse_start(text_of(path)?).with_context(|| path.display().to_string())
 }
 
-/// A file that a cluster starts from, with what it takes to explain why its manifests are rejected.
-pub struct StartFile {
-    /// The scenario that the file defines or implies.
-    pub scenario: Scenario,
-    path: PathBuf,
-    origin: Origin,
-}
-
-impl StartFile {
-    /// Reads the file like [`read_scenario`].
-    pub fn read(path: &Path) -> Result<StartFile> {
-        let (scenario, origin) = read_start(path)?;
-        Ok(StartFile { scenario, path: path.to_owned(), origin })
-    }
-
-    /// Returns the scenario, in the variant of a run that lacks this lesson file.
-    pub fn scenario_of(&self, run: &scenario::Report) -> Result<Scenario> {
-        match run.origin().and_then(|origin| origin.restored(&self.origin)) {
-            Some(origin) => Ok(Scenario::parse(&origin.file())?),
-            None => Ok(self.scenario.clone()),
-        }
-    }
-
-    /// Returns the file's scene with all of its times, if it has one.
-    pub fn scene(&self) -> Result<Option<scenario::Scene>> {
-        match &self.origin {
-            Origin::File(text) if scenario::is_scene(text) => {
-                let scene = scenario::Scene::parse(text)?.timed();
-                scene.map(Some).map_err(|error| anyhow!("{}: {error}", self.path.display()))
-            }
-            _ => Ok(None),
-        }
-    }
-
-    /// Converts the errors of `kubectl apply` into one that names the file and says how to fix it.
-    pub fn rejection(&self, rejection: &ApplyError) -> anyhow::Error {
-        let name = self.path.display().to_string();
-
-        // A scenario file embeds its manifests, so their line numbers aren't those of the file.
-        let (mut findings, line_prefix) = match &self.origin {
-            Origin::Bare { manifests, .. } => (advice::findings(manifests), format!("{name}:")),
-            _ => (
-                advice::findings(&self.scenario.manifests),
-                format!("{name}: \"manifests\", line "),
-            ),
-        };
-        findings.retain(|finding| rejection.errors().any(|error| finding.explains(error)));
-        let is_kind_explained = findings.iter().any(advice::Finding::is_unknown_kind);
-
-        let mut lines = Vec::new();
-        for report in &rejection.reports {
-            let text = match report {
-                Report::Object(_) | Report::Note(_) => continue,
-                Report::Warning(text) => text,
-                Report::Error(error) => match error.kind {
-                    // The second line is a hint about CRDs, which misleads about a misspelled kind.
-                    ErrorKind::UnknownKind { .. } if is_kind_explained => {
-                        error.text.lines().next().unwrap_or_default()
-                    }
-                    _ => &error.text,
-                },
-            };
-            lines.extend(text.lines().filter(|line| !line.is_empty()).map(|line| {
-                line.trim_start_matches("error: ").replace("\"STDIN\"", &format!("\"{name}\""))
-            }));
-        }
-
-        for advice::Finding { problem, .. } in &findings {
-            lines.push(format!("{line_prefix}{}: {}", problem.line, problem.advice));
-        }
-        anyhow!("{name}: {}", lines.join("\n"))
-    }
-}
-
-fn parse_start(text: String) -> Result<(Scenario, Origin)> {
+/// Parses the text of a file that [`read_start`] accepts.
+pub fn parse_start(text: String) -> Result<(Scenario, Origin)> {
     let file = match classify(&text) {
         InputKind::Run | InputKind::Link(_) => {
             bail!("this is a recorded run; replay it with `orrery run --replay`")
@@ -142,7 +67,12 @@ fn parse_start(text: String) -> Result<(Scenario, Origin)> {
 
 /// Reads a scenario or lesson file and merges in its `base` file.
 pub fn text_of(path: &Path) -> Result<String> {
-    lessons::join(&read(path)?, |base| read(&path.with_file_name(base)))
+    with_base(&read(path)?, path)
+}
+
+/// Merges the `base` file into the text of the file at `path`.
+pub fn with_base(text: &str, path: &Path) -> Result<String> {
+    lessons::join(text, |base| read(&path.with_file_name(base)))
 }
 
 /// Returns whether `path` has one of `extensions`, ignoring case.

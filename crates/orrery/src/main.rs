@@ -11,9 +11,11 @@ mod drill;
 mod export;
 mod files;
 mod lesson;
+mod manifests;
 mod protobuf;
 mod run;
 mod serve;
+mod start;
 mod trace;
 mod why;
 

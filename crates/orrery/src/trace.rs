@@ -6,12 +6,13 @@ use std::process::ExitCode;
 use anyhow::{Result, anyhow};
 use api::Json;
 use base::{Duration, Str};
-use cluster::Cluster;
+
+use crate::start::{Options, Start};
 
 /// Arguments of `orrery trace`.
 #[derive(clap::Args)]
 pub struct Args {
-    /// Scenario file.
+    /// Any file, folder or link that `orrery run` accepts.
     file: PathBuf,
     /// Destination: a URL or HOST:PORT.
     to: String,
@@ -19,9 +20,10 @@ pub struct Args {
     /// [default: an external client].
     #[arg(long)]
     from: Option<String>,
-    /// Simulated time to run the cluster first, such as 90s or 5m.
-    #[arg(long, default_value = "30s", value_parser = crate::run::span)]
-    after: Duration,
+    /// Simulated time to run the cluster first, such as 90s or 5m [default: 30s]. For a scene, a
+    /// script or a recorded run, the time after its end [default: 0s].
+    #[arg(long, value_parser = crate::run::span)]
+    after: Option<Duration>,
     /// Print JSON, in the format of `POST /orrery/trace` in `orrery serve`.
     #[arg(long)]
     json: bool,
@@ -29,10 +31,8 @@ pub struct Args {
 
 /// Runs the cluster, sends the request and prints its path.
 pub fn main(args: &Args) -> Result<ExitCode> {
-    let file = crate::files::StartFile::read(&args.file)?;
-    let mut cluster = Cluster::new(file.scenario.config());
-    cluster.apply_start(&file.scenario.manifests).map_err(|error| file.rejection(&error))?;
-    cluster.run_for(args.after);
+    let mut cluster = Start::open(&args.file, Options::default())?.play(args.after, &mut |_| {})?;
+
     let mut question = Json::object();
     question.set("to", args.to.as_str());
     if let Some(from) = &args.from {

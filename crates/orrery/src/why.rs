@@ -3,26 +3,27 @@
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use anyhow::{Result, anyhow, bail, ensure};
+use anyhow::{Result, bail, ensure};
 use api::Json;
 use api::schema::Ty;
 use base::{Duration, Instant};
 use cluster::Cluster;
 use history::{CauseKind, FieldRef, Link, Path, Replay, RunHistory, Step};
-use scenario::Script;
+
+use crate::start::{Options, Start};
 
 /// Arguments of `orrery why`.
 #[derive(clap::Args)]
 pub struct Args {
-    /// Scenario file, Kubernetes manifests or Markdown script (.md).
+    /// Any file, folder or link that `orrery run` accepts.
     file: PathBuf,
     /// Object, such as pod/default/web or deployments.apps/web.
     object: String,
     /// Field path such as status.readyReplicas, or a condition type [default: the whole object].
     #[arg(default_value = "", hide_default_value = true)]
     field: String,
-    /// Simulated time to run the cluster first, such as 90s or 5m [default: 30s]. For a script, the
-    /// time after its end [default: 0s].
+    /// Simulated time to run the cluster first, such as 90s or 5m [default: 30s]. For a scene, a
+    /// script or a recorded run, the time after its end [default: 0s].
     #[arg(long, value_parser = crate::run::span)]
     after: Option<Duration>,
     /// Print JSON, in the format of `GET /orrery/why` in `orrery serve`.
@@ -30,8 +31,6 @@ pub struct Args {
     json: bool,
 }
 
-/// How long a scenario runs by default.
-const AFTER: Duration = Duration::secs(30);
 /// Maximum number of characters printed for a value.
 const VALUE_MAX: usize = 81;
 
@@ -60,37 +59,12 @@ pub fn main(args: &Args) -> Result<ExitCode> {
 
 /// Runs the file, and keeps the checkpoints that replays need.
 fn run(args: &Args) -> Result<(Cluster, RunHistory)> {
-    let path = &args.file;
-    let (mut cluster, log, end) = if crate::files::has_extension(path, &["md", "markdown"]) {
-        let name = path.file_stem().unwrap_or_default().to_string_lossy();
-        let script = Script::parse(&name, &crate::files::read(path)?)
-            .map_err(|error| anyhow!("{}: {error}", path.display()))?;
-        let played = script.play().map_err(|error| anyhow!("{error}"))?.cluster;
-
-        let mut cluster = Cluster::new(script.scenario.config());
-        cluster.apply_start(&script.scenario.manifests)?;
-        (cluster, played.log().to_vec(), played.now() + args.after.unwrap_or(Duration::ZERO))
-    } else {
-        let file = crate::files::StartFile::read(path)?;
-        let mut cluster = Cluster::new(file.scenario.config());
-        cluster.apply_start(&file.scenario.manifests).map_err(|error| file.rejection(&error))?;
-        let end = cluster.now() + args.after.unwrap_or(AFTER);
-        (cluster, Vec::new(), end)
-    };
-
-    let mut past = RunHistory::new(&cluster, "main");
-    let mut run_until = |cluster: &mut Cluster, until| {
-        while cluster.step_before(until) {
-            past.keep(cluster);
-        }
-        cluster.run_until(until);
-    };
-    for entry in log {
-        run_until(&mut cluster, entry.at);
-        cluster.command(entry.command);
-    }
-    run_until(&mut cluster, end);
-    Ok((cluster, past))
+    let mut past = None;
+    let start = Start::open(&args.file, Options::default())?;
+    let cluster = start.play(args.after, &mut |cluster| {
+        past.get_or_insert_with(|| RunHistory::new(cluster, "main")).keep(cluster);
+    })?;
+    Ok((cluster, past.expect("the cluster is observed at its start")))
 }
 
 /// Returns the chain of causes of a field's current value.

@@ -158,6 +158,7 @@ impl Quota {
 
     pub(super) fn spend(&mut self, fuel: u64, now: Instant) {
         self.fuel.spend(CLUSTER_FUEL, fuel, now);
+        base::meter::count(|usage| usage.fuel += fuel);
     }
 
     /// Returns the time from which a process may handle another event.

@@ -209,10 +209,17 @@ impl Log {
 
     fn push(&mut self, at: Instant, line: Str, lines_max: usize) {
         self.bytes += line.len() as u64 + 1;
+        let mut dropped = None;
         if self.lines.len() >= lines_max {
-            self.lines.pop_front();
+            dropped = self.lines.pop_front();
             self.gone += 1;
         }
+
+        base::meter::count(|usage| {
+            let bytes = |line: &Str| size_of::<(Instant, Str)>() + line.len();
+            usage.resize(dropped.map_or(0, |(_, line)| bytes(&line)), bytes(&line));
+            usage.steps += 1;
+        });
         self.lines.push_back((at, line));
     }
 }

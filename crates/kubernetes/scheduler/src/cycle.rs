@@ -191,6 +191,7 @@ impl Cycle<'_> {
             }
         }
         cursor.next = position;
+        base::meter::count(|usage| usage.steps += evaluated as u64);
         feasible
     }
 

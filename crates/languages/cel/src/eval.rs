@@ -56,6 +56,7 @@ impl Evaluator<'_> {
 
     fn charge(&mut self, cost: u64, work: u64) -> Result<(), EvalError> {
         (self.cost, self.work) = (self.cost.saturating_add(cost), self.work.saturating_add(work));
+        base::meter::count(|usage| usage.steps += work.min(WORK_MAX));
         if self.cost > COST_MAX || self.work > WORK_MAX {
             Err(EvalError::CostLimitExceeded)
         } else {

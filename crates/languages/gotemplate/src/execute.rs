@@ -133,7 +133,8 @@ impl<'a> Executor<'a> {
 
     fn spend(&mut self, steps: usize) -> Result<(), Error> {
         self.steps += steps;
-        if self.steps > STEPS_MAX {
+        base::meter::count(|usage| usage.steps += steps as u64);
+        if self.steps > STEPS_MAX || base::meter::must_stop() {
             return Err(ToolError::not_simulated(
                 "the template exceeded the simulator's limit on steps",
             )

@@ -443,7 +443,10 @@ impl<'a> Files<'a> {
         };
         match &node.kind {
             _ if !self.user.may(&node, READ) => Err(DENIED),
-            Kind::File(text, _) => self.open(&node).map(|()| text.clone()),
+            Kind::File(text, _) => {
+                base::meter::count(|usage| usage.text_bytes += text.len() as u64);
+                self.open(&node).map(|()| text.clone())
+            }
             _ => Err(IS_DIR),
         }
     }

@@ -18,7 +18,7 @@ mod world;
 use std::sync::Arc;
 
 use api::evidence::Detail;
-use base::{BTreeMap, Duration, Instant, Str};
+use base::{BTreeMap, Duration, Instant, Str, meter};
 
 use crate::commands::History;
 use crate::files::{FILE_BYTES_MAX, Files, Root};
@@ -182,6 +182,8 @@ pub struct Processes {
     pub throttled: Instant,
     /// When to run again because the budget ran out while a blocked process may have been able to continue.
     resume: Option<Instant>,
+    /// The memory that the [`meter`] knows of, in bytes.
+    metered_bytes: usize,
 }
 
 /// The number of instructions per run. When it runs out, all processes pause for [`REST`].
@@ -307,6 +309,7 @@ impl Processes {
         }
 
         self.reap();
+        self.meter_memory();
         self.next()
     }
 
@@ -364,6 +367,11 @@ impl Processes {
             }
             self.kill_if_full(at, world);
             *budget = budget.saturating_sub(1 + std::mem::take(&mut self.work));
+
+            meter::count(|usage| usage.instructions += 1);
+            if meter::must_stop() {
+                *budget = 0;
+            }
         }
 
         world.files.root = None;

@@ -6,7 +6,7 @@ use base::words::shell_quote;
 use drill::{Check, FieldChange, Finding, Options, Report, Severity, Source, Test, Verdict};
 use helm::{Chart, Values};
 
-use super::input;
+use crate::manifests;
 
 /// The maximum number of renderings for one part of a fix.
 const CANDIDATES_MAX: usize = 40;
@@ -177,7 +177,7 @@ fn render(chart: &Chart, values: &Values, settings: &[Setting]) -> Option<Vec<So
         let nest = |inner, key: &String| Json::Object(vec![(key.as_str().into(), inner)]);
         values.merge(keys.iter().rev().fold(value.clone(), nest));
     }
-    input::render(chart, &values).ok()
+    manifests::render(chart, &values).ok()
 }
 
 fn parse(sources: &[Source]) -> Objects {

@@ -225,7 +225,12 @@ async fn serve(args: Args, config: cluster::Config) -> Result<ExitCode> {
     let mut cluster = Cluster::new(config);
     cluster.set_field_order(protobuf::order::declared);
     if let Some(path) = &args.scenario {
-        let scenario = crate::files::read_scenario(path)?;
+        let (scenario, origin) = crate::files::read_start(path)?;
+        if scenario::is_scene(&origin.file()) {
+            eprintln!(
+                "note: the server starts with the scene's cluster, and doesn't play its steps"
+            );
+        }
         cluster.apply_start(&scenario.manifests).map_err(|why| anyhow::anyhow!(why))?;
     }
     let certificates = Certificates::make().context("generating certificates")?;

@@ -14,5 +14,6 @@ mod real_kubectl;
 mod replay;
 mod serve;
 mod server;
+mod start;
 mod trace;
 mod windows;

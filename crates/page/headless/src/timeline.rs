@@ -12,13 +12,18 @@ const LAST_COMMAND_WAIT: Duration = Duration::secs(10);
 #[wasm_bindgen(js_name = timelineWarnings)]
 pub fn timeline_warnings(source: &str) -> Vec<String> {
     let Ok(scenario) = Scenario::parse(source) else { return Vec::new() };
-    let times = || scenario.timeline.iter().map(|event| event.at);
-    let Some(last) = times().max() else { return Vec::new() };
+    if scenario.timeline.is_empty() {
+        return Vec::new();
+    }
     let Ok((mut cluster, _)) = HistoryRecorder::start(&scenario) else { return Vec::new() };
+
+    // An entry that has waited for the manifests has a later time than in the file.
+    let times: Vec<Duration> = cluster.commands().map(|(_, at, _)| at - Instant::START).collect();
+    let last = times.iter().copied().max().unwrap_or_default();
 
     let mut warnings = Vec::new();
     let applied = cluster.since_start();
-    if times().any(|at| at < applied) {
+    if times.iter().any(|at| *at < applied) {
         warnings.push(format!(
             "the timeline starts before the manifests are applied, which is after {:.1} seconds",
             applied.as_secs_f64()
@@ -57,6 +62,7 @@ mod tests {
     fn a_command_that_fails_or_comes_too_early_is_reported() {
         check("{at: 60s, run: kubectl delete cm a}", &[]);
         check("{at: 60s, run: kubectl delete cm b}", &["configmaps \"b\" not found"]);
-        check("{at: 1s, run: kubectl delete cm a}", &["before the manifests are applied"]);
+        check("{at: 1s, run: kubectl delete cm a}", &[]);
+        check("{at: 1s, run: kubectl delete cm b}", &["before the manifests are applied"]);
     }
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use api::Quantity;
 use apiserver::ApiServer;
-use base::{BTreeMap, Instant, Rng, Shared, Str};
+use base::{BTreeMap, Rng, Shared, Str};
 use client::Elector;
 use cloud_controller_manager::LocalBalancer;
 use network::{Fabric, IpAddr, Ipv4Addr, NodeLocation};
@@ -15,7 +15,6 @@ use crate::cloud::CloudProvider;
 use crate::command::Command;
 use crate::config::{Config, Provider};
 use crate::control_plane;
-use crate::engine::Event;
 use crate::faults::ComponentKind;
 use crate::process::{Body, Process};
 use crate::quorum::Quorum;
@@ -43,6 +42,7 @@ pub(crate) fn cluster(config: Config) -> Cluster {
         now: config.start,
         queue: Queue::new(),
         events_done: 0,
+        pending_manifests: None,
 
         server,
         server_running: true,
@@ -283,13 +283,6 @@ impl Cluster {
         let pid = self.processes.push(Process::new(component, node, self.config.seed, body));
         self.start(pid);
         pid
-    }
-
-    fn schedule_timeline(&mut self) {
-        for (index, entry) in self.config.timeline.iter().enumerate() {
-            let due = self.config.start + (entry.at - Instant::START);
-            self.queue.schedule(due, Event::Timeline(index));
-        }
     }
 }
 

@@ -3,7 +3,7 @@
 use api::object::Key;
 use apiserver::WatchId;
 use apiserver::http::{Forward, HttpRequest, Response};
-use base::{Instant, Str};
+use base::{Instant, Str, meter};
 use runtime::LogOptions;
 use terminal::workstation;
 
@@ -11,9 +11,7 @@ use crate::parked::{ApiRequest, ParkedId, Recipient};
 use crate::streams::SEND_FAILED;
 use crate::traffic::Client;
 use crate::webhooks::Admission;
-use crate::{
-    ApplyError, Body, Cluster, Command, ComponentKind, Entry, Fault, Pid, RequestId, proxy,
-};
+use crate::{Body, Cluster, Command, ComponentKind, Entry, Fault, Pid, RequestId, proxy};
 
 /// The result of an HTTP request to the API server.
 #[derive(Debug)]
@@ -37,9 +35,6 @@ pub struct HttpWatch {
     pub timeout: Option<i64>,
 }
 
-/// The maximum time that startup waits for nodes to become Ready.
-const NODES_WAIT_MAX: base::Duration = base::Duration::secs(30);
-
 impl Cluster {
     /// Handles an external HTTP request, recording writes in the input log. Advances virtual time
     /// if the request has to wait for etcd or guest code; [`Cluster::ask_http`] leaves that to the caller.
@@ -50,7 +45,7 @@ impl Cluster {
                 Ok(answer) => return answer,
                 Err(later) => {
                     let next = self.next_event().unwrap_or(self.now + base::Duration::secs(1));
-                    self.run_until(next);
+                    self.wait_until(next);
                     answer = self.answer_later(later);
                 }
             }
@@ -79,8 +74,15 @@ impl Cluster {
         request: &HttpRequest,
     ) -> Option<HttpAnswer> {
         let now = self.now;
+        meter::count(|usage| {
+            usage.requests += 1;
+            usage.request_bytes += request.body.len() as u64;
+            usage.stored_bytes += request.body.len() as u64;
+        });
+
         Some(match self.with_webhooks(admission, &mut |server| server.http(now, request))? {
             apiserver::http::HttpAnswer::Response(response) => {
+                meter::count(|usage| usage.request_bytes += response.body.len() as u64);
                 self.pump();
                 HttpAnswer::Response(response)
             }
@@ -215,55 +217,9 @@ impl Cluster {
         Ok(pid)
     }
 
-    /// Applies a scenario's initial manifests without logging them.
-    ///
-    /// Waits for the nodes to become Ready first. Otherwise, all Pods would be scheduled onto the
-    /// first Ready node.
-    pub fn apply_start(&mut self, yaml: &str) -> Result<(), ApplyError> {
-        if yaml.trim().is_empty() {
-            return Ok(());
-        }
-
-        let deadline = self.now + NODES_WAIT_MAX;
-        while self.nodes_ready() < self.nodes.len() && self.now < deadline {
-            self.run_for(base::Duration::millis(100));
-        }
-
-        let session = self.sessions();
-        self.run(&Command::Apply(yaml.into()));
-
-        let mut error = ApplyError::default();
-        loop {
-            let mut code = None;
-            for output in self.take_printed().into_iter().filter(|output| output.session == session)
-            {
-                error.output.push_str(&output.text);
-                error.reports.extend(output.reports);
-                code = code.or(output.done);
-            }
-            // With several etcd members, writes take time.
-            match code {
-                None if self.quorum.is_some() && self.step_before(Instant(i64::MAX)) => {}
-                None | Some(0) => return Ok(()),
-                Some(_) => return Err(error),
-            }
-        }
-    }
-
     /// Returns the latest reasons for which the simulator's limits made the API server refuse a write.
     pub fn limit_refusals(&self) -> Vec<String> {
         self.server.limit_refusals()
-    }
-
-    fn nodes_ready(&self) -> usize {
-        use api::Kind as _;
-        use api::core::v1::Node;
-        let list = self.server.list(&api::wire::WatchSpec::all(Node::INFO));
-        let nodes = list.map(|list| list.items).unwrap_or_default();
-        let ready = |node: &Node| {
-            node.status.conditions.iter().any(|c| c.type_ == "Ready" && c.status == "True")
-        };
-        nodes.iter().filter(|object| object.get::<Node>().is_some_and(ready)).count()
     }
 
     /// Builds a GET request, or a connection for `tcp://`, from a Pod (`namespace/name`), a node or

@@ -2,13 +2,12 @@
 
 use api::wire::{Reply, Request, Verb, WatchEvent, WatchSpec, failure};
 use apiserver::{Needs, Probed};
-use base::{Duration, Instant};
+use base::{Duration, Instant, meter};
 use client::{CloudReply, CloudRequest};
 use client::{Input, Outbox};
 use network::{Call, Journey, Segment, Trace};
 use terminal::workstation;
 
-use crate::command::TIMELINE;
 use crate::decisions::Topic;
 use crate::parked::ApiRequest;
 use crate::process::{Activity, Body, Pid};
@@ -100,9 +99,20 @@ impl Cluster {
         self.run_until(self.now + span);
     }
 
-    /// Processes the next event if it is due by `until`. Returns `false` if there is none.
+    /// Like [`Cluster::run_until`], but the [`meter`] can't stop it, because the caller waits for a
+    /// response. The request's timeout bounds the work.
+    pub(crate) fn wait_until(&mut self, until: Instant) {
+        while self.skip_next(until) {}
+        self.now = self.now.max(until);
+    }
+
+    /// Processes the next event if it is due by `until`. Returns `false` if there is none, or if the
+    /// [`meter`] has stopped the simulation.
     pub fn step_before(&mut self, until: Instant) -> bool {
         self.finish_skipping();
+        if meter::must_stop() {
+            return false;
+        }
         let Some(event) = self.take_event(until) else { return false };
         self.dispatch(event);
         true
@@ -112,6 +122,14 @@ impl Cluster {
     /// Leases of idle nodes. [`Cluster::server`] has their earlier versions until this returns
     /// `false`, or until [`Cluster::finish_skipping`]. Commands and API requests are never affected.
     pub fn skip_before(&mut self, until: Instant) -> bool {
+        if meter::must_stop() {
+            self.finish_skipping();
+            return false;
+        }
+        self.skip_next(until)
+    }
+
+    fn skip_next(&mut self, until: Instant) -> bool {
         match self.take_event(until) {
             Some(Event::Wake { pid, epoch }) if self.skip_renewal(pid, epoch, until) => {}
             Some(event) => self.dispatch(event),
@@ -127,6 +145,7 @@ impl Cluster {
         let (at, event) = self.queue.pop_until(until)?;
         self.now = self.now.max(at);
         self.events_done += 1;
+        meter::count(|usage| usage.events += 1);
         Some(event)
     }
 
@@ -181,14 +200,7 @@ impl Cluster {
             Event::ServerTick => self.tick_server(),
             Event::Members => self.advance_members(),
             Event::Replace(config) => self.replace_cluster(*config),
-            Event::Timeline(index) => {
-                let command = self.config.timeline[index].command.clone();
-                // Attribute the writes to the timeline command, not to the last user command.
-                let last_command =
-                    std::mem::replace(&mut self.inputs.current, TIMELINE + index as u32);
-                self.run(&command);
-                self.inputs.current = last_command;
-            }
+            Event::Timeline(index) => self.run_timeline_entry(index),
         }
     }
 
@@ -412,7 +424,13 @@ impl Cluster {
 
     /// Routes the API server's pending watch events to their watchers.
     pub(crate) fn pump(&mut self) {
-        for (watch, event) in self.server.take_events() {
+        let events = self.server.take_events();
+        meter::count(|usage| {
+            usage.events += events.len() as u64;
+            usage.objects = usage.objects.max(self.server.etcd().store().len() as u64);
+        });
+
+        for (watch, event) in events {
             match self.watches.route(watch) {
                 Some(Route::Process(pid, watch_index)) => {
                     self.remove_reclaimed_files(&event);

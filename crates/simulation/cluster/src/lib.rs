@@ -36,6 +36,7 @@ mod quorum;
 mod renewals;
 pub mod secret_values;
 mod streams;
+mod timeline;
 mod timer;
 mod trace_hash;
 mod traffic;
@@ -92,6 +93,7 @@ pub struct Cluster {
     now: Instant,
     queue: Queue<Event>,
     events_done: u64,
+    pending_manifests: Option<timeline::PendingManifests>,
 
     server: ApiServer,
     server_running: bool,

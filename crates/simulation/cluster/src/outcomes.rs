@@ -72,7 +72,7 @@ impl Outcomes {
 
     pub fn note_write(&mut self, write: &WriteRecord) {
         let Trigger::Command(number) = write.cause.trigger else { return };
-        if write.verb == "status" || SIDE_EFFECTS.contains(&write.kind.kind) {
+        if is_incidental(write) {
             return;
         }
         let Some(objects) = self.written.get_mut(&number) else { return };
@@ -80,4 +80,9 @@ impl Outcomes {
         let identity = format!("{} {}", write.kind.kind, write.key);
         objects.insert(base::fnv::extend(base::fnv::OFFSET_64, identity.as_bytes()));
     }
+}
+
+/// Returns whether a write only accompanies what a command has asked for.
+pub(crate) fn is_incidental(write: &WriteRecord) -> bool {
+    write.verb == "status" || SIDE_EFFECTS.contains(&write.kind.kind)
 }

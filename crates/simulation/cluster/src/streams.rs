@@ -141,7 +141,7 @@ impl Cluster {
                 if let Some(result) = self.parked.take_result(parked) {
                     return result;
                 }
-                self.run_until(self.next_event().expect("a webhook call has a timeout"));
+                self.wait_until(self.next_event().expect("a webhook call has a timeout"));
             }
         })
     }

@@ -89,8 +89,9 @@ fn link_fragment(text: &str) -> Option<&str> {
 
     let (_, fragment) = text.split_once('#')?;
     let (_, run) = protocol::Mode::split(fragment);
-    let is_route =
-        ["lesson/", "from/", "class/", "scene/"].iter().any(|route| run.starts_with(route));
+    let is_route = ["lesson/", "from/", "class/", "scene/", "cluster/"]
+        .iter()
+        .any(|route| run.starts_with(route));
     (is_route || run.starts_with(|c: char| c.is_ascii_digit())).then_some(fragment)
 }
 

@@ -68,8 +68,8 @@ pub fn replay(
     seen: Option<Seen>,
     on_checkpoint: &mut dyn FnMut(Checkpoint),
 ) -> Result<Outcome, ApplyError> {
-    let (mut cluster, recorder) = HistoryRecorder::start(scenario)?;
-    cluster.set_releases(replayer.releases.clone());
+    let mut cluster = replayer.start(scenario)?;
+    let recorder = HistoryRecorder::new(&mut cluster);
     let progress = vec![Progress::default(); scenario.checks.len()];
     let mut playback = Playback { scenario, log, replayer, cluster, recorder, progress };
     let end = Instant::START + until;

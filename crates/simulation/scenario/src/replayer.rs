@@ -6,11 +6,11 @@
 use std::borrow::Cow;
 
 use base::{BTreeMap, Duration, Str};
-use cluster::{Cluster, Command, CommandOutcome, Entry, Releases};
+use cluster::{ApplyError, Cluster, Command, CommandOutcome, Entry, Releases};
 use i18n::t;
 
 use crate::names::Names;
-use crate::{Share, legacy};
+use crate::{Scenario, Share, legacy};
 
 /// How much later than the recorded run a command may finish without counting as different.
 const SETTLE_MAX: Duration = Duration::secs(10);
@@ -61,6 +61,14 @@ impl Replayer {
             releases: legacy::releases(share),
             guesses: BTreeMap::new(),
         }
+    }
+
+    /// Starts the cluster for the commands. Fails if the scenario's manifests are rejected.
+    pub fn start(&self, scenario: &Scenario) -> Result<Cluster, ApplyError> {
+        let mut cluster = Cluster::new(scenario.config());
+        cluster.set_releases(self.releases.clone());
+        cluster.apply_start(&scenario.manifests)?;
+        Ok(cluster)
     }
 
     /// Runs the cluster up to the next recorded command, and then that command.

@@ -8,6 +8,7 @@ mod chapter;
 mod commands;
 mod excerpt;
 mod futures;
+mod limits;
 mod section;
 mod stage;
 mod task;

@@ -9,6 +9,7 @@ pub mod go_regex;
 pub mod inode;
 pub mod intern;
 mod list;
+pub mod meter;
 pub mod ordered;
 pub mod path;
 pub mod posix_regex;

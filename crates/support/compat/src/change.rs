@@ -79,6 +79,10 @@ changes! {
     StrictSql since R6,
     /// An interactive `mysql` or `psql` asks for its password and logs in before it reads a statement.
     DatabaseLogin since R6,
+
+    /// A timeline's early entry waits for the manifests if it needs them. A run's first command
+    /// decides whether this applies.
+    EarlyTimeline since R7,
 }
 
 const _: () = assert!(Change::ALL.len() <= u64::BITS as usize, "`Compat` has a bit per change");

@@ -100,7 +100,7 @@ impl Grader {
             && let Ok(lesson) = load(&run)
         {
             // Grading reports a lesson that doesn't start.
-            let _ = self.start_state(Rc::new(lesson));
+            let _ = self.start_state(Rc::new(lesson), compat::Release::CURRENT);
         }
         true
     }
@@ -241,20 +241,25 @@ impl Grader {
         let plan = Plan::new(&attempt.run, &lesson)?;
 
         let start = if plan.begins() < Instant::START + lesson.opens {
-            StartState::new(lesson, plan.begins())?
+            StartState::new(lesson, plan.first_release(), self.compat, plan.begins())?
         } else {
-            self.start_state(lesson)?
+            self.start_state(lesson, plan.first_release())?
         };
         Replay::new(attempt.answer(), start, plan).ok_or_else(|| t!("grade-no-lesson").into())
     }
 
     /// Returns a copy of the cluster in which a lesson opens.
-    fn start_state(&mut self, lesson: Rc<Scenario>) -> Result<StartState, String> {
-        if let Some(start) = self.start_states.iter().find(|start| start.lesson == lesson) {
+    fn start_state(
+        &mut self,
+        lesson: Rc<Scenario>,
+        release: compat::Release,
+    ) -> Result<StartState, String> {
+        let is_same = |start: &&StartState| start.release == release && start.lesson == lesson;
+        if let Some(start) = self.start_states.iter().find(is_same) {
             return Ok(start.clone());
         }
 
-        let start = StartState::new(lesson, Instant(i64::MAX))?;
+        let start = StartState::new(lesson, release, self.compat, Instant(i64::MAX))?;
         self.start_states.truncate(START_STATES_MAX - 1);
         self.start_states.push_front(start.clone());
         Ok(start)

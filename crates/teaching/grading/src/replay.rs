@@ -6,7 +6,7 @@ use std::rc::Rc;
 use api::Json;
 use base::{Duration, Instant};
 use cluster::invocation::outline;
-use cluster::{Cluster, Command, Compat, Entry, Invocation, Releases};
+use cluster::{Cluster, Command, Compat, Config, Entry, Invocation, Release, Releases};
 use i18n::t;
 use scenario::{
     Answer, Ask, Change, CheckContext, HistoryRecorder, LessonSession, Query, ReplayError,
@@ -26,6 +26,8 @@ const EVENTS_MAX: u64 = 20_000_000;
 #[derive(Clone)]
 pub struct StartState {
     pub lesson: Rc<Scenario>,
+    /// The release of the first command, on which the start can depend.
+    pub release: Release,
     cluster: Cluster,
     recorder: HistoryRecorder,
 }
@@ -33,12 +35,22 @@ pub struct StartState {
 impl StartState {
     /// Starts a lesson's cluster and runs it until the lesson opens, or to `until` if that is
     /// earlier. Fails if the manifests are rejected.
-    pub fn new(lesson: Rc<Scenario>, until: Instant) -> Result<StartState, String> {
-        let (mut cluster, mut recorder) =
-            HistoryRecorder::start(&lesson).map_err(|why| t!("grade-manifests-rejected", why))?;
+    pub fn new(
+        lesson: Rc<Scenario>,
+        release: Release,
+        compat: Compat,
+        until: Instant,
+    ) -> Result<StartState, String> {
+        let releases = Releases::only(release);
+        let mut cluster = Cluster::new(Config { compat, releases, ..lesson.config() });
+        cluster
+            .apply_start(&lesson.manifests)
+            .map_err(|why| t!("grade-manifests-rejected", why))?;
+
+        let mut recorder = HistoryRecorder::new(&mut cluster);
         cluster.run_until(until.min(Instant::START + lesson.opens));
         recorder.follow(&mut cluster);
-        Ok(StartState { lesson, cluster, recorder })
+        Ok(StartState { lesson, release, cluster, recorder })
     }
 }
 
@@ -117,6 +129,11 @@ impl Plan {
         })
     }
 
+    /// Returns the release in which the first command was entered.
+    pub fn first_release(&self) -> Release {
+        self.releases.of_entry(0)
+    }
+
     /// Returns the time of the next command to replay.
     pub fn begins(&self) -> Instant {
         self.log.front().map_or(Instant(i64::MAX), |entry| entry.at)
@@ -174,7 +191,7 @@ impl Replay {
     /// Starts a replay from a prepared cluster. Returns `None` if the lesson has no steps.
     pub fn new(answer: Option<usize>, start: StartState, plan: Plan) -> Option<Replay> {
         let opens = Instant::START + start.lesson.opens;
-        let StartState { lesson, mut cluster, recorder } = start;
+        let StartState { lesson, mut cluster, recorder, .. } = start;
         let mut session = LessonSession::start(lesson, opens)?;
         session.mark_skipped(&plan.skipped);
         cluster.set_releases(plan.releases.clone());
@@ -202,7 +219,8 @@ impl Replay {
     /// Starts a replay on a new cluster. The error says why the run can't be replayed.
     pub fn of(share: &Share, lesson: Rc<Scenario>) -> Result<Replay, String> {
         let plan = Plan::new(share, &lesson)?;
-        let start = StartState::new(lesson, plan.begins())?;
+        let start =
+            StartState::new(lesson, plan.first_release(), Compat::default(), plan.begins())?;
         Replay::new(None, start, plan).ok_or_else(|| t!("grade-no-lesson").into())
     }
 

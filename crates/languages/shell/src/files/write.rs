@@ -174,6 +174,12 @@ impl Files<'_> {
         if tree.len() >= FILES_MAX && !tree.contains_key(key.as_str()) {
             return Err(FULL);
         }
+
+        base::meter::count(|usage| {
+            let bytes =
+                |node: &Node| size_of::<Node>() + key.len() + node.text().map_or(0, |it| it.len());
+            usage.resize(tree.get(key.as_str()).map_or(0, bytes), bytes(&node));
+        });
         tree.insert(key.into(), node);
         Ok(())
     }

@@ -38,6 +38,7 @@ impl Processes {
         let bytes = assigned.bytes + words.iter().map(String::len).sum::<usize>();
         self.account_memory(bytes, world);
         self.work += (bytes + words.len()) / BYTES_PER_INSTRUCTION;
+        base::meter::count(|usage| usage.text_bytes += (bytes + words.len()) as u64);
 
         if !self.apply_redirects(at, &simple.redirects, world) {
             return self.list[at].shut();

@@ -197,7 +197,9 @@ impl<'a> Editor<'a> {
 
             // A loop that reads no input may never end.
             if line_of_last_loop == Some(self.number) {
-                self.loop_cost += 1 + self.pattern.text.len() / 16;
+                let cost = 1 + self.pattern.text.len() / 16;
+                base::meter::count(|usage| usage.steps += cost as u64);
+                self.loop_cost += cost;
                 if self.loop_cost > LOOP_COST_MAX {
                     return Err(ToolError::not_simulated(
                         "the script exceeded the simulator's limit on steps",

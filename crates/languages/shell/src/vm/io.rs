@@ -6,6 +6,8 @@ use crate::terminal::{CANCEL_LINE, IN_TIME, Question, USER_PRESENT};
 
 /// The exit status of a process that SIGPIPE killed.
 const BROKEN_PIPE_STATUS: i32 = 141;
+/// Copying this much of a file counts as one step for the [`meter`].
+const COPIED_BYTES_PER_STEP: u64 = 256;
 
 impl Processes {
     /// Delivers input to a terminal.
@@ -141,6 +143,7 @@ impl Processes {
         }
 
         self.work += text.len() / BYTES_PER_INSTRUCTION;
+        meter::count(|usage| usage.text_bytes += text.len() as u64);
         match self.list[at].stream(stream) {
             Handle::Null | Handle::From(_) | Handle::Text(..) => {}
             Handle::Terminal(id, stream) if self.is_tty(id) => {
@@ -166,6 +169,7 @@ impl Processes {
         let old_bytes =
             world.files.node(path).map_or(0, |node| node.text().map_or(0, |old| old.len()));
         self.work += old_bytes / LARGE;
+        meter::count(|usage| usage.steps += old_bytes as u64 / COPIED_BYTES_PER_STEP);
 
         let overflows = old_bytes + text.len() > FILE_BYTES_MAX;
         let message = match world.files.write(path, text, true) {

@@ -18,6 +18,15 @@ impl Processes {
         self.full |= (processes + pipes) as u64 > world.memory.min(MEMORY_MAX);
     }
 
+    /// Tells the [`meter`] how the memory has changed. Processes that have run out of it are about to end.
+    pub(super) fn meter_memory(&mut self) {
+        meter::count(|usage| {
+            let pipes: usize = self.pipes.values().map(String::len).sum();
+            let bytes = if self.full { 0 } else { self.memory() + pipes };
+            usage.resize(std::mem::replace(&mut self.metered_bytes, bytes), bytes);
+        });
+    }
+
     /// Kills the process that ran out of memory, unless the host will end all of them.
     pub(super) fn kill_if_full(&mut self, at: usize, world: &mut World<'_>) {
         if !self.full || world.host.ends_when_full() {

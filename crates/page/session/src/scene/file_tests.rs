@@ -139,3 +139,21 @@ fn a_repair_is_offered_only_if_it_works_on_a_fork() {
         assert_eq!(buttons(page.host.run.as_mut().unwrap()).len(), count, "{last}");
     }
 }
+
+#[test]
+fn a_step_past_a_limit_is_refused_and_the_earlier_ones_still_play() {
+    for flood in ["run: 'yes'", "timeline: [{at: 1s, run: 'yes'}], duration: 1m"] {
+        let text = file(&["text: A, run: ls", &format!("text: B, name: flood, {flood}")]);
+        let expected = "step 2 (flood) exceeds a scene's limit";
+
+        let mut page = Page::open(Start::File(text.clone()));
+        page.until("the first step", |page| page.scene.is_finished);
+        page.send(Command::Scene(play(1)));
+        assert!(page.refused.contains(expected), "{}", page.refused);
+        assert_eq!(page.host.run().unwrap().live().log().len(), 1);
+
+        assert!(check_scene(&text).unwrap_err().contains(expected));
+        let stills = crate::still::stages(&scenario::Scene::parse(&text).unwrap());
+        assert!(stills.err().unwrap().contains(expected));
+    }
+}

@@ -21,7 +21,8 @@ pub(crate) struct Library {
 pub(super) struct SceneFile {
     text: Str,
     scene: Result<Scene, StartError>,
-    timer: SceneTimer,
+    /// A built-in scene needs none. Its file states all times, and a test checks its limits.
+    timer: Option<SceneTimer>,
 }
 
 impl Library {
@@ -77,11 +78,7 @@ impl Library {
     fn download(&mut self, index: usize) -> Result<(), StartError> {
         if self.built_in[index].is_none() {
             let scene = Scene::built_in(index).ok_or(t!("open-lecture-download"))?;
-            let file = SceneFile {
-                text: scene.text.clone(),
-                scene: Ok(scene),
-                timer: SceneTimer::default(),
-            };
+            let file = SceneFile { text: scene.text.clone(), scene: Ok(scene), timer: None };
             self.built_in[index] = Some(Box::new(file));
             self.is_outline_sent = false;
         }
@@ -96,14 +93,16 @@ impl SceneFile {
         if let Ok(scene) = &mut scene {
             scene.outline.link = scene.link().unwrap_or_default();
         }
-        SceneFile { text: text.into(), scene, timer: SceneTimer::default() }
+        SceneFile { text: text.into(), scene, timer: Some(SceneTimer::default()) }
     }
 
     /// Returns the scene, with its times known up to the end of the stage at `address`.
     pub(super) fn scene_at(&mut self, address: SceneAddress) -> Result<&Scene, StartError> {
         let scene = self.scene.as_mut().map_err(|error| error.clone())?;
         let (_, index) = scene.locate(address);
-        self.timer.measure(scene, index).map_err(|error| t!("open-file-error", error))?;
+        if let Some(timer) = &mut self.timer {
+            timer.measure(scene, index).map_err(|error| t!("open-file-error", error))?;
+        }
         Ok(scene)
     }
 

@@ -179,7 +179,7 @@ impl Cluster {
             if let Some(trace) = self.take_response(id) {
                 return trace;
             }
-            self.run_until(self.next_event().expect("a waiting request has a timeout"));
+            self.wait_until(self.next_event().expect("a waiting request has a timeout"));
         }
     }
 
@@ -231,6 +231,7 @@ impl Cluster {
 
     /// Advances a request by one step, handling any call to the API server inline.
     pub(super) fn step_journey(&mut self, client: Client, journey: &mut Journey) -> Progress {
+        base::meter::count(|usage| usage.requests += 1);
         loop {
             match self.with_world(|world| journey.go(world)) {
                 Step::Arrives(at) => return Progress::Arrives(at),

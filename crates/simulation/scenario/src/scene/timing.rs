@@ -1,13 +1,15 @@
-//! Measures the times that a scene file leaves out, by playing it on a cluster of its own.
+//! Plays a scene on a cluster of its own, to measure the times that its file leaves out and to
+//! enforce its [limits](super::limits).
 //!
-//! That cluster gets no other input, so the times don't depend on how a stage is reached. A measured
+//! That cluster gets no other input, so the results don't depend on how a stage is reached. A measured
 //! stage has a fixed timeline like any other.
 
 use api::wire::{Change, WatchSpec};
-use base::{BTreeSet, Duration, Instant, Str};
+use base::{BTreeSet, Duration, Instant, Str, meter};
 use cluster::{Cluster, Command};
 use diagnosis::lookup::is_settled;
 
+use super::limits::{Budget, Part};
 use super::{Interrupt, Scene, SceneStep, Skip, Timing, commands};
 use crate::{Scenario, Share, TimelineEvent, is_high_churn};
 
@@ -29,8 +31,6 @@ const SETTLE_MAX: Duration = Duration::secs(75);
 const IDLE_MAX: Duration = Duration::secs(7);
 /// How long the audience watches the effects of one action, before the rest is skipped.
 const WATCHED_MAX: Duration = Duration::secs(15);
-/// The most simulator events for measuring one scene. A worker can do nothing else meanwhile.
-const EVENTS_MAX: u64 = 5_000_000;
 
 /// Measures the stages of one scene, in order, and only as far as they are needed.
 #[derive(Default)]
@@ -38,12 +38,13 @@ pub struct SceneTimer {
     /// The cluster at the start of the stage `next`, once a stage has needed it.
     trial: Option<Box<Trial>>,
     next: usize,
+    pub(super) budget: Budget,
     /// Why the stage `next` can't be measured.
     error: Option<String>,
 }
 
 impl Scene {
-    /// Returns the scene with all of its times measured.
+    /// Returns the scene with all of its times measured. Fails like [`SceneTimer::measure`].
     pub fn timed(&self) -> Result<Scene, String> {
         let mut scene = self.clone();
         SceneTimer::default().measure(&mut scene, self.steps.len() - 1)?;
@@ -55,7 +56,7 @@ impl SceneTimer {
     /// Fixes the times of [`Scene::steps`] up to and including `index`. Fails if the manifests are
     /// rejected, or the scene exceeds a limit.
     pub fn measure(&mut self, scene: &mut Scene, index: usize) -> Result<(), String> {
-        while scene.steps[..=index].iter().any(|step| step.timing != Timing::Fixed) {
+        while self.next <= index {
             if let Some(error) = &self.error {
                 return Err(error.clone());
             }
@@ -68,13 +69,25 @@ impl SceneTimer {
     fn play_next(&mut self, scene: &mut Scene) -> Result<(), String> {
         let mut trial = match self.trial.take() {
             Some(trial) => trial,
-            None => Box::new(Trial::start(&scene.scenario)?),
+            None => {
+                Box::new(self.budget.spend(scene, Part::Setup, || Trial::start(&scene.scenario))?)
+            }
         };
 
-        scene.steps[self.next] = trial.play(&scene.steps[self.next])?;
+        let step = &scene.steps[self.next];
+        let timed = self.budget.spend(scene, Part::Stage(self.next), || {
+            if step.futures.is_some() {
+                trial.clone().play_without_change(step)?;
+            }
+            trial.play(step)
+        })?;
+        scene.steps[self.next] = timed;
         scene.update_outline_times();
-        self.trial = Some(trial);
+
         self.next += 1;
+        if self.next < scene.steps.len() {
+            self.trial = Some(trial);
+        }
         Ok(())
     }
 }
@@ -90,8 +103,6 @@ struct Trial {
     stuck: BTreeSet<Str>,
     /// The times of the action and of the changes after it.
     changes: Vec<Instant>,
-    /// The simulator events that were spent on looking ahead.
-    discarded_events: u64,
 }
 
 impl Trial {
@@ -107,7 +118,6 @@ impl Trial {
             unsettled: BTreeSet::new(),
             stuck: BTreeSet::new(),
             changes: Vec::new(),
-            discarded_events: 0,
         };
         trial.run_until(Instant::START + scenario.opens)?;
         Ok(trial)
@@ -152,6 +162,13 @@ impl Trial {
         }
         timed.duration = self.cluster.now() - start;
         Ok(timed)
+    }
+
+    /// Plays the other one of a stage's two futures.
+    fn play_without_change(&mut self, step: &SceneStep) -> Result<SceneStep, String> {
+        let mut unchanged = step.clone();
+        unchanged.timeline[0].what = TimelineEvent::Run("true".into());
+        self.play(&unchanged)
     }
 
     /// Starts an action. Returns its shell session, if it has one.
@@ -215,7 +232,6 @@ impl Trial {
             ahead.run_for(TICK)?;
         }
 
-        self.discarded_events += ahead.cluster.events_done() - self.cluster.events_done();
         self.run_until(ahead.quiet_at().clamp(self.cluster.now(), deadline))
     }
 
@@ -235,8 +251,8 @@ impl Trial {
         loop {
             self.cluster.run_until(end.min(self.cluster.now() + TICK));
             self.observe();
-            if self.cluster.events_done() + self.discarded_events > EVENTS_MAX {
-                return Err("the cluster is too busy to measure how long the stages take; give each one a \"timeline\" and a \"duration\"".into());
+            if meter::must_stop() {
+                return Err("the scene exceeds a limit".into());
             }
             if self.cluster.now() >= end {
                 return Ok(());

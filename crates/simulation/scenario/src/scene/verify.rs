@@ -3,7 +3,8 @@
 use base::{Duration, Instant};
 use cluster::{Cluster, Command, Entry};
 
-use super::{Scene, SceneStep, SceneTask, StepFuture, TaskAttempt, without_change};
+use super::limits::{Budget, Part};
+use super::{Scene, SceneStep, SceneTask, StepFuture, TaskAttempt, Timing, without_change};
 use crate::check::Check;
 use crate::{CheckContext, HistoryRecorder, TimelineEvent, Verdict, assumptions, format_span};
 
@@ -40,19 +41,28 @@ struct Player {
 
 impl Scene {
     /// Plays all steps, and returns a report for each, followed by one for the task if there is one.
-    /// Fails if the manifests are rejected, or the times can't be measured.
+    /// Fails if the manifests are rejected, or the scene or its checks exceed a limit.
     pub fn verify(&self) -> Result<Vec<StepReport>, String> {
-        let scene = self.timed()?;
-        let (cluster, recorder) = HistoryRecorder::start(&self.scenario)?;
-        let mut player = Player { cluster, recorder };
-        player.run_until(self.start_of(0));
+        if self.steps.iter().any(|step| step.timing != Timing::Fixed) {
+            return self.timed()?.verify();
+        }
+
+        let mut budget = Budget::default();
+        let mut player = budget.spend(self, Part::Setup, || {
+            let (cluster, recorder) = HistoryRecorder::start(&self.scenario)?;
+            let mut player = Player { cluster, recorder };
+            player.run_until(self.start_of(0));
+            Ok(player)
+        })?;
 
         let mut reports = Vec::new();
         let mut task_report = None;
         for step in 0..self.steps.len() {
-            reports.push(scene.verify_step(step, &mut player));
+            let verify = || Ok(self.verify_step(step, &mut player));
+            reports.push(budget.spend(self, Part::Stage(step), verify)?);
             if let Some(task) = self.chapter.task.as_ref().filter(|task| task.stage == step) {
-                task_report = Some(verify_task(task, player.clone()));
+                let verify = || Ok(verify_task(task, player.clone()));
+                task_report = Some(budget.spend(self, Part::Task, verify)?);
             }
         }
         reports.extend(task_report);

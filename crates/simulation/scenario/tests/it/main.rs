@@ -12,4 +12,5 @@ mod scenarios;
 mod schema;
 mod scripts;
 mod settled;
+mod timeline;
 mod validation;

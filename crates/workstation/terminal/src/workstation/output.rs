@@ -90,6 +90,7 @@ impl Workstation {
 
         let output = self.printed.last_mut().expect("there is an output to continue");
         output.text.push_str(text);
+        base::meter::count(|usage| usage.output_bytes += text.len() as u64);
         output
     }
 

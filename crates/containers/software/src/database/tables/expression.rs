@@ -77,6 +77,7 @@ impl Session<'_, '_> {
     /// Counts work, and fails once a query has done too much.
     pub fn spend(&self, steps: usize) -> Result<(), Failure> {
         self.steps.set(self.steps.get() + steps);
+        base::meter::count(|usage| usage.steps += steps as u64);
         if self.steps.get() > STEPS_MAX || self.depth.get() > DEPTH_MAX {
             return Err(unsupported("a query of this size"));
         }

@@ -57,6 +57,7 @@ impl Awk<'_> {
     /// Runs one step within the limits. Returns `None` once the program has failed.
     fn nested<T>(&mut self, step: impl FnOnce(&mut Self) -> T) -> Option<T> {
         self.steps += 1;
+        base::meter::count(|usage| usage.steps += 1);
         if self.steps > STEPS_MAX || self.depth > DEPTH_MAX || self.output.bytes > BYTES_MAX {
             self.exceed_limit();
         }

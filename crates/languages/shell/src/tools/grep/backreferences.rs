@@ -88,6 +88,7 @@ impl Matcher {
             return Vec::new();
         }
         self.steps.set(self.steps.get() + self.groups);
+        base::meter::count(|usage| usage.steps += self.groups as u64);
 
         let at = end(found);
         let new_end = match node {

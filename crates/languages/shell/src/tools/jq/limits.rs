@@ -55,6 +55,7 @@ pub(super) fn exceed(message: &'static str) {
 
 /// Charges `cost` to the budget and checks the stack. Returns whether the program may continue.
 pub(super) fn spend(cost: usize) -> bool {
+    base::meter::count(|usage| usage.steps += cost.min(REMAINING.get()) as u64);
     match REMAINING.get().checked_sub(cost) {
         Some(remaining) => REMAINING.set(remaining),
         None => exceed(TOO_LONG),

@@ -1,4 +1,4 @@
-//! Reads the manifests for `orrery drill` from files, folders, charts, kustomizations or stdin.
+//! Reads manifests from files, folders, charts, kustomizations or stdin.
 
 use std::path::{Component, Path, PathBuf};
 
@@ -16,7 +16,7 @@ const FILES_MAX: usize = 2_000;
 /// The name of a chart's release, as in `helm template`.
 const RELEASE: &str = "release-name";
 
-/// The manifests to test, and what upgrades do to those that come from charts.
+/// The manifests, and what upgrades do to those that come from charts.
 #[derive(Default)]
 pub struct Input {
     pub sources: Vec<Source>,
@@ -34,12 +34,23 @@ pub fn read(paths: &[PathBuf], values: &Values) -> Result<Input> {
     {
         bail!("{name}: the file is empty");
     }
-    if let [Source { name, text, .. }] = &input.sources[..]
-        && !matches!(classify(text), InputKind::Manifests | InputKind::Export | InputKind::Unknown)
-    {
-        bail!("{name} is one of Orrery's own files; name Kubernetes manifests or a chart");
+    if let [source] = &input.sources[..] {
+        ensure_kubernetes(source)?;
     }
     Ok(input)
+}
+
+/// Fails for one of Orrery's own files.
+pub fn ensure_kubernetes(Source { name, text, .. }: &Source) -> Result<()> {
+    if !matches!(classify(text), InputKind::Manifests | InputKind::Export | InputKind::Unknown) {
+        bail!("{name} is one of Orrery's own files; name Kubernetes manifests or a chart");
+    }
+    Ok(())
+}
+
+/// Returns whether a path is a folder, a chart or a kustomization, rather than one file to read.
+pub fn needs_assembly(path: &Path) -> bool {
+    path.is_dir() || is_chart(path) || KUSTOMIZATIONS.iter().any(|file| path.ends_with(file))
 }
 
 fn add(path: &Path, values: &Values, input: &mut Input) -> Result<()> {
