@@ -43,6 +43,7 @@ export class LessonFile {
   hasSteps(): boolean;
   check(): { problems: string[]; warnings: string[] };
   link(): string;
+  linkWarning(path: string): string | undefined;
 }
 
 export class Simulator {

@@ -20,13 +20,17 @@ export function checkLessons(paths) {
 }
 
 /**
- * Returns the link that opens a file.
+ * Returns the link that opens a file. Prints a warning if it has likely credentials.
  * @param {string} path
  * @param {string} [page] The page's address. Without it, the result is only the fragment.
  */
 export function linkTo(path, page = "") {
   try {
-    return page.split("#")[0] + call(() => read(path).link());
+    const file = call(() => read(path));
+    const fragment = call(() => file.link());
+    const warning = call(() => file.linkWarning(path));
+    if (warning) console.error(warning);
+    return page.split("#")[0] + fragment;
   } catch (error) {
     throw new Error(describe(path, error), { cause: error });
   }

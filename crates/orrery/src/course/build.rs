@@ -63,7 +63,7 @@ pub fn main(args: &Args) -> Result<ExitCode> {
         write(&site.join(name), text.as_bytes())?;
     }
 
-    let credentials = [listing.warnings(), session::course_warnings(listing.texts())].concat();
+    let credentials = session::course_warnings(&listing);
     for line in warning.into_iter().chain(credentials).chain(guide.notes) {
         eprintln!("{line}");
     }

@@ -77,9 +77,9 @@ impl CourseListing {
         self.0.add(path, content)
     }
 
-    /// Returns a line about each file whose name suggests credentials.
+    /// Returns a warning about each file or scene that has likely credentials.
     pub fn warnings(&self) -> Vec<String> {
-        self.0.warnings()
+        session::course_warnings(&self.0)
     }
 
     /// Plays the course's scenes, and writes their guide.

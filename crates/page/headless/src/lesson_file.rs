@@ -62,18 +62,27 @@ impl LessonFile {
 
     /// Returns the URL fragment of a link that opens the file.
     pub fn link(&self) -> Result<String, String> {
-        let origin = match scenario::classify(&self.0) {
-            InputKind::Manifests => Origin::of_manifests(&self.0)?,
-            InputKind::Export => {
-                return Err("this is an export from a cluster, which can hold credentials; \
-                            drop it on the page to import it, and then choose Share"
-                    .into());
-            }
-            _ => self.parse().map(|_| Origin::File(self.0.as_str().into()))?,
-        };
-        Share::new(origin).to_link().ok_or_else(|| {
+        Share::new(self.origin()?).to_link().ok_or_else(|| {
             "the file is too long for a link; publish it and open it by address".into()
         })
+    }
+
+    /// Returns a warning that calls the file `path`, if its link has likely credentials.
+    #[wasm_bindgen(js_name = linkWarning)]
+    pub fn link_warning(&self, path: &str) -> Result<Option<String>, String> {
+        Ok(session::link_warning(path, &self.origin()?))
+    }
+
+    fn origin(&self) -> Result<Origin, String> {
+        match scenario::classify(&self.0) {
+            InputKind::Manifests => Ok(Origin::of_manifests(&self.0)?),
+            InputKind::Export => {
+                Err("this is an export from a cluster, which can hold credentials; \
+                                      drop it on the page to import it, and then choose Share"
+                    .into())
+            }
+            _ => self.parse().map(|_| Origin::File(self.0.as_str().into())),
+        }
     }
 
     fn parse(&self) -> Result<Scenario, String> {
@@ -93,5 +102,12 @@ mod tests {
 
         let export = LessonFile(text.replace("name: a", "name: a, uid: b"));
         assert!(export.link().unwrap_err().contains("can hold credentials"));
+    }
+
+    #[test]
+    fn a_link_with_a_secret_gets_a_warning_without_the_value() {
+        let text = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {password: Vq7xLm92Tz}\n";
+        let warning = LessonFile(text.into()).link_warning("db.yaml").unwrap().unwrap();
+        assert!(warning.contains("Secret db") && !warning.contains("Vq7x"), "{warning}");
     }
 }

@@ -68,7 +68,8 @@ pub use replayer::{Difference, Replayer, Verification};
 pub use report::{Report, ReportError, Seen};
 pub use scene::{
     Chapter, Interrupt, Scene, SceneStep, SceneTask, SceneTimer, Skip, StepFuture, StepFutures,
-    StepReport, TaskAttempt, Timing, is_query, is_scene, plain_sentence, without_change,
+    StepReport, TaskAttempt, Timing, is_query, is_scene, plain_sentence, within_scene_limits,
+    without_change,
 };
 pub use script::{Script, ScriptError, ScriptOutput};
 pub use session::{

@@ -29,6 +29,7 @@ use crate::{Origin, Share};
 pub use chapter::Chapter;
 pub use commands::is_query;
 pub use futures::{StepFuture, StepFutures, without_change};
+pub use limits::within_scene_limits;
 pub(crate) use section::Section;
 pub use stage::plain_sentence;
 pub use task::{SceneTask, TaskAttempt};

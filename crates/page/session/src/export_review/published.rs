@@ -3,16 +3,15 @@
 use base::{Duration, Instant};
 use cluster::Cluster;
 use course::Files;
+use course::site::Listing;
 use protocol::LinkContents;
 use scenario::credentials::counts_by_name;
-use scenario::{Origin, Scenario, Scene};
+use scenario::{Origin, Replayer, Scenario, Scene};
 
 use super::inventory::Inventory;
 
 /// How long the last command may take to write a Secret.
 const TAIL: Duration = Duration::secs(10);
-/// The simulator events after which a file isn't played any further.
-const EVENTS_MAX: u64 = 1_000_000;
 
 /// Returns a warning about the likely credentials in a link to the file at `path`, if it has any.
 pub fn link_warning(path: &str, origin: &Origin) -> Option<String> {
@@ -24,10 +23,12 @@ pub fn link_warning(path: &str, origin: &Origin) -> Option<String> {
     warning(path, &inventory.finish())
 }
 
-/// Returns a warning for each of a course's texts and scenes that has likely credentials. The site's
-/// [listing](course::site::Listing::warnings) warns about the files that count by their names.
-pub fn course_warnings(files: &dyn Files) -> Vec<String> {
-    let mut warnings = Vec::new();
+/// Returns a warning for each of a site's files and scenes that has likely credentials.
+pub fn course_warnings(listing: &Listing) -> Vec<String> {
+    // These are about the files that count by their names.
+    let mut warnings = listing.warnings();
+
+    let files: &dyn Files = listing.texts();
     for (path, text) in course::guide::scene_texts(files, &course::outline(files)) {
         // A scene file is one of the texts below. Chapters can also contain scenes.
         if course::may_be_markdown(&path) {
@@ -76,24 +77,13 @@ fn play(text: &str) -> Option<Cluster> {
     let timeline = scenario.timeline.iter().map(|event| Instant::START + event.at);
     let end = timeline.chain(log.iter().map(|entry| entry.at)).max()? + TAIL;
 
-    let mut cluster = Cluster::new(scenario.config());
-    cluster.apply_start(&scenario.manifests).ok()?;
-    for entry in log {
-        advance(&mut cluster, entry.at)?;
-        cluster.command(entry.command);
-    }
-    advance(&mut cluster, end)?;
-    Some(cluster)
-}
-
-/// Runs a cluster until a time, without keeping its output. Returns `None` at the limit on events.
-fn advance(cluster: &mut Cluster, until: Instant) -> Option<()> {
-    while cluster.step_before(until) {
-        cluster.take_printed();
-        if cluster.events_done() > EVENTS_MAX {
-            return None;
+    scenario::within_scene_limits(|| {
+        let mut replayer = Replayer::default();
+        let mut cluster = replayer.start(&scenario).ok()?;
+        for entry in log {
+            replayer.issue(entry, &mut cluster);
         }
-    }
-    cluster.run_until(until.max(cluster.now()));
-    Some(())
+        cluster.run_until(end.max(cluster.now()));
+        Some(cluster)
+    })?
 }

@@ -59,6 +59,13 @@ impl Budget {
     }
 }
 
+/// Calls `simulate` with the limits of a scene. Returns `None` if one of them has cut it short.
+pub fn within_scene_limits<T>(simulate: impl FnOnce() -> T) -> Option<T> {
+    let mut usage = Usage::default();
+    let result = meter::measure(&mut usage, |usage| exceeded(usage).is_some(), simulate);
+    exceeded(&usage).is_none().then_some(result)
+}
+
 enum Limit {
     Nodes,
     Objects,
