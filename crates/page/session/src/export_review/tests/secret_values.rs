@@ -1,7 +1,6 @@
 //! Puts a value in a Secret by every route, and checks that each export names it, and nothing harmless.
 
 use std::path::PathBuf;
-use std::time::Instant;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -460,45 +459,4 @@ fn the_documentation_gets_a_warning_only_for_its_credentials() {
     warnings.retain(|(_, places)| !places.is_empty());
     warnings.sort();
     assert_eq!(format!("{warnings:?}"), format!("{DOCUMENTED_CREDENTIALS:?}"));
-}
-
-#[test]
-#[ignore = "a benchmark, which prints its result; run it with --run-ignored=only --no-capture"]
-fn benchmark_of_the_check_with_100_and_1000_commands() {
-    // The values share their beginning, and every second command writes a Secret with two new ones.
-    let mut runs = [100, 1_000].map(|count| {
-        let mut page = running();
-        for number in 0..count / 4 {
-            let [a, b, c, d] =
-                ["a", "b", "c", "d"].map(|letter| format!("{VALUE}{number:04}{letter}"));
-            page.finish(&format!("P={a}"));
-            page.finish(&format!(
-                "kubectl create secret generic s{number} --from-literal=a=$P --from-literal=b={b}"
-            ));
-            page.finish(&format!(
-                r#"kubectl patch secret s{number} -p 'stringData: {{c: {c}, d: {d}}}'"#
-            ));
-            page.finish(&format!("kubectl create configmap c{number} --from-literal=color=blue"));
-        }
-        page.send(Command::Link(LinkCommand::Save));
-        let exports = [Export::RunFile(page.saved.clone()), Export::Transcript(page.saved.clone())];
-        (count, page, exports)
-    });
-
-    for (index, name) in ["run file", "transcript"].into_iter().enumerate() {
-        let mut best_ms = [f64::MAX; 2];
-        for _ in 0..15 {
-            for ((count, page, exports), best_ms) in runs.iter_mut().zip(&mut best_ms) {
-                let start = Instant::now();
-                let places = page.review(exports[index].clone()).contents.unwrap().credentials;
-                *best_ms = best_ms.min(start.elapsed().as_secs_f64() * 1e3);
-                assert_eq!(
-                    places.iter().filter(|it| it.starts_with("Secret ")).count(),
-                    *count / 4
-                );
-            }
-        }
-        let [small, large] = best_ms;
-        println!("{name}: {small:.1} ms and {large:.1} ms, {:.1} times as much", large / small);
-    }
 }
