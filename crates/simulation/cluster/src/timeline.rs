@@ -121,7 +121,7 @@ impl Cluster {
                 break;
             }
             self.config.timeline[index].at = Instant::START + (time - self.config.start);
-            time = time + INTERVAL;
+            time += INTERVAL;
         }
         for &index in waiting {
             self.queue.schedule(self.due_time(index), Event::Timeline(index));
