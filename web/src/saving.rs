@@ -32,7 +32,9 @@ pub fn use_saving(page: &Page, bus: &Bus) {
         let previous = previous.filter(|previous| previous.run == state.run);
         let is_edit = previous.as_ref().is_some_and(|previous| state.is_edit_of(previous));
         let is_due = previous.is_none_or(|previous| {
-            previous.finished() != state.finished() || previous.terminal.open != state.terminal.open
+            previous.finished() != state.finished()
+                || previous.terminal.open != state.terminal.open
+                || state.has_new_prompt(&previous)
         });
         if is_edit || is_due {
             send.emit(state.command(is_edit));
@@ -88,6 +90,13 @@ impl PageState {
         self.presentation.bookmarks != previous.presentation.bookmarks
             || self.finished() < previous.finished()
             || self.offered() > previous.offered()
+    }
+
+    /// Returns whether a session has printed its prompt, which ends a command there.
+    fn has_new_prompt(&self, previous: &PageState) -> bool {
+        let earlier = &previous.terminal.tab().entries;
+        let mut sessions = self.terminal.tab().entries.iter().filter(|it| it.reads.is_some());
+        sessions.any(|entry| !earlier.iter().any(|it| Rc::ptr_eq(it, entry)) && entry.is_mid_line())
     }
 
     /// Counts the commands that the terminal offers to run.

@@ -62,15 +62,22 @@ pub(crate) fn paged(output: &TerminalOutput) -> Option<Message> {
 
 /// Returns the message that ends a terminal command whose branch is no longer live.
 pub(crate) fn ended(id: u32) -> Message {
-    let (text, mentions) = (String::new(), Vec::new());
-    let code = Some(INTERRUPTED);
+    exited(id, String::new(), INTERRUPTED)
+}
+
+/// Returns the message that ends a terminal command without running it.
+pub(crate) fn refused(id: u32, reason: &str) -> Message {
+    exited(id, format!("{reason}\n"), 1)
+}
+
+fn exited(id: u32, text: String, code: i32) -> Message {
     Message::Terminal(TerminalMessage::Printed {
         id,
         text,
-        mentions,
+        mentions: Vec::new(),
         fresh: false,
         reads: None,
-        code,
+        code: Some(code),
     })
 }
 

@@ -23,6 +23,10 @@ impl Screen {
                 let entry = Rc::make_mut(&mut Rc::make_mut(&mut self.tabs[tab]).entries[at]);
                 entry.attach(&command);
             } else {
+                // In one tab, Ctrl-C and the next line would reach only some of the commands.
+                if !command.is_background && self.tab().entries.iter().any(|it| it.code.is_none()) {
+                    self.add_tab();
+                }
                 let mut entry = Entry { line: command.line.clone(), ..Entry::default() };
                 entry.attach(&command);
                 self.push(entry);
@@ -76,10 +80,14 @@ impl Entry {
         self.print(text, &[]);
     }
 
+    /// Returns whether the output's last line is unfinished, as a prompt is.
+    pub fn is_mid_line(&self) -> bool {
+        self.pieces().last().is_some_and(|piece| !piece.text.ends_with('\n'))
+    }
+
     fn end_detached(&mut self) {
         self.is_detached = false;
-        let is_mid_line = self.pieces().last().is_some_and(|piece| !piece.text.ends_with('\n'));
-        let separator = if is_mid_line { "\n" } else { "" };
+        let separator = if self.is_mid_line() { "\n" } else { "" };
         self.print(&format!("{separator}{}\n", t!("web-terminal-ended")), &[]);
     }
 }
@@ -166,6 +174,17 @@ mod tests {
         screen.attach_all(vec![shell]);
         assert_eq!(transcripts(&screen), ["$ ssh\nreplayed\n"]);
         assert_eq!(screen.tab().activity(), Activity::Reading(7));
+    }
+
+    #[test]
+    fn a_links_commands_each_get_a_tab() {
+        let mut screen = Screen::default();
+        let job = AttachedCommand { is_background: true, ..command(9, "job &") };
+        screen.attach_all(vec![command(7, "loop"), command(8, "watch"), job]);
+        assert_eq!(
+            transcripts(&screen),
+            ["$ loop\nreplayed\n", "$ watch\nreplayed\n$ job &\nreplayed\n"]
+        );
     }
 
     #[test]

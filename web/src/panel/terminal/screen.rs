@@ -317,11 +317,7 @@ impl Screen {
             TerminalAction::Clear => {
                 deferred::SCENE.run(|| self.clear());
             }
-            TerminalAction::Add => {
-                self.tabs_made += 1;
-                self.tabs.push(Rc::new(Tab { number: self.tabs_made, ..Tab::default() }));
-                self.open = self.tabs.len() - 1;
-            }
+            TerminalAction::Add => self.add_tab(),
             TerminalAction::Split if self.beside.is_some() => self.beside = None,
             TerminalAction::Split => {
                 let first = self.open;
@@ -363,6 +359,12 @@ impl Screen {
             // A student's `clear` hides nothing from the teacher.
             self.push(Entry { has_cleared: false, ..entry });
         }
+    }
+
+    pub(super) fn add_tab(&mut self) {
+        self.tabs_made += 1;
+        self.tabs.push(Rc::new(Tab { number: self.tabs_made, ..Tab::default() }));
+        self.open = self.tabs.len() - 1;
     }
 
     fn clear(&mut self) {

@@ -6,9 +6,10 @@
 
 use base::BTreeMap;
 use cluster::{Cluster, RunningSession, TerminalOutput};
-use protocol::{AttachedCommand, Message, TerminalMessage};
+use i18n::t;
+use protocol::{AttachedCommand, Command, Message, TerminalCommand, TerminalMessage};
 
-use super::CommandContext;
+use super::{CommandContext, Host};
 use crate::run::{OutputTarget, Run};
 use crate::terminal;
 
@@ -26,6 +27,8 @@ pub(crate) struct Attaching {
     attached_count: u32,
     /// Whether the page has been told which commands were running when the run opened.
     has_reported: bool,
+    /// Whether one of those reads input, until the lines that waited for the run have been refused.
+    has_opened_with_reader: bool,
 }
 
 impl Attaching {
@@ -67,9 +70,31 @@ impl CommandContext<'_> {
         run.attaching.backlogs.clear();
 
         let is_first_report = !std::mem::replace(&mut run.attaching.has_reported, true);
+        if is_first_report {
+            run.attaching.has_opened_with_reader = commands.iter().any(|it| it.reads.is_some());
+        }
         if is_first_report || !commands.is_empty() {
             self.out.push(Message::Terminal(TerminalMessage::Attached(commands)));
         }
+    }
+}
+
+impl Host {
+    /// Refuses the lines that the user typed while the run opened, if a command there reads input.
+    /// An `rm` that was meant for a Pod's shell must not run in the terminal's own.
+    pub(super) fn refuse_early_lines(&mut self) {
+        let Some(run) = &mut self.run else { return };
+        if !std::mem::take(&mut run.attaching.has_opened_with_reader) {
+            return;
+        }
+
+        self.waiting.retain(|command| match command {
+            Command::Terminal(TerminalCommand::Run { id, .. }) if *id < ID_MIN => {
+                self.out.push(terminal::refused(*id, t!("open-line-before-session")));
+                false
+            }
+            _ => true,
+        });
     }
 }
 

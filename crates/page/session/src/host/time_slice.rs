@@ -37,6 +37,7 @@ impl Host {
         if self.is_replaying() {
             return next;
         }
+        self.refuse_early_lines();
         if self.waiting.is_empty() {
             let is_busy = self.work_in_background(clock);
             return if is_busy || !self.waiting.is_empty() { Next::Now } else { next };

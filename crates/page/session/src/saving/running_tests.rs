@@ -100,6 +100,24 @@ fn a_shell_in_a_pod_takes_further_commands() {
 }
 
 #[test]
+fn a_line_typed_during_the_replay_runs_only_if_no_session_could_be_meant() {
+    for (line, is_refused) in [("kubectl exec -it deployment/web -- sh", true), (LOOP, false)] {
+        let mut page = running();
+        page.start(1, line);
+        page.pass(1_200.0);
+        page.send(Command::Time(TimeCommand::Keep));
+
+        let mut page = Page::open(Start::Share(page.fragment.clone()));
+        assert!(page.host.is_replaying());
+        page.start(2, "kubectl create configmap early");
+        page.until("the line's end", |page| page.code.is_some());
+
+        assert_eq!(page.terminal.contains("didn't run"), is_refused, "{}", page.terminal);
+        assert_eq!(has(&mut page, "early"), !is_refused);
+    }
+}
+
+#[test]
 fn a_command_that_waits_for_its_editor_goes_on_when_that_exits() {
     let mut page = tiny();
     page.start(1, "vim notes.txt; kubectl create configmap after");

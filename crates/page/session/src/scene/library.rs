@@ -101,7 +101,7 @@ impl SceneFile {
         let scene = self.scene.as_mut().map_err(|error| error.clone())?;
         let (_, index) = scene.locate(address);
         if let Some(timer) = &mut self.timer {
-            timer.measure(scene, index).map_err(|error| t!("open-file-error", error))?;
+            timer.measure(scene, index).map_err(|error| t!("open-stage-error", error))?;
         }
         Ok(scene)
     }

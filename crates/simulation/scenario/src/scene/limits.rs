@@ -106,15 +106,15 @@ impl Limit {
             ),
             Limit::Output => (
                 format!("of {} MiB of terminal output", OUTPUT_BYTES_MAX >> 20),
-                "shorten the output, for example with `head`",
+                "shorten the output, for example with \"head\"",
             ),
             Limit::Stored => (
                 format!("of {} MiB in files, logs, variables and objects", STORED_BYTES_MAX >> 20),
-                "write less, or add a `sleep` to the loop that writes",
+                "write less, or add a \"sleep\" to the loop that writes",
             ),
             Limit::Work => (
                 "on simulated work".into(),
-                "add a `sleep` to busy loops, or use fewer Pods or shorter durations",
+                "add a \"sleep\" to busy loops, or use fewer Pods or shorter durations",
             ),
         };
         format!("{} exceeds a scene's limit {limit}; {advice}", part.name(scene))
