@@ -9,6 +9,7 @@ web-clusters-untitled = Unbenannter Cluster
 web-clusters-open-now = In diesem Tab geöffnet
 web-clusters-saving = Wird gespeichert …
 web-clusters-unsaved = Nicht gespeichert
+web-clusters-downloaded = Nur heruntergeladen
 web-clusters-earlier = Von einer früheren Version gespeichert
 web-clusters-open = Öffnen
 web-clusters-download = Herunterladen

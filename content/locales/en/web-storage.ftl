@@ -9,6 +9,7 @@ web-clusters-untitled = Untitled cluster
 web-clusters-open-now = Open in this tab
 web-clusters-saving = Saving…
 web-clusters-unsaved = Not saved
+web-clusters-downloaded = Only downloaded
 web-clusters-earlier = Saved by an earlier version
 web-clusters-open = Open
 web-clusters-download = Download

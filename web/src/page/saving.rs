@@ -47,6 +47,11 @@ impl SavingState {
         self.unsaved.iter().find(|run| run.id == id).map(|run| run.status)
     }
 
+    /// Returns whether the user has a file with a run's unsaved changes.
+    pub fn is_downloaded(&self, id: &str) -> bool {
+        self.unsaved.iter().any(|run| run.id == id && run.is_downloaded)
+    }
+
     /// Like [`SavingState::status_of`], for the current run.
     pub fn status_of_open_run(&self) -> Option<WriteStatus> {
         self.unsaved.iter().find(|run| run.is_open).map(|run| run.status)
@@ -57,13 +62,14 @@ impl SavingState {
         !self.is_unavailable && self.unsaved.iter().all(|run| run.status == WriteStatus::Pending)
     }
 
-    /// Returns the warning about the runs that only this tab has, and the first of those.
+    /// Returns the warning about the runs that only this tab has, and the one that its button
+    /// downloads: the open run, or else the oldest.
     pub fn warning(&self) -> Option<(String, &UnsavedRun)> {
         let is_at_risk =
             |run: &&UnsavedRun| run.status != WriteStatus::Pending && !run.is_downloaded;
-        let mut at_risk = self.unsaved.iter().filter(is_at_risk);
-        let first = at_risk.next()?;
-        let count = 1 + at_risk.count();
+        let at_risk = self.unsaved.iter().filter(is_at_risk);
+        let count = at_risk.clone().count();
+        let first = at_risk.min_by_key(|run| !run.is_open)?;
 
         let text = match first.status {
             _ if count > 1 => t!("web-notice-save-failed-several", count),

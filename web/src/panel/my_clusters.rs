@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::canvas::focus;
 use crate::js::property;
-use crate::page::{Action, Bus, DialogAction, WriteStatus};
+use crate::page::{Action, Bus, DialogAction, SavingState, WriteStatus};
 use crate::saved_runs::{self, JsRecord, call};
 use crate::saving::use_saving_state;
 use crate::{autosave, backup};
@@ -41,7 +41,7 @@ pub fn MyClusters(props: &MyClustersProps) -> Html {
     };
     let item = |run: &JsRecord| {
         let id = run.text("id");
-        row(run, open.as_ref() == Some(&id), saving.status_of(&id), &deleting, &bus)
+        row(run, open.as_ref() == Some(&id), &saving, &deleting, &bus)
     };
 
     html! {
@@ -58,7 +58,7 @@ pub fn MyClusters(props: &MyClustersProps) -> Html {
 fn row(
     run: &JsRecord,
     is_open: bool,
-    unsaved: Option<WriteStatus>,
+    saving: &SavingState,
     deleting: &UseStateHandle<String>,
     bus: &Bus,
 ) -> Html {
@@ -81,8 +81,10 @@ fn row(
     };
     let title = [run.text("title"), run.text("key").replace(autosave::LESSON, ""), first_file(run)];
     let title = title.into_iter().find(|title| !title.is_empty() && !title.starts_with('#'));
+    let unsaved = saving.status_of(&id);
     let saved = match run.number("savedAt") {
         _ if unsaved == Some(WriteStatus::Pending) => t!("web-clusters-saving").into(),
+        _ if saving.is_downloaded(&id) => t!("web-clusters-downloaded").into(),
         _ if unsaved.is_some() => t!("web-clusters-unsaved").into(),
         _ if is_open => t!("web-clusters-open-now").into(),
         at if at > 0.0 => local_time(at, &bus.language),
