@@ -128,7 +128,7 @@ function useDefaultCluster() {
   visitor.sendAndWait({ Fault: { KillPod: "pod/default/try" } });
   for (const Clock of ["Pause", { Speed: { Times: 10 } }, "Play"]) visitor.sendAndWait({ Clock });
   visitor.sendAndWait({ Share: { from_start: false } });
-  const link = { kind: "Link", text: latest.Share.fragment };
+  const link = { Link: latest.Share.fragment };
   visitor.sendAndWait({ Link: { Review: { id: 1, export: link, choices: { removed: [], has_notes: false } } } });
   saveAndReload(visitor);
   for (const hasSnapshot of [true, false]) arrive({ Share: latest.Kept.fragment }, { hasSnapshot }).open("Default");
