@@ -85,6 +85,8 @@ test("on a phone", async (t) => {
   await t.test("the summary of a problem leads to the list", async () => {
     await type(page, "kubectl set image deployment/web *=ngnix:1.27");
     await advanceUntil(page, page.locator(".toolbar > .to-problems"));
+    const isCutOff = await page.locator(".toolbar > p > span").evaluate((span) => span.scrollHeight > span.clientHeight + 2);
+    assert.equal(isCutOff, false);
     await page.locator(".toolbar > p").click();
     await page.locator(".problem-card").first().waitFor();
   });
