@@ -10,7 +10,7 @@ use protocol::{
 };
 use yew::prelude::*;
 
-use crate::autosave::{self, Autosave};
+use crate::autosave::Autosave;
 use crate::display::moment;
 use crate::frame_pacing::FramePacer;
 use crate::handover::use_handover;
@@ -26,6 +26,7 @@ use crate::panel::terminal::TerminalAction;
 use crate::panel::{bookmarks, class, editor, scene_file};
 use crate::presentation;
 use crate::query::{self, is_figure};
+use crate::run_address;
 use crate::window_events::use_window_event;
 use crate::worker_handle::WorkerHandle;
 use crate::{backup, lms, navigation, saved_runs, stored_files};
@@ -274,7 +275,7 @@ fn start(
                         act.emit(Action::Place(PlaceAction::Opened { is_latest }));
                     }
                     if autosave.is_fallback() {
-                        act.emit(Action::Place(PlaceAction::Refused(autosave::current_run())));
+                        act.emit(Action::Place(PlaceAction::Refused(run_address::current_run())));
                     }
                 }
                 Message::Scene(protocol::SceneMessage::Continued { address, .. }) => {
@@ -334,7 +335,7 @@ fn start(
                 Message::Refused { .. } => {
                     autosave.refused();
                     if !is_guest && !autosave.is_opening() {
-                        act.emit(Action::Place(PlaceAction::Refused(autosave::current_run())));
+                        act.emit(Action::Place(PlaceAction::Refused(run_address::current_run())));
                     }
                 }
                 Message::Author(protocol::AuthorMessage::Draft(None)) => autosave.draft_closed(),
@@ -389,26 +390,26 @@ fn start(
     match WorkerHandle::start(heard, lost, autosave.is_suspended()) {
         Ok(link) => {
             if requested.is_none()
-                && autosave::saved_run().is_none()
-                && let Some(address) = autosave::take_address("")
+                && run_address::saved_run().is_none()
+                && let Some(address) = run_address::take_address("")
             {
                 act.emit(Action::Dialog(DialogAction::OpenAddress(address.into())));
             }
-            let left = autosave::saved_run().filter(|_| requested.is_none());
+            let left = run_address::saved_run().filter(|_| requested.is_none());
             if left.is_some() {
                 act.emit(Action::Simulator(SimulatorAction::Resumed));
-            } else if let Some(link) = autosave::unclaimed().filter(|_| requested.is_none()) {
+            } else if let Some(link) = run_address::unclaimed().filter(|_| requested.is_none()) {
                 let notice = Notice::of(t!("web-notice-unclaimed"));
                 act.emit(Action::Toast(ToastAction::Show(Notice {
                     back: Some(NoticeAction::Unclaimed(link)),
                     ..notice
                 })));
-            } else if requested.is_none() && autosave::names_unknown_run() {
+            } else if requested.is_none() && run_address::names_unknown_run() {
                 let notice = Notice::bad(t!("web-notice-unknown-run"));
                 act.emit(Action::Toast(ToastAction::Show(notice)));
             }
             if requested.is_none()
-                && let Some(id) = autosave::latest_elsewhere()
+                && let Some(id) = run_address::latest_elsewhere()
             {
                 let notice = Notice::of(t!("web-notice-latest")).with(NoticeAction::Latest(id));
                 act.emit(Action::Toast(ToastAction::Show(notice)));
@@ -449,7 +450,7 @@ pub fn start_from_url() -> Start {
     if let Some(link) = class::link() {
         return class::start(link);
     }
-    start_of(&location.search().unwrap_or_default(), &autosave::hash())
+    start_of(&location.search().unwrap_or_default(), &run_address::hash())
 }
 
 fn start_of(search: &str, hash: &str) -> Start {
@@ -459,7 +460,7 @@ fn start_of(search: &str, hash: &str) -> Start {
     {
         return Start::Bench { nodes, pods };
     }
-    if hash.starts_with(autosave::OWN) {
+    if hash.starts_with(run_address::OWN) {
         return Start::Default;
     }
     let hash = presentation::split(hash).map_or(hash, |(_, link)| link);

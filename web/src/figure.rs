@@ -11,7 +11,6 @@ use protocol::{Action, Command, ROWS, SCENE, SCENES, SceneAddress, Stop, UserAct
 use yew::prelude::*;
 
 use crate::app::App;
-use crate::autosave;
 use crate::canvas::{Canvas, manifest_button};
 use crate::connection::{start_from_url, use_bus, use_commands};
 use crate::deferred;
@@ -27,6 +26,7 @@ use crate::panel::scene_stage::scene_stage;
 use crate::panel::terminal::{self, Terminal};
 use crate::panel::toast::{toasts, use_notice_expiry};
 use crate::query;
+use crate::run_address;
 use crate::status_icon::Symbol;
 use crate::timeline::{Timeline, play};
 use crate::window_events::use_window_event;
@@ -57,7 +57,7 @@ fn Figure() -> Html {
     bare::use_article_commands(&bus);
     let container = bare::use_container();
     let is_bare = query::param("bare").is_some();
-    let fragment = autosave::hash();
+    let fragment = run_address::hash();
     let is_known =
         SceneAddress::parse(&fragment).is_some() || SceneAddress::parse_own(&fragment).is_some();
     let show = query::param("show").filter(|name| !name.is_empty() && View::named(name).is_none());

@@ -34,6 +34,7 @@ mod prompt;
 mod query;
 mod readline;
 mod roving_tabindex;
+mod run_address;
 mod saved_runs;
 mod saving;
 mod select;
@@ -75,7 +76,7 @@ fn main() {
         deferred::SCENE.run(figure::render);
         return;
     }
-    autosave::migrate();
+    run_address::migrate();
     theme::show(theme::current());
     yew::Renderer::<app::App>::new().render();
 }

@@ -15,7 +15,7 @@ use crate::panel::tutorial;
 use crate::query::is_figure;
 use crate::storage::storage;
 use crate::window_events::use_window_event;
-use crate::{autosave, deferred};
+use crate::{deferred, run_address};
 
 /// Announces a change of the address for which the browser has no event.
 const CHANGED_EVENT: &str = "orrery-address";
@@ -97,8 +97,8 @@ pub fn use_navigation(page: &Page, bus: &Bus) {
 
         if previous == address() && is_figure() {
             // The embed element loads the same address again to reset its figure.
-            autosave::open_url(&handler_bus);
-        } else if autosave::names_unknown_run() && autosave::saved_run().is_none() {
+            run_address::open_url(&handler_bus);
+        } else if run_address::names_unknown_run() && run_address::saved_run().is_none() {
             refuse_unknown_run(&handler_bus);
         } else if let Some(slide) = other_slide(&previous, &address()) {
             let position = position_in(slide);
@@ -159,7 +159,7 @@ fn other_slide(previous: &Address, next: &Address) -> Option<usize> {
 fn leave(previous: &Address, bus: &Bus) {
     bus.visit.emit(None);
     if previous.run != address().run {
-        autosave::open_url(bus);
+        run_address::open_url(bus);
     }
 }
 
@@ -167,7 +167,7 @@ fn leave(previous: &Address, bus: &Bus) {
 fn refuse_unknown_run(bus: &Bus) {
     bus.visit.emit(None);
     bus.act.emit(Action::Toast(ToastAction::Show(Notice::bad(t!("web-notice-unknown-run")))));
-    bus.act.emit(Action::Place(PlaceAction::Refused(autosave::current_run())));
+    bus.act.emit(Action::Place(PlaceAction::Refused(run_address::current_run())));
 }
 
 fn carry_out(request: &Request, bus: &Bus) {

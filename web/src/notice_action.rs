@@ -7,7 +7,7 @@ use protocol::{Address, Command, Export, FileCommand, TimeCommand};
 
 use crate::page::{Action, Bus, Dialog, DialogAction, Guest};
 use crate::panel::{gate, share};
-use crate::{autosave, backup, navigation};
+use crate::{backup, navigation, run_address};
 
 const OUTPUT_FILE: &str = "orrery-terminal.txt";
 
@@ -78,7 +78,7 @@ impl NoticeAction {
     /// Performs the action.
     pub fn go(&self, bus: &Bus) {
         match self {
-            NoticeAction::To(id) | NoticeAction::Latest(id) => autosave::reopen(bus, id),
+            NoticeAction::To(id) | NoticeAction::Latest(id) => run_address::reopen(bus, id),
             NoticeAction::SaveFile { id, is_in_worker: true } => backup::download_live(bus, id),
             NoticeAction::SaveFile { id, .. } => backup::download_stored(bus, id),
             NoticeAction::Share => share::ask(bus, false),
@@ -91,12 +91,12 @@ impl NoticeAction {
                 if let Some(run) = run {
                     navigation::push(&Address::of_run(run));
                 }
-                autosave::open_url(bus);
+                run_address::open_url(bus);
             }
             NoticeAction::Report => {
                 bus.act.emit(Action::Dialog(DialogAction::Open(Dialog::Report)))
             }
-            NoticeAction::Anew => autosave::open_url_anew(bus),
+            NoticeAction::Anew => run_address::open_url_anew(bus),
             NoticeAction::DeleteBranch { id, name } => {
                 if confirm(&t!("web-history-delete-confirm", name)) {
                     bus.send.emit(Command::Time(TimeCommand::Delete(*id)));

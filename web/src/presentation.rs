@@ -3,8 +3,8 @@
 pub use protocol::SceneBookmark as Bookmark;
 use protocol::{Micros, View};
 
-use crate::autosave;
 use crate::display::minutes;
+use crate::run_address;
 use crate::storage;
 
 /// The maximum number of bookmarks.
@@ -112,8 +112,8 @@ impl Presentation {
 
     /// Loads the bookmarks that an earlier release saved for the URL, or else those encoded in it.
     pub fn load() -> Presentation {
-        let hash = autosave::hash();
-        let left = storage::get(STORAGE_KEY).and_then(|kept| autosave::of(&hash, &kept));
+        let hash = run_address::hash();
+        let left = storage::get(STORAGE_KEY).and_then(|kept| run_address::of(&hash, &kept));
         left.map_or_else(|| Presentation::of_link(&hash), |text| Presentation::read(&text))
     }
 

@@ -1,7 +1,7 @@
 //! Identifies the student on a class link: by LMS account in a SCORM package, otherwise by the name
 //! that they entered.
 
-use crate::{autosave, lms, saved_runs, storage};
+use crate::{lms, run_address, saved_runs, storage};
 
 /// Storage key of the last name that a student entered, stored together with its class link.
 const STORAGE_KEY: &str = "pupil";
@@ -10,7 +10,7 @@ const STORAGE_KEY: &str = "pupil";
 pub fn name() -> Option<String> {
     match lms::student() {
         Some(student) => Some(student.name),
-        None => autosave::of(&assignment(), &storage::get(STORAGE_KEY)?),
+        None => run_address::of(&assignment(), &storage::get(STORAGE_KEY)?),
     }
 }
 
@@ -35,13 +35,13 @@ pub fn sign_out() {
 
 /// Identifies the student and their assignment. Returns `None` outside a class link.
 pub fn scope() -> Option<String> {
-    crate::panel::class::link().map(|_| autosave::key_at(assignment()))
+    crate::panel::class::link().map(|_| run_address::key_at(assignment()))
 }
 
 /// Returns the URL fragment that the name is stored with, which all lessons of an assignment share.
 fn assignment() -> String {
     let part = crate::panel::class::link().filter(|link| link.part().is_some());
-    part.map_or_else(autosave::hash, |link| link.whole().to_string())
+    part.map_or_else(run_address::hash, |link| link.whole().to_string())
 }
 
 /// Returns the class link for which a name was last entered, and that name.

@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::page::{Action, Bus, Page};
 use crate::panel::terminal::{Screen, TerminalAction};
 use crate::window_events::use_window_event;
-use crate::{autosave, storage};
+use crate::{run_address, storage};
 
 /// What the page shows, for the listener that outlives each render.
 struct Latest {
@@ -64,5 +64,5 @@ fn store(latest: &Latest) {
 
 /// Returns the name of the open run's storage entry, which has each command as a record.
 fn entry_name() -> String {
-    format!("unanswered:{}", autosave::key())
+    format!("unanswered:{}", run_address::key())
 }

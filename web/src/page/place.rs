@@ -14,7 +14,7 @@ use protocol::{
 };
 
 use super::{Activity, Guest, MobilePanel, Page, Phase, WindowSize};
-use crate::autosave::LESSON;
+use crate::run_address::LESSON;
 
 /// What fills the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

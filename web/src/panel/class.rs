@@ -13,11 +13,11 @@ use crate::page::{Action, Bus, SimulatorAction};
 use crate::panel::dialogs::Copy;
 use crate::panel::gate::use_gate;
 use crate::window_events::use_window_event;
-use crate::{autosave, lms, student};
+use crate::{lms, run_address, student};
 
 /// Parses the page's URL as a class link.
 pub fn link() -> Option<ClassLink> {
-    ClassLink::parse(&autosave::hash())
+    ClassLink::parse(&run_address::hash())
 }
 
 /// Returns how to start a class link's lesson: the student's variant, or any one until a
@@ -28,11 +28,11 @@ pub fn start(link: ClassLink) -> Start {
 
 /// Starts the lesson for the student called `name`, or resumes the run saved under that name.
 fn sign_in(bus: &Bus, link: &ClassLink, name: &str) {
-    let previous = autosave::key();
+    let previous = run_address::key();
     student::set_name(&student::known_spelling(name));
     // The same student sees the form again only if their run no longer has a lesson.
-    let switched = autosave::key() != previous;
-    let saved = autosave::saved_run().filter(|_| switched);
+    let switched = run_address::key() != previous;
+    let saved = run_address::saved_run().filter(|_| switched);
     if saved.is_some() {
         bus.act.emit(Action::Simulator(SimulatorAction::Resumed));
     }

@@ -4,7 +4,7 @@ use i18n::t;
 use protocol::{COURSE_GUIDE_FOLDER, GUIDE_FOLDER, SCENES};
 use yew::prelude::*;
 
-use crate::{autosave, js, lms, query, storage};
+use crate::{js, lms, query, run_address, storage};
 
 /// Renders the link to the contents page.
 pub fn contents(class: &'static str) -> Option<Html> {
@@ -27,7 +27,7 @@ pub fn course_contents(address: &str) -> Option<Html> {
 pub fn back_to_chapter() -> Option<Html> {
     let origin = storage::get("chapter")?;
     let (path, link) = origin.split_at(origin.find('#')?);
-    (autosave::hash() == link)
+    (run_address::hash() == link)
         .then(|| html! { <a class="button" href={path.to_owned()}>{ t!("guide-back") }</a> })
 }
 
@@ -40,7 +40,7 @@ pub fn scene_chapter(scene: usize) -> Option<Html> {
 /// Renders the link to the chapter that explains the open lesson.
 pub fn lesson_chapter(lesson: &str) -> Option<Html> {
     // A teacher's lesson can have the name of a built-in one.
-    if !autosave::hash().starts_with(autosave::LESSON) {
+    if !run_address::hash().starts_with(run_address::LESSON) {
         return None;
     }
 

@@ -99,7 +99,7 @@ pub fn Learn(props: &LearnProps) -> Html {
 /// Returns the name under which the open lesson is listed. A lesson from an address is known by its
 /// URL, because authors choose names freely.
 fn address_or(name: &str) -> String {
-    let url = Some(crate::autosave::hash()).filter(|hash| hash.starts_with(protocol::FROM));
+    let url = Some(crate::run_address::hash()).filter(|hash| hash.starts_with(protocol::FROM));
     url.unwrap_or_else(|| name.to_owned())
 }
 

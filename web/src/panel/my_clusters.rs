@@ -10,7 +10,7 @@ use crate::js::property;
 use crate::page::{Action, Bus, DialogAction, SavingState, WriteStatus};
 use crate::saved_runs::{self, JsRecord, call};
 use crate::saving::use_saving_state;
-use crate::{autosave, backup};
+use crate::{backup, run_address};
 
 /// Properties of [`MyClusters`].
 #[derive(Clone, PartialEq, Properties)]
@@ -26,8 +26,8 @@ pub fn MyClusters(props: &MyClustersProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     // The ID of the run whose deletion waits for confirmation.
     let deleting = use_state(String::new);
-    let mut runs = saved_runs::list(&autosave::key());
-    runs.retain(|run| !props.only_drafts || run.text("key").starts_with(autosave::DRAFT));
+    let mut runs = saved_runs::list(&run_address::key());
+    runs.retain(|run| !props.only_drafts || run.text("key").starts_with(run_address::DRAFT));
     let open = saved_runs::current().map(|run| run.text("id"));
     let saving = use_saving_state();
     let introduction = if !saving.is_working() {
@@ -79,7 +79,8 @@ fn row(
             call("rename", &[id.as_str().into(), name.into()]);
         })
     };
-    let title = [run.text("title"), run.text("key").replace(autosave::LESSON, ""), first_file(run)];
+    let title =
+        [run.text("title"), run.text("key").replace(run_address::LESSON, ""), first_file(run)];
     let title = title.into_iter().find(|title| !title.is_empty() && !title.starts_with('#'));
     let unsaved = saving.status_of(&id);
     let saved = match run.number("savedAt") {
@@ -116,7 +117,7 @@ fn first_file(run: &JsRecord) -> String {
 fn open(bus: &Bus, id: &str) {
     bus.act.emit(Action::Dialog(DialogAction::Close));
     if saved_runs::current().is_none_or(|run| run.text("id") != id) {
-        autosave::reopen(bus, id);
+        run_address::reopen(bus, id);
     }
 }
 

@@ -6,9 +6,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlFormElement, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::autosave;
 use crate::field::Field;
 use crate::page::{Action, Bus, DialogAction};
+use crate::run_address;
 
 /// Each add-on's name in scenario files, its label, and whether it's enabled by default.
 const ADDONS: [(&str, Message, bool); 5] = [
@@ -86,10 +86,10 @@ pub fn NewCluster() -> Html {
         })
     };
     let largest = start.reform(|_: MouseEvent| Start::Largest);
-    let before = autosave::before().map(|before| {
+    let before = run_address::before().map(|before| {
         let bus = bus.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
-            autosave::reopen(&bus, &before);
+            run_address::reopen(&bus, &before);
             bus.act.emit(Action::Dialog(DialogAction::Close));
         });
         html! { <button type="button" class="button" {onclick}>{ t!("web-cluster-previous") }</button> }

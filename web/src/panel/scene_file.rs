@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::page::{Action, Bus, LectureState, Notice, ToastAction};
 use crate::panel::share::here;
 use crate::panel::{embed_code, gate};
-use crate::{autosave, clipboard};
+use crate::{clipboard, run_address};
 
 /// Returns a click handler that asks the worker for the file of the scene with this index.
 pub fn on_edit_copy(scene: usize, bus: &Bus) -> Callback<MouseEvent> {
@@ -34,7 +34,7 @@ pub fn OpenCopy(props: &OpenCopyProps) -> Html {
     use_effect_with(props.text.clone(), move |text| {
         bus.visit.emit(None);
         if !is_from_notes {
-            autosave::open_new_run(&bus);
+            run_address::open_new_run(&bus);
         }
         bus.act.emit(Action::Edit(text.to_string()));
     });

@@ -2,6 +2,7 @@
 
 mod attach;
 mod colors;
+mod entry;
 mod hidden_input;
 mod input;
 mod output;
@@ -26,19 +27,21 @@ use crate::panel::follow::Follow;
 use crate::panel::gate::Cleared;
 use crate::prompt::{KeyRow, use_close_guard};
 use crate::roving_tabindex::move_focus;
+use entry::BLOCK_ROWS;
 use hidden_input::{HiddenInput, use_kept_focus};
 use input::{Input, InputProps};
 use output::Rows;
 use prompt::split_prompt;
 use redirect::use_redirected_typing;
-use screen::{BLOCK_ROWS, When};
+use screen::When;
 use table::TableFinder;
 
+pub use entry::{Entry, transcript};
 pub use input::fill_prompt;
 pub use output::program_output;
 pub use prompt::asks_for_command;
 pub use protocol::output::Piece;
-pub use screen::{Activity, Choices, Entry, Screen, TerminalAction, transcript};
+pub use screen::{Activity, Choices, Screen, TerminalAction};
 
 /// Properties of [`Terminal`].
 #[derive(Clone, PartialEq, Properties)]

@@ -16,7 +16,7 @@ use crate::window_events::use_window_event;
 pub fn toasts(page: &Page, bus: &Bus) -> Html {
     let cancel = {
         let bus = bus.clone();
-        Callback::from(move |_: MouseEvent| crate::autosave::open_new_run(&bus))
+        Callback::from(move |_: MouseEvent| crate::run_address::open_new_run(&bus))
     };
     let warning =
         |warning: &Notice| toast(warning, Some(ToastAction::DismissWarning(warning.clone())), bus);

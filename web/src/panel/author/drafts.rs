@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::{button, send};
 use crate::page::Bus;
 use crate::panel::my_clusters::MyClusters;
-use crate::{autosave, import, storage};
+use crate::{import, run_address, storage};
 
 /// Returns a click handler that opens the editor with a new draft.
 pub fn open(bus: &Bus, source: DraftSource) -> Callback<MouseEvent> {
@@ -41,7 +41,8 @@ pub fn MyLessons() -> Html {
 pub fn use_old_recorder_fields(draft: &DraftView, bus: &Bus) {
     let (step, send) = (draft.selected, bus.send.clone());
     use_effect_with((), move |()| {
-        let Some(index) = step.filter(|_| !autosave::hash().starts_with(autosave::DRAFT)) else {
+        let Some(index) = step.filter(|_| !run_address::hash().starts_with(run_address::DRAFT))
+        else {
             return;
         };
         let take = |name| {
@@ -51,7 +52,7 @@ pub fn use_old_recorder_fields(draft: &DraftView, bus: &Bus) {
         };
 
         let text =
-            take("step-text").and_then(|stored| autosave::of(&(index + 1).to_string(), &stored));
+            take("step-text").and_then(|stored| run_address::of(&(index + 1).to_string(), &stored));
         for (step, field, text) in
             [(None, DraftField::Title, take("lesson-title")), (step, DraftField::Text, text)]
         {

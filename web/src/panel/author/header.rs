@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use super::background::Job;
 use super::{menu, send};
-use crate::autosave;
 use crate::canvas::save_bytes;
 use crate::icon::{self, icon};
 use crate::page::{
@@ -15,6 +14,7 @@ use crate::page::{
 use crate::panel::gate::{self, Cleared};
 use crate::panel::link_contents::link_contents;
 use crate::panel::{learn, remote};
+use crate::run_address;
 use crate::saving::use_saving_state;
 
 const PLAY: &str = "M7 5l12 7-12 7z";
@@ -37,7 +37,7 @@ pub fn header(state: &AuthorState, bus: &Bus) -> Html {
     html! {
         <>
             <nav class="breadcrumb" aria-label={t!("web-header-breadcrumb")}>
-                <button type="button" onclick={action(|_, bus| autosave::leave_draft(bus))}>{ t!("web-header-learn") }</button>
+                <button type="button" onclick={action(|_, bus| run_address::leave_draft(bus))}>{ t!("web-header-learn") }</button>
                 <button type="button" class="wide" onclick={action(show_drafts)}>{ t!("web-author-my-lessons") }</button>
                 <h2 aria-current="page">
                     <button type="button" class="link" title={t!("web-author-rename")} onclick={send(bus, AuthorCommand::Select(None))}>{ &draft.title }</button>
@@ -69,7 +69,7 @@ fn DraftStatus() -> Html {
 
 fn show_drafts(_: &AuthorState, bus: &Bus) {
     learn::open_drafts_tab();
-    autosave::leave_draft(bus);
+    run_address::leave_draft(bus);
 }
 
 fn preview(state: &AuthorState, bus: &Bus) {

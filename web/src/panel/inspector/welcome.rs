@@ -10,11 +10,11 @@ use i18n::t;
 use protocol::{Milestone, View};
 use yew::prelude::*;
 
-use crate::autosave;
 use crate::canvas::focus;
 use crate::navigation;
 use crate::page::{Action, BottomTab, Bus, LayoutAction, Page};
 use crate::panel::guide_links;
+use crate::run_address;
 pub use guide::GuideState;
 use guide::{Guide, Task};
 use link_steps::LinkSteps;
@@ -74,7 +74,7 @@ pub fn Welcome(props: &WelcomeProps) -> Html {
         html! { <li><button type="button" class="button" {onclick}>{ label }</button></li> }
     };
     let incident = Callback::from(|_: MouseEvent| {
-        navigation::go(&format!("{}{FIRST_INCIDENT}", autosave::LESSON))
+        navigation::go(&format!("{}{FIRST_INCIDENT}", run_address::LESSON))
     });
     let edit = bus.act.reform(|_| {
         focus(".editor .rich");

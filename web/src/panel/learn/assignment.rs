@@ -10,7 +10,7 @@ use super::exam::{self, Results, TaskBar};
 use crate::navigation;
 use crate::page::{Bus, ClassState};
 use crate::panel::class::{self, NameForm, StudentBadge, SubmissionCode};
-use crate::{autosave, storage, student};
+use crate::{run_address, storage, student};
 
 /// Properties of [`Overview`].
 #[derive(Clone, PartialEq, Properties)]
@@ -118,8 +118,9 @@ fn lessons(link: &ClassLink, outline: &Rc<AssignmentOutline>, is_saving: bool, b
     let onclick = {
         let (link, outline) = (link.clone(), outline.clone());
         bus.send.reform(move |_: MouseEvent| {
-            let run =
-                |key: &str| autosave::find(&autosave::key_at(link.with_part(key).to_string()));
+            let run = |key: &str| {
+                run_address::find(&run_address::key_at(link.with_part(key).to_string()))
+            };
             submit(
                 &link,
                 outline
@@ -164,12 +165,12 @@ pub fn overview_button(link: &ClassLink, is_primary: bool) -> Html {
 pub fn save_progress(earned: u32, count: u32) {
     // Just after the URL changes, the previous lesson is still running.
     if class::link().is_some_and(|link| link.part().is_some())
-        && autosave::is_open(&autosave::key())
+        && run_address::is_open(&run_address::key())
     {
-        storage::set(&progress_key(autosave::hash()), &format!("{earned}/{count}"));
+        storage::set(&progress_key(run_address::hash()), &format!("{earned}/{count}"));
     }
 }
 
 fn progress_key(url: String) -> String {
-    format!("steps-of-{}", autosave::key_at(url))
+    format!("steps-of-{}", run_address::key_at(url))
 }

@@ -18,12 +18,12 @@ use super::started::{self, Started};
 use super::step_menu::step_menu;
 use super::tracks::title_and_handler;
 use super::{assignment, checks, progress, prose, questions, solution, tell};
-use crate::autosave;
 use crate::canvas::{focus, found};
 use crate::icon::{self, icon};
 use crate::page::{Action, Allowed, Bus, Diagnosis, LayoutAction, MobilePanel};
 use crate::panel::class::{self, StudentBadge, SubmissionCode};
 use crate::panel::guide_links;
+use crate::run_address;
 use crate::status_icon::Symbol;
 
 const BULB_ICON: &str = "M9 17v-2a6.5 6.5 0 1 1 6 0v2zM10 21h4";
@@ -166,8 +166,8 @@ fn use_progress_reports(props: &LessonProps) {
     let is_own = props.allowed.other_lessons && props.allowed.saving;
     use_effect_with((super::address_or(&name), lesson.at + 1, is_own), |(name, step, is_own)| {
         // A lesson from a file or a share link can't be opened from the list.
-        let fragment = autosave::hash();
-        if *is_own && (fragment.starts_with(autosave::LESSON) || fragment == *name) {
+        let fragment = run_address::hash();
+        if *is_own && (fragment.starts_with(run_address::LESSON) || fragment == *name) {
             started::record(Started { name: name.clone(), step: *step, fragment });
         }
     });

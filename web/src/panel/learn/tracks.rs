@@ -7,11 +7,11 @@ use yew::prelude::*;
 use super::orbits::orbits;
 use super::started::Started;
 use super::tell;
-use crate::autosave;
 use crate::icon::{self, icon};
 use crate::navigation;
 use crate::page::Bus;
 use crate::roving_tabindex::move_focus;
+use crate::run_address;
 
 /// The first lesson of the built-in course.
 const FIRST_LESSON: &str = "self-heal";
@@ -61,7 +61,7 @@ impl LessonList<'_> {
     fn resume(&self, started: &Started) -> Callback<MouseEvent> {
         let bus = self.bus.clone();
         let fragment = started.fragment.clone();
-        let address = fragment.strip_prefix(autosave::LESSON).unwrap_or(&fragment).to_owned();
+        let address = fragment.strip_prefix(run_address::LESSON).unwrap_or(&fragment).to_owned();
         Callback::from(move |_| open(&address, &bus))
     }
 
@@ -143,7 +143,7 @@ impl LessonList<'_> {
         let (title, start) = title_and_handler(card, self.is_viewing, self.bus);
         let started = self.left_at(card);
         // After a change of language, the row opens the translation that its title promises.
-        let prefix = format!("{}{}/", autosave::LESSON, translated(card, self.bus).1);
+        let prefix = format!("{}{}/", run_address::LESSON, translated(card, self.bus).1);
         let same_text = started.filter(|started| started.fragment.starts_with(&prefix));
         let onclick = same_text.map_or(start, |started| self.resume(started));
 
@@ -200,22 +200,22 @@ pub fn open_first_lesson(bus: &Bus) {
 
 /// Navigates to a lesson's URL, so that saved work is restored and the browser's Back button works.
 pub fn open(address: &str, bus: &Bus) {
-    let prefix = if address.starts_with(FROM) { "" } else { autosave::LESSON };
+    let prefix = if address.starts_with(FROM) { "" } else { run_address::LESSON };
     open_fragment(&format!("{prefix}{address}"), bus);
 }
 
 /// Like [`open`], for a whole URL fragment.
 pub fn open_fragment(fragment: &str, bus: &Bus) {
-    if autosave::hash() != fragment {
+    if run_address::hash() != fragment {
         return navigation::go(fragment);
     }
 
     navigation::push(&protocol::Address::of_run(fragment));
-    if autosave::is_open(&autosave::key()) {
+    if run_address::is_open(&run_address::key()) {
         bus.send.emit(Command::Lesson(LessonCommand::Return));
     } else {
         // The lesson failed to open, so try again.
-        autosave::open_url(bus);
+        run_address::open_url(bus);
     }
 }
 

@@ -10,13 +10,13 @@ use protocol::{
 use yew::prelude::*;
 
 use super::{input_value, run_job};
-use crate::autosave;
 use crate::page::{Bus, ShareState};
 use crate::panel::author::LinkValidation;
 use crate::panel::dialogs::Copy;
 use crate::panel::gate::{Cleared, use_gate};
 use crate::panel::learn::exam::{LIMITS_MINUTES, seconds};
 use crate::panel::share::{qr_code, url};
+use crate::run_address;
 use crate::select::Select;
 
 /// Properties of [`ClassLinkForm`].
@@ -208,8 +208,8 @@ fn options(kind: Kind, props: &ClassLinkFormProps, tasks: &[(String, String)]) -
             match (&props.share.lesson, &props.share.fragment) {
                 (Some(lesson), running) => {
                     // An address lets the teacher correct the lesson without sending a new link.
-                    if running.is_some() && autosave::hash().starts_with(FROM) {
-                        add(&autosave::hash(), t!("web-assign-by-address"));
+                    if running.is_some() && run_address::hash().starts_with(FROM) {
+                        add(&run_address::hash(), t!("web-assign-by-address"));
                     }
                     add(&lesson.fragment, t!("web-teach-lesson-start"));
                 }

@@ -5,7 +5,8 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::AttachedCommand;
 
-use super::screen::{Entry, INTERRUPTED, Screen};
+use super::entry::{Entry, INTERRUPTED};
+use super::screen::Screen;
 
 /// The index of a tab, and of an entry in it.
 type Position = (usize, usize);
@@ -96,7 +97,8 @@ impl Entry {
 mod tests {
     use protocol::{Reads, TerminalMessage};
 
-    use super::super::screen::{Activity, TerminalAction, transcript};
+    use super::super::entry::transcript;
+    use super::super::screen::{Activity, TerminalAction};
     use super::*;
 
     fn run(screen: &mut Screen, id: u32, line: &str, output: Option<&str>) {

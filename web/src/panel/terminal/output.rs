@@ -7,7 +7,7 @@ use protocol::output::{self, Piece, Style};
 use yew::prelude::*;
 
 use super::colors::css;
-use super::screen::Block;
+use super::entry::Block;
 use crate::page::{Action, Bus};
 use crate::panel::inspector::value;
 

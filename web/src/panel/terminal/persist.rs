@@ -20,8 +20,9 @@ use std::rc::Rc;
 use protocol::output::{Color, Link, Piece, Style};
 use protocol::{Annotations, DecisionId, FollowCommand, View};
 
-use super::screen::{Entry, LINES_MAX, Screen, Tab, TerminalAction, When};
-use crate::{autosave, deferred, storage};
+use super::entry::Entry;
+use super::screen::{LINES_MAX, Screen, Tab, TerminalAction, When};
+use crate::{deferred, run_address, storage};
 
 const RECORD: char = Annotations::RECORD;
 const FIELD: char = Annotations::FIELD;
@@ -76,9 +77,9 @@ impl Screen {
 
     /// Restores the output that an earlier release kept in local storage for this URL and student.
     pub fn restore_legacy(&mut self) {
-        let key = autosave::key();
-        let name = if key.is_empty() { "terminal" } else { autosave::TERMINAL_OF_LINK };
-        if let Some(text) = storage::get(name).and_then(|entry| autosave::of(&key, &entry)) {
+        let key = run_address::key();
+        let name = if key.is_empty() { "terminal" } else { run_address::TERMINAL_OF_LINK };
+        if let Some(text) = storage::get(name).and_then(|entry| run_address::of(&key, &entry)) {
             self.restore(&text);
         }
     }
@@ -267,7 +268,7 @@ fn read(text: &str) -> Screen {
 
 #[cfg(test)]
 mod tests {
-    use super::super::screen::transcript;
+    use super::super::entry::transcript;
     use super::*;
 
     fn kept(text: &str) -> String {

@@ -6,12 +6,12 @@ use i18n::t;
 use protocol::{ChapterSection, Command, FIRST_OWN_SCENE, SceneAddress, TextNode, TutorialCommand};
 use yew::prelude::*;
 
-use crate::autosave;
 use crate::icon::{self, icon};
 use crate::page::{
     Action, Bus, Deck, Guest, PlaceAction, Position, PresentAction, Slide, TutorialState,
 };
 use crate::panel::lecture_offer;
+use crate::run_address;
 
 /// Renders the header's button, which presents the chapter from the section being read.
 pub fn present_button(state: &TutorialState, bus: &Bus) -> Html {
@@ -58,7 +58,7 @@ pub fn copy_button(lecture: usize, onclose: &Callback<()>, bus: &Bus) -> Html {
     let onclick = move |_| {
         onclose.emit(());
         bus.visit.emit(None);
-        autosave::open_new_run(&bus);
+        run_address::open_new_run(&bus);
         let title = lecture_offer::title(lecture).into();
         bus.send.emit(Command::Tutorial(TutorialCommand::CopyLecture { lecture, title }));
     };

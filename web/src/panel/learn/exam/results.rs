@@ -15,7 +15,7 @@ use crate::canvas::{focus, found};
 use crate::display::{exam_verdict, points};
 use crate::page::{Bus, Guest};
 use crate::panel::learn::prose;
-use crate::{autosave, student};
+use crate::{run_address, student};
 
 thread_local! {
     /// An exam's start time and the index of its open task, which outlive a visit to the cluster.
@@ -279,7 +279,7 @@ fn task_actions(
             { button(t!("web-results-retry").into(), "button outlined", None, Box::new(retry)) }
             { button(t!("web-lesson-solution").into(), "button", Some(shows_solution), Box::new(toggle)) }
             if !task.review.is_empty() {
-                <a class="button" href={format!("{}{}", autosave::LESSON, task.review)}>{ t!("web-exam-review") }</a>
+                <a class="button" href={format!("{}{}", run_address::LESSON, task.review)}>{ t!("web-exam-review") }</a>
             }
         </p>
     }

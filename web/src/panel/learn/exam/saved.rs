@@ -8,7 +8,7 @@ use protocol::{Assigned, ClassLink, Exam, ExamTask};
 use crate::navigation;
 use crate::page::Bus;
 use crate::panel::class;
-use crate::{autosave, storage};
+use crate::{run_address, storage};
 
 const PRACTICE_KEY: &str = "exam";
 const RETRY_KEY: &str = "exam-retry";
@@ -33,7 +33,7 @@ pub fn is_retry() -> bool {
 
 fn key() -> String {
     match class_link() {
-        Some(link) => format!("{PRACTICE_KEY} {}", autosave::key_at(link.to_string())),
+        Some(link) => format!("{PRACTICE_KEY} {}", run_address::key_at(link.to_string())),
         None if is_retry() => RETRY_KEY.into(),
         None => PRACTICE_KEY.into(),
     }
@@ -72,7 +72,7 @@ pub fn finished() -> Option<Exam> {
 
 /// Returns whether the page's address is that of a task of the current exam, which has been ended.
 pub fn is_at_finished_task() -> bool {
-    finished().is_some_and(|exam| exam.tasks.iter().any(|task| url(task) == autosave::hash()))
+    finished().is_some_and(|exam| exam.tasks.iter().any(|task| url(task) == run_address::hash()))
 }
 
 /// Returns whether an exam is running.
@@ -108,7 +108,7 @@ pub fn may_be_running() -> bool {
 
 /// Returns the index of the task that the open lesson `name` is in the unfinished exam.
 pub fn task_index(name: &str) -> Option<usize> {
-    position(&unfinished()?, class_link().as_ref(), name, &autosave::hash())
+    position(&unfinished()?, class_link().as_ref(), name, &run_address::hash())
 }
 
 fn position(exam: &Exam, link: Option<&ClassLink>, name: &str, hash: &str) -> Option<usize> {
@@ -125,7 +125,7 @@ pub fn url(task: &ExamTask) -> String {
 fn url_in(link: Option<&ClassLink>, task: &ExamTask) -> String {
     match link {
         Some(link) => link.with_part(task.name()).to_string(),
-        None => format!("{}{}", autosave::LESSON, task.address),
+        None => format!("{}{}", run_address::LESSON, task.address),
     }
 }
 
@@ -133,7 +133,7 @@ fn url_in(link: Option<&ClassLink>, task: &ExamTask) -> String {
 pub fn begin(text: &str) {
     close_retry();
     for task in load().unwrap_or_default().tasks.iter().filter(|task| task.address != task.name()) {
-        autosave::forget_at(&url(task));
+        run_address::forget_at(&url(task));
     }
     storage::set(PRACTICE_KEY, text);
     if let Some(task) = load().unwrap_or_default().tasks.first() {
@@ -173,7 +173,7 @@ fn begin_afresh(key: &str, addresses: &[&str], limit: u32, bus: &Bus) {
     storage::set(key, &exam.to_string());
 
     for task in &exam.tasks {
-        autosave::forget_at(&autosave::key_at(url(task)));
+        run_address::forget_at(&run_address::key_at(url(task)));
     }
     if let Some(task) = exam.tasks.first() {
         open_afresh(&url(task), bus);
@@ -186,10 +186,10 @@ pub fn practice(task: &ExamTask, bus: &Bus) {
 }
 
 fn open_afresh(url: &str, bus: &Bus) {
-    autosave::forget_at(url);
-    if autosave::hash() == url {
+    run_address::forget_at(url);
+    if run_address::hash() == url {
         navigation::push(&protocol::Address::of_run(url));
-        autosave::open_url_anew(bus);
+        run_address::open_url_anew(bus);
     } else {
         navigation::go(url);
     }
@@ -222,7 +222,7 @@ pub fn final_runs(exam: &Exam) -> Vec<String> {
 }
 
 fn saved_run(task: &ExamTask) -> Option<String> {
-    autosave::find(&autosave::key_at(url(task)))
+    run_address::find(&run_address::key_at(url(task)))
 }
 
 /// Returns the wall-clock time in Unix seconds.
