@@ -114,6 +114,8 @@ pub struct Scene {
     /// The counts of left-out objects that a caption gives, because there is no room for their buttons.
     pub(crate) caption_counts: Vec<Overflow>,
     pub(crate) name_area: Option<Area>,
+    /// Whether the layout has a footer, which is the only place that shows a summary's cause.
+    pub(crate) has_footer: bool,
     painter: Painter,
     /// The boxes that hide pulses, as left, top, right and bottom.
     covers: Vec<[f64; 4]>,

@@ -111,7 +111,7 @@ pub fn layout(view: View, board: &Board, size: Size) -> Scene {
     let mut scene = arrange(view, board, size, place);
 
     // Problems has the cause too, so it gives way if that keeps the diagram from scrolling.
-    if scene.h > size.h && !board.answer.why.is_empty() {
+    if scene.h > size.h && scene.has_footer && !board.answer.why.is_empty() {
         let mut brief = board.clone();
         std::rc::Rc::make_mut(&mut brief.answer).why.clear();
         let shorter = arrange(view, &brief, size, place);

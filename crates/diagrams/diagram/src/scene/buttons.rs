@@ -121,6 +121,8 @@ impl Scene {
         const LINE: f64 = 18.0;
         const ROW: f64 = 36.0;
         const PHONE_W_MAX: f64 = 400.0;
+        self.has_footer = true;
+
         let (w, buttons) = (right - left, Scene::help_w(answer));
         let mut x = left;
         if buttons > 0.0 && !answer.why.is_empty() && width_of(&answer.why, T13) + buttons <= w {
