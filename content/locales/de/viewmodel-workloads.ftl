@@ -209,6 +209,7 @@ shared-view-show-logs = Logs anzeigen
 shared-view-ratio = { $count } von { $total }
 shared-view-more = +{ $count } weitere
 shared-view-completed = fertig
+shared-view-describe-job = Job untersuchen
 shared-view-describe-pod = Pod untersuchen
 summary-workload-deleting = { $name } wird gelöscht.
 summary-workload-not-observed = Der Controller hat die neueste Spec von { $name } noch nicht bemerkt. { $ready ->

@@ -209,6 +209,7 @@ shared-view-show-logs = Show logs
 shared-view-ratio = { $count } of { $total }
 shared-view-more = +{ $count } more
 shared-view-completed = done
+shared-view-describe-job = Describe the Job
 shared-view-describe-pod = Describe the Pod
 summary-workload-deleting = { $name } is being deleted.
 summary-workload-not-observed = The controller hasn't observed the latest spec of { $name } yet. { $ready ->

@@ -22,6 +22,7 @@ mod handles;
 mod infra;
 mod inspect;
 mod item;
+mod logs;
 mod memory;
 mod messages;
 mod order;

@@ -2,17 +2,19 @@
 //!
 //! Each sentence is a plain fact, which is also true while a fault isn't listed in Problems yet.
 
-use api::Object;
+use api::core::v1::Pod;
+use api::{Kind as _, Object};
 use base::Instant;
 use diagnosis::verdict::{
-    Autoscaler, AutoscalerState, CronJobState, CronJobVerdict, JobState, JobVerdict, Replicas,
-    Utilization, Workload, WorkloadState,
+    Autoscaler, AutoscalerState, CronJobState, CronJobVerdict, JobState, JobVerdict, Objects,
+    PodState, Replicas, Utilization, Workload, WorkloadState,
 };
 use i18n::t;
 use protocol::{Answer, Help, StatusIcon};
 
 use crate::diagrams::cronjob::wording::{clock, format_duration};
 use crate::diagrams::{help, in_namespace, marked, query};
+use crate::logs;
 use crate::status::workload_state;
 
 /// Describes a workload that keeps Pods running. The icon is that of its badge.
@@ -65,13 +67,12 @@ pub fn workload(verdict: &Workload) -> Answer {
 }
 
 /// Describes a Job.
-pub fn job(verdict: &JobVerdict) -> Answer {
+pub fn job(objects: &dyn Objects, verdict: &JobVerdict) -> Answer {
     let subject = &verdict.subject;
     let name = subject.name();
     match &verdict.state {
         JobState::Failed { reason, .. } => {
-            let line = format!("kubectl logs job/{name}{}", in_namespace(subject.namespace()));
-            let help = vec![query(t!("shared-view-show-logs"), line)];
+            let help = vec![after_failure(objects, subject)];
             Answer { help, ..marked(StatusIcon::Failed, t!("summary-job-failed", name, reason)) }
         }
         JobState::Complete => {
@@ -101,6 +102,23 @@ pub fn job(verdict: &JobVerdict) -> Answer {
             };
             marked(StatusIcon::Creating, text)
         }
+    }
+}
+
+/// Suggests the logs of a Job's last failed Pod, or the Job's Events if no such log is left.
+fn after_failure(objects: &dyn Objects, job: &Object) -> Help {
+    let pods = objects.controlled_by(job, Pod::INFO);
+    let failed =
+        pods.iter().filter_map(Object::get).filter(|pod| PodState::of(pod) == PodState::Failed);
+    let commands =
+        failed.filter_map(|pod: &Pod| Some((pod.metadata.creation_timestamp, logs::command(pod)?)));
+
+    match commands.max() {
+        Some((_, line)) => query(t!("shared-view-show-logs"), line),
+        None => Help {
+            only_prints: true,
+            ..command(t!("shared-view-describe-job"), "describe", job, "")
+        },
     }
 }
 

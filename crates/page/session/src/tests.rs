@@ -13,6 +13,7 @@ mod follow;
 mod host;
 mod largest_scenario;
 mod lesson;
+mod offered_commands;
 mod oracle;
 mod own_workloads;
 pub(crate) mod page;

@@ -1,6 +1,6 @@
 //! The CronJob diagram: the Jobs that a CronJob created, its delayed or skipped runs, and the next.
 
-mod handles;
+pub mod handles;
 pub mod wording;
 
 use api::batch::v1::{CronJob, Job};

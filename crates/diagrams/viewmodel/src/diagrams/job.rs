@@ -28,7 +28,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         return DiagramContent::default();
     };
     let model = describe(cx, job, &verdict);
-    let answer = verdicts::job(&verdict);
+    let answer = verdicts::job(cx.world, &verdict);
 
     let head = Item { handles: parallelism_handles(key, &model).into(), ..item(job, key, &model) };
     let children = completions::items(cx, &head, &model, COMPLETIONS_MAX);

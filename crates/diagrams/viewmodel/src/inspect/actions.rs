@@ -34,10 +34,7 @@ pub fn of(object: &Object, key: &Key, source: &dyn Source) -> Vec<Action> {
     };
     actions.splice(..0, open::of(object));
 
-    let is_deleted = object.meta().deletion_timestamp.is_some();
-    if !is_deleted
-        && !matches!(object.info().kind, "Event" | "Lease" | "Endpoints" | "EndpointSlice")
-    {
+    if offers_deletion(object) {
         let effect = deletion_effect(object, source);
         actions.push(destructive(
             t!("object-action-delete"),
@@ -47,6 +44,15 @@ pub fn of(object: &Object, key: &Key, source: &dyn Source) -> Vec<Action> {
         ));
     }
     actions
+}
+
+fn offers_deletion(object: &Object) -> bool {
+    match (object.info().kind, object.name().as_str()) {
+        ("Event" | "Lease" | "Endpoints" | "EndpointSlice", _) => false,
+        // The API server rejects deleting these.
+        ("Namespace", "default" | "kube-system" | "kube-public") => false,
+        _ => object.meta().deletion_timestamp.is_none(),
+    }
 }
 
 /// Says what deleting an object leads to.
@@ -98,17 +104,11 @@ fn of_pod(pod: &Pod, key: &Key, source: &dyn Source) -> Vec<Action> {
     let namespace_flag = within(&pod.metadata.namespace);
     let mut actions = Vec::new();
 
-    let statuses = &pod.status.container_statuses;
-    if statuses.iter().any(|status| status.state.running.is_some() || status.restart_count > 0) {
-        let has_crashed = statuses
-            .iter()
-            .any(|status| status.state.running.is_none() && status.restart_count > 0);
-        let previous = if has_crashed { " --previous" } else { "" };
-        let line = format!("kubectl logs {name}{namespace_flag}{previous}");
+    if let Some(line) = crate::logs::command(pod) {
         actions.push(Action { only_prints: true, ..run(t!("object-action-logs"), line) });
     }
 
-    if statuses.iter().any(|status| status.state.running.is_some()) {
+    if pod.status.container_statuses.iter().any(|status| status.state.running.is_some()) {
         let effect = if pod.spec.restart_policy == "Never" {
             t!("object-action-kill-for-good-effect")
         } else {
@@ -161,11 +161,14 @@ fn of_deployment(deployment: &Deployment) -> Vec<Action> {
     let mut actions = vec![
         run(t!("object-action-scale-up"), scale(wanted + 1)),
         run(t!("object-action-scale-down"), scale((wanted - 1).max(0))),
-        run(
-            t!("object-action-restart"),
-            format!("kubectl rollout restart deployment {name}{namespace_flag}"),
-        ),
     ];
+
+    // kubectl neither restarts a paused Deployment nor rolls it back.
+    if deployment.spec.paused {
+        return actions;
+    }
+    let restart = format!("kubectl rollout restart deployment {name}{namespace_flag}");
+    actions.push(run(t!("object-action-restart"), restart));
 
     if let Some(container) = deployment.spec.template.spec.containers.first() {
         let image = nonexistent(&container.image);

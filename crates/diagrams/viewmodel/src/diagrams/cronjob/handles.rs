@@ -24,16 +24,16 @@ pub fn of_cronjob(world: &World, key: &Key, cron: &CronJob) -> Vec<Handle> {
     let body = format!(r#"{{"spec":{{"suspend":{}}}}}"#, !cron.is_suspended);
     let suspend = target.patch(HandleKind::Suspend, label, &body);
 
-    let words =
-        ["create", "job", &unused_job_name(world, key), &format!("--from={}", target.path())];
+    let job = unused_job_name(key, &|job| world.get::<Job>(job).is_some());
+    let words = ["create", "job", &job, &format!("--from={}", target.path())];
     let run_now = target.handle(HandleKind::RunNow, t!("handle-run-now", name), &words);
 
     vec![schedule.editing(&cron.schedule, Syntax::JsonString), suspend, run_now]
 }
 
 /// Returns the first of `backup-manual`, `backup-manual-2` and so on that no Job has.
-fn unused_job_name(world: &World, cron: &Key) -> String {
-    let is_taken = |name: &str| world.get::<Job>(&Key::new(cron.namespace.clone(), name)).is_some();
+pub fn unused_job_name(cron: &Key, job_exists: &dyn Fn(&Key) -> bool) -> String {
+    let is_taken = |name: &str| job_exists(&Key::new(cron.namespace.clone(), name));
 
     let mut name = format!("{}-manual", cron.name);
     let mut number = 1;

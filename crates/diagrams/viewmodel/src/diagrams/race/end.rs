@@ -114,8 +114,12 @@ pub(super) fn draw(
 /// Suggests deleting one of the Service's Pods, to produce a termination to look at.
 pub(super) fn end_one(cx: &DiagramContext<'_>) -> Option<Help> {
     let key = Some(&cx.about.key).filter(|_| cx.about.kind == "Service")?;
-    let mut ends = cx.world.slices_of(key).flat_map(|slice| &slice.endpoints);
-    let pod = &ends.find_map(|end| end.target_ref.as_ref()).filter(|to| to.kind == "Pod")?.name;
+    let ends = cx.world.slices_of(key).flat_map(|slice| &slice.endpoints);
+    let mut pods = ends.filter_map(|end| end.target_ref.as_ref()).filter(|to| to.kind == "Pod");
+
+    // An endpoint can outlast its Pod.
+    let exists = |name| cx.world.object("Pod", &Key::new(key.namespace.clone(), name)).is_some();
+    let pod = &pods.find(|pod| exists(pod.name.clone()))?.name;
     let place = in_namespace(&key.namespace);
     Some(help(
         t!("pod-timeline-delete-pod"),

@@ -1,7 +1,7 @@
 //! Common mistakes for each kind, as pairs of commands that make and revert them.
 
 use api::apps::v1::StatefulSet;
-use api::core::v1::{Node, PersistentVolume, PersistentVolumeClaim};
+use api::core::v1::{Node, PersistentVolume, PersistentVolumeClaim, ResourceQuota};
 use api::object::Key;
 use api::selector::Selector;
 use api::{Json, Kind as _, Object};
@@ -108,14 +108,18 @@ fn of_config(target: &Target<'_>, source: &dyn Source) -> Vec<Mistake> {
             target.0.get().and_then(|claim| cordon_volume_nodes(claim, source)),
         )],
         ("Namespace", _) => {
+            let key = Key::new(target.0.name().clone(), "no-pods");
+            let is_unused = source.object(ResourceQuota::INFO, &key).is_none();
             let quota = format!("quota no-pods -n {}", target.0.name());
             vec![(
                 t!("object-action-zero-quota"),
                 t!("object-action-zero-quota-effect"),
-                Some((
-                    format!("kubectl create {quota} --hard=pods=0"),
-                    format!("kubectl delete {quota}"),
-                )),
+                is_unused.then(|| {
+                    (
+                        format!("kubectl create {quota} --hard=pods=0"),
+                        format!("kubectl delete {quota}"),
+                    )
+                }),
             )]
         }
         _ => Vec::new(),

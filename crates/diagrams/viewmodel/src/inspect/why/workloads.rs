@@ -1,6 +1,7 @@
 //! Describes the state of workloads and HPAs, in the words of their diagrams.
 
-use api::Object;
+use api::batch::v1::Job;
+use api::{Key, Kind as _, Object};
 use diagnosis::commands::within;
 use diagnosis::verdict::{
     Autoscaler, CronJobState, CronJobVerdict, JobVerdict, Workload, WorkloadState,
@@ -9,6 +10,7 @@ use i18n::t;
 use protocol::{Answer, StatusIcon};
 
 use super::{says, suggests};
+use crate::diagrams::cronjob::handles::unused_job_name;
 use crate::inspect::Source;
 use crate::verdicts;
 
@@ -33,11 +35,14 @@ pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
         }
 
         let (name, place) = (object.name(), within(object.namespace()));
-        let line = format!("kubectl create job {name}-now --from=cronjob/{name}{place}");
+        let job = unused_job_name(&Key::of(object.meta()), &|job| {
+            source.object(Job::INFO, job).is_some()
+        });
+        let line = format!("kubectl create job {job} --from=cronjob/{name}{place}");
         return Some(suggests(answer, t!("why-workload-cronjob-run-now"), line));
     }
     if let Some(job) = JobVerdict::of(objects, object) {
-        return Some(verdicts::job(&job));
+        return Some(verdicts::job(objects, &job));
     }
     Autoscaler::of(objects, object, now).map(|autoscaler| verdicts::autoscaler(&autoscaler))
 }
