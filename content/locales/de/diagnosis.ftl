@@ -120,6 +120,7 @@ summary-problem = { $symptom ->
     [NodePressure] { problem-subject } meldet { $title }.
    *[other] { problem-subject }: { $title }.
 }
+summary-problem-missing = { $object } braucht { $missing }, aber dieses Objekt existiert nicht.
 summary-problem-component = { $component ->
     [kube-apiserver] Der API-Server ist ausgefallen: Nichts ändert sich, aber Pods laufen weiter.
     [kube-scheduler] Der Scheduler ist ausgefallen: Neue Pods bleiben Pending, die anderen laufen.

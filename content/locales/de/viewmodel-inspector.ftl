@@ -20,6 +20,7 @@ inspect-partitioned = getrennt
 inspect-node = Node-Details
 inspect-allocatable = Zuteilbare Ressourcen
 inspect-networking = Netzwerk
+inspect-affected = Von einem Problem betroffen
 inspect-deleted = Dieses Objekt ({ $kind }) existiert nicht mehr.
 inspect-on-node = { $kind } auf { $node }
 inspect-in-namespace = { $kind } in { $namespace }

@@ -120,6 +120,7 @@ summary-problem = { $symptom ->
     [NodePressure] { problem-subject } reports { $title }.
    *[other] { problem-subject }: { $title }.
 }
+summary-problem-missing = { $object } needs { $missing }, which doesn't exist.
 summary-problem-component = { $component ->
     [kube-apiserver] The API server is down: nothing changes, but Pods keep running.
     [kube-scheduler] The scheduler is down: new Pods stay Pending, the others keep running.

@@ -20,6 +20,7 @@ inspect-partitioned = partitioned
 inspect-node = Node details
 inspect-allocatable = Allocatable resources
 inspect-networking = Networking
+inspect-affected = Affected by a problem
 inspect-deleted = This { $kind } no longer exists.
 inspect-on-node = { $kind } on { $node }
 inspect-in-namespace = { $kind } in { $namespace }

@@ -74,6 +74,11 @@ pub trait Facts {
         None
     }
 
+    /// Returns the object whose absence causes a problem, if there is one.
+    fn missing_object(&self, _problem: &Problem) -> Option<diagnosis::FieldRef> {
+        None
+    }
+
     /// Returns a node's iptables rules for a Service, without their comments.
     fn rules(&self, _service: &Key) -> &[String] {
         &[]

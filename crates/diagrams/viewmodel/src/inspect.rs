@@ -24,7 +24,8 @@ pub use causes::who;
 use crate::changes::micros;
 use crate::infra::Infra;
 use crate::item::{kind_of, reference, short_name, state};
-use crate::status::{node_state, pod_state};
+use crate::problems::ObjectProblem;
+use crate::status::{is_calm, node_state, pod_state};
 
 /// The maximum number of Events listed.
 const EVENTS_MAX: usize = 50;
@@ -131,13 +132,19 @@ pub trait Source {
     }
 }
 
-/// Inspects an object. Returns `None` if the key is not an object's key. The page describes
-/// components itself.
+/// Like [`inspect_with`], for a caller that doesn't scan for problems.
 pub fn inspect(source: &dyn Source, key: &str) -> Option<Inspection> {
-    let key = match key.strip_prefix("client/") {
-        Some(pod) if pod.contains('/') => format!("pod/{pod}"),
-        _ => key.to_owned(),
-    };
+    inspect_with(source, key, None)
+}
+
+/// Inspects an object, which doesn't look healthy if it has a problem. Returns `None` if the key is
+/// not an object's key. The page describes components itself.
+pub fn inspect_with(
+    source: &dyn Source,
+    key: &str,
+    problem: Option<&ObjectProblem>,
+) -> Option<Inspection> {
+    let key = object_key_of(key);
     let (info, object_key) = reference(&key).or_else(|| {
         let (singular, rest) = protocol::object_of(&key).split_once('/')?;
         let (namespace, name) = rest.split_once('/').unwrap_or(("", rest));
@@ -159,12 +166,13 @@ pub fn inspect(source: &dyn Source, key: &str) -> Option<Inspection> {
     let node = pod.map(|pod| pod.spec.node_name.as_str()).unwrap_or_default();
     let (yaml, managed) = yaml(&object);
     let assumptions = source.assumptions(&object);
+    let status = state_of(&object, source.objects(), &source.infra(), source.now());
     Some(Inspection {
         image_description: image_description::of(&object, source, !assumptions.is_empty()),
         assumptions,
         place: place(info.kind, &object_key.namespace, node),
-        answer: why::with_risks(&object, source),
-        state: state_of(&object, source.objects(), &source.infra(), source.now()),
+        answer: why::with_problem(&object, source, problem.map(|problem| &problem.answer)),
+        state: heading(status, problem.and_then(|problem| problem.status.as_ref())),
         summary: sections::of(&object, source),
         yaml,
         managed,
@@ -178,6 +186,25 @@ pub fn inspect(source: &dyn Source, key: &str) -> Option<Inspection> {
         actions: actions::of(&object, &key, source),
         ..empty(&key, kind_of(info), pod.map_or_else(|| object_key.name.to_string(), short_name))
     })
+}
+
+/// Returns the key of an item's object, which is a Pod for a Service's client.
+pub(crate) fn object_key_of(item_key: &str) -> String {
+    match item_key.strip_prefix("client/") {
+        Some(pod) if pod.contains('/') => format!("pod/{pod}"),
+        _ => item_key.to_owned(),
+    }
+}
+
+/// Adds a problem to a status that doesn't show it. The words that kubectl prints stay.
+fn heading(status: State, problem: Option<&State>) -> State {
+    match problem {
+        Some(problem) if status.word.is_empty() => problem.clone(),
+        Some(problem) if is_calm(status.mark) => {
+            State { mark: problem.mark, note: problem.word.clone(), ..status }
+        }
+        _ => status,
+    }
 }
 
 /// Explains an object's state. Diagrams use this too.

@@ -53,12 +53,13 @@ pub use diagrams::inside::{Cursor, DecisionSource};
 pub use examples::EXAMPLES_URL;
 pub use facts::{Assumption, Facts, NoFacts, Usage};
 pub use infra::{Component, Infra, Machine, Member};
-pub use inspect::{Source, Write, explain, inspect, open_actions, who};
+pub use inspect::{Source, Write, explain, inspect, inspect_with, open_actions, who};
 pub use item::{
     DEFINED, component_key, key_of, kind_of, parse_component_key, reference, subject_of,
 };
 pub use pod_lifecycles::LifecycleEvent;
 pub use probes::{Probe, Probed};
+pub use problems::ObjectProblem;
 pub use resources::{Column, TableSource};
 pub use status::pod_state;
 pub use story::{ChangeTracker, of_request};

@@ -6,14 +6,16 @@
 
 mod assumptions;
 mod index;
+mod object;
 mod summary;
 
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 
 use api::Object;
 use api::core::v1::Pod;
 use api::object::Key;
 use base::{BTreeMap, BTreeSet, Duration, Instant};
+use diagnosis::FieldRef;
 use diagnosis::problems::{Problem, Report, Symptom, Target, Watchlist, is_suspect};
 use i18n::t;
 use protocol::{ClusterProblem, Impact, ProblemList, StatusIcon, View};
@@ -25,6 +27,7 @@ use crate::unexposed;
 use crate::world::{ChangedObject, World};
 use index::Rank;
 pub use index::{Involvement, ProblemIndex};
+pub use object::ObjectProblem;
 use summary::Details;
 
 /// The maximum number of problems listed.
@@ -70,12 +73,14 @@ pub struct Problems {
 }
 
 /// The start and the cached explanation of a listed problem.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 struct Known {
     since: Instant,
     cause: String,
     /// When `cause` was computed, and from which version of the evidence.
     explained: Option<(Instant, base::Str)>,
+    /// The object that is missing. An empty diagram looks it up, at most once for each explanation.
+    missing: OnceCell<Option<FieldRef>>,
 }
 
 impl Problems {
@@ -239,7 +244,7 @@ impl Problems {
         let mut stale = Vec::new();
         for problem in problems {
             let id = problem.id();
-            let new = Known { since: problem.since, cause: String::new(), explained: None };
+            let new = Known { since: problem.since, ..Known::default() };
             let known = previous.remove(&id).unwrap_or(new);
 
             if let Some(evidence) = problem.evidence.as_ref().filter(|_| problem.cause.is_none()) {
@@ -270,7 +275,9 @@ impl Problems {
                 None => {}
             }
             known.explained = Some((cx.now, evidence.meta().resource_version.clone()));
-            visits += explanation_cost(cx.world, evidence.namespace());
+
+            let lookups = 1 + usize::from(known.missing.take().is_some());
+            visits += lookups * explanation_cost(cx.world, evidence.namespace());
         }
         visits
     }

@@ -24,6 +24,11 @@ pub fn is_failing(mark: StatusIcon) -> bool {
     matches!(mark, StatusIcon::CrashLoop | StatusIcon::Failed)
 }
 
+/// Returns whether an icon suggests that nothing is wrong or unfinished.
+pub fn is_calm(mark: StatusIcon) -> bool {
+    matches!(mark, StatusIcon::Ready | StatusIcon::Succeeded | StatusIcon::Plain)
+}
+
 /// Returns the status of a Pod that is failing, unschedulable, or running but not ready. Cheap for
 /// Pods that are ready or have only just been created.
 pub fn pod_problem(pod: &Pod) -> Option<State> {

@@ -28,7 +28,7 @@ use crate::item::{key_of_subject, subject_of};
 use crate::memory::Memory;
 use crate::pod_lifecycles::{LifecycleEvent, PodLifecycles};
 use crate::probes::Probed;
-use crate::problems::{ProblemIndex, Problems};
+use crate::problems::{ObjectProblem, ProblemIndex, Problems};
 use crate::resources::{Resources, TableSource};
 use crate::scale_up::ScaleUp;
 use crate::traffic::Traffic;
@@ -346,6 +346,11 @@ impl Views {
     /// summary names.
     pub fn worst_problem_key(&self) -> Option<&protocol::Key> {
         self.problems.worst_key()
+    }
+
+    /// Returns the problem of an item's object, as of the last scan.
+    pub fn problem_of(&self, key: &str, facts: &dyn Facts) -> Option<ObjectProblem> {
+        self.problems.of_object(&self.world, facts, &crate::inspect::object_key_of(key))
     }
 
     /// Leaves out the problems of these objects, which a later step of a lesson is about.

@@ -261,6 +261,10 @@ impl Facts for ClusterFacts<'_> {
         problem.explain(self.1)
     }
 
+    fn missing_object(&self, problem: &problems::Problem) -> Option<diagnosis::FieldRef> {
+        problem.missing_object(self.1)
+    }
+
     fn assumptions(&self) -> Vec<viewmodel::Assumption> {
         let all = self.1.server().assumptions().into_iter().cloned();
         all.map(|one| viewmodel::Assumption { kind: one.kind, key: one.key, message: one.message })

@@ -25,6 +25,7 @@ mod goal_markers;
 mod history_view;
 mod host;
 mod import;
+mod inspector;
 mod lesson_control;
 mod lesson_editor;
 mod lesson_forecast;

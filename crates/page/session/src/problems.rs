@@ -74,7 +74,8 @@ impl Run {
         };
     }
 
-    fn reason_to_hide_problems(&self) -> Option<&'static str> {
+    /// Returns why the problems must not be shown, if that is so.
+    pub(crate) fn reason_to_hide_problems(&self) -> Option<&'static str> {
         let now = self.cluster.now();
         // After a rewind, the lesson's step of that time counts as well as the current one.
         let past = self.suspended.as_ref().and(self.branch_state.lesson(now));

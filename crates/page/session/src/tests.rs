@@ -11,6 +11,7 @@ mod examples;
 mod fault_injection;
 mod follow;
 mod host;
+mod inspector_problems;
 mod largest_scenario;
 mod lesson;
 mod offered_commands;

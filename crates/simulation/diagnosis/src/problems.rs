@@ -7,6 +7,7 @@
 
 mod calls;
 mod infrastructure;
+mod missing;
 mod network;
 mod pods;
 mod routers;
@@ -85,6 +86,8 @@ pub struct Problem {
     pub evidence: Option<Object>,
     /// The cause, if the scan has already found it. Otherwise, see [`Problem::explain`].
     pub cause: Option<String>,
+    /// The object that doesn't exist, if that is `cause`. Otherwise, see [`Problem::missing_object`].
+    pub missing: Option<FieldRef>,
     /// A `summary-` message that says more than the target and the title.
     pub summary: Option<String>,
     /// The affected objects, each with a description of the effect.

@@ -28,6 +28,7 @@ use super::bounded::is_system;
 use super::{Diagram, DiagramContext, Extent, Subject, marked};
 use crate::canvas::Canvas;
 use crate::item::plain;
+use crate::status::is_calm;
 use crate::world::ChangedObject;
 use graph::{Graph, Node};
 use pods::PodIndex;
@@ -155,15 +156,11 @@ fn summary(nodes: &[Node]) -> Answer {
         counts += node.census;
     }
     let workloads = nodes.iter().filter(|node| node.card.role == Role::Workload).count();
-    let text = t!("summary-map", workloads, ready = counts.ready(), pods = counts.live());
+    let pods: u64 = nodes.iter().map(|node| u64::from(node.expected_pods)).sum();
+    let text = t!("summary-map", workloads, ready = counts.ready(), pods);
 
-    let is_settled = |node: &Node| {
-        matches!(
-            node.item.state.mark,
-            StatusIcon::Ready | StatusIcon::Succeeded | StatusIcon::Plain
-        )
-    };
-    let mark = if nodes.iter().all(is_settled) { StatusIcon::Ready } else { StatusIcon::Creating };
+    let is_settled = nodes.iter().all(|node| is_calm(node.item.state.mark));
+    let mark = if is_settled { StatusIcon::Ready } else { StatusIcon::Creating };
     Answer { counts: pods::legend(&counts), ..marked(mark, text) }
 }
 

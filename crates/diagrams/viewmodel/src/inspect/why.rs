@@ -10,11 +10,31 @@ use protocol::{Answer, StatusIcon};
 
 use super::Source;
 use crate::item::short_name;
+use crate::status::is_calm;
 
 /// Explains the state of an object of any kind.
 pub fn of(object: &Object, source: &dyn Source) -> Answer {
+    describe(object, source, source.diagnose(object))
+}
+
+/// Like [`of`], but never leaves out the object's problem. A healthy object gets a note about its
+/// most likely risk.
+pub fn with_problem(object: &Object, source: &dyn Source, problem: Option<&Answer>) -> Answer {
+    let explanation = source.diagnose(object);
+    let is_failure = explanation.as_ref().is_some_and(|it| it.severity == Severity::Failure);
+    let answer = describe(object, source, explanation);
+
+    match problem {
+        // The object's own failure is more specific than a problem that it shares with others.
+        Some(_) if is_failure && !is_calm(answer.mark) => answer,
+        Some(problem) => Answer { help: answer.help, ..problem.clone() },
+        None => with_risk(answer, object, source),
+    }
+}
+
+fn describe(object: &Object, source: &dyn Source, explanation: Option<Explanation>) -> Answer {
     let state = workloads::of(object, source).unwrap_or_else(|| states::of(object, source));
-    let Some(explanation) = source.diagnose(object) else { return state };
+    let Some(explanation) = explanation else { return state };
 
     let is_own = explanation.subject.is_of(object.info(), &api::Key::of(object.meta()));
     let is_running = object.get::<Pod>().is_some() && state.mark == StatusIcon::Ready;
@@ -39,9 +59,7 @@ pub fn of(object: &Object, source: &dyn Source) -> Answer {
     }
 }
 
-/// Like [`of`], but a healthy object gets a note about its most likely risk.
-pub fn with_risks(object: &Object, source: &dyn Source) -> Answer {
-    let answer = of(object, source);
+fn with_risk(answer: Answer, object: &Object, source: &dyn Source) -> Answer {
     let is_healthy = matches!(answer.mark, StatusIcon::Ready | StatusIcon::Plain);
     match (is_healthy && answer.why.is_empty()).then(|| source.assess_risks(object)).flatten() {
         Some(risk) => Answer { why: risk.sentences(), ..answer },

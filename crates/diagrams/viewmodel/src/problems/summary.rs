@@ -1,15 +1,18 @@
 //! The rule that all diagrams of objects share: if the subject or anything drawn has a problem, the
-//! summary is that problem.
+//! summary is that problem. An empty diagram has the problem that an object of its kind is missing.
 
 use api::core::v1::Pod;
 use api::object::Key;
+use diagnosis::FieldRef;
 use diagnosis::problems::{Problem, Target};
 use protocol::{Answer, Help, StatusIcon, View};
 
 use super::index::{Involvement, Rank, pod_key};
 use super::{Problems, explanation_cost};
 use crate::canvas::Canvas;
-use crate::diagrams::{DiagramContext, Extent, next_step};
+use crate::diagrams::{DiagramContext, Extent, entry, next_step};
+use crate::facts::Facts;
+use crate::world::World;
 
 /// A problem's cause and fixes, which are looked up when a summary first needs them.
 #[derive(Clone, Default)]
@@ -30,29 +33,20 @@ impl Problems {
         covers: &dyn Fn(Extent<'_>) -> bool,
         own: &Answer,
     ) -> Option<Answer> {
-        let rank = self.shown(cx, canvas, covers)?;
+        let Some(rank) = self.shown(cx, canvas, covers) else {
+            return self.summary_of_empty(cx, canvas);
+        };
         let problem = &self.index.all()[rank];
-        let mut details = self.details.borrow_mut();
-        let Details { cause, fixes, visits } = details.entry(rank).or_default();
-        let cost = || {
-            let evidence = problem.evidence.as_ref();
-            evidence.map_or(0, |evidence| explanation_cost(cx.world, evidence.namespace()))
-        };
-
-        let why = match self.list.problems.get(rank) {
-            Some(listed) => &listed.cause,
-            None => cause.get_or_insert_with(|| {
-                *visits += cost();
-                cx.facts.cause_of(problem).unwrap_or_default()
-            }),
-        };
+        let why = self.cause(cx.world, cx.facts, rank);
 
         // These two layouts draw no buttons, so their frames don't wait for trials.
         let mut help = Vec::new();
         let has_buttons = !matches!(canvas.view(), View::Cluster | View::Application);
         if has_buttons {
+            let mut details = self.details.borrow_mut();
+            let Details { fixes, visits, .. } = details.entry(rank).or_default();
             help.clone_from(fixes.get_or_insert_with(|| {
-                *visits += cost();
+                *visits += cost(cx.world, problem);
                 tried_fixes(cx, problem)
             }));
         }
@@ -65,7 +59,55 @@ impl Problems {
         }
 
         let (text, counts) = (problem.sentence(), own.counts.clone());
-        Some(Answer { mark: problem.mark, text, why: why.clone(), help, counts, example: None })
+        Some(Answer { mark: problem.mark, text, why, help, counts, example: None })
+    }
+
+    /// Returns a problem's cause, or an empty string if it isn't known.
+    pub(super) fn cause(&self, world: &World, facts: &dyn Facts, rank: Rank) -> String {
+        if let Some(listed) = self.list.problems.get(rank) {
+            return listed.cause.clone();
+        }
+
+        let problem = &self.index.all()[rank];
+        let mut details = self.details.borrow_mut();
+        let Details { cause, visits, .. } = details.entry(rank).or_default();
+        let cause = cause.get_or_insert_with(|| {
+            *visits += cost(world, problem);
+            facts.cause_of(problem).unwrap_or_default()
+        });
+        cause.clone()
+    }
+
+    /// Returns the first listed problem whose cause is a missing object that an empty diagram would draw.
+    fn summary_of_empty(&self, cx: &DiagramContext<'_>, canvas: &Canvas) -> Option<Answer> {
+        if canvas.keys().next().is_some() {
+            return None;
+        }
+
+        let kinds = entry(canvas.view()).example.as_ref()?.kinds;
+        self.index.all().iter().zip(&self.list.problems).find_map(|(problem, listed)| {
+            let missing = self.missing(cx, problem).filter(|missing| {
+                let kind = missing.kind.kind;
+                kinds.contains(&kind) && cx.world.object(kind, &missing.key).is_none()
+            })?;
+            let (text, why) = (problem.sentence_about(missing), listed.cause.clone());
+            Some(Answer { mark: problem.mark, text, why, ..Answer::default() })
+        })
+    }
+
+    /// Returns the object whose absence causes a listed problem.
+    fn missing<'a>(
+        &'a self,
+        cx: &DiagramContext<'_>,
+        problem: &'a Problem,
+    ) -> Option<&'a FieldRef> {
+        if problem.cause.is_some() {
+            return problem.missing.as_ref();
+        }
+
+        // This costs as much as an explanation, so it waits for one and shares its budget.
+        let known = self.known.get(&problem.id()).filter(|known| known.explained.is_some())?;
+        known.missing.get_or_init(|| cx.facts.missing_object(problem)).as_ref()
     }
 
     /// Returns the subject's own problem, or else the most serious one that the diagram shows.
@@ -78,28 +120,33 @@ impl Problems {
         if self.index.all().is_empty() {
             return None;
         }
-        if let Some((_, rank)) = canvas.focus().and_then(|key| self.of_item(cx, key).min()) {
+        if let Some((_, rank)) = canvas.focus().and_then(|key| self.of_item(cx.world, key).min()) {
             return Some(rank);
         }
 
-        let drawn = canvas.keys().flat_map(|key| self.of_item(cx, key)).map(|(_, rank)| rank);
+        let drawn = canvas.keys().flat_map(|key| self.of_item(cx.world, key)).map(|(_, rank)| rank);
         let covered = self.index.all().iter().position(|problem| covers(extent(problem)));
         drawn.chain(covered).min()
     }
 
     /// Returns the problems of an item. The scan skips ready Pods, even if their node is down and
     /// that status is only its last report.
-    fn of_item(
+    pub(super) fn of_item(
         &self,
-        cx: &DiagramContext<'_>,
+        world: &World,
         key: &str,
     ) -> impl Iterator<Item = (Involvement, Rank)> {
         let nodes = self.index.nodes_down();
         let pod = if nodes.is_empty() { None } else { pod_key(key) };
-        let pod = pod.and_then(|pod| cx.world.get::<Pod>(&pod)).filter(|pod| !pod.has_finished());
+        let pod = pod.and_then(|pod| world.get::<Pod>(&pod)).filter(|pod| !pod.has_finished());
         let node = pod.and_then(|pod| nodes.get(&pod.spec.node_name));
         self.index.of(key).chain(node.map(|rank| (Involvement::Impact, *rank)))
     }
+}
+
+/// Estimates what looking up a problem's cause or fixes takes, in visits.
+fn cost(world: &World, problem: &Problem) -> usize {
+    problem.evidence.as_ref().map_or(0, |evidence| explanation_cost(world, evidence.namespace()))
 }
 
 fn extent(problem: &Problem) -> Extent<'_> {

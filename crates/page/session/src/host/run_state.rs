@@ -36,6 +36,8 @@ pub(crate) struct RunState {
     pub save_reports: SaveReports,
     /// The inspector's content, as last sent to the page.
     pub inspection: Option<Inspection>,
+    /// The problem that went into `inspection`.
+    pub inspected_problem: Option<viewmodel::ObjectProblem>,
     /// The lesson's state, as last sent to the page.
     pub lesson: Option<LessonState>,
     /// When to evaluate the lesson next.

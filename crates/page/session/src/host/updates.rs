@@ -1,16 +1,14 @@
 //! Sends the page what changed: frames, the lesson, the inspector, the files and the run to save.
 
 use history::RunHistory;
-use protocol::{ClockState, Frame, Inspection, Message, Subscription, TimeMessage};
+use protocol::{ClockState, Frame, Message, Subscription, TimeMessage};
 use scenario::{Origin, ViewSpec};
-use viewmodel::{Facts as _, inspect};
 
 use super::Host;
 use crate::history_view::HistoryView;
 use crate::run::Run;
 use crate::second_cluster::SecondCluster;
-use crate::source::ClusterSource;
-use crate::{actions, comparison, feed};
+use crate::{comparison, feed};
 
 /// Minimum milliseconds between refreshes of the lesson checks and the inspector.
 pub(super) const REFRESH_MS: f64 = 120.0;
@@ -118,36 +116,29 @@ impl Host {
             self.refresh_lesson();
         }
 
-        let Some(run) = &mut self.run else { return };
-        if changed
-            && let Some(key) = &run.inspected
-            && let Some(seen) = inspect(&ClusterSource(&run.cluster), key)
-        {
-            let change = actions::cause_of(&run.cluster, key);
-            let mut seen = Inspection { key: key.clone(), change, ..seen };
-
-            // A `#` suffix distinguishes several rows of the same object.
-            let object = protocol::object_of(key);
-            if let Ok(object) = diagnosis::FieldRef::read(&run.cluster, object, "") {
-                let fixes =
-                    feed::ClusterFacts(&run.feed, &run.cluster).fixes(object.kind, &object.key);
-                seen.answer.help.splice(0..0, fixes);
-
-                if object.kind.kind == "Secret" {
-                    seen.masked_yaml = object.get(&run.cluster).as_ref().map(editor::masked_yaml);
-                }
-            }
-
-            if self.state.inspection.as_ref() != Some(&seen) {
-                self.out.push(Message::Inspection(Box::new(seen.clone())));
-                self.state.inspection = Some(seen);
-            }
-        }
+        self.refresh_inspector(changed);
 
         self.last_refresh.revision = revision;
         if changed {
             self.send_differences();
         }
+    }
+
+    /// Sends the inspector's content, if the cluster or the object's problem has changed it.
+    fn refresh_inspector(&mut self, has_cluster_changed: bool) {
+        let Some(run) = &self.run else { return };
+        let problem = run.inspected_problem();
+        if !has_cluster_changed && problem == self.state.inspected_problem {
+            return;
+        }
+
+        if let Some(inspection) = run.inspect(problem.as_ref())
+            && self.state.inspection.as_ref() != Some(&inspection)
+        {
+            self.out.push(Message::Inspection(Box::new(inspection.clone())));
+            self.state.inspection = Some(inspection);
+        }
+        self.state.inspected_problem = problem;
     }
 
     /// Returns the subscription of the visible diagram, if any.
@@ -212,7 +203,9 @@ impl Host {
             second.views.withhold_problems(withheld);
         }
         let (views, mut log) = run.frame(branch);
-        self.out.extend(run.views.take_problems().map(Message::Problems));
+        let problems = run.views.take_problems();
+        let have_problems_changed = problems.is_some();
+        self.out.extend(problems.map(Message::Problems));
         if run.copy_ends().is_some() {
             // The page already has the log lines of replayed history.
             log.clear();
@@ -229,6 +222,9 @@ impl Host {
         let progress = run.progress();
         let beside =
             self.second_cluster().map(|(second, past)| second.frame(past)).unwrap_or_default();
+        if have_problems_changed {
+            self.refresh_inspector(false);
+        }
 
         // Throttle frames that only advance the clock.
         let is_requested = self.frames.take_request();

@@ -1,15 +1,16 @@
 //! Turns the broken calls of the Application map into problems.
 
-use api::Object;
 use api::core::v1::Service;
 use api::networking::v1::NetworkPolicy;
 use api::object::Key;
+use api::{Kind as _, Object};
 use base::{BTreeMap, Instant, Str};
 use i18n::t;
 use protocol::StatusIcon;
 
 use super::scan::{ProblemId, SETTLES_IN, Scan};
 use super::{Problem, Symptom, Target};
+use crate::FieldRef;
 use crate::lookup::instant;
 use crate::rules::services;
 use crate::wording::qualified_name;
@@ -135,8 +136,10 @@ fn broken(scan: &Scan<'_>, call: &Call) -> Option<(Key, Problem)> {
     let cause = Some(format!("{origin} {fault}"));
     let summary = (symptom == Symptom::CallToMissingService)
         .then(|| t!("summary-problem-no-service", caller = caller.name(), name));
+    let missing = (symptom == Symptom::CallToMissingService)
+        .then(|| FieldRef::named(Service::INFO, &service.namespace, &service.name, ""));
     let problem = Problem::new(caller, symptom, title, since);
-    Some((service.clone(), Problem { cause, summary, ..problem }))
+    Some((service.clone(), Problem { cause, missing, summary, ..problem }))
 }
 
 /// Returns the problem of a Service whose other ports work, so that it has none of its own.

@@ -74,6 +74,7 @@ fn component(scan: &mut Scan<'_>, name: &str, node: &str, title: &str, cause: &s
         since: scan.cluster.now(),
         evidence: None,
         cause: Some(format!("{cause} {error}").trim_end().into()),
+        missing: None,
         summary: Some(t!("summary-problem-component", component = name, node)),
         impacts: Vec::new(),
         pods: Vec::new(),

@@ -10,6 +10,7 @@ use cluster::Cluster;
 use i18n::t;
 use protocol::StatusIcon;
 
+use super::missing::missing_object;
 use super::{Problem, Symptom, Target};
 use crate::lookup::{self, list};
 use crate::{Finding, explain};
@@ -66,6 +67,7 @@ impl Problem {
             since,
             evidence: Some(object.clone()),
             cause: None,
+            missing: None,
             summary: None,
             impacts: Vec::new(),
             pods: Vec::new(),
@@ -83,7 +85,8 @@ impl Problem {
 
     /// Takes the cause from a finding, for an object that can have several problems at once.
     pub(super) fn found(self, cluster: &Cluster, finding: Finding) -> Problem {
-        Problem { cause: explain(cluster, &[finding]).map(|it| it.sentences()), ..self }
+        let missing = missing_object(&finding);
+        Problem { cause: explain(cluster, &[finding]).map(|it| it.sentences()), missing, ..self }
     }
 }
 

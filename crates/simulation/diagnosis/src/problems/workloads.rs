@@ -140,10 +140,12 @@ fn next_pod(scan: &mut Scan<'_>, object: &Object, template: &PodTemplateSpec) {
 
     let title = t!("problem-missing-config", kind = missing.kind.kind);
     let impact = t!("problem-impact-config", workload = object.name(), name = missing.key.name);
-    let cause = Some(headline(&Cause::MissingForNextPod(missing), &FieldRef::of(object, ""), ""));
+    let cause = Cause::MissingForNextPod(missing.clone());
+    let cause = Some(headline(&cause, &FieldRef::of(object, ""), ""));
 
     let problem = Problem::new(object, Symptom::MissingReference, &title, scan.cluster.now());
-    let id = scan.report(Problem { cause, ..problem.marked(StatusIcon::NotReady) });
+    let problem = Problem { cause, missing: Some(missing), ..problem };
+    let id = scan.report(problem.marked(StatusIcon::NotReady));
     scan.affects(id, object, impact);
 }
 

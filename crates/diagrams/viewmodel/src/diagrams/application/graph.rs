@@ -6,7 +6,7 @@ use api::apps::v1::StatefulSet;
 use api::core::v1::{PersistentVolumeClaim, Pod};
 use api::object::Key;
 use base::{Duration, HashMap, Str};
-use diagnosis::verdict::PodCounts;
+use diagnosis::verdict::{self, PodCounts};
 use i18n::t;
 use protocol::model::application::{Card, MapItem, PODS_MAX, Readiness, Role};
 use protocol::{Item, Kind, Model, State, StatusIcon};
@@ -50,6 +50,8 @@ pub struct Node {
     /// The index of the workload that the node stands for.
     pub workload: Option<usize>,
     pub census: PodCounts,
+    /// The number of its live Pods, or of its desired ones if that is higher.
+    pub expected_pods: u32,
     /// The number of its calls that fail.
     pub failing_calls: usize,
 }
@@ -87,7 +89,8 @@ impl<'a> Graph<'a> {
         };
 
         for (at, workload) in workloads.iter().enumerate() {
-            let status = workload.state(cx.world, cx.now);
+            let verdict = verdict::Workload::of(cx.world, workload.object, cx.now);
+            let status = workload.state(cx.world, verdict.as_ref());
             let counts_pods =
                 workload.census.live() > 0 || !workload.is_batch() && workload.id.kind != "Pod";
             let ready = workload.census.ready();
@@ -95,6 +98,7 @@ impl<'a> Graph<'a> {
             let node = graph.add(&workload.id, Role::Workload, status);
             node.workload = Some(at);
             node.census = workload.census;
+            node.expected_pods = workload.expected_pods(cx.world, verdict.as_ref());
             node.card.desired = workload.desired;
             node.card.pods =
                 legend(&node.census).iter().map(|count| (count.mark, count.number)).collect();
@@ -124,6 +128,7 @@ impl<'a> Graph<'a> {
             children: Vec::new(),
             workload: None,
             census: PodCounts::default(),
+            expected_pods: 0,
             failing_calls: 0,
         });
         &mut self.nodes[at]

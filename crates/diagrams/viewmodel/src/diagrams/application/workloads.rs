@@ -7,7 +7,9 @@ use api::meta::v1::ObjectMeta;
 use api::object::Key;
 use api::{Kind as _, Object};
 use base::{Duration, HashMap, Instant};
-use diagnosis::verdict::{self, JobState, JobVerdict, Objects as _, PodCounts, PodState};
+use diagnosis::verdict::{
+    self, JobState, JobVerdict, Objects as _, PodCounts, PodState, WorkloadState,
+};
 use i18n::t;
 use protocol::model::application::PODS_MAX;
 use protocol::{State, StatusIcon};
@@ -159,7 +161,7 @@ impl<'a> Workload<'a> {
     }
 
     /// Returns the workload's status: that of its worst Pod if one is in trouble, or else its verdict.
-    pub fn state(&self, world: &World, now: Instant) -> State {
+    pub fn state(&self, world: &World, verdict: Option<&verdict::Workload>) -> State {
         if self.object.meta().deletion_timestamp.is_some() {
             return state(StatusIcon::Terminating, "Terminating");
         }
@@ -175,13 +177,30 @@ impl<'a> Workload<'a> {
             _ => {}
         }
 
-        let badge = verdict::Workload::of(world, self.object, now).map(|it| workload_state(&it));
-        match badge {
+        match verdict.map(workload_state) {
             Some(badge) if self.census.starting() == 0 || badge.mark == StatusIcon::Failed => badge,
             _ if self.census.starting() > 0 => state(StatusIcon::Creating, t!("map-starting")),
             _ if self.census.ready() > 0 => state(StatusIcon::Ready, "Running"),
             _ => self.batch_state(world),
         }
+    }
+
+    /// Counts the live Pods, and those that the workload desires but doesn't have.
+    pub fn expected_pods(&self, world: &World, verdict: Option<&verdict::Workload>) -> u32 {
+        let desired = match verdict {
+            Some(verdict) if verdict.state == WorkloadState::Deleting => 0,
+            Some(verdict) => verdict.replicas.desired,
+            None => self.first_pods_of_job(world).unwrap_or(0),
+        };
+        desired.max(self.census.live())
+    }
+
+    /// Returns how many Pods a Job will start with, if its controller hasn't started it yet. Later,
+    /// a Job has no desired number, because it waits between retries.
+    fn first_pods_of_job(&self, world: &World) -> Option<u32> {
+        let job = JobVerdict::of(world, self.object)?;
+        let count = self.desired.min(job.completions.unwrap_or(u32::MAX));
+        (job.state == JobState::NotObserved).then_some(count)
     }
 
     /// Returns the status of a Job, or of a CronJob's latest Job, while no Pod runs.

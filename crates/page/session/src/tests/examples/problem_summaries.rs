@@ -5,7 +5,7 @@ use base::Duration;
 use protocol::{Command, Fault, Subscription, View};
 use viewmodel::Views;
 
-use super::problems::open;
+use super::problems::{apply, open};
 use super::{Page, fits};
 use crate::feed::{ClusterFacts, Feed};
 
@@ -107,4 +107,54 @@ fn the_map_and_the_namespace_count_unready_pods_alike() {
     let namespace = "namespace/default";
     check(&mut page, View::Namespace, namespace, "2 of 3 Pods in the namespace default are ready.");
     check(&mut page, View::Application, namespace, "2 workloads · 2 of 3 Pods ready");
+}
+
+#[test]
+fn the_map_counts_the_pods_that_no_controller_has_created() {
+    let mut page = running();
+    page.send(Command::Fault(Fault::Unplug("part/kube-controller-manager".into())));
+    let namespace = "namespace/default";
+
+    page.change("kubectl create deployment new --image=nginx --replicas=3", 2);
+    check(&mut page, View::Application, namespace, "2 workloads · 2 of 5 Pods ready");
+
+    page.change("kubectl create job once --image=busybox", 2);
+    check(&mut page, View::Application, namespace, "3 workloads · 2 of 6 Pods ready");
+
+    let template = "{metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: nginx}]}}";
+    let spec = format!("{{selector: {{matchLabels: {{a: b}}}}, template: {template}}}");
+    let set =
+        format!("{{apiVersion: apps/v1, kind: DaemonSet, metadata: {{name: d}}, spec: {spec}}}");
+    page.change(&apply(&set), 2);
+    check(&mut page, View::Application, namespace, "4 workloads · 2 of 8 Pods ready");
+}
+
+#[test]
+fn an_empty_diagram_names_the_missing_object_of_its_kind() {
+    let pod = |spec: &str| {
+        apply(&format!("{{apiVersion: v1, kind: Pod, metadata: {{name: p}}, spec: {spec}}}"))
+    };
+    let variables =
+        pod("{containers: [{name: c, image: nginx, envFrom: [{secretRef: {name: db}}]}]}");
+    let volume =
+        pod("{containers: [{name: c, image: nginx, volumeMounts: [{name: v, mountPath: /v}]}], \
+        volumes: [{name: v, configMap: {name: db}}]}");
+    let deleted = "kubectl create secret generic db --from-literal=A=b && \
+        kubectl set env deployment/web --from=secret/db && sleep 20 && kubectl delete secret db";
+    let autoscaler = "{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: h}, \
+        spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: db}}}";
+
+    for (line, view, want) in [
+        (variables, View::Secret, "Pod p needs Secret db"),
+        (volume, View::ConfigMap, "Pod p needs ConfigMap db"),
+        (deleted.into(), View::Secret, "Deployment web needs Secret db"),
+        (apply(autoscaler), View::StatefulSet, "HorizontalPodAutoscaler h needs StatefulSet db"),
+    ] {
+        let mut page = running();
+        page.change(&line, 30);
+
+        check(&mut page, view, "node/node-1", &format!("{want}, which doesn't exist."));
+        assert!(page.board.is_empty(), "{view:?}");
+        check(&mut page, View::CronJob, "node/node-1", "");
+    }
 }

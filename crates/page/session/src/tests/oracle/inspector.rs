@@ -2,7 +2,7 @@
 
 use api::core::v1::{PersistentVolume, PersistentVolumeClaim, Pod, PodSpec, Service};
 use base::Duration;
-use protocol::{StatusIcon, View};
+use protocol::{Inspection, StatusIcon};
 
 use super::api_objects::ApiObject;
 use super::claim::{Check, Claim, Rule, ensure};
@@ -11,20 +11,22 @@ use super::messages::Text;
 use super::problems::references;
 use super::rules;
 
-/// Checks that an object with a problem doesn't look healthy. A workload may be healthy itself, while
-/// the map shows a problem with what it calls or refers to, or while a Pod that it has replaced is stuck.
-pub fn check_icon(state: State<'_>, key: &str, mark: StatusIcon) -> Check {
-    let mut problems = state.shown.problems.problems.iter();
-    match problems.find(|problem| {
-        problem.key == key
-            && problem.view != View::Application
-            && Text::parse(&problem.title).id() != Some("problem-pod-stuck")
-    }) {
-        Some(problem) if mark == StatusIcon::Ready => {
-            Err(format!("Problems lists it: {}", Text::parse(&problem.title).english))
-        }
-        _ => Ok(()),
-    }
+/// Checks that an object that Problems names doesn't look healthy, in the heading or in Why?.
+pub fn check_icons(state: State<'_>, inspection: &Inspection) -> Check {
+    let Inspection { key, answer, state: status, .. } = inspection;
+    let problem = state.shown.problems.problems.iter().find(|problem| {
+        problem.key == *key
+            || problem.evidence.as_ref() == Some(key)
+            || problem.impacts.iter().any(|impact| impact.key == *key)
+    });
+    let Some(problem) = problem else { return Ok(()) };
+
+    let is_calm =
+        |mark| matches!(mark, StatusIcon::Ready | StatusIcon::Succeeded | StatusIcon::Plain);
+    ensure(
+        !is_calm(answer.mark) && !is_calm(status.mark),
+        format_args!("Problems lists it: {}", Text::parse(&problem.title).english),
+    )
 }
 
 /// Checks a message that describes an object's state. A workload has the words of its diagram.

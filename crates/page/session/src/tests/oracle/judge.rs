@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use cluster::Cluster;
 use diagram::Board;
-use protocol::{Answer, ClusterProblem, Model, StatusIcon, View};
+use protocol::{ClusterProblem, Inspection, Model, StatusIcon, View};
 
 use super::api_objects::Api;
 use super::claim::{Check, Claim, ensure};
@@ -55,8 +55,8 @@ impl<'a> State<'a> {
             });
         }
 
-        if let Some((key, answer)) = &self.shown.inspected {
-            statements.push(self.judge_inspector(key, answer));
+        if let Some(inspection) = &self.shown.inspected {
+            statements.push(self.judge_inspector(inspection));
         }
         statements
     }
@@ -138,10 +138,10 @@ impl<'a> State<'a> {
         Statement::of("Problems", about, &title, result)
     }
 
-    fn judge_inspector(self, key: &str, answer: &Answer) -> Statement {
-        let text = Text::parse(&answer.text);
+    fn judge_inspector(self, inspection: &Inspection) -> Statement {
+        let (key, text) = (inspection.key.as_str(), Text::parse(&inspection.answer.text));
         let view = View::fitting(key).unwrap_or(View::Namespace);
-        let result = inspector::check_icon(self, key, answer.mark).and_then(|()| {
+        let result = inspector::check_icons(self, inspection).and_then(|()| {
             let Some(message) = text.message() else { return Ok(()) };
             inspector::check_message(&self.claim(view, &Board::default(), Some(key), message))
         });

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use base::{Duration, Instant, Rng};
 use cluster::decisions::Decision;
 use diagram::Board;
-use protocol::{Answer, ProblemList, Start, Subscription, View};
+use protocol::{Inspection, ProblemList, Start, Subscription, View};
 use viewmodel::Infra;
 
 use super::api_objects::Api;
@@ -14,7 +14,6 @@ use super::generator::pick;
 use super::messages::mark_messages;
 use crate::feed::infra;
 use crate::run::Run;
-use crate::source::ClusterSource;
 
 /// The longest time between two states while nothing but the clock changes.
 const QUIET_MAX: Duration = Duration::secs(15);
@@ -54,8 +53,8 @@ pub struct Shown {
     pub problems: ProblemList,
     /// The decision that each component's diagram shows.
     pub decisions: BTreeMap<View, Arc<Decision>>,
-    /// The key of the inspected object, and the inspector's answer.
-    pub inspected: Option<(String, Answer)>,
+    /// What the inspector shows, unless its object is gone.
+    pub inspected: Option<Inspection>,
 }
 
 /// What can change without a write to the API server.
@@ -144,10 +143,7 @@ impl LivePage {
         let cursors = run.views.cursors();
         shown.decisions = cursors.filter_map(|it| Some((it.view, it.shown.clone()?))).collect();
 
-        let inspected = run.inspected.as_ref().and_then(|key| self.api.get(key));
-        shown.inspected = inspected.map(|object| {
-            (object.key.clone(), viewmodel::explain(&ClusterSource(&run.cluster), &object.object))
-        });
+        shown.inspected = run.inspect(run.inspected_problem().as_ref()).filter(|it| !it.gone);
         self.drawn_at = run.cluster.now();
         has_changed
     }

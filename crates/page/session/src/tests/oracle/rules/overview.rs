@@ -4,9 +4,11 @@ mod cluster;
 mod losses;
 mod problems;
 
+use api::batch::v1::Job;
 use api::core::v1::{Node, Pod, ResourceQuota};
 use api::quantity::Quantity;
 
+use super::workloads::replicas::Replicas;
 use crate::tests::oracle::api_objects::{ApiObject, key_of};
 use crate::tests::oracle::claim::{Check, Claim, Rule, ensure};
 use crate::tests::oracle::operations::Action::{Apply, Reapply, Run};
@@ -17,6 +19,7 @@ pub const RULES: &[Rule] = &[
     ("summary-problem-component", problems::component),
     ("summary-problem-etcd-member", problems::etcd_member),
     ("summary-problem-etcd-quorum", problems::etcd_quorum),
+    ("summary-problem-missing", problems::missing),
     ("summary-problem-node", problems::node),
     ("summary-problem-nodes", |claim| problems::nodes(claim).map(drop)),
     ("summary-problem-zone", problems::zone),
@@ -205,9 +208,31 @@ fn map(claim: &Claim<'_>) -> Check {
 
     let kinds = ["deployment", "statefulset", "daemonset", "cronjob", "job", "replicaset", "pod"];
     let objects = kinds.into_iter().flat_map(|kind| claim.api.all(kind)).filter(is_shown);
-    claim.equals("workloads", objects.filter(has_card).count())?;
+    let cards: Vec<&ApiObject> = objects.filter(has_card).collect();
+    claim.equals("workloads", cards.len())?;
 
     let (ready, live) = ready_and_live(&claim.api.all("pod").filter(is_shown).collect::<Vec<_>>());
+    let lacking: usize = cards.iter().map(|workload| lacking_pods(claim, workload)).sum();
     claim.equals("ready", ready)?;
-    claim.equals("pods", live)
+    claim.equals("pods", live + lacking)
+}
+
+/// Counts the Pods that a workload desires, but doesn't have.
+fn lacking_pods<'a>(claim: &Claim<'a>, workload: &'a ApiObject) -> usize {
+    match workload.kind {
+        _ if workload.is_terminating() => 0,
+        "pod" | "cronjob" => 0,
+        "job" => {
+            let Job { spec, status, .. } = workload.typed();
+            let is_new = status.start_time.is_none()
+                && spec.suspend != Some(true)
+                && claim.api.pods_of(workload).is_empty();
+            let first = spec.parallelism.unwrap_or(1).min(spec.completions.unwrap_or(i32::MAX));
+            if is_new { first as usize } else { 0 }
+        }
+        _ => {
+            let Replicas { desired, active, .. } = Replicas::of(claim, workload);
+            desired.saturating_sub(active.len())
+        }
+    }
 }

@@ -3,7 +3,7 @@
 use api::core::v1::Pod;
 use cluster::ComponentKind;
 
-use super::{is_down, labeled, reports_ready};
+use super::{is_down, key_of_label, labeled, reports_ready};
 use crate::tests::oracle::api_objects::ApiObject;
 use crate::tests::oracle::claim::{Check, Claim, ensure};
 use crate::tests::oracle::messages::Text;
@@ -54,6 +54,19 @@ fn pod_has(pod: &ApiObject, symptom: &str) -> bool {
         "Failed" => status.phase == "Failed",
         _ => true,
     }
+}
+
+/// Checks that an object doesn't exist, and that Problems gives it as the cause of another's problem.
+pub fn missing(claim: &Claim<'_>) -> Check {
+    let object = labeled(claim, claim.argument("object"))?;
+    let missing = key_of_label(claim.argument("missing"));
+    ensure(claim.api.get(&missing).is_none(), "it exists")?;
+
+    let name = missing.rsplit('/').next().unwrap_or_default();
+    let is_listed = claim.problems.problems.iter().any(|problem| {
+        problem.key == object.key && Text::parse(&problem.cause).english.contains(name)
+    });
+    ensure(is_listed, "Problems doesn't give that cause")
 }
 
 pub fn component(claim: &Claim<'_>) -> Check {
