@@ -1,5 +1,5 @@
 # after: 40s
-# says: Ingress shop: Invalid TLS certificate.
+# says: Ingress shop has no valid TLS certificate.
 # symptom: ingress/shop spec.tls
 # cause: the Ingress names the Secret with last year's certificate
 # act: ingress/default/shop spec.tls

@@ -1,5 +1,5 @@
 # after: 40s
-# says: Ingress web: No Ingress controller.
+# says: Ingress web isn't working: No Ingress controller.
 # symptom: ingress/web status.loadBalancer
 # cause: the Ingress was written for another controller
 # act: ingress/default/web spec.ingressClassName

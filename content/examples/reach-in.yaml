@@ -1,5 +1,5 @@
 # after: 60s
-# says: NetworkPolicy db-in: Calls denied.
+# says: NetworkPolicy db-in blocks traffic that the application needs.
 # symptom: networkpolicy/db-in spec.ingress
 # cause: db allows ingress only from api, but jobs connects to it too
 # act: networkpolicy/default/db-in spec.ingress

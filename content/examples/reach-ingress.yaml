@@ -1,5 +1,5 @@
 # after: 50s
-# says: NetworkPolicy web-in: Calls denied.
+# says: NetworkPolicy web-in blocks traffic that the application needs.
 # symptom: networkpolicy/web-in spec.ingress
 # cause: the NetworkPolicy doesn't allow the Ingress controller, which proxies all external requests
 # act: networkpolicy/default/web-in spec.ingress

@@ -22,7 +22,7 @@ test("the map opens after an apply, and shows a broken call in the diagram, the 
   await diagram(page, "Application").waitFor();
   await type(page, "kubectl set env deployment/loans CATALOG_ADDR=catalog:81");
   await advanceUntil(page, card(page, "deployment/default/loans").getByText("Calls a wrong port"));
-  await advanceUntil(page, page.locator(".says").getByText("Deployment loans: Calls a wrong port."));
+  await advanceUntil(page, page.locator(".says").getByText("Deployment loans calls a port that the Service doesn't have."));
   assert.deepEqual(await violations(page), []);
 
   await page.locator("#more > summary").click();

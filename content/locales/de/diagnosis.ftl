@@ -47,6 +47,7 @@ problem-controller-manager = Kein Controller arbeitet: Verlorene Pods werden nic
 problem-denied = Aufrufe blockiert
 problem-dns-denied = DNS-Anfragen blockiert
 problem-etcd = Dieses etcd-Mitglied nimmt nicht an Schreibvorgängen teil. Ohne Quorum kann der API-Server keine Änderungen speichern.
+problem-forbidden = API-Anfragen verboten
 problem-kube-proxy = Die iptables-Regeln des Nodes folgen Änderungen an Services und Endpoints nicht mehr.
 problem-kubelet-stopped = kubelet läuft nicht
 problem-missing-backend = Backend fehlt
@@ -78,6 +79,7 @@ problem-scheduler = Neue Pods bleiben Pending. Laufende Pods laufen weiter.
 problem-stopped = Läuft nicht
 problem-unsettled = { $label }: { $symptom }
 problem-not-ready = Nicht bereit
+problem-paused = Rollout pausiert
 problem-unfinished = Noch nicht im gewünschten Zustand
 problem-refused = Verbindung abgelehnt
 problem-left-behind = Dateien auf anderem Node
@@ -117,6 +119,16 @@ summary-problem = { $symptom ->
     [RolloutStalled] Der Rollout von { $object } stockt: { $title }.
     [NotScaling] { problem-subject } kann nicht skalieren: { $title }.
     [Unbound] { problem-subject } hat kein Volume: Der Status ist { $title }.
+    [NoTraffic] { problem-subject } schickt manche Anfragen an Pods, die nicht lauschen.
+    [Unserved] { problem-subject } funktioniert nicht: { $title }.
+    [MissingBackend] { problem-subject } leitet an ein Backend weiter, das nicht existiert.
+    [Certificate] { problem-subject } hat kein gültiges TLS-Zertifikat.
+    [CallDenied] { problem-subject } blockiert Verkehr, den die Anwendung braucht.
+    [CallToWrongPort] { problem-subject } ruft einen Port auf, den der Service nicht hat.
+    [MissingReference] { problem-subject } kann keine neuen Pods starten: { $title }.
+    [ServiceDeleted] Der Service von { $object } wurde gelöscht.
+    [RequestsFail] Anfragen von { $object } sind fehlgeschlagen.
+    [FilesLeftBehind] { problem-subject } hat Dateien auf einem anderen Node als seine Pods.
     [NodePressure] { problem-subject } meldet { $title }.
    *[other] { problem-subject }: { $title }.
 }
@@ -148,6 +160,7 @@ summary-problem-zone = { $name } und { $others ->
 problem-impact-autoscaling = { $kind } { $name } wird nicht automatisch skaliert
 problem-impact-call = { $caller } kann { $name } nicht aufrufen
 problem-impact-caller = { $caller } hängt von { $name } ab
+problem-impact-claim = PVC { $name } bleibt Pending, bis sein Pod erstellt ist
 problem-impact-config = { $workload } braucht { $name }
 problem-impact-metrics = HPA { $name } hat keine Metriken
 problem-impact-missing-pods = { $count ->
@@ -169,9 +182,16 @@ problem-impact-rollout = { $ready ->
    *[other] Der Rollout stockt, { $ready } Pods sind bereit
 }
 problem-impact-route = { $object } leitet an einen gestörten Service weiter
+problem-impact-same-cause = { $object } ist ebenfalls betroffen: { $title }
 problem-impact-service = Service { $name } hat keine bereiten Endpoints
 
-reference-labels = Vorhandene Labels: { $labels }.
+reference-labels = { $part ->
+    [pods] Die Pods von { $object } haben
+   *[whole] { $object } hat
+} { $count ->
+    [one] das Label
+   *[other] die Labels
+} { $labels }.
 reference-labels-elsewhere = Der Selektor würde auf Pods im Namespace { $namespace } passen, gilt dort aber nicht.
 reference-listeners = Die Listener des Gateways und ihre Ports: { $names }.
 reference-no-key = { $object } hat keinen Schlüssel { $name }.
@@ -182,9 +202,15 @@ reference-no-node = In { $field } hat kein Node ein Label, das zu { $selector } 
 reference-no-object = { $holder } verweist auf { $object }, aber dieses Objekt existiert nicht.
 reference-no-port = { $object } hat keinen Port { $name }.
 reference-no-probe-port = Die Probe läuft nie, weil ihr Container keinen Port namens { $name } hat.
-reference-objects = Vorhandene Objekte der Art { $kind }: { $names }.
+reference-objects = { $count ->
+    [one] Es gibt aber { $kind } { $names }.
+   *[other] Es gibt aber die { $kinds } { $names }.
+}
 reference-other-namespace = Ein solches Objekt gibt es im Namespace { $namespace }.
-reference-port-names = Vorhandene Portnamen: { $names }.
+reference-port-names = { $count ->
+    [one] Der einzige benannte Port ist { $names }.
+   *[other] Zu den benannten Ports gehören { $names }.
+}
 
 why-admission-missing = Pods können nicht erstellt werden: { $object } existiert nicht.
 why-admission-pod-security = Pods können nicht erstellt werden: Sie verletzen das Pod-Security-Level des Namespace { $namespace }.
@@ -218,12 +244,18 @@ why-check-field = Prüfe { $field }.
 
 why-config-add-key = Schlüssel mit einem Platzhalter hinzufügen
 why-config-create = { $kind } erstellen
-why-config-keys = Vorhandene Schlüssel: { $keys }.
+why-config-keys = { $count ->
+    [one] Der einzige Schlüssel ist { $keys }.
+   *[other] Zu den Schlüsseln gehören { $keys }.
+}
 why-config-missing = Der Pod kann nicht starten, weil { $kind } { $name } nicht existiert.
 why-config-missing-key = Der Pod kann nicht starten, weil in { $kind } { $name } der Schlüssel { $key } fehlt.
 why-config-non-root = runAsNonRoot ist gesetzt, aber weder runAsUser noch das Image gibt eine numerische Benutzer-ID außer 0 an.
 why-config-other-namespace = Im Namespace { $namespace } gibt es ein solches Objekt, aber ein Verweis gilt nur im eigenen Namespace.
-why-ingress-classes = Vorhandene Klassen: { $names }.
+why-ingress-classes = { $count ->
+    [one] Die einzige IngressClass des Clusters ist { $names }.
+   *[other] Der Cluster hat die IngressClasses { $names }.
+}
 why-ingress-use-class = Klasse { $class } verwenden
 why-ingress-no-classes = Der Cluster hat keine IngressClass.
 why-ingress-no-controller = Der Cluster hat keinen Ingress-Controller. Installiere einen.

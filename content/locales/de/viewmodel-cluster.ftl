@@ -184,6 +184,11 @@ value-line-count = { $lines } Zeilen
 
 absent-missing = Existiert nicht
 summary-absent-missing = { $object } existiert nicht.
+summary-absent-namespace = Der Namespace { $namespace } { $state ->
+    [deleting] wird gerade gelöscht
+    [deleted] wurde gelöscht
+   *[missing] existiert nicht
+}.
 absent-deleted = Gelöscht
 summary-absent-deleted = { $object } wurde gelöscht.
 

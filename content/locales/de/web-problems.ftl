@@ -9,7 +9,7 @@ web-problems-count = { $total ->
 web-problems-none = Keine Probleme
 web-problems-none-note = Fehlschlagende Pods, Services ohne Endpoints und andere Probleme erscheinen hier mit ihrer Ursache.
 web-problems-unsettled = Funktioniert noch nicht
-web-problems-unsettled-note = Diese Objekte brauchen vielleicht nur mehr Zeit.
+web-problems-unsettled-note = Diese Objekte haben ihren gewünschten Zustand nicht erreicht.
 web-problems-withheld = { $count ->
     [one] 1 Problem ist ausgeblendet, weil du es in einem späteren Schritt finden sollst.
    *[other] { $count } Probleme sind ausgeblendet, weil du sie in späteren Schritten finden sollst.

@@ -47,6 +47,7 @@ problem-controller-manager = No controller reconciles: lost Pods aren't replaced
 problem-denied = Calls denied
 problem-dns-denied = DNS lookups denied
 problem-etcd = This etcd member takes no part in writes. Without a quorum of members, the API server can't store changes.
+problem-forbidden = API requests forbidden
 problem-kube-proxy = The node's iptables rules no longer follow changes to Services and endpoints.
 problem-kubelet-stopped = kubelet not running
 problem-missing-backend = Missing backend
@@ -78,6 +79,7 @@ problem-scheduler = New Pods stay Pending. Running Pods keep running.
 problem-stopped = Not running
 problem-unsettled = { $label }: { $symptom }
 problem-not-ready = Not ready
+problem-paused = Rollout paused
 problem-unfinished = Not yet in its desired state
 problem-refused = Connection refused
 problem-left-behind = Files left on another node
@@ -117,6 +119,16 @@ summary-problem = { $symptom ->
     [RolloutStalled] The rollout of { $object } is stalled: { $title }.
     [NotScaling] { problem-subject } can't scale: { $title }.
     [Unbound] { problem-subject } has no volume: its status is { $title }.
+    [NoTraffic] { problem-subject } sends some requests to Pods that don't listen.
+    [Unserved] { problem-subject } isn't working: { $title }.
+    [MissingBackend] { problem-subject } routes to a backend that doesn't exist.
+    [Certificate] { problem-subject } has no valid TLS certificate.
+    [CallDenied] { problem-subject } blocks traffic that the application needs.
+    [CallToWrongPort] { problem-subject } calls a port that the Service doesn't have.
+    [MissingReference] { problem-subject } can't start new Pods: { $title }.
+    [ServiceDeleted] The Service of { $object } was deleted.
+    [RequestsFail] Requests from { $object } have failed.
+    [FilesLeftBehind] { problem-subject } has files on another node than its Pods.
     [NodePressure] { problem-subject } reports { $title }.
    *[other] { problem-subject }: { $title }.
 }
@@ -148,6 +160,7 @@ summary-problem-zone = { $name } and { $others ->
 problem-impact-autoscaling = { $kind } { $name } isn't autoscaled
 problem-impact-call = { $caller } can't call { $name }
 problem-impact-caller = { $caller } depends on { $name }
+problem-impact-claim = PVC { $name } stays Pending until its Pod is created
 problem-impact-config = { $workload } needs { $name }
 problem-impact-metrics = HPA { $name } has no metrics
 problem-impact-missing-pods = { $count ->
@@ -169,9 +182,16 @@ problem-impact-rollout = { $ready ->
    *[other] The rollout is stalled, with { $ready } Pods ready
 }
 problem-impact-route = { $object } routes to a failing Service
+problem-impact-same-cause = { $object } is also affected: { $title }
 problem-impact-service = Service { $name } has no ready endpoints
 
-reference-labels = Existing labels: { $labels }.
+reference-labels = { $part ->
+    [pods] The Pods of { $object } have
+   *[whole] { $object } has
+} the { $count ->
+    [one] label
+   *[other] labels
+} { $labels }.
 reference-labels-elsewhere = The selector would match Pods in namespace { $namespace }, but doesn't cover that namespace.
 reference-listeners = The Gateway's listeners and their ports: { $names }.
 reference-no-key = { $object } has no key { $name }.
@@ -182,9 +202,15 @@ reference-no-node = In { $field }, no node has a label that matches { $selector 
 reference-no-object = { $holder } refers to { $object }, which doesn't exist.
 reference-no-port = { $object } has no port { $name }.
 reference-no-probe-port = The probe never runs, because its container has no port named { $name }.
-reference-objects = Existing { $kind } objects: { $names }.
+reference-objects = { $count ->
+    [one] There is another { $kind }, named { $names }.
+   *[other] There are other { $kinds }, named { $names }.
+}
 reference-other-namespace = One exists in namespace { $namespace }.
-reference-port-names = Existing port names: { $names }.
+reference-port-names = { $count ->
+    [one] The only named port is { $names }.
+   *[other] The named ports include { $names }.
+}
 
 why-admission-missing = Pods can't be created: { $object } doesn't exist.
 why-admission-pod-security = Pods can't be created: they violate the Pod Security level of namespace { $namespace }.
@@ -218,12 +244,18 @@ why-check-field = Check { $field }.
 
 why-config-add-key = Add the key with a placeholder value
 why-config-create = Create the { $kind }
-why-config-keys = Existing keys: { $keys }.
+why-config-keys = { $count ->
+    [one] Its only key is { $keys }.
+   *[other] Its keys include { $keys }.
+}
 why-config-missing = The Pod can't start because { $kind } { $name } doesn't exist.
 why-config-missing-key = The Pod can't start because { $kind } { $name } has no key { $key }.
 why-config-non-root = runAsNonRoot is set, but neither runAsUser nor the image gives a numeric user ID other than 0.
 why-config-other-namespace = One exists in namespace { $namespace }, but a reference can't cross namespaces.
-why-ingress-classes = Existing classes: { $names }.
+why-ingress-classes = { $count ->
+    [one] The cluster's only IngressClass is { $names }.
+   *[other] The cluster has the IngressClasses { $names }.
+}
 why-ingress-use-class = Use the class { $class }
 why-ingress-no-classes = The cluster has no IngressClass.
 why-ingress-no-controller = The cluster has no Ingress controller. Install one.

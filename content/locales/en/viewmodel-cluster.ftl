@@ -184,6 +184,11 @@ value-line-count = { $lines } lines
 
 absent-missing = Doesn't exist
 summary-absent-missing = { $object } doesn't exist.
+summary-absent-namespace = Its namespace, { $namespace }, { $state ->
+    [deleting] is being deleted
+    [deleted] was deleted
+   *[missing] doesn't exist
+}.
 absent-deleted = Deleted
 summary-absent-deleted = { $object } was deleted.
 

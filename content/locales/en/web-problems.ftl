@@ -9,7 +9,7 @@ web-problems-count = { $total ->
 web-problems-none = No problems
 web-problems-none-note = Failing Pods, Services without endpoints and other problems appear here, each with its cause.
 web-problems-unsettled = Not working yet
-web-problems-unsettled-note = These objects may only need more time.
+web-problems-unsettled-note = These objects haven't reached their desired state.
 web-problems-withheld = { $count ->
     [one] 1 problem is hidden, because a later step asks you to find it.
    *[other] { $count } problems are hidden, because later steps ask you to find them.

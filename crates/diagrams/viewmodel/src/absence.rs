@@ -2,6 +2,8 @@
 
 mod orphans;
 
+use api::Key;
+use api::core::v1::Namespace;
 use i18n::t;
 use protocol::{Answer, Item, Kind, Model, StatusIcon};
 
@@ -37,6 +39,20 @@ impl Absence {
         }];
         items.extend(orphans::items(world, subject, &key));
         canvas.replace(items);
-        says(summary)
+
+        let why = absent_namespace(world, &subject.key.namespace).unwrap_or_default();
+        Answer { why, ..says(summary) }
     }
+}
+
+/// Says that an absent object's namespace is gone too, or is about to be.
+fn absent_namespace(world: &World, namespace: &str) -> Option<String> {
+    let key = Key::new("", namespace);
+    let state = match world.get::<Namespace>(&key) {
+        Some(found) if found.metadata.deletion_timestamp.is_some() => "deleting",
+        None if world.memory.deleted_at("Namespace", &key).is_some() => "deleted",
+        None if !namespace.is_empty() => "missing",
+        _ => return None,
+    };
+    Some(t!("summary-absent-namespace", namespace, state))
 }

@@ -183,13 +183,13 @@ impl Memory {
             self.deleted_volumes.truncate(DELETED_MAX - 1);
             self.deleted_volumes.push_front((object.clone(), now));
         }
-        if matches!(kind, "Service" | "ConfigMap" | "Secret") {
+        if matches!(kind, "Service" | "ConfigMap" | "Secret" | "Namespace") {
             self.deleted.truncate(DELETED_MAX - 1);
             self.deleted.push_front((kind, key.clone(), now));
         }
     }
 
-    /// Returns when a Service, ConfigMap or Secret was last deleted.
+    /// Returns when a Service, ConfigMap, Secret or Namespace was last deleted.
     pub fn deleted_at(&self, kind: &str, key: &Key) -> Option<Instant> {
         self.deleted.iter().find(|(of, name, _)| *of == kind && name == key).map(|(.., at)| *at)
     }

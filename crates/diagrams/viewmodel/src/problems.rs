@@ -16,7 +16,7 @@ use api::core::v1::Pod;
 use api::object::Key;
 use base::{BTreeMap, BTreeSet, Duration, Instant};
 use diagnosis::FieldRef;
-use diagnosis::problems::{Problem, Report, Symptom, Target, Watchlist, is_suspect};
+use diagnosis::problems::{Group, Problem, Report, Symptom, Target, Watchlist, is_suspect};
 use i18n::t;
 use protocol::{ClusterProblem, Impact, ProblemList, StatusIcon, View};
 
@@ -163,28 +163,35 @@ impl Problems {
         self.scanned = cx.now;
 
         let Report { mut problems, unsettled, blocked_drains, mut visits } = self.scan(cx);
-        let found = problems.len() as u32;
+        let found = Group::all(&problems).len() as u32;
         if !self.withheld.is_empty() {
             problems.retain(|problem| !self.withholds(cx, problem));
         }
-        let total = problems.len() as u32;
-        let mut by_view: BTreeMap<View, u32> = BTreeMap::new();
-        problems.iter().for_each(|problem| *by_view.entry(view(problem)).or_default() += 1);
 
-        // Components and nodes come first, then outages, then other failures, then the rest.
+        // Components and nodes come first, then outages, then other failures, and minor problems last.
         base::sort::by_key(&mut problems, |problem| {
             (
                 view(problem) != View::Cluster,
                 !problem.is_outage,
                 problem.mark != StatusIcon::CrashLoop,
+                problem.is_minor,
             )
         });
-        let listed = &problems[..problems.len().min(LISTED_MAX)];
+        let groups = Group::all(&problems);
+        let total = groups.len() as u32;
+        let mut by_view: BTreeMap<View, u32> = BTreeMap::new();
+        for group in &groups {
+            for view in group.problems().map(view).collect::<BTreeSet<View>>().iter() {
+                *by_view.entry(*view).or_default() += 1;
+            }
+        }
+
+        let listed = &groups[..groups.len().min(LISTED_MAX)];
         visits += self.explain(cx, listed);
         visits += self.details.take().values().map(|details| details.visits).sum::<usize>();
         self.next_scan_ms = self.wall_ms.unwrap_or(0.0) + visits as f64 / VISITS_PER_MS;
 
-        let listed = listed.iter().map(|problem| self.describe(problem)).collect();
+        let listed = listed.iter().map(|group| self.describe(group)).collect();
         let (assumptions, more_assumptions) = assumptions::notes(cx.facts);
         let by_view = by_view.into_iter().collect();
         let withheld = found - total;
@@ -239,10 +246,10 @@ impl Problems {
     }
 
     /// Updates the explanations, oldest first, as far as the budget allows. Returns their cost.
-    fn explain(&mut self, cx: &DiagramContext<'_>, problems: &[Problem]) -> usize {
+    fn explain(&mut self, cx: &DiagramContext<'_>, groups: &[Group<'_>]) -> usize {
         let mut previous = std::mem::take(&mut self.known);
         let mut stale = Vec::new();
-        for problem in problems {
+        for problem in groups.iter().map(|group| group.first) {
             let id = problem.id();
             let new = Known { since: problem.since, ..Known::default() };
             let known = previous.remove(&id).unwrap_or(new);
@@ -282,10 +289,11 @@ impl Problems {
         visits
     }
 
-    fn describe(&self, problem: &Problem) -> ClusterProblem {
+    fn describe(&self, group: &Group<'_>) -> ClusterProblem {
+        let problem = group.first;
         let id = problem.id();
         let known = self.known.get(&id);
-        let impacts = problem.impacts.iter().take(IMPACTS_MAX);
+        let impacts = group.impacts();
 
         ClusterProblem {
             key: target_key(&problem.target),
@@ -293,8 +301,8 @@ impl Problems {
             view: view(problem),
             evidence: problem.evidence.as_ref().map(object_key),
             since: micros(known.map_or(problem.since, |known| known.since)),
-            impacts: impacts.map(impact).collect(),
-            more_impacts: problem.impacts.len().saturating_sub(IMPACTS_MAX) as u32,
+            impacts: impacts.iter().take(IMPACTS_MAX).map(impact).collect(),
+            more_impacts: impacts.len().saturating_sub(IMPACTS_MAX) as u32,
             cause: problem
                 .cause
                 .clone()

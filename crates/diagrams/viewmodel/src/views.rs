@@ -90,6 +90,7 @@ impl Views {
         for open in &mut self.open {
             open.touched(&touched);
             open.dirty |= is_loss || open.entry.hears(&open.about, &touched);
+            open.dirty |= open.absence.is_some() && touched.kind == "Namespace";
             // An object in any namespace can end the offer of an example.
             let has_offer = open.answer.as_ref().is_some_and(|answer| answer.example.is_some());
             open.dirty |= came && has_offer;

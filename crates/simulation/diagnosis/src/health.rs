@@ -4,7 +4,6 @@
 use api::core::v1::{Event, Node, Pod, Service};
 use api::evidence::Topic;
 use api::predicates::is_observed;
-use api::rbac::v1::Role;
 use api::{Key, Kind as _, Object};
 use base::words::is_among;
 use base::{BTreeSet, Duration, Instant, Str};
@@ -14,7 +13,7 @@ use i18n::t;
 use crate::failures::aliases::unresolved_alias;
 use crate::failures::churn::{contested_field, lost_pods};
 use crate::failures::control_plane::needs_service;
-use crate::failures::dependents::denials;
+use crate::failures::dependents::{denials, is_still_denied};
 use crate::failures::failure_involving;
 use crate::hints::permission;
 use crate::lookup::{self, instant, items, list, node_fault, number, stopped, text};
@@ -312,8 +311,7 @@ fn with_denial(cluster: &Cluster, output: &str, finding: Finding) -> Finding {
     let Some(record) = denials.find(|it| output.contains(it.evidence.message.as_str())) else {
         return finding;
     };
-    let mut later = cluster.server().writes().take_while(|it| it.revision > record.revision);
-    if later.any(|write| write.kind.group == Role::INFO.group) {
+    if !is_still_denied(cluster, record) {
         return finding;
     }
 

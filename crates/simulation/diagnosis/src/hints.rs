@@ -257,7 +257,7 @@ fn ingress_classes(cluster: &Cluster) -> String {
             t!("why-ingress-no-controller").into()
         }
         true => t!("why-ingress-no-classes").into(),
-        false => t!("why-ingress-classes", names = listed(&names)),
+        false => t!("why-ingress-classes", count = names.len(), names = listed(&names)),
     }
 }
 

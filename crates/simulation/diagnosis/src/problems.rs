@@ -3,9 +3,12 @@
 //! A scan decides which objects have been unhealthy for long enough, and merges a symptom, such as
 //! a Service without endpoints whose Pods crash, into the problem that causes it. Whether an object
 //! is still starting is decided from its own timestamps, so the list is also right after a jump in
-//! time. The cause of a problem comes from its findings, and is computed only on request.
+//! time. The cause of a problem comes from its findings, and is put into words only on request.
+//! Objects that fail for one cause each have a problem, and a [`Group`] makes those one entry.
 
+mod access;
 mod calls;
+mod groups;
 mod infrastructure;
 mod missing;
 mod network;
@@ -23,6 +26,7 @@ use i18n::t;
 use protocol::StatusIcon;
 
 pub use calls::{Call, CallFault, Unexposed};
+pub use groups::{Group, SharedCause};
 pub use pods::is_suspect;
 pub use routers::shadowed_summary;
 
@@ -50,8 +54,8 @@ pub struct Watchlist {
 pub struct Report {
     /// The problems, in the order in which they were found.
     pub problems: Vec<Problem>,
-    /// The objects that don't work yet but may only need time, each with its symptom. The cluster
-    /// is healthy only if there are none of these either.
+    /// The objects that have no problem but aren't in their desired state, each with its symptom or
+    /// what holds it back. The cluster is healthy only if there are none of these either.
     pub unsettled: Vec<(Object, String)>,
     /// The drains that a PodDisruptionBudget holds up.
     pub blocked_drains: Vec<BlockedDrain>,
@@ -96,6 +100,10 @@ pub struct Problem {
     pub pods: Vec<Key>,
     /// Whether the problem takes down a Service.
     pub is_outage: bool,
+    /// Whether everything keeps serving meanwhile, as an Ingress does with the default certificate.
+    pub is_minor: bool,
+    /// The cause, if other objects can have it too.
+    pub shared_cause: Option<SharedCause>,
 }
 
 /// An API object, or a component that has none.
@@ -150,12 +158,15 @@ pub fn scan(cluster: &Cluster, watchlist: &Watchlist) -> Report {
     infrastructure::claims(&mut scan);
     pods::scan(&mut scan, &watchlist.pods);
     workloads::scan(&mut scan);
+    infrastructure::unused_claims(&mut scan);
     network::scan(&mut scan);
     routers::scan(&mut scan);
     calls::scan(&mut scan, &watchlist.calls, &watchlist.unexposed);
     infrastructure::deletions(&mut scan, &watchlist.deleting);
+    access::scan(&mut scan);
     network::unexplained_requests(&mut scan);
     infrastructure::files_left_behind(&mut scan);
+    groups::find_causes(&mut scan);
 
     let blocked_drains = infrastructure::blocked_drains(&scan);
     let Scan { mut problems, affected_pods, unsettled, visits, .. } = scan;

@@ -27,7 +27,7 @@ pub struct ProblemIndex {
     links: Links,
     /// The number of problems that a lesson withholds.
     pub withheld: u32,
-    /// The first object that doesn't work yet but may only need time, with its symptom.
+    /// The first object that isn't in its desired state, with its symptom.
     pub unsettled: Option<String>,
     /// The drains that a PodDisruptionBudget holds up.
     pub blocked_drains: Vec<BlockedDrain>,

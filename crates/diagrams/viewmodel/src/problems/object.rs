@@ -23,7 +23,7 @@ pub struct ObjectProblem {
 impl Problems {
     /// Returns the problem that involves an item's object most closely.
     pub fn of_object(&self, world: &World, facts: &dyn Facts, key: &str) -> Option<ObjectProblem> {
-        let (involvement, rank) = self.of_item(world, key).min()?;
+        let (involvement, rank) = self.closest(world, key)?;
         let problem = &self.index.all()[rank];
         let (text, why) = (problem.sentence(), self.cause(world, facts, rank));
 

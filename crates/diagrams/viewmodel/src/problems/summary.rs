@@ -5,7 +5,7 @@ use api::core::v1::Pod;
 use api::object::Key;
 use diagnosis::FieldRef;
 use diagnosis::problems::{Problem, Target};
-use protocol::{Answer, Help, StatusIcon, View};
+use protocol::{Answer, ClusterProblem, Help, StatusIcon, View};
 
 use super::index::{Involvement, Rank, pod_key};
 use super::{Problems, explanation_cost};
@@ -64,11 +64,11 @@ impl Problems {
 
     /// Returns a problem's cause, or an empty string if it isn't known.
     pub(super) fn cause(&self, world: &World, facts: &dyn Facts, rank: Rank) -> String {
-        if let Some(listed) = self.list.problems.get(rank) {
+        let problem = &self.index.all()[rank];
+        if let Some(listed) = self.entry_of(problem) {
             return listed.cause.clone();
         }
 
-        let problem = &self.index.all()[rank];
         let mut details = self.details.borrow_mut();
         let Details { cause, visits, .. } = details.entry(rank).or_default();
         let cause = cause.get_or_insert_with(|| {
@@ -78,6 +78,12 @@ impl Problems {
         cause.clone()
     }
 
+    /// Returns the entry of the list that has a problem's own object and title.
+    fn entry_of(&self, problem: &Problem) -> Option<&ClusterProblem> {
+        let id = problem.id();
+        self.list.problems.iter().find(|listed| listed.id == id)
+    }
+
     /// Returns the first listed problem whose cause is a missing object that an empty diagram would draw.
     fn summary_of_empty(&self, cx: &DiagramContext<'_>, canvas: &Canvas) -> Option<Answer> {
         if canvas.keys().next().is_some() {
@@ -85,7 +91,8 @@ impl Problems {
         }
 
         let kinds = entry(canvas.view()).example.as_ref()?.kinds;
-        self.index.all().iter().zip(&self.list.problems).find_map(|(problem, listed)| {
+        self.index.all().iter().find_map(|problem| {
+            let listed = self.entry_of(problem)?;
             let missing = self.missing(cx, problem).filter(|missing| {
                 let kind = missing.kind.kind;
                 kinds.contains(&kind) && cx.world.object(kind, &missing.key).is_none()
@@ -120,7 +127,7 @@ impl Problems {
         if self.index.all().is_empty() {
             return None;
         }
-        if let Some((_, rank)) = canvas.focus().and_then(|key| self.of_item(cx.world, key).min()) {
+        if let Some((_, rank)) = canvas.focus().and_then(|key| self.closest(cx.world, key)) {
             return Some(rank);
         }
 
@@ -129,13 +136,16 @@ impl Problems {
         drawn.chain(covered).min()
     }
 
+    /// Returns the problem that involves an item most closely. A minor problem of its own gives way to
+    /// another object's that makes it fail.
+    pub(super) fn closest(&self, world: &World, key: &str) -> Option<(Involvement, Rank)> {
+        let problems = self.of_item(world, key);
+        problems.min_by_key(|&(how, rank)| (self.index.all()[rank].is_minor, how, rank))
+    }
+
     /// Returns the problems of an item. The scan skips ready Pods, even if their node is down and
     /// that status is only its last report.
-    pub(super) fn of_item(
-        &self,
-        world: &World,
-        key: &str,
-    ) -> impl Iterator<Item = (Involvement, Rank)> {
+    fn of_item(&self, world: &World, key: &str) -> impl Iterator<Item = (Involvement, Rank)> {
         let nodes = self.index.nodes_down();
         let pod = if nodes.is_empty() { None } else { pod_key(key) };
         let pod = pod.and_then(|pod| world.get::<Pod>(&pod)).filter(|pod| !pod.has_finished());

@@ -23,6 +23,7 @@ mod large_application;
 mod layout_stability;
 mod network_verdicts;
 mod offers;
+mod problem_causes;
 mod problem_summaries;
 mod problems;
 mod resources;

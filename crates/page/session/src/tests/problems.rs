@@ -62,7 +62,7 @@ fn a_healthy_cluster_has_nothing_failing() {
 fn a_workload_that_is_still_starting_is_named() {
     let text =
         output(&mut running(), "kubectl create deployment new --image=redis; sleep 0.2; problems");
-    assert!(text.contains("may only need more time:\n  - Deployment new"), "{text}");
+    assert!(text.contains("their desired state:\n  - Deployment new"), "{text}");
     assert!(!text.contains("Nothing is failing"), "{text}");
 }
 
@@ -185,9 +185,14 @@ fn a_lesson_keeps_the_faults_that_it_asks_for() {
 
     page.send(Command::Lesson(LessonCommand::Leave));
     page.until("all faults are listed", |page| page.problems.withheld == 0);
-    let mut objects = page.problems.problems.iter().map(|problem| &problem.object);
     assert!(page.problems.total > 1);
-    assert!(objects.all(|object| object == "Service storefront" || !text.contains(object)));
+
+    // The hint for a selector names workloads for their labels, which gives no fault away.
+    for problem in page.problems.problems.iter().filter(|it| it.object != "Service storefront") {
+        for statement in [&format!("{}:", problem.object), &problem.title, &problem.cause] {
+            assert!(!text.contains(statement), "{statement}\n{text}");
+        }
+    }
 }
 
 #[test]

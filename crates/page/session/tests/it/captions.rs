@@ -59,7 +59,7 @@ fn a_host_path_leaves_its_files_on_the_old_node() {
     move_to(&mut demo, "node-2");
     check(
         &demo,
-        &["Files left on another node", "Left on node-1", "node-2"],
+        &["has files on another node", "Left on node-1", "node-2"],
         &["Outlived", "Volume and disk"],
     );
     check_layout(&demo, View::Storage);

@@ -65,10 +65,7 @@ fn a_paused_rollout_is_unsettled() {
         "paused",
         "Deployment web is paused, with 0 of 3 Pods up to date.",
     );
-    assert_eq!(
-        demo.page.problems.unsettled[0].text,
-        "Deployment web: Not yet in its desired state"
-    );
+    assert_eq!(demo.page.problems.unsettled[0].text, "Deployment web: Rollout paused");
 }
 
 #[test]

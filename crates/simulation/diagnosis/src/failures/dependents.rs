@@ -5,6 +5,7 @@ use api::core::v1::{PersistentVolumeClaim, Pod, Service};
 use api::evidence::Topic;
 use api::networking::v1::NetworkPolicy;
 use api::policy::v1::PodDisruptionBudget;
+use api::rbac::v1::Role;
 use api::selector::Selector;
 use api::well_known::{LIMIT_RANGER, SERVICE_NAME};
 use api::{Json, Key, Kind as _, KindInfo, Object};
@@ -13,6 +14,11 @@ use cluster::{Cluster, EvidenceRecord};
 
 use crate::health::OPEN_FOR;
 use crate::lookup::list;
+
+/// The number of a log's last lines that are searched for a denial.
+const LOG_LINES: usize = 50;
+/// How long before its latest repetition a Pod may have logged a denial.
+const LOGGED_WITHIN: Duration = Duration::secs(90);
 
 /// Lists the Pods that depend on an object other than a workload, a Service or their
 /// configuration. Sharing its namespace isn't enough.
@@ -70,6 +76,26 @@ pub fn dependent_pods(cluster: &Cluster, object: &Object) -> Vec<Object> {
 pub fn denials(cluster: &Cluster, within: Duration) -> impl Iterator<Item = &EvidenceRecord> {
     cluster.evidence().filter(move |record| {
         record.evidence.topic == Topic::Authorization && cluster.now() - record.at < within
+    })
+}
+
+/// Returns whether no role or binding has changed since a denial.
+pub fn is_still_denied(cluster: &Cluster, denial: &EvidenceRecord) -> bool {
+    let mut later = cluster.server().writes().take_while(|it| it.revision > denial.revision);
+    !later.any(|write| write.kind.group == Role::INFO.group)
+}
+
+/// Returns whether a Pod has logged a denial. The API server knows only the ServiceAccount, which
+/// other Pods may have too, and which a user can test with `kubectl exec` or `--as`.
+pub fn has_logged(cluster: &Cluster, object: &Object, denial: &EvidenceRecord) -> bool {
+    let Some(Pod { spec, .. }) = object.get() else { return false };
+    let key = Key::of(object.meta());
+    let since = Some(denial.at - LOGGED_WITHIN);
+
+    spec.init_containers.iter().chain(&spec.containers).any(|container| {
+        // A client that prints the response's JSON has escaped the message's quotation marks.
+        let log = cluster.log_tail_since(&key, &container.name, LOG_LINES, since);
+        log.is_some_and(|log| log.replace("\\\"", "\"").contains(denial.evidence.message.as_str()))
     })
 }
 

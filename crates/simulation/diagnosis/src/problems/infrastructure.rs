@@ -79,6 +79,8 @@ fn component(scan: &mut Scan<'_>, name: &str, node: &str, title: &str, cause: &s
         impacts: Vec::new(),
         pods: Vec::new(),
         is_outage: false,
+        is_minor: false,
+        shared_cause: None,
     })
 }
 
@@ -201,6 +203,27 @@ pub fn claims(scan: &mut Scan<'_>) {
     }
 }
 
+/// Records the PVCs that wait for a first Pod which can't be created, as impacts of that problem.
+pub fn unused_claims(scan: &mut Scan<'_>) {
+    let cluster = scan.cluster;
+    for id in 0..scan.problems.len() {
+        let problem = &scan.problems[id];
+        let (Target::Object(workload), Symptom::PodsNotCreated) =
+            (&problem.target, problem.symptom)
+        else {
+            continue;
+        };
+
+        for object in storage::claims_of(cluster, workload) {
+            let Some(claim) = object.get::<PersistentVolumeClaim>() else { continue };
+            scan.visits += 1;
+            if ClaimVerdict::of(cluster, claim, &[]).state == ClaimState::AwaitsConsumer {
+                scan.affects(id, &object, t!("problem-impact-claim", name = object.name()));
+            }
+        }
+    }
+}
+
 /// Reports PVCs whose files are on another node than their Pods. That keeps no Pod from starting.
 pub fn files_left_behind(scan: &mut Scan<'_>) {
     let cluster = scan.cluster;
@@ -220,8 +243,13 @@ pub fn deletions(scan: &mut Scan<'_>, deleting: &[Object]) {
         kinds.into_iter().flat_map(|kind| list(scan.cluster, kind, "")).collect();
     scan.visits += deleting.len() + custom.len();
 
-    for object in deleting.iter().chain(&custom) {
-        let Some(since) = object.meta().deletion_timestamp.map(|it| it.instant()) else { continue };
+    // A deletion comes before those that may be waiting for it.
+    let mut objects: Vec<&Object> = deleting.iter().chain(&custom).collect();
+    objects.retain(|object| object.meta().deletion_timestamp.is_some());
+    base::sort::by_key(&mut objects, |it| (it.info().kind == "Namespace", waits_for_pods(it)));
+
+    for object in objects {
+        let since = instant(object.meta().deletion_timestamp);
         let limit = if waits_for_pods(object) { DRAINS_IN } else { FINALIZES_IN };
         if scan.has_lasted(since, limit) {
             let problem = Problem::new(object, Symptom::StuckDeleting, t!("problem-stuck"), since);

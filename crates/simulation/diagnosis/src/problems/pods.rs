@@ -139,13 +139,15 @@ pub fn scan(scan: &mut Scan<'_>, suspects: &BTreeSet<Key>) {
 
         // A scheduling gate is a deliberate wait, unless the template no longer has it and the Pod
         // holds up the rollout.
-        if matches!(state, State::Starting)
-            && !pod.spec.scheduling_gates.is_empty()
-            && matches!(revisions.of(scan, &object, &workload), Revision::RepairedButKept)
-        {
-            let created = instant(pod.metadata.creation_timestamp);
-            state = fault(Symptom::Unscheduled, "SchedulingGated", StatusIcon::Pending, created);
-            evidence = &workload;
+        if matches!(state, State::Starting) && !pod.spec.scheduling_gates.is_empty() {
+            let title = "SchedulingGated";
+            if matches!(revisions.of(scan, &object, &workload), Revision::RepairedButKept) {
+                let created = instant(pod.metadata.creation_timestamp);
+                state = fault(Symptom::Unscheduled, title, StatusIcon::Pending, created);
+                evidence = &workload;
+            } else {
+                scan.note_unsettled(&workload, title);
+            }
         }
 
         let cause = match state {

@@ -87,8 +87,12 @@ fn router(scan: &mut Scan<'_>, object: &Object) {
         if is_new {
             return scan.note_unsettled(object, title);
         }
+
+        // Without its Secret, an Ingress gets the default certificate, but a Gateway's listener fails.
+        let is_minor =
+            matches!(finding.cause, Cause::MissingCertificate(_)) && object.info() == Ingress::INFO;
         let problem = Problem::new(object, symptom, title, since).marked(mark);
-        scan.report(problem.found(cluster, finding));
+        scan.report(Problem { is_minor, ..problem.found(cluster, finding) });
     }
 }
 

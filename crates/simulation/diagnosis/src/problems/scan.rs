@@ -11,7 +11,7 @@ use i18n::t;
 use protocol::StatusIcon;
 
 use super::missing::missing_object;
-use super::{Problem, Symptom, Target};
+use super::{Problem, SharedCause, Symptom, Target};
 use crate::lookup::{self, list};
 use crate::{Finding, explain};
 
@@ -72,6 +72,8 @@ impl Problem {
             impacts: Vec::new(),
             pods: Vec::new(),
             is_outage: false,
+            is_minor: false,
+            shared_cause: None,
         }
     }
 
@@ -86,7 +88,9 @@ impl Problem {
     /// Takes the cause from a finding, for an object that can have several problems at once.
     pub(super) fn found(self, cluster: &Cluster, finding: Finding) -> Problem {
         let missing = missing_object(&finding);
-        Problem { cause: explain(cluster, &[finding]).map(|it| it.sentences()), missing, ..self }
+        let shared_cause = SharedCause::of(&finding);
+        let cause = explain(cluster, &[finding]).map(|it| it.sentences());
+        Problem { cause, missing, shared_cause, ..self }
     }
 }
 
@@ -134,7 +138,8 @@ impl<'a> Scan<'a> {
         id
     }
 
-    /// Records the symptom of an object that hasn't been failing for long enough to be a problem.
+    /// Records the symptom of an object that is held back, or hasn't been failing for long enough to
+    /// be a problem.
     pub fn note_unsettled(&mut self, object: &Object, symptom: &str) {
         let is_same = |(known, _): &(Object, String)| known.meta().uid == object.meta().uid;
         if self.unsettled.len() < UNSETTLED_MAX && !self.unsettled.iter().any(is_same) {

@@ -110,8 +110,11 @@ fn workload(
     let cause = scan.cause_of(object);
     let lacks_ready_pods = verdict.replicas.ready < verdict.replicas.desired;
     if cause.is_none() && !verdict.is_settled() {
-        let symptom =
-            if lacks_ready_pods { t!("problem-not-ready") } else { t!("problem-unfinished") };
+        let symptom = match verdict.state {
+            WorkloadState::Paused => t!("problem-paused"),
+            _ if lacks_ready_pods => t!("problem-not-ready"),
+            _ => t!("problem-unfinished"),
+        };
         scan.note_unsettled(object, symptom);
     }
 
@@ -144,7 +147,7 @@ fn next_pod(scan: &mut Scan<'_>, object: &Object, template: &PodTemplateSpec) {
     let cause = Some(headline(&cause, &FieldRef::of(object, ""), ""));
 
     let problem = Problem::new(object, Symptom::MissingReference, &title, scan.cluster.now());
-    let problem = Problem { cause, missing: Some(missing), ..problem };
+    let problem = Problem { cause, missing: Some(missing), is_minor: true, ..problem };
     let id = scan.report(problem.marked(StatusIcon::NotReady));
     scan.affects(id, object, impact);
 }
@@ -265,7 +268,7 @@ fn autoscaler(scan: &mut Scan<'_>, object: &Object) {
     }
 
     let problem = Problem::new(object, Symptom::NotScaling, &reason, since);
-    let id = scan.report(problem.marked(StatusIcon::NotReady));
+    let id = scan.report(Problem { is_minor: true, ..problem.marked(StatusIcon::NotReady) });
     if let Some(workload) = workload {
         let impact = t!("problem-impact-autoscaling", kind = target.kind, name = target.name);
         scan.affects(id, &workload, impact);

@@ -12,11 +12,13 @@ use super::table::expand;
 use crate::lookup::{list, select};
 use crate::rules::services::{pod_labels, workloads};
 use crate::suggest::{is_typo, nearest};
-use crate::wording::listed;
+use crate::wording::{label, listed};
 use crate::{FieldRef, Path};
 
 /// The maximum number of alternatives that are named.
 const NAMED_MAX: usize = 8;
+/// The maximum number of objects whose labels are named.
+const LABELED_MAX: usize = 3;
 /// The objects that every cluster or namespace has, and that no reference is a mistake for.
 const BUILT_IN: [&str; 3] = ["kube-root-ca.crt", "kubernetes", "default"];
 
@@ -56,7 +58,7 @@ impl Target {
                 part.names(cluster, object).is_some_and(|names| !names.contains(name))
             }
             Target::Labels { kind, namespaces, selector } => {
-                !labels_in(cluster, kind, namespaces).iter().any(|it| matches(selector, it))
+                !labels_in(cluster, kind, namespaces).iter().any(|(_, it)| matches(selector, it))
             }
         }
     }
@@ -75,11 +77,11 @@ impl Target {
             Target::Object(missing) => other_objects(cluster, missing),
             Target::Part { object, part: Part::Port, .. } => service_ports(cluster, object),
             Target::Part { object, part, name } => {
-                let names = closest(name, part.names(cluster, object)?)?;
+                let (names, count) = closest(name, part.names(cluster, object)?)?;
                 Some(match part {
-                    Part::Key => t!("why-config-keys", keys = names),
+                    Part::Key => t!("why-config-keys", count, keys = names),
                     Part::Listener => t!("reference-listeners", names),
-                    _ => t!("reference-port-names", names),
+                    _ => t!("reference-port-names", count, names),
                 })
             }
             Target::Labels { kind, namespaces, selector } => {
@@ -134,18 +136,23 @@ pub fn name_of(value: &Json) -> Option<Str> {
     }
 }
 
-/// Lists the labels of the objects of a kind. A workload's template stands in for Pods that it has
-/// yet to create.
-fn labels_in(cluster: &Cluster, kind: &'static KindInfo, namespaces: &[Str]) -> Vec<Json> {
+/// Lists the objects of a kind with their labels. A workload, with its template's labels, stands in
+/// for Pods that it has yet to create.
+fn labels_in(
+    cluster: &Cluster,
+    kind: &'static KindInfo,
+    namespaces: &[Str],
+) -> Vec<(Object, Json)> {
     let mut found = Vec::new();
     for namespace in namespaces {
+        if kind == Pod::INFO {
+            let workloads = workloads(cluster, namespace);
+            found.extend(workloads.iter().map(|it| (it.clone(), pod_labels(it))));
+        }
         for object in list(cluster, kind, namespace) {
             let labels = object.meta().labels.iter();
             let labels = labels.map(|(key, value)| (key.clone(), Json::Str(value.clone())));
-            found.push(Json::Object(labels.collect()));
-        }
-        if kind == Pod::INFO {
-            found.extend(workloads(cluster, namespace).iter().map(pod_labels));
+            found.push((object.clone(), Json::Object(labels.collect())));
         }
     }
     found
@@ -179,7 +186,12 @@ fn other_objects(cluster: &Cluster, missing: &FieldRef) -> Option<String> {
     // A name that only begins like the missing one may belong to something else.
     match near {
         Some(near) if is_typo(name, near) || own.len() <= 1 => Some(t!("why-did-you-mean", near)),
-        _ => Some(t!("reference-objects", kind = missing.kind.kind, names = closest(name, own)?)),
+        _ => {
+            let (names, count) = closest(name, own)?;
+            let kind = missing.kind.kind;
+            let kinds = format!("{kind}{}", if kind.ends_with('s') { "es" } else { "s" });
+            Some(t!("reference-objects", count, kind, kinds, names))
+        }
     }
 }
 
@@ -193,8 +205,8 @@ fn service_ports(cluster: &Cluster, service: &FieldRef) -> Option<String> {
     (!ports.is_empty()).then(|| t!("why-service-ports", ports = listed(&ports)))
 }
 
-/// Points to the labels that have the key or the value of a requirement, and to matching objects in
-/// another namespace.
+/// Points to the objects with labels that have the key or the value of a requirement, and to matching
+/// objects in another namespace.
 fn other_labels(
     cluster: &Cluster,
     kind: &'static KindInfo,
@@ -204,7 +216,7 @@ fn other_labels(
     let candidates = labels_in(cluster, kind, namespaces);
     let is_met = |requirement: &&Requirement| {
         let value = |labels: &'_ Json| labels.get(requirement.key())?.as_str().map(Str::from);
-        candidates.iter().any(|labels| requirement.matches(value(labels).as_deref()))
+        candidates.iter().any(|(_, labels)| requirement.matches(value(labels).as_deref()))
     };
 
     // If each requirement is met by some object, then their combination is the mistake.
@@ -214,14 +226,23 @@ fn other_labels(
         unmet.extend(all);
     }
 
-    let labels = candidates.iter().flat_map(Json::fields);
-    let labels = labels.filter_map(|(key, value)| Some((key, value.as_str()?)));
-    let similar = labels.filter(|(key, value)| {
-        unmet.iter().any(|it| it.key() == *key || it.values().iter().any(|wanted| wanted == value))
+    // Of the objects that have the same labels, the first stands for all.
+    let mut seen = BTreeSet::new();
+    let mut similar: Vec<(&Object, Vec<Str>)> = candidates
+        .iter()
+        .map(|(object, labels)| (object, similar_labels(labels, &unmet)))
+        .collect();
+    similar.retain(|(_, labels)| !labels.is_empty() && seen.insert(labels.clone()));
+
+    let wanted = unmet.first()?.to_string();
+    base::sort::by_key(&mut similar, |(_, labels)| {
+        labels.iter().map(|label| edit_distance(&wanted, label)).min()
     });
-    let similar = similar.map(|(key, value)| format!("{key}={value}").into());
-    let labels = closest(&unmet.first()?.to_string(), similar.collect());
-    let labels = labels.map(|labels| t!("reference-labels", labels));
+    let labels = similar.iter().take(LABELED_MAX).map(|(holder, labels)| {
+        let part = if holder.info() == kind { "whole" } else { "pods" };
+        let object = label(&FieldRef::of(holder, ""));
+        t!("reference-labels", part, object, count = labels.len(), labels = listed(labels))
+    });
 
     let elsewhere = select(cluster, kind, "", selector.clone()).pop();
     let elsewhere =
@@ -229,13 +250,23 @@ fn other_labels(
     elsewhere.into_iter().chain(labels).reduce(|first, second| format!("{first} {second}"))
 }
 
-/// Lists the names that are closest to a wrong one, in their usual order.
-fn closest(wrong: &str, names: Vec<Str>) -> Option<String> {
+/// Lists the labels that have the key or a value of a requirement, as `key=value`.
+fn similar_labels(labels: &Json, requirements: &[&Requirement]) -> Vec<Str> {
+    let labels = labels.fields().iter().filter_map(|(key, value)| Some((key, value.as_str()?)));
+    let similar = labels.filter(|(key, value)| {
+        let mut requirements = requirements.iter();
+        requirements.any(|it| it.key() == *key || it.values().iter().any(|wanted| wanted == value))
+    });
+    similar.map(|(key, value)| format!("{key}={value}").into()).collect()
+}
+
+/// Lists the names that are closest to a wrong one, in their usual order, and counts them.
+fn closest(wrong: &str, names: Vec<Str>) -> Option<(String, usize)> {
     let mut seen = BTreeSet::new();
     let mut names: Vec<Str> = names.into_iter().filter(|name| seen.insert(name.clone())).collect();
     if names.len() > NAMED_MAX {
         base::sort::by_key(&mut names, |name| edit_distance(wrong, name));
         names.truncate(NAMED_MAX);
     }
-    (!names.is_empty()).then(|| listed(&names))
+    (!names.is_empty()).then(|| (listed(&names), names.len()))
 }

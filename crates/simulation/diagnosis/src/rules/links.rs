@@ -5,7 +5,7 @@ use api::rbac::v1::{ClusterRoleBinding, RoleBinding};
 use api::{Kind as _, Object};
 use cluster::Cluster;
 
-use super::services;
+use super::{services, storage};
 use crate::lookup::list;
 use crate::references::{self, Target};
 use crate::{Cause, FieldRef, Finding, Step, chain};
@@ -61,7 +61,7 @@ fn awaited_pods(cluster: &Cluster, finding: &Finding) -> Option<FieldRef> {
     })
 }
 
-/// Returns the Pod or the workload that a claim waits for, because it's bound on first use.
+/// Returns the unscheduled Pod that a claim waits for, because it's bound on first use.
 fn awaited_consumer(cluster: &Cluster, finding: &Finding) -> Option<FieldRef> {
     let claim = &finding.place;
     if claim.kind != PersistentVolumeClaim::INFO
@@ -74,11 +74,9 @@ fn awaited_consumer(cluster: &Cluster, finding: &Finding) -> Option<FieldRef> {
     }
 
     let pods = list(cluster, Pod::INFO, &claim.key.namespace);
-    let pending = pods.into_iter().filter(|pod| !is_placed(pod)).take(PODS_MAX);
-    let user = pending.chain(services::workloads(cluster, &claim.key.namespace)).find(|user| {
-        references::of(cluster, user).iter().any(|reference| {
-            matches!(&reference.target, Target::Object(it) if it.is_of(claim.kind, &claim.key))
-        })
+    let mut pending = pods.into_iter().filter(|pod| !is_placed(pod)).take(PODS_MAX);
+    let user = pending.find(|pod| {
+        storage::claims_of(cluster, pod).iter().any(|used| *used.name() == claim.key.name)
     })?;
     Some(FieldRef::of(&user, "status"))
 }

@@ -2,9 +2,10 @@
 
 use api::core::v1::{ConfigMap, Node, Pod, Service};
 use api::evidence::{Detail, Topic};
+use api::meta::v1::ObjectMeta;
 use api::{Kind as _, Object};
 use base::{Duration, Instant, Str};
-use cluster::{Cluster, ComponentKind};
+use cluster::{Cluster, ComponentKind, EvidenceRecord};
 use i18n::t;
 use network::trace::NoAddress;
 use network::{
@@ -15,6 +16,7 @@ use network::{
 use super::containers::{ContainerRef, IMAGES};
 use super::pods::READY;
 use super::{origins, policies, refusals, services, workloads};
+use crate::failures::dependents::has_logged;
 use crate::failures::refusals::{alias_target, refusal_origin, service_with_ip};
 use crate::finding::field_ref;
 use crate::lookup::{self, list, node_fault, stopped};
@@ -70,7 +72,6 @@ pub fn last_failed(cluster: &Cluster, object: &Object, at: Instant) -> Option<Fi
     let pod = object.get::<Pod>()?;
     let records = cluster.evidence().filter(|record| {
         let subject = &record.evidence.subject;
-        let took = record.trace.as_ref().map_or(Duration::ZERO, |trace| trace.latency);
         let is_from_pod = match record.evidence.topic {
             Topic::Request => subject.uid == pod.metadata.uid,
             Topic::Authorization => {
@@ -79,22 +80,48 @@ pub fn last_failed(cluster: &Cluster, object: &Object, at: Instant) -> Option<Fi
             }
             _ => false,
         };
-        is_from_pod && record.at + took + REACTION > at
+        is_from_pod && may_have_caused(record, at)
     });
-    let record = records.max_by_key(|record| record.at)?;
 
+    // A denial that the Pod hasn't logged may be that of another Pod with its ServiceAccount.
+    let record = records.max_by_key(|record| {
+        let is_own = record.evidence.topic == Topic::Request || has_logged(cluster, object, record);
+        (is_own, record.at)
+    })?;
+    Some(of_record(cluster, record, Some(object)))
+}
+
+/// Like [`last_failed`], for the Pods that `is_client` accepts, which may no longer exist.
+pub fn last_failed_among(
+    cluster: &Cluster,
+    is_client: &dyn Fn(&ObjectMeta) -> bool,
+    at: Instant,
+) -> Option<Finding> {
+    let record = lookup::latest_where(cluster, &|evidence| {
+        evidence.topic == Topic::Request && is_client(&evidence.subject)
+    })?;
+    may_have_caused(record, at).then(|| of_record(cluster, record, None))
+}
+
+fn may_have_caused(request: &EvidenceRecord, at: Instant) -> bool {
+    let took = request.trace.as_ref().map_or(Duration::ZERO, |trace| trace.latency);
+    request.at + took + REACTION > at
+}
+
+/// Explains the record of a failed or forbidden request. `pod` is its client, if that still exists.
+pub fn of_record(cluster: &Cluster, record: &EvidenceRecord, pod: Option<&Object>) -> Finding {
     let mut finding = Finding::recorded(record, "");
     if let Some(trace) = &record.trace {
-        return Some(read_trace(cluster, trace, Client::Pod(object), finding));
+        return read_trace(cluster, trace, pod.map_or(Client::Other, Client::Pod), finding);
     }
 
-    let account = FieldRef::of(object, "spec.serviceAccountName");
+    let account = pod.map(|pod| FieldRef::of(pod, "spec.serviceAccountName"));
     if finding.inputs.is_empty() {
-        finding.inputs.push(account)
+        finding.inputs.extend(account)
     } else {
-        finding.suspects.push(account)
+        finding.suspects.extend(account)
     }
-    Some(finding)
+    finding
 }
 
 fn has_failed(trace: &Trace) -> bool {

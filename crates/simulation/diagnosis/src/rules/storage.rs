@@ -1,6 +1,8 @@
 //! Findings about PersistentVolumeClaims and PersistentVolumes that aren't bound, or whose files
 //! are out of reach.
 
+use api::apps::v1::StatefulSet;
+use api::batch::v1::Job;
 use api::core::v1::{PersistentVolume, PersistentVolumeClaim, Pod};
 use api::evidence::Topic;
 use api::storage::v1::{CSIDriver, StorageClass};
@@ -9,9 +11,11 @@ use base::Duration;
 use cluster::Cluster;
 use i18n::t;
 
-use super::outcomes;
+use super::{outcomes, services};
+use crate::failures::dependents::dependent_pods;
 use crate::inside::{LeftBehind, files_left_behind};
 use crate::lookup::{list, warning, written};
+use crate::references::{self, Target};
 use crate::{Cause, FieldRef, Finding};
 
 const CONTROLLER: &str = "persistentvolume-controller";
@@ -32,15 +36,58 @@ pub fn of(cluster: &Cluster, object: &Object) -> Option<Finding> {
 
     // A claim that waits for its first Pod gets a new volume, so existing ones are only a risk.
     let reason = record.evidence.reason.as_str();
-    if reason != "WaitForFirstConsumer"
-        && let Some(Finding { cause, inputs, .. }) = other_class(cluster, object)
-    {
+    if reason == "WaitForFirstConsumer" {
+        let follows = awaited_workload(cluster, object).map(|it| FieldRef::of(&it, "status"));
+        return Some(Finding { follows, ..finding });
+    }
+    if let Some(Finding { cause, inputs, .. }) = other_class(cluster, object) {
         return Some(Finding { cause, inputs, ..finding.superseded() });
     }
     Some(if reason == "ExternalProvisioning" {
         of_provisioner(cluster, object, claim, finding)
     } else {
         finding
+    })
+}
+
+/// Returns the workload that is to create the first Pod of a claim, while there is no such Pod.
+fn awaited_workload(cluster: &Cluster, claim: &Object) -> Option<Object> {
+    if !dependent_pods(cluster, claim).is_empty() {
+        return None;
+    }
+
+    let mut jobs = list(cluster, Job::INFO, claim.namespace());
+    jobs.retain(|job| !job.get().is_some_and(Job::has_finished));
+    let mut workloads = services::workloads(cluster, claim.namespace()).into_iter().chain(jobs);
+    workloads.find(|workload| {
+        claims_of(cluster, workload).iter().any(|used| used.name() == claim.name())
+    })
+}
+
+/// Lists the claims that a Pod uses, or that the desired Pods of a workload would.
+pub fn claims_of(cluster: &Cluster, user: &Object) -> Vec<Object> {
+    let mut claims = list(cluster, PersistentVolumeClaim::INFO, user.namespace());
+    if claims.is_empty() {
+        return claims;
+    }
+
+    let references = references::of(cluster, user);
+    claims.retain(|claim| {
+        let place = FieldRef::of(claim, "");
+        references.iter().any(|it| matches!(&it.target, Target::Object(named) if *named == place))
+            || user.get().is_some_and(|set| is_from_template(set, claim.name()))
+    });
+    claims
+}
+
+/// Returns whether a claim's name is `TEMPLATE-SET-ORDINAL`, for one of a StatefulSet's replicas.
+fn is_from_template(StatefulSet { metadata, spec, .. }: &StatefulSet, claim: &str) -> bool {
+    let first = spec.ordinals.as_ref().map_or(0, |ordinals| ordinals.start);
+    let ordinals = first..first.saturating_add(spec.replicas.unwrap_or(1));
+    spec.volume_claim_templates.iter().any(|template| {
+        let prefix = format!("{}-{}-", template.metadata.name, metadata.name);
+        let ordinal = claim.strip_prefix(&prefix).and_then(|it| it.parse::<i32>().ok());
+        ordinal.is_some_and(|ordinal| ordinals.contains(&ordinal))
     })
 }
 

@@ -174,7 +174,10 @@ impl<'a> Workload<'a> {
         {
             chain.clear();
         }
-        if chain.is_empty() { Vec::from_iter(self.of_job(pods)) } else { chain }
+        if chain.is_empty() {
+            chain = self.of_deleted_pods();
+        }
+        if chain.is_empty() { Vec::from_iter(self.running_container(pods)) } else { chain }
     }
 
     /// Returns a finding if the controller is stopped, and has work to do.
@@ -278,20 +281,38 @@ impl<'a> Workload<'a> {
         admission.is_none().then(|| outcomes::finding(self.cluster, record, "status"))
     }
 
-    /// Returns why a Job's deleted Pods failed, or which container keeps its Pod from completing.
-    fn of_job(&self, pods: &[Object]) -> Option<Finding> {
-        if self.text("status.conditions[Failed].reason") == "BackoffLimitExceeded" {
-            let record = lookup::latest_where(self.cluster, &|evidence| {
-                (evidence.topic == Topic::Exit || evidence.reason == "RunContainerError")
-                    && self.controls(&evidence.subject)
-            })?;
-            let finding = Finding::recorded(record, "");
-            return Some(match record.evidence.detail {
-                Detail::Exit(code) => finding.caused_by(Cause::Exited { code, repeats: false }),
-                _ => finding,
-            });
-        }
+    /// Returns why the Pods failed that a Job deleted when it gave up: their last exit, and the
+    /// request that failed before it.
+    fn of_deleted_pods(&self) -> Vec<Finding> {
+        let Some(failed) = self.object.get::<Job>().and_then(|job| job.true_condition("Failed"))
+        else {
+            return Vec::new();
+        };
+        let exit = self.last_exit().filter(|_| failed.reason == "BackoffLimitExceeded");
 
+        let at = exit.as_ref().map_or(lookup::instant(failed.last_transition_time), |it| it.at);
+        match requests::last_failed_among(self.cluster, &|pod| self.controls(pod), at) {
+            Some(request) if request.is_explained() => {
+                exit.map(Finding::superseded).into_iter().chain([request]).collect()
+            }
+            _ => Vec::from_iter(exit),
+        }
+    }
+
+    fn last_exit(&self) -> Option<Finding> {
+        let record = lookup::latest_where(self.cluster, &|evidence| {
+            (evidence.topic == Topic::Exit || evidence.reason == "RunContainerError")
+                && self.controls(&evidence.subject)
+        })?;
+        let finding = Finding::recorded(record, "");
+        Some(match record.evidence.detail {
+            Detail::Exit(code) => finding.caused_by(Cause::Exited { code, repeats: false }),
+            _ => finding,
+        })
+    }
+
+    /// Returns which container keeps a Job's Pod from completing.
+    fn running_container(&self, pods: &[Object]) -> Option<Finding> {
         pods.iter().filter(|_| self.object.info().group == "batch").find_map(|pod| {
             let statuses = &pod.get::<Pod>()?.status.container_statuses;
             statuses.iter().find(|status| status.state.terminated.is_some())?;

@@ -80,7 +80,12 @@ fn placement_rules_that_select_nothing() {
 
     let text = "In podAntiAffinity, the selector app=broker matches no Pod.";
     check(&case, "deployment/queue", text, "[0].labelSelector");
-    check(&case, "deployment/even", "Existing labels: app=even.", "[0].labelSelector");
+    check(
+        &case,
+        "deployment/even",
+        "The Pods of Deployment even have the label app=even.",
+        "[0].labelSelector",
+    );
     check(&case, "deployment/fast", "no node has a label that matches disk", "[0].preference");
     check(&case, "deployment/good", "", "");
     case.lists(&[]);
@@ -92,7 +97,7 @@ fn a_route_that_names_no_gateway() {
         route("parentRefs: [{name: gate}], rules: [{backendRefs: [{name: web, port: 80}]}]");
     let case = after(&[WEB, GATEWAY, &route, "curl -s shop.example"]);
 
-    let text = "refers to Gateway gate, which doesn't exist. Existing Gateway objects: door.";
+    let text = "refers to Gateway gate, which doesn't exist. There is another Gateway, named door.";
     check(&case, "httproute/shop", text, "spec.parentRefs[0].name");
     check(&case, "gateway/door", text, "spec.parentRefs[0].name");
     case.lists(&["NoMatchingParent"]);

@@ -126,7 +126,7 @@ fn a_deleted_service_without_known_callers_marks_its_workload() {
     page.until(page.at + Duration::secs(20));
     check(&mut page, "kubectl delete service hidden", "");
     page.until(page.at + Duration::secs(5));
-    assert_eq!(page.answer().text, "Deployment hidden: Service deleted.");
+    assert_eq!(page.answer().text, "The Service of Deployment hidden was deleted.");
     let scene = layout(page.view, &page.board, Size { w: 1_400.0, h: 900.0 });
     assert!(svg(&scene, &Default::default(), "").contains(">Service deleted</text>"));
     check(&mut page, "kubectl expose deployment hidden --name=renamed --port=80", "");

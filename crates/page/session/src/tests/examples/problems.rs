@@ -66,7 +66,7 @@ fn running() -> Page {
 }
 
 /// Formats the list as `title | object | cause | impact; impact`, one problem per line.
-fn listed(page: &Page) -> String {
+pub(super) fn listed(page: &Page) -> String {
     let lines = page.problems.problems.iter().map(|problem| {
         let impacts: Vec<&str> =
             problem.impacts.iter().map(|impact| impact.text.as_str()).collect();

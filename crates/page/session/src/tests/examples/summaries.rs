@@ -80,11 +80,15 @@ spec:
         let of = |spec: &str, path: &str, service: &str, port: u16| {
             format!("{web}{}", shop(spec, path, service, port))
         };
-        check(ON, &of("", "/", "wep", 80), "Ingress shop: Missing backend. …wep doesn't exist.…");
+        check(
+            ON,
+            &of("", "/", "wep", 80),
+            "Ingress shop routes to a backend that doesn't exist. …wep doesn't exist.…",
+        );
         check(
             ON,
             &of("", "/", "web", 8080),
-            "Ingress shop: Missing backend. …web has no port 8080.…",
+            "Ingress shop routes to a backend that doesn't exist. …web has no port 8080.…",
         );
         let deaf = app("web", 8080) + &shop("", "/", "web", 80);
         check(ON, &deaf, "Service web has targetPort 8080, but its Pods don't listen there.");
@@ -95,18 +99,22 @@ spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Ingress]}
 ---
 ";
         let fenced = format!("{fence}{}", of("", "/", "web", 80));
-        check(ON, &fenced, "NetworkPolicy nobody: Calls denied.");
+        check(ON, &fenced, "NetworkPolicy nobody blocks traffic that the application needs.");
     }
 
     #[test]
     fn a_missing_ingress_controller_is_reported() {
         let text = app("web", 80) + &shop("", "/", "web", 80);
-        check("{nodes: 2}", &text, "Ingress shop: No Ingress controller. …ingressClassName…");
+        check(
+            "{nodes: 2}",
+            &text,
+            "Ingress shop isn't working: No Ingress controller. …ingressClassName…",
+        );
         let text = app("web", 80) + &shop("ingressClassName: nginx", "/", "web", 80);
         check(
             "{nodes: 2}",
             &text,
-            "Ingress shop: No Ingress controller. IngressClass nginx doesn't exist…",
+            "Ingress shop isn't working: No Ingress controller. IngressClass nginx doesn't exist…",
         );
     }
 
@@ -115,11 +123,12 @@ spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Ingress]}
         let web = app("web", 80);
         let tls = "tls: [{hosts: [shop.example], secretName: shop-tls}]";
         let shop = shop(tls, "/", "web", 80);
-        let want = "Ingress shop: Missing TLS Secret. …shop-tls doesn't exist.…";
+        let want = "Ingress shop has no valid TLS certificate. …shop-tls doesn't exist.…";
         check(ON, &format!("{web}{shop}"), want);
         let secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: shop-tls}\ntype: kubernetes.io/tls\n\
                       stringData: {tls.crt: nothing, tls.key: nothing}\n---\n";
-        let want = "Ingress shop: Invalid TLS certificate. …shop-tls has no valid certificate.…";
+        let want =
+            "Ingress shop has no valid TLS certificate. …shop-tls has no valid certificate.…";
         check(ON, &format!("{web}{secret}{shop}"), want);
     }
 }
@@ -211,7 +220,7 @@ fn crash_loop_backoff_doubles() {
 fn a_ready_pod_in_which_nothing_listens_is_named() {
     let idle = "{apiVersion: v1, kind: Pod, metadata: {name: idle, labels: {app: web}}, \
         spec: {containers: [{name: idle, image: busybox, command: [sleep, infinity]}]}}";
-    let want = "Service web: Selector too wide. …idle…";
+    let want = "Service web sends some requests to Pods that don't listen. …idle…";
     check("{diagram: service}", "{nodes: 2}", &(app("web", 80) + idle), 40, want);
 }
 

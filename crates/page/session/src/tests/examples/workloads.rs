@@ -359,7 +359,7 @@ fn the_last_of_sixty_ingress_paths_is_shown_if_it_fails() {
     );
     let mut page = open("{nodes: 2, addons: [dns, ingress]}", &(app("web", 80) + &ingress), 40);
     page.show(View::Ingress, "ingress/default/shop");
-    let scenes = page.scenes("ingress-60", "Ingress shop: Missing backend.");
+    let scenes = page.scenes("ingress-60", "Ingress shop routes to a backend that doesn't exist.");
     assert_counted(&scenes, (Kind::Rule, "Ingress"), (60, 1));
     assert!(scenes.iter().all(|scene| of_kind(scene, Kind::Rule).any(is_failing)));
     assert!(

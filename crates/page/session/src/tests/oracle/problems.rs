@@ -152,6 +152,13 @@ pub const TITLES: &[Rule] = &[
     }),
     ("problem-requests", has_failed_requests),
     ("problem-requests-twice", has_failed_requests),
+    ("problem-forbidden", |claim| {
+        any_pod(claim, |pod| {
+            let account = &pod.typed::<Pod>().spec.service_account_name;
+            let mut records = claim.cluster.evidence().map(|record| &record.evidence);
+            records.any(|it| it.reason == "Forbidden" && it.subject.name == *account)
+        })
+    }),
     ("problem-left-behind", |claim| {
         let has_local_volume = |pod: &ApiObject| {
             let mut volumes = pod.typed::<Pod>().spec.volumes.iter();

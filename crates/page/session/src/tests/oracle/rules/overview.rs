@@ -31,6 +31,15 @@ pub const RULES: &[Rule] = &[
         is_absent(claim)?;
         ensure(losses::was_written(claim, claim.about.unwrap_or_default()), "it never existed")
     }),
+    ("summary-absent-namespace", |claim| {
+        let key = format!("namespace/{}", claim.argument("namespace"));
+        let holds = match (claim.argument("state"), claim.api.get(&key)) {
+            ("deleting", Some(namespace)) => namespace.is_terminating(),
+            ("deleted", None) => losses::was_written(claim, &key),
+            (state, namespace) => state == "missing" && namespace.is_none(),
+        };
+        ensure(holds, format_args!("that isn't the state of {key}"))
+    }),
     ("summary-no-pods", |claim| ensure(claim.api.all("pod").next().is_none(), "there are Pods")),
     ("summary-cluster-pods", cluster::pods),
     ("summary-cluster-workload", cluster::workload),

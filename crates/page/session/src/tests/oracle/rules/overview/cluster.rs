@@ -133,6 +133,7 @@ pub fn unsettled(claim: &Claim<'_>) -> Check {
         let holds = match (object.kind, symptom.id()) {
             ("service", Some("problem-no-endpoints")) => claim.api.ready_endpoints(object) == 0,
             ("persistentvolumeclaim", _) => object.status() == symptom.english,
+            ("deployment", Some("problem-paused")) => object.typed::<Deployment>().spec.paused,
             ("pod", _) => !object.is_ready(),
             // The other symptoms get the titles of problems once they last.
             _ => claim.problems.unsettled.iter().any(|listed| listed.key == object.key),

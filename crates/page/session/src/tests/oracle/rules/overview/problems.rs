@@ -15,9 +15,20 @@ pub fn listed(claim: &Claim<'_>) -> Check {
     let object = labeled(claim, claim.argument("object"))?;
     let (symptom, title) = (claim.argument("symptom"), claim.argument("title"));
     let is_listed = claim.problems.problems.iter().any(|problem| {
-        problem.key == object.key
+        let is_entry = problem.key == object.key
             && problem.id.ends_with(symptom)
-            && Text::parse(&problem.title).english == title
+            && Text::parse(&problem.title).english == title;
+
+        // An object that shares its cause with another is among that entry's first impacts.
+        let mut others = problem.impacts.iter().map(|it| (&it.key, Text::parse(&it.text)));
+        let has_same_cause = |text: &Text| text.id() == Some("problem-impact-same-cause");
+        let is_omitted =
+            problem.more_impacts > 0 && others.clone().all(|(_, text)| has_same_cause(&text));
+        is_entry
+            || is_omitted
+            || others.any(|(key, text)| {
+                *key == object.key && has_same_cause(&text) && text.english.ends_with(title)
+            })
     });
     ensure(is_listed, "Problems doesn't list that")?;
 
