@@ -28,7 +28,7 @@ use crate::item::{key_of_subject, subject_of};
 use crate::memory::Memory;
 use crate::pod_lifecycles::{LifecycleEvent, PodLifecycles};
 use crate::probes::Probed;
-use crate::problems::{ProblemIndex, Problems};
+use crate::problems::{ObjectProblem, ProblemIndex, Problems};
 use crate::resources::{Resources, TableSource};
 use crate::scale_up::ScaleUp;
 use crate::traffic::Traffic;
@@ -90,6 +90,7 @@ impl Views {
         for open in &mut self.open {
             open.touched(&touched);
             open.dirty |= is_loss || open.entry.hears(&open.about, &touched);
+            open.dirty |= open.absence.is_some() && touched.kind == "Namespace";
             // An object in any namespace can end the offer of an example.
             let has_offer = open.answer.as_ref().is_some_and(|answer| answer.example.is_some());
             open.dirty |= came && has_offer;
@@ -346,6 +347,11 @@ impl Views {
     /// summary names.
     pub fn worst_problem_key(&self) -> Option<&protocol::Key> {
         self.problems.worst_key()
+    }
+
+    /// Returns the problem of an item's object, as of the last scan.
+    pub fn problem_of(&self, key: &str, facts: &dyn Facts) -> Option<ObjectProblem> {
+        self.problems.of_object(&self.world, facts, &crate::inspect::object_key_of(key))
     }
 
     /// Leaves out the problems of these objects, which a later step of a lesson is about.

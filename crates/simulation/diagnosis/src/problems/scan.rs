@@ -10,7 +10,8 @@ use cluster::Cluster;
 use i18n::t;
 use protocol::StatusIcon;
 
-use super::{Problem, Symptom, Target};
+use super::missing::missing_object;
+use super::{Problem, SharedCause, Symptom, Target};
 use crate::lookup::{self, list};
 use crate::{Finding, explain};
 
@@ -66,10 +67,13 @@ impl Problem {
             since,
             evidence: Some(object.clone()),
             cause: None,
+            missing: None,
             summary: None,
             impacts: Vec::new(),
             pods: Vec::new(),
             is_outage: false,
+            is_minor: false,
+            shared_cause: None,
         }
     }
 
@@ -83,7 +87,10 @@ impl Problem {
 
     /// Takes the cause from a finding, for an object that can have several problems at once.
     pub(super) fn found(self, cluster: &Cluster, finding: Finding) -> Problem {
-        Problem { cause: explain(cluster, &[finding]).map(|it| it.sentences()), ..self }
+        let missing = missing_object(&finding);
+        let shared_cause = SharedCause::of(&finding);
+        let cause = explain(cluster, &[finding]).map(|it| it.sentences());
+        Problem { cause, missing, shared_cause, ..self }
     }
 }
 
@@ -131,7 +138,8 @@ impl<'a> Scan<'a> {
         id
     }
 
-    /// Records the symptom of an object that hasn't been failing for long enough to be a problem.
+    /// Records the symptom of an object that is held back, or hasn't been failing for long enough to
+    /// be a problem.
     pub fn note_unsettled(&mut self, object: &Object, symptom: &str) {
         let is_same = |(known, _): &(Object, String)| known.meta().uid == object.meta().uid;
         if self.unsettled.len() < UNSETTLED_MAX && !self.unsettled.iter().any(is_same) {

@@ -3,7 +3,7 @@
 use api::core::v1::Pod;
 use cluster::ComponentKind;
 
-use super::{is_down, labeled, reports_ready};
+use super::{is_down, key_of_label, labeled, reports_ready};
 use crate::tests::oracle::api_objects::ApiObject;
 use crate::tests::oracle::claim::{Check, Claim, ensure};
 use crate::tests::oracle::messages::Text;
@@ -15,9 +15,20 @@ pub fn listed(claim: &Claim<'_>) -> Check {
     let object = labeled(claim, claim.argument("object"))?;
     let (symptom, title) = (claim.argument("symptom"), claim.argument("title"));
     let is_listed = claim.problems.problems.iter().any(|problem| {
-        problem.key == object.key
+        let is_entry = problem.key == object.key
             && problem.id.ends_with(symptom)
-            && Text::parse(&problem.title).english == title
+            && Text::parse(&problem.title).english == title;
+
+        // An object that shares its cause with another is among that entry's first impacts.
+        let mut others = problem.impacts.iter().map(|it| (&it.key, Text::parse(&it.text)));
+        let has_same_cause = |text: &Text| text.id() == Some("problem-impact-same-cause");
+        let is_omitted =
+            problem.more_impacts > 0 && others.clone().all(|(_, text)| has_same_cause(&text));
+        is_entry
+            || is_omitted
+            || others.any(|(key, text)| {
+                *key == object.key && has_same_cause(&text) && text.english.ends_with(title)
+            })
     });
     ensure(is_listed, "Problems doesn't list that")?;
 
@@ -54,6 +65,19 @@ fn pod_has(pod: &ApiObject, symptom: &str) -> bool {
         "Failed" => status.phase == "Failed",
         _ => true,
     }
+}
+
+/// Checks that an object doesn't exist, and that Problems gives it as the cause of another's problem.
+pub fn missing(claim: &Claim<'_>) -> Check {
+    let object = labeled(claim, claim.argument("object"))?;
+    let missing = key_of_label(claim.argument("missing"));
+    ensure(claim.api.get(&missing).is_none(), "it exists")?;
+
+    let name = missing.rsplit('/').next().unwrap_or_default();
+    let is_listed = claim.problems.problems.iter().any(|problem| {
+        problem.key == object.key && Text::parse(&problem.cause).english.contains(name)
+    });
+    ensure(is_listed, "Problems doesn't give that cause")
 }
 
 pub fn component(claim: &Claim<'_>) -> Check {
