@@ -58,6 +58,12 @@ impl Ledger {
 
     /// Returns the write that created `revision`, or `None` if it is no longer retained.
     pub fn at(&self, revision: i64) -> Option<&WriteRecord> {
+        // Every write is looked up right after it's recorded.
+        let newest = self.blocks.back()?.last()?;
+        if newest.revision == revision {
+            return Some(newest);
+        }
+
         let block = self
             .blocks
             .partition_point(|block| block.last().is_some_and(|last| last.revision < revision));

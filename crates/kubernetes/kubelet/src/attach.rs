@@ -86,6 +86,11 @@ impl Kubelet {
     /// Computes the Node's `status.volumesInUse`: the volumes that Pods have mounted or are waiting
     /// to mount.
     pub(crate) fn volumes_in_use(&self) -> List<Str> {
+        // Each status update asks, and most nodes have no PersistentVolume.
+        if !self.agent.refs.has_volumes() {
+            return List::default();
+        }
+
         let workers = self.agent.workers.values();
         let active = workers.filter(|worker| worker.stage != Stage::Finished);
         let names: BTreeSet<Str> = active

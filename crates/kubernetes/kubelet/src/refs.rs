@@ -103,6 +103,11 @@ impl References {
         }
     }
 
+    /// Returns whether any PersistentVolume has been fetched.
+    pub fn has_volumes(&self) -> bool {
+        self.known.keys().any(|name| matches!(name, Name::Volume(_)))
+    }
+
     /// Marks the ConfigMaps and Secrets among `names` as stale.
     pub fn expire_configuration(&mut self, names: &BTreeSet<Name>) {
         for name in names.iter().filter(|name| name.is_configuration()) {

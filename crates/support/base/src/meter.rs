@@ -3,7 +3,7 @@
 //! The counts are simulated quantities, and are the same on every computer. They cover everything
 //! that runs inside [`measure`], including forks of a cluster. Outside it, nothing is counted or stopped.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 
 /// What has been counted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -46,6 +46,8 @@ struct Meter {
 // Shells, tools and components have no common context to carry the meter.
 thread_local! {
     static METER: RefCell<Option<Meter>> = const { RefCell::new(None) };
+    /// Whether there is a meter. Every event and shell instruction asks, so this is a plain flag.
+    static IS_MEASURING: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Calls `simulate`, and adds what it does to `usage`.
@@ -58,13 +60,35 @@ pub fn measure<T>(
     simulate: impl FnOnce() -> T,
 ) -> T {
     let outer = METER.replace(Some(Meter { usage: *usage, exceeds_limit, is_stopped: false }));
+    IS_MEASURING.set(true);
     let result = simulate();
+    IS_MEASURING.set(outer.is_some());
     *usage = METER.replace(outer).expect("the meter was set above").usage;
     result
 }
 
 /// Adds to the counts, if they are being measured.
+#[inline(always)]
 pub fn count(add: impl FnOnce(&mut Usage)) {
+    if is_measuring() {
+        count_on_meter(add);
+    }
+}
+
+/// Returns whether the simulation has exceeded a limit, and must stop.
+#[inline(always)]
+pub fn must_stop() -> bool {
+    is_measuring() && check_meter()
+}
+
+#[inline(always)]
+fn is_measuring() -> bool {
+    // Unlike `get`, `try_with` is inlined without link-time optimization.
+    matches!(IS_MEASURING.try_with(Cell::get), Ok(true))
+}
+
+#[inline(never)]
+fn count_on_meter(add: impl FnOnce(&mut Usage)) {
     METER.with_borrow_mut(|meter| {
         if let Some(meter) = meter.as_mut().filter(|meter| !meter.is_stopped) {
             add(&mut meter.usage);
@@ -72,8 +96,7 @@ pub fn count(add: impl FnOnce(&mut Usage)) {
     });
 }
 
-/// Returns whether the simulation has exceeded a limit, and must stop.
-pub fn must_stop() -> bool {
+fn check_meter() -> bool {
     METER.with_borrow_mut(|meter| {
         let Some(meter) = meter else { return false };
         meter.is_stopped = (meter.exceeds_limit)(&meter.usage);
@@ -101,5 +124,18 @@ mod tests {
 
         assert_eq!(usage.stored_bytes, 11);
         assert!(!must_stop());
+    }
+
+    #[test]
+    fn counting_goes_on_after_a_nested_measurement() {
+        let mut outer = Usage::default();
+        let mut inner = Usage::default();
+        let simulate = || {
+            measure(&mut inner, |_| false, || count(|usage| usage.events += 1));
+            count(|usage| usage.events += 2);
+        };
+        measure(&mut outer, |_| false, simulate);
+
+        assert_eq!((inner.events, outer.events), (1, 2));
     }
 }
