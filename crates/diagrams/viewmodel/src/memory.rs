@@ -236,13 +236,11 @@ impl Memory {
     }
 
     fn pod(&mut self, key: &Key, pod: &Pod) {
-        let status = &pod.status;
-        let all = || status.init_container_statuses.iter().chain(&status.container_statuses);
-        if !all().any(|c| c.restart_count > 0 || c.state.terminated.is_some()) {
+        if !pod.statuses().any(|c| c.restart_count > 0 || c.state.terminated.is_some()) {
             return;
         }
         let containers = self.containers(key);
-        for status in all() {
+        for status in pod.statuses() {
             let runs = &mut containers.entry(status.name.clone()).or_default().runs;
             for run in ended(status) {
                 if runs.back().is_none_or(|last| last.from < run.from) {

@@ -16,6 +16,7 @@ use api::evidence::{Detail, Outcome};
 use api::meta::v1::{DeleteOptions, ObjectMeta};
 use api::object::{Key, Kind, KindInfo};
 use api::time::Time;
+use api::well_known::SCHEDULED_TIMESTAMP;
 use base::{HashSet, Instant, Str, list, lit};
 use client::owner::{controller_reference, reference_to};
 use client::{Comparison, Cx, Delta, Enqueue, EventSpec, Plan, Reconcile, Reconciled, Write};
@@ -25,8 +26,6 @@ use missed::{Missed, most_recent};
 
 pub mod missed;
 
-/// The annotation that holds a Job's scheduled time.
-const SCHEDULED: &str = "batch.kubernetes.io/cronjob-scheduled-timestamp";
 /// How often the controller may check a schedule, according to Kubernetes' documentation.
 const CHECK_SECONDS: i64 = 10;
 
@@ -380,7 +379,7 @@ fn job_for(cron: &CronJob, at: Instant, name: Str) -> Job {
     let template = &cron.spec.job_template;
     let zone = cron.spec.time_zone.as_ref().and_then(|name| Zone::named(name).ok());
     let mut annotations = template.metadata.annotations.clone();
-    annotations.insert(SCHEDULED, zone.unwrap_or_default().format(at).into());
+    annotations.insert(SCHEDULED_TIMESTAMP, zone.unwrap_or_default().format(at).into());
     Job {
         metadata: Arc::new(ObjectMeta {
             name,

@@ -11,26 +11,22 @@ use std::sync::Arc;
 use api::apps::v1::{ControllerRevision, DaemonSet, DaemonSetStatus};
 use api::codec::Value;
 use api::core::v1::{Node, Pod, Toleration};
+use api::daemon_fit::{self, Eligibility, node_of};
 use api::evidence::{Input, Outcome};
 use api::hash::pod_template_hash;
 use api::meta::v1::ObjectMeta;
-use api::node_fit;
 use api::object::{Key, Kind, KindInfo};
 use api::selector::Selector;
+use api::well_known::CONTROLLER_REVISION_HASH;
 use base::{BTreeMap, Duration, HashMap, Instant, Str, lit};
 use client::owner::selects;
 use client::{Counted, Cx, Delta, Enqueue, EventSpec, Failure, Plan, Reconcile, Reconciled, Write};
 
-use crate::taints::{NOT_READY, UNREACHABLE, UNSCHEDULABLE};
 use crate::{claim, min_ready, pods, revisions, template};
 
 mod placement;
 mod rollout;
 
-use placement::{Eligibility, node_of};
-
-/// The label with the hash of a Pod's template.
-const HASH_LABEL: &str = "controller-revision-hash";
 /// The deprecated annotation that holds the template generation.
 const GENERATION: &str = "deprecated.daemonset.template.generation";
 const GENERATION_LABEL: &str = "pod-template-generation";
@@ -169,8 +165,8 @@ fn node_changed(cx: &Cx<'_>, delta: &Delta, queue: &mut Enqueue) {
     }
 
     for set in cx.daemon_sets().all() {
-        let before = before.map(|node| placement::eligibility(set, node));
-        let after = after.map(|node| placement::eligibility(set, node));
+        let before = before.map(|node| daemon_fit::eligibility(&set.spec.template.spec, node));
+        let after = after.map(|node| daemon_fit::eligibility(&set.spec.template.spec, node));
         if before != after {
             queue.of(&set.metadata);
         }
@@ -190,7 +186,11 @@ fn current_hash(
 ) -> Option<Str> {
     let data = revisions::data(&set.spec.template);
     if let Some(existing) = revisions::reuse(history, &data, plan) {
-        let hash = existing.metadata.labels.get(HASH_LABEL).unwrap_or(&existing.metadata.name);
+        let hash = existing
+            .metadata
+            .labels
+            .get(CONTROLLER_REVISION_HASH)
+            .unwrap_or(&existing.metadata.name);
         return Some(hash.clone());
     }
 
@@ -205,7 +205,8 @@ fn current_hash(
     }
 
     let number = revisions::next_number(history);
-    plan.create(revisions::new(set, &set.spec.template, number, HASH_LABEL, &hash)).ignore_exists();
+    plan.create(revisions::new(set, &set.spec.template, number, CONTROLLER_REVISION_HASH, &hash))
+        .ignore_exists();
     Some(hash.into())
 }
 
@@ -232,8 +233,11 @@ impl<'a> DaemonSetSync<'a> {
         plan: Plan,
         failures: &'a mut HashMap<(Key, Str), Failures>,
     ) -> Self {
-        let nodes =
-            cx.nodes().all().map(|node| (node, placement::eligibility(set, node))).collect();
+        let nodes = cx
+            .nodes()
+            .all()
+            .map(|node| (node, daemon_fit::eligibility(&set.spec.template.spec, node)))
+            .collect();
 
         let mut by_node = BTreeMap::<_, Vec<_>>::new();
         for pod in owned {
@@ -406,17 +410,14 @@ impl<'a> DaemonSetSync<'a> {
     fn template(&self) -> Pod {
         let mut pod = template::pod(&self.set.spec.template, self.set);
         let meta = Arc::make_mut(&mut pod.metadata);
-        meta.labels.insert(HASH_LABEL, self.hash.clone());
+        meta.labels.insert(CONTROLLER_REVISION_HASH, self.hash.clone());
         if let Some(generation) = self.set.metadata.annotations.get(GENERATION) {
             meta.labels.insert(GENERATION_LABEL, generation.clone());
         }
 
         let host_network = pod.spec.host_network;
         let spec = pod.spec.edit();
-        for (key, effect) in TOLERATED {
-            if key == "node.kubernetes.io/network-unavailable" && !host_network {
-                continue;
-            }
+        for (key, effect) in daemon_fit::default_tolerations(host_network) {
             let toleration = Toleration {
                 key: key.into(),
                 effect: effect.into(),
@@ -445,7 +446,7 @@ impl<'a> DaemonSetSync<'a> {
     fn is_current(&self, pod: &Pod) -> bool {
         let labels = &pod.metadata.labels;
         let generation = self.set.metadata.annotations.get(GENERATION);
-        labels.get(HASH_LABEL) == Some(&self.hash)
+        labels.get(CONTROLLER_REVISION_HASH) == Some(&self.hash)
             || generation.is_some() && labels.get(GENERATION_LABEL) == generation
     }
 
@@ -504,10 +505,10 @@ impl<'a> DaemonSetSync<'a> {
             .by_node
             .values()
             .flatten()
-            .filter_map(|pod| Some((pod.metadata.labels.get(HASH_LABEL)?, ())))
+            .filter_map(|pod| Some((pod.metadata.labels.get(CONTROLLER_REVISION_HASH)?, ())))
             .collect();
         let is_in_use = |revision: &ControllerRevision| {
-            let hash = revision.metadata.labels.get(HASH_LABEL);
+            let hash = revision.metadata.labels.get(CONTROLLER_REVISION_HASH);
             hash.is_some_and(|hash| *hash == self.hash || hashes.contains_key(hash))
         };
 
@@ -518,33 +519,9 @@ impl<'a> DaemonSetSync<'a> {
     }
 }
 
-/// The tolerations added to every DaemonSet Pod.
-const TOLERATED: [(&str, &str); 7] = [
-    (NOT_READY, "NoExecute"),
-    (UNREACHABLE, "NoExecute"),
-    ("node.kubernetes.io/disk-pressure", "NoSchedule"),
-    ("node.kubernetes.io/memory-pressure", "NoSchedule"),
-    ("node.kubernetes.io/pid-pressure", "NoSchedule"),
-    (UNSCHEDULABLE, "NoSchedule"),
-    ("node.kubernetes.io/network-unavailable", "NoSchedule"),
-];
-
 /// Whether a DaemonSet controls the Pod.
 pub fn owns(pod: &Pod) -> bool {
     pod.metadata.controller().is_some_and(|owner| owner.kind == "DaemonSet")
-}
-
-/// Whether the tolerations of the set's Pods accept the node's taints with these effects.
-fn tolerated(set: &DaemonSet, node: &Node, effects: &[&str]) -> bool {
-    let spec = &set.spec.template.spec;
-    let remaining = node.spec.taints.iter().filter(|taint| {
-        let is_tolerated_by_default =
-            TOLERATED.iter().any(|(key, effect)| taint.key == *key && taint.effect == *effect);
-        !is_tolerated_by_default
-            || taint.key == "node.kubernetes.io/network-unavailable" && !spec.host_network
-    });
-    let remaining: Vec<_> = remaining.cloned().collect();
-    node_fit::tolerates_all(&remaining, &spec.tolerations, effects)
 }
 
 #[cfg(test)]

@@ -21,6 +21,7 @@ use api::meta::v1::ObjectMeta;
 use api::object::{Key, Kind, KindInfo};
 use api::selector::Selector;
 pub use api::well_known::SERVICE_NAME;
+use api::well_known::SLICE_CONTROLLER;
 use api::wire::{Verb, aggregate};
 use base::{BTreeMap, BTreeSet, Duration, List, Str, list, lit};
 use client::{Counted, Cx, Delta, Enqueue, Failure, Plan, Reconcile, Reconciled};
@@ -33,8 +34,7 @@ mod topology;
 /// The maximum number of endpoints per slice.
 pub const ENDPOINTS_MAX: usize = 100;
 /// The label that names the controller managing a slice.
-pub const MANAGED_BY: &str = "endpointslice.kubernetes.io/managed-by";
-const CONTROLLER_NAME: &str = "endpointslice-controller.k8s.io";
+pub const MANAGED_BY: &str = api::well_known::SLICE_MANAGED_BY;
 const ZONE: &str = "topology.kubernetes.io/zone";
 
 /// How long another client's change to a slice lasts before the controller reverts it.
@@ -246,7 +246,7 @@ impl EndpointSlices {
 /// Returns the name of the Service that this controller manages a slice for, if it does.
 fn managed_for(slice: &ObjectMeta) -> Option<&Str> {
     let labels = &slice.labels;
-    labels.get(SERVICE_NAME).filter(|_| labels.text(MANAGED_BY) == Some(CONTROLLER_NAME))
+    labels.get(SERVICE_NAME).filter(|_| labels.text(MANAGED_BY) == Some(SLICE_CONTROLLER))
 }
 
 /// Records the event for a reconcile that failed in whole or in part.

@@ -80,7 +80,7 @@ impl Reconcile for HorizontalPodAutoscalers {
             status: (*scaler.status).clone(),
             plan: Plan::after(PERIOD),
             history,
-            tolerance: proposal::tolerance(scaler),
+            tolerance: scaler.tolerance(),
         };
         let outcome = sync.run().on(Topic::Status);
 
@@ -144,12 +144,7 @@ impl<'a> HpaSync<'a> {
                     "the HPA controller was unable to get the target's current scale: {error}"
                 );
                 self.set("AbleToScale", false, "FailedGetScale", message);
-                return Outcome::refused(
-                    self.scaler,
-                    "spec.scaleTargetRef",
-                    "FailedGetScale",
-                    &error,
-                );
+                return self.without_target(&error);
             }
         };
 
@@ -314,15 +309,9 @@ impl<'a> HpaSync<'a> {
 /// The object that an autoscaler scales.
 fn object_of<'a>(cx: &Cx<'a>, scaler: &HorizontalPodAutoscaler) -> Result<&'a Object, String> {
     let reference = &scaler.spec.scale_target_ref;
-    let key = Key::new(scaler.metadata.namespace.clone(), reference.name.clone());
-    let group = reference.api_version.split_once('/').map_or("", |(group, _)| group);
-
-    let kinds =
-        [Deployment::INFO, ReplicaSet::INFO, StatefulSet::INFO, ReplicationController::INFO];
-    let mut kinds = kinds.into_iter();
-    let info = kinds
-        .find(|info| info.kind == reference.kind && info.group == group)
-        .ok_or_else(|| format!("no matches for kind {:?} in group {group:?}", &*reference.kind))?;
+    let (info, key) = scaler.target().ok_or_else(|| {
+        format!("no matches for kind {:?} in group {:?}", &*reference.kind, scaler.target_group())
+    })?;
     let object = cx.caches.object(info, &key);
     object.ok_or_else(|| format!("{} {:?} not found", info.resource(), &*reference.name))
 }

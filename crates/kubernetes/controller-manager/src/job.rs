@@ -292,13 +292,8 @@ impl<'a> Sync<'a> {
         }
 
         let is_live = |pod: &&Arc<Pod>| matches!(&*pod.status.phase, "Running" | "Pending");
-        let restarts = self.pods.iter().filter(is_live).flat_map(|pod| {
-            let status = &pod.status;
-            let containers =
-                status.container_statuses.iter().chain(&status.init_container_statuses);
-            containers.map(|status| status.restart_count)
-        });
-        let restarts: i32 = restarts.sum();
+        let containers = self.pods.iter().filter(is_live).flat_map(|pod| pod.statuses());
+        let restarts: i32 = containers.map(|status| status.restart_count).sum();
         restarts > 0 && restarts >= limit
     }
 

@@ -7,23 +7,24 @@ use std::sync::Arc;
 use api::apps::v1::ControllerRevision;
 use api::codec::{Decode, Value};
 use api::core::v1::PodTemplateSpec;
-use api::evidence::Outcome;
+use api::evidence::{Detail, Outcome};
 use api::hash::{controller_revision_data, controller_revision_hash};
 use api::json::Json;
 use api::meta::v1::ObjectMeta;
 use api::object::Resource;
 use api::selector::Selector;
-use base::list;
+use base::{Str, list};
 use client::owner::controller_reference;
 use client::{Cx, Plan};
 
 use crate::claim;
 
-/// Returns the outcome for a workload with outdated Pods and the update strategy OnDelete.
-pub fn on_delete(owner: &dyn Resource) -> Outcome {
+/// Returns the outcome for a workload that keeps these outdated Pods because of the strategy OnDelete.
+pub fn on_delete(owner: &dyn Resource, kept: Vec<Str>) -> Outcome {
     let message =
         "With updateStrategy OnDelete, the controller updates a Pod only after you delete it";
     Outcome::waiting(owner, "spec.updateStrategy.type", message)
+        .with_detail(Detail::KeptOutdated { kept, withheld: Vec::new() })
 }
 
 /// The history entry for a template: its JSON as a patch that replaces the template.

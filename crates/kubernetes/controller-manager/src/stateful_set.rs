@@ -305,19 +305,24 @@ impl<'a> StatefulSetSync<'a> {
         let missing = self.ordinals().filter(|ordinal| !self.replicas.contains_key(ordinal));
         let names = missing.map(|ordinal| identity::pod_name(self.set, ordinal));
         let withheld: Vec<Str> = names.take(WITHHELD_MAX).collect();
+        let kept = self.outdated_names();
 
         let work = match withheld.first() {
             Some(next) => format!("creates {next}"),
             None if !self.condemned.is_empty() => "scales down".into(),
-            None if self.replicas.values().any(|it| self.is_outdated(it)) => "updates Pods".into(),
+            None if !kept.is_empty() => "updates Pods".into(),
             None => return Outcome::DONE,
         };
         let message = format!(
             "With podManagementPolicy OrderedReady, the controller {work} only once {} is ready",
             pod.metadata.name
         );
-        Outcome::waiting(self.set, "spec.podManagementPolicy", &message)
-            .with_detail(Detail::Withheld(withheld))
+        let detail = if kept.is_empty() {
+            Detail::Withheld(withheld)
+        } else {
+            Detail::KeptOutdated { kept, withheld }
+        };
+        Outcome::waiting(self.set, "spec.podManagementPolicy", &message).with_detail(detail)
     }
 
     /// Returns the wait for a Pod that has to be gone before the next step.

@@ -10,10 +10,11 @@
 
 use std::sync::Arc;
 
-use api::core::v1::{ObjectReference, PersistentVolume, PersistentVolumeClaim};
+use api::core::v1::{PersistentVolume, PersistentVolumeClaim};
 use api::evidence::{Detail, Outcome, Topic};
 use api::object::{Key, Kind, KindInfo};
 use api::storage::v1::StorageClass;
+use api::volume_fit::refers_to;
 use api::wire::time_of;
 use base::{Duration, Instant, Str, lit};
 use client::owner::reference_to;
@@ -305,13 +306,6 @@ fn bind(now: Instant, volume: &PersistentVolume, claim: &PersistentVolumeClaim, 
         claim.status = Arc::new(status);
         plan.status(claim);
     }
-}
-
-/// Whether the reference points to this PVC, by UID or (if pre-bound) by name alone.
-fn refers_to(reference: &ObjectReference, claim: &PersistentVolumeClaim) -> bool {
-    reference.name == claim.metadata.name
-        && reference.namespace == claim.metadata.namespace
-        && (reference.uid.is_empty() || reference.uid == claim.metadata.uid)
 }
 
 #[cfg(test)]

@@ -9,7 +9,7 @@
 pub(crate) mod requests;
 
 use api::core::v1::{Container, Probe};
-use api::evidence::ProbeFailure;
+use api::evidence::{ProbeFailure, ProbeKind};
 use api::expansion::expand;
 use base::{Duration, Instant, Str};
 use client::decision::StepDetail;
@@ -120,6 +120,19 @@ fn expand_command(command: &[Str], spec: &Container) -> Vec<Str> {
 }
 
 impl Kubelet {
+    /// Returns the probe that has to succeed next, for a running container to become ready.
+    pub fn awaited_probe(&self, uid: &Str, container: &str) -> Option<ProbeKind> {
+        let worker = self.agent.workers.get(uid)?;
+        let index = worker.index_of(container)?;
+        let record = &worker.containers[index];
+        if record.ready || !self.machine.container(uid, index)?.running() {
+            return None;
+        }
+
+        let kind = if record.started { Kind::Readiness } else { Kind::Startup };
+        record.probes.iter().any(|prober| prober.kind == kind).then(|| probe_kind(kind))
+    }
+
     /// Sets up the probes of a new Pod.
     pub(crate) fn begin_probes(&mut self, uid: &Str) {
         let now = self.now;

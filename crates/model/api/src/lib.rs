@@ -13,10 +13,12 @@
 //!
 //! The `selftest` crate checks the resulting size of a Pod on wasm32.
 
+pub mod autoscaler;
 pub mod classes;
 pub mod codec;
 pub mod cron;
 pub mod custom;
+pub mod daemon_fit;
 pub mod evidence;
 pub mod expansion;
 pub mod generated;
@@ -40,6 +42,7 @@ mod service;
 pub mod time;
 pub mod unread;
 pub mod usage;
+pub mod volume_fit;
 pub mod well_known;
 pub mod wire;
 

@@ -1,7 +1,8 @@
 //! The facts that Kubernetes derives from one object's fields, as methods on the generated types.
 //!
 //! Components, diagnosis and diagrams all call these, so that they can't disagree. `cargo xtask tidy`
-//! rejects a copy in another crate.
+//! rejects a copy in another crate. The small ones are `#[inline]`, because controllers call them for
+//! every Pod, and only published builds optimize across crates.
 //!
 //! Upstream: `pkg/api/v1/pod/util.go`, `pkg/controller/controller_utils.go`,
 //! `pkg/controller/deployment/util/deployment_util.go` and apimachinery's `controller_ref.go`.
@@ -16,7 +17,7 @@ use crate::autoscaling::v2::{HorizontalPodAutoscaler, HorizontalPodAutoscalerCon
 use crate::batch::v1::{Job, JobCondition};
 use crate::certificates::v1::{CertificateSigningRequest, CertificateSigningRequestCondition};
 use crate::core::v1::{
-    Container, Node, NodeCondition, Pod, PodCondition, ReplicationController,
+    Container, ContainerStatus, Node, NodeCondition, Pod, PodCondition, ReplicationController,
     ReplicationControllerCondition, Service,
 };
 use crate::discovery::v1::Endpoint;
@@ -32,37 +33,50 @@ pub const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
 
 impl Pod {
     /// Returns the Ready condition, whatever its status.
+    #[inline]
     pub fn ready_condition(&self) -> Option<&PodCondition> {
         self.condition("Ready")
     }
 
     /// Returns whether the Ready condition is True. A terminating Pod can still be ready.
+    #[inline]
     pub fn is_ready(&self) -> bool {
         self.ready_condition().is_some_and(|ready| ready.status == "True")
     }
 
     /// Returns whether the phase is Succeeded or Failed, so that no container will run again.
+    #[inline]
     pub fn has_finished(&self) -> bool {
         is_finished_phase(&self.status.phase)
     }
 
     /// Returns whether the Pod has neither finished nor been deleted. Only such a Pod is a replica.
+    #[inline]
     pub fn is_active(&self) -> bool {
         !self.has_finished() && self.metadata.deletion_timestamp.is_none()
     }
 
     /// Returns whether the Pod has been deleted and hasn't finished yet.
+    #[inline]
     pub fn is_terminating(&self) -> bool {
         !self.has_finished() && self.metadata.deletion_timestamp.is_some()
     }
 
     /// Returns whether the Pod is the API server's copy of a static Pod.
+    #[inline]
     pub fn is_mirror(&self) -> bool {
         self.metadata.annotations.contains_key(MIRROR_ANNOTATION)
+    }
+
+    /// Iterates over the statuses of the init containers, and then of the application containers.
+    /// Ephemeral containers are left out.
+    pub fn statuses(&self) -> impl Iterator<Item = &ContainerStatus> + Clone {
+        self.status.init_container_statuses.iter().chain(self.status.container_statuses.iter())
     }
 }
 
 /// Returns whether a Pod in this phase has finished. With a typed Pod, use [`Pod::has_finished`].
+#[inline]
 pub fn is_finished_phase(phase: &str) -> bool {
     matches!(phase, "Succeeded" | "Failed")
 }
@@ -71,6 +85,7 @@ impl Container {
     /// Returns whether this init container is a sidecar, which runs for as long as the Pod does.
     ///
     /// A container doesn't know which list it's in, so ask only about one of `initContainers`.
+    #[inline]
     pub fn is_sidecar(&self) -> bool {
         self.restart_policy.as_deref().is_some_and(is_sidecar_policy)
     }
@@ -78,17 +93,20 @@ impl Container {
 
 /// Returns whether this `restartPolicy` makes an init container a sidecar. With a typed container,
 /// use [`Container::is_sidecar`].
+#[inline]
 pub fn is_sidecar_policy(restart_policy: &str) -> bool {
     restart_policy == "Always"
 }
 
 impl Node {
     /// Returns the Ready condition, whatever its status.
+    #[inline]
     pub fn ready_condition(&self) -> Option<&NodeCondition> {
         self.condition("Ready")
     }
 
     /// Returns whether the Ready condition is True. It stays True for a while after a node fails.
+    #[inline]
     pub fn is_ready(&self) -> bool {
         self.ready_condition().is_some_and(|ready| ready.status == "True")
     }
@@ -96,6 +114,7 @@ impl Node {
 
 impl Service {
     /// Returns whether the Service has `clusterIP: None`, so that its name resolves to its Pods.
+    #[inline]
     pub fn is_headless(&self) -> bool {
         self.spec.cluster_ip == "None"
     }
@@ -103,21 +122,25 @@ impl Service {
 
 impl Endpoint {
     /// Returns whether the endpoint should get new connections. An unset condition means that it should.
+    #[inline]
     pub fn is_ready(&self) -> bool {
         self.conditions.ready.unwrap_or(true)
     }
 
     /// Returns whether `conditions.ready` is set and true. Topology hints count only such endpoints.
+    #[inline]
     pub fn is_explicitly_ready(&self) -> bool {
         self.conditions.ready == Some(true)
     }
 
     /// Returns whether the endpoint can answer, even if it's terminating. Unset means that it can.
+    #[inline]
     pub fn is_serving(&self) -> bool {
         self.conditions.serving.unwrap_or(true)
     }
 
     /// Returns whether the endpoint's Pod has been deleted.
+    #[inline]
     pub fn is_terminating(&self) -> bool {
         self.conditions.terminating.unwrap_or(false)
     }
@@ -125,6 +148,7 @@ impl Endpoint {
 
 impl OwnerReference {
     /// Returns whether this owner is the object's controller. An object has at most one.
+    #[inline]
     pub fn is_controller(&self) -> bool {
         self.controller == Some(true)
     }
@@ -132,11 +156,13 @@ impl OwnerReference {
 
 impl ObjectMeta {
     /// Returns the owner that controls the object.
+    #[inline]
     pub fn controller(&self) -> Option<&OwnerReference> {
         self.owner_references.iter().find(|owner| owner.is_controller())
     }
 
     /// Returns whether `owner` controls the object. A recreated owner of the same name doesn't.
+    #[inline]
     pub fn is_controlled_by(&self, owner: &ObjectMeta) -> bool {
         self.controller().is_some_and(|controller| controller.uid == owner.uid)
     }
@@ -151,6 +177,7 @@ impl Job {
     }
 
     /// Returns whether the Job has completed or failed.
+    #[inline]
     pub fn has_finished(&self) -> bool {
         self.finished_condition().is_some()
     }
@@ -207,6 +234,7 @@ impl Deployment {
 
 /// Returns whether a status with this `observedGeneration` describes this generation of the spec.
 /// With a typed object, use its `is_observed` method.
+#[inline]
 pub fn is_observed(generation: i64, observed_generation: i64) -> bool {
     observed_generation >= generation
 }
@@ -216,6 +244,7 @@ macro_rules! impl_is_observed {
         impl $kind {
             /// Returns whether the controller has seen the current spec. Until then, the status
             /// describes an earlier one.
+            #[inline]
             pub fn is_observed(&self) -> bool {
                 is_observed(self.metadata.generation, self.status.observed_generation)
             }
@@ -237,17 +266,20 @@ macro_rules! impl_conditions {
     ($($kind:ty => $condition:ty,)*) => {$(
         impl $kind {
             /// Returns the condition of this type, whatever its status.
+            #[inline]
             pub fn condition(&self, type_: &str) -> Option<&$condition> {
                 self.status.conditions.iter().find(|condition| condition.type_ == type_)
             }
 
             /// Returns the condition of this type, if its status is True.
+            #[inline]
             pub fn true_condition(&self, type_: &str) -> Option<&$condition> {
                 let mut conditions = self.status.conditions.iter();
                 conditions.find(|condition| condition.type_ == type_ && condition.status == "True")
             }
 
             /// Returns whether the condition of this type is True.
+            #[inline]
             pub fn is_condition_true(&self, type_: &str) -> bool {
                 self.true_condition(type_).is_some()
             }

@@ -1,6 +1,7 @@
 //! Adds a second sentence to a finding: a detail, a likely typing error or what to check.
 
 use api::apps::v1::StatefulSet;
+use api::autoscaling::v2::HorizontalPodAutoscaler;
 use api::core::v1::{Node, Pod, Secret, Service};
 use api::evidence::{ProbeFailure, ProbeKind, PullError};
 use api::networking::v1::IngressClass;
@@ -98,6 +99,7 @@ fn detail(cluster: &Cluster, finding: &Finding) -> Option<String> {
         Cause::MissingTarget { name, .. } => other_target(cluster, namespace, name).or_else(|| {
             misplaced(cluster, &missing_in(cluster, &finding.place.at(Path::default()))?)
         }),
+        Cause::Reported(_) if let Some(hint) = other_kind(cluster, finding) => Some(hint),
         Cause::UnknownHost(name) => other_host(cluster, namespace, name),
         Cause::Unserved { .. } => Some(ingress_classes(cluster)),
         Cause::Denied { flaw, .. } => flaw.as_ref().map(policy_flaw),
@@ -226,6 +228,20 @@ fn other_target(cluster: &Cluster, namespace: &str, name: &str) -> Option<String
 
     let namesake = workloads(cluster, "").into_iter().find(|it| it.name() == name)?;
     Some(t!("why-config-other-namespace", namespace = namesake.namespace()))
+}
+
+/// Names the workload that an HPA probably means, if it has misspelled its target's kind.
+fn other_kind(cluster: &Cluster, finding: &Finding) -> Option<String> {
+    if finding.observation.reason != "FailedGetScale" {
+        return None;
+    }
+
+    let autoscaler = finding.place.get(cluster)?;
+    let target = &autoscaler.get::<HorizontalPodAutoscaler>()?.spec.scale_target_ref;
+    let namesake = workloads(cluster, autoscaler.namespace())
+        .into_iter()
+        .find(|it| *it.name() == target.name && it.info().kind != target.kind)?;
+    Some(t!("why-did-you-mean", near = label(&FieldRef::of(&namesake, ""))))
 }
 
 /// Names the Service that a client in `namespace` probably means.

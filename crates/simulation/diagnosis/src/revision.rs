@@ -2,6 +2,7 @@
 
 use api::apps::v1::ControllerRevision;
 use api::meta::v1::ObjectMeta;
+use api::well_known::CONTROLLER_REVISION_HASH;
 use api::{Json, Key, Kind as _};
 use cluster::Cluster;
 
@@ -28,7 +29,7 @@ impl Outdated {
             }
             kind @ ("StatefulSet" | "DaemonSet") => {
                 // A StatefulSet's label has the revision's whole name, and a DaemonSet's its suffix.
-                let hash = pod.labels.text("controller-revision-hash")?;
+                let hash = pod.labels.text(CONTROLLER_REVISION_HASH)?;
                 let name = match kind {
                     "DaemonSet" => format!("{}-{hash}", parent.name()),
                     _ => hash.to_owned(),

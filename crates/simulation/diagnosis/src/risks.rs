@@ -244,6 +244,6 @@ fn misnamed_claim(cluster: &Cluster, object: &Object) -> Option<Finding> {
 fn unused_volume(cluster: &Cluster, object: &Object) -> Option<Finding> {
     let claim = object.get::<PersistentVolumeClaim>()?;
     let is_provisioned = claim.spec.volume_name == format!("pvc-{}", claim.metadata.uid).as_str();
-    storage::other_class(cluster, object)
+    storage::passed_over(cluster, object)
         .filter(|_| is_provisioned || claim.status.phase == "Pending")
 }

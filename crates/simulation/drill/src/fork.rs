@@ -79,9 +79,7 @@ impl TrackedPod {
     }
 
     pub fn restarts(&self) -> i64 {
-        let status = &self.pod.status;
-        let all = status.container_statuses.iter().chain(&status.init_container_statuses);
-        all.map(|container| i64::from(container.restart_count)).sum()
+        self.pod.statuses().map(|container| i64::from(container.restart_count)).sum()
     }
 
     /// Returns why the scheduler can't place the Pod, without its remarks on preemption.

@@ -109,10 +109,32 @@ const RULES: &[Rule] = &[
         anchor: "\"kubernetes.io/config.mirror\"",
         is_copy: |at| at.follows(&["contains_key("]),
     },
+    Rule {
+        fact: "which containers of a Pod have a status",
+        instead: "`Pod::statuses`",
+        anchor: ".init_container_statuses.iter().chain(",
+        is_copy: |at| at.is_near(&[".container_statuses"]),
+    },
+    well_known("\"controller-revision-hash\""),
+    well_known("\"endpointslice.kubernetes.io/managed-by\""),
+    well_known("\"endpointslice-controller.k8s.io\""),
+    well_known("\"batch.kubernetes.io/cronjob-scheduled-timestamp\""),
 ];
+
+/// Returns the rule for a name that controllers write and verdicts read.
+const fn well_known(anchor: &'static str) -> Rule {
+    Rule {
+        fact: "the name of a label or an annotation",
+        instead: "the constant in `api::well_known`",
+        anchor,
+        is_copy: |_| true,
+    }
+}
 
 /// The code that may look like a copy, as the end of its path and a part of its line.
 const EXCEPTIONS: &[(&str, &str)] = &[
+    // This owns the names.
+    ("api/src/well_known.rs", "pub const"),
     // These write a condition, or look at the other ones.
     ("controller-manager/src/node_lifecycle.rs", "conditions.iter_mut()"),
     ("controller-manager/src/node_lifecycle.rs", "condition.type_ != \"Ready\""),
@@ -301,6 +323,11 @@ mod tests {
         rejects("is_observed", &["set.status.observed_generation < set.metadata.generation"]);
         rejects("is_headless", &[r#"service.spec.cluster_ip != "None""#]);
         rejects("is_mirror", &[r#"annotations.contains_key("kubernetes.io/config.mirror")"#]);
+        rejects(
+            "Pod::statuses",
+            &["it.init_container_statuses.iter().chain(&it.container_statuses)"],
+        );
+        rejects("well_known", &[r#"labels.get("controller-revision-hash")"#]);
     }
 
     #[test]

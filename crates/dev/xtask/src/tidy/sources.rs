@@ -172,7 +172,7 @@ fn without_comments_and_strings(text: &str) -> Vec<char> {
 /// Like [`without_comments_and_strings`], but keeps each string that is one name, such as `"Ready"`.
 pub(super) fn without_comments_and_prose(text: &str) -> Vec<char> {
     without_comments(text, |literal| match literal {
-        ['"', name @ .., '"'] => name.iter().all(|c| c.is_alphanumeric() || "./".contains(*c)),
+        ['"', name @ .., '"'] => name.iter().all(|c| c.is_alphanumeric() || "./-".contains(*c)),
         _ => false,
     })
 }

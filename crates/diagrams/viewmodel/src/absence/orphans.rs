@@ -8,6 +8,7 @@ use api::batch::v1::Job;
 use api::core::v1::Pod;
 use api::meta::v1::ObjectMeta;
 use api::object::Key;
+use api::well_known::SCHEDULED_TIMESTAMP;
 use protocol::Item;
 
 use crate::diagrams::Subject;
@@ -69,7 +70,7 @@ fn was_created_by(workload: &Subject, meta: &ObjectMeta) -> bool {
         "Deployment" => label("pod-template-hash") == Some(suffix),
         "StatefulSet" => label("statefulset.kubernetes.io/pod-name").is_some(),
         "DaemonSet" => label("pod-template-generation").is_some(),
-        _ => meta.annotations.get("batch.kubernetes.io/cronjob-scheduled-timestamp").is_some(),
+        _ => meta.annotations.get(SCHEDULED_TIMESTAMP).is_some(),
     }
 }
 

@@ -17,8 +17,7 @@ pub fn containers_of(pod: &Pod) -> impl Iterator<Item = &Container> {
 
 /// Returns a container's status, once the kubelet has reported one.
 pub fn status_of<'a>(pod: &'a Pod, container: &Container) -> Option<&'a ContainerStatus> {
-    let mut all = pod.status.init_container_statuses.iter().chain(&pod.status.container_statuses);
-    all.find(|status| status.name == container.name)
+    pod.statuses().find(|status| status.name == container.name)
 }
 
 /// Returns a container's role in its Pod.

@@ -5,6 +5,7 @@ use std::ops::Range;
 use api::apps::v1::StatefulSet;
 use api::core::v1::{PersistentVolumeClaim, Pod, Service};
 use api::object::Key;
+use api::well_known::CONTROLLER_REVISION_HASH;
 use base::{BTreeMap, Duration};
 use diagnosis::verdict::{PodState, Workload, WorkloadState};
 use i18n::t;
@@ -26,7 +27,6 @@ use crate::verdicts;
 const ORDINALS_MAX: usize = 100;
 /// How long a deleted Pod is shown at most, while its replacement isn't ready.
 const REPLACEMENT_SHOWN: Duration = Duration::secs(30);
-const REVISION: &str = "controller-revision-hash";
 
 /// The Pod and PVCs of one ordinal.
 #[derive(Clone, Default)]
@@ -174,7 +174,8 @@ fn desired(model: &model::StatefulSet) -> Range<u32> {
 
 fn is_outdated(set: &StatefulSet, pod: &Pod) -> bool {
     let newest = &set.status.update_revision;
-    !newest.is_empty() && pod.metadata.labels.get(REVISION).is_some_and(|hash| hash != newest)
+    !newest.is_empty()
+        && pod.metadata.labels.get(CONTROLLER_REVISION_HASH).is_some_and(|hash| hash != newest)
 }
 
 impl Replica<'_> {

@@ -76,9 +76,7 @@ fn ran(at: Instant, line: String) -> Cause {
 /// back-off.
 fn ended(pod: &Pod, key: &ObjectKey, source: &dyn Source) -> Vec<Cause> {
     let mut out = Vec::new();
-    for status in
-        pod.status.init_container_statuses.iter().chain(pod.status.container_statuses.iter())
-    {
+    for status in pod.statuses() {
         let ended = status.state.terminated.as_deref().or(status.last_state.terminated.as_deref());
         let Some(ended) = ended.filter(|ended| ended.exit_code != 0) else { continue };
         let at = ended.finished_at.map_or(Instant::START, |time| time.instant());

@@ -84,8 +84,7 @@ fn of_pod(pod: &Pod) -> Vec<Section> {
     }
 
     let containers = spec.init_containers.iter().chain(spec.containers.iter()).map(|container| {
-        let mut statuses = status.init_container_statuses.iter().chain(&status.container_statuses);
-        let words = match statuses.find(|status| status.name == container.name) {
+        let words = match pod.statuses().find(|status| status.name == container.name) {
             Some(status) => status_words(status),
             None => t!("inspect-container-not-started").into(),
         };

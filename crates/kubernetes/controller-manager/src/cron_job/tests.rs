@@ -58,7 +58,7 @@ fn creates_and_tracks_a_job_every_minute() {
     world.run(Duration::secs(61));
     assert_eq!(world.take_log(), "+Job tick-29453761; ~CronJob/status tick");
     let job = &world.api.all::<Job>()[0];
-    assert_eq!(job.metadata.annotations.text(SCHEDULED), Some("2026-01-01T00:01:00Z"));
+    assert_eq!(job.metadata.annotations.text(SCHEDULED_TIMESTAMP), Some("2026-01-01T00:01:00Z"));
     assert_eq!(job.metadata.labels.text("a"), Some("b"));
     let cron = world.api.get::<CronJob>("d", "tick").expect("the object exists");
     assert_eq!(cron.status.active[0].name, job.metadata.name);
@@ -183,5 +183,8 @@ fn a_schedule_follows_its_time_zone() {
     assert_eq!(world.api.all::<Job>().len(), 0);
     world.run(Duration::mins(2));
     let job = &world.api.all::<Job>()[0];
-    assert_eq!(job.metadata.annotations.text(SCHEDULED), Some("2026-01-01T09:30:00+05:30"));
+    assert_eq!(
+        job.metadata.annotations.text(SCHEDULED_TIMESTAMP),
+        Some("2026-01-01T09:30:00+05:30")
+    );
 }

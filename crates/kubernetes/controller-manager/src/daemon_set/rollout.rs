@@ -36,7 +36,10 @@ impl DaemonSetSync<'_> {
         let updated = nodes.iter().filter(has_current).count();
         if self.set.spec.update_strategy.type_ == "OnDelete" {
             return if updated < nodes.len() {
-                crate::revisions::on_delete(self.set)
+                let pods = self.by_node.values().flatten();
+                let kept = pods.filter(|pod| pod.is_active() && !self.is_current(pod));
+                let names = kept.map(|pod| pod.metadata.name.clone()).collect();
+                crate::revisions::on_delete(self.set, names)
             } else {
                 Outcome::DONE
             };

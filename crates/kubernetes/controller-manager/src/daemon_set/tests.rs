@@ -6,6 +6,7 @@ use client::Runner;
 use client::testing::{Bench, object};
 
 use super::*;
+use crate::taints::UNSCHEDULABLE;
 
 type World = Bench<Runner>;
 
@@ -62,7 +63,8 @@ fn describe(world: &World) -> String {
         .all::<Pod>()
         .iter()
         .map(|pod| {
-            let new = pod.metadata.labels.get(HASH_LABEL) == newest.metadata.labels.get(HASH_LABEL);
+            let new = pod.metadata.labels.get(CONTROLLER_REVISION_HASH)
+                == newest.metadata.labels.get(CONTROLLER_REVISION_HASH);
             format!("{}{}", node_of(pod), if new { "*" } else { "" })
         })
         .collect();

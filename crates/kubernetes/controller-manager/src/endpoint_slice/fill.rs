@@ -15,7 +15,7 @@ use client::owner::controller_reference;
 use client::{Plan, Write};
 
 use super::{
-    CONTROLLER_NAME, ENDPOINTS_MAX, Family, Groups, MANAGED_BY, Ports, SERVICE_NAME, ports_of,
+    ENDPOINTS_MAX, Family, Groups, MANAGED_BY, Ports, SERVICE_NAME, SLICE_CONTROLLER, ports_of,
 };
 use crate::services::{HEADLESS, TRIGGER_TIME, is_headless};
 
@@ -181,7 +181,7 @@ impl<'a> Work<'a> {
             meta.labels.insert(HEADLESS, Str::new());
         }
         meta.labels.insert(SERVICE_NAME, service.name.clone());
-        meta.labels.insert(MANAGED_BY, CONTROLLER_NAME.into());
+        meta.labels.insert(MANAGED_BY, SLICE_CONTROLLER.into());
 
         if changed {
             match self.changed_at {

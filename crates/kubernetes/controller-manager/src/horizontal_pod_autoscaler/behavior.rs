@@ -2,11 +2,12 @@
 //!
 //! Upstream: `pkg/controller/podautoscaler/horizontal.go`.
 
+use api::autoscaler::SCALE_DOWN_WINDOW_SECS;
 use api::autoscaling::v2::{HPAScalingRules, HorizontalPodAutoscalerBehavior};
 use base::{Duration, Instant};
 
 /// The scale-down stabilization window when `behavior` is unset.
-const WINDOW_DOWN: Duration = Duration::mins(5);
+const WINDOW_DOWN: Duration = Duration::secs(SCALE_DOWN_WINDOW_SECS as i64);
 
 /// The recent recommendations and scale events of one HPA.
 #[derive(Clone, Debug, Default)]

@@ -6,6 +6,8 @@ use api::core::v1::Pod;
 use api::time::Time;
 use base::{BTreeMap, BTreeSet, Duration, Instant, Str};
 
+pub use api::autoscaler::Tolerance;
+
 /// One Pod's metric sample, in milli-units.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sample {
@@ -19,27 +21,6 @@ pub struct Sample {
 
 /// Measured values by Pod.
 pub type Samples = BTreeMap<Str, Sample>;
-
-/// How far the usage ratio can differ from 1 without causing scaling.
-#[derive(Clone, Copy, Debug)]
-pub struct Tolerance {
-    /// The scale-down tolerance.
-    pub down: f64,
-    /// The scale-up tolerance.
-    pub up: f64,
-}
-
-impl Default for Tolerance {
-    fn default() -> Tolerance {
-        Tolerance { down: 0.1, up: 0.1 }
-    }
-}
-
-impl Tolerance {
-    fn allows(self, ratio: f64) -> bool {
-        (1.0 - self.down..=1.0 + self.up).contains(&ratio)
-    }
-}
 
 /// The periods during which a new Pod's CPU samples may be ignored.
 #[derive(Clone, Copy, Debug)]

@@ -19,6 +19,14 @@ struct Utilization<'a> {
 }
 
 impl HpaSync<'_> {
+    /// Returns the refusal for a target that doesn't exist, or whose kind can't be scaled.
+    pub(super) fn without_target(&self, error: &str) -> Outcome {
+        let refusal = Outcome::refused(self.scaler, "spec.scaleTargetRef", "FailedGetScale", error);
+        let Some((kind, key)) = self.scaler.target() else { return refusal };
+        let object = Input { kind, key, field: Str::new() };
+        refusal.with_detail(Detail::Missing { object, key: None })
+    }
+
     /// Returns the refusal for a metric that can't be computed.
     pub(super) fn invalid_metric(
         &self,

@@ -3,16 +3,15 @@
 //! Upstream: `pkg/controller/podautoscaler/horizontal.go`.
 
 use api::autoscaling::v2::{
-    ContainerResourceMetricStatus, ExternalMetricSource, ExternalMetricStatus, HPAScalingRules,
-    HorizontalPodAutoscaler, MetricSpec, MetricStatus, MetricTarget, MetricValueStatus,
-    ObjectMetricSource, ObjectMetricStatus, PodsMetricSource, PodsMetricStatus,
-    ResourceMetricStatus,
+    ContainerResourceMetricStatus, ExternalMetricSource, ExternalMetricStatus, MetricSpec,
+    MetricStatus, MetricTarget, MetricValueStatus, ObjectMetricSource, ObjectMetricStatus,
+    PodsMetricSource, PodsMetricStatus, ResourceMetricStatus,
 };
 use api::evidence::Outcome;
 use api::object::Key;
 use api::quantity::Quantity;
 
-use super::calculator::{self, CalculatorInput, ResourceError, StartupPeriods, Tolerance};
+use super::calculator::{self, CalculatorInput, ResourceError, StartupPeriods};
 use super::{HpaSync, Metric, Proposal, Target, metrics};
 
 /// A metric failure: the condition reason, the message and the metric's name.
@@ -346,20 +345,4 @@ fn resource_error(reason: &'static str, metric_name: String, error: ResourceErro
 fn milli(value: i64) -> Quantity {
     let text = if value % 1000 == 0 { (value / 1000).to_string() } else { format!("{value}m") };
     Quantity::parse(&text).unwrap_or_default()
-}
-
-/// Returns the tolerances of an HPA's `behavior`, or the defaults.
-pub(super) fn tolerance(scaler: &HorizontalPodAutoscaler) -> Tolerance {
-    let behavior = scaler.spec.behavior.as_deref();
-    let tolerance_of = |rules: Option<&HPAScalingRules>, default: f64| {
-        rules.and_then(|rules| rules.tolerance.as_ref()).map_or(default, Quantity::as_f64)
-    };
-    let default = Tolerance::default();
-    Tolerance {
-        down: tolerance_of(
-            behavior.and_then(|behavior| behavior.scale_down.as_deref()),
-            default.down,
-        ),
-        up: tolerance_of(behavior.and_then(|behavior| behavior.scale_up.as_deref()), default.up),
-    }
 }

@@ -12,6 +12,7 @@ use api::core::v1::{
 use api::evidence::{Input, Origin};
 use api::meta::v1::OwnerReference;
 use api::object::{Key, Resource};
+use api::well_known::CONTROLLER_REVISION_HASH;
 use api::wire::Request;
 use base::{List, Str};
 use client::owner::controller_reference;
@@ -20,8 +21,6 @@ use client::{EventSpec, Write};
 use super::StatefulSetSync;
 use crate::template;
 
-/// The label with the name of a Pod's revision.
-pub const REVISION_LABEL: &str = "controller-revision-hash";
 const NAME_LABEL: &str = "statefulset.kubernetes.io/pod-name";
 const INDEX_LABEL: &str = "apps.kubernetes.io/pod-index";
 
@@ -36,7 +35,7 @@ pub fn ordinal_in(set: &StatefulSet, name: &str) -> Option<i32> {
 
 /// Returns the name of the ControllerRevision that a Pod was created from.
 pub fn revision_of(pod: &Pod) -> Option<&str> {
-    pod.metadata.labels.text(REVISION_LABEL)
+    pod.metadata.labels.text(CONTROLLER_REVISION_HASH)
 }
 
 /// Returns the name of the Pod with an ordinal.
@@ -70,7 +69,7 @@ pub fn pod(set: &StatefulSet, template: &PodTemplateSpec, revision: &Str, ordina
     meta.name = name.clone();
     meta.labels.insert(NAME_LABEL, name.clone());
     meta.labels.insert(INDEX_LABEL, ordinal.to_string().into());
-    meta.labels.insert(REVISION_LABEL, revision.clone());
+    meta.labels.insert(CONTROLLER_REVISION_HASH, revision.clone());
 
     // Together with a headless Service, these fields give the Pod its stable DNS name.
     let spec = pod.spec.edit();

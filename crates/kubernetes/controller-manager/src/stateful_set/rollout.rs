@@ -4,6 +4,7 @@
 
 use api::core::v1::Pod;
 use api::evidence::Outcome;
+use base::Str;
 
 use super::{Revision, StatefulSetSync, identity};
 
@@ -30,7 +31,7 @@ impl StatefulSetSync<'_> {
         let outdated = self.replicas.values().filter(|pod| self.is_outdated(pod)).count();
         if self.set.spec.update_strategy.type_ == "OnDelete" {
             return if outdated > 0 {
-                crate::revisions::on_delete(self.set)
+                crate::revisions::on_delete(self.set, self.outdated_names())
             } else {
                 Outcome::DONE
             };
@@ -84,6 +85,12 @@ impl StatefulSetSync<'_> {
         pod.metadata.deletion_timestamp.is_none()
             && !pod.has_finished()
             && identity::revision_of(pod) != Some(&*self.update.name)
+    }
+
+    /// Returns the names of the Pods that the rollout should replace.
+    pub(super) fn outdated_names(&self) -> Vec<Str> {
+        let outdated = self.replicas.values().filter(|pod| self.is_outdated(pod));
+        outdated.map(|pod| pod.metadata.name.clone()).collect()
     }
 
     /// Makes the update revision current once all Pods are updated and ready.

@@ -8,6 +8,7 @@ use api::classes::{CLASS_BETA, default_class};
 use api::core::v1::{PersistentVolume, PersistentVolumeClaim};
 use api::evidence::{Detail, Input, Outcome};
 use api::storage::v1::StorageClass;
+use api::volume_fit;
 use base::Str;
 use client::{Cx, Plan};
 
@@ -115,10 +116,23 @@ fn pending_outcome(
             }
         }
     };
+
+    // A PVC that waits for its first Pod gets a new volume, so the existing ones don't hold it up.
+    let gets_new_volume = waits_for_consumer && !is_static;
+    let outcome = if gets_new_volume { outcome } else { with_other_class(cx, claim, outcome) };
     outcome
         .with_origin(matching::taken(cx, claim).filter(|_| is_static))
         .with_suspect(Input::any::<StorageClass>(""))
         .with_suspect(Input::any::<PersistentVolume>(""))
+}
+
+/// Names the PV that a pending PVC would get if their StorageClasses were the same.
+fn with_other_class(cx: &Cx<'_>, claim: &PersistentVolumeClaim, outcome: Outcome) -> Outcome {
+    let Some(volume) = volume_fit::find_in_other_class(claim, cx.volumes().all()) else {
+        return outcome;
+    };
+    let class = volume.class_name().into();
+    outcome.with_detail(Detail::OtherClass { volume: volume.metadata.name.clone(), class })
 }
 
 /// Retroactively assigns the default StorageClass to a PVC that has none.
@@ -192,7 +206,7 @@ fn sync_prebound(
     };
 
     match &volume.spec.claim_ref {
-        None => match matching::fits(claim, volume) {
+        None => match volume_fit::fits(claim, volume) {
             Ok(()) => bind(cx.now, volume, claim, plan),
             Err(mismatch) => {
                 let failure = format!("Cannot bind to requested volume {name:?}");
@@ -200,7 +214,9 @@ fn sync_prebound(
                 let detailed = format!("{failure}: {}", mismatch.explain(claim, volume));
                 plan.event(claim, "Warning", "VolumeMismatch", message);
                 set_phase(claim, "Pending", plan);
-                return Outcome::refused(claim, "spec.volumeName", "VolumeMismatch", &detailed);
+                let refusal =
+                    Outcome::refused(claim, "spec.volumeName", "VolumeMismatch", &detailed);
+                return with_other_class(cx, claim, refusal);
             }
         },
         Some(reference) if refers_to(reference, claim) => bind(cx.now, volume, claim, plan),

@@ -4,59 +4,10 @@
 
 use api::core::v1::{PersistentVolume, PersistentVolumeClaim};
 use api::evidence::{Input, Origin};
-use api::quantity::Quantity;
-use api::selector::Selector;
+use api::volume_fit::{
+    capacity, fits, fits_apart_from_class, is_available, is_selected, refers_to,
+};
 use client::Cx;
-use client::owner::selects;
-
-use super::refers_to;
-
-/// The reason why a PV doesn't satisfy a PVC.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Mismatch {
-    TooSmall,
-    StorageClass,
-    AttributesClass,
-    VolumeMode,
-    AccessMode,
-}
-
-impl Mismatch {
-    /// Returns Kubernetes' wording.
-    pub(super) fn as_str(self) -> &'static str {
-        match self {
-            Mismatch::TooSmall => "requested PV is too small",
-            Mismatch::StorageClass => "storageClassName does not match",
-            Mismatch::AttributesClass => "volumeAttributesClassName does not match",
-            Mismatch::VolumeMode => "incompatible volumeMode",
-            Mismatch::AccessMode => "incompatible accessMode",
-        }
-    }
-
-    /// Returns Kubernetes' wording, with both sizes if the PV is too small.
-    pub(super) fn explain(
-        self,
-        claim: &PersistentVolumeClaim,
-        volume: &PersistentVolume,
-    ) -> String {
-        let reason = self.as_str();
-        match claim.spec.resources.requests.get("storage") {
-            Some(requested) if self == Mismatch::TooSmall => {
-                format!("{reason}. It has {}, and the PVC requests {requested}", capacity(volume))
-            }
-            _ => reason.into(),
-        }
-    }
-
-    /// Returns the PVC's field that asks for what the PV lacks.
-    fn field(self) -> &'static str {
-        match self {
-            Mismatch::TooSmall => "spec.resources.requests.storage",
-            Mismatch::AccessMode => "spec.accessModes",
-            _ => "spec",
-        }
-    }
-}
 
 /// Returns the best PV for a PVC. With `only_reserved`, only a pre-bound PV qualifies.
 ///
@@ -81,7 +32,7 @@ pub(super) fn find<'a>(
             Some(_) => fits_apart_from_class(claim, volume).is_ok(),
             None => {
                 !only_reserved
-                    && matches!(&*volume.status.phase, "Available" | "Pending" | "")
+                    && is_available(volume)
                     && fits(claim, volume).is_ok()
                     && is_selected(claim, volume)
             }
@@ -136,52 +87,4 @@ pub(super) fn taken(cx: &Cx<'_>, claim: &PersistentVolumeClaim) -> Option<Origin
             format!("PersistentVolume {} would fit the PVC, but {why}.", volume.metadata.name);
         Some(Origin::new(message, vec![Input::of(volume, "spec.claimRef")]))
     })
-}
-
-/// Checks that the PV satisfies the PVC. The error gives the reason.
-pub(super) fn fits(
-    claim: &PersistentVolumeClaim,
-    volume: &PersistentVolume,
-) -> Result<(), Mismatch> {
-    let result = fits_apart_from_class(claim, volume);
-    if result != Err(Mismatch::TooSmall) && volume.class_name() != claim.class_name() {
-        return Err(Mismatch::StorageClass);
-    }
-    result
-}
-
-fn fits_apart_from_class(
-    claim: &PersistentVolumeClaim,
-    volume: &PersistentVolume,
-) -> Result<(), Mismatch> {
-    let requested = claim.spec.resources.requests.get("storage").cloned().unwrap_or_default();
-    let mode = |mode: &Option<base::Str>| mode.clone().unwrap_or(base::lit!("Filesystem"));
-
-    if capacity(volume) < requested {
-        Err(Mismatch::TooSmall)
-    } else if attributes(&claim.spec.volume_attributes_class_name)
-        != attributes(&volume.spec.volume_attributes_class_name)
-    {
-        Err(Mismatch::AttributesClass)
-    } else if mode(&claim.spec.volume_mode) != mode(&volume.spec.volume_mode) {
-        Err(Mismatch::VolumeMode)
-    } else if !claim.spec.access_modes.iter().all(|mode| volume.spec.access_modes.contains(mode)) {
-        Err(Mismatch::AccessMode)
-    } else {
-        Ok(())
-    }
-}
-
-fn attributes(class: &Option<base::Str>) -> &str {
-    class.as_deref().unwrap_or("")
-}
-
-fn is_selected(claim: &PersistentVolumeClaim, volume: &PersistentVolume) -> bool {
-    claim.spec.selector.as_ref().is_none_or(|selector| {
-        Selector::of(selector).is_ok_and(|selector| selects(&selector, &volume.metadata))
-    })
-}
-
-fn capacity(volume: &PersistentVolume) -> Quantity {
-    volume.spec.capacity.get("storage").cloned().unwrap_or_default()
 }

@@ -61,12 +61,26 @@ pub enum Detail {
     Suspended,
     /// The PVC's StorageClass doesn't exist, or it names none.
     NoStorageClass(Option<Str>),
+    /// Only its StorageClass keeps a free PersistentVolume from the PVC.
+    OtherClass {
+        /// The name of the PersistentVolume.
+        volume: Str,
+        /// Its StorageClass, which may be empty.
+        class: Str,
+    },
     /// The PVC was bound to this PersistentVolume, which no longer exists.
     VolumeLost(Str),
     /// The PersistentVolume still refers to this deleted PVC, given as `namespace/name`.
     VolumeReleased(String),
     /// A controller holds back the Pods with these names.
     Withheld(Vec<Str>),
+    /// A controller replaces outdated Pods only once they are deleted, even if they fail.
+    KeptOutdated {
+        /// The names of those Pods.
+        kept: Vec<Str>,
+        /// The names of the Pods that it holds back meanwhile, as in [`Detail::Withheld`].
+        withheld: Vec<Str>,
+    },
     /// A rollout keeps Pods that occupy what their replacements ask for. Holds the name of each such
     /// field, and the path of the workload's setting that would free it.
     Occupied(Vec<(&'static str, &'static str)>),

@@ -7,7 +7,7 @@ use api::networking::v1::NetworkPolicy;
 use api::policy::v1::PodDisruptionBudget;
 use api::selector::Selector;
 use api::well_known::{LIMIT_RANGER, SERVICE_NAME};
-use api::{Json, Key, Kind as _, KindInfo, Object};
+use api::{Json, Key, Kind as _, Object};
 use base::{Duration, Str};
 use cluster::{Cluster, EvidenceRecord};
 
@@ -107,9 +107,8 @@ fn pod_selector(cluster: &Cluster, object: &Object) -> Option<Selector> {
     }
 
     if let Some(autoscaler) = object.get::<HorizontalPodAutoscaler>() {
-        let reference = &autoscaler.spec.scale_target_ref;
-        let kind = KindInfo::find(&reference.api_version, &reference.kind)?;
-        let target = cluster.server().get(kind, object.namespace(), &reference.name)?.to_json();
+        let (kind, key) = autoscaler.target()?;
+        let target = cluster.server().get(kind, &key.namespace, &key.name)?.to_json();
         let labels: &Json = target.at(&["spec", "template", "metadata", "labels"])?;
         let labels: Vec<(&Str, Str)> = labels
             .fields()

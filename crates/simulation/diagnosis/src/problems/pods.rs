@@ -4,6 +4,7 @@ use api::Object;
 use api::batch::v1::Job;
 use api::core::v1::{ContainerStatus, Pod, Probe};
 use api::object::Key;
+use api::well_known::CONTROLLER_REVISION_HASH;
 use base::{BTreeMap, BTreeSet, Duration, Instant, Str};
 use i18n::t;
 use protocol::StatusIcon;
@@ -72,7 +73,7 @@ struct Revisions(BTreeMap<(Str, Str), Revision>);
 impl Revisions {
     fn of(&mut self, scan: &mut Scan<'_>, pod: &Object, workload: &Object) -> Revision {
         let Some(owner) = pod.meta().owner_references.first() else { return Revision::Current };
-        let hash = pod.meta().labels.get("controller-revision-hash").cloned().unwrap_or_default();
+        let hash = pod.meta().labels.get(CONTROLLER_REVISION_HASH).cloned().unwrap_or_default();
 
         *self.0.entry((owner.uid.clone(), hash)).or_insert_with(|| {
             scan.visits += REVISION_VISITS;
@@ -96,7 +97,7 @@ pub fn is_suspect(pod: &Pod) -> bool {
     let is_ready = pod.is_ready();
     pod.metadata.deletion_timestamp.is_some()
         || !(is_ready || pod.status.phase == "Succeeded")
-        || (is_ready && statuses(pod).any(|status| status.restart_count >= LOOP_RESTARTS))
+        || (is_ready && pod.statuses().any(|status| status.restart_count >= LOOP_RESTARTS))
 }
 
 /// Reports the problems of the suspected Pods.
@@ -230,7 +231,7 @@ fn state(scan: &Scan<'_>, object: &Object, pod: &Pod, workload: &Object) -> Stat
         return State::Victim(cause);
     }
 
-    let is_looping = statuses(pod).any(|status| is_between_crashes(scan, status));
+    let is_looping = pod.statuses().any(|status| is_between_crashes(scan, status));
     match state {
         PodState::Succeeded | PodState::Failed | PodState::Terminating => State::Fine,
         // One container has done its work, and the others may yet.
@@ -251,7 +252,7 @@ fn state(scan: &Scan<'_>, object: &Object, pod: &Pod, workload: &Object) -> Stat
 /// ImagePullBackOff, get one title.
 fn failing(pod: &Pod, word: &str, since: Instant) -> State {
     let (init, word) = word.strip_prefix("Init:").map_or(("", word), |word| ("Init:", word));
-    let is_oom = statuses(pod).any(|status| {
+    let is_oom = pod.statuses().any(|status| {
         let ended = status.state.terminated.as_ref().or(status.last_state.terminated.as_ref());
         ended.is_some_and(|ended| ended.reason == "OOMKilled")
     });
@@ -261,7 +262,7 @@ fn failing(pod: &Pod, word: &str, since: Instant) -> State {
         "InvalidImageName" | "ErrImageNeverPull" => (Symptom::ImagePull, word),
         "CreateContainerConfigError" | "CreateContainerError" => (Symptom::Configuration, word),
         _ if is_oom => (Symptom::Crash, "OOMKilled"),
-        _ if statuses(pod).any(|status| status.restart_count > 0) => {
+        _ if pod.statuses().any(|status| status.restart_count > 0) => {
             (Symptom::Crash, "CrashLoopBackOff")
         }
         _ => (Symptom::Crash, word),
@@ -299,7 +300,7 @@ fn unscheduled(scan: &Scan<'_>, pod: &Pod, created: Instant) -> State {
 }
 
 fn creating(scan: &Scan<'_>, pod: &Pod, word: &str, since: Instant) -> State {
-    let has_started = statuses(pod).any(|status| status.state.waiting.is_none());
+    let has_started = pod.statuses().any(|status| status.state.waiting.is_none());
     if !has_started
         && !pod.is_condition_true("PodReadyToStartContainers")
         && scan.has_lasted(since, SETTLES_IN)
@@ -318,7 +319,7 @@ fn creating(scan: &Scan<'_>, pod: &Pod, word: &str, since: Instant) -> State {
 
 /// A running Pod is starting until its probes have had their time, unless it was ready before.
 fn unready(scan: &Scan<'_>, object: &Object, pod: &Pod, since: Instant) -> State {
-    let running = statuses(pod).filter_map(|status| status.state.running.as_ref());
+    let running = pod.statuses().filter_map(|status| status.state.running.as_ref());
     let started = running.map(|running| instant(running.started_at)).max().unwrap_or(since);
 
     let budget = |probe: &Option<Box<Probe>>| {
@@ -360,8 +361,4 @@ fn unbound_claim(scan: &Scan<'_>, pod: &Pod) -> Option<ProblemId> {
 fn is_of_finished_job(scan: &Scan<'_>, pod: &Object) -> bool {
     let owner = owner(scan.cluster, pod.meta());
     owner.as_ref().and_then(Object::get::<Job>).is_some_and(Job::has_finished)
-}
-
-fn statuses(pod: &Pod) -> impl Iterator<Item = &ContainerStatus> {
-    pod.status.init_container_statuses.iter().chain(&pod.status.container_statuses)
 }

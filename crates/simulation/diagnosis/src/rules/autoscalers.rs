@@ -18,30 +18,36 @@ const METRICS_API: &str = "v1beta1.metrics.k8s.io";
 pub fn of(cluster: &Cluster, object: &Object) -> Option<Finding> {
     let record = latest(cluster, object, Topic::Status, "")?;
     let decision = Finding::recorded(record, "status");
-    match decision.cause {
-        Cause::Reported(_) => {}
-        Cause::MissingRequest(_) => return Some(without_request(cluster, object, decision)),
-        _ => return Some(decision),
-    }
+    let lacks_metrics = matches!(
+        record.evidence.reason.as_str(),
+        "FailedGetResourceMetric" | "FailedGetContainerResourceMetric"
+    );
 
-    let reference = &object.get::<HorizontalPodAutoscaler>()?.spec.scale_target_ref;
-    Some(match (record.evidence.reason.as_str(), target(cluster, object)) {
-        ("FailedGetScale", None) => decision.caused_by(Cause::MissingTarget {
-            kind: reference.kind.clone(),
-            name: reference.name.clone(),
-        }),
-        ("FailedGetResourceMetric" | "FailedGetContainerResourceMetric", Some(target)) => {
-            without_metrics(cluster, decision, target)
+    Some(match &decision.cause {
+        Cause::Missing { object: missing, .. } => {
+            // The record lasts until the next check, so the target may exist by now.
+            let cause = match missing.get(cluster) {
+                Some(_) => Cause::Reported(record.evidence.message.clone()),
+                None => Cause::MissingTarget {
+                    kind: missing.kind.kind.into(),
+                    name: missing.key.name.clone(),
+                },
+            };
+            decision.caused_by(cause)
         }
+        Cause::MissingRequest(_) => without_request(cluster, object, decision),
+        Cause::Reported(_) if lacks_metrics => match target(cluster, object) {
+            Some(target) => without_metrics(cluster, decision, target),
+            None => decision,
+        },
         _ => decision,
     })
 }
 
 /// Returns the status of an HPA's target, if that exists.
 pub fn target(cluster: &Cluster, autoscaler: &Object) -> Option<FieldRef> {
-    let reference = &autoscaler.get::<HorizontalPodAutoscaler>()?.spec.scale_target_ref;
-    let kind = KindInfo::find(&reference.api_version, &reference.kind)?;
-    let target = FieldRef::named(kind, autoscaler.namespace(), &reference.name, "status");
+    let (kind, key) = autoscaler.get::<HorizontalPodAutoscaler>()?.target()?;
+    let target = FieldRef::named(kind, &key.namespace, &key.name, "status");
     target.get(cluster).map(|_| target)
 }
 
@@ -106,8 +112,8 @@ fn without_metrics(cluster: &Cluster, decision: Finding, target: FieldRef) -> Fi
 pub fn of_workload(cluster: &Cluster, workload: &Object) -> Vec<Object> {
     let mut scalers = list(cluster, HorizontalPodAutoscaler::INFO, workload.namespace());
     scalers.retain(|scaler| {
-        let target = scaler.get::<HorizontalPodAutoscaler>().map(|it| &it.spec.scale_target_ref);
-        target.is_some_and(|it| it.kind == workload.info().kind && it.name == *workload.name())
+        let target = scaler.get::<HorizontalPodAutoscaler>().and_then(|it| it.target());
+        target.is_some_and(|(kind, key)| kind == workload.info() && key.name == *workload.name())
     });
     scalers
 }

@@ -189,8 +189,9 @@ impl<'a> ContainerRef<'a> {
             return Some(observed("state.terminated.reason", &ended.reason, cause, Step::Run));
         }
 
-        // An init container that keeps running often retries a request.
-        if !self.is_init || self.status.ready {
+        // An init container that keeps running often retries a request. A sidecar only has to start.
+        let is_started_sidecar = self.spec.is_sidecar() && self.status.started == Some(true);
+        if !self.is_init || self.status.ready || is_started_sidecar {
             return None;
         }
         let name = &self.spec.name;
@@ -487,13 +488,14 @@ impl<'a> ContainerRef<'a> {
     }
 }
 
-/// Returns a finding if a running container's probe hasn't run yet. A long initial delay would hide
-/// a wrong port for minutes, so that is reported early.
+/// Returns a finding if the kubelet waits for a probe that hasn't run yet. A long initial delay would
+/// hide a wrong port for minutes, so that is reported early.
 pub fn pending_probe(cluster: &Cluster, object: &Object, pod: &Pod) -> Option<Finding> {
-    let container = ContainerRef::all(pod).find(|container| {
-        !container.is_init && container.status.state.running.is_some() && !container.status.ready
-    })?;
-    let has_started = container.status.started == Some(true);
+    let kubelet = cluster.kubelet(&pod.spec.node_name)?;
+    let (container, kind) = ContainerRef::all(pod)
+        .filter(|container| container.status.state.running.is_some() && !container.status.ready)
+        .find_map(|it| Some((it, kubelet.awaited_probe(&pod.metadata.uid, &it.spec.name)?)))?;
+    let has_started = kind == ProbeKind::Readiness;
     let probe = if has_started { "readinessProbe" } else { "startupProbe" };
 
     let name = &container.spec.name;

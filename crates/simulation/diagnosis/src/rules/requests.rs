@@ -552,7 +552,10 @@ fn withheld(
 ) -> Option<Finding> {
     services::workloads(cluster, namespace).iter().find_map(|workload| {
         let wait = &workloads::current_wait(cluster, workload)?.evidence;
-        let Detail::Withheld(names) = &wait.detail else { return None };
+        let (Detail::Withheld(names) | Detail::KeptOutdated { withheld: names, .. }) = &wait.detail
+        else {
+            return None;
+        };
         names.iter().find(|it| *it == name)?;
 
         let place = FieldRef::of(workload, "status");

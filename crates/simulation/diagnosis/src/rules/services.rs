@@ -5,6 +5,7 @@ use api::core::v1::{Pod, Service};
 use api::discovery::v1::EndpointSlice;
 use api::evidence::Topic;
 use api::selector::Selector;
+use api::well_known::CONTROLLER_REVISION_HASH;
 use api::well_known::SERVICE_NAME;
 use api::{Json, Key, Kind as _, KindInfo, Object};
 use base::Str;
@@ -348,8 +349,8 @@ pub fn is_added_label(workload: &Object, key: &str) -> bool {
     matches!(
         (workload.info().kind, key),
         ("Deployment", "pod-template-hash")
-            | ("StatefulSet", POD_NAME_LABEL | POD_INDEX_LABEL | "controller-revision-hash")
-            | ("DaemonSet", "controller-revision-hash" | "pod-template-generation")
+            | ("StatefulSet", POD_NAME_LABEL | POD_INDEX_LABEL | CONTROLLER_REVISION_HASH)
+            | ("DaemonSet", CONTROLLER_REVISION_HASH | "pod-template-generation")
     )
 }
 

@@ -2,9 +2,9 @@
 //! are out of reach.
 
 use api::core::v1::{PersistentVolume, PersistentVolumeClaim, Pod};
-use api::evidence::Topic;
+use api::evidence::{Detail, Topic};
 use api::storage::v1::{CSIDriver, StorageClass};
-use api::{Kind as _, Object};
+use api::{Kind as _, Object, volume_fit};
 use base::Duration;
 use cluster::Cluster;
 use i18n::t;
@@ -30,14 +30,11 @@ pub fn of(cluster: &Cluster, object: &Object) -> Option<Finding> {
         return Some(finding);
     };
 
-    // A claim that waits for its first Pod gets a new volume, so existing ones are only a risk.
-    let reason = record.evidence.reason.as_str();
-    if reason != "WaitForFirstConsumer"
-        && let Some(Finding { cause, inputs, .. }) = other_class(cluster, object)
-    {
+    if let Detail::OtherClass { volume, class } = &record.evidence.detail {
+        let (cause, inputs) = other_class(claim, volume, class);
         return Some(Finding { cause, inputs, ..finding.superseded() });
     }
-    Some(if reason == "ExternalProvisioning" {
+    Some(if record.evidence.reason == "ExternalProvisioning" {
         of_provisioner(cluster, object, claim, finding)
     } else {
         finding
@@ -102,39 +99,32 @@ fn absent_provisioner(cluster: &Cluster, claim: &PersistentVolumeClaim) -> Optio
     Some(Cause::Described(t!("why-storage-no-provisioner", class = class.name(), provisioner)))
 }
 
-/// Returns whether a volume is large enough for a claim, and has its modes.
-pub fn fits(claim: &PersistentVolumeClaim, volume: &PersistentVolume) -> bool {
-    let takes_any = claim.spec.volume_name.is_empty() || claim.status.phase == "Bound";
-    (takes_any || claim.spec.volume_name == volume.metadata.name)
-        && volume.spec.capacity.get("storage") >= claim.spec.resources.requests.get("storage")
-        && volume.spec.volume_mode == claim.spec.volume_mode
-        && claim.spec.access_modes.iter().all(|mode| volume.spec.access_modes.contains(mode))
-}
-
-/// Finds a free volume that only its StorageClass keeps from a claim whose own class has none.
-pub fn other_class(cluster: &Cluster, object: &Object) -> Option<Finding> {
+/// Finds a free volume that a claim passes over only because of its StorageClass. The binder has no
+/// record of that, because nothing holds up a claim that gets a new volume instead.
+pub fn passed_over(cluster: &Cluster, object: &Object) -> Option<Finding> {
     let claim = object.get::<PersistentVolumeClaim>()?;
     let volumes = list(cluster, PersistentVolume::INFO, "");
-    let volumes = volumes.iter().filter_map(Object::get::<PersistentVolume>);
-    let is_named = |volume: &PersistentVolume| {
-        claim.status.phase == "Bound"
-            || ["", &volume.metadata.name].contains(&&*claim.spec.volume_name)
-    };
-    let mut free = volumes.filter(|volume| volume.status.phase == "Available" && is_named(volume));
-    if free.clone().any(|volume| volume.class_name() == claim.class_name()) {
-        return None;
-    }
+    let volume = volume_fit::find_in_other_class(claim, volumes.iter().filter_map(Object::get))?;
 
-    let volume = free.find(|volume| fits(claim, volume))?;
-    let name = &volume.metadata.name;
-    let class = format!("\"{}\"", volume.class_name());
+    let (cause, inputs) = other_class(claim, &volume.metadata.name, volume.class_name());
+    let place = FieldRef::of(object, "status");
+    Some(Finding {
+        inputs,
+        ..Finding::observed(cluster, place, CONTROLLER, "FailedBinding", cause)
+    })
+}
+
+/// Returns the cause for a volume that isn't in a claim's StorageClass, and the two deciding fields.
+fn other_class(claim: &PersistentVolumeClaim, volume: &str, class: &str) -> (Cause, Vec<FieldRef>) {
+    let class = format!("\"{class}\"");
     let wanted = format!("\"{}\"", claim.class_name());
-    let cause = Cause::Described(t!("why-storage-other-class", volume = name, class, wanted));
+    let cause = Cause::Described(t!("why-storage-other-class", volume, class, wanted));
 
     let field = "spec.storageClassName";
-    let place = FieldRef::of(object, "status");
-    let mut finding =
-        Finding::observed(cluster, place, CONTROLLER, "FailedBinding", cause).because(field);
-    finding.inputs.push(FieldRef::named(PersistentVolume::INFO, "", name, field));
-    Some(finding)
+    let meta = &claim.metadata;
+    let inputs = vec![
+        FieldRef::named(PersistentVolumeClaim::INFO, &meta.namespace, &meta.name, field),
+        FieldRef::named(PersistentVolume::INFO, "", volume, field),
+    ];
+    (cause, inputs)
 }

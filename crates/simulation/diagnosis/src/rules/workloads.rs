@@ -308,15 +308,10 @@ impl<'a> Workload<'a> {
 
     /// Returns a finding if the controller won't replace a failing Pod of an earlier revision.
     fn waits_for_outdated(&self, pod: &Object) -> Option<Finding> {
-        let field = match self.text("spec.updateStrategy.type") {
-            "OnDelete" => "spec.updateStrategy.type",
-            _ if self.text("spec.podManagementPolicy") == "OrderedReady" => {
-                "spec.podManagementPolicy"
-            }
-            _ => return None,
-        };
-        let is_stuck = pod.meta().deletion_timestamp.is_none();
-        is_stuck.then(|| self.waiting(field, Cause::OutdatedPod(pod.name().clone())))
+        let wait = &current_wait(self.cluster, self.object)?.evidence;
+        let Detail::KeptOutdated { kept, .. } = &wait.detail else { return None };
+        let name = kept.iter().find(|name| *name == pod.name())?;
+        Some(self.waiting(&wait.inputs.first()?.field, Cause::OutdatedPod(name.clone())))
     }
 
     /// Returns what is wrong with a workload although none of its Pods fails yet.

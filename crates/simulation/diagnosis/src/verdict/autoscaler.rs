@@ -4,17 +4,12 @@
 //! the decision come from there. The replicas are the Pods that its target has now.
 
 use api::Object;
-use api::autoscaling::v2::{HPAScalingRules, HorizontalPodAutoscaler};
-use api::object::{Key, KindInfo};
+use api::autoscaler::SCALE_DOWN_WINDOW_SECS;
+use api::autoscaling::v2::HorizontalPodAutoscaler;
 use base::{Instant, Str};
 
 use super::{Objects, Workload, count};
 use crate::lookup::instant;
-
-/// The default `stabilizationWindowSeconds` for scaling down.
-const DEFAULT_WINDOW_SECS: u32 = 300;
-/// By default, the HPA ignores a utilization that is within this fraction of its target.
-const DEFAULT_TOLERANCE: f64 = 0.1;
 
 /// The verdict on a HorizontalPodAutoscaler.
 #[derive(Clone, Debug)]
@@ -85,10 +80,9 @@ impl Autoscaler {
     /// Returns the verdict on an HPA, or `None` for another kind.
     pub fn of(objects: &dyn Objects, subject: &Object, now: Instant) -> Option<Autoscaler> {
         let hpa = subject.get::<HorizontalPodAutoscaler>()?;
-        let reference = &hpa.spec.scale_target_ref;
-        let key = Key::new(subject.namespace().clone(), reference.name.clone());
-        let target = KindInfo::find(&reference.api_version, &reference.kind)
-            .and_then(|kind| objects.find(kind, &key))
+        let target = hpa
+            .target()
+            .and_then(|(kind, key)| objects.find(kind, &key))
             .and_then(|target| Workload::of(objects, &target, now));
 
         let scale_down = hpa.spec.behavior.as_ref().and_then(|it| it.scale_down.as_ref());
@@ -107,7 +101,7 @@ impl Autoscaler {
             target,
             desired: count(hpa.status.desired_replicas),
             utilization,
-            window_secs: window.map_or(DEFAULT_WINDOW_SECS, count),
+            window_secs: window.map_or(SCALE_DOWN_WINDOW_SECS, count),
         })
     }
 
@@ -183,7 +177,7 @@ impl Utilization {
         let resource = metric.name.clone();
         let mut utilization =
             Utilization { resource, percent, target_percent, replicas, needed: replicas };
-        if !is_tolerated(hpa, f64::from(percent) / f64::from(target_percent)) {
+        if !hpa.tolerance().allows(f64::from(percent) / f64::from(target_percent)) {
             utilization.needed = utilization.proportional();
         }
         Some(utilization)
@@ -194,17 +188,4 @@ impl Utilization {
         let load = u64::from(self.replicas) * u64::from(self.percent);
         u32::try_from(load.div_ceil(self.target_percent.into())).unwrap_or(u32::MAX)
     }
-}
-
-/// Returns whether the ratio of a utilization to its target is too close to 1 for the HPA to act.
-fn is_tolerated(hpa: &HorizontalPodAutoscaler, ratio: f64) -> bool {
-    let tolerance = |rules: Option<&HPAScalingRules>| {
-        let tolerance = rules.and_then(|rules| rules.tolerance.as_ref());
-        tolerance.map_or(DEFAULT_TOLERANCE, |tolerance| tolerance.as_f64())
-    };
-    let behavior = hpa.spec.behavior.as_deref();
-    let down = tolerance(behavior.and_then(|behavior| behavior.scale_down.as_deref()));
-    let up = tolerance(behavior.and_then(|behavior| behavior.scale_up.as_deref()));
-
-    (1.0 - down..=1.0 + up).contains(&ratio)
 }

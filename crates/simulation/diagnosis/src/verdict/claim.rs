@@ -1,13 +1,13 @@
 //! The verdict on a PersistentVolumeClaim.
 
 use api::core::v1::{PersistentVolume, PersistentVolumeClaim, Pod};
-use api::selector::Selector;
 use api::storage::v1::StorageClass;
+use api::volume_fit::{fits, is_selected, refers_to};
 use api::{Key, Kind as _, Object};
 use base::Str;
 
 use super::{Objects, PodCounts};
-use crate::rules::storage::{SELECTED_NODE, fits};
+use crate::rules::storage::SELECTED_NODE;
 
 /// The verdict on a PersistentVolumeClaim.
 #[derive(Clone, Debug)]
@@ -83,29 +83,21 @@ fn unbound(objects: &dyn Objects, claim: &PersistentVolumeClaim) -> ClaimState {
 
     let volumes = objects.list(PersistentVolume::INFO, "");
     let mut candidates: Vec<&PersistentVolume> = volumes.iter().filter_map(Object::get).collect();
-    candidates.retain(|volume| volume.class_name() == name && is_free_for(claim, volume));
+    candidates.retain(|volume| {
+        let holder = volume.spec.claim_ref.as_ref();
+        volume.class_name() == name && holder.is_none_or(|holder| refers_to(holder, claim))
+    });
 
-    if candidates.iter().any(|volume| fits(claim, volume) && is_selected(claim, volume)) {
+    let is_bindable = candidates.iter().any(|volume| {
+        (takes_any || claim.spec.volume_name == volume.metadata.name)
+            && fits(claim, volume).is_ok()
+            && is_selected(claim, volume)
+    });
+    if is_bindable {
         ClaimState::NotObserved
     } else if class.is_none() && !name.is_empty() && candidates.is_empty() {
         ClaimState::MissingClass
     } else {
         ClaimState::NoVolume { has_candidates: !candidates.is_empty() }
     }
-}
-
-/// Returns whether a volume is reserved for no other claim, including an earlier one of this name.
-fn is_free_for(claim: &PersistentVolumeClaim, volume: &PersistentVolume) -> bool {
-    let meta = &claim.metadata;
-    volume.spec.claim_ref.as_ref().is_none_or(|holder| {
-        holder.namespace == meta.namespace
-            && holder.name == meta.name
-            && (holder.uid.is_empty() || holder.uid == meta.uid)
-    })
-}
-
-fn is_selected(claim: &PersistentVolumeClaim, volume: &PersistentVolume) -> bool {
-    let label = |key: &str| volume.metadata.labels.text(key);
-    let selector = claim.spec.selector.as_deref().map(Selector::of);
-    selector.is_none_or(|selector| selector.is_ok_and(|selector| selector.matches(label)))
 }

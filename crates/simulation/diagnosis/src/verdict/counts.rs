@@ -3,12 +3,10 @@
 use std::ops::AddAssign;
 
 use api::core::v1::Pod;
+use api::well_known::CONTROLLER_REVISION_HASH;
 use base::{BTreeMap, HashMap, Str};
 
 use super::{PodState, controller_uid};
-
-/// The label with the revision of a StatefulSet's or a DaemonSet's Pod.
-const REVISION_LABEL: &str = "controller-revision-hash";
 
 /// The number of Pods in each [`PodState`]. Every count of Pods that a user reads is one of these.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -135,5 +133,5 @@ impl PodIndex {
 }
 
 fn revision(pod: &Pod) -> Str {
-    pod.metadata.labels.get(REVISION_LABEL).cloned().unwrap_or_default()
+    pod.metadata.labels.get(CONTROLLER_REVISION_HASH).cloned().unwrap_or_default()
 }

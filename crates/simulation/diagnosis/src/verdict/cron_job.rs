@@ -3,6 +3,7 @@
 use api::batch::v1::{CronJob, Job};
 use api::cron::Schedule;
 use api::time::Time;
+use api::well_known::SCHEDULED_TIMESTAMP;
 use api::{Kind as _, Object};
 use base::{Duration, Instant};
 
@@ -13,8 +14,6 @@ use crate::lookup::instant;
 const PAST_TIMES: usize = 5;
 /// The time that the controller gets to create a Job before its run counts as missed.
 const START_TOLERANCE: Duration = Duration::secs(5);
-/// The annotation that holds the time a Job was scheduled for. The Job may have started much later.
-const SCHEDULED: &str = "batch.kubernetes.io/cronjob-scheduled-timestamp";
 
 /// The verdict on a CronJob.
 #[derive(Clone, Debug)]
@@ -121,7 +120,7 @@ impl Run {
             _ => status.completion_time.map(Time::instant),
         };
 
-        let due = metadata.annotations.get(SCHEDULED).and_then(|at| Time::parse(at).ok());
+        let due = metadata.annotations.get(SCHEDULED_TIMESTAMP).and_then(|at| Time::parse(at).ok());
         let begun = instant(metadata.creation_timestamp);
         Some(Run { job, begun, ended, due: due.map(Time::instant) })
     }

@@ -2,7 +2,8 @@
 
 use api::apps::v1::DaemonSet;
 use api::core::v1::{Node, Pod, PodSpec, Taint};
-use api::{Kind as _, Object, node_fit};
+use api::daemon_fit::{self, Eligibility};
+use api::{Kind as _, Object};
 use base::{HashMap, Str};
 use protocol::model::daemonset::Exclusion;
 
@@ -28,8 +29,8 @@ impl Placement {
         let Some(set) = subject.get::<DaemonSet>() else { return Vec::new() };
         let mut pods = objects.controlled_by(subject, Pod::INFO);
         base::sort::by_key(&mut pods, |pod| (is_live(pod), pod.meta().creation_timestamp));
-        let by_node: HashMap<&Str, &Object> =
-            pods.iter().filter_map(|pod| Some((target_node(pod.get()?)?, pod))).collect();
+        let by_node: HashMap<Str, &Object> =
+            pods.iter().filter_map(|pod| Some((daemon_fit::node_of(pod.get()?), pod))).collect();
 
         let placement = |node: Object| {
             let pod = by_node.get(node.name()).map(|pod| (*pod).clone());
@@ -50,26 +51,17 @@ fn is_live(pod: &Object) -> bool {
     pod.get().is_some_and(|pod| PodState::of(pod).is_live())
 }
 
-/// Returns the node that a daemon Pod is for. Until it is scheduled, only its affinity says that.
-fn target_node(pod: &Pod) -> Option<&Str> {
-    if !pod.spec.node_name.is_empty() {
-        return Some(&pod.spec.node_name);
-    }
-    let affinity = pod.spec.affinity.as_ref()?.node_affinity.as_ref()?;
-    let required = affinity.required_during_scheduling_ignored_during_execution.as_ref()?;
-    required.node_selector_terms.first()?.match_fields.first()?.values.first()
-}
-
-/// Returns the reason that Pods with this spec don't belong on a node. A NoSchedule taint doesn't
-/// remove a Pod that is already there.
+/// Returns the reason that Pods with this spec don't belong on a node.
 fn exclusion(spec: &PodSpec, node: &Node, has_pod: bool) -> Option<Exclusion> {
-    let repels = |taint: &&Taint| {
-        (taint.effect == "NoExecute" || taint.effect == "NoSchedule" && !has_pod)
-            && !is_tolerated_by_default(spec, taint)
-            && !spec.tolerations.iter().any(|toleration| node_fit::tolerates(toleration, taint))
-    };
-    // Only NoExecute explains why a Pod was evicted.
-    let taint = node.spec.taints.iter().filter(repels).min_by_key(|it| it.effect != "NoExecute");
+    let Eligibility { should_run, may_stay } = daemon_fit::eligibility(spec, node);
+    if should_run || has_pod && may_stay {
+        return None;
+    }
+
+    // Only NoExecute explains why a Pod is evicted.
+    let taint = daemon_fit::untolerated(spec, node)
+        .filter(|taint| taint.effect == "NoExecute" || !has_pod)
+        .min_by_key(|taint| taint.effect != "NoExecute");
     // No label would bring a Pod to the control plane, so its taint is the first reason.
     if taint.is_some_and(|taint| taint.key == CONTROL_PLANE_TAINT) {
         return Some(Exclusion::ControlPlaneTaint);
@@ -79,24 +71,11 @@ fn exclusion(spec: &PodSpec, node: &Node, has_pod: bool) -> Option<Exclusion> {
     if spec.node_selector.iter().any(|(key, value)| labels.get(key) != Some(value)) {
         return Some(Exclusion::NodeSelector);
     }
-    let names_another = !spec.node_name.is_empty() && spec.node_name != node.metadata.name;
-    if names_another || !node_fit::fits_affinity(spec, node) {
+    if !daemon_fit::selects(spec, node) {
         return Some(Exclusion::NodeAffinity);
     }
 
     let Taint { key, value, effect, .. } = taint?;
     let separator = if value.is_empty() { "" } else { "=" };
     Some(Exclusion::Taint(format!("{key}{separator}{value}:{effect}")))
-}
-
-/// Returns whether the DaemonSet controller adds a toleration for this taint to every Pod.
-fn is_tolerated_by_default(spec: &PodSpec, taint: &Taint) -> bool {
-    match taint.key.strip_prefix("node.kubernetes.io/") {
-        Some("not-ready" | "unreachable") => taint.effect == "NoExecute",
-        Some("disk-pressure" | "memory-pressure" | "pid-pressure" | "unschedulable") => {
-            taint.effect == "NoSchedule"
-        }
-        Some("network-unavailable") => spec.host_network && taint.effect == "NoSchedule",
-        _ => false,
-    }
 }

@@ -4,6 +4,7 @@ use api::core::v1::{Pod, Service};
 use api::discovery::v1::{Endpoint, EndpointSlice};
 use api::int_or_string::IntOrString;
 use api::object::Key;
+use api::well_known::{SLICE_CONTROLLER, SLICE_MANAGED_BY};
 use api::{Kind as _, Object};
 use base::{BTreeMap, Str};
 
@@ -14,8 +15,6 @@ use crate::lookup::is_addon;
 const SAMPLE: usize = 3;
 /// The maximum number of EndpointSlices whose Pods are checked.
 const SLICES_MAX: usize = 8;
-const MANAGED_BY: &str = "endpointslice.kubernetes.io/managed-by";
-const CONTROLLER: &str = "endpointslice-controller.k8s.io";
 
 /// The verdict on a Service. Only [`Connectivity`](super::Connectivity) says that it delivers traffic.
 #[derive(Clone, Debug)]
@@ -276,7 +275,8 @@ fn has_caught_up(service: &Service, slices: &[&EndpointSlice], pods: &[&Pod]) ->
     }
 
     for slice in slices {
-        if slice.metadata.labels.text(MANAGED_BY) != Some(CONTROLLER) || !is_primary(service, slice)
+        if slice.metadata.labels.text(SLICE_MANAGED_BY) != Some(SLICE_CONTROLLER)
+            || !is_primary(service, slice)
         {
             continue;
         }

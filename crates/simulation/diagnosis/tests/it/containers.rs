@@ -265,16 +265,52 @@ fn a_repaired_mistake_is_not_explained() {
         .lists(&["Readiness probe failing"]);
 }
 
+/// Repairs the image of a StatefulSet with one more setting, and checks that its Pod has to be deleted.
+fn check_kept(setting: &str, field: &str) {
+    let web = deployment("web", "image: 'nginx:1.277'", "")
+        .replace("Deployment", "StatefulSet")
+        .replace("spec: {selector", &format!("spec: {{{setting}selector"));
+    let case = after(&[&web, "kubectl set image statefulset/web main=nginx:1.27"]);
+    case.check("statefulset/web", "until you delete that Pod.", field, "delete pod/web-0");
+}
+
 #[test]
 fn a_stateful_set_waits_for_the_pod_of_a_repaired_revision() {
-    let web = deployment("web", "image: 'nginx:1.277'", "").replace("Deployment", "StatefulSet");
-    let case = after(&[&web, "kubectl set image statefulset/web main=nginx:1.27"]);
-    case.check(
-        "statefulset/web",
-        "until you delete that Pod.",
-        "podManagementPolicy",
-        "delete pod/web-0",
+    check_kept("", "podManagementPolicy");
+}
+
+#[test]
+fn on_delete_keeps_the_pod_of_a_repaired_revision() {
+    let setting = "podManagementPolicy: Parallel, updateStrategy: {type: OnDelete}, ";
+    check_kept(setting, "updateStrategy.type");
+}
+
+/// Checks the field that a Pod waits for before any of its probes has failed.
+fn check_awaited(containers: &str, field: &str) {
+    let pod =
+        format!("{{apiVersion: v1, kind: Pod, metadata: {{name: web}}, spec: {{{containers}}}}}");
+    let cluster = &after(&[&pod]).0;
+    let chain = diagnosis::findings(cluster, &FieldRef::read(cluster, "pod/web", "").unwrap());
+    assert_eq!(chain.last().unwrap().inputs[0].path.to_string(), field);
+}
+
+#[test]
+fn a_pod_waits_for_the_probe_that_the_kubelet_runs_next() {
+    let probe = "{tcpSocket: {port: 80}, initialDelaySeconds: 600}";
+    let main = format!("containers: [{{name: main, image: nginx, readinessProbe: {probe}");
+    check_awaited(&format!("{main}}}]"), "spec.containers[main].readinessProbe");
+    check_awaited(
+        &format!("{main}, startupProbe: {probe}}}]"),
+        "spec.containers[main].startupProbe",
     );
+}
+
+#[test]
+fn a_pod_waits_for_the_readiness_probe_of_its_sidecar() {
+    let containers = "containers: [{name: main, image: redis}], initContainers: [{name: proxy, \
+        image: nginx, restartPolicy: Always, \
+        readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 600}}]";
+    check_awaited(containers, "spec.initContainers[proxy].readinessProbe");
 }
 
 #[test]

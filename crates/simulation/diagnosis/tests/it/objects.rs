@@ -102,11 +102,57 @@ fn a_volume_without_the_class_of_the_claim() {
 }
 
 #[test]
+fn a_volume_of_another_class_that_the_claim_names() {
+    let named = claim("storageClassName: manual, volumeName: disk");
+    let case = after(&[&volume("disk", "1Gi", ""), &named]);
+    case.check("pvc/data", r#"its storageClassName is "" and"#, "storageClassName", "");
+}
+
+#[test]
+fn a_volume_that_the_binder_would_not_take_in_any_class() {
+    for spec in ["claimRef: {namespace: default, name: other}", "volumeAttributesClassName: fast"] {
+        let case = after(&[&volume("disk", "1Gi", spec), &claim("storageClassName: manual")]);
+        case.check("pvc/data", "StorageClass manual doesn't exist.", "storageClassName", "");
+    }
+}
+
+/// Checks the explanation for an HPA whose target is `web` with this API version and kind.
+fn check_target(api_version: &str, kind: &str, text: &str, field: &str) {
+    let autoscaler = format!(
+        "{{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {{name: web}}, \
+         spec: {{maxReplicas: 2, scaleTargetRef: {{apiVersion: {api_version}, kind: {kind}, name: web}}}}}}"
+    );
+    let web =
+        deployment("web", "image: nginx, command: [missing], resources: {requests: {cpu: 1m}}", "");
+    after(&[&web, &autoscaler]).check("hpa/web", text, field, "");
+}
+
+#[test]
 fn an_autoscaler_for_the_wrong_kind() {
-    let autoscaler = "{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web}, \
-        spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: web}}}";
-    let case = after(&[&deployment("web", "image: nginx", ""), autoscaler]);
-    case.check("hpa/web", "Did you mean Deployment web?", "spec.scaleTargetRef", "");
+    for kind in ["StatefulSet", "deployment"] {
+        check_target("apps/v1", kind, "Did you mean Deployment web?", "spec.scaleTargetRef");
+    }
+}
+
+#[test]
+fn an_autoscaler_for_the_wrong_group() {
+    check_target("extensions/v1beta1", "Deployment", r#"in group "extensions""#, "scaleTargetRef");
+}
+
+#[test]
+fn an_autoscaler_finds_its_target_in_any_version() {
+    check_target("apps/v1beta1", "Deployment", "can't find the executable", "command");
+}
+
+#[test]
+fn a_daemon_set_blames_only_a_taint_that_keeps_its_pods_away() {
+    let case = after(&[
+        "kubectl taint nodes --all busy=yes:PreferNoSchedule",
+        "kubectl taint nodes --all reserved=db:NoSchedule",
+        "kubectl taint nodes --all old=yes:PreferNoSchedule",
+        &deployment("agent", "image: nginx", "").replace("Deployment", "DaemonSet"),
+    ]);
+    case.check("daemonset/agent", "aren't eligible", "spec.taints[reserved]", "");
 }
 
 #[test]

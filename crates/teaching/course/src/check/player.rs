@@ -638,9 +638,8 @@ fn stuck_status(pod: &Pod) -> Option<Str> {
         return Some("Pending".into());
     }
 
-    let statuses =
-        pod.status.init_container_statuses.iter().chain(pod.status.container_statuses.iter());
-    let mut reasons = statuses.filter_map(|status| Some(&status.state.waiting.as_ref()?.reason));
+    let mut reasons =
+        pod.statuses().filter_map(|status| Some(&status.state.waiting.as_ref()?.reason));
     reasons.find(|reason| !is_among(reason, "ContainerCreating PodInitializing")).cloned()
 }
 

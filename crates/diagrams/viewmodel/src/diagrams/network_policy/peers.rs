@@ -3,6 +3,7 @@
 
 use api::core::v1::{Node, Pod, Service};
 use api::object::Key;
+use api::well_known::CONTROLLER_REVISION_HASH;
 use base::{BTreeMap, Str};
 use i18n::t;
 use network::{Call, IpAddr, Ipv4Addr, Origin, Payload, Protocol, SocketAddr, To};
@@ -30,7 +31,7 @@ pub const INGRESS: &str = "ingress-nginx";
 /// Labels that differ between the Pods of one workload, and are ignored for grouping.
 const PER_POD_LABELS: [&str; 5] = [
     "pod-template-hash",
-    "controller-revision-hash",
+    CONTROLLER_REVISION_HASH,
     "statefulset.kubernetes.io/pod-name",
     "apps.kubernetes.io/pod-index",
     "batch.kubernetes.io/job-completion-index",

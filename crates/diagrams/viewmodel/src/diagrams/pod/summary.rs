@@ -12,7 +12,7 @@ use crate::status::pod_state;
 pub fn answer(cx: &DiagramContext<'_>, pod: &Pod) -> Answer {
     let state = PodState::of(pod);
     let status = || t!("summary-pod-status", status = pod_state(pod).word);
-    let running = || statuses(pod).filter(|container| container.state.running.is_some());
+    let running = || pod.statuses().filter(|container| container.state.running.is_some());
 
     let text = match state {
         PodState::Failing | PodState::Failed => {
@@ -34,10 +34,6 @@ pub fn answer(cx: &DiagramContext<'_>, pod: &Pod) -> Answer {
     marked(state.icon(), text)
 }
 
-fn statuses(pod: &Pod) -> impl Iterator<Item = &ContainerStatus> {
-    pod.status.init_container_statuses.iter().chain(&pod.status.container_statuses)
-}
-
 /// Returns the init container that the containers after it are waiting for.
 fn running_init_container(pod: &Pod) -> Option<&ContainerStatus> {
     let is_sidecar = |status: &ContainerStatus| {
@@ -50,7 +46,7 @@ fn running_init_container(pod: &Pod) -> Option<&ContainerStatus> {
 /// Suggests the command that says more about a failing Pod.
 pub fn next_step(pod: &Pod) -> Help {
     let (name, place) = (&pod.metadata.name, in_namespace(&pod.metadata.namespace));
-    let restarted = statuses(pod).filter(|it| it.restart_count > 0 && !it.ready);
+    let restarted = pod.statuses().filter(|it| it.restart_count > 0 && !it.ready);
     match restarted.max_by_key(|container| container.restart_count) {
         Some(container) => {
             let line = format!("kubectl logs {name} -c {} --previous{place}", container.name);

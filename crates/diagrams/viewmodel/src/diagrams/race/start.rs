@@ -193,12 +193,8 @@ fn lane_labels(wait: Wait, pod: &Pod) -> (&'static str, &'static str) {
 
 /// Returns the status of a Pod whose image isn't available.
 fn image_error(pod: &Pod) -> &'static str {
-    let containers =
-        pod.status.init_container_statuses.iter().chain(&pod.status.container_statuses);
     let is_waiting_for = |reason: &&str| {
-        containers
-            .clone()
-            .any(|it| it.state.waiting.as_ref().is_some_and(|it| it.reason == *reason))
+        pod.statuses().any(|it| it.state.waiting.as_ref().is_some_and(|it| it.reason == *reason))
     };
     ["InvalidImageName", "ErrImageNeverPull"]
         .into_iter()
