@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use protocol::{
-    Address, AuthorCommand, Command, FROM, LessonCommand, Micros, Mode, SCENE, SceneAddress, Start,
+    Address, AuthorCommand, Command, FROM, LessonCommand, Micros, SCENE, SceneAddress, Start,
     TimeCommand,
 };
 use yew::Callback;
