@@ -297,9 +297,10 @@ impl Views {
         }
     }
 
-    /// Marks the diagrams that are redrawn at intervals of virtual time, if they show an earlier
-    /// state. Call this while the clock is paused, because their interval won't end.
+    /// Marks the problems and the diagrams that are updated at intervals of virtual time, if they show
+    /// an earlier state. Call this while the clock is paused, because their interval won't end.
     pub fn catch_up(&mut self) {
+        self.problems.outdate_before(self.now);
         for open in &mut self.open {
             open.dirty |= open.entry.ticks.is_some() && (open.drawn != self.now || open.is_behind);
         }

@@ -177,3 +177,19 @@ impl LivePage {
         self.run.views.subscribe(&self.subscriptions);
     }
 }
+
+#[test]
+fn a_paused_page_lists_the_problems_of_that_moment() {
+    let mut page = LivePage::open(super::Generator::new(0).scenario(), &[]);
+    page.skip(super::START_UP);
+    let line = "kubectl set selector service web app=other";
+    page.run.cluster.command(cluster::Command::Terminal(line.into()));
+
+    // The Service becomes a problem after three seconds, which is between two scans.
+    page.skip(Duration::millis(2_600));
+    page.skip(Duration::millis(800));
+    assert_eq!(page.shown.problems.total, 0);
+
+    page.pause();
+    assert_eq!(page.shown.problems.problems[0].key, "service/default/web");
+}
