@@ -17,6 +17,7 @@ mod items;
 mod judge;
 mod live_page;
 mod messages;
+mod omissions;
 mod operations;
 mod planted_faults;
 mod problems;

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use api::apps::v1::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
 use api::batch::v1::{CronJob, Job};
-use api::core::v1::{Pod, PodSpec, Service};
+use api::core::v1::{Pod, PodSpec, PodTemplateSpec, Service};
 use api::discovery::v1::{Endpoint, EndpointSlice};
 use api::wire::WatchSpec;
 use api::{Kind, KindInfo, Object};
@@ -34,7 +34,8 @@ pub struct ApiObject {
     pub object: Object,
     /// The key of its controlling owner.
     controller: Option<String>,
-    read_at: Instant,
+    /// When the oracle read its last write.
+    pub read_at: Instant,
     status: OnceCell<String>,
 }
 
@@ -129,12 +130,18 @@ impl Api {
         }
     }
 
-    /// Returns the endpoints in a Service's EndpointSlices.
-    pub fn endpoints(&self, service: &ApiObject) -> Vec<&Endpoint> {
+    /// Returns a Service's EndpointSlices.
+    pub fn slices(&self, service: &ApiObject) -> Vec<&ApiObject> {
         let slices = self.all("endpointslice").filter(|slice| {
             slice.namespace == service.namespace
                 && slice.label("kubernetes.io/service-name") == Some(&service.name)
         });
+        slices.collect()
+    }
+
+    /// Returns the endpoints in a Service's EndpointSlices.
+    pub fn endpoints(&self, service: &ApiObject) -> Vec<&Endpoint> {
+        let slices = self.slices(service).into_iter();
         slices.flat_map(|slice| slice.typed::<EndpointSlice>().endpoints.iter()).collect()
     }
 
@@ -208,14 +215,21 @@ impl ApiObject {
 
     /// Returns the spec of a Pod, or of a workload's template.
     pub fn pod_spec(&self) -> Option<&PodSpec> {
+        match self.kind {
+            "pod" => Some(&self.typed::<Pod>().spec),
+            _ => self.template().map(|template| &template.spec),
+        }
+    }
+
+    /// Returns a workload's Pod template.
+    pub fn template(&self) -> Option<&PodTemplateSpec> {
         Some(match self.kind {
-            "pod" => &self.typed::<Pod>().spec,
-            "deployment" => &self.typed::<Deployment>().spec.template.spec,
-            "replicaset" => &self.typed::<ReplicaSet>().spec.template.spec,
-            "statefulset" => &self.typed::<StatefulSet>().spec.template.spec,
-            "daemonset" => &self.typed::<DaemonSet>().spec.template.spec,
-            "job" => &self.typed::<Job>().spec.template.spec,
-            "cronjob" => &self.typed::<CronJob>().spec.job_template.spec.template.spec,
+            "deployment" => &self.typed::<Deployment>().spec.template,
+            "replicaset" => &self.typed::<ReplicaSet>().spec.template,
+            "statefulset" => &self.typed::<StatefulSet>().spec.template,
+            "daemonset" => &self.typed::<DaemonSet>().spec.template,
+            "job" => &self.typed::<Job>().spec.template,
+            "cronjob" => &self.typed::<CronJob>().spec.job_template.spec.template,
             _ => return None,
         })
     }

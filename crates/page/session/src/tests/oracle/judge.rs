@@ -11,7 +11,7 @@ use super::claim::{Check, Claim, ensure};
 use super::items::{self, Drawn};
 use super::live_page::Shown;
 use super::messages::{Message, Text};
-use super::{agreement, inspector, problems, rules};
+use super::{agreement, inspector, omissions, problems, rules};
 
 /// One state of a cluster, and what the page shows of it.
 #[derive(Clone, Copy)]
@@ -53,6 +53,13 @@ impl<'a> State<'a> {
                 english: "No problems".into(),
                 result: problems::check_all_clear(self.api, self.cluster),
             });
+        }
+
+        for (name, check) in omissions::CHECKS {
+            if let result @ Err(_) = check(self) {
+                let (id, english) = (name.to_string(), "nothing about it".into());
+                statements.push(Statement { place: "Problems", about: None, id, english, result });
+            }
         }
 
         if let Some(inspection) = &self.shown.inspected {

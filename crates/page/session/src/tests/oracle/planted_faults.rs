@@ -91,6 +91,15 @@ fn finds_a_missing_problem() {
 }
 
 #[test]
+fn finds_a_problem_that_is_missing_beside_another() {
+    let forget = |shown: &mut Shown| {
+        shown.problems.problems.retain(|problem| problem.key != "service/default/web")
+    };
+    let sample = Sample::new().after("kubectl set selector service web app=other").after(BAD_IMAGE);
+    sample.check(forget, "service/default/web selects no Pod");
+}
+
+#[test]
 fn finds_a_summary_without_a_rule() {
     let replace =
         |shown: &mut Shown| summary(shown).text = i18n::t!("notice-no-next-decision").into();
