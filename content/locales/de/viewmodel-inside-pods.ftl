@@ -80,6 +80,7 @@ summary-scheduler-stopped = { $count ->
 # The kubelet's title, which these words follow.
 kubelet-view-spoken = kubelet auf { $node }
 kubelet-view-starts = startet { $pod }
+kubelet-view-awaits = hat { $pod } noch nicht erhalten
 kubelet-view-runs = betreibt { $pod }
 kubelet-view-stops = stoppt { $pod }
 kubelet-view-has-stopped = ist fertig mit { $pod }
@@ -166,6 +167,7 @@ summary-kubelet-awaits-init = Der Init-Container { $container } muss enden, bevo
 summary-kubelet-back-off = { $container } endet immer wieder, daher wartet das kubelet vor dem Neustart.
 summary-kubelet-unhealthy = Der Container { $container } hat seine { $probe }-Probe nicht bestanden.
 summary-kubelet-stopping = Das kubelet stoppt den Container { $container }.
+summary-kubelet-awaits-pod = Das kubelet hat { $pod } noch nicht vom API-Server erhalten.
 summary-kubelet-starting = Noch sind nicht alle Container von { $pod } gestartet.
 summary-kubelet-steady = Das kubelet hat { $pod } gestartet und überwacht die Container.
 summary-kubelet-terminating = Das kubelet beendet { $pod }.

@@ -80,6 +80,7 @@ summary-scheduler-stopped = { $count ->
 # The kubelet's title, which these words follow.
 kubelet-view-spoken = kubelet on { $node }
 kubelet-view-starts = starts { $pod }
+kubelet-view-awaits = hasn't received { $pod } yet
 kubelet-view-runs = runs { $pod }
 kubelet-view-stops = stops { $pod }
 kubelet-view-has-stopped = is done with { $pod }
@@ -166,6 +167,7 @@ summary-kubelet-awaits-init = The init container { $container } must finish befo
 summary-kubelet-back-off = { $container } keeps exiting, so the kubelet backs off before restarting it.
 summary-kubelet-unhealthy = The { $container } container has failed its { $probe } probe.
 summary-kubelet-stopping = The kubelet stops the { $container } container.
+summary-kubelet-awaits-pod = The kubelet hasn't received { $pod } from the API server yet.
 summary-kubelet-starting = Not all containers of { $pod } have started yet.
 summary-kubelet-steady = The kubelet has started { $pod }, and watches its containers.
 summary-kubelet-terminating = The kubelet terminates { $pod }.

@@ -26,7 +26,7 @@ use crate::item::{component_key, key_of};
 use crate::unexposed;
 use crate::world::{ChangedObject, World};
 use index::Rank;
-pub use index::{Involvement, ProblemIndex};
+pub use index::{Involvement, ProblemIndex, pod_key};
 pub use object::ObjectProblem;
 use summary::Details;
 

@@ -14,6 +14,7 @@ use super::config::spoken;
 use crate::canvas::Canvas;
 use crate::changes::micros;
 use crate::item::{fact, state};
+use crate::problems::pod_key;
 use crate::world::World;
 
 /// Marks the Pods and containers that the API calls Running although their node has no power.
@@ -26,7 +27,9 @@ pub fn mark_last_reports(world: &World, canvas: &mut Canvas) {
 
     let mut changed = Vec::new();
     for item in canvas.items().filter(is_running).filter(|item| item.kind == Kind::Pod) {
-        let key = Key::new(item.namespace.as_str(), item.name.as_str());
+        // The name is only a label, which may include the namespace.
+        let named = || Key::new(item.namespace.as_str(), item.name.as_str());
+        let key = pod_key(&item.key).unwrap_or_else(named);
         let Some(pod) = world.get::<Pod>(&key) else { continue };
         if world.infra.machine(&pod.spec.node_name).powered {
             continue;

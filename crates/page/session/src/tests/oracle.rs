@@ -23,6 +23,7 @@ mod planted_faults;
 mod problems;
 mod report;
 mod rules;
+mod tours;
 
 use std::collections::BTreeMap;
 use std::env;

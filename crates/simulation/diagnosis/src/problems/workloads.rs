@@ -59,7 +59,11 @@ pub fn scan(scan: &mut Scan<'_>) {
     for object in &scan.each::<DaemonSet>() {
         let Some(DaemonSet { spec, status, .. }) = object.get() else { continue };
         workload(scan, &objects, object, &spec.template, &|scan, verdict| {
-            let is_short = status.current_number_scheduled < status.desired_number_scheduled;
+            // The status also lags behind a Pod that has just been created.
+            let lacks_pod = verdict.replicas.existing < verdict.replicas.desired
+                || verdict.state == WorkloadState::TooFewPods;
+            let is_short =
+                lacks_pod && status.current_number_scheduled < status.desired_number_scheduled;
             if is_short || is_refused(scan, verdict, &refused) {
                 missing_pods(scan, object);
             }

@@ -172,8 +172,10 @@ fn origin(cluster: &Cluster, pod: &Pod) -> Option<Origin> {
 
     // A status can outlast the Pod's sandbox. A Pod in the host network has no address of its own.
     let has_address = cluster.fabric().pod_at(ip).is_some_and(|it| it.name == pod.metadata.name);
+    let kubelet = cluster.kubelet(&pod.spec.node_name)?;
+    let has_sandbox = kubelet.runtime().pod(&pod.metadata.uid).is_some_and(|it| it.ready);
     let can_send = pod.is_active() && node_fault(cluster, &pod.spec.node_name).is_none();
-    (has_address && can_send).then_some(Origin::Pod(ip))
+    (has_address && has_sandbox && can_send).then_some(Origin::Pod(ip))
 }
 
 fn connect(client: &Origin, to: SocketAddr) -> Call {

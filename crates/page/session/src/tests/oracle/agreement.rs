@@ -71,8 +71,16 @@ fn arrows_have_endpoints(state: State<'_>, _: View, board: &Board) -> Check {
             Model::Application(MapItem::Namespace { wires, .. }) => wires,
             Model::NamespaceContents(contents) => &contents.wires,
             Model::Route(route) if route.fails_at.is_none() => {
+                // A rule that only redirects has a plain badge, and claims nothing about its Service.
+                let rule = item.parent.as_ref().and_then(|key| board.item(key));
+                let is_plain = rule.is_some_and(|rule| {
+                    rule.state.mark == StatusIcon::Plain && !rule.edges.iter().any(|it| it.live)
+                });
                 let has_none = route.endpoints.is_some_and(|(ready, _)| ready == 0);
-                ensure(!has_none, format_args!("the route {} has no ready endpoint", item.key))?;
+                ensure(
+                    !has_none || is_plain,
+                    format_args!("the route {} has no ready endpoint", item.key),
+                )?;
                 continue;
             }
             _ => continue,

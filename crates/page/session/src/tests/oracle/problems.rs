@@ -77,11 +77,14 @@ pub const TITLES: &[Rule] = &[
     ("problem-too-wide", |claim| {
         let service = claim.subject()?;
         let pods = claim.api.pods_of(service);
-        let refusing = pods.iter().filter(|pod| refuses(claim.cluster, service, pod));
+
+        // A Pod that is starting or stopping may not listen, although its workload does.
+        let (refusing, listening): (Vec<_>, Vec<_>) =
+            pods.into_iter().partition(|pod| refuses(claim.cluster, service, pod));
         let workload = |pod| claim.api.workload_of(pod).key.as_str();
-        let refusing: Vec<&str> = refusing.map(|pod| workload(pod)).collect();
-        let has_other = pods.iter().any(|pod| !refusing.contains(&workload(pod)));
-        ensure(!refusing.is_empty() && has_other, "it selects only one workload")
+        let servers: Vec<&str> = listening.into_iter().map(workload).collect();
+        let has_other = refusing.into_iter().any(|pod| !servers.contains(&workload(pod)));
+        ensure(!servers.is_empty() && has_other, "all of its workloads listen, or none")
     }),
     ("problem-missing-backend", |claim| {
         let rules = &claim.subject()?.typed::<Ingress>().spec.rules;

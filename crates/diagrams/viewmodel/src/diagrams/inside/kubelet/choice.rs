@@ -80,6 +80,15 @@ impl Choice {
             return stepped.map(Arc::as_ref);
         }
 
+        // A StatefulSet's next Pod has the same name, so once it starts, that name means it.
+        let successor = stepped.and_then(|stepped| {
+            assigned.iter().find(|pod| {
+                api::Key::of(&pod.metadata) == api::Key::of(&stepped.metadata)
+                    && node.kubelet.runtime().pod(&pod.metadata.uid).is_some()
+            })
+        });
+        let stepped = successor.or(stepped);
+
         let is_in_focus =
             |pod: &&Arc<Pod>| inside.focus("Pod") == Some(&api::Key::of(&pod.metadata));
         let orphan = orphans.iter().find(is_in_focus).or(orphans.first());

@@ -32,6 +32,8 @@ pub struct Caption {
 /// What a kubelet is doing with a Pod.
 #[derive(Clone, Copy)]
 pub enum Activity {
+    /// The API server has the Pod and the kubelet doesn't, as after the kubelet's restart.
+    Awaits,
     Starts,
     Runs,
     Stops,
@@ -42,6 +44,7 @@ impl Activity {
     /// Returns the words that follow "kubelet" in its title.
     pub fn describe(self, pod: &str) -> String {
         match self {
+            Activity::Awaits => t!("kubelet-view-awaits", pod),
             Activity::Starts => t!("kubelet-view-starts", pod),
             Activity::Runs => t!("kubelet-view-runs", pod),
             Activity::Stops => t!("kubelet-view-stops", pod),
@@ -67,6 +70,11 @@ pub fn caption(
     let Some(local) = local else {
         return caption(says(t!("summary-kubelet-idle", node = node.name)), None);
     };
+
+    // Whatever the Pod's containers do, this kubelet has no part in it yet.
+    if matches!(activity, Activity::Awaits) && !is_pinned {
+        return caption(of_pod(local, activity), None);
+    }
 
     // The state says more than a warning, and a step that went well is old news once the next one
     // has begun. Only the reason for a kill isn't in the state.
@@ -107,6 +115,7 @@ fn activity(local: LocalPod<'_>, steps: &[Step]) -> Activity {
     match local.progress.map(|progress| progress.stage) {
         Some(Stage::Terminating) => Activity::Stops,
         _ if steps[SANDBOX].status == Status::Ended => Activity::HasStopped,
+        None => Activity::Awaits,
         _ if steps.iter().any(has_yet_to_start) => Activity::Starts,
         _ => Activity::Runs,
     }
@@ -220,6 +229,7 @@ fn of_pod(local: LocalPod<'_>, activity: Activity) -> Answer {
     }
 
     says(match activity {
+        Activity::Awaits => t!("summary-kubelet-awaits-pod", pod),
         Activity::Starts => t!("summary-kubelet-starting", pod),
         Activity::Runs => t!("summary-kubelet-steady", pod),
         Activity::Stops => t!("summary-kubelet-terminating", pod),

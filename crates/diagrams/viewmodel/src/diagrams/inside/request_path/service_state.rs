@@ -93,14 +93,12 @@ impl<'a> ServiceState<'a> {
 
         let pods = || self.world.within::<Pod>(&self.key.namespace).map(|(_, pod)| pod);
         let selector = PodSelector::of_service(service);
-        if let Some(pod) = pods().take(SCANNED_MAX).find(|pod| selector.matches(pod)) {
-            return match pod.is_ready() {
-                true => Emptiness::Unknown,
-                false => Emptiness::NoneReady(MeantPod { pod, label: String::new() }),
-            };
-        }
-        if pods().nth(SCANNED_MAX).is_some() {
+        let selected = || pods().filter(|pod| selector.matches(pod));
+        if pods().nth(SCANNED_MAX).is_some() || selected().any(|pod| pod.is_ready()) {
             return Emptiness::Unknown;
+        }
+        if let Some(pod) = selected().next() {
+            return Emptiness::NoneReady(MeantPod { pod, label: String::new() });
         }
 
         let is_meant = |pod: &&Pod| {

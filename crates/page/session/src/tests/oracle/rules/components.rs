@@ -12,7 +12,6 @@ mod kubelet;
 mod request_path;
 mod scheduler;
 mod timeline;
-mod tours;
 
 use std::sync::Arc;
 

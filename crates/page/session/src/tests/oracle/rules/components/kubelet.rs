@@ -88,6 +88,12 @@ pub const RULES: &[Rule] = &[
         let Report::PodStep(_, step) = report_of(claim)? else { return Err("no step".into()) };
         ensure(step.is_warning, "nothing has failed")
     }),
+    ("summary-kubelet-awaits-pod", |claim| {
+        let (node, (key, _)) = (Node::of(claim)?, drawn_pod(claim)?);
+        let uid = &claim.api.get(key).ok_or("it doesn't exist")?.object.meta().uid;
+        ensure(node.is_running, "the kubelet is stopped")?;
+        ensure(node.kubelet.pod_progress().all(|it| it.pod.metadata.uid != *uid), "it has the Pod")
+    }),
     ("summary-kubelet-starting", |claim| {
         let (node, pod) = (Node::of(claim)?, drawn_pod(claim)?);
         let stored = claim.api.get(pod.0).ok_or("it doesn't exist")?.typed::<Pod>();
@@ -110,7 +116,7 @@ pub const RULES: &[Rule] = &[
     ("summary-kubelet-ended", |claim| {
         let (key, name) = drawn_pod(claim)?;
         let is_replaced = claim.api.get(key).is_some_and(|pod| pod.is_active());
-        ensure(is_replaced || !Node::of(claim)?.running().contains(&name), "a container runs")?;
+        ensure(!Node::of(claim)?.running().contains(&name), "a container runs")?;
         let has_ended = |worker: PodProgress| worker.stage != Stage::Syncing;
         ensure(is_replaced || worker(claim).ok().is_none_or(has_ended), "it hasn't ended")
     }),

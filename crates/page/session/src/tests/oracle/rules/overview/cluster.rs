@@ -105,6 +105,17 @@ fn is_up_to_date(claim: &Claim<'_>, workload: &ApiObject, pod: &ApiObject) -> bo
     }
 }
 
+/// Counts the outdated Pods that a StatefulSet's spec keeps, because they are below its partition.
+fn held_by_partition(claim: &Claim<'_>, workload: &ApiObject) -> usize {
+    let Some(set) = workload.object.get::<StatefulSet>() else { return 0 };
+    let partition = set.spec.update_strategy.rolling_update.as_ref().and_then(|it| it.partition);
+    let is_held = |pod: &&ApiObject| {
+        let ordinal = pod.name.rsplit('-').next().and_then(|it| it.parse::<i32>().ok());
+        ordinal < partition && is_live(pod) && !is_up_to_date(claim, workload, pod)
+    };
+    claim.api.pods_of(workload).into_iter().filter(is_held).count()
+}
+
 pub fn workload(claim: &Claim<'_>) -> Check {
     let workload = labeled(claim, claim.argument("object"))?;
     let progress = Progress::of(claim, workload);
@@ -153,8 +164,8 @@ pub fn settled(claim: &Claim<'_>) -> Check {
                 Progress::of(claim, workload);
             // A NoSchedule taint leaves a DaemonSet's Pod where it is.
             let has_all = existing == desired || kind == "daemonset" && existing > desired;
-            let is_settled =
-                is_observed && has_all && up_to_date == existing && available == existing;
+            let is_updated = up_to_date + held_by_partition(claim, workload) == existing;
+            let is_settled = is_observed && has_all && is_updated && available == existing;
             ensure(
                 is_settled && !workload.is_terminating(),
                 format_args!("{} isn't settled", workload.key),

@@ -73,8 +73,10 @@ pub fn blocking(claim: &Claim<'_>) -> Check {
     ensure(ordinal.set.spec.pod_management_policy == "OrderedReady", "the Pods don't wait")?;
     ensure(ordinal.n + 1 < ordinal.replicas(), "it is the last Pod")?;
 
+    // A Pod that the StatefulSet has released keeps its name, but is no longer one of its Pods.
     for later in ordinal.n + 1..ordinal.replicas() {
-        ensure(Ordinal::of(claim, later)?.pod.is_none(), format_args!("Pod {later} exists"))?;
+        let owner = Ordinal::of(claim, later)?.pod.and_then(|pod| claim.api.controller(pod));
+        ensure(owner.is_none(), format_args!("Pod {later} exists"))?;
     }
     Ok(())
 }

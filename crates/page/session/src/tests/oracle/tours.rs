@@ -1,15 +1,15 @@
-//! Fixed sequences of operations that lead to the summaries which random ones rarely reach.
+//! Fixed sequences of operations that lead to the states which random ones rarely reach.
 
 use std::collections::BTreeSet;
 
 use base::Duration;
-use cluster::ComponentKind::{Etcd, KubeProxy};
+use cluster::ComponentKind::{ApiServer, ControllerManager, Etcd, KubeProxy};
 use cluster::{Command, Fault};
 use protocol::View;
 
-use crate::tests::oracle::judge;
-use crate::tests::oracle::live_page::LivePage;
-use crate::tests::oracle::report::Report;
+use super::judge;
+use super::live_page::LivePage;
+use super::report::Report;
 
 const BARE: &str = "{nodes: 2, provider: none, addons: []}";
 const WITH_DNS: &str = "{nodes: 2, provider: none, addons: [dns]}";
@@ -257,4 +257,73 @@ fn requests_reach_a_pod_that_has_stopped() {
         run(&format!("{send} & sleep 1; kubectl rollout restart deployment web"), 12),
     ];
     check(WITH_DNS, View::PodTimeline, Some("service/default/web"), steps, "timeline-late");
+}
+
+#[test]
+fn a_restarted_kubelet_watches_no_pod_until_it_has_received_it() {
+    let steps = vec![
+        pod("web", "", "nodeName: node-1", 10),
+        inject(Fault::Unplug(ApiServer, "".into()), 1),
+        run("ssh node-1 sudo systemctl stop kubelet", 1),
+        run("ssh node-1 sudo systemctl start kubelet", 5),
+        inject(Fault::Plug(ApiServer, "".into()), 5),
+    ];
+    check(BARE, View::Kubelet, Some("node/node-1"), steps, "kubelet-awaits-pod");
+}
+
+#[test]
+fn a_daemon_set_has_its_pods_before_its_status_says_so() {
+    let manifest = "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent}, spec: \
+                    {selector: {matchLabels: {app: agent}}, template: {metadata: {labels: {app: agent}}, \
+                    spec: {containers: [{name: app, image: 'nginx:1.27'}]}}}}";
+    let steps = vec![
+        run("kubectl create quota pods --hard=pods=1", 2),
+        (Command::Apply(manifest.into()), 45),
+        run("kubectl delete quota pods", 90),
+    ];
+    check(BARE, View::Cluster, None, steps, "problem cluster-settled");
+}
+
+#[test]
+fn a_pod_that_a_reboot_has_ended_tests_no_service() {
+    let policy = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: all}, \
+                  spec: {podSelector: {}, ingress: [{}]}}";
+    let steps = vec![
+        pod("client", "", "nodeName: node-2", 1),
+        (Command::Apply(policy.into()), 1),
+        run(WEB, 20),
+        inject(Fault::NodeOff("node-2".into()), 5),
+        inject(Fault::NodeOn("node-2".into()), 20),
+    ];
+    check(BARE, View::Service, Some("service/default/web"), steps, "service-routes");
+}
+
+#[test]
+fn a_service_has_a_ready_pod_before_it_has_an_endpoint() {
+    let steps = vec![
+        run("kubectl run a --image=ngnix:1.27 -l app=web; kubectl expose pod a --port=80", 1),
+        run(CLIENT, 30),
+        inject(Fault::Unplug(ControllerManager, "".into()), 1),
+        run("kubectl run b --image=nginx:1.27 -l app=web", 15),
+        curl("a"),
+    ];
+    check(WITH_DNS, View::RequestPath, None, steps, "path-failed");
+}
+
+#[test]
+fn a_pod_that_has_ended_gives_way_to_the_next_of_its_name() {
+    let create =
+        r#"kubectl run db --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-1"}}'"#;
+    let steps = vec![run(create, 20), run(&format!("kubectl delete pod db; {create}"), 10)];
+    check(BARE, View::Kubelet, None, steps, "kubelet-ended kubelet-steady");
+}
+
+#[test]
+fn a_peer_in_another_namespace_loses_its_power() {
+    let steps = vec![
+        pod("tools", "", "nodeName: node-2", 1),
+        run("kubectl create namespace other; sleep 1; kubectl run web -n other --image=nginx", 20),
+        inject(Fault::NodeOff("node-2".into()), 5),
+    ];
+    check(BARE, View::NetworkPolicies, Some("namespace/other"), steps, "problem-node");
 }
