@@ -117,6 +117,15 @@ fn shadowed(scan: &mut Scan<'_>, ingresses: &[Object]) {
     let mut by_rule: BTreeMap<(&Str, &Str, Option<&Str>), Vec<&Object>> = BTreeMap::new();
     for object in ingresses {
         let Some(ingress) = object.get::<Ingress>().filter(|it| !is_canary(it)) else { continue };
+        // An Ingress that no controller has taken competes with no other.
+        let is_unserved = |problem: &Problem| {
+            problem.symptom == Symptom::Unserved && problem.evidence.as_ref() == Some(object)
+        };
+        if scan.cause_of(object).is_some_and(|first| scan.problems[first..].iter().any(is_unserved))
+        {
+            continue;
+        }
+
         for rule in &ingress.spec.rules {
             for path in rule.http.iter().flat_map(|http| &http.paths) {
                 let key = (&rule.host, &path.path, path.path_type.as_ref());

@@ -145,7 +145,8 @@ fn gaps(cron: &CronJob, schedule: &Schedule, runs: &[Run], now: Instant) -> Vec<
         }
 
         let age = now.since(at);
-        let is_latest = times.last() == Some(&at);
+        // An earlier schedule may have had a later run.
+        let is_latest = times.last() == Some(&at) && Some(at) > last_started;
         let was_blocked = blockers().any(|run| run.begun < at && run.ended.unwrap_or(now) >= at);
         // The controller starts the most recent missed run, until `startingDeadlineSeconds` passes.
         let can_start = is_latest

@@ -35,7 +35,7 @@ const LOST_MAX: usize = 5_000;
 /// Returns the visible time range.
 pub(super) fn within(cx: &DiagramContext<'_>, round: Option<&Round<'_>>) -> Range<Instant> {
     let chosen = round.map(|round| &round.within).or(cx.pod_lifecycles.stretch.as_ref());
-    chosen.cloned().unwrap_or(cx.now - WINDOW..cx.now)
+    chosen.cloned().unwrap_or((cx.now - WINDOW).max(Instant::START)..cx.now)
 }
 
 /// Returns the requests to a Service in a time range.

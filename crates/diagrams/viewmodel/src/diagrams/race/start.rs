@@ -61,7 +61,9 @@ pub(super) fn draw(cx: &DiagramContext<'_>, start: &Start, total: usize) -> Diag
     let mut items = vec![head(cx, start, pod, total)];
 
     let moment = |at, word| vec![stretch(at, None, StatusIcon::Plain, word)];
-    let creator = cx.facts.write(start.revision).map(|write| writer(&write.actor));
+    // The first version that was seen of an add-on's Pod may come from a later write.
+    let creation = cx.facts.write(start.revision).filter(|write| write.verb == "create");
+    let creator = creation.map(|write| writer(&write.actor));
     let (actor, detail) = creator.unwrap_or((t!("pod-timeline-api-server").into(), ""));
     add(&mut items, (&actor, detail), moment(start.made, t!("pod-timeline-creates")));
 

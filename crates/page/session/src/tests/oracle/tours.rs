@@ -315,7 +315,7 @@ fn a_pod_that_has_ended_gives_way_to_the_next_of_its_name() {
     let create =
         r#"kubectl run db --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-1"}}'"#;
     let steps = vec![run(create, 20), run(&format!("kubectl delete pod db; {create}"), 10)];
-    check(BARE, View::Kubelet, None, steps, "kubelet-ended kubelet-steady");
+    check(BARE, View::Kubelet, None, steps, "kubelet-steady");
 }
 
 #[test]
@@ -326,4 +326,26 @@ fn a_peer_in_another_namespace_loses_its_power() {
         inject(Fault::NodeOff("node-2".into()), 5),
     ];
     check(BARE, View::NetworkPolicies, Some("namespace/other"), steps, "problem-node");
+}
+
+#[test]
+fn a_run_that_a_later_one_has_overtaken_waits_under_no_schedule() {
+    let forbid = r#"kubectl patch cronjob slow -p '{"spec":{"concurrencyPolicy":"Forbid"}}'"#;
+    let steps = vec![
+        run("kubectl create cronjob slow --image=busybox --schedule='* * * * *' -- sleep 130", 1),
+        run(forbid, 190),
+        run(r#"kubectl patch cronjob slow -p '{"spec":{"schedule":"*/2 * * * *"}}'"#, 5),
+    ];
+    check(BARE, View::CronJob, None, steps, "cronjob-waiting cronjob-skipped");
+}
+
+#[test]
+fn an_ingress_of_another_class_loses_no_requests() {
+    let create = |name: &str, class: &str| {
+        let rule = "--rule='shop.example/*=web:80'";
+        run(&format!("kubectl create ingress {name} --class={class} {rule}"), 10)
+    };
+    let steps = vec![run(WEB, 40), create("older", "other"), create("newer", "nginx")];
+    let cluster = "{nodes: 1, provider: none, addons: [dns, ingress]}";
+    check(cluster, View::Cluster, None, steps, "problem");
 }

@@ -148,9 +148,11 @@ fn start(claim: &Claim<'_>) -> Check {
     let (item, created) = (drawn_pod(claim)?, window(claim)?.start);
     names(claim, "pod", &item.name)?;
 
-    let mut writes: Vec<_> = writes_of(claim, item).filter(|it| it.time >= created).collect();
+    // The page first sees an add-on's Pod a few milliseconds after its creation.
+    let earliest = created - Duration::millis(20);
+    let mut writes: Vec<_> = writes_of(claim, item).filter(|it| it.time >= earliest).collect();
     writes.reverse();
-    let creation = writes.iter().position(|it| it.verb == "create" && it.time == created);
+    let creation = writes.iter().rposition(|it| it.verb == "create" && it.time <= created);
     let writes = &writes[creation.ok_or("it wasn't created then")?..];
 
     // The start ends with the first version that is ready, has finished or is deleted.

@@ -117,8 +117,9 @@ fn ensure_forbidden(claim: &Claim<'_>, from: Instant, to: Instant) -> Check {
 
 pub fn run_skipped(claim: &Claim<'_>) -> Check {
     let at = time_without_job(claim)?;
-    let is_overtaken =
-        next_time(claim.subject()?, at).is_some_and(|next| next <= claim.cluster.now());
+    let last = claim.subject()?.typed::<CronJob>().status.last_schedule_time.map(Time::instant);
+    let is_overtaken = last > Some(at)
+        || next_time(claim.subject()?, at).is_some_and(|next| next <= claim.cluster.now());
     let deadline = claim.subject()?.typed::<CronJob>().spec.starting_deadline_seconds;
     let is_too_late = deadline.is_some_and(|it| at + Duration::secs(it) < claim.cluster.now());
     ensure(is_overtaken || is_too_late, "it can still start")?;
