@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use api::core::v1::{Pod, Service};
-use network::{Call, HttpRequest, IpAddr, Origin, Payload, Protocol, To};
+use network::{Call, HopKind, HttpRequest, IpAddr, Origin, Payload, Protocol, To, Trace};
 use protocol::{Item, Kind, StatusIcon};
 
 use super::{connection, denied_by, ip_of};
@@ -115,13 +115,25 @@ fn denials(claim: &Claim<'_>, from: &str, to: &str, port: Option<u16>) -> BTreeS
     }
 
     let traces = claim.cluster.try_requests(&calls, true);
-    let mut denials: BTreeSet<_> =
-        traces.iter().map(|it| denied_by(it).map(str::to_owned)).collect();
+    let destinations = pods(claim, to);
+    let mut denials = BTreeSet::new();
+    for trace in &traces {
+        let by = if arrives_at(trace, &destinations) { None } else { denied_by(trace) };
+        denials.insert(by.map(str::to_owned));
+    }
     // A load balancer's clients are covered by the rules about Services.
     if calls.is_empty() {
         denials.insert(None);
     }
     denials
+}
+
+/// Returns whether a request got to one of some Pods. An Ingress controller's own request may still be denied.
+fn arrives_at(trace: &Trace, pods: &[&ApiObject]) -> bool {
+    trace.hops.iter().any(|hop| {
+        matches!(&hop.what, HopKind::Arrive { place, .. }
+            if pods.iter().any(|pod| ip_of(pod) == Some(place.at.ip())))
+    })
 }
 
 /// Returns the Pods of the workload that a row is named after, or those with the labels of its Pod.
