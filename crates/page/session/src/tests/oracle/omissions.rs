@@ -3,10 +3,12 @@
 use api::core::v1::{PodSpec, Service};
 use base::Duration;
 use cluster::ComponentKind::{ApiServer, ControllerManager, Kubelet, Scheduler};
+use protocol::Impact;
 
 use super::api_objects::ApiObject;
 use super::claim::{Check, ensure};
 use super::judge::State;
+use super::messages::Text;
 
 type OmissionCheck = fn(State<'_>) -> Check;
 
@@ -93,8 +95,16 @@ fn services(state: State<'_>) -> Check {
     Ok(())
 }
 
+/// Checks that an object has an entry, or shares the cause of one.
 fn is_listed(state: State<'_>, key: &str, failure: &str) -> Check {
-    let is_listed = state.shown.problems.problems.iter().any(|problem| problem.key == key);
+    let has_same_cause =
+        |impact: &Impact| Text::parse(&impact.text).id() == Some("problem-impact-same-cause");
+    let is_listed = state.shown.problems.problems.iter().any(|problem| {
+        let may_be_counted = problem.more_impacts > 0 && problem.impacts.iter().all(has_same_cause);
+        problem.key == key
+            || may_be_counted
+            || problem.impacts.iter().any(|impact| impact.key == key && has_same_cause(impact))
+    });
     ensure(is_listed, format_args!("{key} {failure}"))
 }
 
