@@ -17,11 +17,13 @@ mod items;
 mod judge;
 mod live_page;
 mod messages;
+mod omissions;
 mod operations;
 mod planted_faults;
 mod problems;
 mod report;
 mod rules;
+mod tours;
 
 use std::collections::BTreeMap;
 use std::env;
