@@ -77,7 +77,12 @@ fn test(cluster: &Cluster, service: &Service, recent_clients: &[Key]) -> Option<
 
     let calls: Vec<Call> = clients.iter().map(|client| connect(client, address)).collect();
     let traces = cluster.try_requests(&calls, true);
-    let admitted = traces.iter().position(|trace| denial(trace).is_none());
+    // A connection to a dead endpoint meets no policy, so the other endpoints have to tell.
+    let admitted = clients.iter().zip(&traces).position(|(client, trace)| {
+        let is_denied =
+            || connect_each(cluster, client, &targets).iter().any(|it| denial(it).is_some());
+        denial(trace).is_none() && (trace.connected() || !is_denied())
+    });
     let deciding = if admitted.is_some() { &traces[..recent_count] } else { &traces[..] };
     if let Some(by) = deciding.iter().find_map(denial) {
         return Some(Connectivity::Denied(by.clone()));
@@ -172,10 +177,8 @@ fn origin(cluster: &Cluster, pod: &Pod) -> Option<Origin> {
 
     // A status can outlast the Pod's sandbox. A Pod in the host network has no address of its own.
     let has_address = cluster.fabric().pod_at(ip).is_some_and(|it| it.name == pod.metadata.name);
-    let kubelet = cluster.kubelet(&pod.spec.node_name)?;
-    let has_sandbox = kubelet.runtime().pod(&pod.metadata.uid).is_some_and(|it| it.ready);
     let can_send = pod.is_active() && node_fault(cluster, &pod.spec.node_name).is_none();
-    (has_address && has_sandbox && can_send).then_some(Origin::Pod(ip))
+    (has_address && can_send).then_some(Origin::Pod(ip))
 }
 
 fn connect(client: &Origin, to: SocketAddr) -> Call {
@@ -204,10 +207,14 @@ fn rules_differ(cluster: &Cluster, node: &str, address: SocketAddr, targets: &[T
     reachable != targets.iter().map(|target| target.address).collect()
 }
 
+fn connect_each(cluster: &Cluster, client: &Origin, targets: &[Target]) -> Vec<Trace> {
+    let calls: Vec<Call> = targets.iter().map(|target| connect(client, target.address)).collect();
+    cluster.try_requests(&calls, true)
+}
+
 /// Connects to each endpoint, and describes the first failure.
 fn failure(cluster: &Cluster, client: &Origin, targets: &[Target]) -> Option<Connectivity> {
-    let calls: Vec<Call> = targets.iter().map(|target| connect(client, target.address)).collect();
-    let traces = cluster.try_requests(&calls, true);
+    let traces = connect_each(cluster, client, targets);
     let (target, trace) = targets.iter().zip(&traces).find(|(_, trace)| !trace.connected())?;
 
     if let Some(by) = denial(trace) {

@@ -285,17 +285,24 @@ fn a_daemon_set_has_its_pods_before_its_status_says_so() {
 }
 
 #[test]
-fn a_pod_that_a_reboot_has_ended_tests_no_service() {
+fn a_dead_endpoint_admits_no_client_that_a_policy_denies() {
     let policy = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: all}, \
-                  spec: {podSelector: {}, ingress: [{}]}}";
+                  spec: {podSelector: {}, ingress: [{from: [{podSelector: {matchLabels: {run: z}}}]}]}}";
+    let clients = r#"for name in a b c d z; do kubectl run $name --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-1"}}'; done"#;
     let steps = vec![
-        pod("client", "", "nodeName: node-2", 1),
         (Command::Apply(policy.into()), 1),
-        run(WEB, 20),
+        run(WEB, 10),
+        run(clients, 10),
         inject(Fault::NodeOff("node-2".into()), 5),
         inject(Fault::NodeOn("node-2".into()), 20),
     ];
-    check(BARE, View::Service, Some("service/default/web"), steps, "service-routes");
+    check(
+        BARE,
+        View::Service,
+        Some("service/default/web"),
+        steps,
+        "service-failing service-routes",
+    );
 }
 
 #[test]
