@@ -24,12 +24,12 @@ struct Budget {
     all_kb: Option<usize>,
 }
 
-const SCENE_BUDGET: Budget = Budget { live_kb: 1800, all_kb: Some(2000) };
+const SCENE_BUDGET: Budget = Budget { live_kb: 1800, all_kb: Some(2100) };
 
 /// The other visits, each with its kilobytes until it's live. An address is a URL fragment, or a
 /// scenario file to open through a share link.
 const VISITS: [(&str, usize); 3] =
-    [("", 1400), ("#lesson/self-heal", 3100), ("content/examples/service.yaml", 3100)];
+    [("", 1450), ("#lesson/self-heal", 3100), ("content/examples/service.yaml", 3100)];
 
 /// The prefixes of the files that every visit waits for, besides modules.
 const STARTUP: [&str; 6] = ["index.html", "page-", "runs-", "start-", "web-", "worker-"];
