@@ -202,7 +202,8 @@ mod tests {
             "address": "#scene/pod", "key": "scene/pod", "missed": missed,
             "live": ["worker_bg-98.bin"], "all": ["worker_part2-98.bin"],
         });
-        let problems = report(&visit, SCENE_BUDGET, &[(file, 2_001_000)].into());
+        let budget = Budget { live_kb: 1800, all_kb: Some(2000) };
+        let problems = report(&visit, budget, &[(file, 2_001_000)].into());
         assert_eq!(problems.len(), expected.len(), "{file}: {problems:?}");
         assert!(problems.iter().zip(expected).all(|(problem, part)| problem.contains(part)));
     }
