@@ -214,11 +214,11 @@ reference-port-names = { $count ->
 
 why-admission-missing = Pods können nicht erstellt werden: { $object } existiert nicht.
 why-admission-pod-security = Pods können nicht erstellt werden: Sie verletzen das Pod-Security-Level des Namespace { $namespace }.
-why-admission-quota = { $kind }s können nicht erstellt werden: Die ResourceQuota { $quota } ist ausgeschöpft.
+why-admission-quota = { $kind }s können nicht erstellt werden: Sie würden die ResourceQuota { $quota } überschreiten.
 why-admission-quota-retry = ResourceQuota { $quota } steht nicht mehr im Weg. Der Controller versucht es nach seinem Back-off erneut.
 why-admission-raise-quota = Quota erhöhen
 why-admission-resources = Pods können nicht erstellt werden: ResourceQuota { $quota } verlangt Requests oder Limits.
-why-admission-set-resources = Requests und Limits setzen
+why-admission-set-resources = Fehlende Ressourcen setzen
 
 why-assumed = Das kann an einer Annahme von Orrery über das Image liegen.
 why-command-ignored = Die Shell in Container { $name } führt nur den ersten Eintrag nach -c aus und ignoriert „{ $word }“. Schreibe das ganze Skript in einen Eintrag.

@@ -214,11 +214,11 @@ reference-port-names = { $count ->
 
 why-admission-missing = Pods can't be created: { $object } doesn't exist.
 why-admission-pod-security = Pods can't be created: they violate the Pod Security level of namespace { $namespace }.
-why-admission-quota = { $kind }s can't be created: ResourceQuota { $quota } is used up.
+why-admission-quota = { $kind }s can't be created: they would exceed ResourceQuota { $quota }.
 why-admission-quota-retry = ResourceQuota { $quota } is no longer in the way. The controller will try again after its back-off.
 why-admission-raise-quota = Raise the quota
 why-admission-resources = Pods can't be created: ResourceQuota { $quota } requires requests or limits.
-why-admission-set-resources = Set requests and limits
+why-admission-set-resources = Set the missing resources
 
 why-assumed = This may come from what Orrery assumed about the image.
 why-command-ignored = The shell in container { $name } runs only the first item after -c, and ignores “{ $word }”. Put the whole script in one item.

@@ -170,7 +170,7 @@ fn a_quota_that_is_used_up() {
     let trouble =
         "kubectl create quota few --hard=pods=4\nkubectl scale deployment web --replicas=6";
     let well = "All 6 desired Pods are ready.";
-    check(trouble, "deployment/default/web", "ResourceQuota few is used up", well);
+    check(trouble, "deployment/default/web", "would exceed ResourceQuota few", well);
 }
 
 #[test]

@@ -67,6 +67,10 @@ impl<'a> Group<'a> {
 
     /// Returns the impacts: the other objects that have the cause, and then what follows from it.
     pub fn impacts(&self) -> Vec<(Object, String)> {
+        if self.others.is_empty() {
+            return self.first.impacts.clone();
+        }
+
         let mut impacts = Vec::new();
         for problem in &self.others {
             let Target::Object(target) = &problem.target else { continue };
@@ -74,9 +78,8 @@ impl<'a> Group<'a> {
             impacts.push((target.clone(), t!("problem-impact-same-cause", object, title)));
         }
 
-        // An impact such as "2 Pods are missing" doesn't name its object, so only the first's is clear.
-        impacts.extend(self.first.impacts.iter().cloned());
-        for problem in &self.others {
+        // An impact such as "2 Pods are missing" doesn't name its object, so it would read as the total.
+        for problem in self.problems() {
             for (object, text) in &problem.impacts {
                 let is_own =
                     matches!(&problem.target, Target::Object(it) if subject(it) == subject(object));

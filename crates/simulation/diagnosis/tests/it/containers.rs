@@ -321,7 +321,7 @@ fn a_quota_is_raised_for_all_missing_pods() {
     ]);
     case.check(
         "deployment/web",
-        "ResourceQuota few is used up.",
+        "they would exceed ResourceQuota few.",
         "spec.hard.pods",
         r#"{"hard":{"pods":"5"}}"#,
     );

@@ -63,13 +63,13 @@ fn an_exhausted_quota_is_listed_once_and_each_workload_shows_it() {
             &plain("Deployment", "b"),
             &plain("StatefulSet", "c"),
         ],
-        &["FailedCreate | Deployment a | …ResourceQuota few is used up. | \
+        &["FailedCreate | Deployment a | …exceed ResourceQuota few. | \
            Deployment b is also affected: FailedCreate; \
-           StatefulSet c is also affected: Pods not created; 1 Pod is missing"],
+           StatefulSet c is also affected: Pods not created"],
     );
     assert_eq!(page.problems.count(View::StatefulSet), 1);
 
-    let want = "Deployment b couldn't create all of its Pods. …ResourceQuota few is used up.";
+    let want = "Deployment b couldn't create all of its Pods. …exceed ResourceQuota few.";
     check_summary(&mut page, View::Deployment, "deployment/default/b", want);
 }
 
@@ -100,7 +100,7 @@ fn each_missing_secret_is_listed_once_however_it_is_used() {
         ],
         &[
             "… | Deployment a | …Secret keys doesn't exist. | Deployment b is also affected: FailedMount; \
-             Deployment running is also affected: Secret not found; 1 Pod is affected",
+             Deployment running is also affected: Secret not found",
             "… | Deployment c | …Secret other doesn't exist. | 1 Pod is affected",
         ],
     );
@@ -183,10 +183,12 @@ fn a_claim_that_waits_for_a_rejected_pod_leads_to_the_quota() {
         format!("volumeClaimTemplates: [{{metadata: {{name: data}}, spec: {LATE_CLAIM}}}]");
     let mut page = check(
         &[LATE_CLASS, NO_PODS, &workload("StatefulSet", "db", [&templates, "", ""])],
-        &["Pods not created | StatefulSet db | …few is used up. | PVC data-db-0 stays Pending…"],
+        &[
+            "Pods not created | StatefulSet db | …exceed ResourceQuota few. | PVC data-db-0 stays Pending…",
+        ],
     );
     let claim = "persistentvolumeclaim/default/data-db-0";
-    check_summary(&mut page, View::Storage, claim, "…ResourceQuota few is used up.");
+    check_summary(&mut page, View::Storage, claim, "…exceed ResourceQuota few.");
 
     let cluster = &page.host.run().unwrap().cluster;
     let place = diagnosis::FieldRef::read(cluster, claim, "").unwrap();

@@ -191,7 +191,7 @@ fn an_unschedulable_pod() {
 fn a_quota_that_blocks_a_replica_set() {
     check(
         &["kubectl create quota few --hard=pods=3", "kubectl scale deployment web --replicas=5"],
-        "FailedCreate | Deployment web | …ResourceQuota few is used up… | 2 Pods are missing",
+        "FailedCreate | Deployment web | …exceed ResourceQuota few… | 2 Pods are missing",
     );
 }
 
