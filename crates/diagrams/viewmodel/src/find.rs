@@ -3,10 +3,11 @@
 use api::object::Key;
 use api::{KindInfo, Object};
 use base::{BTreeMap, Instant};
-use protocol::{Found, Hit, Listing, StatusIcon};
+use protocol::{Found, Hit, Listing};
 
 use crate::inspect::{place, state_of};
 use crate::item::key_of;
+use crate::status::is_calm;
 use crate::world::World;
 
 /// The maximum number of results.
@@ -26,7 +27,7 @@ pub fn find(world: &World, text: &str, now: Instant) -> Found {
     let is_match = |(key, object): &(&Key, &Object)| {
         if words.is_empty() && labels.is_empty() {
             let mark = state_of(object, world, &world.infra, now).mark;
-            return !matches!(mark, StatusIcon::Plain | StatusIcon::Ready | StatusIcon::Succeeded);
+            return !is_calm(mark);
         }
         let has_label = |(name, value): &(&str, &str)| {
             object.meta().labels.get(name).is_some_and(|actual| value.is_empty() || actual == value)
