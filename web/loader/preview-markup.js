@@ -81,9 +81,9 @@ export function lessonFrame({ title, count, steps }, step) {
   const position = count > 1 ? `<b>Step ${step + 1} of ${count}</b>` : "";
   // An incident's title is the user's complaint.
   const complaint = count === 1 && !steps[step].startsWith("<h") ? `<p class="complaint">${escaped(title)}</p>` : "";
-  const layout = matchMedia(PHONE).matches ? "single-pane" : "";
+  const layout = matchMedia(PHONE).matches ? "single-pane" : "beside-text watch";
   return `<div class="app"><header class="header"><h1>${escaped(title)}</h1></header>
-    <main class="desk learning workbench watch ${layout}" data-front="text"><section class="lesson"><div class="head">${position}</div>
+    <main class="desk learning ${layout}" data-tab="text"><section class="lesson"><div class="head">${position}</div>
     <div class="body prose" tabindex="0" role="region" aria-label="Step">${complaint}${steps[step]}</div></section></main>
     <footer class="present-bar">${PROGRESS}</footer></div>`;
 }

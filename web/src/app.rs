@@ -3,6 +3,7 @@
 mod keyboard;
 mod menus;
 mod panes;
+mod tabs;
 mod window;
 
 use std::rc::Rc;
@@ -16,18 +17,17 @@ use crate::connection::{use_bus, use_commands};
 use crate::deferred;
 use crate::navigation::{self, use_navigation};
 use crate::page::{
-    Action, BottomTab, Bus, LayoutAction, LayoutState, MobilePanel, Page, PanelLayout, Phase,
-    PresentState, SavingState, Screen,
+    Action, Arrangement, Bus, Column, LayoutAction, LayoutState, Page, Phase, PresentState,
+    SavingState, Screen, Sizes, Tab, window_size,
 };
 use crate::panel::announce::Announce;
-use crate::panel::command_bar::{CommandBar, shown_command};
 use crate::panel::crash::Crash;
+use crate::panel::divider::dividers;
 use crate::panel::faults;
 use crate::panel::inspector::GuideState;
-use crate::panel::mobile_tabs::mobile_tabs;
 use crate::panel::present::use_present_mode;
+use crate::panel::tab_bar::{TabBar, TabBarProps};
 use crate::panel::toast::{toasts, use_notice_expiry, use_toast_placement};
-use crate::panel::workbench::use_growth;
 use crate::presentation::Presentation;
 pub use menus::close_menus;
 
@@ -37,7 +37,7 @@ pub fn App() -> Html {
     let page = use_reducer(|| {
         let presentation = Rc::new(Presentation::load());
         let page = Page {
-            layout: LayoutState::new(PanelLayout::load()),
+            layout: LayoutState::new(Sizes::load(), window_size()),
             guide: GuideState::load(),
             present: PresentState { presentation, ..PresentState::default() },
             ..Page::default()
@@ -56,7 +56,6 @@ pub fn App() -> Html {
     use_course(&page, &bus);
     crate::saving::use_saving(&page, &bus);
     crate::unanswered::use_unanswered_commands(&page, &bus);
-    let growth = use_growth(&page, &bus);
     let keyboard = keyboard::use_keyboard();
 
     let side = &page.run.side;
@@ -77,7 +76,7 @@ pub fn App() -> Html {
         has_bar.then_some("talks"),
         keyboard.is_some().then_some("above-keyboard"),
     );
-    let style = page.layout.panels.style() + &keyboard.unwrap_or_default();
+    let style = page.layout.sizes.style() + &keyboard.unwrap_or_default();
     let has_crashed = matches!(page.simulator.phase, Phase::Crashed(_) | Phase::Lost(_));
     let act = bus.act.clone();
 
@@ -89,17 +88,13 @@ pub fn App() -> Html {
                 onkeydown={move |event| on_key(&event, &act)} onclick={menus::close_other_menus}>
                 { panes::in_playground(&page, || panes::header(&page, faults.clone())) }
                 { panes::top_row(&page, &bus) }
-                <main class={layout_classes(&page)} style={growth} data-maximized={page.maximized().map(|pane| pane.name())}
-                    data-front={page.front_pane().map(|pane| pane.name())} data-room={page.room_name()}>
+                <main class={layout_classes(&page)} data-tab={page.front_tab().name()}>
                     { panes::in_playground(&page, || panes::text(&page, &bus)) }
+                    { panes::in_playground(&page, || html! { <TabBar ..TabBarProps::of(&page) /> }) }
+                    { panes::in_playground(&page, || tabs::panes(&page, &bus)) }
+                    { panes::in_playground(&page, || dividers(&page, &bus)) }
                     { panes::stage(&page, &bus) }
                     { toasts(&page, &bus) }
-                    { panes::in_playground(&page, || mobile_tabs(&page, &bus)) }
-                    { panes::in_playground(&page, || panes::side(&page)) }
-                    if page.shows_command_bar() && !is_presenting {
-                        { panes::in_playground(&page, || html! { <CommandBar entry={shown_command(&page)} panels={page.layout.panels} /> }) }
-                    }
-                    { panes::in_playground(&page, || panes::bottom(&page, &bus)) }
                     if page.dialogs.first_address.is_some() {
                         <p class="first-address" role="status">{ t!("web-loading") }</p>
                     }
@@ -128,19 +123,10 @@ fn on_key(event: &KeyboardEvent, act: &Callback<Action>) {
             focus("#present-command");
         } else if found("#command:focus").is_none() || !focus_now(".lesson .prose") {
             // From the prompt, the same key leads back to the task instead.
-            act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Terminal)));
+            act.emit(Action::Layout(LayoutAction::Reveal(Tab::Terminal)));
             focus("#command");
         }
         event.prevent_default();
-    }
-}
-
-fn mobile_panel_class(sheet: MobilePanel) -> &'static str {
-    match sheet {
-        MobilePanel::Why => "sheet-why",
-        MobilePanel::BottomTab => "sheet-dock",
-        MobilePanel::Diagrams => "sheet-diagrams",
-        MobilePanel::Lessons => "sheet-lessons",
     }
 }
 
@@ -151,35 +137,33 @@ fn layout_classes(page: &Page) -> Classes {
         Screen::Lessons | Screen::Learn => "learning",
         Screen::Present => "presenting",
     };
-    let panes = if page.is_workbench() {
-        classes!(
-            "workbench",
-            if page.is_writing() { "write" } else { "watch" },
-            page.shown_tutorial().map(|_| "tutorial"),
-            page.shown_tutorial().filter(|it| it.has_scenes()).map(|_| "has-scenes"),
-            page.tutorial_scene().map(|_| "shows-scene"),
-            page.shown_author().map(|_| "tutorial author"),
-            page.is_single_pane().then_some("single-pane"),
-            page.shows(BottomTab::Diagram).then_some("shows-diagram"),
-        )
-    } else {
-        classes!(
-            page.is_bottom_collapsed().then_some("dock-folded"),
-            (page.layout.panels.inspector_collapsed
-                && !matches!(page.screen(), Screen::Lessons | Screen::Learn))
-            .then_some("side-folded"),
-            (!page.needs_side_panel()).then_some("side-closed"),
-            (page.layout.bottom_tab == BottomTab::Editor).then_some("edits"),
-            mobile_panel_class(page.layout.sheet),
-        )
+    let arrangement = match page.arrangement() {
+        Arrangement::Columns => "two-columns",
+        Arrangement::Lesson if page.is_writing() => "beside-text write",
+        Arrangement::Lesson => "beside-text watch",
+        Arrangement::Exam => "below-task",
+        Arrangement::Phone => "single-pane",
+        Arrangement::Covered => "covered",
+        Arrangement::Present => "",
     };
+    let expanded = page.expanded().map(|column| match column {
+        Column::Tools => "expands-tools",
+        Column::Diagram => "expands-diagram",
+    });
+    let tutorial = page.shown_tutorial();
 
     classes!(
         "desk",
         screen,
-        panes,
-        page.present.shows_editor.then_some("shows-editor"),
-        page.inspects().then_some("inspects"),
+        arrangement,
+        expanded,
+        page.shows(Tab::Diagram).then_some("shows-diagram"),
+        page.shows(Tab::Terminal).then_some("shows-terminal"),
+        page.details_floats().then_some("floats-details"),
+        tutorial.map(|_| "tutorial"),
+        tutorial.filter(|tutorial| tutorial.has_scenes()).map(|_| "has-scenes"),
+        page.tutorial_scene().map(|_| "shows-scene"),
+        page.shown_author().map(|_| "tutorial author"),
         page.run.time.look().is_some().then_some("past"),
         page.run.time.compared().is_some().then_some("compares"),
     )

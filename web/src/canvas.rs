@@ -27,8 +27,7 @@ use std::rc::Rc;
 use diagram::diagrams::{TOP, application};
 use diagram::{BATCH_FROM, Board, Emphasis, LinkTarget, Scene, Size, whole};
 use i18n::t;
-use protocol::model::inside::controllers::Part;
-use protocol::{FollowCommand, GridOptions, Item, Key, Model, Stop, View};
+use protocol::{FollowCommand, GridOptions, Key, Stop, View};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement, ResizeObserver};
@@ -37,8 +36,8 @@ use yew::prelude::*;
 use crate::deferred;
 use crate::keys::{Move, Shortcut, shortcut_for};
 use crate::page::{
-    Action, BottomTab, Bus, Dialog, DialogAction, LayoutAction, PresentAction, Screen,
-    ShownManifest, SideAction, SideTab, StageAction,
+    Action, Bus, Dialog, DialogAction, LayoutAction, PresentAction, Screen, ShownManifest,
+    StageAction, Tab,
 };
 use crate::panel::follow;
 use crate::panel::sidebar::{Navigation, diagram_for_digit};
@@ -67,8 +66,6 @@ pub const DIAGRAM: &str = ".stage [role=application]";
 
 /// The maximum automatic scale of the Application map.
 const ZOOM_MAX: f64 = 1.75;
-/// The space that scrolling leaves around the Pods, for the name of their node or owner.
-const POD_MARGIN: f64 = 44.0;
 
 /// Properties of [`Canvas`].
 #[derive(Clone, PartialEq, Properties)]
@@ -118,9 +115,6 @@ pub struct CanvasProps {
     /// Whether such a diagram may leave out details. See [`Board::is_brief`].
     #[prop_or_default]
     pub is_brief: bool,
-    /// Whether the diagram has only a strip of a phone's screen, and so scrolls to its Pods.
-    #[prop_or_default]
-    pub is_cramped: bool,
     /// The grouping and coloring of the grid view.
     #[prop_or_default]
     pub grid_options: GridOptions,
@@ -197,12 +191,6 @@ pub fn Canvas(props: &CanvasProps) -> Html {
         pane_scale,
         frame.clone(),
     );
-    let pods_top = props.is_cramped.then(|| scroll_top_for_pods(&scene, zoom, size.h)).flatten();
-    use_effect_with((frame.clone(), pods_top), |(frame, top)| {
-        if let Some((frame, top)) = frame.cast::<Element>().zip(*top) {
-            frame.set_scroll_top(top);
-        }
-    });
     let playback = use_playback(scene.decision, emphasis.as_ref().and_then(|it| it.stage.decision));
     let high = (scene.h - TOP).max(0.0);
     let overflows = !scene.fits(*size, zoom);
@@ -329,19 +317,6 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     }
 }
 
-/// Returns how far a pane of this height must scroll to show the Pods, or else the first of them.
-/// In a control loop, the numbers that it compares count as the first.
-fn scroll_top_for_pods(scene: &Scene, zoom: f64, height: f64) -> Option<i32> {
-    let is_shown = |item: &Item| match &item.model {
-        Model::Controllers(part) if matches!(**part, Part::Comparison(_)) => true,
-        _ => item.key.starts_with("pod/"),
-    };
-    let pods = || scene.figures().filter(|it| it.item.as_deref().is_some_and(is_shown));
-    let top = pods().map(|pod| pod.y).reduce(f64::min)? - POD_MARGIN;
-    let bottom = pods().map(|pod| pod.y + pod.h).reduce(f64::max)? + POD_MARGIN;
-    Some(f64::min((top - TOP) * zoom, (bottom - TOP) * zoom - height).max(0.0) as i32)
-}
-
 /// Formats a length in whole pixels for an attribute.
 pub fn px(length: f64) -> AttrValue {
     format!("{}", length.floor()).into()
@@ -422,7 +397,7 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, 
                 return bus.act.emit(Action::Stage(StageAction::Click(key.into())));
             }
             if selected.is_some() {
-                bus.act.emit(Action::Side(SideAction::Tab(SideTab::Inspector)));
+                bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Details)));
             }
             return focus("#inspector");
         }
@@ -446,8 +421,8 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, 
         Shortcut::Zoom(by) => return zoom.step(by),
         Shortcut::ObjectTree => return focus("[role=treeitem][tabindex='0']"),
         Shortcut::Trace => {
-            bus.act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Traffic)));
-            return focus("#dock-traffic input");
+            bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Browser)));
+            return focus(".traffic input");
         }
         Shortcut::Follow if props.stop.is_some() => return press("#next-hop"),
         Shortcut::Follow => return follow::ask(bus, FollowCommand::Change(None)),

@@ -10,7 +10,7 @@ use web_sys::{Event, File, FileList, FileReader};
 use yew::prelude::*;
 
 use crate::keys::is_typing;
-use crate::page::{Action, BottomTab, Bus, LayoutAction, Notice, ToastAction};
+use crate::page::{Action, Bus, LayoutAction, Notice, Tab, ToastAction};
 use crate::window_events::use_window_event;
 
 /// The largest file that is read into memory. The worker has a lower limit for all but run files.
@@ -55,7 +55,7 @@ pub fn open_file(bus: &Bus, file: &File) {
 
     // An archive opens as a folder, for which the worker doesn't ask for the editor.
     if base::path::is_archive(&file.name()) {
-        bus.act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Editor)));
+        bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Files)));
     }
 }
 
@@ -64,7 +64,7 @@ fn open_files(bus: &Bus, mut unread: Vec<File>, mut read: Vec<(String, String)>)
     let Some(file) = unread.pop() else {
         read.reverse();
         bus.send.emit(Command::Files(FileCommand::UploadAll(read)));
-        return bus.act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Editor)));
+        return bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Files)));
     };
 
     let (next_bus, name) = (bus.clone(), file.name());

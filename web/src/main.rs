@@ -60,7 +60,7 @@ i18n::catalog!(
     "web-page",
     "web-present",
     "web-panels",
-    "web-workbench",
+    "web-workspace",
     "web-problems",
     "web-diagram",
     "web-timeline",

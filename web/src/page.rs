@@ -19,12 +19,12 @@ mod notice;
 mod own_scene;
 mod place;
 mod present;
-mod room;
 mod run;
 mod saving;
 mod scene;
 mod side;
 mod simulator;
+mod sizes;
 mod stage;
 mod step;
 mod still;
@@ -50,22 +50,19 @@ pub use bus::Bus;
 pub use class::ClassState;
 pub use dialog::{Dialog, DialogAction, DialogState, ShareState};
 pub use files::{Applied, CursorRequest, Draft, EditorState};
-pub use layout::{
-    BottomTab, Divider, LayoutAction, LayoutState, MobilePanel, Pane, PanelLayout, WindowSize,
-    window_size,
-};
+pub use layout::{Arrangement, Column, LayoutAction, LayoutState, Tab};
 pub use learn::LearnState;
 pub use lecture::{Deck, LectureState, Move, Position, SceneRun, Slide};
 pub use manifest::ShownManifest;
 pub use notice::{Notice, ToastAction, ToastState};
 pub use place::{PlaceAction, PlaceState, Request, Screen};
 pub use present::{Overlay, PresentAction, PresentState};
-pub use room::{PaneUse, Room};
 pub use run::{OpeningState, RunState};
 pub use saving::{SavingState, UnsavedRun, WriteStatus};
 pub use scene::{OutputPlace, Picture};
-pub use side::{Intent, SideAction, SideState, SideTab};
+pub use side::{Intent, SideAction, SideState};
 pub use simulator::{Phase, SimulatorAction, SimulatorState};
+pub use sizes::{Divider, Sizes, WindowSize, window_size};
 pub use stage::StageAction;
 pub use still::Still;
 pub use tutorial::{TutorialAction, TutorialState};
@@ -92,7 +89,7 @@ pub struct Page {
     pub grid_options: GridOptions,
     /// The event filter for the log and the timeline.
     pub filter: Filter,
-    /// The panels and panes on screen.
+    /// The panes on screen.
     pub layout: LayoutState,
     /// The toasts.
     pub toasts: ToastState,
@@ -161,9 +158,9 @@ pub enum Action {
     Select(Option<Key>),
     /// Changes the view in the diagram area.
     Stage(StageAction),
-    /// Changes the right panel.
+    /// Changes Details.
     Side(SideAction),
-    /// Opens, closes or resizes a panel.
+    /// Opens, closes or resizes a pane.
     Layout(LayoutAction),
     /// Opens or closes a dialog.
     Dialog(DialogAction),
@@ -191,7 +188,6 @@ impl Reducible for Page {
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
         let mut page = Rc::unwrap_or_clone(self);
         let screen = page.screen();
-        let had_tall_diagram = page.needs_tall_diagram();
 
         match action {
             Action::Worker(message) => page.receive(*message),
@@ -217,7 +213,6 @@ impl Reducible for Page {
         }
 
         page.follow_screen(screen);
-        page.fit_panes(had_tall_diagram);
         page.prepare_boards();
         page.prepare_traffic();
         Rc::new(page)

@@ -1,10 +1,7 @@
 web-undo = Rückgängig
 web-close = Schließen
-web-app-panels = Bereiche
-web-app-tab-inspector = Inspektor
 web-terminal = Terminal
 web-diagrams = Diagramme
-web-app-tab-lessons = Lektionen
 
 web-notice-back = Vorheriger Cluster
 web-notice-reset = Neu beginnen

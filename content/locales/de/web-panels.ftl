@@ -2,16 +2,7 @@ web-panel-editor = Editor
 web-panel-traffic = Traffic
 web-panel-events = Ereignisse
 web-differences = Unterschiede
-web-panel-label = Unterer Bereich
-web-panel-tabs = Tabs des unteren Bereichs
-web-panel-collapse = Unteren Bereich einklappen
-web-command-bar = Letzter Befehl
-web-command-bar-type = Befehl eingeben
-web-command-bar-failed = Fehlgeschlagen
-web-command-bar-long = Die Ausgabe steht im Terminal.
 web-inspector-close = Rechten Bereich schließen
-web-panel-resize = Höhe des unteren Bereichs ändern
-web-panel-resize-hint = Ziehen oder Pfeiltasten verwenden
 
 web-editor-play = Abspielen
 web-editor-apply = Anwenden
@@ -101,8 +92,6 @@ web-faults-etcd-unplug-effect = Stoppt dieses Mitglied. etcd arbeitet weiter, so
 web-faults-etcd-partition-effect = Nur die Seite mit Quorum hat einen Leader. Der API-Server erreicht nur die Mitglieder auf seiner Seite.
 
 web-inspector-label = Inspektor
-web-inspector-expand = Inspektor ausklappen
-web-inspector-collapse = Inspektor einklappen
 web-inspector-component = Kubernetes-Komponente
 web-details = Details
 web-inspector-why = Warum?

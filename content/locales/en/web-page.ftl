@@ -1,10 +1,7 @@
 web-undo = Undo
 web-close = Close
-web-app-panels = Panels
-web-app-tab-inspector = Inspector
 web-terminal = Terminal
 web-diagrams = Diagrams
-web-app-tab-lessons = Lessons
 
 web-notice-back = Previous cluster
 web-notice-reset = Start fresh

@@ -2,16 +2,7 @@ web-panel-editor = Editor
 web-panel-traffic = Traffic
 web-panel-events = Events
 web-differences = Differences
-web-panel-label = Bottom panel
-web-panel-tabs = Bottom panel tabs
-web-panel-collapse = Collapse bottom panel
-web-command-bar = Last command
-web-command-bar-type = Type a command
-web-command-bar-failed = Failed
-web-command-bar-long = Open the terminal to see the output.
 web-inspector-close = Close right panel
-web-panel-resize = Resize bottom panel
-web-panel-resize-hint = Drag, or use the arrow keys
 
 web-editor-play = Play
 web-editor-apply = Apply
@@ -101,8 +92,6 @@ web-faults-etcd-unplug-effect = Stops this member. etcd keeps working while it h
 web-faults-etcd-partition-effect = Only the side with quorum has a leader. The API server can reach only the members on its own side.
 
 web-inspector-label = Inspector
-web-inspector-expand = Expand inspector
-web-inspector-collapse = Collapse inspector
 web-inspector-component = Kubernetes component
 web-details = Details
 web-inspector-why = Why?

@@ -8,21 +8,13 @@ use yew::prelude::*;
 
 use crate::canvas::Canvas;
 use crate::deferred;
-use crate::page::{
-    Action, Activity, BottomTab, Bus, Dialog, LayoutAction, Page, Pane, PanelLayout, Phase,
-    Picture, Screen,
-};
-use crate::panel::author::{self, Author};
-use crate::panel::bottom_panel::BottomPanel;
-use crate::panel::browser::{self, Browser};
+use crate::page::{Action, Activity, Bus, Dialog, LayoutAction, Page, Phase, Picture, Screen, Tab};
+use crate::panel::author::Author;
 use crate::panel::compare::{Differences, side_by_side};
 use crate::panel::dialogs::Dialogs;
-use crate::panel::editor::Editor;
-use crate::panel::events::Events;
 use crate::panel::faults::Group;
 use crate::panel::header::Header;
-use crate::panel::history::{History, HistoryBanner};
-use crate::panel::inspector::{Inspector, Intro};
+use crate::panel::history::HistoryBanner;
 use crate::panel::learn::Learn;
 use crate::panel::learn::exam::{self, ExamBanner};
 use crate::panel::object_tree::ObjectTree;
@@ -30,8 +22,6 @@ use crate::panel::question::QuestionBar;
 use crate::panel::resilience::Resilience;
 use crate::panel::resources::Resources;
 use crate::panel::sidebar::{DiagramMenu, Navigation, Sidebar, ViewTabs};
-use crate::panel::terminal::{self, Terminal};
-use crate::panel::traffic::Traffic;
 use crate::panel::tutorial::{ScenePane, Tutorial};
 use crate::panel::{find, present, visit};
 use crate::timeline::Timeline;
@@ -75,16 +65,11 @@ pub fn header(page: &Page, faults: Rc<Vec<Group>>) -> Html {
 
     html! {
         <Header version={page.simulator.version.clone()} {screen} outline={page.layout.outline} {faults}
-            stopped={!page.simulator.reports.is_empty()} workbench={workbench(page)}
+            stopped={!page.simulator.reports.is_empty()}
             lesson={lesson.map(|lesson| lesson.card.clone())} can_leave={page.allowed().other_lessons}
             tutorial={page.shown_tutorial().cloned()} author={page.shown_author().cloned()}
             is_viewing={page.visit.is_some()} />
     }
-}
-
-/// Returns the layout for the components that have a workbench control, if the workbench is open.
-fn workbench(page: &Page) -> Option<PanelLayout> {
-    page.is_workbench().then_some(page.layout.panels)
 }
 
 /// Renders the row above the main area: a presentation's title, a visit's bar or a link's question.
@@ -116,8 +101,8 @@ pub fn text(page: &Page, bus: &Bus) -> Html {
         Screen::Present => page.present.shows_lesson_text && page.activity.lesson().is_some(),
     };
     // On a phone, buttons such as Hint are below every pane, but their result is in the text.
-    let onclick = (page.is_single_pane() && page.layout.front != Pane::Text)
-        .then(|| bus.act.reform(|_: MouseEvent| Action::Layout(LayoutAction::Pane(Pane::Text))));
+    let onclick = (!page.shows(Tab::Text))
+        .then(|| bus.act.reform(|_: MouseEvent| Action::Layout(LayoutAction::Reveal(Tab::Text))));
 
     let activity =
         if page.screen() == Screen::Lessons { &Activity::Playground } else { &page.activity };
@@ -151,8 +136,8 @@ pub fn stage(page: &Page, bus: &Bus) -> Html {
         <>
             { in_playground(page, || html! {
                 <>
-                    <Sidebar navigation={navigation.clone()} offers_tour={!page.guide.has_ended() && !page.needs_side_panel()} />
-                    <DiagramMenu navigation={navigation.clone()} workbench={workbench(page)}
+                    <Sidebar navigation={navigation.clone()} offers_tour=false />
+                    <DiagramMenu navigation={navigation.clone()} expanded={page.expanded()}
                         subject={board.focus.clone()} choices={board.choices.to_vec()} />
                     <ObjectTree board={page.board(View::Cluster)} selected={selected.clone()} open={page.layout.outline} />
                     if let Some(look) = page.run.time.look().cloned() {
@@ -171,6 +156,9 @@ pub fn stage(page: &Page, bus: &Bus) -> Html {
             // A scene has the page's only diagram, so that shortcuts and IDs lead to it.
             if scene.is_none() {
                 { view(page, navigation, bus) }
+            }
+            if let Some(compared) = time.compared().cloned() {
+                { deferred::html(|| html! { <Differences {compared} names={page.names()} /> }) }
             }
             if page.screen() == Screen::Present {
                 { deferred::html_in(deferred::SCENE, || present::text_slide(page)) }
@@ -210,67 +198,7 @@ fn view(page: &Page, navigation: Navigation, bus: &Bus) -> Html {
             problems={page.shown_problems().total} hide_diagnosis={diagnosis.is_off()}
             playing={page.run.time.clock.playing} presenting={page.screen() == Screen::Present}
             namespace={page.terminal.place.1.clone()} spotlight={page.present.spotlight}
-            grid_options={page.grid_options} is_cramped={page.is_diagram_cramped()} manifest={page.manifest()} waiting={page.waiting_text()} />
-    }
-}
-
-/// Renders the right panel.
-pub fn side(page: &Page) -> Html {
-    let side = page.shown_side();
-    let selected = side.selected.as_deref();
-    let best_view = selected.and_then(View::fitting);
-    let closer =
-        best_view.is_some_and(|view| view != page.view || page.run.stage.resources.is_some());
-    let can_open = side.selected.as_ref().is_some_and(|key| page.opened_by_click(key).is_some());
-
-    html! {
-        <Inspector {can_open} selected={side.selected.clone()} item={selected.and_then(|key| page.item(key))} {closer}
-            inspection={side.inspection.clone()} written={side.written.clone()} panels={page.layout.panels}
-            side={side.clone()} diagnosis={page.allowed().diagnosis} now_s={page.run.time.at / 1_000_000}
-            intro={Intro::of(page)} history={History::of(page)} />
-    }
-}
-
-/// Renders the bottom panel, whose tabs are the workbench's panes too.
-pub fn bottom(page: &Page, bus: &Bus) -> Html {
-    let is_workbench = page.is_workbench();
-    let bottom_tab = if is_workbench { page.layout.view_tab } else { page.layout.bottom_tab };
-    let terminal_status =
-        page.activity.author().map(|state| deferred::html(|| author::recording_mark(state, bus)));
-    let (run, editor) = (&page.run, &page.editor);
-    let traffic = page.shown_traffic();
-    let step = page.activity.lesson().and_then(|lesson| lesson.steps.last());
-
-    html! {
-        <BottomPanel {bottom_tab} panels={page.layout.panels} screen={page.screen()} {terminal_status}
-            {is_workbench} allows_workbench={page.allows_workbench()} problems={page.shown_problems().total}
-            is_comparing={page.run.time.compared().is_some()} front={page.front_pane()}
-            is_writing={page.is_writing()} has_selection={run.side.selected.is_some()}>
-            { deferred::panel(|| html! {
-                <Terminal screen={page.terminal.clone()} elsewhere={terminal::elsewhere(page)} />
-            }) }
-            { deferred::panel(|| html! {
-                <Editor files={editor.files.clone()} run={editor.files_run} applied={run.applied.clone()} change={run.edited}
-                    cursor={editor.cursor_request()} />
-            }) }
-            { deferred::panel(|| html! {
-                <Browser state={traffic.browser.clone()} open={page.shows(BottomTab::Browser)}
-                    lesson_url={step.and_then(|step| browser::url_in(&step.text))} />
-            }) }
-            { deferred::panel(|| html! {
-                <Traffic board={page.board(View::Cluster)} traces={traffic.traces.clone()} requests={traffic.requests} />
-            }) }
-            { deferred::panel(|| html! {
-                <Events track={run.time.track.clone()} at={run.time.at} branch={page.run.time.look().map(|look| look.branch)}
-                    filter={page.filter} selected={run.side.selected.clone()} open={page.shows(BottomTab::Events)} />
-            }) }
-            // The right panel covers these two tabs.
-            <p></p>
-            <p></p>
-            if let Some(compared) = page.run.time.compared().cloned() {
-                { deferred::html(|| html! { <Differences {compared} names={page.names()} /> }) }
-            }
-        </BottomPanel>
+            grid_options={page.grid_options} manifest={page.manifest()} waiting={page.waiting_text()} />
     }
 }
 

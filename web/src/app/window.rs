@@ -9,8 +9,7 @@ use yew::prelude::*;
 use crate::canvas::focus;
 use crate::keys::{undoes, wants_terminal, wants_to_find};
 use crate::page::{
-    Action, BottomTab, Bus, Dialog, DialogAction, LayoutAction, Notice, Page, ToastAction,
-    window_size,
+    Action, Bus, Dialog, DialogAction, LayoutAction, Notice, Page, Tab, ToastAction, window_size,
 };
 use crate::panel::count::counted;
 use crate::panel::follow::handle_remote_key;
@@ -52,7 +51,7 @@ pub fn use_global_handlers(bus: &Bus) {
     use_window_event("keydown", move |event: Event| {
         let Some(key) = event.dyn_ref::<KeyboardEvent>() else { return };
         if wants_terminal(key) {
-            act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Terminal)));
+            act.emit(Action::Layout(LayoutAction::Reveal(Tab::Terminal)));
             focus("#command");
         } else if wants_to_find(key) {
             act.emit(Action::Dialog(DialogAction::Open(Dialog::Find)));

@@ -15,7 +15,7 @@ use super::{export, focus, found};
 use crate::app::close_menus;
 use crate::deferred;
 use crate::display::kind;
-use crate::page::{Action, Bus, SideAction, SideTab};
+use crate::page::{Action, Bus, SideAction};
 use crate::panel::resources;
 use crate::status_icon::Symbol;
 
@@ -154,7 +154,7 @@ fn count_button(count: &protocol::Count, props: &OptionsProps, bus: &Bus) -> Htm
     let onclick = move |_| {
         close_menus();
         if is_problem {
-            bus.act.emit(Action::Side(SideAction::Tab(SideTab::Problems)));
+            bus.act.emit(Action::Side(SideAction::Problems));
             focus("#inspector");
         } else {
             resources::open(&bus, resources::show_all("Pod"));

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::focus;
 use crate::icon::{self, icon};
-use crate::page::{Action, Bus, SideAction, SideTab, StageAction};
+use crate::page::{Action, Bus, SideAction, StageAction};
 use crate::panel::sidebar::{Navigation, ViewTabs};
 use crate::select::Select;
 use crate::status_icon::Symbol;
@@ -54,7 +54,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     let answer = &props.board.answer;
     let show_problems = bus.act.reform(|_: MouseEvent| {
         focus("#inspector");
-        Action::Side(SideAction::Tab(SideTab::Problems))
+        Action::Side(SideAction::Problems)
     });
 
     // The button beside the summary does the same, for keyboards.

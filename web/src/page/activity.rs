@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use protocol::{LessonState, View};
 
-use super::{AuthorState, Page, Pane, SceneRun, TutorialState};
+use super::{AuthorState, Page, SceneRun, TutorialState};
 
 /// What the user is doing with the current run. Only [`Page::enter`] replaces it.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -185,8 +185,7 @@ impl Page {
         }
         if matches!(self.activity, Activity::Tutorial(_) | Activity::Authoring(_)) {
             self.view = View::Application;
-            self.layout.front = Pane::Text;
-            self.layout.panels.maximized = None;
+            self.layout.begin_reading();
         }
     }
 }

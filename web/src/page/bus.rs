@@ -3,7 +3,7 @@
 use protocol::{Key, TimeCommand, UserAction, Value};
 use yew::{AttrValue, Callback};
 
-use super::{Action, BottomTab, Diagnosis, Guest, LayoutAction, Notice, PanelLayout, ToastAction};
+use super::{Action, Diagnosis, Guest, LayoutAction, Notice, Tab, ToastAction};
 
 /// The context through which components send worker commands and page actions.
 #[derive(Clone, PartialEq)]
@@ -39,19 +39,13 @@ impl Bus {
         self.send.emit(protocol::Command::Time(TimeCommand::Who { key, value }));
     }
 
-    /// Applies and saves a layout.
-    pub fn set_layout(&self, panels: PanelLayout) {
-        panels.save();
-        self.act.emit(Action::Layout(LayoutAction::Panels(panels)));
-    }
-
     /// Runs a command or injects a fault.
     pub fn perform(&self, deed: &UserAction) {
         match deed {
             UserAction::Run(line) => self.run.emit(line.clone()),
             UserAction::Fault(fault) => self.send.emit(protocol::Command::Fault(fault.clone())),
             UserAction::Open(url) => {
-                self.act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Browser)));
+                self.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Browser)));
                 crate::panel::browser::open(self, url);
             }
         }

@@ -82,9 +82,9 @@ impl Page {
         });
     }
 
-    /// Returns the right panel's state. Without a diagnosis, it has no problems and no value's origin.
+    /// Returns the state of Details. Without a diagnosis, it has no problems and no value's origin.
     pub fn shown_side(&self) -> SideState {
-        let mut side = SideState { tab: self.side_tab(), ..self.run.side.clone() };
+        let mut side = self.run.side.clone();
         if self.allowed().diagnosis.is_off() {
             side.problems = Rc::default();
             side.written = None;

@@ -6,7 +6,7 @@ use i18n::t;
 use protocol::{AppliedLine, FileMessage, FileView, Problem};
 use yew::AttrValue;
 
-use super::{BottomTab, Notice, Page};
+use super::{Notice, Page, Tab};
 use crate::notice_action::NoticeAction;
 
 /// The editor's content. The worker announces each run's files itself, with [`FileMessage::Load`].
@@ -73,7 +73,7 @@ impl Page {
             line: None,
         };
         self.run.applied = None;
-        self.open_bottom_tab(BottomTab::Editor);
+        self.reveal(Tab::Files);
     }
 
     pub(super) fn files_changed(&mut self, message: FileMessage) {
@@ -105,7 +105,7 @@ impl Page {
         let is_first_view = self.editor.files.file.is_none();
         // A scene's file isn't part of the cluster, so only the editor shows that it's still there.
         if is_first_view && view.file.as_ref().is_some_and(|file| file.is_scene) {
-            self.open_bottom_tab(BottomTab::Editor);
+            self.reveal(Tab::Files);
         }
         self.editor.files = Rc::new(view);
         if is_first_view {

@@ -1,281 +1,144 @@
-//! The arrangement and sizes of the page's panels, which are saved between visits.
+//! Decides which panes are on screen. The style sheet places them.
+//!
+//! Only the user changes the diagram's box: by dragging a divider, by expanding a column, or by
+//! opening a view that takes the window. Focus, output, a selection and a problem never do.
 
-use super::{Page, PaneUse, Room, Screen};
-use crate::storage;
+#[cfg(test)]
+mod tests;
 
-/// The smallest window that shows several panes at once, in pixels.
-const PANES_WIDTH_MIN: f64 = 768.0;
-const PANES_HEIGHT_MIN: f64 = 500.0;
+use super::{Activity, Divider, Page, Screen, Sizes, WindowSize};
 
-/// The minimum window width for showing a lesson, the editor and the diagram side by side.
-const COLUMNS_WIDTH_MIN: f64 = 1_120.0;
-
-/// The panels, tabs and panes that are on screen.
-#[derive(Clone, Debug, PartialEq)]
+/// The panes that are on screen, and their sizes.
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct LayoutState {
-    /// The open tab of the bottom panel.
-    pub bottom_tab: BottomTab,
-    /// The open tab of the workbench's diagram pane.
-    pub view_tab: BottomTab,
+    /// The tab that was opened last. Use [`Page::shows`] to find out what is on screen.
+    pub tab: Tab,
+    /// The tab that was open before Details, to which closing Details returns.
+    behind_details: Tab,
     /// Whether a lesson shows the editor, because its step names a file or the user opened one.
     pub has_editor: bool,
     /// Whether the diagram and the layout have been set up for the current lesson step.
     pub has_opened_step: bool,
-    /// The pane that was opened last. See [`Page::front_pane`].
-    pub front: Pane,
-    /// The panel shown below the diagram on a phone.
-    pub sheet: MobilePanel,
-    /// Which panels are collapsed.
-    pub panels: PanelLayout,
-    /// What has more than its usual room.
-    pub room: Room,
-    /// Whether the right panel has stepped aside for two futures.
-    pub is_side_lent: bool,
-    /// Whether the inspector was collapsed before a branch comparison hid it.
-    pub inspector_was_collapsed: Option<bool>,
-    /// The ID of the last command that ran without opening the terminal. Its output can still open it.
+    /// The column that the user has expanded.
+    expanded: Option<Column>,
+    /// Whether the user has brought back the terminal beside a view that takes the window.
+    keeps_terminal: bool,
+    /// The sizes that the user chose.
+    pub sizes: Sizes,
+    /// The size of the window.
+    pub window: WindowSize,
+    /// The ID of the last command that ran while the terminal was hidden. Its output can still open it.
     pub background_command: Option<u32>,
     /// Whether the object tree is open.
     pub outline: bool,
-    /// Whether the Manifest pane is open.
+    /// Whether the manifest is open.
     pub shows_manifest: bool,
+}
+
+/// A pane, named after the tab that opens it. Depending on the [`Arrangement`], some panes have a
+/// place of their own and need no tab.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tab {
+    /// Commands and their output.
+    #[default]
+    Terminal,
+    /// The editor and the file tree.
+    Files,
+    /// A web page served by the cluster, and the requests that were sent.
+    Browser,
+    /// The problems, or the selected object.
+    Details,
+    /// The run's actions, bookmarks and branches.
+    History,
+    /// The diagram.
+    Diagram,
+    /// The text of a lesson, a tutorial or an exam's task.
+    Text,
+}
+
+/// How the style sheet places the panes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Arrangement {
+    /// The playground: the terminal on the left, below any other tab, and the diagram on the right.
+    Columns,
+    /// The text on the left, and the diagram above the terminal. The editor can stand between them.
+    Lesson,
+    /// The task above the terminal. Any other tab opens beside the terminal.
+    Exam,
+    /// One pane at a time.
+    Phone,
+    /// A page, such as the lesson list, covers the cluster.
+    Covered,
+    /// The diagram, enlarged for a projector.
+    Present,
+}
+
+/// A part of the window that can be expanded to fill it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Column {
+    /// The terminal and the other tabs.
+    Tools,
+    /// The diagram.
+    Diagram,
 }
 
 /// An action that changes the layout.
 #[derive(Clone, Debug)]
 pub enum LayoutAction {
-    /// Opens a tab of the bottom panel.
-    BottomTab(BottomTab),
-    /// Chooses the panel below the diagram on a phone.
-    MobilePanel(MobilePanel),
-    /// Collapses, expands or resizes panels.
-    Panels(PanelLayout),
+    /// The user has chosen a tab. For Terminal, that closes the tab above it.
+    Open(Tab),
+    /// Brings a pane on screen, unless it's there already.
+    Reveal(Tab),
+    /// Gives a column the window, or restores both columns for `None`.
+    Expand(Option<Column>),
+    /// The user has dragged a divider to this size in pixels, or restored its default.
+    Resize(Divider, Option<u16>),
     /// The window was resized. Holds its new size.
     Resized(WindowSize),
-    /// Shows a pane, where a lesson has room for only one.
-    Pane(Pane),
-    /// The user works in a pane.
-    Use(PaneUse),
-    /// Hides a presentation's editor, and returns a lesson to the Watch layout.
+    /// Closes the editor, which returns a lesson to the Watch layout.
     CloseEditor,
     /// Opens or closes the object tree.
     ObjectTree(bool),
-    /// Opens or closes the Manifest pane.
+    /// Opens or closes the manifest.
     ToggleManifest,
 }
 
-/// A tab of the bottom panel.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BottomTab {
-    /// The terminal.
-    Terminal,
-    /// The YAML editor.
-    Editor,
-    /// A web page served by the cluster.
-    Browser,
-    /// Traced HTTP requests.
-    Traffic,
-    /// The event log.
-    Events,
-    /// The differences between two branches.
-    Differences,
-    /// The list of problems, which is a tab only in the workbench.
-    Problems,
-    /// The inspector, which is a tab only in the workbench.
-    Inspector,
-    /// The diagram, which is a tab only in the workbench.
-    Diagram,
-}
-
-/// The panel shown below the diagram on a phone. Larger screens show all of them at once.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MobilePanel {
-    /// The inspector.
-    Why,
-    /// The bottom panel.
-    BottomTab,
-    /// The diagram sidebar.
-    Diagrams,
-    /// The lesson panel.
-    Lessons,
-}
-
-/// The layouts that a window has room for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum WindowSize {
-    /// A lesson shows one pane at a time, and Play mode has no workbench.
-    Phone,
-    /// Beside a lesson, the editor and the diagram share a pane.
-    Medium,
-    /// All panes fit.
-    Wide,
-}
-
-/// A pane of the workbench.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Pane {
-    /// The YAML editor.
-    Editor,
-    /// The terminal.
-    Terminal,
-    /// The diagram, and the tabs that can replace it.
-    Diagram,
-    /// The lesson's text.
-    Text,
-}
-
-impl Pane {
-    const MAXIMIZABLE: [Pane; 3] = [Pane::Editor, Pane::Terminal, Pane::Diagram];
-
-    /// Returns the name used in local storage and in the style sheet.
+impl Tab {
+    /// Returns the name that the style sheet uses.
     pub fn name(self) -> &'static str {
-        ["editor", "terminal", "diagram", "text"][self as usize]
-    }
-}
-
-/// An edge that the user can drag.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Divider {
-    /// The top of the bottom panel.
-    BottomPanel,
-    /// The right side of the workbench's editor.
-    Editor,
-    /// The top of the workbench's terminal.
-    Terminal,
-    /// The right side of the lesson's text.
-    Text,
-}
-
-/// The name of each divider's size, in local storage and as a CSS custom property.
-const SIZE_NAMES: [&str; 4] = ["dock-height", "column-width", "terminal-height", "text-width"];
-
-/// Which panels are shown, and their sizes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PanelLayout {
-    /// Whether the bottom panel is collapsed to the command bar.
-    pub bottom_collapsed: bool,
-    /// Whether the inspector is collapsed.
-    pub inspector_collapsed: bool,
-    /// The size in pixels that the user chose with each [`Divider`].
-    pub sizes: [Option<u16>; 4],
-    /// Whether Play mode uses the workbench.
-    pub workbench_in_play: bool,
-    /// The pane that fills the workbench.
-    pub maximized: Option<Pane>,
-    /// The size of the window. Not saved.
-    pub window: WindowSize,
-}
-
-impl Default for PanelLayout {
-    fn default() -> PanelLayout {
-        PanelLayout::read(&|_| None)
-    }
-}
-
-impl PanelLayout {
-    /// Loads the layout from local storage.
-    pub fn load() -> PanelLayout {
-        PanelLayout { window: window_size(), ..PanelLayout::read(&storage::get) }
-    }
-
-    /// Saves the layout in local storage.
-    pub fn save(self) {
-        self.write(&mut storage::set);
-    }
-
-    fn read(get: &dyn Fn(&str) -> Option<String>) -> PanelLayout {
-        let is_folded = |name, default| get(name).map_or(default, |value| value == "folded");
-        let maximized = get("maximized");
-        PanelLayout {
-            bottom_collapsed: is_folded("dock", true),
-            inspector_collapsed: is_folded("inspector", false),
-            sizes: SIZE_NAMES.map(|name| get(name)?.parse().ok()),
-            workbench_in_play: !is_folded("workbench-play", true),
-            maximized: Pane::MAXIMIZABLE
-                .into_iter()
-                .find(|pane| Some(pane.name()) == maximized.as_deref()),
-            window: WindowSize::Wide,
+        match self {
+            Tab::Terminal => "terminal",
+            Tab::Files => "files",
+            Tab::Browser => "browser",
+            Tab::Details => "details",
+            Tab::History => "history",
+            Tab::Diagram => "diagram",
+            Tab::Text => "text",
         }
-    }
-
-    fn write(self, set: &mut dyn FnMut(&str, &str)) {
-        for (name, is_folded) in [
-            ("dock", self.bottom_collapsed),
-            ("inspector", self.inspector_collapsed),
-            ("workbench-play", !self.workbench_in_play),
-        ] {
-            set(name, if is_folded { "folded" } else { "open" });
-        }
-        for (name, size) in SIZE_NAMES.into_iter().zip(self.sizes) {
-            set(name, &size.map(|size| size.to_string()).unwrap_or_default());
-        }
-        set("maximized", self.maximized.map_or("", Pane::name));
-    }
-
-    /// Returns the chosen sizes as CSS custom properties.
-    pub fn style(self) -> String {
-        let sizes = SIZE_NAMES.into_iter().zip(self.sizes);
-        sizes.filter_map(|(name, size)| Some(format!("--{name}:{}px;", size?))).collect()
-    }
-}
-
-/// Classifies the window's size.
-pub fn window_size() -> WindowSize {
-    let measure = || {
-        let window = web_sys::window()?;
-        window.inner_width().ok()?.as_f64().zip(window.inner_height().ok()?.as_f64())
-    };
-    match measure().unwrap_or_default() {
-        (..PANES_WIDTH_MIN, _) | (_, ..PANES_HEIGHT_MIN) => WindowSize::Phone,
-        (..COLUMNS_WIDTH_MIN, _) => WindowSize::Medium,
-        _ => WindowSize::Wide,
-    }
-}
-
-impl Default for LayoutState {
-    fn default() -> LayoutState {
-        LayoutState::new(PanelLayout::default())
     }
 }
 
 impl LayoutState {
     /// Creates the layout that the page starts with.
-    pub fn new(panels: PanelLayout) -> LayoutState {
-        LayoutState {
-            bottom_tab: BottomTab::Terminal,
-            view_tab: BottomTab::Diagram,
-            has_editor: false,
-            has_opened_step: false,
-            front: Pane::Text,
-            sheet: MobilePanel::Why,
-            panels,
-            room: Room::Shared,
-            is_side_lent: false,
-            inspector_was_collapsed: None,
-            background_command: None,
-            outline: false,
-            shows_manifest: false,
-        }
+    pub fn new(sizes: Sizes, window: WindowSize) -> LayoutState {
+        LayoutState { sizes, window, ..LayoutState::default() }
     }
 
-    /// Makes room for the second diagram and the table of differences.
-    pub(super) fn begin_comparison(&mut self) {
-        self.bottom_tab = BottomTab::Differences;
-        self.sheet = MobilePanel::BottomTab;
-        self.panels.bottom_collapsed = false;
-        self.inspector_was_collapsed = Some(self.panels.inspector_collapsed);
-        self.panels.inspector_collapsed = true;
+    /// Returns the starting layout for the same window.
+    pub(super) fn reset(&self) -> LayoutState {
+        LayoutState::new(self.sizes, self.window)
     }
 
-    /// Takes back the room of a compared branch or of two futures.
-    pub(super) fn end_comparison(&mut self) {
-        self.room = Room::Shared;
-        self.is_side_lent = false;
-        if self.bottom_tab == BottomTab::Differences {
-            self.bottom_tab = BottomTab::Terminal;
-        }
-        if let Some(was_collapsed) = self.inspector_was_collapsed.take() {
-            self.panels.inspector_collapsed = was_collapsed;
+    /// Returns to the layout in which an activity or one of its steps begins.
+    pub(super) fn begin_reading(&mut self) {
+        self.tab = Tab::Text;
+        self.expanded = None;
+    }
+
+    /// Returns to the tab that Details replaced.
+    pub(super) fn close_details(&mut self) {
+        if self.tab == Tab::Details {
+            self.tab = self.behind_details;
         }
     }
 }
@@ -283,253 +146,182 @@ impl LayoutState {
 impl Page {
     pub(super) fn apply_layout(&mut self, action: LayoutAction) {
         match action {
-            LayoutAction::BottomTab(tab) => {
+            LayoutAction::Open(tab) => {
                 self.leave_scene_for(tab);
-                self.open_bottom_tab(tab);
+                self.open_tab(tab);
             }
-            LayoutAction::MobilePanel(sheet) => {
-                self.layout.room = Room::Shared;
-                self.show_mobile_panel(sheet);
+            LayoutAction::Reveal(tab) => {
+                self.leave_scene_for(tab);
+                self.reveal(tab);
             }
-            LayoutAction::Use(input) => self.use_pane(input),
-            LayoutAction::Panels(panels) => self.layout.panels = panels,
-            LayoutAction::Resized(size) => self.layout.panels.window = size,
-            LayoutAction::Pane(pane) => self.layout.front = pane,
+            LayoutAction::Expand(column) => self.expand(column),
+            LayoutAction::Resize(divider, size) => self.layout.sizes.set(divider, size),
+            LayoutAction::Resized(size) => self.layout.window = size,
             LayoutAction::CloseEditor => self.close_editor(),
             LayoutAction::ObjectTree(is_open) => self.layout.outline = is_open,
             LayoutAction::ToggleManifest => self.toggle_manifest(),
         }
     }
 
-    /// Returns whether the workbench can be shown. Comparing branches needs its space for a second
-    /// diagram, and the lesson list covers the whole page.
-    pub fn allows_workbench(&self) -> bool {
-        let fits = match self.screen() {
-            Screen::Play => self.layout.panels.window != WindowSize::Phone,
-            Screen::Learn => true,
-            Screen::Lessons | Screen::Present => false,
-        };
-        fits && self.run.time.compared().is_none()
+    /// Returns how the panes are placed.
+    pub fn arrangement(&self) -> Arrangement {
+        match self.screen() {
+            Screen::Present => Arrangement::Present,
+            Screen::Lessons => Arrangement::Covered,
+            _ if self.layout.window == WindowSize::Phone => Arrangement::Phone,
+            Screen::Play => Arrangement::Columns,
+            Screen::Learn if matches!(self.activity, Activity::Exam(_)) => Arrangement::Exam,
+            Screen::Learn => Arrangement::Lesson,
+        }
     }
 
-    /// Returns whether the page has the workbench's panes instead of a bottom and a right panel.
-    pub fn is_workbench(&self) -> bool {
-        self.allows_workbench()
-            && (self.screen() == Screen::Learn || self.layout.panels.workbench_in_play)
+    /// Returns the open one of the tabs that share a place.
+    pub fn front_tab(&self) -> Tab {
+        match (self.arrangement(), self.layout.tab) {
+            (Arrangement::Columns, Tab::Diagram | Tab::Text) => Tab::Terminal,
+            (Arrangement::Exam, Tab::Text) => Tab::Terminal,
+            (Arrangement::Phone, Tab::Text) if self.screen() == Screen::Play => Tab::Terminal,
+            (Arrangement::Lesson, Tab::Terminal | Tab::Text) => Tab::Diagram,
+            (Arrangement::Lesson, Tab::Files) if self.is_writing() => Tab::Diagram,
+            (_, tab) => tab,
+        }
     }
 
-    /// Returns whether the workbench has the Write layout, with an editor, and not the Watch layout.
+    /// Returns whether a lesson has the Write layout, in which the editor has a column of its own.
     pub fn is_writing(&self) -> bool {
-        let has_editor = self.layout.has_editor || self.screen() == Screen::Play;
-        let has_room = self.layout.room != Room::Futures || self.is_single_pane();
-        self.is_workbench() && has_editor && has_room
+        self.arrangement() == Arrangement::Lesson
+            && self.layout.has_editor
+            && self.layout.window == WindowSize::Wide
     }
 
-    /// Returns whether the workbench shows one pane at a time.
-    pub fn is_single_pane(&self) -> bool {
-        self.is_workbench() && self.layout.panels.window == WindowSize::Phone
-    }
-
-    /// Returns the visible one of the panes that share their space, if any do.
-    pub fn front_pane(&self) -> Option<Pane> {
-        if self.is_single_pane() {
-            return Some(self.layout.front);
+    /// Returns the column that has the window.
+    pub fn expanded(&self) -> Option<Column> {
+        if !matches!(
+            self.arrangement(),
+            Arrangement::Columns | Arrangement::Lesson | Arrangement::Exam
+        ) {
+            return None;
         }
-
-        let is_tight =
-            self.screen() == Screen::Learn && self.layout.panels.window == WindowSize::Medium;
-        let front = if self.layout.front == Pane::Editor { Pane::Editor } else { Pane::Diagram };
-        (is_tight && self.is_writing()).then_some(front)
-    }
-
-    /// Returns the pane that covers all others but the text.
-    pub fn maximized(&self) -> Option<Pane> {
-        let has_panes = self.is_workbench() && !self.is_single_pane();
-        let exists = |pane| pane != Pane::Editor || self.is_writing();
-        self.layout.panels.maximized.filter(|pane| has_panes && exists(*pane))
-    }
-
-    /// Returns whether the inspector fits beside the diagram, and so doesn't have to replace it.
-    pub(super) fn has_room_for_inspector(&self) -> bool {
-        let has_full_width = !self.is_writing() || self.maximized() == Some(Pane::Diagram);
-        self.layout.view_tab == BottomTab::Diagram
-            && self.layout.panels.window == WindowSize::Wide
-            && has_full_width
-    }
-
-    /// Returns whether a tab's content is on screen.
-    pub fn shows(&self, tab: BottomTab) -> bool {
-        if !self.is_workbench() {
-            let is_collapsed = self.is_bottom_collapsed();
-            return tab == if is_collapsed { BottomTab::Terminal } else { self.layout.bottom_tab };
+        if self.view_takes_window() && !self.layout.keeps_terminal {
+            return Some(Column::Diagram);
         }
-
-        let is_open = match tab {
-            BottomTab::Terminal => true,
-            BottomTab::Editor => self.is_writing(),
-            BottomTab::Inspector if self.has_room_for_inspector() => {
-                self.run.side.selected.is_some()
-            }
-            _ => tab == self.layout.view_tab,
-        };
-        let shares_space = tab != BottomTab::Terminal || self.is_single_pane();
-        let front = self.maximized().or(self.front_pane().filter(|_| shares_space));
-        // On a phone, the diagram stays above the terminal, so that a command's effect is visible.
-        let is_above_terminal = tab == BottomTab::Diagram
-            && self.is_single_pane()
-            && self.layout.front == Pane::Terminal;
-        is_open && (is_above_terminal || front.is_none_or(|pane| pane == tab.pane()))
+        self.layout.expanded
     }
 
-    /// Brings a tab on screen.
-    pub(super) fn open_bottom_tab(&mut self, tab: BottomTab) {
+    /// Returns whether the diagram's place holds two futures, a comparison or the resilience test.
+    fn view_takes_window(&self) -> bool {
+        self.run.time.is_split() || self.run.stage.shows_resilience
+    }
+
+    /// Returns whether Details lies over a part of the diagram, because it has no place beside it.
+    pub fn details_floats(&self) -> bool {
+        let shares_place = matches!(self.arrangement(), Arrangement::Exam | Arrangement::Phone);
+        let is_from_diagram =
+            self.layout.behind_details == Tab::Diagram && self.run.side.selected.is_some();
+
+        self.layout.tab == Tab::Details
+            && (self.expanded() == Some(Column::Diagram) || shares_place && is_from_diagram)
+    }
+
+    /// Returns whether a program such as Vim has the editor, which then takes the terminal's place.
+    pub fn editor_replaces_terminal(&self) -> bool {
+        let has_program = self.editor.files.file.as_ref().is_some_and(|it| it.program.is_some());
+        has_program
+            && self.layout.tab == Tab::Files
+            && matches!(self.arrangement(), Arrangement::Columns | Arrangement::Exam)
+    }
+
+    /// Returns whether a pane is on screen.
+    pub fn shows(&self, tab: Tab) -> bool {
+        let front = self.front_tab();
+
+        match (self.arrangement(), tab) {
+            (Arrangement::Covered, _) => tab == Tab::Text,
+            (Arrangement::Present, Tab::Files) => self.present.shows_editor,
+            (Arrangement::Present, _) => tab == Tab::Diagram,
+            (Arrangement::Lesson | Arrangement::Exam, Tab::Text) => true,
+            (_, Tab::Diagram | Tab::Details) if self.details_floats() => true,
+            _ if self.expanded() == Some(Column::Diagram) => tab == Tab::Diagram,
+            (_, Tab::Diagram) if self.expanded() == Some(Column::Tools) => false,
+            (Arrangement::Phone, _) => tab == front,
+            (_, Tab::Terminal) => !self.editor_replaces_terminal(),
+            (Arrangement::Columns, Tab::Diagram) => true,
+            (Arrangement::Lesson, Tab::Diagram) => matches!(front, Tab::Diagram | Tab::Details),
+            (Arrangement::Lesson, Tab::Files) if self.is_writing() => true,
+            _ => tab == front,
+        }
+    }
+
+    /// Brings a pane on screen, and changes as little as possible for that.
+    pub(super) fn reveal(&mut self, tab: Tab) {
+        self.layout.has_editor |= tab == Tab::Files;
+        self.make_room_for(tab);
+        if !self.shows(tab) {
+            self.open_tab(tab);
+        }
+    }
+
+    /// Brings a tab to the front.
+    pub(super) fn open_tab(&mut self, tab: Tab) {
         // A presentation has its own command line, and shows no other tab than the editor.
-        if self.present.shows_editor && tab != BottomTab::Editor {
+        if self.present.shows_editor && tab != Tab::Files {
             return;
         }
-        self.layout.has_editor |= tab == BottomTab::Editor;
+        self.layout.has_editor |= tab == Tab::Files;
+        self.make_room_for(tab);
 
-        let opens_panel = !self.is_workbench()
-            && !matches!(tab, BottomTab::Diagram | BottomTab::Problems | BottomTab::Inspector);
-        if self.layout.room == Room::Futures && (opens_panel || tab == BottomTab::Editor) {
-            self.layout.room = Room::Shared;
+        if tab == Tab::Details && self.layout.tab != Tab::Details {
+            self.layout.behind_details = self.layout.tab;
         }
-        if !self.is_workbench() {
-            if opens_panel {
-                self.layout.bottom_tab = tab;
-                self.layout.sheet = MobilePanel::BottomTab;
-                self.layout.panels.bottom_collapsed = false;
-            }
-            return;
-        }
+        self.layout.tab = tab;
+    }
 
-        if tab.pane() == Pane::Diagram {
-            self.layout.view_tab = tab;
-        }
-        if tab != BottomTab::Terminal || self.is_single_pane() {
-            self.layout.front = tab.pane();
-        }
-        self.layout.panels.maximized = match (self.layout.panels.maximized, tab.pane()) {
-            // The editor takes the terminal's place for `vim`, and gives it back afterward.
-            (Some(Pane::Editor | Pane::Terminal), pane @ (Pane::Editor | Pane::Terminal)) => {
-                Some(pane)
-            }
-            (maximized, pane) => maximized.filter(|maximized| *maximized == pane),
+    /// Restores both columns if the expanded one hides a pane.
+    fn make_room_for(&mut self, tab: Tab) {
+        // A lesson's tabs open in the diagram's place.
+        let is_in_diagram_column = tab == Tab::Diagram
+            || (self.arrangement() == Arrangement::Lesson
+                && matches!(tab, Tab::Browser | Tab::History));
+
+        let is_hidden = match self.expanded() {
+            Some(Column::Tools) => is_in_diagram_column,
+            Some(Column::Diagram) => !matches!(tab, Tab::Diagram | Tab::Details | Tab::Text),
+            None => false,
         };
+        if is_hidden {
+            self.expand(None);
+        }
+    }
+
+    fn expand(&mut self, column: Option<Column>) {
+        self.layout.expanded = column;
+        self.layout.keeps_terminal = self.view_takes_window() && column != Some(Column::Diagram);
+
+        match (column, self.arrangement()) {
+            (Some(Column::Diagram), _) => self.layout.close_details(),
+            (Some(Column::Tools), Arrangement::Lesson) if !self.shows(Tab::Details) => {
+                self.layout.tab = Tab::Terminal;
+            }
+            _ => {}
+        }
+    }
+
+    /// Shows a view that takes the window. The user's own choice of a column returns after it.
+    pub(super) fn begin_wide_view(&mut self) {
+        self.layout.keeps_terminal = false;
+        self.layout.close_details();
+        self.reveal(Tab::Diagram);
     }
 
     /// Hides a presentation's editor, and returns a lesson to the Watch layout.
     pub(super) fn close_editor(&mut self) {
         self.present.shows_editor = false;
         self.layout.has_editor = false;
-        if self.layout.front == Pane::Editor {
-            self.open_bottom_tab(BottomTab::Terminal);
-            self.layout.front = Pane::Terminal;
+        if self.layout.tab == Tab::Files {
+            self.layout.tab = Tab::Terminal;
         }
-    }
-}
-
-impl BottomTab {
-    /// Returns the workbench pane that holds this tab.
-    pub fn pane(self) -> Pane {
-        match self {
-            BottomTab::Editor => Pane::Editor,
-            BottomTab::Terminal => Pane::Terminal,
-            _ => Pane::Diagram,
+        if self.layout.behind_details == Tab::Files {
+            self.layout.behind_details = Tab::Terminal;
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::collections::BTreeMap;
-
-    use super::BottomTab::{Browser, Diagram, Editor, Terminal};
-    use super::*;
-
-    fn workbench(maximized: Option<Pane>) -> Page {
-        let panels = PanelLayout { workbench_in_play: true, maximized, ..PanelLayout::default() };
-        Page { layout: LayoutState::new(panels), ..Page::default() }
-    }
-
-    #[test]
-    fn loads_a_layout_saved_before_the_workbench_existed() {
-        let saved =
-            BTreeMap::from([("dock", "open"), ("inspector", "folded"), ("dock-height", "300")]);
-        let layout = PanelLayout::read(&|name| saved.get(name).map(|value| value.to_string()));
-        assert!(!layout.bottom_collapsed && layout.inspector_collapsed);
-        assert!(!layout.workbench_in_play);
-        assert_eq!(layout.style(), "--dock-height:300px;");
-    }
-
-    #[test]
-    fn a_saved_layout_loads_unchanged() {
-        let sizes = [None, Some(700), Some(200), None];
-        let layout = PanelLayout { sizes, ..workbench(Some(Pane::Diagram)).layout.panels };
-        let mut saved = BTreeMap::new();
-        layout.write(&mut |name, value| drop(saved.insert(name.to_owned(), value.to_owned())));
-        assert_eq!(PanelLayout::read(&|name| saved.get(name).cloned()), layout);
-    }
-
-    #[test]
-    fn using_the_terminal_keeps_the_tab_above_it() {
-        let mut page = workbench(None);
-        page.open_bottom_tab(BottomTab::Traffic);
-        page.open_bottom_tab(Terminal);
-        assert!([BottomTab::Traffic, Terminal, Editor].iter().all(|tab| page.shows(*tab)));
-        assert!(!page.shows(BottomTab::Events));
-    }
-
-    #[test]
-    fn an_opened_tab_is_never_behind_a_maximized_pane() {
-        for pane in Pane::MAXIMIZABLE {
-            for tab in [Terminal, Editor, BottomTab::Events] {
-                let mut page = workbench(Some(pane));
-                page.open_bottom_tab(tab);
-                assert!(page.shows(tab), "{tab:?} behind {pane:?}");
-            }
-        }
-    }
-
-    /// Opens tabs beside a lesson's text, and checks which are on screen afterward.
-    fn check(window: WindowSize, opened: &[BottomTab], expected: &[BottomTab]) {
-        let mut page = Page::default();
-        page.enter(crate::page::Activity::Authoring(Default::default()));
-        page.layout.panels.window = window;
-        for tab in opened {
-            page.open_bottom_tab(*tab);
-        }
-
-        let mut shown = vec![Editor, Diagram, Browser, Terminal];
-        shown.retain(|tab| page.shows(*tab));
-        assert_eq!(shown, expected);
-    }
-
-    #[test]
-    fn a_lesson_has_no_editor_until_one_is_opened() {
-        check(WindowSize::Wide, &[], &[Diagram, Terminal]);
-        check(WindowSize::Wide, &[Editor], &[Editor, Diagram, Terminal]);
-    }
-
-    #[test]
-    fn beside_a_lesson_a_medium_window_shows_one_pane_above_the_terminal() {
-        check(WindowSize::Medium, &[Editor, Terminal], &[Editor, Terminal]);
-        check(WindowSize::Medium, &[Editor, Browser, Terminal], &[Browser, Terminal]);
-    }
-
-    #[test]
-    fn a_phone_shows_one_pane_of_a_lesson_but_the_terminal_below_the_diagram() {
-        for tab in [Editor, Diagram, Browser] {
-            check(WindowSize::Phone, &[Editor, tab], &[tab]);
-        }
-        check(WindowSize::Phone, &[Editor, Terminal], &[Diagram, Terminal]);
-        check(WindowSize::Phone, &[Browser, Terminal], &[Terminal]);
-    }
-
-    #[test]
-    fn play_mode_has_no_workbench_on_a_phone() {
-        let mut page = workbench(None);
-        page.layout.panels.window = WindowSize::Phone;
-        assert!(!page.is_workbench() && !page.shows(Editor));
     }
 }

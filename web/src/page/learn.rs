@@ -5,7 +5,7 @@ use std::rc::Rc;
 use protocol::{Course, LessonCard};
 use yew::AttrValue;
 
-use super::{Activity, BottomTab, ClassState, Page, Screen};
+use super::{Activity, ClassState, Page, Screen, Tab};
 
 /// The lessons that the user can open.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -21,7 +21,7 @@ pub struct LearnState {
 impl Page {
     /// Returns the name of the file in the editor, if that is on screen.
     pub fn editor_file(&self) -> Option<AttrValue> {
-        let file = self.editor.files.file.as_ref().filter(|_| self.shows(BottomTab::Editor))?;
+        let file = self.editor.files.file.as_ref().filter(|_| self.shows(Tab::Files))?;
         Some(file.path.clone().into())
     }
 

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use protocol::{Manifest, View};
 use yew::AttrValue;
 
-use super::{Activity, BottomTab, MobilePanel, Page, Phase, Screen, WindowSize};
+use super::{Activity, Page, Phase, Screen, Tab};
 
 /// What the Manifest button and its pane show.
 #[derive(Clone)]
@@ -55,47 +55,17 @@ impl Page {
         let hides_causes = self.allowed().diagnosis.is_off();
         Some(ShownManifest {
             is_open: self.layout.shows_manifest && !is_presenting,
-            is_displaced: self.is_manifest_displaced(),
+            is_displaced: false,
             content: self.run.manifest.clone().filter(|it| it.query.hides_causes == hides_causes),
             preview: self.run.previewed_command.clone(),
-            has_editor: self.layout.has_editor && self.shows(BottomTab::Editor),
+            has_editor: self.layout.has_editor && self.shows(Tab::Files),
             can_edit: self.activity.scene().is_none(),
         })
     }
 
     pub(super) fn toggle_manifest(&mut self) {
-        // A displaced pane looks closed, so its button brings it back.
-        if !(self.layout.shows_manifest && self.is_manifest_displaced()) {
-            self.layout.shows_manifest = !self.layout.shows_manifest;
-            self.run.manifest = None;
-        }
-        self.make_room_for_manifest();
-    }
-
-    /// Shows an open pane again after the user chose a diagram, unless the terminal is in use.
-    pub(super) fn return_to_manifest(&mut self) {
-        let is_open = self.manifest().is_some_and(|manifest| manifest.is_open);
-        if is_open && self.layout.sheet != MobilePanel::BottomTab {
-            self.make_room_for_manifest();
-        }
-    }
-
-    /// On a phone, lets an open pane take the place of the panel below the diagram.
-    fn make_room_for_manifest(&mut self) {
-        if self.has_one_panel() {
-            self.layout.sheet = MobilePanel::Why;
-            self.layout.is_side_lent = self.layout.shows_manifest;
-        }
-    }
-
-    fn is_manifest_displaced(&self) -> bool {
-        let has_panel = self.layout.sheet != MobilePanel::Why || self.needs_side_panel();
-        has_panel && self.has_one_panel() && !crate::query::is_figure()
-    }
-
-    /// Returns whether only one panel fits below the diagram.
-    fn has_one_panel(&self) -> bool {
-        self.layout.panels.window == WindowSize::Phone && !self.is_workbench()
+        self.layout.shows_manifest = !self.layout.shows_manifest;
+        self.run.manifest = None;
     }
 }
 
@@ -105,33 +75,6 @@ mod tests {
 
     use super::*;
     use crate::page::test_support;
-
-    #[test]
-    fn a_phone_shows_the_manifest_or_the_panel_that_was_opened_last() {
-        let is_visible =
-            |page: &Page| page.manifest().is_some_and(|it| it.is_open && !it.is_displaced);
-        let mut page = Page::default();
-        page.open_run(None, None);
-        page.layout.panels.window = WindowSize::Phone;
-        page.show(View::Service);
-        page.toggle_manifest();
-        assert!(is_visible(&page));
-
-        page.show_mobile_panel(MobilePanel::BottomTab);
-        page.return_to_manifest();
-        assert!(!is_visible(&page));
-        page.toggle_manifest();
-        assert!(is_visible(&page));
-
-        page.show_mobile_panel(MobilePanel::Diagrams);
-        assert!(!is_visible(&page));
-        page.return_to_manifest();
-        assert!(is_visible(&page));
-
-        page.toggle_manifest();
-        page.return_to_manifest();
-        assert!(!is_visible(&page));
-    }
 
     #[test]
     fn an_answer_with_causes_disappears_once_they_are_hidden() {

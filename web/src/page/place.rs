@@ -13,7 +13,7 @@ use protocol::{
     TutorialCommand,
 };
 
-use super::{Activity, Guest, MobilePanel, Page, Phase, WindowSize};
+use super::{Activity, Guest, Page, Phase};
 use crate::run_address::LESSON;
 
 /// What fills the page.
@@ -368,19 +368,8 @@ impl Page {
 
         self.present.close_panels();
         self.present.overlay = None;
-        if matches!(screen, Screen::Lessons | Screen::Learn) {
-            self.layout.sheet = MobilePanel::Lessons;
-        } else if self.layout.sheet == MobilePanel::Lessons {
-            self.layout.sheet = MobilePanel::Why;
-        }
-    }
-
-    /// Shows a panel on a phone, where the tabs beside the lesson list take the place of Play.
-    pub(super) fn show_mobile_panel(&mut self, sheet: MobilePanel) {
-        self.layout.sheet = sheet;
-        let is_phone = self.layout.panels.window == WindowSize::Phone;
-        if is_phone && sheet != MobilePanel::Lessons && self.screen() == Screen::Lessons {
-            self.switch_screen(Screen::Play);
+        if screen == Screen::Learn {
+            self.layout.begin_reading();
         }
     }
 }

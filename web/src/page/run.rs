@@ -95,7 +95,6 @@ impl Page {
         self.present.close_panels();
         self.guide.is_active = false;
         self.leave_step();
-        self.layout.end_comparison();
 
         // A scene without a diagram of its own must not keep that of the previous slide.
         let default = scene.map(|_| Subscription::new(protocol::View::Cluster, None));

@@ -211,7 +211,7 @@ mod tests {
     use protocol::{SceneMessage, SceneOutline, SceneStatus, StepOutline, TerminalMessage};
 
     use super::*;
-    use crate::page::{BottomTab, Move, PresentAction};
+    use crate::page::{Move, PresentAction, Tab};
     use crate::panel::terminal::TerminalAction;
 
     fn address(step: usize, stage: usize) -> SceneAddress {
@@ -365,8 +365,8 @@ mod tests {
         page.edit("web.yaml", "");
         page.present.shows_editor = true;
 
-        page.open_bottom_tab(BottomTab::Terminal);
-        assert_eq!(page.layout.bottom_tab, BottomTab::Editor);
+        page.reveal(Tab::Terminal);
+        assert_eq!(page.layout.tab, Tab::Files);
         go(&mut page, Move::Next);
         assert!(!page.present.shows_editor);
     }

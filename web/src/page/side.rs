@@ -1,22 +1,11 @@
-//! The state of the right panel: the selection, the open tab, and whether it may show a diagnosis.
+//! The state of Details: the selection and the problems.
 
 use std::rc::Rc;
 
 use protocol::{Inspection, Key, ProblemList, View, Written};
 
-use super::{BottomTab, Diagnosis, MobilePanel, Page};
+use super::{Diagnosis, Page, Tab};
 use crate::panel::inspector::GuideState;
-
-/// A tab of the right panel.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SideTab {
-    /// The list of problems.
-    Problems,
-    /// The selected object, or the introduction.
-    Inspector,
-    /// The run's actions and branches.
-    History,
-}
 
 /// What the user wants to do with an object that they open from a list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,13 +34,6 @@ pub struct SideState {
     pub written: Option<Rc<Written>>,
     /// The cluster's problems. Use [`Page::shown_problems`] for anything that the user didn't open.
     pub problems: Rc<ProblemList>,
-    /// Whether the user closed the panel while there were problems. They don't open it again in this
-    /// run, and the diagram's toolbar counts them.
-    pub has_dismissed_problems: bool,
-    /// The same for the simulator's assumptions, the first of which must not go unnoticed.
-    pub has_dismissed_assumptions: bool,
-    /// The tab that the user chose. Cleared when the selection changes.
-    pub tab: Option<SideTab>,
     /// Whether the user has changed the cluster, which ends the introduction.
     pub has_acted: bool,
     /// The latest request for an inspector tab, numbered so that it can be repeated.
@@ -78,8 +60,8 @@ impl SideState {
 pub enum SideAction {
     /// Selects an object from a list, without leaving the current diagram.
     Open(Key, Intent),
-    /// Opens a tab.
-    Tab(SideTab),
+    /// Clears the selection, and lists the problems.
+    Problems,
     /// Closes the panel and clears the selection.
     Close,
     /// Opens the guide for a first visit, from its beginning if it has ended.
@@ -97,12 +79,12 @@ impl Page {
                 self.open_object(key, intent);
                 self.edit_requested();
             }
-            SideAction::Tab(tab) => self.open_side_tab(tab),
+            SideAction::Problems => {
+                self.select(None);
+                self.reveal(Tab::Details);
+            }
             SideAction::Close => {
-                let side = &mut self.run.side;
-                side.has_dismissed_problems |=
-                    side.problems.total > 0 || side.tab == Some(SideTab::Problems);
-                side.has_dismissed_assumptions |= !side.problems.assumptions.is_empty();
+                self.layout.close_details();
                 self.select(None);
                 self.run.link_steps = Rc::default();
                 self.guide.is_active = false;
@@ -114,34 +96,27 @@ impl Page {
                     self.guide = GuideState::default();
                 }
                 self.show(View::Cluster);
-                self.open_side_tab(SideTab::Inspector);
+                self.reveal(Tab::Details);
             }
-            SideAction::Guide(guide) => {
-                self.guide = guide;
-                // From here on, the guide's progress keeps the panel open.
-                self.run.side.tab = None;
-            }
+            SideAction::Guide(guide) => self.guide = guide,
             SideAction::CloseLinkSteps => self.run.link_steps = Rc::default(),
         }
     }
 
     pub(super) fn select(&mut self, key: Option<Key>) {
+        let had_selection = self.run.side.selected.is_some();
         self.run.side.set_selected(key.clone());
-        self.run.side.tab = None;
         self.run.side.request = None;
         let Some(key) = key else {
-            if self.layout.view_tab == BottomTab::Inspector {
-                self.layout.view_tab = BottomTab::Diagram;
+            if had_selection {
+                self.layout.close_details();
             }
             return;
         };
+
         self.run.stage.select(&key);
-        self.layout.sheet = MobilePanel::Why;
-        self.layout.is_side_lent = false;
-        // A selection must not hide the diagram in which the user is making it.
-        if !self.shows(BottomTab::Diagram) || self.run.stage.resources.is_some() {
-            self.reveal_inspector();
-        }
+        self.reveal(Tab::Details);
+
         let has_cell = matches!(View::fitting(&key), Some(View::NodeResources | View::Pod));
         if has_cell && self.view == View::AllNodes {
             self.run.stage.focus.insert(self.view, key);
@@ -168,8 +143,7 @@ impl Page {
 
     /// Shows who set the value that the user clicked.
     pub(super) fn show_origin(&mut self, written: Written) {
-        self.layout.panels.inspector_collapsed = false;
-        self.reveal_inspector();
+        self.reveal(Tab::Details);
 
         let is_selected = self.run.side.selected.as_ref() == Some(&written.key);
         self.run.side.written = is_selected.then(|| Rc::new(written));
@@ -213,74 +187,13 @@ impl Page {
         }
     }
 
-    /// Opens a tab of the right panel, and reveals the panel.
-    pub(super) fn open_side_tab(&mut self, tab: SideTab) {
-        self.run.side.tab = Some(tab);
-        self.layout.is_side_lent = false;
-        (self.layout.panels.inspector_collapsed, self.layout.sheet) = (false, MobilePanel::Why);
-        match tab {
-            SideTab::Problems => self.open_bottom_tab(BottomTab::Problems),
-            SideTab::Inspector | SideTab::History => self.reveal_inspector(),
-        }
-    }
-
-    /// Opens the workbench's Inspector tab, unless the inspector is already beside the diagram.
-    pub(super) fn reveal_inspector(&mut self) {
-        if self.run.side.selected.is_some() && !self.shows(BottomTab::Inspector) {
-            self.open_bottom_tab(BottomTab::Inspector);
-        }
-    }
-
-    /// Returns the right panel's tab. In the workbench, the tabs above the diagram choose it.
-    pub(super) fn side_tab(&self) -> Option<SideTab> {
-        match self.layout.view_tab {
-            _ if !self.is_workbench() => self.run.side.tab,
-            BottomTab::Problems => Some(SideTab::Problems),
-            _ => Some(SideTab::Inspector),
-        }
-    }
-
-    /// Returns whether the right panel has content that justifies opening it in Play mode.
-    pub fn needs_side_panel(&self) -> bool {
-        if self.layout.is_side_lent {
-            return false;
-        }
-
-        let side = &self.run.side;
-        side.selected.is_some()
-            || side.tab.is_some()
-            || (self.shown_problems().total > 0 && !side.has_dismissed_problems)
-            || (!side.problems.assumptions.is_empty() && !side.has_dismissed_assumptions)
-            || self.guide.is_active
-            || !self.run.link_steps.is_empty()
-    }
-
-    /// Returns whether the right panel has something to show in a lesson or in the workbench, where
-    /// it has no introduction.
-    pub fn inspects(&self) -> bool {
-        match self.is_workbench() {
-            true => {
-                self.shows(BottomTab::Problems)
-                    || (self.shows(BottomTab::Inspector) && self.run.side.selected.is_some())
-            }
-            false => {
-                self.run.side.tab.is_some_and(|tab| tab != SideTab::Inspector)
-                    || self.run.side.selected.is_some()
-            }
-        }
-    }
-
     /// Selects an object without leaving the current diagram.
     fn open_object(&mut self, key: Key, intent: Intent) {
         self.run.stage.select(&key);
         self.run.side.set_selected(Some(key));
         self.run.side.request =
             Some((self.run.side.request.map_or(0, |(number, _)| number + 1), intent));
-        self.open_side_tab(if intent == Intent::Edit {
-            SideTab::Problems
-        } else {
-            SideTab::Inspector
-        });
+        self.reveal(Tab::Details);
     }
 
     /// Opens the editor, once the object that the user wants to edit has arrived.
@@ -358,18 +271,6 @@ mod tests {
     }
 
     #[test]
-    fn the_panel_opens_for_a_selection_and_closes_with_it() {
-        let mut page = Page::default();
-        assert!(!page.needs_side_panel());
-
-        page.select(Some("pod/default/web".into()));
-        assert!(page.needs_side_panel());
-
-        page.apply_side(SideAction::Close);
-        assert!(!page.needs_side_panel());
-    }
-
-    #[test]
     fn the_latest_step_selection_or_command_is_the_subject_of_every_diagram() {
         use protocol::{Message, Subject, Subscription};
         let check = |page: &Page, key: &str| {
@@ -400,22 +301,9 @@ mod tests {
     }
 
     #[test]
-    fn a_closed_list_of_problems_stays_closed() {
-        let mut page = Page::default();
-        page.run.side.set_problems(ProblemList { total: 1, ..ProblemList::default() });
-        assert!(page.needs_side_panel());
-
-        page.apply_side(SideAction::Close);
-        for total in [0, 1, 2] {
-            page.run.side.set_problems(ProblemList { total, ..ProblemList::default() });
-            assert!(!page.needs_side_panel());
-        }
-    }
-
-    #[test]
     fn a_tour_that_has_ended_starts_again() {
         let mut page = Page { guide: GuideState { done: 4, is_active: false }, ..Page::default() };
         page.apply_side(SideAction::StartTour);
-        assert!(page.needs_side_panel() && page.guide.done == 0);
+        assert!(page.shows(Tab::Details) && page.guide.done == 0);
     }
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use i18n::t;
 
-use super::{EditorState, LayoutState, Notice, Page, PresentState};
+use super::{EditorState, Notice, Page, PresentState};
 use crate::notice_action::NoticeAction;
 use crate::panel::crash::{REPORTS_MAX, Report};
 
@@ -70,7 +70,7 @@ impl Page {
             simulator: SimulatorState { reports: old.simulator.reports, ..Default::default() },
             saving: old.saving,
             view: old.view,
-            layout: LayoutState::new(old.layout.panels),
+            layout: old.layout.reset(),
             terminal: old.terminal,
             editor: EditorState { draft: old.editor.draft, ..Default::default() },
             present: PresentState {

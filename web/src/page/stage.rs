@@ -11,7 +11,7 @@ use protocol::{
 
 use super::conceal::{ShownBoard, ShownTraffic};
 use super::time::Displayed;
-use super::{BottomTab, Page, Pane, Screen};
+use super::{Page, Screen, Tab};
 use crate::board::Board;
 use crate::panel::sidebar::{Destination, groups};
 
@@ -175,6 +175,17 @@ impl Page {
     }
 
     pub(super) fn apply_stage(&mut self, action: StageAction) {
+        if matches!(
+            action,
+            StageAction::Show(_)
+                | StageAction::Open(..)
+                | StageAction::ShowObject(..)
+                | StageAction::Resources(_)
+                | StageAction::OpenDiagram
+        ) {
+            self.reveal(Tab::Diagram);
+        }
+
         let stage = &mut self.run.stage;
         match action {
             StageAction::Show(view) => {
@@ -182,7 +193,6 @@ impl Page {
                 self.show(view);
                 self.focus_on_problem();
                 self.continue_from_tab(previous);
-                self.return_to_manifest();
             }
             StageAction::ShowProblem(view) => {
                 self.apply_stage(StageAction::Show(view));
@@ -203,12 +213,11 @@ impl Page {
                 }
                 stage.resources = listing;
                 stage.shows_resilience = false;
-                self.open_bottom_tab(BottomTab::Diagram);
             }
             StageAction::Resilience => {
                 stage.resources = None;
                 stage.shows_resilience = true;
-                self.open_bottom_tab(BottomTab::Diagram);
+                self.begin_wide_view();
             }
             StageAction::FilterResources { selector, filter } => {
                 if let Some(listing) = &mut stage.resources {
@@ -225,8 +234,6 @@ impl Page {
         self.view = view;
         self.run.side.awaiting_selection = false;
         self.run.stage.return_to_diagram();
-        self.layout.view_tab = BottomTab::Diagram;
-        self.layout.front = Pane::Diagram;
 
         if let Some(board) = self.run.stage.boards.get_mut(&view) {
             Rc::make_mut(board).fit();
@@ -358,7 +365,7 @@ impl Page {
             if self.view != view || !self.run.stage.shows_diagram() {
                 self.show(view);
             }
-            self.open_bottom_tab(BottomTab::Diagram);
+            self.reveal(Tab::Diagram);
         }
 
         // Follow leaves the component that it entered.

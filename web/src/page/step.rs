@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use protocol::{LessonState, TextNode};
 
-use super::{Activity, BottomTab, Page, Pane, Room};
+use super::{Activity, Arrangement, Page, Tab};
 
 impl Page {
     /// Stores the lesson's state, and shows what a new step is about.
@@ -55,29 +55,25 @@ impl Page {
     /// Puts away the panes of a step or run that has ended.
     pub(super) fn leave_step(&mut self) {
         self.layout.has_opened_step = false;
-        self.layout.room = Room::Shared;
-        if self.layout.view_tab == BottomTab::Inspector {
-            self.layout.view_tab = BottomTab::Diagram;
-        }
+        self.layout.close_details();
         if !self.is_authoring() {
-            self.layout.has_editor = false;
-            self.layout.front = Pane::Text;
+            self.close_editor();
         }
     }
 
     fn open_step(&mut self, has_file: bool) {
         self.layout.has_opened_step = true;
-        // A tab that stayed open, such as Events, could give away the step's answer.
-        self.layout.view_tab = BottomTab::Diagram;
         self.run.stage.return_to_diagram();
         if self.is_authoring() {
             return;
         }
 
+        // A tab that stayed open, such as Details, could give away the step's answer.
+        self.layout.begin_reading();
         self.layout.has_editor |= has_file;
-        self.layout.panels.maximized = None;
-        self.layout.front =
-            if has_file && !self.is_single_pane() { Pane::Editor } else { Pane::Text };
+        if has_file && self.arrangement() != Arrangement::Phone {
+            self.open_tab(Tab::Files);
+        }
     }
 
     /// Returns whether the editor has the lesson's own source, which stays open through all steps.

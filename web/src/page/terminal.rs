@@ -5,32 +5,19 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::{FollowCommand, Micros, TerminalMessage};
 
-use super::{Applied, BottomTab, MobilePanel, Notice, Page, WindowSize};
+use super::{Applied, Notice, Page, Tab};
 use crate::notice_action::NoticeAction;
-use crate::panel::command_bar::one_line;
-use crate::panel::terminal::{TerminalAction, transcript};
+use crate::panel::terminal::{TerminalAction, one_line, transcript};
 
 impl Page {
-    /// Returns whether the command bar stands in for the terminal.
-    pub fn shows_command_bar(&self) -> bool {
-        let layout = &self.layout;
-        let is_behind_sheet =
-            layout.panels.window == WindowSize::Phone && layout.sheet != MobilePanel::BottomTab;
-        !self.is_workbench() && (self.is_bottom_collapsed() || is_behind_sheet)
-    }
-
     pub(super) fn apply_terminal(&mut self, action: TerminalAction) {
         if let TerminalAction::Run { id, .. } = action {
             self.run.submission = None;
-            // Opening the terminal would shrink or cover the diagram that the command changes.
-            let has_only_diagram =
-                self.shows(BottomTab::Diagram) && !self.shows(BottomTab::Terminal);
-            // Replacing the editor would move the handle that is under the pointer.
-            let has_editor_instead = !self.is_workbench() && self.shows(BottomTab::Editor);
-            if self.shows_command_bar() || has_only_diagram || has_editor_instead {
+            // Opening the terminal would move or cover the diagram that the command changes.
+            if self.shows(Tab::Diagram) && !self.shows(Tab::Terminal) {
                 self.layout.background_command = Some(id);
             } else {
-                self.open_bottom_tab(BottomTab::Terminal);
+                self.reveal(Tab::Terminal);
             }
         }
 
@@ -54,15 +41,15 @@ impl Page {
         Rc::make_mut(&mut self.terminal).hear(message, shown);
         self.limit_output();
 
-        // The command bar has room for only the last command, and can't stop it.
-        if attaches && self.shows_command_bar() && self.screen() != super::Screen::Present {
-            self.open_bottom_tab(BottomTab::Terminal);
+        // Only the terminal can stop a command that is still running.
+        if attaches && self.screen() == super::Screen::Play && !self.editor_replaces_terminal() {
+            self.reveal(Tab::Terminal);
         }
 
         let Some(id) = self.layout.background_command else { return };
         if opens_pager || self.needs_terminal(id) {
             self.layout.background_command = None;
-            self.open_bottom_tab(BottomTab::Terminal);
+            self.reveal(Tab::Terminal);
         }
     }
 
@@ -107,7 +94,7 @@ impl Page {
             if self.is_adding_example() {
                 return has_failed;
             }
-            one_line(entry).is_none() || (has_failed && !self.shows_command_bar())
+            has_failed || one_line(entry).is_none()
         })
     }
 
@@ -134,7 +121,8 @@ mod tests {
     use protocol::View;
 
     use super::*;
-    use crate::page::{Pane, StageAction, ToastAction};
+    use crate::page::{Column, LayoutAction, StageAction, ToastAction};
+    use crate::panel::terminal::shown_command;
 
     /// Runs a command that prints `text` and exits with `code`, or else waits for input.
     fn run(page: &mut Page, text: &str, code: Option<i32>) {
@@ -154,10 +142,16 @@ mod tests {
         });
     }
 
-    fn opens_terminal(text: &str, code: Option<i32>) -> bool {
+    fn with_expanded_diagram() -> Page {
         let mut page = Page::default();
+        page.apply_layout(LayoutAction::Expand(Some(Column::Diagram)));
+        page
+    }
+
+    fn opens_terminal(text: &str, code: Option<i32>) -> bool {
+        let mut page = with_expanded_diagram();
         run(&mut page, text, code);
-        !page.shows_command_bar()
+        page.shows(Tab::Terminal)
     }
 
     /// Checks that `fill` prompts once, and that the download includes the discarded output.
@@ -222,16 +216,16 @@ mod tests {
     }
 
     #[test]
-    fn the_command_bar_drops_an_undone_command() {
+    fn an_undone_command_is_no_longer_the_last() {
         let mut page = Page::default();
         run(&mut page, "scaled\n", Some(0));
         page.cluster_changed(Some(1), 1, 500);
-        assert!(crate::panel::command_bar::shown_command(&page).is_some());
+        assert!(shown_command(&page).is_some());
 
         let (name, milestones) = Default::default();
         let undone = protocol::Branch { id: 1, name, from: Some((0, 499)), end: 500, milestones };
         Rc::make_mut(&mut page.run.time.track).set(1, vec![undone]);
-        assert_eq!(crate::panel::command_bar::shown_command(&page), None);
+        assert_eq!(shown_command(&page), None);
     }
 
     #[test]
@@ -242,7 +236,7 @@ mod tests {
         let line =
             protocol::AppliedLine { text: "created".into(), key: Some("pod/default/a".into()) };
         page.receive(protocol::Message::Applied { lines: vec![line], problems: Vec::new() });
-        let entry = crate::panel::command_bar::shown_command(&page).unwrap();
+        let entry = shown_command(&page).unwrap();
         assert_eq!((entry.line.as_str(), entry.echo), ("kubectl apply -f -", true));
     }
 
@@ -263,11 +257,11 @@ mod tests {
     fn a_short_result_leaves_the_terminal_closed() {
         assert!(!opens_terminal("deployment.apps/web scaled\n", Some(0)));
         assert!(!opens_terminal("Warning: deprecated\npod/web deleted\n", Some(0)));
-        assert!(!opens_terminal("error: no such Pod\n", Some(1)));
     }
 
     #[test]
-    fn long_output_a_table_or_a_prompt_opens_the_terminal() {
+    fn an_error_long_output_a_table_or_a_prompt_opens_the_terminal() {
+        assert!(opens_terminal("error: no such Pod\n", Some(1)));
         assert!(opens_terminal("a\nb\nc\n", Some(0)));
         assert!(opens_terminal("NAME   READY\nweb    1/1\n", Some(0)));
         assert!(opens_terminal("/ # ", None));
@@ -275,34 +269,13 @@ mod tests {
 
     #[test]
     fn adding_an_example_keeps_its_diagram_in_view() {
-        let mut page = Page { view: View::Ingress, ..Page::default() };
+        let mut page = Page { view: View::Ingress, ..with_expanded_diagram() };
         page.apply_terminal(TerminalAction::Run { id: 1, line: "kubectl apply".into() });
         page.apply_stage(StageAction::FocusExample(View::Ingress, "ingress/shop/store".into()));
         run(&mut page, "a created\nb created\nc created\n", Some(0));
         page.show_new_workloads();
 
         assert_eq!(page.view, View::Ingress);
-        assert!(page.shows_command_bar());
-    }
-
-    #[test]
-    fn the_editor_gives_way_only_to_an_error() {
-        for code in [0, 1] {
-            let mut page = Page::default();
-            page.open_bottom_tab(BottomTab::Editor);
-            run(&mut page, "one line\n", Some(code));
-            assert_eq!(page.shows(BottomTab::Editor), code == 0);
-        }
-    }
-
-    #[test]
-    fn a_maximized_diagram_gives_way_only_to_an_error() {
-        for code in [0, 1] {
-            let mut page = Page::default();
-            page.layout.panels.workbench_in_play = true;
-            page.layout.panels.maximized = Some(Pane::Diagram);
-            run(&mut page, "one line\n", Some(code));
-            assert_eq!(page.shows(BottomTab::Terminal), code != 0);
-        }
+        assert!(!page.shows(Tab::Terminal));
     }
 }

@@ -174,9 +174,6 @@ impl Page {
     /// Opens, updates or closes the second diagram.
     fn show_beside(&mut self, next: Beside) {
         if discriminant(&next) != discriminant(&self.run.time.beside) {
-            if self.run.time.is_split() {
-                self.layout.end_comparison();
-            }
             // Two futures keep their second diagram while a time before their fork is displayed.
             if self.run.time.compared().is_some() {
                 self.run.stage.beside = Rc::default();
@@ -185,8 +182,8 @@ impl Page {
                 self.run.stage.return_to_diagram();
             }
             match &next {
-                Beside::Branch(_) => self.layout.begin_comparison(),
-                Beside::Future(futures) if !futures.is_scripted => self.begin_futures(),
+                Beside::Branch(_) => self.begin_wide_view(),
+                Beside::Future(futures) if !futures.is_scripted => self.begin_wide_view(),
                 _ => {}
             }
         }

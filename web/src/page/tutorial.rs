@@ -6,7 +6,7 @@ use std::rc::Rc;
 use protocol::{ChapterSection, ChapterText, CourseCheck, TutorialContents, TutorialMessage};
 use yew::AttrValue;
 
-use super::{Activity, BottomTab, Page, Pane, Screen};
+use super::{Activity, Page, Screen, Tab};
 
 /// The open tutorial.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -81,9 +81,7 @@ impl Page {
     /// Returns the scene that takes the place of the student's diagram and terminal.
     pub fn tutorial_scene(&self) -> Option<usize> {
         let tutorial = self.shown_tutorial().filter(|tutorial| tutorial.check.is_none())?;
-        let covering_pane = self.maximized().or(self.front_pane());
-        let has_room = self.is_workbench() && covering_pane.is_none_or(|it| it == Pane::Diagram);
-        tutorial.scene_of(tutorial.section().filter(|_| has_room)?)
+        tutorial.scene_of(tutorial.section().filter(|_| self.shows(Tab::Diagram))?)
     }
 
     pub(super) fn apply_tutorial(&mut self, action: TutorialAction) {
@@ -96,15 +94,15 @@ impl Page {
                 Rc::make_mut(&mut tutorial.chosen_scenes).insert(anchor, scene);
 
                 if scene.is_some() {
-                    self.open_bottom_tab(BottomTab::Diagram);
+                    self.reveal(Tab::Diagram);
                 }
             }
         }
     }
 
     /// Shows the student's own cluster, if they ask for one of its tabs that a scene covers.
-    pub(super) fn leave_scene_for(&mut self, tab: BottomTab) {
-        if self.tutorial_scene().is_some() && !matches!(tab, BottomTab::Diagram | BottomTab::Editor)
+    pub(super) fn leave_scene_for(&mut self, tab: Tab) {
+        if self.tutorial_scene().is_some() && !matches!(tab, Tab::Diagram | Tab::Files | Tab::Text)
         {
             self.apply_tutorial(TutorialAction::ChooseScene(None));
         }
@@ -125,10 +123,11 @@ impl Page {
 
         match message {
             TutorialMessage::Contents(None) => {
+                let was_writing = self.shows(Tab::Files);
                 self.enter(Activity::Playground);
                 // The playground has a layout of its own, in which the editor should stay in front.
-                if self.layout.front == Pane::Editor {
-                    self.open_bottom_tab(BottomTab::Editor);
+                if was_writing {
+                    self.open_tab(Tab::Files);
                 }
             }
             TutorialMessage::CommandScene(text) => tutorial.command_scene = Some(text.into()),
@@ -203,15 +202,15 @@ mod tests {
     #[test]
     fn the_editor_stays_in_front_when_the_tutorial_closes() {
         let mut page = page();
-        page.apply_layout(LayoutAction::BottomTab(BottomTab::Editor));
+        page.apply_layout(LayoutAction::Reveal(Tab::Files));
         page.tutorial_changed(TutorialMessage::Contents(None));
-        assert!(matches!(page.layout.bottom_tab, BottomTab::Editor));
+        assert!(page.shows(Tab::Files));
     }
 
     #[test]
     fn the_terminal_brings_back_the_students_cluster() {
         let mut page = page();
-        page.apply_layout(LayoutAction::BottomTab(BottomTab::Terminal));
+        page.apply_layout(LayoutAction::Reveal(Tab::Terminal));
         assert_eq!(page.tutorial_scene(), None);
     }
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::Mode;
 
-use super::{LayoutState, Page, Pane};
+use super::Page;
 
 /// The cluster that is visited.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -82,12 +82,11 @@ impl Page {
             // The editor may show speaker notes, and Exit returns to it in front of the room.
             if guest == Guest::Notes {
                 self.close_editor();
-                self.layout.front = Pane::Text;
-                self.layout.panels.maximized = None;
+                self.layout.begin_reading();
             }
 
             let home = Rc::new(std::mem::take(self));
-            self.layout = LayoutState::new(home.layout.panels);
+            self.layout = home.layout.reset();
             self.simulator.version.clone_from(&home.simulator.version);
             self.learn.lessons = home.learn.lessons.clone();
 
@@ -108,6 +107,7 @@ impl Page {
 mod tests {
     use super::*;
     use crate::page::Dialog;
+    use crate::page::Tab;
 
     #[test]
     fn restores_the_page_after_viewing_two_clusters() {
@@ -129,11 +129,11 @@ mod tests {
     fn the_editor_is_closed_after_presenting_notes() {
         let mut page = Page::default();
         page.layout.has_editor = true;
-        page.layout.front = Pane::Editor;
+        page.layout.tab = Tab::Files;
 
         page.set_guest(Some(Guest::Notes));
         page.set_guest(None);
-        assert_eq!((page.layout.has_editor, page.layout.front), (false, Pane::Text));
+        assert_eq!((page.layout.has_editor, page.layout.tab), (false, Tab::Text));
     }
 
     #[test]

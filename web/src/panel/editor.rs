@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 use crate::canvas::focus;
 use crate::page::{
-    Action, Applied, BottomTab, Bus, CursorRequest, Draft, LayoutAction, Notice, ToastAction,
+    Action, Applied, Bus, CursorRequest, Draft, LayoutAction, Notice, Tab, ToastAction,
 };
 use crate::panel::follow::Follow;
 use crate::panel::tutorial;
@@ -175,9 +175,7 @@ fn request_handler(bus: Bus) -> JsValue {
         Ok(ScriptRequest::Notify(text)) => {
             bus.act.emit(Action::Toast(ToastAction::Show(Notice::bad(text))))
         }
-        Ok(ScriptRequest::Show) => {
-            bus.act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Editor)))
-        }
+        Ok(ScriptRequest::Show) => bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Files))),
         Err(error) => {
             bus.act.emit(Action::Toast(ToastAction::Show(Notice::bad(error.to_string()))))
         }

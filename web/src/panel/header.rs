@@ -12,12 +12,11 @@ use crate::deferred;
 use crate::icon::{self, icon};
 use crate::language::{self, LANGUAGES};
 use crate::page::{
-    Action, AuthorState, BottomTab, Bus, Dialog, DialogAction, LayoutAction, PanelLayout, Screen,
-    SideAction, SideTab, TutorialState,
+    Action, AuthorState, Bus, Dialog, DialogAction, LayoutAction, Screen, SideAction, TutorialState,
 };
 use crate::panel::faults::{Faults, Group};
 use crate::panel::share::ask;
-use crate::panel::{author, learn, lecture_offer, tutorial, workbench};
+use crate::panel::{author, learn, lecture_offer, tutorial};
 use crate::theme::{self, Theme};
 
 /// Properties of [`Header`].
@@ -31,8 +30,6 @@ pub struct HeaderProps {
     pub outline: bool,
     /// Whether the simulator has crashed before.
     pub stopped: bool,
-    /// The layout, if the workbench is open.
-    pub workbench: Option<PanelLayout>,
     /// The lesson on screen.
     pub lesson: Option<LessonCard>,
     /// Whether that lesson leads to others.
@@ -68,8 +65,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     let has_breadcrumb =
         props.lesson.is_some() || props.tutorial.is_some() || props.author.is_some();
     let is_own_cluster = !props.is_viewing && !crate::query::is_figure();
-    let offers_lecture =
-        is_own_cluster && props.screen == Screen::Play && props.workbench.is_none();
+    let offers_lecture = is_own_cluster && props.screen == Screen::Play;
 
     // The editor shows the solutions, so an exam or an assignment doesn't offer it.
     let editable = props.lesson.as_ref().filter(|_| !props.is_viewing && props.can_leave);
@@ -104,9 +100,6 @@ pub fn Header(props: &HeaderProps) -> Html {
                     { lecture_offer::button() }
                 }
                 <span class="space"></span>
-                if let Some(panels) = props.workbench.filter(|_| props.screen == Screen::Play) {
-                    { workbench::toggle(panels, &bus) }
-                }
                 <Faults groups={props.faults.clone()} />
             }
             if crate::query::is_figure() {
@@ -124,7 +117,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                 if props.author.is_none() {
                     <button type="button" class="button soft" onclick={share}>{ icon(icon::LINK) }{ t!("web-header-share") }</button>
                 }
-                <More {source} version={props.version.clone()} has_side_panel={props.screen == Screen::Play && props.workbench.is_none()}
+                <More {source} version={props.version.clone()} has_side_panel={props.screen == Screen::Play}
                     outline={props.outline} stopped={props.stopped} faults={has_breadcrumb.then(|| props.faults.clone())} />
             }
         </header>
@@ -213,7 +206,6 @@ fn More(props: &MoreProps) -> Html {
                                     </button>
                                 </li>
                             }
-                            { row(t!("web-panel-traffic"), "", Action::Layout(LayoutAction::BottomTab(BottomTab::Traffic))) }
                             { row(t!("web-header-play"), "", Action::Screen(Screen::Play)) }
                             { row(t!("web-header-present"), "", Action::Screen(Screen::Present)) }
                         </ul>
@@ -221,8 +213,6 @@ fn More(props: &MoreProps) -> Html {
                     <ul>
                         { row(t!("web-header-find-object"), "Ctrl-K", Action::Dialog(DialogAction::Open(Dialog::Find))) }
                         if props.has_side_panel {
-                            { row(t!("web-problems"), "", Action::Side(SideAction::Tab(SideTab::Problems))) }
-                            { row(t!("web-history-tab"), "", Action::Side(SideAction::Tab(SideTab::History))) }
                             { row(t!("guide-start"), "", Action::Side(SideAction::StartTour)) }
                         }
                         { row(t!("web-new-cluster"), "", Action::Dialog(DialogAction::Open(Dialog::NewCluster))) }

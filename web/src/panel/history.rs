@@ -11,7 +11,7 @@ use crate::app::close_menus;
 use crate::display::{minutes, moment, span};
 use crate::field::Field;
 use crate::notice_action::NoticeAction;
-use crate::page::{Bus, Page, SideTab};
+use crate::page::{Bus, Page, Tab};
 use crate::panel::futures::open_button;
 use crate::track::Track;
 
@@ -206,7 +206,7 @@ pub struct History {
 impl History {
     /// Returns the tab's content if the tab is open.
     pub fn of(page: &Page) -> Option<History> {
-        (page.run.side.tab == Some(SideTab::History)).then(|| History {
+        page.shows(Tab::History).then(|| History {
             track: page.run.time.track.clone(),
             branch: page.shown().0,
             past: page.run.time.look().map(|look| look.at),

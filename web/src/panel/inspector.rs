@@ -16,11 +16,8 @@ use crate::canvas::focus;
 use crate::deferred;
 use crate::display::{KindName, moment};
 use crate::icon::{self, icon};
-use crate::page::{
-    Action, Bus, Diagnosis, Intent, PanelLayout, SideAction, SideState, SideTab, StageAction,
-};
+use crate::page::{Action, Bus, Diagnosis, Intent, SideAction, SideState, StageAction};
 use crate::panel::faults;
-use crate::panel::history::{History, HistoryTab};
 use crate::panel::problems::Problems;
 use crate::panel::terminal::program_output;
 use crate::roving_tabindex::move_focus;
@@ -59,16 +56,12 @@ pub struct InspectorProps {
     pub can_open: bool,
     /// The state of the welcome panel.
     pub intro: Intro,
-    /// The content of the History tab, while that is open.
-    pub history: Option<History>,
     /// The open tab and the cluster's problems.
     pub side: SideState,
     /// Whether problems and explanations may be shown.
     pub diagnosis: Diagnosis,
     /// The simulated time being shown, in seconds.
     pub now_s: u64,
-    /// Which panels are collapsed.
-    pub panels: PanelLayout,
 }
 
 /// Renders the right panel. With nothing selected, the inspector shows the welcome panel.
@@ -76,31 +69,11 @@ pub struct InspectorProps {
 pub fn Inspector(props: &InspectorProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let (side, diagnosis, can_open) = (&props.side, props.diagnosis, props.can_open);
-    let total = if diagnosis == Diagnosis::Shown { side.problems.total } else { 0 };
-    let lists_problems = props.selected.is_none()
-        && diagnosis == Diagnosis::Shown
-        && (side.has_acted || total > 0 || !side.problems.assumptions.is_empty())
-        && !props.intro.is_in_progress();
-    let open =
-        side.tab.unwrap_or(if lists_problems { SideTab::Problems } else { SideTab::Inspector });
-    let tab = |tab: SideTab, label: &'static str, count: u32| {
-        html! {
-            <button type="button" class={classes!("tab", (tab == open).then_some("open"))} aria-pressed={(tab == open).to_string()}
-                onclick={bus.act.reform(move |_| Action::Side(SideAction::Tab(tab)))}>
-                { label }
-                if count > 0 {
-                    { " " }<span class="problem-count">{ count }</span>
-                }
-            </button>
-        }
-    };
+    let lists_problems = props.selected.is_none() && !props.intro.is_in_progress();
     let body = match (&props.inspection, &props.item, &props.selected) {
-        _ if open == SideTab::Problems => deferred::panel(
+        _ if lists_problems => deferred::panel(
             || html! { <Problems list={side.problems.clone()} {diagnosis} now_s={props.now_s} /> },
         ),
-        _ if open == SideTab::History => {
-            html! { if let Some(history) = props.history.clone() { { deferred::panel(|| html! { <HistoryTab ..history /> }) } } }
-        }
         (Some(inspection), ..) => deferred::panel(|| {
             html! { <ObjectDetails inspection={inspection.clone()} written={props.written.clone()} closer={props.closer}
             {diagnosis} request={side.request} /> }
@@ -126,35 +99,11 @@ pub fn Inspector(props: &InspectorProps) -> Html {
     });
 
     html! {
-        <aside class="inspector" id="inspector" aria-label={t!("web-inspector-label")} tabindex="-1">
-            <Handle panels={props.panels} />
-            <div class="tabs side-tabs" role="group" aria-label={t!("web-problems-tabs")}>
-                { tab(SideTab::Problems, t!("web-problems"), total) }
-                { tab(SideTab::Inspector, t!("web-inspector-label"), 0) }
-                { tab(SideTab::History, t!("web-history-tab"), 0) }
-                <button type="button" class="button icon close-side" onclick={close} aria-label={t!("web-inspector-close")}
-                    title={t!("web-inspector-close")}>{ icon(icon::CLOSE) }</button>
-            </div>
+        <aside class="inspector" id="inspector" aria-label={t!("web-details")} tabindex="-1">
+            <button type="button" class="button icon close-side" onclick={close} aria-label={t!("web-inspector-close")}
+                title={t!("web-inspector-close")}>{ icon(icon::CLOSE) }</button>
             { body }
         </aside>
-    }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct HandleProps {
-    panels: PanelLayout,
-}
-
-/// Renders the divider that collapses and expands the inspector.
-#[component]
-fn Handle(props: &HandleProps) -> Html {
-    let bus = use_context::<Bus>().expect("the app provides the bus");
-    let folded = props.panels.inspector_collapsed;
-    let panels = PanelLayout { inspector_collapsed: !folded, ..props.panels };
-    let onclick = Callback::from(move |_: MouseEvent| bus.set_layout(panels));
-    html! {
-        <button type="button" class="side-handle" {onclick} aria-expanded={(!folded).to_string()}
-            aria-label={if folded { t!("web-inspector-expand") } else { t!("web-inspector-collapse") }}><i></i></button>
     }
 }
 

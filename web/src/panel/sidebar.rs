@@ -10,9 +10,9 @@ use yew::prelude::*;
 use crate::app::close_menus;
 use crate::canvas::{chooser, focus};
 use crate::icon::icon;
-use crate::page::{Action, Bus, Page, Pane, PanelLayout, SideAction, StageAction};
+use crate::page::{Action, Bus, Column, Page, SideAction, StageAction};
 use crate::panel::guide_links;
-use crate::panel::workbench::maximize;
+use crate::panel::tab_bar::expand_button;
 use crate::status_icon::Symbol;
 pub use groups::{Destination, diagram_for_digit, groups};
 use groups::{Group, SECTIONS};
@@ -129,8 +129,8 @@ pub struct DiagramMenuProps {
     pub subject: Option<Key>,
     /// The objects that it can be about.
     pub choices: Vec<Choice>,
-    /// The layout, if the workbench is open.
-    pub workbench: Option<PanelLayout>,
+    /// The column that has the window.
+    pub expanded: Option<Column>,
 }
 
 /// Renders the menu of all diagrams, for the layouts that have no sidebar.
@@ -147,7 +147,7 @@ pub fn DiagramMenu(props: &DiagramMenuProps) -> Html {
     let current = props.navigation.current;
 
     // The workbench has no chooser in its toolbar, so there the menu names and chooses the object.
-    let view = current.view().filter(|_| props.workbench.is_some());
+    let view = current.view();
     let subject = props.subject.as_deref().filter(|key| view.is_some() && !key.is_empty());
     let label = match subject.and_then(|key| key.rsplit('/').next()) {
         Some(object) => format!("{} {object}", current.title()),
@@ -181,9 +181,7 @@ pub fn DiagramMenu(props: &DiagramMenuProps) -> Html {
                     </div>
                 }
             </details>
-            if let Some(panels) = props.workbench {
-                { maximize(Pane::Diagram, panels, &bus) }
-            }
+            { expand_button(Column::Diagram, props.expanded, &bus) }
         </div>
     }
 }

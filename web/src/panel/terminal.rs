@@ -5,6 +5,7 @@ mod colors;
 mod entry;
 mod hidden_input;
 mod input;
+mod last_command;
 mod output;
 mod persist;
 mod prompt;
@@ -38,6 +39,7 @@ use table::TableFinder;
 
 pub use entry::{Entry, transcript};
 pub use input::fill_prompt;
+pub use last_command::{commands_elsewhere, one_line, shown_command};
 pub use output::program_output;
 pub use prompt::asks_for_command;
 pub use protocol::output::Piece;

@@ -18,7 +18,7 @@ use protocol::{Command, FileCommand, TutorialCommand, TutorialContents};
 use yew::prelude::*;
 
 use crate::icon::{self, icon};
-use crate::page::{Action, BottomTab, Bus, LayoutAction, Pane, TutorialAction, TutorialState};
+use crate::page::{Action, Bus, LayoutAction, Tab, TutorialAction, TutorialState};
 use crate::panel::terminal::Activity;
 use contents::Contents;
 use outline::Side;
@@ -99,7 +99,7 @@ pub fn Tutorial(props: &TutorialProps) -> Html {
                     }
                 }
             </div>
-            <div class="body prose" ref={body} tabindex="0" role="region" aria-label={t!("web-workbench-text")} {onscroll}>
+            <div class="body prose" ref={body} tabindex="0" role="region" aria-label={t!("web-workspace-text")} {onscroll}>
                 if let Some(check) = check {
                     { check::report(check, &contents.progress.folder, &onnavigate, &bus) }
                 } else {
@@ -153,7 +153,7 @@ pub fn edit(bus: &Bus, command: FileCommand) -> Callback<MouseEvent> {
     let bus = bus.clone();
     Callback::from(move |_| {
         bus.send.emit(Command::Files(command.clone()));
-        bus.act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Editor)));
+        bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Files)));
     })
 }
 
@@ -240,6 +240,6 @@ fn use_directory_changes(state: &TutorialState, activity: Activity, bus: &Bus) {
         bus.act.emit(Action::Tutorial(TutorialAction::DirectoryChanged));
         bus.run.emit(line.to_string());
         // On a phone, running a command switches to the terminal.
-        bus.act.emit(Action::Layout(LayoutAction::Pane(Pane::Text)));
+        bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Text)));
     });
 }

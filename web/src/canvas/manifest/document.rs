@@ -12,7 +12,7 @@ use super::TIP_ID;
 use crate::canvas::focus;
 use crate::clipboard::copy;
 use crate::icon::{self, icon};
-use crate::page::{Action, BottomTab, Bus, LayoutAction};
+use crate::page::{Action, Bus, LayoutAction, Tab};
 use crate::panel::gate::{self, Cleared};
 use crate::panel::learn::prose::yaml_token;
 use crate::roving_tabindex::move_focus;
@@ -107,7 +107,7 @@ fn actions(
         move |_| {
             editing.set(true);
             bus.send.emit(Command::Files(FileCommand::OpenObject(key.clone())));
-            bus.act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Editor)));
+            bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Files)));
             focus(".editor .rich");
         }
     });

@@ -12,6 +12,7 @@ use protocol::{
 use yew::Reducible;
 
 use super::*;
+use crate::page::Arrangement;
 use crate::page::test_support::lesson;
 use crate::page::{Action, Allowed, Diagnosis, LessonRules, Move, PresentAction, SimulatorAction};
 use work::Work;
@@ -251,11 +252,11 @@ fn leaving_an_activity_returns_to_the_users_cluster() {
 }
 
 #[test]
-fn a_phone_shows_the_lesson_list_that_it_loads() {
+fn the_lesson_list_covers_the_cluster_from_the_start() {
     for address in ["#learn", "#learn/own/1", "#learn/lesson/job"] {
-        assert_eq!(Tab::at(address).page.layout.sheet, MobilePanel::Lessons, "{address}");
+        assert_eq!(Tab::at(address).page.arrangement(), Arrangement::Covered, "{address}");
     }
-    assert_eq!(Tab::at(OWN).page.layout.sheet, MobilePanel::Why);
+    assert_eq!(Tab::at(OWN).page.arrangement(), Arrangement::Columns);
 }
 
 #[test]

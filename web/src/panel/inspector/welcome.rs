@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use crate::canvas::focus;
 use crate::navigation;
-use crate::page::{Action, BottomTab, Bus, LayoutAction, Page};
+use crate::page::{Action, Bus, LayoutAction, Page, Tab};
 use crate::panel::guide_links;
 use crate::run_address;
 pub use guide::GuideState;
@@ -78,7 +78,7 @@ pub fn Welcome(props: &WelcomeProps) -> Html {
     });
     let edit = bus.act.reform(|_| {
         focus(".editor .rich");
-        Action::Layout(LayoutAction::BottomTab(BottomTab::Editor))
+        Action::Layout(LayoutAction::Reveal(Tab::Files))
     });
     html! {
         <div class="body hello">

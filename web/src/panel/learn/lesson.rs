@@ -20,7 +20,7 @@ use super::tracks::title_and_handler;
 use super::{assignment, checks, progress, prose, questions, solution, tell};
 use crate::canvas::{focus, found};
 use crate::icon::{self, icon};
-use crate::page::{Action, Allowed, Bus, Diagnosis, LayoutAction, MobilePanel};
+use crate::page::{Action, Allowed, Bus, Diagnosis, LayoutAction, Tab};
 use crate::panel::class::{self, StudentBadge, SubmissionCode};
 use crate::panel::guide_links;
 use crate::run_address;
@@ -268,7 +268,7 @@ impl Panel<'_> {
         let shown = self.shown.setter();
         self.bus.act.reform(move |index| {
             shown.set(index);
-            Action::Layout(LayoutAction::MobilePanel(MobilePanel::Lessons))
+            Action::Layout(LayoutAction::Reveal(Tab::Text))
         })
     }
 

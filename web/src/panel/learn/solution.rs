@@ -5,7 +5,7 @@ use protocol::{Command, FileCommand, Solution, SolutionAction};
 use yew::prelude::*;
 
 use super::prose;
-use crate::page::{Action, BottomTab, Bus, LayoutAction};
+use crate::page::{Action, Bus, LayoutAction, Tab};
 
 /// Renders the actions of a solution. None of them happens until its button is clicked.
 pub fn solution(solution: &Solution, bus: &Bus) -> Html {
@@ -28,7 +28,7 @@ pub fn solution(solution: &Solution, bus: &Bus) -> Html {
 fn change(index: u32, name: &str, diff: &str, bus: &Bus) -> Html {
     let act = bus.act.clone();
     let onclick = bus.send.reform(move |_: MouseEvent| {
-        act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Editor)));
+        act.emit(Action::Layout(LayoutAction::Reveal(Tab::Files)));
         Command::Files(FileCommand::MakeChange(index))
     });
 

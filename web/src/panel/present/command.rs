@@ -19,10 +19,10 @@ use crate::display::minutes;
 use crate::icon::{self, icon};
 use crate::page::{Action, Bus, LayoutAction, Move, OutputPlace, Page};
 use crate::panel::bookmarks;
-use crate::panel::command_bar::{one_line, shown_command};
 use crate::panel::follow::Follow;
 use crate::panel::futures;
 use crate::panel::terminal::{Activity, Entry, Screen, asks_for_command};
+use crate::panel::terminal::{one_line, shown_command};
 use crate::prompt::{Prompt, PromptOptions, Reader, key_press, use_prompt};
 use crate::readline::History;
 

@@ -9,7 +9,7 @@ use super::file_tree::FileTree;
 use super::outline::outline;
 use super::{Place, send};
 use crate::canvas::found;
-use crate::page::{Action, BottomTab, Bus, LayoutAction, TutorialState};
+use crate::page::{Action, Bus, LayoutAction, Tab, TutorialState};
 use crate::panel::dialogs::Copy;
 use crate::panel::gate::Cleared;
 use crate::panel::guide_links;
@@ -63,7 +63,7 @@ pub fn Contents(props: &ContentsProps) -> Html {
             open.emit(event);
             // The command below the manifests starts from the home directory.
             bus.run.emit("cd ~".to_owned());
-            bus.act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Editor)));
+            bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Files)));
         }
     };
     let has_yaml =

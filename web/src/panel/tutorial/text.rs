@@ -13,7 +13,7 @@ use yew::prelude::*;
 use super::scene_menu::icon_of;
 use super::{Place, edit, send};
 use crate::icon::{self, icon};
-use crate::page::{Action, BottomTab, Bus, LayoutAction, TutorialAction, TutorialState};
+use crate::page::{Action, Bus, LayoutAction, Tab, TutorialAction, TutorialState};
 use crate::panel::learn::prose;
 use crate::panel::terminal::fill_prompt;
 
@@ -192,7 +192,7 @@ impl ChapterText<'_> {
         let (act, line) = (self.bus.act.clone(), code.to_owned());
         let onclick = move |event: MouseEvent| {
             event.prevent_default();
-            act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Terminal)));
+            act.emit(Action::Layout(LayoutAction::Reveal(Tab::Terminal)));
             fill_prompt(&line);
         };
         html! { <a href="#" class="inline-command" title={t!("web-tutorial-inline-hint")} {onclick}><code>{ prose::command(code) }</code></a> }
@@ -292,7 +292,7 @@ fn command_line(line: &str) -> Html {
 }
 
 fn run(block: &CommandBlock, onrun: &Callback<Rc<[String]>>, bus: &Bus) {
-    bus.act.emit(Action::Layout(LayoutAction::BottomTab(BottomTab::Terminal)));
+    bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Terminal)));
     bus.send.emit(Command::Tutorial(TutorialCommand::Ran(block.index)));
 
     if block.has_placeholder && !block.found_files.is_empty() {

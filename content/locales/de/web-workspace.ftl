@@ -23,22 +23,20 @@ web-tab-objects = Objekte
 web-sidebar-failing = Hat Probleme
 web-sidebar-menu = Diagramm: { $title }
 
-## The workbench
+## The panes
 
-web-workbench-label = Workbench
-web-workbench-open = Workbench öffnen
-web-workbench-close = Workbench schließen
-web-workbench-maximize = { $pane ->
-    [editor] Editor maximieren
-    [panel] Bereich maximieren
-    [terminal] Terminal maximieren
-   *[diagram] Diagramm maximieren
-}
-web-workbench-resize-terminal = Höhe des Terminals ändern
-web-workbench-resize-editor = Breite des Editors ändern
-web-workbench-resize-text = Breite des Lektionstexts ändern
-web-workbench-text = Text
-web-workbench-deselect = Auswahl aufheben
+web-workspace-tabs = Bereiche
+web-workspace-files = Dateien
+web-workspace-text = Text
+web-workspace-more = Mehr
+web-workspace-expand = Vergrößern
+web-workspace-expand-diagram = Diagramm vergrößern
+web-workspace-resize-columns = Breite der Spalten ändern
+web-workspace-resize-terminal = Höhe des Terminals ändern
+web-workspace-resize-editor = Breite des Editors ändern
+web-workspace-resize-text = Breite des Lektionstexts ändern
+web-workspace-resize-task = Höhe der Aufgabe ändern
+web-workspace-resize-hint = Ziehen oder Pfeiltasten verwenden
 web-header-breadcrumb = Navigationspfad
 web-terminal-split = Terminal teilen
 web-terminal-output-of = Ausgabe von Terminal { $number }

@@ -23,22 +23,20 @@ web-tab-objects = Objects
 web-sidebar-failing = Has problems
 web-sidebar-menu = { $title } diagram
 
-## The workbench
+## The panes
 
-web-workbench-label = Workbench
-web-workbench-open = Open workbench
-web-workbench-close = Close workbench
-web-workbench-maximize = { $pane ->
-    [editor] Maximize editor
-    [panel] Maximize panel
-    [terminal] Maximize terminal
-   *[diagram] Maximize diagram
-}
-web-workbench-resize-terminal = Resize terminal
-web-workbench-resize-editor = Resize editor
-web-workbench-resize-text = Resize lesson text
-web-workbench-text = Text
-web-workbench-deselect = Clear selection
+web-workspace-tabs = Panes
+web-workspace-files = Files
+web-workspace-text = Text
+web-workspace-more = More
+web-workspace-expand = Expand
+web-workspace-expand-diagram = Expand diagram
+web-workspace-resize-columns = Resize columns
+web-workspace-resize-terminal = Resize terminal
+web-workspace-resize-editor = Resize editor
+web-workspace-resize-text = Resize lesson text
+web-workspace-resize-task = Resize task
+web-workspace-resize-hint = Drag, or use the arrow keys
 web-header-breadcrumb = Breadcrumb
 web-terminal-split = Split terminal
 web-terminal-output-of = Output of terminal { $number }

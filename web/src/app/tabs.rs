@@ -1,0 +1,106 @@
+//! Passes the page's state to the panes that the tabs open.
+
+use protocol::View;
+use yew::prelude::*;
+
+use crate::deferred;
+use crate::page::{Arrangement, Bus, Column, Page, Tab};
+use crate::panel::author;
+use crate::panel::browser::{self, Browser};
+use crate::panel::editor::Editor;
+use crate::panel::history::{History, HistoryTab};
+use crate::panel::inspector::{Inspector, Intro};
+use crate::panel::tab_bar::{expand_button, title};
+use crate::panel::terminal::{self, Terminal};
+use crate::panel::traffic::Traffic;
+
+/// Renders the panes. Hidden ones stay mounted, so that their text isn't lost.
+pub fn panes(page: &Page, bus: &Bus) -> Html {
+    let pane = |tab: Tab, id: &'static str, content: Html| {
+        html! {
+            <section {id} class="pane" aria-label={title(tab)} hidden={!page.shows(tab)}>{ content }</section>
+        }
+    };
+
+    html! {
+        <>
+            { pane(Tab::Files, "dock-editor", files(page)) }
+            { pane(Tab::Browser, "dock-browser", browser(page)) }
+            { pane(Tab::Details, "details", details(page)) }
+            { pane(Tab::History, "history", history(page)) }
+            { pane(Tab::Terminal, "dock-terminal", terminal(page, bus)) }
+        </>
+    }
+}
+
+/// Renders a pane's content with code in the last module, which a hidden pane doesn't request.
+fn when_needed(page: &Page, tab: Tab, render: impl FnOnce() -> Html) -> Html {
+    if deferred::is_mounted(page.shows(tab)) { deferred::panel(render) } else { Html::default() }
+}
+
+fn terminal(page: &Page, bus: &Bus) -> Html {
+    html! {
+        <>
+            // Beside a lesson's text, the terminal has no tab, and so it has a bar of its own.
+            if page.arrangement() == Arrangement::Lesson {
+                <div class="bar">
+                    <h2>{ title(Tab::Terminal) }</h2>
+                    { for page.activity.author().map(|state| deferred::html(|| author::recording_mark(state, bus))) }
+                    { expand_button(Column::Tools, page.expanded(), bus) }
+                </div>
+            }
+            { deferred::panel(|| html! {
+                <Terminal screen={page.terminal.clone()} elsewhere={terminal::elsewhere(page)} />
+            }) }
+        </>
+    }
+}
+
+fn files(page: &Page) -> Html {
+    let (run, editor) = (&page.run, &page.editor);
+
+    when_needed(page, Tab::Files, || {
+        html! {
+            <Editor files={editor.files.clone()} run={editor.files_run} applied={run.applied.clone()} change={run.edited}
+                cursor={editor.cursor_request()} />
+        }
+    })
+}
+
+fn browser(page: &Page) -> Html {
+    let traffic = page.shown_traffic();
+    let step = page.activity.lesson().and_then(|lesson| lesson.steps.last());
+
+    when_needed(page, Tab::Browser, || {
+        html! {
+            <>
+                <Browser state={traffic.browser.clone()} open={page.shows(Tab::Browser)}
+                    lesson_url={step.and_then(|step| browser::url_in(&step.text))} />
+                <Traffic board={page.board(View::Cluster)} traces={traffic.traces.clone()} requests={traffic.requests} />
+            </>
+        }
+    })
+}
+
+fn details(page: &Page) -> Html {
+    let side = page.shown_side();
+    let selected = side.selected.as_deref();
+    let best_view = selected.and_then(View::fitting);
+    let closer =
+        best_view.is_some_and(|view| view != page.view || page.run.stage.resources.is_some());
+    let can_open = side.selected.as_ref().is_some_and(|key| page.opened_by_click(key).is_some());
+
+    when_needed(page, Tab::Details, || {
+        html! {
+            <Inspector {can_open} selected={side.selected.clone()} item={selected.and_then(|key| page.item(key))} {closer}
+                inspection={side.inspection.clone()} written={side.written.clone()}
+                side={side.clone()} diagnosis={page.allowed().diagnosis} now_s={page.run.time.at / 1_000_000}
+                intro={Intro::of(page)} />
+        }
+    })
+}
+
+fn history(page: &Page) -> Html {
+    let Some(history) = History::of(page) else { return Html::default() };
+    deferred::panel(|| html! { <HistoryTab ..history /> })
+}
