@@ -44,7 +44,7 @@ test("stored runs, editor files and exam progress still open", async () => {
   await type(page, "kubectl get configmap saved -o yaml");
   await page.locator(".terminal pre", { hasText: "color: green" }).waitFor();
 
-  await openTab(page, "Editor");
+  await openTab(page, "Files");
   await page.locator(".rich").getByText("not-applied-yet").waitFor();
   await page.getByRole("tab", { name: "values.yaml" }).click();
   await page.getByRole("textbox", { name: "Rendered manifests" }).getByText("RED").waitFor();

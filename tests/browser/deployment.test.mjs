@@ -78,7 +78,7 @@ for (const { name, line, output } of NEEDED_FILES) {
 test("the cluster keeps running if the editor or a lesson is gone", async () => {
   const page = await playWithOwnRun();
   await removeFiles(page, /\/editor-|late-.*\/job\./);
-  await openTab(page, "Editor");
+  await openTab(page, "Files");
   await page.getByText(EXPLANATION).waitFor();
   assert.deepEqual(await violations(page), []);
   await press(page, "Later");

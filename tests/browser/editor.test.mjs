@@ -11,7 +11,7 @@ after(close);
 /** Opens the editor of the first cluster with nothing in it. */
 async function edit() {
   const opened = await play();
-  await openTab(opened.page, "Editor");
+  await openTab(opened.page, "Files");
   await opened.page.getByLabel("YAML", { exact: true }).click();
   const field = opened.page.locator(".cm-content");
   await field.waitFor();
@@ -88,7 +88,7 @@ test("the editor says what the cluster has instead, and keeps its files over a r
   await paste(field, "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\nspec:\n  replicas: 7");
   await page.locator(".differs", { hasText: "in the cluster: 3" }).waitFor();
   await page.reload();
-  await openTab(page, "Editor");
+  await openTab(page, "Files");
   await page.getByLabel("YAML", { exact: true }).click();
   await page.locator(".cm-content", { hasText: "replicas: 7" }).waitFor();
 });

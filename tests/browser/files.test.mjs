@@ -23,7 +23,7 @@ function stored(page, text) {
 
 async function showEditor(page) {
   await page.locator("#dock-editor").waitFor({ state: "attached" });
-  if (!(await page.locator("#dock-editor").isVisible())) await openTab(page, "Editor");
+  if (!(await page.locator("#dock-editor").isVisible())) await openTab(page, "Files");
 }
 
 /** Waits until the editor shows exactly `expected`. */

@@ -39,7 +39,7 @@ test("a dropped chart renders as its values change, installs from the terminal, 
   assertQuiet(opened);
 
   await page.reload();
-  await openTab(page, "Editor");
+  await openTab(page, "Files");
   await output.getByText("BLUE").waitFor();
 });
 

@@ -37,7 +37,7 @@ const TABS = {
 /** Opens a view by its title: from the sidebar and its tabs, or from the menu that replaces them. */
 export async function diagram(page, title) {
   const press = (scope, name) => page.locator(scope).getByRole("button", { name, exact: true }).first().click();
-  if (await page.locator(".single-pane").count()) await press(".sheets", "Diagram");
+  if (await page.locator(".single-pane").count()) await press(".tab-bar", "Diagram");
   if (await page.locator("#diagrams").isVisible()) {
     await page.locator("#diagrams > summary").click();
     return press("#diagrams", title);

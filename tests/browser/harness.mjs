@@ -230,13 +230,17 @@ export async function play(query = "", options = {}) {
 /** Presses the first button of a name. */
 export const press = (page, name) => page.getByRole("button", { name, exact: true }).first().click();
 
-/** Opens a tab of the bottom panel or the workbench, and before that the panel if it's closed. */
+/** Brings a pane on screen, unless it's there already. */
 export async function openTab(page, name) {
-  const tab = (name) => page.getByRole("button", { name, exact: true });
-  if (name === "Terminal" || !(await tab(name).first().isVisible())) {
-    await page.locator("#open-terminal:visible").or(tab("Terminal")).first().click();
-  }
-  if (name !== "Terminal") await press(page, name);
+  const tab = name.toLowerCase();
+  const pane = { terminal: "#dock-terminal", files: "#dock-editor", browser: "#dock-browser", diagram: ".stage", text: ".lesson .prose" }[tab] ?? `#${tab}`;
+  await page.locator(".tab-bar").waitFor({ state: "attached" });
+  if (await page.locator(pane).first().isVisible()) return;
+
+  if (await page.locator(".expands-diagram").count()) await page.keyboard.press("Control+`");
+  if (await page.locator(pane).first().isVisible()) return;
+  if (await page.locator(`#more-tabs [data-tab=${tab}]`).count()) await page.locator("#more-tabs > summary").click();
+  await page.locator(`.tab-bar [data-tab=${tab}]`).click();
 }
 
 /** Runs a line in the page's terminal. */
@@ -254,7 +258,7 @@ export async function editorText(page) {
 
 /** Replaces the text of the editor and applies it. */
 export async function apply(page, yaml) {
-  if (!(await page.locator("#dock-editor").isVisible())) await openTab(page, "Editor");
+  await openTab(page, "Files");
   await replaceText(page.getByLabel("YAML", { exact: true }), yaml);
   await press(page, "Apply");
 }

@@ -98,7 +98,7 @@ test("on a phone", async (t) => {
       await page.keyboard.press("Escape");
     }
 
-    await openTab(page, "Editor");
+    await openTab(page, "Files");
     await page.locator(".editor button.more").click();
     await checkWithin(page, ".editor dialog.menu");
     await page.keyboard.press("Escape");

@@ -32,7 +32,7 @@ spec: {selector: {app: shop}, ports: [{port: 80}]}
 test("a finding has a fix that opens in the editor, and a link that replays it", async () => {
   const opened = await play();
   const { page } = opened;
-  await openTab(page, "Editor");
+  await openTab(page, "Files");
   await replaceText(page.getByLabel("YAML", { exact: true }), APP);
   await diagram(page, "Resilience test");
   await page.getByLabel("Seeds (random timings)").fill("1");

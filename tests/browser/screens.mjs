@@ -44,7 +44,7 @@ const SCREENS = {
   },
   deployment: (page) => diagram(page, "Deployment"),
   service: (page) => diagram(page, "Service"),
-  editor: (page) => openTab(page, "Editor"),
+  editor: (page) => openTab(page, "Files"),
   terminal: (page) => openTab(page, "Terminal"),
   keys: (page) => more(page, "Shortcuts"),
   find: async (page) => {

@@ -39,7 +39,7 @@ test("the file menu works in a browser without the Popover API", async () => {
   };
   const { page, errors } = await play("", { init });
   const item = page.getByRole("button", { name: "Vim keys" });
-  await openTab(page, "Editor");
+  await openTab(page, "Files");
 
   for (const dismiss of [() => page.keyboard.press("Escape"), () => page.mouse.click(5, 5), () => item.click()]) {
     await press(page, "File menu");
@@ -59,7 +59,7 @@ test("a draft opens no permission prompt in Firefox", async () => {
     navigator.storage.persist = async () => (prompts.storagePrompts++, true);
   };
   const { page } = await play("", { init });
-  await openTab(page, "Editor");
+  await openTab(page, "Files");
   await replaceText(page.getByLabel("YAML", { exact: true }), "first: draft");
 
   await storedRun(page, ({ editor }) => editor?.drafts.some(({ text }) => text === "first: draft"));

@@ -47,7 +47,7 @@ class Editor {
   /** @param {boolean} usesVim */
   static async open(usesVim) {
     const { page } = await play();
-    await openTab(page, "Editor");
+    await openTab(page, "Files");
     await page.getByLabel("YAML", { exact: true }).click();
     if (usesVim) {
       await press(page, "File menu");
