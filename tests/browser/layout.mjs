@@ -3,10 +3,10 @@
 
 /** The screens that are looked at, in CSS pixels. */
 export const SIZES = [
-  [1366, 768],
-  [1920, 1080],
+  [1366, 650],
+  [1920, 970],
   [1280, 720],
-  [390, 844],
+  [390, 664],
 ];
 
 /** Everything wrong with the page as it stands, a line each. */

@@ -47,7 +47,7 @@ test("on a phone", async (t) => {
   const { page, items } = opened;
 
   await t.test("the first screen says what Orrery is, and offers the guide", async () => {
-    await checkWithin(page, '.tour-offer:has-text("Kubernetes"):has-text("Read the guide")');
+    await checkWithin(page, '#dock-terminal a:has-text("guide")', "#dock-terminal");
   });
 
   await t.test("the tour's command needs no scrolling", async () => {
@@ -66,19 +66,27 @@ test("on a phone", async (t) => {
     await checkWithin(page, ".inspector .actions .harm", ".inspector");
   });
 
-  await t.test("a panel can be maximized and closed", async () => {
-    await press(page, "Maximize panel");
-    await page.locator(".stage").waitFor({ state: "hidden" });
-    assert.ok((await box(page, ".inspector")).height >= 500);
+  await t.test("a tap on a Pod opens Details over a part of the diagram", async () => {
+    await openTab(page, "Diagram");
+    await page.locator('.canvas [data-key^="pod/default/client-"]').first().click({ position: { x: 14, y: 10 } });
+    await page.locator("#details").waitFor();
+    assert.ok((await box(page, "#details")).top >= (await box(page, ".canvas")).top + 100);
 
-    await press(page, "Close right panel");
-    await page.locator(".stage").waitFor();
+    await page.locator("#details").getByRole("button", { name: /^Close/ }).click();
+    await page.locator("#details").waitFor({ state: "hidden" });
+    assert.ok(await page.locator(".stage").isVisible());
+  });
+
+  await t.test("a reply wraps", async () => {
+    await type(page, "kubectl get pod a-pod-with-a-long-name-that-does-not-exist");
+    await page.locator(".terminal pre.failed").waitFor();
+    assert.ok(await page.locator(".terminal .scroll").evaluate((output) => output.scrollWidth <= output.clientWidth));
   });
 
   await t.test("a long command stays off the timeline", async () => {
     await openTab(page, "Terminal");
     await page.locator("#command").fill("echo a long line\n".repeat(30));
-    await checkWithin(page, "#command", ".dock");
+    await checkWithin(page, "#command", "#dock-terminal");
     await checkTimeline(page);
   });
 
@@ -92,7 +100,8 @@ test("on a phone", async (t) => {
   });
 
   await t.test("every menu is on the screen", async () => {
-    for (const menu of ["#more", "#faults"]) {
+    await openTab(page, "Diagram");
+    for (const menu of ["#more", "#more-tabs", "#diagrams", "#faults"]) {
       await page.locator(`${menu} > summary`).click();
       await checkWithin(page, `${menu} > .popup`);
       await page.keyboard.press("Escape");
@@ -113,7 +122,6 @@ test("on a phone", async (t) => {
   });
 
   await t.test("the Browser tab offers a Service that exists", async () => {
-    await page.locator(".dock").getByRole("button", { name: "Terminal", exact: true }).click();
     await type(page, "kubectl create service nodeport shop --tcp=3000");
     await openTab(page, "Browser");
     await advanceUntil(page, page.getByRole("button", { name: "Open http://shop:3000" }));
@@ -122,22 +130,24 @@ test("on a phone", async (t) => {
   assertQuiet(opened);
 });
 
-test("on a phone, the command in a task's summary runs, below the Pods that it changes", async () => {
+test("on a phone, the command in a task's summary runs, and the diagram shows the Pods that it changes", async () => {
   const opened = await open("#lesson/self-heal", PHONE);
   const { page } = opened;
   await page.locator(".reminder code .word").first().click();
   await advanceUntil(page, page.locator(".terminal pre", { hasText: "deleted" }));
+  await openTab(page, "Diagram");
   await checkWithin(page, '.canvas [data-key^="pod/"]', ".canvas");
 
   await page.getByRole("button", { name: "Text", exact: true }).click();
   await press(page, "Skip");
   await page.locator(".reminder", { hasText: "scale" }).locator("code .word").first().click();
   await advanceUntil(page, page.locator(".terminal pre", { hasText: "scaled" }));
+  await openTab(page, "Diagram");
   await checkWithin(page, '.canvas text:text-is("current")', ".canvas");
   assertQuiet(opened);
 });
 
-test("on a phone that is held sideways, the tabs and the end of the output are beside the diagram", async () => {
+test("on a phone that is held sideways, the tabs are beside the end of the output", async () => {
   const { page, context } = await play("", { ...PHONE, fresh: true });
   await (await context.newCDPSession(page)).send("Emulation.setTouchEmulationEnabled", { enabled: true });
   await openTab(page, "Terminal");
@@ -146,10 +156,10 @@ test("on a phone that is held sideways, the tabs and the end of the output are b
   await page.locator("#command").blur();
 
   await page.setViewportSize({ width: PHONE.height, height: PHONE.width });
-  for (const selector of [".sheets", ".stage", "#command"]) await checkWithin(page, selector, ".desk");
+  for (const selector of [".tab-bar", "#command"]) await checkWithin(page, selector, ".desk");
   await checkTimeline(page);
   assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), PHONE.width);
-  assert.ok((await box(page, ".stage")).right <= (await box(page, ".dock")).left + 1);
+  assert.ok((await box(page, ".tab-bar")).right <= (await box(page, "#dock-terminal")).left + 1);
   assert.ok(await page.locator(".terminal .scroll").evaluate((output) => output.scrollHeight - output.scrollTop - output.clientHeight < 2));
 });
 
@@ -158,7 +168,7 @@ test("on a phone that is held sideways, each pane of a lesson fits the screen", 
   await (await context.newCDPSession(page)).send("Emulation.setTouchEmulationEnabled", { enabled: true });
 
   for (const [tab, pane] of [["Text", ".lesson > .prose"], ["Diagram", ".stage"], ["Terminal", "#dock-terminal"]]) {
-    await page.locator(".sheets").getByRole("button", { name: tab }).click();
+    await page.locator(".tab-bar").getByRole("button", { name: tab }).click();
     for (const selector of [pane, ".lesson > .actions"]) await checkWithin(page, selector, ".desk");
     assert.ok((await box(page, pane)).height >= 200, `${pane} has room`);
     assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), PHONE.width);

@@ -1,4 +1,4 @@
-// node tests/browser/screens.mjs DIR
+// node tests/browser/screens.mjs DIR [WIDTHxHEIGHT]
 // Pictures to be laid beside the design: `DIR/diagrams/NAME.png` of each `NAME.svg` there, and every screen of the
 // built page in three palettes and four sizes, all from one page that is only dressed and resized. What is wrong with a
 // screen is printed below its name.
@@ -11,9 +11,10 @@ import { SIZES, faults } from "./layout.mjs";
 
 const PALETTES = ["light", "dark", "projector"];
 
-const [dir] = process.argv.slice(2);
+const [dir, size] = process.argv.slice(2);
+const sizes = size ? [size.split("x").map(Number)] : SIZES;
 if (!dir) {
-  console.error("node tests/browser/screens.mjs DIR");
+  console.error("node tests/browser/screens.mjs DIR [WIDTHxHEIGHT]");
   process.exit(2);
 }
 const drawn = join(dir, "diagrams");
@@ -51,7 +52,7 @@ const SCREENS = {
     await page.keyboard.press("Escape");
     await more(page, "Find an object");
     await page.getByRole("dialog").getByRole("combobox").fill("web");
-    await page.getByRole("option", { name: /Service/ }).waitFor();
+    await page.getByRole("option", { name: /Service/ }).first().waitFor();
   },
   fidelity: async (page) => {
     await page.keyboard.press("Escape");
@@ -84,20 +85,20 @@ const SCREENS = {
 };
 
 async function screens() {
-  const { page, items } = await play("", { reducedMotion: "reduce" });
+  const { page, items } = await play("", { reducedMotion: "reduce", fullLoad: false });
   for (const [screen, go] of Object.entries(SCREENS)) {
-    const [[width, height]] = SIZES;
+    const [[width, height]] = sizes;
     await page.setViewportSize({ width, height });
     await go(page, items);
     for (const palette of PALETTES) {
       await page.evaluate((name) => (document.documentElement.dataset.theme = name), palette);
-      for (const [width, height] of SIZES) {
+      for (const [width, height] of sizes) {
         await page.setViewportSize({ width, height });
         await settled(page);
         const name = `${screen}-${palette}-${width}x${height}.png`;
         await page.screenshot({ path: join(dir, name) });
         // What axe looks at does not depend on the size, except for the column of a phone.
-        const told = width === SIZES[0][0] || width < 768 ? await violations(page) : [];
+        const told = width === sizes[0][0] || width < 768 ? await violations(page) : [];
         tell(name, [...(await faults(page)), ...told]);
       }
     }

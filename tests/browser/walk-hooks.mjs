@@ -93,7 +93,7 @@ export function findControls() {
   const KINDS = {
     prompt: "#command, #present-command",
     select: "select",
-    slider: "input[type=range], [role=slider], [role=separator][tabindex]",
+    slider: "input[type=range], [role=slider], [role=separator][tabindex], .divider",
     field: "textarea, [contenteditable=true], input:not([type=checkbox], [type=radio], [type=file], [type=submit])",
     handle: ".handles button",
     shape: ".drawing [data-key]",
@@ -176,7 +176,23 @@ export function inspect() {
 
   const ids = [...document.querySelectorAll("[id]")].map((element) => element.id).filter(Boolean);
   const hasAppEntry = (offset) => navigation.entries()[navigation.currentEntry.index + offset]?.url?.split("#")[0] === location.href.split("#")[0];
+  // These are all the ways in which the user can move the diagram.
+  const MOVES_DIAGRAM = ["two-columns", "watch", "write", "below-task", "single-pane", "learning", "tutorial", "expands-diagram", "follows", "above-keyboard"];
+  const app = document.querySelector(".app");
+  const canvas = document.querySelector(".desk.shows-diagram:not(.presenting) > .stage > .canvas");
+  const { x, y, width, height } = canvas?.getBoundingClientRect() ?? {};
+  const diagram = canvas && {
+    layout: [
+      ...MOVES_DIAGRAM.filter((name) => document.querySelector(`.app.${name}, .desk.${name}`)),
+      app.style.cssText,
+      // An exam's banner and a visit's bar are above the panes.
+      document.querySelector(".desk").getBoundingClientRect().top + scrollY,
+    ].join(" "),
+    box: `${width}×${height} at ${x}, ${y + scrollY}`,
+  };
+
   return {
+    diagram,
     texts: [...new Set(texts.map((text) => text?.trim()).filter(Boolean))],
     repeatedIds: ids.filter((id, index) => ids.indexOf(id) !== index),
     excessWidth: document.scrollingElement.scrollWidth - innerWidth,

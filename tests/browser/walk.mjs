@@ -124,6 +124,8 @@ class Walk {
   log = [];
   /** @type {Map<string, number>} How often each action was taken. */
   #uses = new Map();
+  /** @type {Map<string, string>} The diagram's box in each layout that the user has chosen. */
+  #boxes = new Map();
   #downloads = new Set();
   /** @type {Control[]} */
   #controls = [];
@@ -165,10 +167,13 @@ class Walk {
   async check() {
     await this.settle();
     [this.#state, this.#controls] = await Promise.all([this.page.evaluate(inspect), this.page.evaluate(findControls)]);
-    const { texts, repeatedIds, excessWidth, failure, hasDialog, isWorkAtRisk, hasSavingWarning } = this.#state;
+    const { diagram, texts, repeatedIds, excessWidth, failure, hasDialog, isWorkAtRisk, hasSavingWarning } = this.#state;
 
     const errors = this.errors.filter((error) => !this.foreign.some((url) => error.includes(url)));
     const isBroken = (text) => MESSAGES.has(text) || /\bundefined\b|\bNaN\b|\[object \w+\]|\{ ?\$\w+ ?\}/.test(text);
+    const usualBox = diagram && (this.#boxes.get(diagram.layout) ?? diagram.box);
+    if (diagram) this.#boxes.set(diagram.layout, usualBox);
+
     const faults = [
       ...errors,
       ...texts.filter(isBroken).map((text) => `the page shows "${text}"`),
@@ -177,6 +182,7 @@ class Walk {
       isWorkAtRisk !== hasSavingWarning && `the warning about unsaved work is ${isWorkAtRisk ? "missing" : "wrong"}`,
       failure && `the page has failed: ${failure}`,
       excessWidth > 1 && `the page scrolls sideways by ${excessWidth} px`,
+      diagram && diagram.box !== usualBox && `the diagram has moved from ${usualBox} to ${diagram.box}`,
       !hasDialog && this.#exits().length === 0 && "no control leads to the playground",
     ];
     assert.ok(!faults.some(Boolean), faults.filter(Boolean).join("\n"));

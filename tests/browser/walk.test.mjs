@@ -71,6 +71,7 @@ const FAULTS = {
   "shows a message ID": { report: /^the page shows "web-close"/, cause: () => document.body.append("web-close") },
   "shows undefined": { report: /^the page shows "undefined Pods"/, cause: () => (document.title = "undefined Pods") },
   "widens the page": { report: /^the page scrolls sideways/, cause: () => (document.body.style.width = "200vw") },
+  "moves the diagram": { report: /^the diagram has moved/, cause: () => (document.querySelector(".stage").style.paddingTop = "9px") },
   "removes the way back": { report: /^no control leads to the playground/, cause: () => (document.querySelector(".app").inert = true) },
 };
 

@@ -102,7 +102,8 @@ web-course-invalid = Dieser Fortschrittscode ist ungültig. Prüfe ihn auf Tippf
 
 web-exam-results = Prüfungsergebnis
 web-exam-new = Neue Übungsprüfung
-web-exam-note = Du bekommst etwa eine Aufgabe pro 7 Minuten, ohne Hinweise und Lösungen. Jede Aufgabe hat ihre eigene Shell: Aliasse, ~/.bashrc und ~/.vimrc gelten nur dort. Am Ende läuft jeder Cluster weiter, bis er zur Ruhe kommt. Bewertet wird dieser Endzustand.
+web-exam-note = Du bekommst etwa eine Aufgabe pro 7 Minuten, ohne Hinweise und Lösungen. Am Ende läuft jeder Cluster weiter, bis er zur Ruhe kommt. Bewertet wird dieser Endzustand.
+web-exam-new-shell = Jede Aufgabe hat eine neue Shell: Aliasse, Variablen und ~/.vimrc gelten nur dort.
 web-exam-preset = Lehrplan
 web-exam-domains = Themengebiete
 web-exam-limit = Zeitlimit

@@ -99,7 +99,8 @@ web-course-invalid = That progress code isn't valid. Check it for typos.
 
 web-exam-results = Exam results
 web-exam-new = New practice exam
-web-exam-note = You get about one task per 7 minutes, without hints or solutions. Each task has its own shell, so aliases, ~/.bashrc and ~/.vimrc don't carry over. When the exam ends, each cluster settles and its final state is graded.
+web-exam-note = You get about one task per 7 minutes, without hints or solutions. When the exam ends, each cluster settles and its final state is graded.
+web-exam-new-shell = Each task has a new shell, so aliases, variables and ~/.vimrc don't carry over.
 web-exam-preset = Curriculum
 web-exam-domains = Domains
 web-exam-limit = Time limit

@@ -37,6 +37,7 @@ impl TabBarProps {
         let tabs: &[Tab] = match arrangement {
             Arrangement::Phone if page.screen() == Screen::Play => &[Diagram, Terminal, Details],
             Arrangement::Phone => &[Text, Diagram, Terminal, Details],
+            Arrangement::Lesson if page.is_writing() => &[Diagram, Browser, Details, History],
             Arrangement::Lesson => &[Diagram, Files, Browser, Details, History],
             Arrangement::Exam => &[Terminal, Diagram, Files, Browser, Details, History],
             _ => &[Terminal, Files, Browser, Details, History],

@@ -133,7 +133,10 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 <TaskReminder {task} text={text_pane} {offset} />
             }
             if is_exam {
-                <div class="actions"><TaskBar at={exam::task_index(&lesson.card.name)} /></div>
+                <div class="actions">
+                    <TaskBar at={exam::task_index(&lesson.card.name)} />
+                    <p class="shell-note quiet note">{ t!("web-exam-new-shell") }</p>
+                </div>
             } else {
                 { panel.task() }
                 { panel.navigation() }
