@@ -78,6 +78,8 @@ pub struct CanvasProps {
     pub selected: Option<Key>,
     /// Whether the clock is running.
     pub playing: bool,
+    /// The clock's speed, from which the speed keys go on.
+    pub speed: protocol::Speed,
     /// The current hop, while following a change or request.
     pub stop: Option<Stop>,
     /// Whether the page is in Present mode, which enlarges the diagram.
@@ -422,7 +424,7 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, 
         Shortcut::ObjectTree => return focus("[role=treeitem][tabindex='0']"),
         Shortcut::Trace => {
             bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Browser)));
-            return focus(".traffic input");
+            return focus(".browser-address input");
         }
         Shortcut::Follow if props.stop.is_some() => return press("#next-hop"),
         Shortcut::Follow => return follow::ask(bus, FollowCommand::Change(None)),
@@ -438,7 +440,7 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, 
         Shortcut::Time(playback) => {
             return bus.send.emit(playback.command(props.playing));
         }
-        Shortcut::Speed(by) => return crate::timeline::nudge_speed(by),
+        Shortcut::Speed(by) => return crate::timeline::nudge_speed(props.speed, by, &bus.send),
     };
     if let Some(key) = to.and_then(|figure| figure.key()) {
         bus.act.emit(Action::Select(Some(key.to_owned())));

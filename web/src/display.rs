@@ -3,19 +3,9 @@
 use i18n::t;
 use protocol::{EXAM_PASS_PERCENT, Item, Kind, Micros, Model, Speed, State};
 
-/// The clock speeds, slowest first.
-pub const SPEEDS: [Speed; 10] = [
-    Speed::Times(0.25),
-    Speed::Times(0.5),
-    Speed::Times(1.0),
-    Speed::Times(2.0),
-    Speed::Times(4.0),
-    Speed::Times(8.0),
-    Speed::Times(16.0),
-    Speed::Times(32.0),
-    Speed::Times(64.0),
-    Speed::Max,
-];
+/// The clock speeds that the user can choose, slowest first.
+pub const SPEEDS: [Speed; 4] =
+    [Speed::Times(1.0), Speed::Times(4.0), Speed::Times(16.0), Speed::Max];
 
 /// Formats a speed: `4×` or `max`.
 pub fn speed(speed: Speed) -> String {

@@ -19,7 +19,6 @@ use crate::page::{self, Bus, LayoutAction, Page, Phase};
 use crate::panel::crash::Crash;
 use crate::panel::editor::Editor;
 use crate::panel::faults;
-use crate::panel::history::HistoryBanner;
 use crate::panel::inspector::{ReplayButton, button};
 use crate::panel::present::command::{CommandLine, SceneLine};
 use crate::panel::scene_stage::scene_stage;
@@ -145,7 +144,7 @@ fn cluster(page: &Page, bus: &Bus) -> Html {
     html! {
         <>
             <h1 class="headline"><Symbol mark={answer.mark} /><span>{ &answer.text }</span></h1>
-            <Canvas {view} {board} selected={page.run.side.selected.clone()} playing={page.run.time.clock.playing} stop={None::<Stop>}
+            <Canvas {view} {board} selected={page.run.side.selected.clone()} playing={page.run.time.clock.playing} speed={page.run.time.clock.speed} stop={None::<Stop>}
                 presenting=false spotlight=false whole=true namespace={page.terminal.place.1.clone()} waiting={page.waiting_text()}
                 manifest={page.manifest()} />
             if has_terminal || page.layout.shows_manifest {
@@ -202,16 +201,10 @@ fn editor(page: &Page, is_open: bool) -> Html {
     }
 }
 
-/// Renders the timeline, and the banner that leads back from the past.
 fn timeline(page: &Page) -> Html {
     html! {
-        <>
-            if let Some(look) = page.run.time.look().cloned() {
-                <HistoryBanner {look} at={page.run.time.at} track={page.run.time.track.clone()} is_comparing=false />
-            }
-            <Timeline at={page.run.time.at} clock={page.run.time.clock} look={page.run.time.look().cloned()} track={page.run.time.track.clone()} filter={page.filter}
-                selected={page.run.side.selected.clone()} enabled={page.simulator.phase == Phase::Running} story={None} />
-        </>
+        <Timeline at={page.run.time.at} clock={page.run.time.clock} look={page.run.time.look().cloned()} track={page.run.time.track.clone()} filter={page.filter}
+            selected={page.run.side.selected.clone()} enabled={page.simulator.phase == Phase::Running} story={None} />
     }
 }
 

@@ -64,7 +64,7 @@ pub enum Shortcut {
     Present,
     /// Bookmarks the current time.
     Name,
-    /// Opens the Traffic tab.
+    /// Focuses the Browser tab's address field.
     Trace,
     /// Focuses the object tree.
     ObjectTree,

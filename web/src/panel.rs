@@ -43,6 +43,5 @@ pub mod tab_bar;
 pub mod teach;
 pub mod terminal;
 pub mod toast;
-pub mod traffic;
 pub mod tutorial;
 pub mod visit;

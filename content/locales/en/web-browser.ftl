@@ -13,4 +13,3 @@ browser-page = Page served by the cluster
 browser-from = from
 browser-open = Open { $url }
 browser-demo = Deploy the demo application
-browser-follow = Follow the request

@@ -40,7 +40,7 @@ web-figure-unknown-diagram = There is no diagram "{ $name }".
 web-figure-diagrams = Use one of these names: { $names }.
 web-figure-open = Open in Orrery
 
-web-shortcut-play = Play or pause
+web-shortcut-play = Pause or resume
 web-shortcut-step = Previous or next event
 web-shortcut-undo = Undo or redo
 web-shortcut-seek = On the timeline: go to another time
@@ -53,7 +53,7 @@ web-shortcut-inspect = Inspect the selected object
 web-shortcut-diagram = Open the selected object's diagram
 web-shortcut-zoom = Zoom in, zoom out or fit
 web-shortcut-break = Break something
-web-shortcut-traffic = Open the Traffic tab
+web-shortcut-traffic = Send a request from the Browser tab
 web-shortcut-follow = Follow the last change, or go to its next hop
 web-shortcut-hop = Previous or next hop; while presenting, previous or next step or bookmark
 web-shortcut-lecture = In Present: overview, speaker notes, reset the step

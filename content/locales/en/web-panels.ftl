@@ -168,17 +168,18 @@ web-terminal-key-row = Extra keys
 web-terminal-completions = Completions
 web-terminal-keys = Tab completes, and Ctrl-R searches the history. To leave the field, press Escape, then Tab.
 
-web-traffic-from = From
-web-traffic-to = to
-web-traffic-send = Send
 web-traffic-totals = Clients have sent { $all ->
     [one] 1 request
    *[other] { $all } requests
 }; { $lost } failed.
 web-traffic-requests = Requests
 web-traffic-path = Request path
-web-traffic-empty = Send a request to see every hop it takes.
-web-traffic-took = in { $duration }
+web-traffic-empty = Open an address, or run curl in the terminal. Then click the request here to see its path.
+web-traffic-only = Only { $name }
+web-traffic-summary = { $url } from { $client }, in { $duration }
+web-traffic-outside = outside the cluster
+web-traffic-hops = Hops
+web-traffic-close = Close the path
 web-traffic-passed = passed
 web-traffic-selected = selected
 web-traffic-skipped = not selected

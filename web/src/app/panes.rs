@@ -14,7 +14,6 @@ use crate::panel::compare::{Differences, side_by_side};
 use crate::panel::dialogs::Dialogs;
 use crate::panel::faults::Group;
 use crate::panel::header::Header;
-use crate::panel::history::HistoryBanner;
 use crate::panel::learn::Learn;
 use crate::panel::learn::exam::{self, ExamBanner};
 use crate::panel::object_tree::ObjectTree;
@@ -140,11 +139,6 @@ pub fn stage(page: &Page, bus: &Bus) -> Html {
                     <DiagramMenu navigation={navigation.clone()} expanded={page.expanded()}
                         subject={board.focus.clone()} choices={board.choices.to_vec()} />
                     <ObjectTree board={page.board(View::Cluster)} selected={selected.clone()} open={page.layout.outline} />
-                    if let Some(look) = page.run.time.look().cloned() {
-                        { deferred::html(|| html! {
-                            <HistoryBanner {look} at={time.at} track={time.track.clone()} is_comparing={page.run.time.compared().is_some()} />
-                        }) }
-                    }
                     if !page.run.stage.shows_diagram() || time.is_split() {
                         <div class="view-bar"><ViewTabs ..navigation.clone() /></div>
                     }
@@ -196,7 +190,7 @@ fn view(page: &Page, navigation: Navigation, bus: &Bus) -> Html {
     html! {
         <Canvas {view} {board} {emphasis} pane={page.still_pane()} is_scene={page.activity.scene().is_some()} {selected} {stop} {navigation}
             problems={page.shown_problems().total} hide_diagnosis={diagnosis.is_off()}
-            playing={page.run.time.clock.playing} presenting={page.screen() == Screen::Present}
+            playing={page.run.time.clock.playing} speed={page.run.time.clock.speed} presenting={page.screen() == Screen::Present}
             namespace={page.terminal.place.1.clone()} spotlight={page.present.spotlight}
             grid_options={page.grid_options} manifest={page.manifest()} waiting={page.waiting_text()} />
     }

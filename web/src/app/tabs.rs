@@ -1,6 +1,6 @@
 //! Passes the page's state to the panes that the tabs open.
 
-use protocol::View;
+use protocol::{UserAction, View};
 use yew::prelude::*;
 
 use crate::deferred;
@@ -12,7 +12,6 @@ use crate::panel::history::{History, HistoryTab};
 use crate::panel::inspector::{Inspector, Intro};
 use crate::panel::tab_bar::{expand_button, title};
 use crate::panel::terminal::{self, Terminal};
-use crate::panel::traffic::Traffic;
 
 /// Renders the panes. Hidden ones stay mounted, so that their text isn't lost.
 pub fn panes(page: &Page, bus: &Bus) -> Html {
@@ -72,12 +71,22 @@ fn browser(page: &Page) -> Html {
     let step = page.activity.lesson().and_then(|lesson| lesson.steps.last());
 
     when_needed(page, Tab::Browser, || {
+        // Without a diagnosis, a request has no hops that say what it came to.
+        let side = &page.run.side;
+        let subject = side.selected.clone().filter(|key| {
+            (key.starts_with("service/") || key.starts_with("pod/"))
+                && !page.allowed().diagnosis.is_off()
+        });
+        let mut actions = side.inspection.iter().flat_map(|inspection| &inspection.actions);
+        let subject_url = actions.find_map(|action| match &action.deed {
+            UserAction::Open(url) => Some(AttrValue::from(url.clone())),
+            _ => None,
+        });
+
         html! {
-            <>
-                <Browser state={traffic.browser.clone()} open={page.shows(Tab::Browser)}
-                    lesson_url={step.and_then(|step| browser::url_in(&step.text))} />
-                <Traffic board={page.board(View::Cluster)} traces={traffic.traces.clone()} requests={traffic.requests} />
-            </>
+            <Browser state={traffic.browser.clone()} open={page.shows(Tab::Browser)}
+                lesson_url={step.and_then(|step| browser::url_in(&step.text))}
+                traces={traffic.traces.clone()} requests={traffic.requests} {subject} {subject_url} />
         }
     })
 }

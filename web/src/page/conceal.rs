@@ -18,7 +18,7 @@ pub(super) struct ShownBoard {
     shown: Rc<Board>,
 }
 
-/// The Browser and Traffic tabs as components may see them, and what that was made from.
+/// The Browser tab as components may see it, and what that was made from.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct ShownTraffic {
     source: TrafficState,
@@ -56,8 +56,7 @@ impl Page {
             && chosen.is_none_or(|chosen| chosen.view != view)
     }
 
-    /// Returns the state of the Browser and Traffic tabs. Without a diagnosis, they have only what
-    /// the client saw.
+    /// Returns the state of the Browser tab. Without a diagnosis, it has only what the client saw.
     pub fn shown_traffic(&self) -> TrafficState {
         let (source, diagnosis) = (&self.run.traffic, self.allowed().diagnosis);
         match &self.run.stage.shown_traffic {
@@ -72,7 +71,7 @@ impl Page {
         }
     }
 
-    /// Prepares those tabs, so that they aren't copied and concealed again for each frame.
+    /// Prepares that tab, so that it isn't copied and concealed again for each frame.
     pub(super) fn prepare_traffic(&mut self) {
         let diagnosis = self.allowed().diagnosis;
         self.run.stage.shown_traffic = (diagnosis != Diagnosis::Shown).then(|| ShownTraffic {
@@ -164,7 +163,9 @@ fn conceal_traffic(mut traffic: TrafficState, diagnosis: Diagnosis) -> TrafficSt
     }
     if diagnosis.is_off() {
         for trace in Rc::make_mut(&mut traffic.traces) {
-            Rc::make_mut(trace).hops.clear();
+            let trace = Rc::make_mut(trace);
+            trace.hops.clear();
+            trace.services.clear();
         }
     }
     traffic

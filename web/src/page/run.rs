@@ -30,7 +30,7 @@ pub struct RunState {
     pub(super) manifest: Option<Rc<protocol::Manifest>>,
     /// The command of the handle that the user is about to use.
     pub(super) previewed_command: Option<yew::AttrValue>,
-    /// The Browser and Traffic tabs.
+    /// The Browser tab.
     pub traffic: TrafficState,
     /// The result of the editor's last apply.
     pub applied: Option<Rc<Applied>>,

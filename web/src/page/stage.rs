@@ -28,7 +28,7 @@ pub struct StageState {
     pub(super) beside: Rc<Board>,
     /// The boards on screen that have something concealed.
     pub(super) shown: Vec<ShownBoard>,
-    /// The same for the Browser and Traffic tabs.
+    /// The same for the Browser tab.
     pub(super) shown_traffic: Option<ShownTraffic>,
     /// The objects that the Resources view lists, while it replaces the diagram.
     pub resources: Option<Listing>,

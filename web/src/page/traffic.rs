@@ -1,4 +1,4 @@
-//! The state of the Browser and Traffic tabs.
+//! The state of the Browser tab.
 
 use std::collections::VecDeque;
 use std::rc::Rc;

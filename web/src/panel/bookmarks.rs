@@ -1,4 +1,4 @@
-//! The bookmarks menu, and navigation between bookmarks.
+//! The list of bookmarks, Present mode's menu for them, and navigation between them.
 
 use std::rc::Rc;
 
@@ -45,26 +45,13 @@ pub fn leaves(command: &Command) -> bool {
     }
 }
 
-/// Properties of [`BookmarksMenu`].
-#[derive(Clone, PartialEq, Properties)]
-pub struct BookmarksMenuProps {
-    /// The presentation's bookmarks.
-    pub presentation: Rc<Presentation>,
-    /// The run's branches.
-    pub track: Rc<Track>,
-    /// The run's share link.
-    pub link: Option<Rc<str>>,
+/// Returns a click handler that bookmarks the displayed time.
+pub fn on_add(bus: &Bus) -> Callback<MouseEvent> {
+    bus.act.reform(|_| Action::Present(PresentAction::Bookmark))
 }
 
-/// Renders the bookmarks menu.
-#[component]
-pub fn BookmarksMenu(props: &BookmarksMenuProps) -> Html {
-    let bus = use_context::<Bus>().expect("the app provides the bus");
-    let BookmarksMenuProps { presentation, track, .. } = props;
-    let act = |act: Action| {
-        let bus = bus.clone();
-        Callback::from(move |_: MouseEvent| bus.act.emit(act.clone()))
-    };
+/// Renders each bookmark with its buttons.
+pub fn list(presentation: &Rc<Presentation>, bus: &Bus) -> Html {
     let row = |at: usize| {
         let named = &presentation.bookmarks[at];
         let typed = {
@@ -81,15 +68,36 @@ pub fn BookmarksMenu(props: &BookmarksMenuProps) -> Html {
         };
         let mut without = Presentation { at: None, ..(**presentation).clone() };
         without.bookmarks.remove(at);
+        let remove = Action::Present(PresentAction::Presentation(without));
         html! {
             <li key={format!("{} {}", named.branch, named.at)}>
                 <Field value={named.name.clone()} {typed} maxlength="80" label={t!("web-bookmark-name", time = minutes(named.at))} />
                 <span class="quiet">{ minutes(named.at) }</span>
                 <button type="button" class="button" onclick={show}>{ t!("web-bookmark-show") }</button>
-                <button type="button" class="button" onclick={act(Action::Present(PresentAction::Presentation(without)))}>{ t!("web-bookmark-remove") }</button>
+                <button type="button" class="button" onclick={bus.act.reform(move |_| remove.clone())}>{ t!("web-bookmark-remove") }</button>
             </li>
         }
     };
+
+    html! { <ul>{ for (0..presentation.bookmarks.len()).map(row) }</ul> }
+}
+
+/// Properties of [`BookmarksMenu`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct BookmarksMenuProps {
+    /// The presentation's bookmarks.
+    pub presentation: Rc<Presentation>,
+    /// The run's branches.
+    pub track: Rc<Track>,
+    /// The run's share link.
+    pub link: Option<Rc<str>>,
+}
+
+/// Renders the bookmarks menu.
+#[component]
+pub fn BookmarksMenu(props: &BookmarksMenuProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let BookmarksMenuProps { presentation, track, .. } = props;
     let copy = use_link_copying(props, &bus);
     let record = {
         let (bus, presentation) = (bus.clone(), presentation.clone());
@@ -112,10 +120,10 @@ pub fn BookmarksMenu(props: &BookmarksMenuProps) -> Html {
                 if presentation.bookmarks.is_empty() {
                     <p>{ t!("web-bookmark-empty") }</p>
                 }
-                <ul>{ for (0..presentation.bookmarks.len()).map(row) }</ul>
+                { list(presentation, &bus) }
                 <p class="row">
-                    <button type="button" id="add-bookmark" class="button" onclick={act(Action::Present(PresentAction::Bookmark))}>{ t!("web-bookmark-add") }</button>
-                    <button type="button" class="button" onclick={act(Action::Present(PresentAction::BookmarkAll))}>{ t!("web-bookmark-add-all") }</button>
+                    <button type="button" id="add-bookmark" class="button" onclick={on_add(&bus)}>{ t!("web-bookmark-add") }</button>
+                    <button type="button" class="button" onclick={bus.act.reform(|_| Action::Present(PresentAction::BookmarkAll))}>{ t!("web-bookmark-add-all") }</button>
                 </p>
                 if !presentation.bookmarks.is_empty() {
                     <p class="row">

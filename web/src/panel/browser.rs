@@ -1,21 +1,27 @@
-//! The Browser tab, which loads a page from the simulated cluster and shows it as a user would see
-//! it.
+//! The Browser tab: a page of the simulated cluster as a user would see it, above the requests that
+//! were sent. A selected request's path takes the place of the page.
 
+mod requests;
+
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use gloo_timers::callback::Interval;
 use i18n::t;
 use protocol::{
-    BrowserCommand, Choice, Command, EXTERNAL_CLIENT, FollowCommand, TextElement, TextNode, WebPage,
+    BrowserCommand, Choice, Command, EXTERNAL_CLIENT, FollowCommand, Key, Requests, TextElement,
+    TextNode, Trace, WebPage,
 };
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
+use crate::canvas::focus_now;
 use crate::field::Field;
 use crate::page::{Action, Bus};
-use crate::panel::follow::{self, Follow};
+use crate::panel::follow::Follow;
 use crate::select::Select;
+use requests::{RequestList, RequestPath, involves, name_of};
 
 /// The interval of auto-reload, in wall-clock milliseconds.
 const RELOAD_MS: u32 = 1_000;
@@ -48,6 +54,24 @@ pub struct BrowserProps {
     pub open: bool,
     /// The address that the current lesson step asks for.
     pub lesson_url: Option<AttrValue>,
+    /// The requests from this tab and from the terminal, newest first.
+    pub traces: Rc<VecDeque<Rc<Trace>>>,
+    /// The counts of all requests.
+    pub requests: Requests,
+    /// The selected Service or Pod, to which the list can be limited.
+    pub subject: Option<Key>,
+    /// The address of the selected object.
+    pub subject_url: Option<AttrValue>,
+}
+
+/// What the user has chosen to see above the list.
+#[derive(Clone, Copy, PartialEq)]
+enum Shown {
+    /// The page, or without one, the path of the newest request.
+    Default,
+    Page,
+    /// The path of the request with this ID.
+    Request(u32),
 }
 
 /// Returns the first address that a step's text names on its own, outside of a command.
@@ -67,9 +91,87 @@ pub fn open(bus: &Bus, url: &str) {
     bus.send.emit(Command::Browser(BrowserCommand::Open(url.into())));
 }
 
-/// Renders the address bar, the page and the status line. Fills its container.
+/// Renders the tab. Fills its container.
 #[component]
 pub fn Browser(props: &BrowserProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let page = props.state.page.as_ref();
+
+    // The newer of a selection and an opened address decides whether the list is limited.
+    let shown = use_state_eq(|| Shown::Default);
+    let is_limited = use_state_eq(|| true);
+    {
+        let (shown, is_limited) = (shown.setter(), is_limited.setter());
+        use_effect_with(page.map(|page| page.navigations), move |_| {
+            shown.set(Shown::Default);
+            is_limited.set(false);
+        });
+    }
+    {
+        let is_limited = is_limited.setter();
+        use_effect_with(props.subject.clone(), move |_| is_limited.set(true));
+    }
+
+    let limit = props.subject.as_ref().filter(|_| *is_limited);
+    let listed = props.traces.iter().filter(|trace| limit.is_none_or(|key| involves(trace, key)));
+    let traces: Vec<_> = listed.cloned().collect();
+    let selected = match *shown {
+        Shown::Request(id) => traces.iter().find(|trace| trace.id == id).cloned(),
+        Shown::Default if page.is_none() => traces.first().cloned(),
+        Shown::Default | Shown::Page => None,
+    };
+    let selected_id = selected.as_ref().map(|trace| trace.id);
+
+    let show = Callback::from(move |next: Shown| shown.set(next));
+    let onselect = show
+        .reform(move |id| if Some(id) == selected_id { Shown::Page } else { Shown::Request(id) });
+    let onclose = show.reform(|()| {
+        focus_now(".traces [aria-pressed=true]");
+        Shown::Page
+    });
+    let checked = *is_limited;
+    let onchange = move |_: Event| is_limited.set(!checked);
+
+    html! {
+        <div class="browser">
+            <AddressBar state={props.state.clone()} open={props.open} />
+            if let Some(trace) = selected {
+                <RequestPath {trace} {onclose} />
+            } else if let Some(page) = page {
+                { content(page, &bus) }
+                { status_line(page, &bus) }
+            } else {
+                { empty(props, &bus) }
+            }
+            <section class="requests" aria-label={t!("web-traffic-requests")}>
+                <header>
+                    <h2>{ t!("web-traffic-requests") }</h2>
+                    if let Some(key) = &props.subject {
+                        <label class="check">
+                            <input type="checkbox" {checked} {onchange} /><span>{ t!("web-traffic-only", name = name_of(key)) }</span>
+                        </label>
+                    }
+                    { requests::totals(props.requests) }
+                </header>
+                if traces.is_empty() {
+                    <p class="quiet traces">{ t!("web-traffic-empty") }</p>
+                } else {
+                    <RequestList {traces} selected={selected_id} {onselect} />
+                }
+            </section>
+        </div>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct AddressBarProps {
+    state: Rc<BrowserState>,
+    open: bool,
+}
+
+/// Renders the address bar, and reloads the page while Auto-reload is on.
+#[component]
+fn AddressBar(props: &AddressBarProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let (address, reloads) = (use_node_ref(), use_state(|| true));
     let page = props.state.page.as_ref();
@@ -107,28 +209,21 @@ pub fn Browser(props: &BrowserProps) -> Html {
         let reloads = reloads.clone();
         Callback::from(move |_: Event| reloads.set(!*reloads))
     };
+
     html! {
-        <div class="browser">
-            <div class="browser-bar">
-                <button type="button" class="button icon plain" onclick={enter.reform(|_| ())}
-                    aria-label={t!("browser-reload")} title={t!("browser-reload")}>
-                    <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path d="M13.5 8a5.500 5.500 0 1 1-2-4.200M12.500 1.500v3h-3" /></svg>
-                </button>
-                <div class="browser-address">
-                    <Field field={address} label={t!("browser-address")} {enter}
-                        value={page.map_or("http://", |page| &page.url).to_owned()} />
-                    <ClientSelect state={props.state.clone()} />
-                </div>
-                <label class="browser-switch">
-                    <input type="checkbox" role="switch" checked={*reloads} {onchange} />{ t!("browser-auto-reload") }
-                </label>
+        <div class="browser-bar">
+            <button type="button" class="button icon plain" onclick={enter.reform(|_| ())}
+                aria-label={t!("browser-reload")} title={t!("browser-reload")}>
+                <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path d="M13.5 8a5.500 5.500 0 1 1-2-4.200M12.500 1.500v3h-3" /></svg>
+            </button>
+            <div class="browser-address">
+                <Field field={address} label={t!("browser-address")} {enter}
+                    value={page.map_or("http://", |page| &page.url).to_owned()} />
+                <ClientSelect state={props.state.clone()} />
             </div>
-            if let Some(page) = page {
-                { content(page, &bus) }
-                { status_line(page, &bus) }
-            } else {
-                { empty(props, &bus) }
-            }
+            <label class="browser-switch">
+                <input type="checkbox" role="switch" checked={*reloads} {onchange} />{ t!("browser-auto-reload") }
+            </label>
         </div>
     }
 }
@@ -181,7 +276,8 @@ fn inspect(class: &'static str, label: &str, key: &str, bus: &Bus) -> Html {
 }
 
 fn empty(props: &BrowserProps, bus: &Bus) -> Html {
-    let offer = props.lesson_url.clone().or(props.state.suggested_url.clone()).map(|url| {
+    let urls = [&props.lesson_url, &props.subject_url, &props.state.suggested_url];
+    let offer = urls.into_iter().find_map(Option::clone).map(|url| {
         let label = t!("browser-open", url = url.as_str());
         button("button primary", label, bus, Rc::new(move |bus| open(bus, &url)))
     });
@@ -206,15 +302,11 @@ fn empty(props: &BrowserProps, bus: &Bus) -> Html {
 fn content(page: &WebPage, bus: &Bus) -> Html {
     let about = page.about.as_ref().map(|about| inspect("button", &about.label, &about.key, bus));
     let Some(body) = &page.body else {
-        let follow = page.request.map(|id| {
-            let follow = move |bus: &Bus| follow::ask(bus, FollowCommand::Request(id));
-            button("button primary", t!("browser-follow").into(), bus, Rc::new(follow))
-        });
         return html! {
             <div class="browser-message">
                 <h2>{ &page.status }</h2>
                 <p>{ &page.cause }</p>
-                <p>{ follow }{ about }</p>
+                <p>{ about }</p>
             </div>
         };
     };
@@ -238,7 +330,7 @@ fn status_line(page: &WebPage, bus: &Bus) -> Html {
             <b class={if page.ok { "ok" } else { "bad" }} role="status">{ &page.status }</b>
             if let Some(pod) = &page.pod {
                 <span>{ t!("browser-from") }</span>
-                { inspect("browser-pod", pod.rsplit('/').next().unwrap_or_default(), pod, bus) }
+                { inspect("browser-pod", name_of(pod), pod, bus) }
             }
             <span class="browser-detail">{ &page.detail }</span>
             if let Some(id) = page.request {

@@ -28,7 +28,7 @@ pub fn open_button(bus: &Bus) -> Html {
         event
     });
     html! {
-        <button type="button" class="button open-futures" title={t!("futures-open-hint")} {onclick}>
+        <button type="button" class="button outlined" title={t!("futures-open-hint")} {onclick}>
             { t!("futures-open") }
         </button>
     }
@@ -41,19 +41,6 @@ pub fn sentence(futures: &Futures) -> String {
         _ if futures.is_scripted => t!("futures-switch-note", time = minutes(futures.forked)),
         Some(change) => t!("futures-change", change),
         None => t!("futures-prompt", time = minutes(futures.forked)),
-    }
-}
-
-/// Renders the row above both sides.
-pub(super) fn header(futures: &Futures, bus: &Bus) -> Html {
-    let sentence = sentence(futures);
-    html! {
-        <>
-            <p role="status" title={sentence.clone()}>{ sentence }</p>
-            <button type="button" id="end-futures" class="button" onclick={on_click(bus, FuturesCommand::Close)}>
-                { t!("web-history-stop-comparing") }
-            </button>
-        </>
     }
 }
 

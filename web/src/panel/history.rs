@@ -1,80 +1,34 @@
-//! History controls: the banner shown while viewing the past, undo and redo, the branch menu and the
-//! History tab.
+//! The History tab, the Undo and Redo buttons, and Present mode's menu of branches.
 
 use std::rc::Rc;
 
 use i18n::{Message, msg, t};
-use protocol::{Command, Look, Micros, Milestone, Sort, TimeCommand};
+use protocol::{Command, Micros, Milestone, Sort, TimeCommand};
 use yew::prelude::*;
 
 use crate::app::close_menus;
-use crate::display::{minutes, moment, span};
+use crate::canvas::focus;
+use crate::display::minutes;
 use crate::field::Field;
 use crate::notice_action::NoticeAction;
 use crate::page::{Bus, Page, Tab};
+use crate::panel::bookmarks;
 use crate::panel::futures::open_button;
+use crate::presentation::Presentation;
 use crate::track::Track;
 
-/// Properties of [`HistoryBanner`].
-#[derive(Clone, PartialEq, Properties)]
-pub struct HistoryBannerProps {
-    /// The point in history being viewed.
-    pub look: Look,
-    /// The simulated time being shown.
-    pub at: Micros,
-    /// The run's branches.
-    pub track: Rc<Track>,
-    /// Whether two branches are being compared.
-    pub is_comparing: bool,
-}
-
 /// Renders a button that sends a time command and closes any open menu.
-fn button(bus: &Bus, words: &'static str, class: &'static str, command: TimeCommand) -> Html {
+fn button(bus: &Bus, words: &'static str, command: TimeCommand) -> Html {
     let send = bus.send.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         send.emit(Command::Time(command.clone()));
         close_menus();
+        // The button's pane steps aside for a comparison.
+        if matches!(command, TimeCommand::Compare(_)) {
+            focus("#end-futures");
+        }
     });
-    html! { <button type="button" class={classes!("button", class)} {onclick}>{ words }</button> }
-}
-
-/// Renders the banner above the diagram while it shows the past or another branch.
-#[component]
-pub fn HistoryBanner(props: &HistoryBannerProps) -> Html {
-    let bus = use_context::<Bus>().expect("the app provides the bus");
-    let HistoryBannerProps { look, at, track, is_comparing } = props;
-    let other = track.branch(look.branch).filter(|branch| branch.id != track.runs);
-    let place = match other {
-        Some(branch) => t!("web-history-on-branch", name = branch.name),
-        None => match look.now.saturating_sub(*at) {
-            ..1_000_000 => t!("web-time-moment-ago").into(),
-            ago => span(ago),
-        },
-    };
-    html! {
-        <div class="bygone" role="group" aria-label={t!("web-history-label")}>
-            if let Some(progress) = look.progress {
-                <strong>{ t!("web-history-seeking", time = moment(look.at)) }</strong>
-                <progress aria-label={t!("web-history-progress")} value={format!("{progress:.2}")}></progress>
-                if let Some(seconds) = look.seconds_left {
-                    <p>{ t!("web-history-time-left", seconds) }</p>
-                }
-            } else {
-                <strong>{ t!("web-history-viewing", time = moment(*at)) }</strong>
-                <p>{ place }{ " " }{ t!("web-history-read-only") }</p>
-            }
-            <span class="space"></span>
-            if let Some(branch) = other {
-                { button(&bus, t!("web-history-switch-here"), "", TimeCommand::Switch(branch.id)) }
-            }
-            if *is_comparing {
-                { button(&bus, t!("web-history-stop-comparing"), "", TimeCommand::Compare(None)) }
-            } else if !crate::query::is_figure() {
-                { open_button(&bus) }
-            }
-            { button(&bus, t!("web-history-now"), "primary", TimeCommand::Now) }
-        </div>
-    }
+    html! { <button type="button" class="button" {onclick}>{ words }</button> }
 }
 
 /// Properties of [`Undo`].
@@ -147,9 +101,6 @@ pub fn Branches(props: &BranchesProps) -> Html {
             </summary>
             <div class="popup up">
                 { crate::deferred::panel(|| branch_list(track, props.look.unwrap_or(track.runs), &bus)) }
-                if !crate::query::is_figure() {
-                    { open_button(&bus) }
-                }
             </div>
         </details>
     }
@@ -178,10 +129,10 @@ fn branch_list(track: &Track, shown: u32, bus: &Bus) -> Html {
                     <span class="quiet">{ t!("web-history-branch-current") }</span>
                 } else {
                     if shown != id {
-                        { button(bus, t!("web-history-compare"), "", TimeCommand::Compare(Some(id))) }
+                        { button(bus, t!("web-history-compare"), TimeCommand::Compare(Some(id))) }
                     }
-                    { button(bus, t!("web-view"), "", TimeCommand::Go { branch: Some(id), at: end }) }
-                    { button(bus, t!("web-history-switch"), "", TimeCommand::Switch(id)) }
+                    { button(bus, t!("web-view"), TimeCommand::Go { branch: Some(id), at: end }) }
+                    { button(bus, t!("web-history-switch"), TimeCommand::Switch(id)) }
                     <button type="button" class="button plain" onclick={delete}>{ t!("web-history-delete") }</button>
                 }
             </li>
@@ -197,6 +148,7 @@ const STEPS_MAX: usize = 200;
 #[derive(Clone, PartialEq, Properties)]
 pub struct History {
     track: Rc<Track>,
+    presentation: Rc<Presentation>,
     /// The branch being viewed.
     branch: u32,
     /// The simulated time being shown, if that is in the past.
@@ -208,36 +160,58 @@ impl History {
     pub fn of(page: &Page) -> Option<History> {
         page.shows(Tab::History).then(|| History {
             track: page.run.time.track.clone(),
+            presentation: page.present.presentation.clone(),
             branch: page.shown().0,
             past: page.run.time.look().map(|look| look.at),
         })
     }
 }
 
-/// Renders the branch's actions, newest first, and the run's branches. A time seeks to its action.
+/// Renders the run's branches, its bookmarks and the displayed branch's actions, newest first.
 #[component]
-pub fn HistoryTab(History { track, branch, past }: &History) -> Html {
+pub fn HistoryTab(History { track, presentation, branch, past }: &History) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let steps =
-        track.branch(*branch).into_iter().flat_map(|it| &it.milestones).rev().collect::<Vec<_>>();
-    let current = steps.iter().position(|step| past.is_none_or(|past| step.at <= past));
+    let steps: Vec<_> =
+        track.branch(*branch).into_iter().flat_map(|it| &it.milestones).rev().collect();
+    let current = past.and_then(|past| steps.iter().position(|step| step.at <= past));
+
     let row = |(index, step): (usize, &&Milestone)| {
         let go = TimeCommand::Go { branch: Some(*branch), at: step.at };
         html! {
             <li aria-current={(Some(index) == current).then_some("step")}>
-                <button type="button" class="link when" title={t!("web-history-go")}
-                    onclick={bus.send.reform(move |_| Command::Time(go.clone()))}>{ minutes(step.at) }</button>
-                <span class={classes!((step.sort == Sort::UserAction).then_some("command"))}>{ &step.text }</span>
+                <button type="button" title={t!("web-history-go")} onclick={bus.send.reform(move |_| Command::Time(go.clone()))}>
+                    <span class="when">{ minutes(step.at) }</span>
+                    <span class={classes!((step.sort == Sort::UserAction).then_some("command"))}>{ &step.text }</span>
+                </button>
             </li>
         }
     };
+    let note = match past {
+        Some(_) => t!("web-history-read-only"),
+        None if steps.is_empty() => t!("web-history-empty"),
+        None => t!("web-history-note"),
+    };
+
     html! {
-        <div class="body link-steps history" tabindex="0" role="region" aria-label={t!("web-history-tab")}>
-            { open_button(&bus) }
+        <div class="history">
+            <header>
+                <button type="button" class="button outlined" onclick={bookmarks::on_add(&bus)}>{ t!("web-bookmark-add") }</button>
+                { open_button(&bus) }
+            </header>
             if track.branches.len() > 1 {
-                { branch_list(track, *branch, &bus) }
+                <section class="branch-list">
+                    <h2>{ t!("web-history-branch-list") }</h2>
+                    { branch_list(track, *branch, &bus) }
+                </section>
             }
-            <p class="quiet">{ if steps.is_empty() { t!("web-history-empty") } else { t!("web-history-note") } }</p>
+            if !presentation.bookmarks.is_empty() {
+                <section class="bookmark-list">
+                    <h2>{ t!("web-bookmark-menu") }</h2>
+                    { bookmarks::list(presentation, &bus) }
+                </section>
+            }
+            <h2>{ t!("web-history-actions") }</h2>
+            <p class="quiet">{ note }</p>
             <ol>{ for steps.iter().enumerate().take(STEPS_MAX).map(row) }</ol>
             if steps.len() > STEPS_MAX {
                 <p class="quiet">{ t!("guide-link-more", count = steps.len() - STEPS_MAX) }</p>

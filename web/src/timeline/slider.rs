@@ -1,9 +1,9 @@
-//! The timeline's slider, with event markers and the other branches below it.
+//! The timeline's slider, with event markers and the newest other branch below it.
 
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Clock, Command, Key, Look, Micros, Sort, TimeCommand, View};
+use protocol::{Branch, Clock, Command, Key, Look, Micros, Sort, TimeCommand, View};
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 
@@ -16,13 +16,13 @@ use crate::track::{Filter, Scale, Track};
 const STEPS: u64 = 140;
 /// The number of steps for Page Up and Page Down.
 const PAGE: i64 = 10;
-/// How many other branches are drawn. The newest are chosen.
-const BRANCHES_MAX: usize = 2;
-/// The y position of the first other branch, and the spacing between branches, in pixels.
-const ROWS: (usize, usize) = (34, 8);
+/// The y position of the newest other branch, in pixels.
+const BRANCH_Y: f64 = 31.0;
+/// A click within this many pixels of that branch's line seeks on it.
+const BRANCH_REACH: f64 = 3.0;
 /// The height of the tick labels at the bottom. Dragging there selects a range without Shift, which
 /// touch screens lack.
-const TIMES: f64 = 16.0;
+const TIMES: f64 = 14.0;
 /// The tooltip shows an event within this fraction of the slider's width from the pointer.
 const NEAR: f64 = 0.006;
 /// The number of places for a milestone marker across the slider.
@@ -105,7 +105,9 @@ pub fn Slider(props: &SliderProps) -> Html {
                 return chosen.set(Some((from, at)));
             }
             chosen.set(None);
-            let branch = if begins { below(&track, shown, row) } else { None };
+            let is_on_branch = begins && (row - BRANCH_Y).abs() < BRANCH_REACH;
+            let branch =
+                if is_on_branch { other_branch(&track, shown).map(|it| it.id) } else { None };
             time.emit(TimeCommand::Go { branch, at });
         })
     };
@@ -181,16 +183,9 @@ pub fn Slider(props: &SliderProps) -> Html {
     }
 }
 
-/// Returns the branch drawn at vertical position `y`.
-fn below(track: &Track, shown: u32, y: f64) -> Option<u32> {
-    let near = |(row, _): &(usize, u32)| (*row as f64 - y).abs() < ROWS.1 as f64 / 2.0;
-    others(track, shown).find(near).map(|(_, id)| id)
-}
-
-/// Returns the y position and ID of each other branch that is drawn.
-fn others(track: &Track, shown: u32) -> impl Iterator<Item = (usize, u32)> {
-    let others = track.branches.iter().rev().filter(move |branch| branch.id != shown);
-    others.take(BRANCHES_MAX).enumerate().map(|(row, branch)| (ROWS.0 + row * ROWS.1, branch.id))
+/// Returns the branch that is drawn below the displayed one. The History tab lists all of them.
+fn other_branch(track: &Track, shown: u32) -> Option<&Branch> {
+    track.branches.iter().rfind(|branch| branch.id != shown)
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -285,23 +280,22 @@ fn Marks(props: &MarksProps) -> Html {
         Sort::Fault => "deed fault",
         Sort::Step => "deed step",
     };
-    let fork = |(row, id): (usize, u32)| {
-        let (from, branch) = (track.parted(*shown, id), track.branch(id)?);
+    let other = other_branch(track, *shown);
+    let fork = other.map(|branch| {
         let x = |at| scale.share(at).clamp(0.0, 1.0) * 1_000.0;
-        let d = format!("M{:.1} 24L{:.1} {row}H{:.1}", x(from), x(from) + 4.0, x(branch.end));
-        Some((d, row, branch))
-    };
-    let forks: Vec<_> = others(track, *shown).filter_map(fork).collect();
+        let (from, to) = (x(track.parted(*shown, branch.id)), x(branch.end));
+        format!("M{from:.1} 24L{:.1} {BRANCH_Y}H{to:.1}", from + 4.0)
+    });
     html! {
         <>
             <svg viewBox="0 0 1000 48" preserveAspectRatio="none" aria-hidden="true">
                 <path d={quiet} /><path class="own" d={selected_event} /><path class="bad" d={bad} />
-                { for forks.iter().map(|(d, ..)| html! { <path class="fork" d={d.clone()} /> }) }
+                { for fork.map(|d| html! { <path class="fork" {d} /> }) }
             </svg>
             { for scale.times().map(|(_, at)| html! { <span class="hour" style={place(at)}>{ minutes(at) }</span> }) }
-            { for forks.iter().take(1).filter(|(.., branch)| has(branch.end)).map(|(_, row, branch)| html! {
-                <span class="fork" style={format!("{};top:{}px", place(branch.end), row - 9)}>{ &branch.name }</span>
-            }) }
+            if let Some(branch) = other.filter(|branch| has(branch.end)) {
+                <span class="fork" style={place(branch.end)}>{ &branch.name }</span>
+            }
             { for milestones.map(|(milestone, label)| html! {
                 <span class={sort(milestone.sort)} style={place(milestone.at)}>
                     if let Some(width) = label {

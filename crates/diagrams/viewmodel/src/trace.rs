@@ -30,7 +30,8 @@ pub fn trace(id: u32, at: Instant, from: Key, url: String, story: &Trace) -> pro
     let body: String =
         story.http().map(|http| http.body.chars().take(BODY_MAX).collect()).unwrap_or_default();
     let took = story.latency.0.max(0) as u64;
-    protocol::Trace { id, at: micros(at), from, url, ok, result, body, took, hops }
+    let services = Vec::new();
+    protocol::Trace { id, at: micros(at), from, url, ok, result, body, took, hops, services }
 }
 
 fn stop(after: u64, kind: &HopKind) -> Hop {

@@ -55,4 +55,6 @@ pub struct Trace {
     pub took: Micros,
     /// The hops, in order.
     pub hops: Vec<Hop>,
+    /// The Services that it or a server's own request was sent to, or whose Pods got it.
+    pub services: Vec<Key>,
 }

@@ -4,14 +4,19 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use api::Kind as _;
+use api::core::v1::{Pod, Service};
+use api::selector::Selector;
 use base::Instant;
 use cluster::Asked;
 use cluster::decisions::{Decision, NetworkRequest, Position, Report, Sort};
 use network::Trace;
 use protocol::{FollowState, Key, Message};
+use viewmodel::Source as _;
 
 use crate::feed;
 use crate::host::{CommandContext, sender};
+use crate::source::ClusterSource;
 
 /// The number of recent request traces kept for Follow mode.
 const KEPT_MAX: usize = 30;
@@ -75,6 +80,7 @@ impl CommandContext<'_> {
                     body: String::new(),
                     took: 0,
                     hops: Vec::new(),
+                    services: Vec::new(),
                 })));
                 return None;
             }
@@ -142,8 +148,30 @@ impl CommandContext<'_> {
             self.requests.kept.pop_front();
         }
         self.requests.kept.push_back((id, story));
-        self.out.push(Message::Trace(Box::new(viewmodel::trace(id, at, from, url, trace))));
+
+        let mut services = self.services_of(trace);
+        trace.each_upstream(&mut |_, call| services.extend(self.services_of(call)));
+        let trace = protocol::Trace { services, ..viewmodel::trace(id, at, from, url, trace) };
+        self.out.push(Message::Trace(Box::new(trace)));
         id
+    }
+
+    /// Returns the Service whose cluster IP a request was sent to, and those that select the Pod that
+    /// got it. A request through an Ingress or a node port never has the cluster IP.
+    fn services_of(&self, trace: &Trace) -> Vec<Key> {
+        let mut services = Vec::from_iter(self.run.views.service_asked(trace));
+
+        let source = ClusterSource(&self.run.cluster);
+        if let Some((namespace, name)) = trace.place.as_ref().and_then(|place| place.pod.clone())
+            && let Some(pod) = source.object(Pod::INFO, &api::Key::new(namespace, name))
+        {
+            for object in source.select(Service::INFO, pod.namespace(), &Selector::default()) {
+                if object.get::<Service>().is_some_and(|it| it.selects(&pod.meta().labels)) {
+                    services.push(api::Key::of(object.meta()));
+                }
+            }
+        }
+        services.iter().map(|key| viewmodel::key_of(Service::INFO, key)).collect()
     }
 }
 

@@ -67,6 +67,7 @@ fn a_request_has_only_its_result() {
         body: String::new(),
         took: 0,
         hops: vec![hop],
+        services: vec![CAUSE.into()],
     };
     let web_page = WebPage { status: SYMPTOM.into(), cause: CAUSE.into(), ..WebPage::default() };
 

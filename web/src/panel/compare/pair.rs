@@ -5,9 +5,10 @@ use std::rc::Rc;
 use diagram::Size;
 use diagram::still::future_pane;
 use i18n::t;
+use protocol::{Command, FuturesCommand, TimeCommand};
 use yew::prelude::*;
 
-use crate::canvas::{Canvas, CanvasProps};
+use crate::canvas::{Canvas, CanvasProps, focus};
 use crate::page::{Bus, Page, Screen};
 use crate::panel::futures;
 
@@ -27,12 +28,31 @@ pub fn side_by_side(page: &Page, bus: &Bus, pane: Option<Size>) -> Html {
 
     html! {
         <section class="futures" aria-label={label}>
-            // Present mode has this in its own frame. In the past, the banner takes its place.
+            // Present mode has this in its own frame.
             if page.screen() != Screen::Present {
-                <header>{ state.map(|state| futures::header(state, bus)) }</header>
+                { header(page, bus) }
             }
             <div class="future-pair">{ for sides }</div>
         </section>
+    }
+}
+
+/// Renders the row above both sides: what they are, and the way back to one diagram.
+fn header(page: &Page, bus: &Bus) -> Html {
+    let (sentence, stop) = match page.run.time.futures() {
+        Some(state) => (futures::sentence(state), TimeCommand::Futures(FuturesCommand::Close)),
+        None => (t!("web-compare-sentence").into(), TimeCommand::Compare(None)),
+    };
+    let onclick = bus.send.reform(move |_: MouseEvent| {
+        focus(".tab-bar .tab.open");
+        Command::Time(stop.clone())
+    });
+
+    html! {
+        <header>
+            <p role="status" title={sentence.clone()}>{ sentence }</p>
+            <button type="button" id="end-futures" class="button primary" {onclick}>{ t!("web-history-stop-comparing") }</button>
+        </header>
     }
 }
 
@@ -72,6 +92,7 @@ fn canvas_props(page: &Page, content: &SideContent, index: usize) -> CanvasProps
         board,
         selected: page.run.side.selected.clone(),
         playing: page.run.time.clock.playing,
+        speed: page.run.time.clock.speed,
         stop: None,
         presenting: page.screen() == Screen::Present,
         spotlight: false,

@@ -146,15 +146,17 @@ fn diagram_list(view: View, bus: &Bus) -> Html {
 }
 
 fn speed_list(page: &Page, bus: &Bus) -> Html {
-    let options: Vec<_> = SPEEDS.iter().map(|it| (speed(*it).into(), speed(*it).into())).collect();
+    // A scene can set a speed that the user can't choose.
+    let current = page.run.time.clock.speed;
+    let speeds = SPEEDS.into_iter().chain((!SPEEDS.contains(&current)).then_some(current));
+    let options: Vec<_> = speeds.map(|it| (speed(it).into(), speed(it).into())).collect();
     let set_speed = bus.send.filter_reform(|chosen: String| {
         let chosen = SPEEDS.iter().find(|it| speed(**it) == chosen)?;
         Some(Command::Clock(Clock::Speed(*chosen)))
     });
 
-    // The speed shortcuts find this list by its ID.
     html! {
-        <Select id="speed" {options} value={speed(page.run.time.clock.speed)}
+        <Select id="speed" {options} value={speed(current)}
             onchoose={move |chosen| { set_speed.emit(chosen); }} />
     }
 }

@@ -1,0 +1,108 @@
+//! The timeline's menu of speeds and single steps.
+
+use i18n::t;
+use protocol::{Clock, Command, Speed, TimeCommand};
+use yew::prelude::*;
+
+use crate::app::close_menus;
+use crate::canvas::focus_now;
+use crate::display::{self, SPEEDS};
+use crate::keys::Playback;
+use crate::page::Bus;
+
+/// Properties of [`SpeedMenu`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct SpeedMenuProps {
+    /// The clock's speed. A scene or a lesson can set one that the menu doesn't offer.
+    pub speed: Speed,
+    /// Whether the menu's buttons are enabled.
+    pub enabled: bool,
+}
+
+/// Renders the menu. It stays open after a step, because one step is rarely enough.
+#[component]
+pub fn SpeedMenu(props: &SpeedMenuProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let disabled = !props.enabled;
+
+    let speed_button = |speed: Speed| {
+        let onclick = bus.send.reform(move |_: MouseEvent| {
+            close_menus();
+            focus_now("#speed-menu > summary");
+            Command::Clock(Clock::Speed(speed))
+        });
+        let is_chosen = speed == props.speed;
+        html! {
+            <button type="button" class={classes!(is_chosen.then_some("open"))} aria-pressed={is_chosen.to_string()}
+                {disabled} {onclick}>{ display::speed(speed) }</button>
+        }
+    };
+    let step_row = |label: &'static str,
+                    hint: &'static str,
+                    key: &'static str,
+                    command: Command| {
+        let onclick = bus.send.reform(move |_: MouseEvent| command.clone());
+        html! {
+            <li><button type="button" title={hint} {disabled} {onclick}>{ label }<kbd aria-hidden="true">{ key }</kbd></button></li>
+        }
+    };
+
+    let current = display::speed(props.speed);
+    html! {
+        <details class="menu speed" id="speed-menu">
+            <summary class="more" aria-label={t!("web-timeline-speed-menu", speed = current)}>{ current }</summary>
+            <div class="popup up">
+                <ul>
+                    { step_row(t!("web-timeline-step"), t!("web-timeline-step-hint"), ".", Playback::Step.command(false)) }
+                    { step_row(t!("web-timeline-back"), t!("web-timeline-back-hint"), ",", Playback::Back.command(false)) }
+                    { step_row(t!("web-timeline-timer"), t!("web-timeline-timer-hint"), "", Command::Time(TimeCommand::Timer)) }
+                </ul>
+                <div class="choice" role="group" aria-label={t!("web-timeline-speed")}>{ for SPEEDS.map(speed_button) }</div>
+            </div>
+        </details>
+    }
+}
+
+/// Changes to the next faster speed of the menu if `by` is positive, and otherwise to the next slower one.
+pub fn nudge_speed(current: Speed, by: i32, send: &Callback<Command>) {
+    if let Some(speed) = next_speed(current, by) {
+        send.emit(Command::Clock(Clock::Speed(speed)));
+    }
+}
+
+fn next_speed(current: Speed, by: i32) -> Option<Speed> {
+    let factor = |speed: Speed| match speed {
+        Speed::Times(times) => times,
+        Speed::Max => f64::INFINITY,
+    };
+
+    let mut speeds = SPEEDS.into_iter();
+    if by > 0 {
+        speeds.find(|speed| factor(*speed) > factor(current))
+    } else {
+        speeds.rfind(|speed| factor(*speed) < factor(current))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use protocol::Speed::{Max, Times};
+
+    use super::*;
+
+    fn check(current: Speed, slower: Option<Speed>, faster: Option<Speed>) {
+        assert_eq!([next_speed(current, -1), next_speed(current, 1)], [slower, faster]);
+    }
+
+    #[test]
+    fn the_keys_stop_at_the_slowest_and_the_fastest_speed() {
+        check(Times(1.0), None, Some(Times(4.0)));
+        check(Max, Some(Times(16.0)), None);
+    }
+
+    #[test]
+    fn the_keys_lead_from_any_other_speed_into_the_menu() {
+        check(Times(0.25), None, Some(Times(1.0)));
+        check(Times(64.0), Some(Times(16.0)), Some(Max));
+    }
+}
