@@ -45,7 +45,7 @@ export class Header {
     const { file, state, programs } = editor;
     const saves = isSystemFile(file.path);
     const saveLabel = programs.isAwaited ? "editor-exit" : "editor-save";
-    const applyLabel = file.is_scene ? "web-editor-play" : "web-editor-apply";
+    const applyLabel = file.is_scene ? "web-editor-present" : "web-editor-apply";
     const primaryLabel = saves ? saveLabel : applyLabel;
     this.copyLink.hidden = !file.is_scene;
     this.apply.hidden = isSource(typedPath(file)) && !saves;

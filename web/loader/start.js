@@ -29,6 +29,8 @@ const live = latch();
 /** How long background work waits for that, which never happens in a hidden tab. */
 const LIVE_WAIT_MS = 2_000;
 
+globalThis.orreryOpenFolder = (sources) => live.promise.then(loadEditor).then((editor) => editor.openFolder(sources), () => {});
+
 // A dropped folder, archive or course opens as a folder, unless a dialog is open. Its entries can be taken only during the event.
 addEventListener("drop", (event) => {
   const sources = [...(event.dataTransfer?.items ?? [])].map((item) => item.webkitGetAsEntry() ?? item.getAsFile()).filter(Boolean);
@@ -36,7 +38,7 @@ addEventListener("drop", (event) => {
   if (!sources.some(isFolder) || document.querySelector("dialog[open]")) return;
   event.preventDefault();
   event.stopImmediatePropagation();
-  live.promise.then(loadEditor).then((editor) => editor.openFolder(sources), () => {});
+  orreryOpenFolder(sources);
 }, { capture: true });
 
 // Files that are dropped while the page starts wait for the cluster. The browser would otherwise open them in place of the page.

@@ -90,6 +90,7 @@ pub fn App() -> Html {
                 { panes::top_row(&page, &bus) }
                 <main class={layout_classes(&page)} data-tab={page.front_tab().name()}>
                     { panes::in_playground(&page, || panes::text(&page, &bus)) }
+                    { panes::teach(&page) }
                     { panes::in_playground(&page, || html! { <TabBar ..TabBarProps::of(&page) /> }) }
                     { panes::in_playground(&page, || tabs::panes(&page, &bus)) }
                     { panes::in_playground(&page, || dividers(&page, &bus)) }
@@ -135,6 +136,7 @@ fn layout_classes(page: &Page) -> Classes {
     let screen = match page.screen() {
         Screen::Play => "playing",
         Screen::Lessons | Screen::Learn => "learning",
+        Screen::Teach => "teaching",
         Screen::Present => "presenting",
     };
     let arrangement = match page.arrangement() {

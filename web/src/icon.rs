@@ -15,6 +15,7 @@ pub const FAST_FORWARD: &str = "M3 6l9 6-9 6zM13 6l9 6-9 6z";
 pub const FENCE: &str =
     "M3 21V6l2-3 2 3v15zM10 21V6l2-3 2 3v15zM17 21V6l2-3 2 3v15zM7 12h3M14 12h3";
 pub const FILE: &str = "M4 2h11l5 5v15H4zM8 10h8M8 14h8M8 18h5";
+pub const FOLDER: &str = "M3 5h7l2 3h9v11H3z";
 pub const GAUGE: &str = "M2 18a10 10 0 0 1 20 0zM12 18l5-7";
 pub const GRID: &str = "M4 4h6v6H4zM14 4h6v6h-6zM4 14h6v6H4zM14 14h6v6h-6z";
 pub const IMAGE: &str = "M3 4h18v16H3zM3 17l6-6 5 5 2-2 5 5M16 9v.1";

@@ -6,9 +6,10 @@ use js_sys::{Function, Reflect, Uint8Array};
 use protocol::{Command, FileCommand};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Event, File, FileList, FileReader};
+use web_sys::{Event, File, FileList, FileReader, HtmlInputElement};
 use yew::prelude::*;
 
+use crate::js::property;
 use crate::keys::is_typing;
 use crate::page::{Action, Bus, LayoutAction, Notice, Tab, ToastAction};
 use crate::window_events::use_window_event;
@@ -77,23 +78,47 @@ fn open_files(bus: &Bus, mut unread: Vec<File>, mut read: Vec<(String, String)>)
 /// Returns a click handler that asks for a file of the `accepted` types.
 pub fn choose_file(accepted: &'static str, onfile: Callback<File>) -> Callback<MouseEvent> {
     Callback::from(move |_| {
-        let input =
-            web_sys::window().and_then(|window| window.document()?.create_element("input").ok());
-        let Some(input) = input.map(JsCast::unchecked_into::<web_sys::HtmlInputElement>) else {
-            return;
-        };
-
-        let (onfile, chooser) = (onfile.clone(), input.clone());
-        let onchange = Closure::once_into_js(move || {
-            if let Some(file) = chooser.files().and_then(|files| files.get(0)) {
+        let onfile = onfile.clone();
+        choose(("accept", accepted), move |files| {
+            if let Some(file) = files.get(0) {
                 onfile.emit(file);
             }
         });
-        input.set_type("file");
-        input.set_accept(accepted);
-        input.set_onchange(Some(onchange.unchecked_ref()));
-        input.click();
     })
+}
+
+/// Returns a click handler that asks for a folder.
+pub fn choose_folder(onfiles: Callback<FileList>) -> Callback<MouseEvent> {
+    Callback::from(move |_| {
+        let onfiles = onfiles.clone();
+        choose(("webkitdirectory", ""), move |files| onfiles.emit(files));
+    })
+}
+
+/// Opens the browser's file chooser, whose `<input>` has this attribute.
+fn choose((name, value): (&str, &str), onchosen: impl FnOnce(FileList) + 'static) -> Option<()> {
+    let input = web_sys::window()?.document()?.create_element("input").ok()?;
+    let input: HtmlInputElement = input.unchecked_into();
+    input.set_type("file");
+    input.set_attribute(name, value).ok()?;
+
+    let chooser = input.clone();
+    let onchange = Closure::once_into_js(move || {
+        if let Some(files) = chooser.files() {
+            onchosen(files);
+        }
+    });
+    input.set_onchange(Some(onchange.unchecked_ref()));
+    input.click();
+    Some(())
+}
+
+/// Opens the files of a folder through `orreryOpenFolder`, which `web/loader/start.js` defines.
+pub fn open_folder(files: &FileList) {
+    if let Some(open) = property(&js_sys::global(), "orreryOpenFolder").dyn_ref::<Function>() {
+        // The function reports its failures itself.
+        let _ = open.call1(&JsValue::NULL, &js_sys::Array::from(files));
+    }
 }
 
 /// Reads a file, and sends the command for its name and contents.

@@ -168,7 +168,7 @@ fn parse_key(key: &str) -> Option<Shortcut> {
     })
 }
 
-/// The keys and descriptions in the Shortcuts dialog.
+/// The keys and descriptions in the Help dialog.
 pub const HELP: [(&str, Message); 31] = [
     ("Space", msg!("web-shortcut-play")),
     (",  .", msg!("web-shortcut-step")),
@@ -187,7 +187,7 @@ pub const HELP: [(&str, Message); 31] = [
     ("t", msg!("web-shortcut-traffic")),
     ("n", msg!("web-shortcut-follow")),
     ("Page Up, Page Down", msg!("web-shortcut-hop")),
-    ("p", msg!("web-header-present")),
+    ("p", msg!("web-present")),
     ("o  s  r", msg!("web-shortcut-lecture")),
     ("x  w", msg!("web-shortcut-improvise")),
     ("b  .", msg!("web-shortcut-blank")),

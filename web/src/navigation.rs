@@ -90,10 +90,8 @@ pub fn use_navigation(page: &Page, bus: &Bus) {
     use_window_event("hashchange", move |_| {
         let previous = HANDLED.replace(address());
         handler_bus.act.emit(arrival());
-        // A dialog belongs to the screen below it. The teacher's waits for the end of a visit.
-        if address().mode != Some(Mode::Visit) {
-            handler_bus.act.emit(Action::Dialog(DialogAction::Close));
-        }
+        // A dialog belongs to the screen below it.
+        handler_bus.act.emit(Action::Dialog(DialogAction::Close));
 
         if previous == address() && is_figure() {
             // The embed element loads the same address again to reset its figure.

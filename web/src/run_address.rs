@@ -11,7 +11,7 @@ use crate::connection::start_from_url;
 use crate::page::{Action, Bus, DialogAction, SimulatorAction};
 use crate::panel::class;
 use crate::query::is_figure;
-use crate::saved_runs::{self, JsRecord, call};
+use crate::saved_runs::{self, call};
 use crate::{lms, navigation, storage, student};
 
 /// Where earlier releases stored the terminal output of the most recent lesson or link.
@@ -164,13 +164,13 @@ pub fn reopen(bus: &Bus, id: &str) {
     open_url(bus);
 }
 
-/// Closes the lesson editor, and shows the lesson list.
+/// Closes the lesson editor, and shows the Teach page.
 pub fn leave_draft(bus: &Bus) {
     // A draft from a run file or an earlier release has no URL of its own yet.
     if !hash().starts_with(DRAFT) {
         call("moveCurrent", &[new_draft_key().into()]);
     }
-    navigation::push(&Address::default().with_mode(Some(Mode::Lessons)));
+    navigation::push(&Address::default().with_mode(Some(Mode::Teach)));
     open_url(bus);
 }
 
@@ -236,13 +236,6 @@ pub fn unclaimed() -> Option<String> {
     class::link().and_then(|_| find(&hash()))
 }
 
-/// Returns the ID of the run that was last replaced by another one.
-pub fn before() -> Option<String> {
-    let (key, is_class) = (key(), class::link().is_some());
-    let fits = |run: &JsRecord| run.flag("isReplaced") && (!is_class || run.text("key") == key);
-    saved_runs::list(&key).into_iter().find(fits).map(|run| run.text("id"))
-}
-
 /// Returns the ID of the cluster that the user changed last, if they have come to the plain address
 /// and it has another one. Lessons don't count, because their list shows the progress.
 pub fn latest_elsewhere() -> Option<String> {
@@ -255,7 +248,7 @@ pub fn latest_elsewhere() -> Option<String> {
     (!latest.text("key").is_empty()).then(|| latest.text("id"))
 }
 
-/// Makes the [`key`] open from the start next time. Its saved run stays in My clusters.
+/// Makes the [`key`] open from the start next time. Its saved run stays in All clusters.
 pub fn forget_at(key: &str) {
     call("detach", &[key.into()]);
 }

@@ -3,7 +3,7 @@
 web-author-my-lessons = Meine Lektionen
 web-author-new = Neue Lektion
 web-author-open-file = Lektionsdatei öffnen
-web-author-drafts-note = Entwürfe werden in diesem Browser gespeichert. Eine neue Lektion beginnt mit dem Cluster, wie er gerade ist.
+web-author-drafts-note = Führe die Schritte einmal aus, und Orrery zeichnet die Befehle, die Prüfungen und das Diagramm auf. Eine neue Lektion beginnt mit deinem Cluster, wie er jetzt ist.
 web-author-edit-lesson = Lektion bearbeiten
 web-author-edit-chapter = Kapitel als Lektion bearbeiten
 web-author-rename = Titel und Ausgangscluster bearbeiten

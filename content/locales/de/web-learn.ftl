@@ -30,6 +30,25 @@ web-teach-steps-done = { $done } von { $steps }
 web-teach-view-hint = Cluster im abgegebenen Zustand öffnen
 web-teach-view = Cluster von { $name } ansehen
 web-teach-invite = Klassenlink erstellen
+web-teach-invite-note = Die Lernenden brauchen kein Konto.
+web-teach-submissions-note = Orrery wiederholt sie in diesem Browser.
+web-teach-kicker = Für Lehrende
+web-teach-title = Kubernetes an einem laufenden Cluster lehren
+web-teach-intro = Präsentiere eine Vorlesung oder eigene Folien, schreibe Lektionen und bewerte eine Klasse. Dafür muss nichts installiert werden.
+web-teach-lecture-facts = Vorlesung { $number } · { $count } Szenen
+web-teach-lecture-first = Jede Komponente und jede wichtige Objektart, mit echten Befehlen und einem Fehlerfall.
+web-teach-lecture-second = Von Containern und Probes bis zu Autoscaling, NetworkPolicies und RBAC.
+web-teach-present-lecture = Vorlesung { $number } präsentieren
+web-teach-slides = Meine Folien und Szenen
+web-teach-slides-note = Markdown, Marp, Slidev oder reveal.js
+web-teach-slides-text = Die Befehle auf deinen Folien laufen auf einem Cluster, dem das Publikum zusehen kann. Eine Szene ist eine YAML-Datei mit dem Ablauf einer Vorführung.
+web-teach-slides-open = Folien oder Szene öffnen
+web-teach-cluster = Live-Vorführung
+web-teach-cluster-note = Dein Cluster, vergrößert für den Beamer
+web-teach-cluster-text = Tippe Befehle und löse Fehler vor dem Publikum aus. Setze Lesezeichen für die wichtigen Momente und speichere sie als Szene.
+web-teach-present-cluster = Meinen Cluster präsentieren
+web-teach-lessons-note = Entwürfe werden in diesem Browser gespeichert.
+web-teach-lessons-closed = Während einer Prüfung oder Aufgabe und beim Ansehen eines anderen Clusters ist der Lektionseditor nicht verfügbar.
 web-teach-invite-lesson = Alle geben ihren Namen ein, bearbeiten die Lektion in einem eigenen Cluster und erhalten einen Code zum Abgeben.
 web-teach-invite-cluster = Alle erhalten eine eigene Kopie dieses Clusters. Um Abgaben zu sammeln, zeichne zuerst eine Lektion auf.
 web-teach-lesson = Lektion
@@ -86,11 +105,6 @@ web-course-level = { $level ->
     [2] Mittel
    *[other] Schwer
 }
-web-course-create = Eigene Lektion erstellen
-web-course-create-note = Führe die Schritte einmal aus. Orrery zeichnet die Befehle, die Prüfungen und das Diagramm auf.
-web-course-record = Lektion schreiben
-web-course-teachers = Für Lehrkräfte
-web-course-teach = Klassenlink erstellen oder Abgaben auswerten
 web-course-language = Sprache:
 web-course-minutes = { $count } Min.
 web-done = erledigt

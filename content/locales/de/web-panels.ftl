@@ -4,7 +4,7 @@ web-panel-events = Ereignisse
 web-differences = Unterschiede
 web-inspector-close = Rechten Bereich schließen
 
-web-editor-play = Abspielen
+web-editor-present = Präsentieren
 web-editor-apply = Anwenden
 web-editor-download = Herunterladen
 web-editor-lesson-live = Die Lektion wird beim Tippen aktualisiert.

@@ -1,6 +1,10 @@
 ### Gespeicherte Läufe und fehlgeschlagene Downloads.
 
-web-clusters = Meine Cluster
+web-clusters = Alle Cluster
+web-my-cluster = Mein Cluster
+web-clusters-saved = In diesem Browser gespeichert
+web-clusters-unchanged = Noch keine Änderungen zu speichern
+web-clusters-save = Als Datei speichern
 web-clusters-intro = Diese Cluster sind in diesem Browser gespeichert. Wähle einen Namen aus, um ihn zu ändern, und lade herunter, was dir wichtig ist. Ein Download ist deine eigene Sicherung, mit deinen Entwürfen und Notizen. Um einen Cluster weiterzugeben, verwende „Teilen“.
 web-clusters-empty = Es gibt noch keine gespeicherten Cluster. Ein Cluster wird in diesem Browser gespeichert, sobald du ihn änderst.
 web-clusters-unavailable = Der Speicher dieses Browsers ist voll oder deaktiviert. Lade deine Cluster herunter, bevor du den Tab schließt.
@@ -40,12 +44,16 @@ web-outdated-reload = Jetzt neu laden
 web-outdated-later = Später
 
 web-remote = Von Adresse öffnen
+web-open = Öffnen
+web-open-intro = Öffne Manifeste, ein Helm-Chart, einen gespeicherten Cluster, eine Lektion, Folien oder eine Szene. Du kannst sie auch auf die Seite ziehen. Nichts wird hochgeladen.
+web-open-file = Datei auswählen
+web-open-folder = Ordner auswählen
 web-remote-address = Adresse der Datei
 web-remote-intro = Gib die HTTPS-Adresse eines Repositorys oder Ordners auf GitHub, eines Archivs, einer Markdown-Datei, einer Lektion, eines Szenarios, eines Kurses oder eines Kubernetes-Manifests ein.
 web-remote-consent = Diese Datei liegt auf { $host }. Dieser Host und jeder, zu dem er weiterleitet, sieht deine IP-Adresse. Orrery sendet keine Cookies oder Zugangsdaten und führt die Datei nur im Simulator aus.
 web-remote-consent-title = Downloads von { $host } erlauben?
 web-remote-loading = Wird heruntergeladen …
-web-remote-open = Datei öffnen
+web-remote-open = Adresse öffnen
 web-remote-allow = Von { $host } herunterladen
 web-remote-badge = Badge kopieren
 web-remote-waiting =

@@ -3,7 +3,7 @@
 web-author-my-lessons = My lessons
 web-author-new = New lesson
 web-author-open-file = Open a lesson file
-web-author-drafts-note = Drafts are saved in this browser. A new lesson starts from the cluster as it is now.
+web-author-drafts-note = Do the steps once, and Orrery records the commands, the checks and the diagram. A new lesson starts from your cluster as it is now.
 web-author-edit-lesson = Edit lesson
 web-author-edit-chapter = Edit chapter as a lesson
 web-author-rename = Edit the title and the starting cluster

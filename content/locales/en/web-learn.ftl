@@ -27,6 +27,25 @@ web-teach-steps-done = { $done } of { $steps }
 web-teach-view-hint = Open the cluster as it was submitted
 web-teach-view = View the cluster of { $name }
 web-teach-invite = Create a class link
+web-teach-invite-note = Students need no account.
+web-teach-submissions-note = Orrery replays them in this browser.
+web-teach-kicker = For teachers and trainers
+web-teach-title = Teach Kubernetes on a running cluster
+web-teach-intro = Present a lecture or your own slides, write lessons, and grade a class. There's nothing to install.
+web-teach-lecture-facts = Lecture { $number } · { $count } scenes
+web-teach-lecture-first = Each component and each main kind, with real commands and one failure.
+web-teach-lecture-second = From containers and probes to autoscaling, NetworkPolicies and RBAC.
+web-teach-present-lecture = Present lecture { $number }
+web-teach-slides = My slides and scenes
+web-teach-slides-note = Markdown, Marp, Slidev or reveal.js
+web-teach-slides-text = The commands on your slides run on a cluster that the room can watch. A scene is a YAML file that scripts one demonstration.
+web-teach-slides-open = Open slides or a scene
+web-teach-cluster = Live demonstration
+web-teach-cluster-note = Your cluster, enlarged for a projector
+web-teach-cluster-text = Type commands and break things in front of the room. Bookmark the moments that matter, and save them as a scene.
+web-teach-present-cluster = Present my cluster
+web-teach-lessons-note = Drafts are saved in this browser.
+web-teach-lessons-closed = The lesson editor isn't available during an exam or an assignment, or while you view another cluster.
 web-teach-invite-lesson = Each student enters a name, takes the lesson in their own cluster and gets a code to submit.
 web-teach-invite-cluster = Each student gets their own copy of this cluster. To collect submissions, record a lesson first.
 web-teach-lesson = Lesson
@@ -83,11 +102,6 @@ web-course-level = { $level ->
     [2] Intermediate
    *[other] Advanced
 }
-web-course-create = Create your own lesson
-web-course-create-note = Do the steps once, and Orrery records the commands, the checks and the diagram.
-web-course-record = Write a lesson
-web-course-teachers = For teachers
-web-course-teach = Create a class link or grade submissions
 web-course-language = Language:
 web-course-minutes = { $count } min
 web-done = done

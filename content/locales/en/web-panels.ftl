@@ -4,7 +4,7 @@ web-panel-events = Events
 web-differences = Differences
 web-inspector-close = Close right panel
 
-web-editor-play = Play
+web-editor-present = Present
 web-editor-apply = Apply
 web-editor-download = Download
 web-editor-lesson-live = The lesson updates as you type.

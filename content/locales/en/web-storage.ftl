@@ -1,6 +1,10 @@
 ### Saved runs, and downloads that failed.
 
-web-clusters = My clusters
+web-clusters = All clusters
+web-my-cluster = My cluster
+web-clusters-saved = Saved in this browser
+web-clusters-unchanged = No changes to save yet
+web-clusters-save = Save as file
 web-clusters-intro = These clusters are saved in this browser. Select a name to change it, and download the ones that matter to you. A download is your own backup, with your drafts and notes. To give a cluster to someone else, use Share.
 web-clusters-empty = There are no saved clusters yet. A cluster is saved in this browser as soon as you change it.
 web-clusters-unavailable = This browser's storage is full or disabled. Download your clusters before you close the tab.
@@ -40,12 +44,16 @@ web-outdated-reload = Reload now
 web-outdated-later = Later
 
 web-remote = Open from address
+web-open = Open
+web-open-intro = Open manifests, a Helm chart, a saved cluster, a lesson, slides or a scene. You can also drop them on the page. Nothing is uploaded.
+web-open-file = Choose a file
+web-open-folder = Choose a folder
 web-remote-address = Address of the file
 web-remote-intro = Enter the HTTPS address of a GitHub repository or folder, an archive, a Markdown file, a lesson, a scenario, a course or a Kubernetes manifest.
 web-remote-consent = This file is on { $host }. That host, and any that it redirects to, will see your IP address. Orrery sends no cookies or credentials, and runs the file only in the simulator.
 web-remote-consent-title = Allow downloads from { $host }?
 web-remote-loading = Downloading…
-web-remote-open = Open file
+web-remote-open = Open address
 web-remote-allow = Download from { $host }
 web-remote-badge = Copy badge
 web-remote-waiting =

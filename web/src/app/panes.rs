@@ -21,6 +21,7 @@ use crate::panel::question::QuestionBar;
 use crate::panel::resilience::Resilience;
 use crate::panel::resources::Resources;
 use crate::panel::sidebar::{DiagramMenu, Navigation, Sidebar, ViewTabs};
+use crate::panel::teach::{Teach, TeachProps};
 use crate::panel::tutorial::{ScenePane, Tutorial};
 use crate::panel::{find, present, visit};
 use crate::timeline::Timeline;
@@ -63,8 +64,7 @@ pub fn header(page: &Page, faults: Rc<Vec<Group>>) -> Html {
     let lesson = if screen == Screen::Learn { page.activity.lesson() } else { None };
 
     html! {
-        <Header version={page.simulator.version.clone()} {screen} outline={page.layout.outline} {faults}
-            stopped={!page.simulator.reports.is_empty()}
+        <Header {screen} {faults}
             lesson={lesson.map(|lesson| lesson.card.clone())} can_leave={page.allowed().other_lessons}
             tutorial={page.shown_tutorial().cloned()} author={page.shown_author().cloned()}
             is_viewing={page.visit.is_some()} />
@@ -95,7 +95,7 @@ pub fn top_row(page: &Page, bus: &Bus) -> Html {
 /// Renders the activity's text, or the lesson list.
 pub fn text(page: &Page, bus: &Bus) -> Html {
     let is_shown = match page.screen() {
-        Screen::Play => false,
+        Screen::Play | Screen::Teach => false,
         Screen::Lessons | Screen::Learn => true,
         Screen::Present => page.present.shows_lesson_text && page.activity.lesson().is_some(),
     };
@@ -122,6 +122,17 @@ pub fn text(page: &Page, bus: &Bus) -> Html {
     html! {
         <section class="lesson" aria-label={t!("web-header-learn")} hidden={!is_shown} {onclick}>{ content }</section>
     }
+}
+
+/// Renders the Teach page. It stays mounted, so that its results outlast a visit to a student's cluster.
+pub fn teach(page: &Page) -> Html {
+    let is_open = page.screen() == Screen::Teach;
+    if !deferred::is_mounted(is_open) {
+        return Html::default();
+    }
+
+    let content = deferred::panel(|| html! { <Teach ..TeachProps::of(page) /> });
+    html! { <section class="teach" aria-label={t!("web-header-teach")} hidden={!is_open}>{ content }</section> }
 }
 
 /// Renders the diagram area, with the controls that choose what it shows.
@@ -224,7 +235,8 @@ pub fn dialogs(page: &Page) -> Html {
     html! {
         <Dialogs dialog={dialogs.open} address={dialogs.address.clone()} share={dialogs.share.clone()}
             found={dialogs.found.clone()} {about} {scope} question={page.question.clone()}
-            lessons={page.learn.lessons.clone()} view={page.view} has_lesson={page.activity.lesson().is_some()}
+            is_covered={page.screen().covers_cluster()} offers_tour={find::offers_tour(page)}
+            view={page.view} has_lesson={page.activity.lesson().is_some()}
             version={page.simulator.version.clone()} report={page.simulator.reports.last().cloned()} />
     }
 }

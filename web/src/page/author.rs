@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use protocol::{AuthorMessage, DraftProblem, DraftView, Subscription, View};
+use protocol::{DraftSource, AuthorMessage, DraftProblem, DraftView, Subscription, View};
 
 use super::{Activity, Page, Screen};
 
@@ -28,6 +28,20 @@ impl AuthorState {
 }
 
 impl Page {
+    /// Returns whether the lesson editor may open. It shows the solutions, and saves its draft.
+    pub fn can_author(&self) -> bool {
+        self.allowed().other_lessons && self.visit.is_none()
+    }
+
+    /// Returns the lesson or the chapter that the user may copy into the lesson editor.
+    pub fn draft_source(&self) -> Option<DraftSource> {
+        match self.activity {
+            Activity::Lesson(_) if self.can_author() => Some(DraftSource::Lesson),
+            Activity::Tutorial(_) if self.can_author() => Some(DraftSource::Chapter),
+            _ => None,
+        }
+    }
+
     /// Returns the draft, if it's what the Learn panel shows.
     pub fn shown_author(&self) -> Option<&AuthorState> {
         self.activity.author().filter(|_| self.screen() == Screen::Learn)

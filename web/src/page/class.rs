@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use protocol::{AssignmentOutline, ClassMessage, ExamResults};
 
-use super::Page;
+use super::{Page, Screen};
 
 /// The state of the open assignment and the last exam.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -35,16 +35,16 @@ impl Page {
             ClassMessage::ExamResults(results) => {
                 self.learn.class.exam_results = Some(Rc::new(results))
             }
-            // The Teach dialog gets this from its own workers.
+            // The Teach page gets this from its own workers.
             ClassMessage::GradedPart(_) => {}
             ClassMessage::Failed(reason) => self.learn.class.failure = Some(reason.into()),
         }
     }
 
-    /// Opens the teacher's dialog with the link of the draft, which need not be running.
+    /// Goes to the Teach page with the link of the draft, which need not be running.
     pub(super) fn assign(&mut self, fragment: String) {
         self.dialogs.share = Default::default();
         self.class_changed(ClassMessage::LessonLink(fragment));
-        self.dialogs.open = Some(super::Dialog::Teach);
+        self.switch_screen(Screen::Teach);
     }
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use protocol::{Found, Message, Moment};
 use yew::AttrValue;
 
-use super::{Page, Phase, class};
+use super::{Page, Phase, Screen, class};
 use crate::board::Board;
 
 /// The state of the dialogs.
@@ -18,7 +18,7 @@ pub struct DialogState {
     /// The progress of the `#from/` address at which the page has loaded. Until that opens, the
     /// playground is covered, because it isn't what the visitor came for.
     pub first_address: Option<FirstAddress>,
-    /// The share link that a dialog requested.
+    /// The share link that a dialog requested. The Teach page offers to assign it.
     pub share: ShareState,
     /// The latest search results.
     pub found: Option<Rc<Found>>,
@@ -42,17 +42,17 @@ pub enum Dialog {
     Answer,
     /// Explains what is simulated.
     Fidelity,
-    /// Lists the keyboard shortcuts.
+    /// Lists the keyboard shortcuts, and leads to other help.
     Help,
+    /// Chooses the theme and the language.
+    Settings,
     /// Configures a new cluster.
     NewCluster,
-    /// Opens a file from an address.
+    /// Opens a file, a folder or an address.
     OpenAddress,
     /// Lists the saved runs.
     MyClusters,
-    /// Creates class links and grades submissions.
-    Teach,
-    /// Searches for objects and diagrams.
+    /// Searches for objects, places and commands.
     Find,
     /// Shows the latest crash report.
     Report,
@@ -88,8 +88,10 @@ pub enum DialogAction {
     OpenAddress(AttrValue),
     /// Closes that dialog, because its file is on the way to the worker.
     Downloaded,
-    /// Opens the teacher's dialog to assign the lesson at this URL fragment.
+    /// Goes to the Teach page to assign the lesson at this URL fragment.
     Assign(String),
+    /// Goes from the Share dialog to the Teach page, to assign what it was about to share.
+    AssignShared,
     /// Opens the Share dialog.
     Share {
         /// Whether the link opens at the start of the run instead of the current time.
@@ -100,9 +102,8 @@ pub enum DialogAction {
 }
 
 impl DialogState {
-    fn switch_to(&mut self, dialog: Option<Dialog>) {
-        // Keep the share link when going from the Share dialog to the Teach dialog.
-        if (self.open, dialog) != (Some(Dialog::Share), Some(Dialog::Teach)) {
+    fn switch_to(&mut self, dialog: Option<Dialog>, keeps_share: bool) {
+        if !keeps_share {
             self.share = ShareState::default();
         }
         self.open = dialog;
@@ -113,15 +114,16 @@ impl DialogState {
 impl Page {
     pub(super) fn apply_dialog(&mut self, action: DialogAction) {
         let share = ShareState { board: self.board(self.view), ..ShareState::default() };
+        let keeps_share = self.screen() == Screen::Teach;
         let dialogs = &mut self.dialogs;
         match action {
-            DialogAction::Open(dialog) => dialogs.switch_to(Some(dialog)),
+            DialogAction::Open(dialog) => dialogs.switch_to(Some(dialog), keeps_share),
             DialogAction::Close => {
-                dialogs.switch_to(None);
+                dialogs.switch_to(None, keeps_share);
                 dialogs.first_address.take_if(|state| *state == FirstAddress::Downloading);
             }
             DialogAction::Downloaded => {
-                dialogs.switch_to(None);
+                dialogs.switch_to(None, keeps_share);
                 dialogs.first_address = dialogs.first_address.and(Some(FirstAddress::Opening));
             }
             DialogAction::OpenAddress(address) => {
@@ -132,6 +134,10 @@ impl Page {
                 dialogs.address = address;
             }
             DialogAction::Assign(fragment) => self.assign(fragment),
+            DialogAction::AssignShared => {
+                dialogs.open = None;
+                self.switch_screen(Screen::Teach);
+            }
             DialogAction::Share { from_start } => {
                 dialogs.open = Some(Dialog::Share);
                 dialogs.share = ShareState { from_start, ..share };

@@ -167,7 +167,7 @@ impl Page {
     pub fn arrangement(&self) -> Arrangement {
         match self.screen() {
             Screen::Present => Arrangement::Present,
-            Screen::Lessons => Arrangement::Covered,
+            Screen::Lessons | Screen::Teach => Arrangement::Covered,
             _ if self.layout.window == WindowSize::Phone => Arrangement::Phone,
             Screen::Play => Arrangement::Columns,
             Screen::Learn if matches!(self.activity, Activity::Exam(_)) => Arrangement::Exam,

@@ -91,7 +91,7 @@ impl Page {
             // replaced run.
             Message::Saved { .. } | Message::OpenLink(_) | Message::Fetch(_) => {}
             Message::Rebuilding | Message::NewActivity => {}
-            // The editor script handles `Editor`. The Teach dialog gets `Graded` from its own
+            // The editor script handles `Editor`. The Teach page gets `Graded` from its own
             // worker.
             Message::Editor(_) | Message::Graded { .. } => {}
         }

@@ -13,20 +13,29 @@ use protocol::{
     TutorialCommand,
 };
 
-use super::{Activity, Guest, Page, Phase};
+use super::{Activity, Guest, Page, Phase, ShareState};
 use crate::run_address::LESSON;
 
 /// What fills the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Screen {
-    /// The cluster with all panels.
+    /// The playground: the cluster with all panes.
     Play,
     /// The lesson list, or an assignment's overview.
     Lessons,
     /// The activity's text, next to the cluster.
     Learn,
+    /// The lectures, the user's own slides and lessons, and classes.
+    Teach,
     /// Only the diagram, enlarged for a projector.
     Present,
+}
+
+impl Screen {
+    /// Returns whether it's a page that covers the cluster.
+    pub fn covers_cluster(self) -> bool {
+        matches!(self, Screen::Lessons | Screen::Teach)
+    }
 }
 
 /// The page's address, and those to which it can return.
@@ -178,6 +187,7 @@ impl Page {
         match (mode, &self.activity) {
             (_, Activity::Lecture(_)) | (Some(Mode::Present), _) => Screen::Present,
             (Some(Mode::Play), _) => Screen::Play,
+            (Some(Mode::Teach), _) => Screen::Teach,
             // The results appear only once the worker has saved and closed the task.
             (Some(Mode::Lessons), Activity::Exam(_)) => Screen::Learn,
             (Some(Mode::Lessons), _) => Screen::Lessons,
@@ -214,9 +224,10 @@ impl Page {
         let mut parts: Vec<&str> = guest.into_iter().chain(subject.as_deref()).collect();
         match self.screen() {
             Screen::Lessons => parts = vec![t!("web-header-learn")],
-            Screen::Present => parts.push(t!("web-header-present")),
+            Screen::Teach => parts = vec![t!("web-header-teach")],
+            Screen::Present => parts.push(t!("web-present")),
             Screen::Play if parts.is_empty() => return t!("web-title").into(),
-            Screen::Play => parts.push(t!("web-header-play")),
+            Screen::Play => parts.push(t!("web-header-playground")),
             Screen::Learn => {}
         }
         parts.push("Orrery");
@@ -277,7 +288,7 @@ impl Page {
     /// Goes to the screen that the user has chosen.
     pub(super) fn switch_screen(&mut self, screen: Screen) {
         let mode = self.mode_for(screen);
-        let is_in_list = self.screen() == Screen::Lessons;
+        let is_covered = self.screen().covers_cluster();
 
         if let Some(visit) = &mut self.visit {
             match visit.guest {
@@ -295,9 +306,13 @@ impl Page {
                 let address = Address::of_run(&self.place.before_lecture);
                 self.place.requests.push(Request::Push(address));
             }
-            // The header's Learn tab stands for the list too.
-            Screen::Learn if is_in_list => {}
-            Screen::Play | Screen::Present if is_in_list && self.has_finished_with_run() => {
+            Screen::Teach if self.activity.scene().is_some() => {
+                let run = self.place.before_lecture.clone();
+                self.place.requests.push(Request::Push(Address { run, mode }));
+            }
+            // The Learn door stands for the list too.
+            Screen::Learn if is_covered => self.place.push_mode(self.mode_for(Screen::Lessons)),
+            Screen::Play | Screen::Present if is_covered && self.has_finished_with_run() => {
                 self.go_home((screen == Screen::Present).then_some(Mode::Present));
             }
             _ => self.place.push_mode(mode),
@@ -313,13 +328,19 @@ impl Page {
             _ if screen == usual => None,
             Screen::Play => Some(Mode::Play),
             Screen::Lessons => Some(Mode::Lessons),
+            Screen::Teach => Some(Mode::Teach),
             Screen::Present => Some(Mode::Present),
         }
     }
 
-    /// Returns whether the lesson list covers a lesson's or a tutorial's cluster, not the user's own.
+    /// Returns whether the covered cluster is a lesson's or a tutorial's, not the user's own. An exam
+    /// ends only with its own button.
     fn has_finished_with_run(&self) -> bool {
-        self.activity != Activity::Playground || self.place.address.run.starts_with(LESSON)
+        match self.activity {
+            Activity::Playground => self.place.address.run.starts_with(LESSON),
+            Activity::Exam(_) => false,
+            _ => true,
+        }
     }
 
     /// Returns to the user's own cluster. If the activity took place there, it ends.
@@ -368,6 +389,9 @@ impl Page {
 
         self.present.close_panels();
         self.present.overlay = None;
+        if before == Screen::Teach && self.dialogs.open.is_none() {
+            self.dialogs.share = ShareState::default();
+        }
         if screen == Screen::Learn {
             self.layout.begin_reading();
         }

@@ -136,8 +136,8 @@ impl Page {
             TutorialMessage::Chapter(text) => {
                 let is_revised = tutorial.is_loaded;
                 tutorial.set_text(*text);
-                // The user has dropped the notes that the list covers.
-                if is_revised && self.screen() == Screen::Lessons {
+                // The user has dropped the notes that a page covers.
+                if is_revised && self.screen().covers_cluster() {
                     self.place.push_mode(None);
                 }
             }

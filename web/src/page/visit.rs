@@ -113,13 +113,13 @@ mod tests {
     fn restores_the_page_after_viewing_two_clusters() {
         let mut original = Page::default();
         original.run.time.at = 7;
-        original.dialogs.open = Some(Dialog::Teach);
+        original.dialogs.open = Some(Dialog::Help);
 
         let mut page = original.clone();
         page.set_guest(Some(Guest::Student("Anna".into())));
         page.set_guest(Some(Guest::Student("Ben".into())));
         assert_eq!((page.run.time.at, page.dialogs.open), (0, None));
-        assert_eq!(page.title(), "Ben · Play · Orrery");
+        assert_eq!(page.title(), "Ben · Playground · Orrery");
 
         page.set_guest(None);
         assert_eq!(page, original);

@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 use crate::canvas::focus;
 use crate::page::{AuthorState, Bus};
-pub use drafts::{MyLessons, open};
+pub use drafts::{MyLessons, edit_label, open};
 use form::Form;
 pub use header::header;
 use outline::Outline;

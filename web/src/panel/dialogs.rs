@@ -1,25 +1,26 @@
-//! The modal dialog that hosts Share, Find, Shortcuts and the other dialogs, and the shared copy
+//! The modal dialog that hosts Share, Find, Help and the other dialogs, and the shared copy
 //! button.
 
 use std::rc::Rc;
 
 use i18n::t;
-use js_sys::Reflect;
-use protocol::{Found, Item, LessonCard, Question, View};
+use protocol::{Found, Item, Question, View};
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
+use crate::canvas::focus;
 use crate::clipboard::copy;
-use crate::keys::{self, HELP};
 use crate::page::{Action, Bus, Dialog, DialogAction, ShareState};
 use crate::panel::crash::{CrashReport, Report};
 use crate::panel::find::{Find, Scope};
 use crate::panel::gate::Cleared;
+use crate::panel::help::{Help, fidelity};
 use crate::panel::my_clusters::MyClusters;
 use crate::panel::new_cluster::NewCluster;
+use crate::panel::open::OpenForm;
 use crate::panel::remote::OpenAddress;
+use crate::panel::settings::Settings;
 use crate::panel::share::{AnswerForm, ShareForm};
-use crate::panel::teach::Teach;
 
 /// Properties of [`Copy`].
 #[derive(Clone, PartialEq, Properties)]
@@ -71,8 +72,10 @@ pub struct DialogsProps {
     pub about: Option<Rc<Item>>,
     /// The question from the opened link.
     pub question: Option<Rc<Question>>,
-    /// The available lessons.
-    pub lessons: Rc<Vec<LessonCard>>,
+    /// Whether a page, such as the lesson list, covers the cluster.
+    pub is_covered: bool,
+    /// Whether the tour can start.
+    pub offers_tour: bool,
     /// The current diagram.
     pub view: View,
     /// Whether the current cluster has a lesson.
@@ -96,8 +99,8 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
         use_effect_with(props.dialog, move |dialog| {
             let Some(window) = window.cast::<HtmlDialogElement>() else { return };
             match dialog {
-                // The element is already open when one dialog replaces another.
-                Some(_) if window.open() => {}
+                // When one dialog replaces another, the element stays open, and its focused button is gone.
+                Some(_) if window.open() => focus("dialog.window :is(a, button, input)"),
                 Some(_) => {
                     let _ = window.show_modal();
                 }
@@ -113,7 +116,6 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
         let act = bus.act.clone();
         Callback::from(move |_: MouseEvent| act.emit(Action::Dialog(DialogAction::Close)))
     };
-    let is_teaching = props.dialog == Some(Dialog::Teach);
     let (title, body) = match props.dialog {
         None => ("", Html::default()),
         Some(Dialog::Share) => {
@@ -138,8 +140,15 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
                 .map(|report| html! { <CrashReport {report} /> })
                 .unwrap_or_default(),
         ),
-        Some(Dialog::Help) => (t!("web-shortcuts"), html! { <Help /> }),
+        Some(Dialog::Help) => {
+            let help = html! { <Help offers_tour={props.offers_tour} has_crashed={props.report.is_some()} /> };
+            (t!("web-help"), help)
+        }
+        Some(Dialog::Settings) => (t!("web-settings"), html! { <Settings /> }),
         Some(Dialog::NewCluster) => (t!("web-new-cluster"), html! { <NewCluster /> }),
+        Some(Dialog::OpenAddress) if props.address.is_empty() => {
+            (t!("web-open"), html! { <OpenForm is_covered={props.is_covered} /> })
+        }
         Some(Dialog::OpenAddress) => {
             let address = props.address.clone();
             (
@@ -148,69 +157,14 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
             )
         }
         Some(Dialog::MyClusters) => (t!("web-clusters"), html! { <MyClusters /> }),
-        Some(Dialog::Teach) => (t!("web-teach"), Html::default()),
     };
     html! {
-        <dialog ref={window} class={classes!("window", is_teaching.then_some("wide"))} aria-labelledby="dialog-title" {onclose}>
+        <dialog ref={window} class="window" aria-labelledby="dialog-title" {onclose}>
             if props.dialog.is_some() {
                 <h2 id="dialog-title">{ title }</h2>
                 { body }
-            }
-            // Always mounted, so that grading results survive viewing a student's cluster.
-            <div class="teach" hidden={!is_teaching}><Teach open={is_teaching} lessons={props.lessons.clone()}
-                share={props.share.clone()} /></div>
-            if props.dialog.is_some() {
                 <p class="end"><button type="button" class="button" onclick={close}>{ t!("web-close") }</button></p>
             }
         </dialog>
-    }
-}
-
-fn fidelity(version: &str) -> Html {
-    html! {
-        <>
-            <p>{ t!("web-fidelity-intro", version) }</p>
-            <dl class="facts">
-                <dt>{ t!("web-fidelity-simulated") }</dt>
-                <dd>{ t!("web-fidelity-simulated-list") }</dd>
-                <dt>{ t!("web-fidelity-simplified") }</dt>
-                <dd>{ t!("web-fidelity-simplified-list") }</dd>
-                <dt>{ t!("web-fidelity-absent") }</dt>
-                <dd>{ t!("web-fidelity-absent-list") }</dd>
-            </dl>
-            <p><a class="button" href={licenses_url()} target="_blank">{ t!("web-fidelity-licenses") }</a></p>
-        </>
-    }
-}
-
-/// Returns the URL of the license notices. The single HTML file has them inside.
-fn licenses_url() -> String {
-    let inside = Reflect::get(&js_sys::global(), &"orreryInside".into());
-    let url = inside.and_then(|inside| Reflect::get(&inside, &"licenses".into()));
-    url.ok().and_then(|url| url.as_string()).unwrap_or_else(|| "licenses.txt".into())
-}
-
-/// Renders the list of shortcuts and the switch for single-key shortcuts.
-#[component]
-fn Help() -> Html {
-    crate::language::use_language();
-    let on = use_state(keys::enabled);
-    let onchange = {
-        let on = on.clone();
-        Callback::from(move |_: Event| {
-            keys::set_enabled(!*on);
-            on.set(!*on);
-        })
-    };
-    html! {
-        <>
-            <p>{ t!("web-dialog-shortcuts-scope") }</p>
-            <dl class="facts">
-                { for HELP.iter().map(|(key, text)| html! {
-                    <><dt><kbd>{ *key }</kbd></dt><dd>{ text.text() }</dd></>
-                }) }
-            </dl>
-            <label class="check"><input type="checkbox" checked={*on} {onchange} />{ t!("web-dialog-shortcuts-enable") }</label>
-        </>
     }
 }

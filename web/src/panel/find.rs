@@ -1,6 +1,8 @@
 //! The Find dialog. The worker searches the objects, and [`results`] adds what the page knows.
 
+mod commands;
 mod results;
+mod target;
 
 use std::rc::Rc;
 
@@ -10,10 +12,12 @@ use protocol::{Command, Found};
 use web_sys::{HtmlInputElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
-use crate::page::{Action, Bus, DialogAction, StageAction};
+use crate::page::{Action, Bus, Screen, StageAction};
 use crate::status_icon::Symbol;
+pub use commands::offers_tour;
 pub use results::Scope;
-use results::{SearchResult, Target};
+use results::SearchResult;
+pub use target::Target;
 
 /// The debounce delay for searches, which can take longer than a keystroke in a large cluster.
 const DEBOUNCE_MS: u32 = 80;
@@ -40,8 +44,11 @@ pub fn Find(props: &FindProps) -> Html {
     });
     let found = props.found.as_deref();
     let results = props.scope.search(found.unwrap_or(&Found::default()));
+    let is_covered = props.scope.is_covered;
     let go = Callback::from(move |target: Target| {
-        bus.act.emit(Action::Dialog(DialogAction::Close));
+        if is_covered && target.is_in_workspace() {
+            bus.act.emit(Action::Screen(Screen::Play));
+        }
         target.open(&bus);
     });
     use_effect_with(*at, |_| reveal_active_result());

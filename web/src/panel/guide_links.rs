@@ -53,8 +53,9 @@ fn chapter_address(scene: usize) -> Option<String> {
     is_available().then(|| format!("{GUIDE_FOLDER}{name}/"))
 }
 
-/// The single HTML file and a SCORM package have no guide, and a figure must stay on its page.
-fn is_available() -> bool {
+/// Returns whether the page may lead to the guide. The single HTML file and a SCORM package have
+/// none, and a figure must stay on its page.
+pub fn is_available() -> bool {
     let is_single_file = js::property(&js_sys::global(), "orreryInside").is_truthy();
     !is_single_file && !lms::is_package() && !query::is_figure()
 }

@@ -25,7 +25,6 @@ use crate::page::{Action, Allowed, Bus, ClassState, LessonRules, Screen};
 use crate::panel::class::{self, NameForm};
 use assignment::Overview;
 use course::Course;
-pub use course::open_drafts_tab;
 use lesson::Lesson;
 pub use prose::remedy;
 pub use tracks::{open as open_lesson, open_first_lesson};

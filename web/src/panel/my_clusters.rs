@@ -1,6 +1,7 @@
-//! The My clusters dialog: the runs saved in this browser, to name, reopen, download or delete.
+//! The All clusters dialog: the runs saved in this browser, to name, reopen, download or delete.
 
 use i18n::t;
+use protocol::Address;
 use wasm_bindgen::JsValue;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -10,7 +11,7 @@ use crate::js::property;
 use crate::page::{Action, Bus, DialogAction, SavingState, WriteStatus};
 use crate::saved_runs::{self, JsRecord, call};
 use crate::saving::use_saving_state;
-use crate::{backup, run_address};
+use crate::{backup, navigation, run_address};
 
 /// Properties of [`MyClusters`].
 #[derive(Clone, PartialEq, Properties)]
@@ -79,22 +80,16 @@ fn row(
             call("rename", &[id.as_str().into(), name.into()]);
         })
     };
-    let title =
-        [run.text("title"), run.text("key").replace(run_address::LESSON, ""), first_file(run)];
-    let title = title.into_iter().find(|title| !title.is_empty() && !title.starts_with('#'));
-    let unsaved = saving.status_of(&id);
-    let saved = match run.number("savedAt") {
-        _ if unsaved == Some(WriteStatus::Pending) => t!("web-clusters-saving").into(),
-        _ if saving.is_downloaded(&id) => t!("web-clusters-downloaded").into(),
-        _ if unsaved.is_some() => t!("web-clusters-unsaved").into(),
+    let saved = match (status_text(saving, &id), run.number("savedAt")) {
+        (Some(status), _) => status.into(),
         _ if is_open => t!("web-clusters-open-now").into(),
-        at if at > 0.0 => local_time(at, &bus.language),
+        (None, at) if at > 0.0 => local_time(at, &bus.language),
         _ => t!("web-clusters-earlier").into(),
     };
     html! {
         <li key={id.clone()} class={classes!(is_open.then_some("open"))}>
             <input type="text" maxlength="80" aria-label={t!("web-clusters-name")} value={run.text("name")} {oninput}
-                placeholder={title.unwrap_or_else(|| t!("web-clusters-untitled").into())} />
+                placeholder={default_name(run)} />
             <p class="note quiet">{ saved }<code>{ run.text("detail") }</code></p>
             <p>
                 { if is_deleting { button("harm", t!("web-clusters-confirm"), delete) } else { button("soft", t!("web-clusters-open"), open) } }
@@ -103,6 +98,28 @@ fn row(
             </p>
         </li>
     }
+}
+
+/// Says why the run with this ID isn't saved. Returns `None` if it has no unsaved changes.
+pub fn status_text(saving: &SavingState, id: &str) -> Option<&'static str> {
+    Some(match saving.status_of(id)? {
+        WriteStatus::Pending => t!("web-clusters-saving"),
+        _ if saving.is_downloaded(id) => t!("web-clusters-downloaded"),
+        _ => t!("web-clusters-unsaved"),
+    })
+}
+
+/// Returns the name that the user gave a run, or else one that describes it.
+pub fn name_of(run: &JsRecord) -> String {
+    let name = run.text("name");
+    if name.trim().is_empty() { default_name(run) } else { name }
+}
+
+fn default_name(run: &JsRecord) -> String {
+    let names =
+        [run.text("title"), run.text("key").replace(run_address::LESSON, ""), first_file(run)];
+    let name = names.into_iter().find(|name| !name.is_empty() && !name.starts_with('#'));
+    name.unwrap_or_else(|| t!("web-clusters-untitled").into())
 }
 
 /// Returns the name of the file in the editor's first tab, or of its folder. It's empty if there is
@@ -118,6 +135,9 @@ fn open(bus: &Bus, id: &str) {
     bus.act.emit(Action::Dialog(DialogAction::Close));
     if saved_runs::current().is_none_or(|run| run.text("id") != id) {
         run_address::reopen(bus, id);
+    } else {
+        // A page may cover it.
+        navigation::push(&Address::of_run(run_address::hash()));
     }
 }
 

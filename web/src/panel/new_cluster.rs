@@ -1,4 +1,4 @@
-//! The New cluster dialog: platform, nodes, cloud provider, add-ons and opening a file.
+//! The New cluster dialog: platform, nodes, cloud provider and add-ons.
 
 use i18n::{Message, msg, t};
 use protocol::{Command, Start};
@@ -8,7 +8,6 @@ use yew::prelude::*;
 
 use crate::field::Field;
 use crate::page::{Action, Bus, DialogAction};
-use crate::run_address;
 
 /// Each add-on's name in scenario files, its label, and whether it's enabled by default.
 const ADDONS: [(&str, Message, bool); 5] = [
@@ -86,22 +85,6 @@ pub fn NewCluster() -> Html {
         })
     };
     let largest = start.reform(|_: MouseEvent| Start::Largest);
-    let before = run_address::before().map(|before| {
-        let bus = bus.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            run_address::reopen(&bus, &before);
-            bus.act.emit(Action::Dialog(DialogAction::Close));
-        });
-        html! { <button type="button" class="button" {onclick}>{ t!("web-cluster-previous") }</button> }
-    });
-    let onchange = Callback::from(move |event: Event| {
-        let input = event.target_dyn_into::<HtmlInputElement>();
-        let file = input.and_then(|input| input.files()).and_then(|files| files.get(0));
-        if let Some(file) = file {
-            bus.act.emit(Action::Dialog(DialogAction::Close));
-            crate::import::open_file(&bus, &file);
-        }
-    });
     let has_platform = use_state(|| false);
     let choose_platform = {
         let has_platform = has_platform.clone();
@@ -164,7 +147,6 @@ pub fn NewCluster() -> Html {
                 { field("proxy-delay", t!("web-cluster-proxy-delay"), "", t!("web-cluster-proxy-delay-note")) }
                 { field("seed", t!("web-cluster-seed"), "1", t!("web-cluster-seed-note")) }
                 <p class="end">
-                    { before.unwrap_or_default() }
                     <button type="button" class="button" onclick={sample}>{ t!("web-cluster-start-sample") }</button>
                     <button type="submit" class="button primary">{ t!("web-cluster-start-empty") }</button>
                 </p>
@@ -173,9 +155,6 @@ pub fn NewCluster() -> Html {
                 <button type="button" class="button" onclick={largest}>{ t!("web-cluster-largest") }</button>
                 <span class="quiet">{ t!("web-cluster-largest-note") }</span>
             </p>
-            <label class="fileline">{ t!("web-cluster-open-file") }{ " " }
-                <input type="file" {onchange} />
-            </label>
         </>
     }
 }

@@ -13,12 +13,13 @@ mod projector;
 mod qr;
 mod skip_wait;
 pub mod steps;
-mod thumbnail;
+pub mod thumbnail;
 
 use std::cell::Cell;
 use std::rc::Rc;
 
-use protocol::SceneAddress;
+use i18n::t;
+use protocol::{LECTURES, SceneAddress};
 use yew::prelude::*;
 
 use crate::canvas::DIAGRAM;
@@ -70,9 +71,19 @@ fn open_lecture(scene: usize) {
     navigation::go(&SceneAddress::start_of(scene).to_string());
 }
 
-/// Opens the built-in lecture where the user left it, in case they closed it by accident.
-pub fn resume_lecture() {
-    navigation::go(&LAST_STEP.get().to_string());
+/// Opens the lecture with this index where the user left it, in case they closed it by accident.
+pub fn resume_lecture(lecture: usize) {
+    let scenes = &LECTURES[lecture];
+    if scenes.contains(&LAST_STEP.get().scene) {
+        navigation::go(&LAST_STEP.get().to_string());
+    } else {
+        open_lecture(scenes.start);
+    }
+}
+
+/// Returns the title of the lecture with this index in [`LECTURES`].
+pub fn lecture_title(lecture: usize) -> &'static str {
+    if lecture == 0 { t!("lecture-title") } else { t!("lecture-title-running") }
 }
 
 /// Returns a click handler that dispatches an action.

@@ -346,7 +346,7 @@ fn save_button(file: Rc<str>, decisions: Option<Decisions>, is_primary: bool, bu
 fn ShareOptions(props: &ShareOptionsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let teach = Callback::from(move |_: MouseEvent| {
-        bus.act.emit(Action::Dialog(DialogAction::Open(Dialog::Teach)));
+        bus.act.emit(Action::Dialog(DialogAction::AssignShared));
     });
     let embed = {
         let embed = props.embed.clone();

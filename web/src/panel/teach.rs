@@ -1,180 +1,150 @@
-//! The teacher's dialog, which creates class links and grades submission codes.
+//! The Teach page: the lectures, the user's own slides, scenes and lessons, and classes.
 
+mod classes;
 mod graders;
 mod invite;
+mod job;
 mod results;
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
-use gloo_timers::callback::Timeout;
 use i18n::t;
-use protocol::{ClassMessage, ClassReport, Command, LessonCard, Message};
-use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use protocol::{DraftSource, LECTURES, LessonCard};
 use yew::prelude::*;
 
-use crate::page::ShareState;
-use crate::panel::remote;
-use crate::worker_handle::WorkerHandle;
-use graders::Graders;
-use invite::ClassLinkForm;
-use results::ClassResults;
+use crate::canvas::focus;
+use crate::icon::{self, icon};
+use crate::page::{Action, Bus, DialogAction, Page, Screen, ShareState};
+use crate::panel::author::MyLessons;
+use crate::panel::present::thumbnail::thumbnail;
+use crate::panel::{present, tutorial};
+use classes::Classes;
+pub use job::run_job;
+
+/// The scenes whose pictures stand for each lecture, as indexes in [`protocol::SCENES`].
+const PICTURED_SCENES: [[usize; 4]; LECTURES.len()] = [[0, 10, 14, 18], [20, 22, 25, 26]];
 
 /// Properties of [`Teach`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct TeachProps {
-    /// Whether the dialog is visible. Its state is preserved while it's hidden.
-    pub open: bool,
-    /// The available lessons.
-    pub lessons: Rc<Vec<LessonCard>>,
-    /// The current cluster's share link, if the user came from the Share dialog.
-    pub share: ShareState,
+    /// Whether the page is on screen.
+    is_open: bool,
+    /// The built-in lessons.
+    lessons: Rc<Vec<LessonCard>>,
+    /// The lesson or cluster that the user came to assign.
+    share: ShareState,
+    /// Whether the lesson editor may open.
+    can_author: bool,
+    /// The open lesson or chapter, which can be copied into a draft.
+    draft_source: Option<DraftSource>,
 }
 
-/// The progress of grading.
-#[derive(Clone, Debug, Default, PartialEq)]
-enum Grading {
-    #[default]
-    Nothing,
-    /// The number of submissions graded so far, and the total.
-    Runs(u32, u32),
-    /// Grading failed. Holds the reason.
-    Failed(String),
-    Done(Rc<ClassReport>),
+impl TeachProps {
+    /// Reads the page's state.
+    pub fn of(page: &Page) -> TeachProps {
+        let is_open = page.screen() == Screen::Teach;
+        TeachProps {
+            is_open,
+            lessons: page.learn.lessons.clone(),
+            share: if is_open { page.dialogs.share.clone() } else { ShareState::default() },
+            can_author: page.can_author(),
+            draft_source: page.draft_source(),
+        }
+    }
 }
 
-/// Renders the content of the teacher's dialog.
+/// Renders the page.
 #[component]
 pub fn Teach(props: &TeachProps) -> Html {
-    crate::language::use_language();
-    let grading = use_state(Grading::default);
-    let assigned = use_state_eq(String::new);
-    let graders = use_memo((), |()| Graders::new(grading.setter()));
-    let text = use_node_ref();
-    let codes = use_mut_ref(String::new);
-    {
-        let graders = graders.clone();
-        use_effect_with(props.open, move |_| move || graders.end_if_idle());
-    }
+    let bus = use_context::<Bus>().expect("the app provides the bus");
 
-    let prepare = {
-        let graders = graders.clone();
-        Callback::from(move |event: InputEvent| {
-            graders.prepare(&event.target_unchecked_into::<HtmlTextAreaElement>().value());
-        })
-    };
-    let check = {
-        let (text, codes) = (text.clone(), codes.clone());
-        let link = assigned.trim().to_owned();
-        Callback::from(move |_: MouseEvent| {
-            let Some(field) = text.cast::<HtmlTextAreaElement>() else { return };
-            codes.replace(field.value());
-            graders.grade(link.clone(), field.value());
-        })
-    };
-    let onassign = {
-        let assigned = assigned.setter();
-        Callback::from(move |link: String| assigned.set(link))
-    };
-    let oninput = onassign.reform(input_value);
+    let came_to_assign = props.share.lesson.is_some() || props.share.fragment.is_some();
+    use_effect_with(came_to_assign, |came_to_assign| {
+        if *came_to_assign {
+            focus(".invite");
+        }
+    });
 
-    if !props.open {
-        return Html::default();
-    }
-    let running = matches!(*grading, Grading::Runs(..));
     html! {
         <>
-            <ClassLinkForm lessons={props.lessons.clone()} share={props.share.clone()} {onassign} />
-            <section class="handins">
-                <h3>{ t!("web-teach-submissions") }</h3>
-                <label for="codes">{ t!("web-teach-paste") }</label>
-                <textarea ref={text} id="codes" class="field" rows="4" spellcheck="false" defaultvalue={codes.borrow().clone()}
-                    oninput={prepare} />
-                <label for="assigned">{ t!("web-teach-assigned") }</label>
-                <input id="assigned" type="text" class="field" spellcheck="false" autocomplete="off"
-                    placeholder={t!("web-teach-assigned-empty")} value={(*assigned).clone()} {oninput} />
-                <p class="row">
-                    <button type="button" class="button primary" onclick={check} disabled={running}>{ t!("web-teach-grade") }</button>
-                    <span role="status">{ status_text(&grading) }</span>
-                </p>
-                if let Grading::Done(report) = &*grading {
-                    <ClassResults report={report.clone()} />
-                }
-            </section>
+            if props.is_open {
+                <div class="teach-banner">
+                    <div>
+                        <p class="kicker">{ t!("web-teach-kicker") }</p>
+                        <h2>{ t!("web-teach-title") }</h2>
+                        <p>{ t!("web-teach-intro") }</p>
+                    </div>
+                    { for (0..LECTURES.len()).map(|lecture| lecture_card(lecture, &bus)) }
+                </div>
+                <div class="teach-cards">
+                    { slides_card(&bus) }
+                    { cluster_card(&bus) }
+                    <section>
+                        { card_title(icon::PENCIL, t!("web-author-my-lessons"), t!("web-teach-lessons-note")) }
+                        if props.can_author {
+                            <MyLessons source={props.draft_source.clone()} />
+                        } else {
+                            <p>{ t!("web-teach-lessons-closed") }</p>
+                        }
+                    </section>
+                </div>
+            }
+            <Classes open={props.is_open} lessons={props.lessons.clone()} share={props.share.clone()} />
         </>
     }
 }
 
-fn input_value(event: InputEvent) -> String {
-    event.target_unchecked_into::<HtmlInputElement>().value()
-}
+fn lecture_card(lecture: usize, bus: &Bus) -> Html {
+    let number = lecture + 1;
+    let summary =
+        if lecture == 0 { t!("web-teach-lecture-first") } else { t!("web-teach-lecture-second") };
 
-/// Sends a command to a worker of its own, so that a crash can't take the teacher's cluster along.
-/// The worker ends when `hear` returns true. Its loss is reported as [`ClassMessage::Failed`].
-pub fn run_job(
-    slot: &Rc<RefCell<Option<WorkerHandle>>>,
-    command: Command,
-    hear: Callback<Message, bool>,
-) {
-    let worker = slot.clone();
-    let heard = Callback::from(move |message: Message| {
-        let worker = worker.clone();
-        if let Message::Fetch(request) = &message {
-            let reply = move |result| {
-                if let Some(worker) = &*worker.borrow() {
-                    worker.send(Command::Fetched(result));
-                }
-            };
-            remote::fetch(request, Callback::noop(), reply.into());
-        } else if hear.emit(message) {
-            // The handle owns this message handler, which has to return first.
-            let finished = worker.take();
-            Timeout::new(0, move || drop(finished)).forget();
-        }
-    });
-
-    let lost = heard.reform(|why| Message::Class(ClassMessage::Failed(why)));
-    match WorkerHandle::start(heard, lost.clone(), true) {
-        Ok(worker) => {
-            worker.send(command);
-            slot.replace(Some(worker));
-        }
-        Err(why) => lost.emit(why),
+    html! {
+        <section class="lecture-card">
+            <div class="pictures">{ for PICTURED_SCENES[lecture].map(|scene| thumbnail(Some(scene))) }</div>
+            <p class="kicker">{ t!("web-teach-lecture-facts", number, count = LECTURES[lecture].len()) }</p>
+            <h3>{ present::lecture_title(lecture) }</h3>
+            <p>{ summary }</p>
+            <p class="button-row">
+                <button type="button" class="button present-lecture" onclick={move |_| present::resume_lecture(lecture)}>
+                    { t!("web-teach-present-lecture", number) }
+                </button>
+                { tutorial::copy_button(lecture, &Callback::noop(), bus) }
+            </p>
+        </section>
     }
 }
 
-fn status_text(grading: &Grading) -> String {
-    match grading {
-        Grading::Nothing => String::new(),
-        Grading::Runs(_, 0) => t!("web-teach-starting").into(),
-        Grading::Runs(done, of) => t!("web-teach-grading", done, total = of),
-        Grading::Failed(why) => why.clone(),
-        Grading::Done(report) if report.all.is_empty() => t!("web-teach-no-codes").into(),
-        Grading::Done(report) if !report.totals.is_empty() => {
-            let solved = report.totals.iter().filter(|total| total.solved == total.count).count();
-            t!("web-teach-solved-all", solved, total = report.totals.len())
-        }
-        Grading::Done(report) if report.by_lesson().len() > 1 => {
-            t!("web-teach-different", count = report.by_lesson().len())
-        }
-        Grading::Done(report) => {
-            let solved = report.all.iter().filter(|submission| submission.is_solved()).count();
-            t!("web-teach-solved", solved, total = report.all.len())
-        }
+fn slides_card(bus: &Bus) -> Html {
+    let onclick = bus.act.reform(|_| Action::Dialog(DialogAction::OpenAddress("".into())));
+
+    html! {
+        <section>
+            { card_title(icon::IMAGE, t!("web-teach-slides"), t!("web-teach-slides-note")) }
+            <p>{ t!("web-teach-slides-text") }</p>
+            <p class="button-row"><button type="button" class="button outlined" {onclick}>{ t!("web-teach-slides-open") }</button></p>
+        </section>
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use protocol::Graded;
+fn cluster_card(bus: &Bus) -> Html {
+    let onclick = bus.act.reform(|_| Action::Screen(Screen::Present));
 
-    use super::*;
+    html! {
+        <section>
+            { card_title(icon::MAXIMIZE, t!("web-teach-cluster"), t!("web-teach-cluster-note")) }
+            <p>{ t!("web-teach-cluster-text") }</p>
+            <p class="button-row"><button type="button" class="button outlined" {onclick}>{ t!("web-teach-present-cluster") }</button></p>
+        </section>
+    }
+}
 
-    #[test]
-    fn counts_completed_submissions() {
-        let graded = |done| Graded { steps: 2, done, ..Graded::default() };
-        let all = vec![graded(2), graded(1), Graded::default()];
-        let report = ClassReport { all, ..ClassReport::default() };
-        assert_eq!(status_text(&Grading::Done(Rc::new(report))), "1 of 3 completed the lesson.");
+fn card_title(icon_path: &'static str, title: &str, note: &str) -> Html {
+    html! {
+        <div class="track-title">
+            { icon(icon_path) }
+            <h2>{ title }</h2>
+            <p class="quiet note">{ note }</p>
+        </div>
     }
 }

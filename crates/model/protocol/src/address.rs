@@ -18,6 +18,8 @@ pub enum Mode {
     Play,
     /// Behind the lesson list.
     Lessons,
+    /// Behind the Teach page.
+    Teach,
     /// Enlarged for a projector.
     Present,
     /// Behind the slide with this index, which is made from the run's notes.
@@ -54,6 +56,7 @@ impl Mode {
         let mode = match first {
             "play" => Some(Mode::Play),
             "learn" => Some(Mode::Lessons),
+            "teach" => Some(Mode::Teach),
             "present" => Some(Mode::Present),
             "visit" => Some(Mode::Visit),
             _ => slide().map(Mode::Slide),
@@ -68,6 +71,7 @@ impl fmt::Display for Address {
             None => return f.write_str(&self.run),
             Some(Mode::Play) => f.write_str("#play")?,
             Some(Mode::Lessons) => f.write_str("#learn")?,
+            Some(Mode::Teach) => f.write_str("#teach")?,
             Some(Mode::Present) => f.write_str("#present")?,
             Some(Mode::Slide(index)) => write!(f, "#slide-{}", index + 1)?,
             Some(Mode::Visit) => f.write_str("#visit")?,
@@ -93,6 +97,7 @@ mod tests {
     #[test]
     fn a_mode_comes_before_the_run() {
         check("#learn", Some(Mode::Lessons), "");
+        check("#teach/own/1", Some(Mode::Teach), "#own/1");
         check("#present/lesson/job/2", Some(Mode::Present), "#lesson/job/2");
         check("#slide-3/own/1", Some(Mode::Slide(2)), "#own/1");
     }

@@ -12,7 +12,7 @@ use protocol::{
 use yew::Reducible;
 
 use super::*;
-use crate::page::Arrangement;
+use crate::page::{Arrangement, DialogAction};
 use crate::page::test_support::lesson;
 use crate::page::{Action, Allowed, Diagnosis, LessonRules, Move, PresentAction, SimulatorAction};
 use work::Work;
@@ -26,7 +26,8 @@ const LECTURE: &str = "#scene/2";
 /// An address that the worker refuses.
 const MISSING: &str = "#lesson/missing";
 const RUNS: [&str; 8] = ["", OWN, TUTORIAL, DRAFT, JOB, EXAM, LECTURE, "#scene/3/2"];
-const SCREENS: [Screen; 4] = [Screen::Play, Screen::Lessons, Screen::Learn, Screen::Present];
+const SCREENS: [Screen; 5] =
+    [Screen::Play, Screen::Lessons, Screen::Learn, Screen::Teach, Screen::Present];
 
 /// A browser tab, whose worker answers in order, but only when it's told to.
 #[derive(Default)]
@@ -236,8 +237,11 @@ fn check(run: &str, screens: &[Screen], address: &str, title: &str) {
 #[test]
 fn each_screen_has_an_address_and_a_title() {
     check("", &[Screen::Learn], "#learn", "Learn · Orrery");
+    check(OWN, &[Screen::Teach], "#teach/own/1", "Teach · Orrery");
+    check(DRAFT, &[Screen::Teach, Screen::Learn], "#learn/own/lesson-1", "Learn · Orrery");
+    check(LECTURE, &[Screen::Teach], "#teach/own/1", "Teach · Orrery");
     check(OWN, &[Screen::Present], "#present/own/1", "Present · Orrery");
-    check(JOB, &[Screen::Play], "#play/lesson/job", "job · Play · Orrery");
+    check(JOB, &[Screen::Play], "#play/lesson/job", "job · Playground · Orrery");
     check(JOB, &[Screen::Play, Screen::Learn], JOB, "job · Orrery");
     check(EXAM, &[], EXAM, "Exam: exam-pod~1 · Orrery");
     check(LECTURE, &[], LECTURE, "Scene 2 · Present · Orrery");
@@ -248,12 +252,30 @@ fn leaving_an_activity_returns_to_the_users_cluster() {
     let title = "Orrery: a Kubernetes simulator";
     check(JOB, &[Screen::Lessons, Screen::Play], OWN, title);
     check(TUTORIAL, &[Screen::Lessons, Screen::Play], OWN, title);
+    check(DRAFT, &[Screen::Teach, Screen::Play], OWN, title);
     check(LECTURE, &[Screen::Play], OWN, title);
 }
 
 #[test]
-fn the_lesson_list_covers_the_cluster_from_the_start() {
-    for address in ["#learn", "#learn/own/1", "#learn/lesson/job"] {
+fn the_teach_page_is_no_way_out_of_an_exam() {
+    check(EXAM, &[Screen::Teach, Screen::Play], "#play/lesson/exam-pod~1", "Exam: exam-pod~1 · Playground · Orrery");
+}
+
+#[test]
+fn the_teach_page_offers_a_draft_until_the_user_leaves_it() {
+    let mut tab = Tab::at(DRAFT);
+    tab.act(Action::Dialog(DialogAction::Assign("#13.abc.x".into())));
+    tab.act(Action::Dialog(DialogAction::Close));
+    assert_eq!(tab.page.screen(), Screen::Teach);
+    assert!(tab.page.dialogs.share.lesson.is_some());
+
+    tab.traverse(-1);
+    assert_eq!(tab.page.dialogs.share, ShareState::default());
+}
+
+#[test]
+fn a_page_covers_the_cluster_from_the_start() {
+    for address in ["#learn", "#learn/own/1", "#learn/lesson/job", "#teach", "#teach/lesson/job"] {
         assert_eq!(Tab::at(address).page.arrangement(), Arrangement::Covered, "{address}");
     }
     assert_eq!(Tab::at(OWN).page.arrangement(), Arrangement::Columns);
@@ -261,7 +283,7 @@ fn the_lesson_list_covers_the_cluster_from_the_start() {
 
 #[test]
 fn a_refused_address_returns_to_the_previous_one() {
-    for previous in ["", "#learn/own/1", "#present/own/1", JOB, "#play/lesson/job", LECTURE] {
+    for previous in ["", "#learn/own/1", "#teach/own/1", "#present/own/1", JOB, "#play/lesson/job", LECTURE] {
         let mut tab = Tab::at(previous);
         tab.go(Address::of_run(MISSING));
         tab.settle();

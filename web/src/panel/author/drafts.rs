@@ -14,9 +14,24 @@ pub fn open(bus: &Bus, source: DraftSource) -> Callback<MouseEvent> {
     send(bus, AuthorCommand::Open(source))
 }
 
-/// Renders the My lessons tab.
+/// Returns the label of the button that copies a lesson or a chapter into the editor.
+pub fn edit_label(source: &DraftSource) -> &'static str {
+    match source {
+        DraftSource::Chapter => t!("web-author-edit-chapter"),
+        _ => t!("web-author-edit-lesson"),
+    }
+}
+
+/// Properties of [`MyLessons`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct MyLessonsProps {
+    /// The open lesson or chapter, which can be copied into a draft.
+    pub source: Option<DraftSource>,
+}
+
+/// Renders the ways to start a draft, and the saved ones.
 #[component]
-pub fn MyLessons() -> Html {
+pub fn MyLessons(props: &MyLessonsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let onfile = {
         let bus = bus.clone();
@@ -25,14 +40,16 @@ pub fn MyLessons() -> Html {
     };
 
     html! {
-        <section class="course-wide">
-            <h2>{ t!("web-author-my-lessons") }</h2>
-            <p class="row">
-                <button type="button" class="button primary" onclick={open(&bus, DraftSource::Cluster)}>{ t!("web-author-new") }</button>
-                { button(t!("web-author-open-file"), import::choose_file(".yaml,.yml,.json", onfile)) }
-            </p>
+        <>
             <MyClusters only_drafts=true />
-        </section>
+            <p class="button-row">
+                <button type="button" class="button outlined" onclick={open(&bus, DraftSource::Cluster)}>{ t!("web-author-new") }</button>
+                { button(t!("web-author-open-file"), import::choose_file(".yaml,.yml,.json", onfile)) }
+                if let Some(source) = &props.source {
+                    { button(edit_label(source), open(&bus, source.clone())) }
+                }
+            </p>
+        </>
     }
 }
 

@@ -13,7 +13,7 @@ use crate::page::{
 };
 use crate::panel::gate::{self, Cleared};
 use crate::panel::link_contents::link_contents;
-use crate::panel::{learn, remote};
+use crate::panel::{remote};
 use crate::run_address;
 use crate::saving::use_saving_state;
 
@@ -37,8 +37,7 @@ pub fn header(state: &AuthorState, bus: &Bus) -> Html {
     html! {
         <>
             <nav class="breadcrumb" aria-label={t!("web-header-breadcrumb")}>
-                <button type="button" onclick={action(|_, bus| run_address::leave_draft(bus))}>{ t!("web-header-learn") }</button>
-                <button type="button" class="wide" onclick={action(show_drafts)}>{ t!("web-author-my-lessons") }</button>
+                <button type="button" onclick={action(|_, bus| run_address::leave_draft(bus))}>{ t!("web-header-teach") }</button>
                 <h2 aria-current="page">
                     <button type="button" class="link" title={t!("web-author-rename")} onclick={send(bus, AuthorCommand::Select(None))}>{ &draft.title }</button>
                 </h2>
@@ -65,11 +64,6 @@ fn DraftStatus() -> Html {
         Some(WriteStatus::Stalled | WriteStatus::Failed) => t!("web-author-unsaved"),
     };
     html! { <span class="quiet wide source">{ text }</span> }
-}
-
-fn show_drafts(_: &AuthorState, bus: &Bus) {
-    learn::open_drafts_tab();
-    run_address::leave_draft(bus);
 }
 
 fn preview(state: &AuthorState, bus: &Bus) {

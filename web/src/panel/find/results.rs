@@ -1,4 +1,4 @@
-//! The results of Find: the current diagram's objects, then objects, components, diagrams and lessons.
+//! The results of Find: the current diagram's objects, then objects, components, commands and lessons.
 
 use std::rc::Rc;
 
@@ -6,17 +6,23 @@ use i18n::t;
 use protocol::{Choice, Found, Item, Key, LessonCard, StatusIcon, View};
 
 use crate::display::{kind, status};
-use crate::page::{Action, Bus, Page, StageAction};
-use crate::panel::sidebar::{Destination, groups};
-use crate::panel::{class, learn};
+use super::commands::{self, Entry};
+use super::target::Target;
+use crate::page::{Action, Page, StageAction};
+use crate::panel::sidebar::Destination;
+use crate::panel::class;
 use crate::{about, query};
 
-/// The maximum number of components, of diagrams and of lessons.
+/// The maximum number of components, and of lessons.
 const PER_KIND_MAX: usize = 3;
 
 /// What Find searches besides the objects.
 #[derive(Clone, Default, PartialEq)]
 pub struct Scope {
+    /// Whether a page, such as the lesson list, covers the cluster.
+    pub(super) is_covered: bool,
+    /// Which of the page's commands and places are available.
+    commands: commands::Available,
     /// The current diagram.
     view: Option<View>,
     /// The objects that it can be about.
@@ -39,31 +45,6 @@ pub struct SearchResult {
     pub target: Target,
 }
 
-/// What a result opens.
-#[derive(Clone)]
-pub enum Target {
-    /// Whatever this action shows.
-    Action(Action),
-    /// The component with this key, in the Cluster diagram.
-    Component(Key),
-    /// The lesson with this name.
-    Lesson(String),
-}
-
-impl Target {
-    /// Opens the target.
-    pub fn open(self, bus: &Bus) {
-        match self {
-            Target::Action(action) => bus.act.emit(action),
-            Target::Component(key) => {
-                bus.act.emit(Action::Stage(StageAction::Show(View::Cluster)));
-                bus.act.emit(Action::Select(Some(key)));
-            }
-            Target::Lesson(name) => learn::open_lesson(&name, bus),
-        }
-    }
-}
-
 impl Scope {
     /// Collects what the page knows.
     pub fn of(page: &Page) -> Scope {
@@ -77,6 +58,8 @@ impl Scope {
             !page.allowed().other_lessons || class::link().is_some() || query::is_figure();
 
         Scope {
+            is_covered: page.screen().covers_cluster(),
+            commands: commands::Available::of(page),
             view,
             choices: view.map(|view| page.board(view).choices.to_vec()).unwrap_or_default(),
             components: cluster.items().filter(is_component).cloned().collect(),
@@ -95,11 +78,11 @@ impl Scope {
 
         let query = found.text.trim().to_lowercase();
         if query.is_empty() {
-            return self.subjects().chain(objects).collect();
+            return self.subjects().chain(objects).chain(self.commands(&query)).collect();
         }
         objects
             .chain(self.components(&query).take(PER_KIND_MAX))
-            .chain(diagrams(&query).take(PER_KIND_MAX))
+            .chain(self.commands(&query))
             .chain(self.lessons(&query).take(PER_KIND_MAX))
             .collect()
     }
@@ -130,6 +113,23 @@ impl Scope {
         })
     }
 
+    fn commands(&self, query: &str) -> impl Iterator<Item = SearchResult> {
+        let mut entries = self.commands.entries();
+        entries.retain(|entry| matches(query, &[&entry.name, entry.keywords, entry.group]));
+        // "Present" comes before "Present lecture 1", and both before what only mentions the word.
+        entries.sort_by_key(|entry| {
+            let name = entry.name.to_lowercase();
+            (name != query, !name.starts_with(query))
+        });
+
+        entries.into_iter().map(|Entry { name, group, target, .. }| SearchResult {
+            mark: StatusIcon::Plain,
+            name,
+            note: group.into(),
+            target,
+        })
+    }
+
     fn lessons(&self, query: &str) -> impl Iterator<Item = SearchResult> {
         let found = self.lessons.iter().filter(|card| {
             // An incident's concepts would give away its cause.
@@ -144,17 +144,6 @@ impl Scope {
             target: Target::Lesson(card.name.clone()),
         })
     }
-}
-
-fn diagrams(query: &str) -> impl Iterator<Item = SearchResult> {
-    let tabs = groups().flat_map(|group| group.tabs());
-    let found = tabs.filter(|tab| matches(query, &[tab.tab_title(), tab.title()]));
-    found.map(|tab| SearchResult {
-        mark: StatusIcon::Plain,
-        name: tab.title().into(),
-        note: t!("web-diagram").into(),
-        target: Target::Action(tab.action()),
-    })
 }
 
 /// Returns whether every word of a lowercase query is in one of the texts.
@@ -187,20 +176,30 @@ mod tests {
             choices: vec![Choice { key: "deployment/shop/web".into(), label: "shop/web".into() }],
             components: vec![Rc::new(item("part/kubelet/node-1", Kind::Kubelet, None))],
             lessons: Rc::new(vec![lesson("Load balancers", false), lesson("No address", true)]),
+            ..Scope::default()
         };
 
         let results = scope.search(&Found { text: query.into(), ..Found::default() });
-        assert_eq!(results.iter().map(|result| &result.name).collect::<Vec<_>>(), expected);
+        let names: Vec<_> = results.iter().map(|result| &result.name).collect();
+        assert_eq!(names, expected);
     }
 
     #[test]
-    fn an_empty_query_lists_the_objects_of_the_diagram() {
-        check(" ", &["shop/web"]);
+    fn an_empty_query_lists_the_objects_of_the_diagram_and_then_every_command() {
+        let commands = commands::Available::default().entries();
+        let names = commands.iter().map(|entry| entry.name.as_str());
+        check(" ", &["shop/web"].into_iter().chain(names).collect::<Vec<_>>());
+    }
+
+    #[test]
+    fn finds_a_command_by_its_name_or_by_what_it_holds() {
+        check("previous event", &["Previous event"]);
+        check("manifest", &["Files", "Details"]);
     }
 
     #[test]
     fn finds_a_component() {
-        check("Kubelet", &["kubelet, node-1"]);
+        check("Kubelet node", &["kubelet, node-1"]);
     }
 
     #[test]

@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{ExamResults, LessonCard};
+use protocol::{ExamResults, LECTURES, LessonCard, SCENES, SceneAddress};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -12,11 +12,10 @@ use super::exam::{self, ExamSetup, Results, TaskBar};
 use super::tracks::LessonList;
 use super::{progress, started};
 use crate::language;
-use crate::page::{Action, Bus, Dialog, DialogAction};
-use crate::panel::author::{self, MyLessons};
+use crate::page::Bus;
 use crate::panel::dialogs::Copy;
 use crate::panel::gate::Cleared;
-use crate::panel::lecture_offer;
+use crate::panel::guide_links;
 
 /// Properties of [`Course`].
 #[derive(Clone, PartialEq, Properties)]
@@ -40,7 +39,6 @@ enum Tab {
     Lessons,
     Incidents,
     Exam,
-    Drafts,
     /// The results of the last exam, which replace the whole list.
     Results,
 }
@@ -64,11 +62,6 @@ fn first_tab() -> Tab {
 /// Makes the lesson list open on the results of the exam, once that has ended.
 pub fn open_exam_tab() {
     TAB.set(Tab::Results);
-}
-
-/// Makes the lesson list open on the user's drafts.
-pub fn open_drafts_tab() {
-    TAB.set(Tab::Drafts);
 }
 
 /// Renders the lesson list.
@@ -134,8 +127,6 @@ pub fn Course(props: &CourseProps) -> Html {
         Tab::Own => {
             list.tracks(&custom_lessons, props.own.as_ref().map_or(&[], |custom| &custom.summaries))
         }
-        Tab::Drafts if props.is_viewing => Html::default(),
-        Tab::Drafts => html! { <MyLessons /> },
         Tab::Lessons => list.tracks(&course, &[]),
         Tab::Incidents => incident_lists(&list, &incidents),
         Tab::Exam | Tab::Results => html! {
@@ -148,11 +139,10 @@ pub fn Course(props: &CourseProps) -> Html {
             </section>
         },
     };
-    let teach = bus.act.reform(|_: MouseEvent| Action::Dialog(DialogAction::Open(Dialog::Teach)));
     html! {
         <div class="body course">
             if !props.is_viewing {
-                { lecture_offer::banner() }
+                { guide_banner() }
             }
             { list.banner(featured) }
             <div class="course-bar">
@@ -163,23 +153,31 @@ pub fn Course(props: &CourseProps) -> Html {
                     { tab(Tab::Lessons, t!("web-course-tab-lessons"), &course) }
                     { tab(Tab::Incidents, t!("web-course-tab-incidents"), &incidents) }
                     { tab(Tab::Exam, t!("web-course-exam"), &[]) }
-                    { tab(Tab::Drafts, t!("web-author-my-lessons"), &[]) }
                 </div>
                 <Languages lessons={props.lessons.clone()} />
             </div>
             <div class="course-grid">{ content }</div>
             <div class="course-grid">
                 <ProgressTransfer lessons={props.lessons.clone()} done={done.clone()} />
-                <section>
-                    <h2>{ t!("web-course-create") }</h2>
-                    <p>{ t!("web-course-create-note") }</p>
-                    <p><button type="button" class="button soft" disabled={props.is_viewing} onclick={author::open(&bus, protocol::DraftSource::Cluster)}>{ t!("web-course-record") }</button></p>
-                </section>
-                <section>
-                    <h2>{ t!("web-course-teachers") }</h2>
-                    <p><button type="button" class="button soft" onclick={teach}>{ t!("web-course-teach") }</button></p>
-                </section>
             </div>
+        </div>
+    }
+}
+
+/// Renders the banner that leads to the guide. Where there is none, it leads to the guide's scenes.
+fn guide_banner() -> Html {
+    let (summary, link) = match guide_links::contents("button primary") {
+        Some(link) => (t!("guide-summary", count = SCENES.len()), link),
+        None => (
+            t!("lecture-summary", count = LECTURES[0].len()),
+            html! { <a class="button primary" href={SceneAddress::start_of(0).to_string()}>{ t!("lecture-open") }</a> },
+        ),
+    };
+
+    html! {
+        <div class="lecture-banner">
+            <p><b>{ t!("lecture-title") }</b>{ " " }<span>{ summary }</span></p>
+            { link }
         </div>
     }
 }

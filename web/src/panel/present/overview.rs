@@ -8,7 +8,7 @@ use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 use super::thumbnail::thumbnail;
-use super::{DIAGRAM, keys, notes, on_click, open_lecture, qr};
+use super::{DIAGRAM, keys, lecture_title, notes, on_click, open_lecture, qr};
 use crate::canvas::{focus, found};
 use crate::icon::{self, icon};
 use crate::keys::plain_key;
@@ -16,7 +16,7 @@ use crate::page::{Action, Bus, LectureState, Move, Page, Position, PresentAction
 use crate::panel::dialogs::Copy;
 use crate::panel::gate::Cleared;
 use crate::panel::share::here;
-use crate::panel::{lecture_offer, scene_file, tutorial};
+use crate::panel::{scene_file, tutorial};
 
 /// The most scenes that fit in two rows of larger cards.
 const SHORT_LECTURE_MAX: usize = 8;
@@ -106,7 +106,7 @@ fn Overview(props: &OverviewProps) -> Html {
     };
     let current_step = current.filter(|it| it.slide == *previewed).map(|it| it.step);
     let title = match built_in {
-        Some(index) => lecture_offer::title(index),
+        Some(index) => lecture_title(index),
         None if is_scene_file => lecture.slide().map_or("", |slide| slide.title.as_str()),
         None => lecture.deck.title.as_str(),
     };
@@ -172,7 +172,7 @@ fn switch_button(shown: usize, current_slide: usize, preview: UseStateSetter<usi
     let slide = if slides.contains(&current_slide) { current_slide } else { slides.start };
 
     html! {
-        <button type="button" class="button" title={lecture_offer::title(other)} onclick={move |_| preview.set(slide)}>
+        <button type="button" class="button" title={lecture_title(other)} onclick={move |_| preview.set(slide)}>
             { t!("lecture-number", number = other + 1) }
         </button>
     }

@@ -11,7 +11,8 @@ use i18n::t;
 use protocol::{ClassCommand, ClassMessage, Command, GradedRow, GradingPart, Message};
 use yew::prelude::*;
 
-use super::{Grading, run_job};
+use super::classes::Grading;
+use super::{run_job};
 use crate::worker_handle::WorkerHandle;
 
 /// Maximum number of workers. Each has its own memory, with its own copies of the lessons' clusters.
@@ -21,7 +22,7 @@ const PREPARE_DELAY_MS: u32 = 20;
 
 type WorkerSlot = Rc<RefCell<Option<WorkerHandle>>>;
 
-/// The grading workers of the teacher's dialog.
+/// The grading workers of the Teach page.
 pub(super) struct Graders {
     /// The worker of each part. A slot is replaced when its worker ends, which marks any further
     /// messages from that worker as stale.

@@ -9,7 +9,9 @@ use protocol::{
 };
 use yew::prelude::*;
 
-use super::{input_value, run_job};
+use super::classes::input_value;
+use super::{card_title, run_job};
+use crate::icon;
 use crate::page::{Bus, ShareState};
 use crate::panel::author::LinkValidation;
 use crate::panel::dialogs::Copy;
@@ -107,9 +109,9 @@ pub fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
         Kind::Address => t!("web-assign-address-note"),
     };
     html! {
-        <section class="invite">
+        <section class="invite" tabindex="-1">
             <div>
-                <h3>{ t!("web-teach-invite") }</h3>
+                { card_title(icon::LINK, t!("web-teach-invite"), t!("web-teach-invite-note")) }
                 { controls(&state, options, value, is_cluster) }
                 <p>{ note }</p>
                 if let Some(lesson) = unvalidated {

@@ -49,7 +49,7 @@ pub fn ClassResults(props: &ClassResultsProps) -> Html {
     html! {
         <div class="class-results" tabindex="-1">
             if !report.stopped.is_empty() {
-                <h4>{ t!("web-teach-stuck") }</h4>
+                <h3>{ t!("web-teach-stuck") }</h3>
                 { stops(report, first_stops) }
             }
             if !other_stops.is_empty() {

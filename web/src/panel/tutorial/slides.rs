@@ -10,7 +10,7 @@ use crate::icon::{self, icon};
 use crate::page::{
     Action, Bus, Deck, Guest, PlaceAction, Position, PresentAction, Slide, TutorialState,
 };
-use crate::panel::lecture_offer;
+use crate::panel::present::lecture_title;
 use crate::run_address;
 
 /// Renders the header's button, which presents the chapter from the section being read.
@@ -51,7 +51,7 @@ pub(super) fn start_link(scene: Option<usize>) -> String {
     SceneAddress::start_of(built_in.unwrap_or_default()).to_string()
 }
 
-/// Renders the overview's button, which opens a copy of the lecture with this index in a new run.
+/// Renders the button that opens a copy of the lecture with this index in a new run.
 /// The user's own run stays saved.
 pub fn copy_button(lecture: usize, onclose: &Callback<()>, bus: &Bus) -> Html {
     let (onclose, bus) = (onclose.clone(), bus.clone());
@@ -59,7 +59,7 @@ pub fn copy_button(lecture: usize, onclose: &Callback<()>, bus: &Bus) -> Html {
         onclose.emit(());
         bus.visit.emit(None);
         run_address::open_new_run(&bus);
-        let title = lecture_offer::title(lecture).into();
+        let title = lecture_title(lecture).into();
         bus.send.emit(Command::Tutorial(TutorialCommand::CopyLecture { lecture, title }));
     };
 
