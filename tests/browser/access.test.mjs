@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { breakIt, diagram, keys, more, select, settled, transitionsEnded } from "./hands.mjs";
+import { breakIt, diagram, find, help, keys, more, select, settled, transitionsEnded } from "./hands.mjs";
 import { alive, apply, assertQuiet, close, openTab, play, podsOf, press, type, violations, waitForOutline, web } from "./harness.mjs";
 
 after(close);
@@ -46,18 +46,18 @@ const SCREENS = [
     await page.locator(".toast").getByRole("button", { name: "Close" }).click();
     await select(page, "part/kube-scheduler");
   }],
-  ["the outline", (page) => more(page, "Object tree")],
+  ["the outline", (page) => find(page, "Object tree")],
   ["the keys", async (page) => {
     await more(page, "Close object tree");
-    await more(page, "Shortcuts");
+    await more(page, "Help");
   }],
   ["what is modelled", async (page) => {
     await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
-    await more(page, "What is simulated");
+    await help(page, "What is simulated");
   }],
   ["what was found", async (page) => {
     await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
-    await more(page, "Find an object");
+    await more(page, "Find");
     await page.getByRole("dialog").getByRole("combobox").fill("web");
     await page.getByRole("option", { name: /Service/ }).waitFor();
   }],
@@ -68,7 +68,7 @@ const SCREENS = [
   }],
   ["the lessons", async (page) => {
     await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
-    await press(page, page.viewportSize().width < 768 ? "Lessons" : "Learn");
+    await press(page, "Learn");
   }],
   ["the incidents", (page) => page.getByRole("button", { name: /^Incidents/ }).click()],
   ["the practice exam", (page) => press(page, "Practice exam")],
@@ -185,7 +185,7 @@ test("the tabulator goes through everything once, part by part, and one sees whe
   const parts = stops.map(({ part }) => part).filter((part, i, all) => part !== all[i - 1]);
   assert.deepEqual(parts, ["header", "rail", "outline", "stage", "inspector", "command-bar", "dock", "timeline"].filter((part) => parts.includes(part)));
   const names = stops.map(({ name }) => name);
-  for (const name of ["Play", "Learn", "Break something", "Share", "More", "Cluster", "Deployment", "Service", "All nodes", "Read the guide", "Type a command", "Pause", "Step"]) {
+  for (const name of ["Playground", "Learn", "Teach", "My cluster", "Break something", "Share", "More", "Cluster", "Deployment", "Service", "All nodes", "Read the guide", "Type a command", "Pause", "Step"]) {
     assert.ok(names.includes(name), `${name} is not reached: ${names.join(" | ")}`);
   }
 });
@@ -242,6 +242,7 @@ test("a pod is deleted, a text applied and a node switched off without a mouse",
 test("a window keeps the keyboard, closes with Escape and gives the focus back", async () => {
   const { page } = await play();
   await page.locator("#more > summary").press("Enter");
+  await page.getByRole("button", { name: "Help" }).press("Enter");
   await page.getByRole("button", { name: /^What is simulated/ }).focus();
   await keys(page, "Enter");
   const dialog = page.getByRole("dialog", { name: "What is simulated" });
@@ -257,7 +258,7 @@ test("a window keeps the keyboard, closes with Escape and gives the focus back",
 
 test("single keys can be turned off", async () => {
   const { page } = await play();
-  await more(page, "Shortcuts");
+  await more(page, "Help");
   await page.getByLabel("Enable single-key shortcuts").uncheck();
   await press(page, "Close");
   await page.getByRole("application").focus();

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
-import { drop } from "./hands.mjs";
+import { door, drop, find, present } from "./hands.mjs";
 import { assertQuiet, close, open, openTab, play, press, type, violations } from "./harness.mjs";
 
 after(close);
@@ -19,6 +19,7 @@ const PLACES = {
   playground: { hash: /^$/, title: /^Orrery: a Kubernetes simulator$/, selector: ".playing .drawing" },
   present: { hash: /^#present$/, title: /^Present · /, selector: ".presenting .drawing" },
   list: { hash: /^#learn$/, title: /^Learn · /, selector: ".lesson .course" },
+  teach: { hash: /^#teach$/, title: /^Teach · /, selector: ".teach .lecture-card" },
   lesson: { hash: /^#lesson\/self-heal/, title: /^Self-healing/, selector: ".lesson .step-menu" },
   exam: { hash: /^#lesson\/exam-/, title: /^Exam: /, selector: ".lesson .actions [role=timer]" },
   draft: { hash: /^#own\/lesson-/, title: /^Writing a lesson/, selector: ".desk.author" },
@@ -73,9 +74,9 @@ test("Back, Forward and a reload enter and leave every activity", async () => {
   const { page } = opened;
   await type(page, "kubectl create configmap mine");
 
-  await press(page, "Present");
+  await present(page);
   await check(page, PLACES.playground, PLACES.present);
-  await press(page, "Give the lecture");
+  await find(page, "Present lecture 1");
   await check(page, PLACES.playground, PLACES.lecture);
 
   await drop(page, { "week-1.md": NOTES });
@@ -88,17 +89,19 @@ test("Back, Forward and a reload enter and leave every activity", async () => {
   await page.goBack();
   await isAt(page, PLACES.playground);
 
+  await press(page, "Teach");
+  await check(page, PLACES.playground, PLACES.teach);
   await press(page, "Learn");
   await check(page, PLACES.playground, PLACES.list);
   await page.goForward();
   await page.getByRole("button", { name: /^Self-healing/ }).first().click();
   await check(page, PLACES.list, PLACES.lesson);
-  await press(page, "Write a lesson");
+  await find(page, "New lesson");
   await check(page, PLACES.list, PLACES.draft);
   for (const name of ["Practice exam", "Start exam"]) await press(page, name);
   await check(page, PLACES.list, PLACES.exam);
 
-  await press(page, "Play");
+  await door(page, "Playground");
   await type(page, "kubectl delete configmap mine");
   await page.locator(".terminal").getByText('"mine" deleted').waitFor();
   await page.locator(".terminal").getByText("configmap/mine created").waitFor();

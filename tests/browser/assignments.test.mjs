@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
-import { more } from "./hands.mjs";
+import { door } from "./hands.mjs";
 import { assertQuiet, baseUrl, close, play, press, type, violations } from "./harness.mjs";
 
 after(close);
@@ -21,7 +21,7 @@ steps:
 - {name: a, text: Create it., checks: [{expect: {kind: ConfigMap, metadata: {name: a}}}], solution: [kubectl create configmap a]}`,
 };
 
-/** Follows the class link in the teacher's dialog as Anna. */
+/** Follows the class link on the Teach page as Anna. */
 async function join(page) {
   const link = await page.locator("#class-link").inputValue();
   await page.keyboard.press("Escape");
@@ -34,12 +34,12 @@ async function join(page) {
 /** Grades the code on screen, and returns the text of each row. */
 async function grade(page, link) {
   const code = await page.locator("#hand-in").inputValue();
-  await more(page, "Teach a class");
+  await door(page, "Teach");
   await page.locator("#codes").fill(code);
   await page.getByLabel("The link that you assigned").fill(link);
   await press(page, "Grade submissions");
   await page.locator(".class-results").waitFor();
-  return (await page.locator(".handins tbody tr").allInnerTexts()).map((row) => row.replace(/\s+/g, " "));
+  return (await page.locator(".class-results tbody tr").allInnerTexts()).map((row) => row.replace(/\s+/g, " "));
 }
 
 test("a course at an address gives one code, with the use of solutions and a transcript", async () => {
@@ -48,7 +48,7 @@ test("a course at an address gives one code, with the use of solutions and a tra
   const base = await baseUrl();
   for (const [name, body] of Object.entries(FILES)) await page.route(`${base}${name}`, (route) => route.fulfill({ body }));
 
-  await more(page, "Teach a class");
+  await door(page, "Teach");
   await press(page, "Track or course");
   assert.match(await page.locator("#class-link").inputValue(), /#class\/track\/fundamentals$/);
   await press(page, "Address");
@@ -78,7 +78,7 @@ test("a course at an address gives one code, with the use of solutions and a tra
 test("an assigned exam task has the same score for the student and the teacher", async () => {
   const opened = await play();
   const { page } = opened;
-  await more(page, "Teach a class");
+  await door(page, "Teach");
   await press(page, "Exam");
   assert.match(await page.locator("#class-link").inputValue(), /#class\/exam\/15\/exam-[a-z-]+,exam-[a-z-]+$/);
   await press(page, "Exam task");

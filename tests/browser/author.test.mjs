@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { replaceText } from "./editor-text.mjs";
 import { advance, advanceUntil } from "./clock.mjs";
-import { more, storedRun } from "./hands.mjs";
+import { door, find, storedRun } from "./hands.mjs";
 import { assertQuiet, close, open, play, press, type, violations } from "./harness.mjs";
 
 after(close);
@@ -36,8 +36,8 @@ const validated = (page) => page.getByText("Ready to assign").waitFor();
 
 async function newLesson() {
   const opened = await play("", { height: 650 });
-  await press(opened.page, "Learn");
-  await press(opened.page, "Write a lesson");
+  await press(opened.page, "Teach");
+  await press(opened.page, "New lesson");
   return opened;
 }
 
@@ -116,11 +116,11 @@ test("a recorded lesson is assigned, and grades four submissions correctly", asy
   for (const student of STUDENTS) codes.push(await submit(link, student));
 
   const { page: grading } = await play();
-  await more(grading, "Teach a class");
+  await door(grading, "Teach");
   await grading.getByLabel("Paste all submission codes here").fill(codes.join("\n\n"));
   await press(grading, "Grade submissions");
   await grading.getByText("2 of 4 completed the lesson.").waitFor();
-  const rows = await grading.locator(".handins tbody tr").allInnerTexts();
+  const rows = await grading.locator(".class-results tbody tr").allInnerTexts();
   for (const { name, grade } of STUDENTS) assert.match(rows.find((row) => row.startsWith(name)), new RegExp(`${grade} of 3`));
 });
 
@@ -157,7 +157,7 @@ test("a draft is validated, saved, exported and opened again", async () => {
   await page.route("**/files.json", (route) => route.fulfill({ json: ["index.html"] }), { times: 1 });
   assert.match((await download(page, "Download SCORM package")).toString("latin1"), /^PK[^]*imsmanifest\.xml[^]*index\.html[^]*scorm\.js/);
 
-  await press(page, "My lessons");
+  await press(page, "Teach");
   await page.getByPlaceholder("Keep Pods away").waitFor();
   await chooseFile(page, "Open a lesson file", { name: "a.yaml", mimeType: "text/plain", buffer: file });
   await press(page, "Markdown");
@@ -169,7 +169,7 @@ test("a draft is validated, saved, exported and opened again", async () => {
 test("Edit lesson opens a copy of the running lesson", async () => {
   const { page } = await open("#lesson/self-heal");
   await page.locator(".lesson .task").waitFor();
-  await more(page, "Edit lesson");
+  await find(page, "Edit lesson");
   await page.getByRole("switch", { checked: true }).first().waitFor();
   assert.match(page.url(), /#own\/lesson-/);
 

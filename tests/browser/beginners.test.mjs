@@ -6,6 +6,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
+import { door } from "./hands.mjs";
 import { assertQuiet, close, open, play, podsOf, press, type, violations, waitForOutline } from "./harness.mjs";
 import { courseOrder, lessonFile } from "./lesson-files.mjs";
 
@@ -73,7 +74,7 @@ test("after a lesson, Play has the user's own cluster and Learn offers to contin
   await page.locator(".course-banner").getByRole("heading", { name: title }).waitFor();
   assert.deepEqual(await page.locator(".card.started").allTextContents(), [`${title}Step 2`]);
 
-  await press(page, "Play");
+  await door(page, "Playground");
   await waitForOutline(page, "the user's Pod", (/** @type {unknown[]} */ items) => podsOf(items).some((/** @type {{name: string}} */ pod) => pod.name.startsWith("mine-")));
 
   await press(page, "Learn");

@@ -1,6 +1,6 @@
 // Measures the page's frame rate, for `cargo xtask bench --page` and `--against`.
 
-import { diagram } from "./hands.mjs";
+import { diagram, drop } from "./hands.mjs";
 import { launch, open, type } from "./harness.mjs";
 
 /** How long a measurement lasts. */
@@ -63,10 +63,8 @@ export const sorted = (numbers) => numbers.toSorted((left, right) => left - righ
 /** A page that runs a scenario. */
 export async function running(url, scenario) {
   const { page, context } = await open("", { url });
-  await page.locator("#more > summary").click();
-  await page.getByText("New cluster").first().click();
-  const file = { name: "figures.yaml", mimeType: "text/yaml", buffer: Buffer.from(scenario) };
-  await page.locator(".fileline input").setInputFiles(file);
+  await page.locator(".stage .drawing").waitFor();
+  await drop(page, { "figures.yaml": scenario });
   return { page, context };
 }
 

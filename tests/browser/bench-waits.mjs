@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { Profile } from "./bench-profile.mjs";
 import { serveArticle, serveSlowly } from "./bench-servers.mjs";
-import { autosaved, clock, more } from "./hands.mjs";
+import { autosaved, clock, door, more } from "./hands.mjs";
 import { openTab } from "./harness.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -160,7 +160,8 @@ function grading(build, slowdown) {
 
   return build.inTab(slowdown, async (page) => {
     await openLive(page, build.url);
-    await more(page, "Teach a class");
+    // An earlier build has the form in a dialog.
+    await ((await page.locator(".doors").count()) ? door(page, "Teach") : more(page, "Teach a class"));
     await page.getByLabel("Paste all submission codes here").fill(build.codes);
     await build.profile.settle();
 

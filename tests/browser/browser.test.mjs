@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { breakIt, diagram, keys, more, tabTo } from "./hands.mjs";
+import { breakIt, diagram, help, keys, present, tabTo } from "./hands.mjs";
 import { assertQuiet, close, open, openTab, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
 
 after(close);
@@ -139,7 +139,7 @@ test("HTML in a response stays inert", async () => {
 
 test("Present mode runs commands and faults from the keyboard, and Follow's caption matches the cluster", async () => {
   const { page } = await play();
-  await press(page, "Present");
+  await present(page);
   await page.locator(".stage [role=application]:focus").waitFor();
   await keys(page, "/");
   await page.locator("#present-command:focus").waitFor();
@@ -172,7 +172,7 @@ test("Present mode runs commands and faults from the keyboard, and Follow's capt
 test("the guide offers each of its four steps once", async () => {
   const { page } = await play();
   const guide = page.locator(".guide");
-  await more(page, "Take the tour");
+  await help(page, "Take the tour");
   await guide.waitFor();
   const before = await page.locator(".stage").boundingBox();
   await guide.getByText("kubectl delete pod").click();

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { keys, more, storedRun, tabTo, toStage } from "./hands.mjs";
+import { door, keys, present, storedRun, tabTo, toStage } from "./hands.mjs";
 import { courseOrder, lessonFile } from "./lesson-files.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, baseUrl, close, open, play, press, type, violations } from "./harness.mjs";
@@ -49,13 +49,13 @@ test("a pupil hands in by mouse, and the teacher sees who solved what", async ()
 
   const teacher = await play();
   const { page } = teacher;
-  await more(page, "Teach a class");
+  await door(page, "Teach");
   // Hers is quoted again in an answer, and that of somebody else has lost its end.
   const bens = `Handin:150.${Buffer.from("Ben\n\ndev\n").toString("base64url")}.190.pdSxDQAQFADR\n\nRegards, Ben`;
   await page.getByLabel("Paste all submission codes here").fill(`From: Anna\n${handedIn}\n\n${bens}\n\nAnna wrote:\n> ${handedIn}`);
   await press(page, "Grade submissions");
   await page.getByText("1 of 2 completed the lesson.").waitFor();
-  const [solved, cut] = await page.locator(".handins tbody tr").allInnerTexts();
+  const [solved, cut] = await page.locator(".class-results tbody tr").allInnerTexts();
   assert.ok(solved.startsWith(NAME) && solved.includes("1 of 1"), solved);
   assert.ok(cut.startsWith("Ben") && cut.includes("The code is truncated"), cut);
   assert.deepEqual(await violations(page), []);
@@ -98,14 +98,14 @@ test("grading workers start early, replace one that fails, and end", async () =>
     };
   });
 
-  await more(page, "Teach a class");
+  await door(page, "Teach");
   const truncated = (name) => `handin:150.${Buffer.from(`${name}\n\ndev\n`).toString("base64url")}.190.pdSxDQAQFADR`;
   await page.getByLabel("Paste all submission codes here").fill([truncated("Ben"), handedIn, truncated("Cem")].join("\n\n"));
   await page.waitForFunction(() => globalThis.grading.prepared >= 2);
   await press(page, "Grade submissions");
   await page.getByText("1 of 3 completed the lesson.").waitFor();
 
-  assert.deepEqual(await page.locator(".handins tbody th").allInnerTexts(), ["Anna", "Ben", "Cem"]);
+  assert.deepEqual(await page.locator(".class-results tbody th").allInnerTexts(), ["Anna", "Ben", "Cem"]);
   assert.deepEqual(await page.evaluate(() => globalThis.grading.parts), [0, 1, 1]);
   await page.waitForFunction(() => globalThis.grading.alive.size === 0);
 });
@@ -125,7 +125,7 @@ test("a reload takes no pass away", async () => {
   await result.waitFor();
   await press(page, "Submit");
   const handedIn = await code(page).inputValue();
-  await more(page, "Teach a class");
+  await door(page, "Teach");
   await page.getByLabel("Paste all submission codes here").fill(handedIn);
   await press(page, "Grade submissions");
   await page.getByText("1 of 1 completed the lesson.").waitFor();
@@ -133,10 +133,7 @@ test("a reload takes no pass away", async () => {
 
 test("a class link is made and a lesson begins by keyboard, and what is locked stays locked", async () => {
   const teacher = await play();
-  await teacher.page.locator("#more > summary").focus();
-  await keys(teacher.page, "Enter");
-  await tabTo(teacher.page, "Teach a class");
-  await keys(teacher.page, "Enter");
+  await teacher.page.getByRole("button", { name: "Teach" }).press("Enter");
   await tabTo(teacher.page, "Lesson");
   await keys(teacher.page, "End", "Tab", "Space", "Tab", "Space");
   const link = await teacher.page.locator("#class-link").inputValue();
@@ -362,7 +359,7 @@ test("a talk goes from one named moment to the next, and one key leads back from
   await type(page, "kubectl delete pod -l app=web --wait=false");
   await page.locator(".typed .follow").nth(1).waitFor();
   await advance(page, 5);
-  await press(page, "Present");
+  await present(page);
   await page.locator("#moments > summary").click();
   await press(page, "Bookmark every action");
   await page.getByLabel(/^Name of /).first().fill("More are asked for");
@@ -393,6 +390,6 @@ test("a talk goes from one named moment to the next, and one key leads back from
   await keys(page, "Escape");
   await page.locator("#leave").click();
   await page.locator(".header").waitFor();
-  await press(page, "Present");
+  await present(page);
   await told.getByText("More are asked for").waitFor();
 });

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { replaceText } from "./editor-text.mjs";
 import { advanceUntil } from "./clock.mjs";
-import { drop } from "./hands.mjs";
+import { door, drop, present } from "./hands.mjs";
 import { assertQuiet, baseUrl, close, newProfile, open, openTab, play, press, type } from "./harness.mjs";
 
 after(close);
@@ -39,7 +39,7 @@ test("stored runs, editor files and exam progress still open", async () => {
   await page.getByText("Your score: 42%").waitFor({ state: "attached" });
   await press(page, "Learn");
   await page.getByText("Your score: 42%").waitFor();
-  await press(page, "Play");
+  await door(page, "Playground");
 
   await type(page, "kubectl get configmap saved -o yaml");
   await page.locator(".terminal pre", { hasText: "color: green" }).waitFor();
@@ -125,7 +125,7 @@ test("a presentation link keeps its bookmark, and a progress code its incident",
   await page.keyboard.press("Enter");
   await page.getByRole("button", { name: /^Incidents 1\// }).waitFor();
 
-  await press(page, "Present");
+  await present(page);
   await page.keyboard.press("PageDown");
   await page.locator("#told").getByText("Scale to five").waitFor();
 });
@@ -141,7 +141,7 @@ for (const release of ["9a0c7461", "d3f79be5"]) {
     assert.ok(Number(await style("red", "fontWeight")) > 400);
     assert.equal(await style("blue", "backgroundColor"), "rgb(0, 0, 255)");
 
-    await press(page, "Present");
+    await present(page);
     await page.keyboard.press("PageDown");
     await page.locator("#told").getByText("create configmap kept").waitFor();
   });

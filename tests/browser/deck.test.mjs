@@ -90,7 +90,7 @@ test("a reload returns to the step of a slide, and a copy of its scene opens bes
 
   await page.locator("#present-more summary").click();
   await page.locator("#edit-scene").click();
-  await advanceUntil(page, page.locator(".editor").getByRole("button", { name: "Play" }));
+  await advanceUntil(page, page.locator(".editor").getByRole("button", { name: "Present" }));
   await page.locator(".present-notes").waitFor();
   assert.equal(new URL(page.url()).hash, deck);
   assertQuiet(opened);

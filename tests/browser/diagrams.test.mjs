@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
 import { NAMES } from "./diagram-names.mjs";
-import { breakIt, more, settled } from "./hands.mjs";
+import { breakIt, openFile, settled } from "./hands.mjs";
 import { assertQuiet, close, play, type } from "./harness.mjs";
 import { SIZES, faults } from "./layout.mjs";
 
@@ -46,8 +46,7 @@ function like(sentence) {
 /** Opens an example at the time when its problem shows. */
 async function openExample(page, { path, after, says }) {
   const buffer = Buffer.from(`${readFileSync(path, "utf8")}\nopens: ${after}\n`);
-  await more(page, "New cluster");
-  await page.locator("input[type=file]").setInputFiles({ name: "example.yaml", mimeType: "text/yaml", buffer });
+  await openFile(page, { name: "example.yaml", mimeType: "text/yaml", buffer });
   await summary(page, says).waitFor();
 }
 

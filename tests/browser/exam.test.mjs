@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { more } from "./hands.mjs";
+import { door } from "./hands.mjs";
 import { assertQuiet, close, open, play, press, type, violations, waitForOutline } from "./harness.mjs";
 
 after(close);
@@ -71,7 +71,7 @@ test("a task keeps its cluster, which can be opened and retried without changing
   await task(page, "1", false).click();
   await waitForOutline(page, "the Pod is still there", hasPod);
 
-  await more(page, "Play");
+  await door(page, "Playground");
   await page.locator(`.stage [data-key="pod/${namespace}/${name}"]`).first().click();
   await press(page, "Why?");
   await page.getByText("Explanations are off during an exam.").waitFor();

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { breakIt, clock, keys, more, select, settled, tabTo, toStage, transitionsEnded } from "./hands.mjs";
+import { breakIt, clock, help, keys, present, select, settled, tabTo, toStage, transitionsEnded } from "./hands.mjs";
 import { faults } from "./layout.mjs";
 import { apply, assertQuiet, close, openTab, play, press, type, waitForOutline, web } from "./harness.mjs";
 import { roomUrl } from "./room-url.mjs";
@@ -55,7 +55,7 @@ test("watch a change hop by hop, by mouse", async () => {
   const opened = await play("", { reducedMotion: "no-preference" });
   const { page, items } = opened;
   await page.getByLabel("Speed").selectOption("2×");
-  await more(page, "Take the tour");
+  await help(page, "Take the tour");
   await page.locator(".hello .run").click();
   await page.locator(".hold .ticket", { hasText: "delete web-…" }).waitFor();
   await advance(page, 0);
@@ -106,7 +106,7 @@ test("present with a clicker: one sentence, its hops, a light, a code to scan", 
   const { page } = await play("", { width: 1280, height: 720, url: await roomUrl() });
   await type(page, "kubectl scale deployment web --replicas=5");
   await page.locator(".typed .follow").waitFor();
-  await press(page, "Present");
+  await present(page);
   await advanceUntil(page, told(page).getByText("The cluster matches the desired state."));
   assert.equal(await page.locator(".rail, .inspector, .dock, .header").filter({ visible: true }).count(), 0);
   await transitionsEnded(page);
@@ -131,7 +131,7 @@ test("present with a clicker: one sentence, its hops, a light, a code to scan", 
 for (const [width, height] of [[1366, 768], [390, 844]]) {
   test(`nothing is covered while a change is followed at ${width} by ${height}`, async () => {
     const { page, items } = await play("", { width, height });
-    await more(page, "Take the tour");
+    await help(page, "Take the tour");
     await page.locator(".hello .run").click();
     for (let hop = 0; hop < 5; hop++) {
       await told(page).waitFor();

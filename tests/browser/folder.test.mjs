@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { drop, more } from "./hands.mjs";
+import { drop, openFile } from "./hands.mjs";
 import { assertQuiet, close, openTab, play, press, type, violations } from "./harness.mjs";
 
 after(close);
@@ -50,8 +50,7 @@ test("a chart's archive that is chosen in New cluster opens in the editor", asyn
   const buffer = execFileSync("tar", ["-cz", ...Object.keys(CHART)], { cwd: folder });
 
   const { page } = await play();
-  await more(page, "New cluster");
-  await page.getByLabel("Or open a file").setInputFiles({ name: "shop.tgz", mimeType: "application/gzip", buffer });
+  await openFile(page, { name: "shop.tgz", mimeType: "application/gzip", buffer });
   await page.getByRole("textbox", { name: "values.yaml" }).waitFor();
 });
 

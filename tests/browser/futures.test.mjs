@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
-import { diagram, more } from "./hands.mjs";
+import { diagram, find } from "./hands.mjs";
 import { assertQuiet, close, play, press, violations } from "./harness.mjs";
 
 after(close);
@@ -17,7 +17,7 @@ test("a handle changes its own side, the switch replays the other, and Escape ke
   const shows = (side, text) => advanceUntil(page, async () => (await side.getByText(text).count()) > 0);
 
   await diagram(page, "Deployment");
-  await more(page, "History");
+  await find(page, "History");
   await press(page, "Compare two futures");
   await shows(right, "3 of 3 ready");
 

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
-import { drop, keys, more } from "./hands.mjs";
+import { drop, keys, myCluster, present } from "./hands.mjs";
 import { close, openTab, play, press, type, violations } from "./harness.mjs";
 import { roomUrl } from "./room-url.mjs";
 
@@ -40,7 +40,7 @@ test("a link, a file, a QR code and a crash report name a credential and ask fir
   assert.match(readFileSync(await shared.path(), "utf8"), /app\/\.env.*The sender left this file's contents out/);
   await keys(page, "Escape");
 
-  await more(page, "My clusters");
+  await myCluster(page, "All clusters");
   await press(page, "Download");
   await asks("#consent", "#share-link");
   await page.locator("#consent").getByText("You took app/.env out of your links, but the contents are included here.").waitFor();
@@ -55,7 +55,7 @@ test("a link, a file, a QR code and a crash report name a credential and ask fir
   await asks("dialog", "#share-link");
   await keys(page, "Escape");
 
-  await press(page, "Present");
+  await present(page);
   await press(page, "Open on your device");
   await asks(".before-code", ".large-code");
   await press(page, "Continue anyway");
@@ -71,7 +71,7 @@ test("a link, a file, a QR code and a crash report name a credential and ask fir
 
 test("a presentation link has what was typed in Present, asks first, and opens with its bookmark", async () => {
   const { page } = await play();
-  await press(page, "Present");
+  await present(page);
   await page.locator(".stage [role=application]:focus").waitFor();
   await page.locator("#present-command").fill("kubectl create secret generic late --from-literal=pw=hunter2");
   await page.keyboard.press("Enter");
@@ -86,7 +86,7 @@ test("a presentation link has what was typed in Present, asks first, and opens w
 
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await page.evaluate(async () => (location.href = await navigator.clipboard.readText()));
-  await press(page, "Present");
+  await present(page);
   await page.locator(".present-steps button").waitFor();
 });
 

@@ -2,6 +2,8 @@
 
 import { WAIT_MS_MAX, advance, hasTestClock } from "./clock.mjs";
 
+export { door, find, help, more, myCluster, openFile, present, presentLecture, setting } from "./doors.mjs";
+
 /** Selects an object by its key. The outline is in the document also while it is not seen. */
 export const select = (page, key) => page.locator(`[role=treeitem][data-key="${key}"]`).dispatchEvent("click");
 
@@ -10,12 +12,6 @@ export async function breakIt(page, words) {
   if (await page.locator("#more #faults").count()) await page.locator("#more > summary").click();
   await page.locator("#faults > summary").click();
   await page.locator("#faults").getByRole("button", { name: words }).first().click();
-}
-
-/** Opens the menu behind the three dots and takes a row of it. */
-export async function more(page, words) {
-  await page.locator("#more > summary").click();
-  await page.locator("#more").getByRole("button", { name: words }).click();
 }
 
 /** The sidebar row and the tab of each view that isn't the first of a row with its name. */

@@ -2,7 +2,7 @@
 // It runs only if it's named. `largest=NODES/PODS` selects a smaller size.
 
 import { readFileSync } from "node:fs";
-import { diagram } from "./hands.mjs";
+import { diagram, myCluster, openFile } from "./hands.mjs";
 import { open, press, type } from "./harness.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -49,12 +49,14 @@ export async function largest(url, size, report) {
  * @param {number} replicas The replicas of each Deployment.
  */
 export async function start(page, nodes, replicas) {
-  await page.locator("#more > summary").click();
-  await page.getByText("New cluster").first().click();
   const full = readFileSync(SCENARIO, "utf8");
   const text = full.replace(/nodes: \d+/, `nodes: ${nodes}`).replace(/--replicas=\d+/, `--replicas=${replicas}`);
-  if (text === full) await press(page, "Start the largest cluster");
-  else await page.locator(".fileline input").setInputFiles({ name: "largest.yaml", mimeType: "text/yaml", buffer: Buffer.from(text) });
+  if (text === full) {
+    await myCluster(page, "New cluster");
+    await press(page, "Start the largest cluster");
+  } else {
+    await openFile(page, { name: "largest.yaml", mimeType: "text/yaml", buffer: Buffer.from(text) });
+  }
   // A command that is typed before the file has been read would run in the old cluster.
   await page.getByText(`${nodes} nodes are ready`).first().waitFor();
 }

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import jsQR from "jsqr";
 import { advance, advanceUntil } from "./clock.mjs";
-import { autosaved, keys } from "./hands.mjs";
+import { autosaved, keys, present, presentLecture } from "./hands.mjs";
 import { assertQuiet, close, open, play, press, type, violations } from "./harness.mjs";
 import { roomUrl } from "./room-url.mjs";
 
@@ -61,9 +61,9 @@ async function scan(page) {
   return jsQR(pixels, width, height)?.data;
 }
 
-test("on a phone, the header opens the lecture, and a scene offers its chapter", async () => {
+test("on a phone, Teach opens the lecture, and a scene offers its chapter", async () => {
   const { page } = await open("", { width: 390, height: 664 });
-  await press(page, "Give the lecture");
+  await presentLecture(page);
   await isAt(page, "#scene/1");
   await advanceUntil(page, page.locator(".present .stage .drawing"));
   assert.equal(await page.getByRole("link", { name: "Read the chapter" }).getAttribute("href"), "guide/cluster/");
@@ -116,7 +116,7 @@ test("the overview starts the lecture, the notes follow it, and Exit returns to 
   const { page, context } = await play("", { fresh: true });
   await type(page, "kubectl create deployment own --image=nginx");
   await autosaved(page, "kubectl create deployment own");
-  await press(page, "Present");
+  await present(page);
   await keys(page, "o");
   await page.getByRole("button", { name: "9 Labels and selectors" }).waitFor();
   assert.deepEqual(await violations(page), []);

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { replaceText } from "./editor-text.mjs";
 import { advanceUntil } from "./clock.mjs";
-import { diagram, more, select, tabTo, transitionsEnded } from "./hands.mjs";
+import { diagram, help, myCluster, openFile, select, tabTo, transitionsEnded } from "./hands.mjs";
 import { lessonFile } from "./lesson-files.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, close, editorText, open, play, podsOf, press, type as run, violations, waitForOutline } from "./harness.mjs";
@@ -43,8 +43,7 @@ const type = async (page, name, way) => {
 async function openLesson(page, text) {
   const steps = [{ name: "a", text, checks: [{ ran: "kubectl get" }] }];
   const buffer = Buffer.from(`apiVersion: orrery.dev/v1\nkind: Lesson\nmetadata: {name: a}\nsteps: ${JSON.stringify(steps)}\n`);
-  await more(page, "New cluster");
-  await page.locator("input[type=file]").first().setInputFiles({ name: "a.yaml", mimeType: "text/yaml", buffer });
+  await openFile(page, { name: "a.yaml", mimeType: "text/yaml", buffer });
 }
 
 /** Shows the solution of the current step and runs it. */
@@ -109,7 +108,7 @@ test("on a laptop, help scrolls into view, and a learner can reread and skip ste
   const { page } = opened;
   const { steps } = lessonFile("self-heal");
   const heading = (index) => page.getByRole("heading", { name: steps[index].heading }).waitFor();
-  await more(page, "Take the tour");
+  await help(page, "Take the tour");
   await press(page, "Take the first lesson");
   await page.getByText("must be true at the end").waitFor();
   assert.equal(await button(page, steps[0].answer).count(), 0, "the quiz comes after the action");
@@ -279,7 +278,7 @@ test("no lesson is lost for another one, and the Back button leads through all o
   await heading(second.heading);
 
   // What is opened in the place of a lesson leaves its address to it.
-  await more(page, "New cluster");
+  await myCluster(page, "New cluster");
   await press(page, "Start empty");
   await page.waitForURL(/#own\/1$/);
   await press(page, "Learn");

@@ -8,7 +8,7 @@ import { after, test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { needsRelease } from "./build.mjs";
 import { advanceUntil } from "./clock.mjs";
-import { autosaved, drop, elapse, more } from "./hands.mjs";
+import { autosaved, drop, elapse, help } from "./hands.mjs";
 import { alive, assertQuiet, baseUrl, close, newProfile, open, openTab, press, type, waitForOutline } from "./harness.mjs";
 import { lessonFile } from "./lesson-files.mjs";
 
@@ -218,7 +218,7 @@ for (const [action, result] of Object.entries(WELCOME_ACTIONS)) {
     const page = await context.newPage();
     await page.goto(await baseUrl());
 
-    await more(page, "Take the tour");
+    await help(page, "Take the tour");
     await page.getByText(action).click();
     await advanceUntil(page, page.locator(result));
     if (result.startsWith(".lesson")) {
@@ -258,7 +258,7 @@ test("a module is fetched again if its download breaks off", SPLIT, async (t) =>
   const { asked, url } = await serveForgetful(t, ...halves);
   const { page, context } = await open("", { url, realTime: true });
   await waitForOutline(page, "the cluster lives with the first halves", alive);
-  await more(page, "What is simulated");
+  await help(page, "What is simulated");
   await page.locator("dialog[open]").waitFor();
   await page.keyboard.press("Escape");
   await type(page, "kubectl explain pods.spec.hostname; kubectl api-resources | awk '/^deploy/ {print $2}'; date +%Y");

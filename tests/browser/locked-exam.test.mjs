@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance } from "./clock.mjs";
-import { diagram, more } from "./hands.mjs";
+import { diagram, door } from "./hands.mjs";
 import { assertQuiet, close, open, openTab, press, type } from "./harness.mjs";
 
 after(close);
@@ -83,7 +83,7 @@ test("no diagram or panel of a locked exam names the cause", async () => {
   await check("Follow");
 
   // Play has the panels that the workbench lacks.
-  await more(page, "Play");
+  await door(page, "Playground");
   for (const tab of ["History", "Events", "Traffic"]) {
     await openTab(page, tab);
     await check(tab);

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
-import { autosaved, drop, keys, more } from "./hands.mjs";
+import { autosaved, drop, keys, myCluster } from "./hands.mjs";
 import { assertQuiet, close, open, press, type } from "./harness.mjs";
 
 after(close);
@@ -41,7 +41,7 @@ async function files(page) {
 
   await press(page, "Share");
   const shared = await download(page, page.getByRole("button", { name: "Save as file" }));
-  await more(page, "My clusters");
+  await myCluster(page, "All clusters");
   return [shared, await download(page, page.locator(".saved-runs .open").getByRole("button", { name: "Download" }))];
 }
 

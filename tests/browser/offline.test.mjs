@@ -11,7 +11,7 @@ import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { findFullChromium } from "./chromium.mjs";
 import { advanceUntil } from "./clock.mjs";
-import { autosaved, more } from "./hands.mjs";
+import { autosaved, help } from "./hands.mjs";
 import { alive, baseUrl, close, launch, newProfile, open, play, type, waitForOutline, web } from "./harness.mjs";
 import { lessonFile } from "./lesson-files.mjs";
 
@@ -114,7 +114,7 @@ test("a browser can install the page", async (t) => {
 
 /** Follows the page's link to the license notices, and returns their text. */
 async function openLicenses(page) {
-  await more(page, "What is simulated");
+  await help(page, "What is simulated");
   const opening = page.context().waitForEvent("page");
   await page.getByRole("link", { name: "Third-party licenses" }).click();
   return (await opening).locator("pre").textContent();

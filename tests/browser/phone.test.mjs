@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
-import { drop, more, select, settled } from "./hands.mjs";
+import { drop, help, select, settled } from "./hands.mjs";
 import { assertQuiet, close, open, openTab, play, press, type, violations, web } from "./harness.mjs";
 
 after(close);
@@ -51,7 +51,7 @@ test("on a phone", async (t) => {
   });
 
   await t.test("the tour's command needs no scrolling", async () => {
-    await more(page, "Take the tour");
+    await help(page, "Take the tour");
     await checkWithin(page, ".hello .run", ".inspector");
   });
 

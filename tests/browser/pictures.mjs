@@ -5,7 +5,7 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { recordScene } from "./animation.mjs";
 import { GUIDE_PICTURES } from "./guide-pictures.mjs";
-import { diagram, elapse, more, select } from "./hands.mjs";
+import { diagram, elapse, openFile, select } from "./hands.mjs";
 import { baseUrl, close, play, type, web } from "./harness.mjs";
 import { roomUrl } from "./room-url.mjs";
 
@@ -39,8 +39,7 @@ const PICTURES = {
   },
   cells: {
     async go(page) {
-      await more(page, "New cluster");
-      await page.locator(".fileline input").setInputFiles("content/examples/dense.yaml");
+      await openFile(page, "content/examples/dense.yaml");
       await page.locator('.stage [data-key="node/node-101"]').first().click({ timeout: 120_000, position: { x: 12, y: 12 } });
     },
   },

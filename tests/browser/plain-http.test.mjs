@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
-import { autosaved, keys } from "./hands.mjs";
+import { autosaved, find, keys } from "./hands.mjs";
 import { assertQuiet, close, open, play, press, type, violations } from "./harness.mjs";
 import { lessonFile } from "./lesson-files.mjs";
 import { roomUrl } from "./room-url.mjs";
@@ -43,8 +43,8 @@ test("over plain HTTP, a run is saved, its link is copied and opens, and so do a
 
 test("on loopback, Share and Present say why they have no QR code", async () => {
   const { page } = await play();
-  for (const button of ["Share", "Present"]) {
-    await press(page, button);
+  for (const name of ["Share", "Present"]) {
+    await find(page, name);
     await page.getByText("Why no QR code?").click();
     await page.getByText("cargo xtask play --release --host").waitFor();
     assert.equal(await page.getByRole("img", { name: "QR code" }).count(), 0);

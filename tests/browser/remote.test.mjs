@@ -7,7 +7,7 @@ import { createServer } from "node:http";
 import { after, test } from "node:test";
 import sirv from "sirv";
 import { advanceUntil } from "./clock.mjs";
-import { autosaved, more } from "./hands.mjs";
+import { autosaved, myCluster } from "./hands.mjs";
 import { alive, assertQuiet, close, open, play, podsOf, press, type, violations, waitForOutline } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
@@ -89,7 +89,7 @@ test("every failure is explained and leaves the cluster running, and a redirect 
     globalThis.setTimeout = (call, ms, ...rest) => setTimeout(call, ms === 20_000 && globalThis.hurries ? 0 : ms, ...rest);
   };
   const { page } = await play("", { init });
-  await more(page, "Open from address");
+  await myCluster(page, "Open");
   const submit = async (address) => {
     await page.getByLabel("Address of the file").fill(address);
     await page.keyboard.press("Enter");

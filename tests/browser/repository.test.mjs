@@ -122,7 +122,7 @@ test("a rate limit is named, a short one is retried, and a long one says when to
   await page.evaluate((host) => (location.hash = `#from/http://${host}/course/labs/pod.yaml`), host);
   await page.getByRole("dialog").getByText("Try again in 25 minutes.").waitFor();
   limits.set("labs/pod.yaml", 1);
-  await page.getByRole("dialog").getByRole("button", { name: "Open file", exact: true }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Open address", exact: true }).click();
   await page.getByRole("dialog").getByText("Trying again in").waitFor();
   limits.clear();
   await waitForOutline(page, "the Pod from the retried file", hasPod);

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
-import { breakIt, more, settled } from "./hands.mjs";
+import { breakIt, find, myCluster, settled } from "./hands.mjs";
 import { assertQuiet, baseUrl, close, newProfile, play, press, type } from "./harness.mjs";
 
 after(close);
@@ -92,13 +92,13 @@ test("on a laptop", async (t) => {
     await failing.dispatchEvent("click");
     await checkInSight(page, '.causes .said:has-text("kubectl set image")');
 
-    await more(page, "New cluster");
+    await myCluster(page, "New cluster");
     await checkInSight(page, ".form > .end button");
     await page.keyboard.press("Escape");
   });
 
   await t.test("two futures get the stage, and a notice covers no button of the header", async () => {
-    await more(page, "History");
+    await find(page, "History");
     await press(page, "Compare two futures");
     await breakIt(page, "Unplug the scheduler");
     await page.locator(".toast").getByRole("button", { name: "Close" }).focus();

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
 import { replaceText } from "./editor-text.mjs";
-import { autosaved, drop, keys, storedRuns } from "./hands.mjs";
+import { autosaved, drop, keys, present, storedRuns } from "./hands.mjs";
 import { assertQuiet, close, open, play, press, type } from "./harness.mjs";
 
 after(close);
@@ -51,7 +51,7 @@ test("a copy of a scene plays from the editor, and Exit returns to its text, eve
   await page.locator("#present-more summary").click();
   await page.locator("#edit-scene").click();
 
-  const playButton = page.locator(".editor").getByRole("button", { name: "Play" });
+  const playButton = page.locator(".editor").getByRole("button", { name: "Present" });
   const editor = page.locator(".cm-content");
   await advanceUntil(page, playButton);
   await replaceText(editor, FILE);
@@ -70,13 +70,13 @@ test("bookmarks become a scene that plays from the editor", async () => {
   const opened = await play();
   const { page } = opened;
   await type(page, "kubectl create configmap recorded");
-  await press(page, "Present");
+  await present(page);
   await page.locator("#moments > summary").click();
   await press(page, "Add bookmark");
   await page.locator("#moments input").fill("The ConfigMap exists.");
   await press(page, "Save as a scene");
 
-  await page.locator(".editor").getByRole("button", { name: "Play" }).click();
+  await page.locator(".editor").getByRole("button", { name: "Present" }).click();
   await says(page, "The ConfigMap exists.");
   await advanceUntil(page, page.locator(".present-last", { hasText: "configmap/recorded created" }));
   assertQuiet(opened);

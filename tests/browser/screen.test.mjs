@@ -84,7 +84,7 @@ test("the first screen", async (t) => {
   await t.test("finds the diagram's objects, a component and a lesson", async () => {
     const field = page.getByRole("dialog").getByRole("combobox");
     await diagram(page, "Deployment");
-    await more(page, "Find an object");
+    await more(page, "Find");
     await page.getByRole("option", { name: /client.*Show in the Deployment diagram/ }).click();
     await page.locator('.stage [data-key="deployment/default/client"]').first().waitFor();
 

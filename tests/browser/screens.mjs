@@ -5,7 +5,7 @@
 
 import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { diagram, more, select, settled } from "./hands.mjs";
+import { diagram, help, more, present, select, settled } from "./hands.mjs";
 import { close, launch, openTab, play, press, type, violations, web } from "./harness.mjs";
 import { SIZES, faults } from "./layout.mjs";
 
@@ -47,16 +47,16 @@ const SCREENS = {
   service: (page) => diagram(page, "Service"),
   editor: (page) => openTab(page, "Files"),
   terminal: (page) => openTab(page, "Terminal"),
-  keys: (page) => more(page, "Shortcuts"),
+  keys: (page) => more(page, "Help"),
   find: async (page) => {
     await page.keyboard.press("Escape");
-    await more(page, "Find an object");
+    await more(page, "Find");
     await page.getByRole("dialog").getByRole("combobox").fill("web");
     await page.getByRole("option", { name: /Service/ }).first().waitFor();
   },
   fidelity: async (page) => {
     await page.keyboard.press("Escape");
-    await more(page, "What is simulated");
+    await help(page, "What is simulated");
   },
   past: async (page) => {
     await page.keyboard.press("Escape");
@@ -72,7 +72,7 @@ const SCREENS = {
   },
   present: async (page) => {
     await press(page, "Stop comparing");
-    await press(page, "Present");
+    await present(page);
   },
   learn: async (page) => {
     await page.keyboard.press("Escape");

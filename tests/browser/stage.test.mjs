@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { autosaved, breakIt, diagram, keys, more, select, transitionsEnded } from "./hands.mjs";
+import { autosaved, breakIt, diagram, keys, more, myCluster, select, transitionsEnded } from "./hands.mjs";
 import { assertQuiet, close, nodesOf, openTab, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
@@ -16,7 +16,7 @@ const printed = (page, text) => advanceUntil(page, page.locator(".terminal pre",
 
 /** Starts an empty cluster with these fields of the form. */
 async function cluster(page, fields) {
-  await more(page, "New cluster");
+  await myCluster(page, "New cluster");
   for (const [name, value] of Object.entries(fields)) await page.locator(`dialog [name=${name}]`).fill(value);
   await press(page, "Start empty");
   await advance(page, 0);
@@ -93,7 +93,7 @@ test("a pod of a crowd is read and picked by pointer, and the gap beside it is i
 test("a speed that is chosen as a new cluster starts does not stay in the list", async () => {
   const opened = await play("", { realTime: true });
   const { page } = opened;
-  await more(page, "New cluster");
+  await myCluster(page, "New cluster");
   await page.getByRole("button", { name: "Start empty" }).evaluate(async (start) => {
     const speed = document.querySelector("#speed");
     // As a busy page does, it asks for the next frame only when the model has done both.
@@ -177,7 +177,7 @@ test("a new cluster has three members of etcd, and goes on without one", async (
 test("the sample starts on the cluster of the form, and the notice of it covers no pane", async () => {
   const { page } = await play();
   await type(page, "kubectl create namespace own");
-  await more(page, "New cluster");
+  await myCluster(page, "New cluster");
   await page.locator("dialog [name=nodes]").fill("5");
   await press(page, "Start with sample app");
   await waitForOutline(page, "the sample on five nodes", (items) => nodesOf(items).length === 5 && web(items).length === 3);

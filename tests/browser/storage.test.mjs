@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { autosaved, drop, more, storedRun, storedRuns } from "./hands.mjs";
+import { autosaved, door, drop, myCluster, storedRun, storedRuns } from "./hands.mjs";
 import { alive, assertQuiet, baseUrl, close, newProfile, open, play, press, type, violations, waitForOutline } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 import { lessonFile } from "./lesson-files.mjs";
@@ -63,17 +63,17 @@ test("each tab gets its own run back, and so does a duplicated tab", async () =>
   }
 });
 
-test("My clusters names, reopens, downloads and deletes runs", async () => {
+test("All clusters names, reopens, downloads and deletes runs", async () => {
   const opened = await play("", { fresh: true });
   const { page } = opened;
   await mark(page, "first");
-  await more(page, "New cluster");
+  await myCluster(page, "New cluster");
   await press(page, "Start empty");
   await page.getByText("Your previous cluster was saved.").waitFor();
   await mark(page, "second");
   await autosaved(page, "mark-second");
   const row = (name) => page.locator(".saved-runs li", { hasText: `mark-${name}` });
-  await more(page, "My clusters");
+  await myCluster(page, "All clusters");
   await row("first").getByLabel("Cluster name").fill("<b>Shop</b>");
   await storedRun(page, ({ name }) => name === "<b>Shop</b>");
   assert.deepEqual([await faults(page), await violations(page)], [[], []]);
@@ -107,7 +107,7 @@ test("the plain address offers the cluster that was changed last, which is liste
   await later.waitForURL(/#own\/9/);
   await later.getByText("Your draft of crash.yaml was restored.").waitFor();
 
-  await more(later, "My clusters");
+  await myCluster(later, "All clusters");
   await later.locator(".saved-runs li", { hasText: "mark-new" }).getByPlaceholder("crash.yaml").waitFor();
   assert.equal(await later.locator(".saved-runs input:focus").count(), 0, "a phone's keyboard stays closed");
 });
@@ -163,7 +163,7 @@ test("a save that times out is repeated, and isn't reported as full storage", as
 
 test("a run that outgrows a link says so at once, in Share and after a reload", async () => {
   const { page } = await play("", { fresh: true });
-  await more(page, "New cluster");
+  await myCluster(page, "New cluster");
   await page.locator("[name=nodes]").fill("0");
   for (const box of await page.getByRole("dialog").getByRole("checkbox").all()) await box.uncheck();
   await press(page, "Start empty");
@@ -195,12 +195,12 @@ test("runs and settings that earlier releases stored are imported once", async (
   await page.evaluate(() => (location.hash = "#lesson/self-heal"));
   await page.getByRole("button", { name: "Next step", disabled: false }).waitFor();
 
-  await more(page, "My clusters");
+  await myCluster(page, "All clusters");
   await press(page.locator(".saved-runs li").last(), "Delete");
   await press(page, "Delete permanently");
   assert.deepEqual(await keys(), ["#lesson/self-heal", "main"]);
   await page.reload();
-  await more(page, "My clusters");
+  await myCluster(page, "All clusters");
   assert.deepEqual(await keys(), ["#lesson/self-heal", "main"]);
 });
 
@@ -219,7 +219,7 @@ test("a lesson that can't be downloaded is reported, and opens on the next click
   await page.getByRole("heading", { name: title }).waitFor();
   await press(page, "Previous cluster");
   await page.getByText(RESUMED).waitFor();
-  await press(page, "Play");
+  await door(page, "Playground");
 
   // A command waits for the data that it needs, instead of running without it.
   await context.route(/late-/, (route) => route.abort());

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { present } from "./hands.mjs";
 import { assertQuiet, close, play, press, type } from "./harness.mjs";
 
 after(close);
@@ -22,7 +23,7 @@ test("read gets the next line, and a hidden one is never displayed", async () =>
   assert.equal(await page.locator("#command").inputValue(), line);
   assert.doesNotMatch(await page.content(), /swordfish/);
 
-  await press(page, "Present");
+  await present(page);
   await page.locator(".stage [role=application]:focus").waitFor();
   await page.locator("#present-command").fill("read -s T; echo got ${#T}");
   await page.keyboard.press("Enter");

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, test } from "node:test";
 import { advance } from "./clock.mjs";
-import { more, transitionsEnded } from "./hands.mjs";
+import { openFile, setting, transitionsEnded } from "./hands.mjs";
 import { assertQuiet, close, open, openTab, play, press } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
@@ -38,14 +38,14 @@ test("the More menu switches the page and the worker to German and back", async 
   // The clock stands still, so a new summary shows that the worker sent it again.
   const before = await summary(page).innerText();
 
-  await more(page, "Deutsch");
-  await button(page, german["web-header-present"]).waitFor();
+  await setting(page, "Deutsch");
+  await button(page, german["web-header-teach"]).waitFor();
   await summary(page).filter({ hasNotText: before }).waitFor();
   await button(page, german["web-command-bar-type"]).waitFor();
   assert.equal(await lang(page), "de");
 
   await press(page, "English");
-  await button(page, english["web-header-present"]).waitFor();
+  await button(page, english["web-header-teach"]).waitFor();
   await summary(page).filter({ hasText: before }).waitFor();
   assert.equal(await lang(page), "en");
   assertQuiet(opened);
@@ -56,9 +56,9 @@ test("the language chosen in the lesson list survives a reload and reaches the e
   const { page } = opened;
   await press(page, english["web-header-learn"]);
   await press(page, "de");
-  await button(page, german["web-header-present"]).waitFor();
+  await button(page, german["web-header-teach"]).waitFor();
   await page.reload();
-  await button(page, german["web-header-present"]).waitFor();
+  await button(page, german["web-header-teach"]).waitFor();
   assert.equal(await lang(page), "de");
   await press(page, german["web-header-play"]);
   await openTab(page, german["web-panel-editor"]);
@@ -72,9 +72,9 @@ test("a failed download shows a notice and leaves the page in English", async ()
   await page.evaluate(() => {
     globalThis.orreryLoadLanguage = () => Promise.reject(new Error("offline"));
   });
-  await more(page, "Deutsch");
+  await setting(page, "Deutsch");
   await page.getByRole("alert").getByText(english["web-notice-language-failed"]).waitFor();
-  await button(page, english["web-header-present"]).waitFor();
+  await button(page, english["web-header-teach"]).waitFor();
   assert.equal(await lang(page), "en");
   assert.equal(await page.evaluate(() => localStorage.getItem("orrery:language")), null);
   assertQuiet(opened);
@@ -91,8 +91,7 @@ test("diagrams have German labels that stay in their boxes", async () => {
   for (const example of ["storage", "race", "shelf", "slow-start"]) {
     await speed.waitFor();
     const before = await page.locator(".stage [role=application]").getAttribute("aria-label");
-    await more(page, german["web-new-cluster"]);
-    await page.locator("input[type=file]").first().setInputFiles(new URL(`content/examples/${example}.yaml`, root).pathname);
+    await openFile(page, new URL(`content/examples/${example}.yaml`, root).pathname);
     await page.waitForFunction((before) => document.querySelector(".stage [role=application]").ariaLabel !== before, before);
     await advance(page, 60);
     await transitionsEnded(page);

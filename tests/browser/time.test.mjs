@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance } from "./clock.mjs";
-import { autosaved, clock, keys, more, place, select, tabTo, transitionsEnded } from "./hands.mjs";
+import { autosaved, clock, keys, place, select, setting, tabTo, transitionsEnded } from "./hands.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, close, openTab, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
 
@@ -168,9 +168,7 @@ test("the past has no layout or axe errors in any theme", async () => {
   await advance(page, 0);
 
   for (const [theme, width, height] of [["Light", 1366, 768], ["Dark", 1280, 720], ["Projector", 1920, 1080], ["Light", 390, 844]]) {
-    // The menu stays open after a theme is chosen.
-    await more(page, theme);
-    await page.locator("#more > summary").click();
+    await setting(page, theme);
     await page.setViewportSize({ width, height });
     await transitionsEnded(page);
     assert.deepEqual([await faults(page), await violations(page)], [[], []], `${theme} at ${width} by ${height}`);

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { autosaved, more, storedRun } from "./hands.mjs";
+import { autosaved, myCluster, storedRun } from "./hands.mjs";
 import { assertQuiet, close, open, play, press, type } from "./harness.mjs";
 import { hookStorage, setStorageFull } from "./full-storage.mjs";
 
@@ -50,7 +50,7 @@ test("a run that was left is stored once the storage has room, even after a relo
   assert.equal(question.type(), "beforeunload");
 
   await warningOf(page).waitFor();
-  await more(page, "My clusters");
+  await myCluster(page, "All clusters");
   await page.locator(".saved-runs li", { hasText: "precious" }).getByText("Not saved").waitFor();
   assert.equal(await page.getByText("saved in this browser. Select").count(), 0);
 

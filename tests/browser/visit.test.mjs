@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { keys, more, tabTo } from "./hands.mjs";
+import { door, keys, tabTo } from "./hands.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, close, open, play, podsOf, press, type, violations, waitForOutline } from "./harness.mjs";
 
@@ -47,7 +47,7 @@ test("whoever looks at a pupil's cluster comes back to their own with one button
   await page.locator(".branches").waitFor();
   const before = await branches();
   await press(page, "Deployment");
-  await more(page, "Teach a class");
+  await door(page, "Teach");
   await page.getByLabel("Paste all submission codes here").fill(codes);
   await press(page, "Grade submissions");
   await page.getByText("2 of 2 completed the lesson.").waitFor();
@@ -65,12 +65,12 @@ test("whoever looks at a pupil's cluster comes back to their own with one button
   assert.deepEqual(await faults(page), []);
   await type(page, "kubectl delete pod web --wait=false");
   // From one pupil to the next, without a way home in between.
-  await more(page, "Teach a class");
+  await door(page, "Teach");
   await look("Ben");
   await press(page, "Back to my cluster");
 
   await page.getByText("2 of 2 completed the lesson.").waitFor();
-  await keys(page, "Escape");
+  await door(page, "Playground");
   await waitForOutline(page, "the own pod", has("own-"));
   assert.equal(await branches(), before);
   await page.locator(".terminal").getByText("deployment.apps/own scaled").waitFor({ state: "attached" });
@@ -89,7 +89,7 @@ test("a reload while one looks at a pupil's cluster keeps the own one, and the k
   const { page } = await play();
   await type(page, "kubectl create deployment own --image=nginx");
   const look = async () => {
-    await more(page, "Teach a class");
+    await door(page, "Teach");
     await page.getByLabel("Paste all submission codes here").fill(code);
     await press(page, "Grade submissions");
     await page.getByText("1 of 1 completed the lesson.").waitFor();

@@ -35,7 +35,7 @@ const STARTS = {
 };
 
 async function startExam(page, settle) {
-  for (const name of [page.viewportSize().width === SIZES.phone.width ? "Lessons" : "Learn", "Practice exam", "Start exam"]) {
+  for (const name of ["Learn", "Practice exam", "Start exam"]) {
     await press(page, name);
     await settle();
   }

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { breakIt, diagram, keys, select, settled } from "./hands.mjs";
+import { breakIt, diagram, keys, present, select, settled } from "./hands.mjs";
 import { assertQuiet, close, open, openTab, play, press, type, violations, web } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 import { lessonFile } from "./lesson-files.mjs";
@@ -274,7 +274,7 @@ test("a pending focus request yields to the user", async () => {
 
 test("in Present mode, the diagram makes room for output", async () => {
   const { page } = await play("", { width: 1920, height: 1080 });
-  await press(page, "Present");
+  await present(page);
   await page.locator("#present-command").fill("kubectl get pods -o wide");
   await page.keyboard.press("Enter");
   await page.locator(".present-output").waitFor();

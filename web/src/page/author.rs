@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use protocol::{DraftSource, AuthorMessage, DraftProblem, DraftView, Subscription, View};
+use protocol::{AuthorMessage, DraftProblem, DraftSource, DraftView, Subscription, View};
 
 use super::{Activity, Page, Screen};
 

@@ -310,8 +310,10 @@ impl Page {
                 let run = self.place.before_lecture.clone();
                 self.place.requests.push(Request::Push(Address { run, mode }));
             }
-            // The Learn door stands for the list too.
-            Screen::Learn if is_covered => self.place.push_mode(self.mode_for(Screen::Lessons)),
+            // The Learn door stands for the list too, but leads back to an exam or an assignment.
+            Screen::Learn if is_covered && self.allowed().other_lessons => {
+                self.place.push_mode(self.mode_for(Screen::Lessons));
+            }
             Screen::Play | Screen::Present if is_covered && self.has_finished_with_run() => {
                 self.go_home((screen == Screen::Present).then_some(Mode::Present));
             }

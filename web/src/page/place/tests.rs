@@ -12,9 +12,9 @@ use protocol::{
 use yew::Reducible;
 
 use super::*;
-use crate::page::{Arrangement, DialogAction};
 use crate::page::test_support::lesson;
 use crate::page::{Action, Allowed, Diagnosis, LessonRules, Move, PresentAction, SimulatorAction};
+use crate::page::{Arrangement, DialogAction};
 use work::Work;
 
 const OWN: &str = "#own/1";
@@ -258,7 +258,12 @@ fn leaving_an_activity_returns_to_the_users_cluster() {
 
 #[test]
 fn the_teach_page_is_no_way_out_of_an_exam() {
-    check(EXAM, &[Screen::Teach, Screen::Play], "#play/lesson/exam-pod~1", "Exam: exam-pod~1 · Playground · Orrery");
+    check(
+        EXAM,
+        &[Screen::Teach, Screen::Play],
+        "#play/lesson/exam-pod~1",
+        "Exam: exam-pod~1 · Playground · Orrery",
+    );
 }
 
 #[test]
@@ -283,7 +288,9 @@ fn a_page_covers_the_cluster_from_the_start() {
 
 #[test]
 fn a_refused_address_returns_to_the_previous_one() {
-    for previous in ["", "#learn/own/1", "#teach/own/1", "#present/own/1", JOB, "#play/lesson/job", LECTURE] {
+    for previous in
+        ["", "#learn/own/1", "#teach/own/1", "#present/own/1", JOB, "#play/lesson/job", LECTURE]
+    {
         let mut tab = Tab::at(previous);
         tab.go(Address::of_run(MISSING));
         tab.settle();

@@ -13,7 +13,7 @@ use crate::page::{
 };
 use crate::panel::gate::{self, Cleared};
 use crate::panel::link_contents::link_contents;
-use crate::panel::{remote};
+use crate::panel::remote;
 use crate::run_address;
 use crate::saving::use_saving_state;
 

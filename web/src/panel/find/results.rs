@@ -3,14 +3,14 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Choice, Found, Item, Key, LessonCard, StatusIcon, View};
+use protocol::{Choice, Found, Item, LessonCard, StatusIcon, View};
 
-use crate::display::{kind, status};
 use super::commands::{self, Entry};
 use super::target::Target;
+use crate::display::{kind, status};
 use crate::page::{Action, Page, StageAction};
-use crate::panel::sidebar::Destination;
 use crate::panel::class;
+use crate::panel::sidebar::Destination;
 use crate::{about, query};
 
 /// The maximum number of components, and of lessons.

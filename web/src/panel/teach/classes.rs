@@ -7,12 +7,12 @@ use protocol::{ClassReport, LessonCard};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use crate::icon;
-use crate::page::ShareState;
 use super::card_title;
 use super::graders::Graders;
 use super::invite::ClassLinkForm;
 use super::results::ClassResults;
+use crate::icon;
+use crate::page::ShareState;
 
 /// Properties of [`Classes`].
 #[derive(Clone, PartialEq, Properties)]

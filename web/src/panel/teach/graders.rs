@@ -12,7 +12,7 @@ use protocol::{ClassCommand, ClassMessage, Command, GradedRow, GradingPart, Mess
 use yew::prelude::*;
 
 use super::classes::Grading;
-use super::{run_job};
+use super::run_job;
 use crate::worker_handle::WorkerHandle;
 
 /// Maximum number of workers. Each has its own memory, with its own copies of the lessons' clusters.
