@@ -9,40 +9,36 @@ export const select = (page, key) => page.locator(`[role=treeitem][data-key="${k
 
 /** Opens "Break something" and does what begins with these words. */
 export async function breakIt(page, words) {
-  if (await page.locator("#more #faults").count()) await page.locator("#more > summary").click();
-  await page.locator("#faults > summary").click();
-  await page.locator("#faults").getByRole("button", { name: words }).first().click();
+  await showDiagram(page);
+  const menu = page.locator(".diagram-bar #faults");
+  await menu.locator("> summary").click();
+  await menu.getByRole("button", { name: words }).first().click();
 }
 
-/** The sidebar row and the tab of each view that isn't the first of a row with its name. */
-const TABS = {
-  Resources: ["Application", "Resources"],
-  "Resilience test": ["Application", "Resilience test"],
-  "All nodes": ["Cluster", "All nodes"],
-  "Node resources": ["Cluster", "Node resources"],
-  "Pod timeline": ["Pod", "Timeline"],
-  Autoscaler: ["Deployment", "Autoscaler"],
-  CronJob: ["Job", "CronJob"],
-  Labels: ["Service", "Labels"],
-  "Network policies": ["Service", "Network policies"],
-  ConfigMap: ["Configuration", "ConfigMap"],
-  Secret: ["Configuration", "Secret"],
-  RBAC: ["Namespace", "RBAC"],
-};
+/** Opens the Diagram tab, where the diagram's bar is hidden without it. */
+async function showDiagram(page) {
+  await page.locator("#diagrams").waitFor({ state: "attached" });
+  if (await page.locator("#diagrams").isHidden()) await page.locator('.tab-bar [data-tab="diagram"]').click();
+}
 
-/** Opens a view by its title: from the sidebar and its tabs, or from the menu that replaces them. */
+/** Opens a view by its title in the picker. */
 export async function diagram(page, title) {
-  const press = (scope, name) => page.locator(scope).getByRole("button", { name, exact: true }).first().click();
-  if (await page.locator(".single-pane").count()) await press(".tab-bar", "Diagram");
-  if (await page.locator("#diagrams").isVisible()) {
-    await page.locator("#diagrams > summary").click();
-    return press("#diagrams", title);
-  }
+  await showDiagram(page);
+  await page.locator("#diagrams > summary").click();
+  await page.locator("#diagrams").getByRole("button", { name: title, exact: true }).click();
+}
 
-  const [row, tab] = TABS[title] ?? [title];
-  if (page.viewportSize().width < 768) await press(".sheets", "Diagrams");
-  await press(".rail", row);
-  if (tab) await press(".view-tabs", tab);
+/** Chooses the diagram's object in the picker, by a label such as `default/web`. */
+export async function chooseObject(page, label) {
+  await page.locator("#diagrams > summary").click();
+  await page.locator("#diagrams select").selectOption({ label });
+  await page.locator("#diagrams > summary").click();
+}
+
+/** Opens the diagram's options, and presses the button with these words. */
+export async function diagramOption(page, words) {
+  if (!(await page.locator("#options[open]").count())) await page.locator("#options > summary").click();
+  await page.locator("#options").getByRole("button", { name: words }).click();
 }
 
 /** Presses keys one after the other, wherever the focus is. */

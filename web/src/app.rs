@@ -94,7 +94,7 @@ pub fn App() -> Html {
                     { panes::in_playground(&page, || html! { <TabBar ..TabBarProps::of(&page) /> }) }
                     { panes::in_playground(&page, || tabs::panes(&page, &bus)) }
                     { panes::in_playground(&page, || dividers(&page, &bus)) }
-                    { panes::stage(&page, &bus) }
+                    { panes::stage(&page, faults.clone(), &bus) }
                     { toasts(&page, &bus) }
                     if page.dialogs.first_address.is_some() {
                         <p class="first-address" role="status">{ t!("web-loading") }</p>

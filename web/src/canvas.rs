@@ -18,8 +18,8 @@ mod options;
 mod playback;
 mod scale;
 mod spotlight;
+mod summary;
 mod table;
-mod toolbar;
 mod zoom;
 
 use std::rc::Rc;
@@ -36,11 +36,11 @@ use yew::prelude::*;
 use crate::deferred;
 use crate::keys::{Move, Shortcut, shortcut_for};
 use crate::page::{
-    Action, Bus, Dialog, DialogAction, LayoutAction, PresentAction, Screen, ShownManifest,
+    Action, Bus, Column, Dialog, DialogAction, LayoutAction, PresentAction, Screen, ShownManifest,
     StageAction, Tab,
 };
 use crate::panel::follow;
-use crate::panel::sidebar::{Navigation, diagram_for_digit};
+use crate::panel::picker::diagram_for_digit;
 use animation::Animations;
 pub use draw::Drawing;
 use draw::SvgDefs;
@@ -56,9 +56,8 @@ use options::Options;
 use playback::use_playback;
 use scale::{LastScale, Scaled, is_projected};
 use spotlight::Spotlight;
+use summary::Summary;
 use table::Table;
-use toolbar::Toolbar;
-pub use toolbar::chooser;
 use zoom::{Zoom, use_zoom};
 
 /// Selects the diagram, which has the focus whenever no control needs it.
@@ -89,12 +88,9 @@ pub struct CanvasProps {
     /// Whether to say that the summary is hidden.
     #[prop_or_default]
     pub hide_diagnosis: bool,
-    /// The number of problems to announce in the toolbar.
+    /// The column that has the window.
     #[prop_or_default]
-    pub problems: u32,
-    /// The state of the toolbar's tabs, where there are any.
-    #[prop_or_default]
-    pub navigation: Option<Navigation>,
+    pub expanded: Option<Column>,
     /// What to say while the worker hasn't sent the diagram's items.
     #[prop_or_default]
     pub waiting: Option<&'static str>,
@@ -111,7 +107,7 @@ pub struct CanvasProps {
     /// What the scene's stage changes about the diagram.
     #[prop_or_default]
     pub emphasis: Option<Rc<Emphasis>>,
-    /// The position among two diagrams that stand side by side. Neither has a toolbar.
+    /// The position among two diagrams that stand side by side. Neither has a summary.
     #[prop_or_default]
     pub half: Option<usize>,
     /// Whether such a diagram may leave out details. See [`Board::is_brief`].
@@ -127,7 +123,7 @@ pub struct CanvasProps {
     pub namespace: AttrValue,
 }
 
-/// Renders the diagram, or its table view, below the toolbar.
+/// Renders the diagram, or its table view, below its summary.
 #[component]
 pub fn Canvas(props: &CanvasProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -260,14 +256,16 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                 { deferred::html_in(deferred::SCENE, || emphasis::card_for_screen_readers(emphasis)) }
             }
             if props.half.is_none() {
-                <Toolbar view={props.view} board={props.board.clone()} grid_options={props.grid_options} navigation={props.navigation.clone()}
-                    has_chooser={*as_table || scene.name_area().is_none()} hide_diagnosis={props.hide_diagnosis} problems={props.problems}>
+                <Summary view={props.view} answer={props.board.answer.clone()} hide_diagnosis={props.hide_diagnosis}>
                     if !props.whole {
                         { deferred::html_in(deferred::SCENE, || manifest_button(props.manifest.as_ref(), &bus)) }
+                        if let Some(example) = example.filter(|_| !is_empty) {
+                            { empty::offer(props.view, example, &bus) }
+                        }
                         <Options view={props.view} board={props.board.clone()} scene={scene.clone()} as_table={as_table.clone()}
-                            problems={props.problems} level={is_map.then(|| map.level.clone())} zoom={larger.clone()} {fit} />
+                            grid_options={props.grid_options} expanded={props.expanded} level={is_map.then(|| map.level.clone())} zoom={larger.clone()} {fit} />
                     }
-                </Toolbar>
+                </Summary>
             }
             if let Some(state) = manifest {
                 { deferred::html(|| html! {
@@ -307,9 +305,6 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                         { deferred::html_in(deferred::SCENE, || html! { <Spotlight scene={scene.clone()} {zoom} selected={props.selected.clone()} /> }) }
                     }
                 </div>
-            }
-            if let Some(example) = example.filter(|_| !is_empty && !props.whole) {
-                { empty::bar(props.view, example, &bus) }
             }
             if is_map && !*as_table {
                 { deferred::html_in(deferred::APPLICATION, || map.guide(*size, zoom)) }
@@ -403,14 +398,7 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, 
             }
             return focus("#inspector");
         }
-        Shortcut::Break => {
-            // In a lesson, the fault menu is inside the More menu.
-            if let Some(menu) = found("#more:has(#faults)") {
-                // Fails only for an invalid attribute name.
-                let _ = menu.set_attribute("open", "");
-            }
-            return focus("#faults > summary");
-        }
+        Shortcut::Break => return focus("#faults > summary"),
         Shortcut::OpenDiagram
             if props.view == View::Application && selected.is_some_and(map::is_tray) =>
         {

@@ -40,6 +40,7 @@ pub const RESTORE: &str = "M20 10h-6V4M20 4l-6 6M4 14h6v6M4 20l6-6";
 pub const RIGHT: &str = "M10 7l5 5-5 5";
 pub const SERVICE: &str = "M1 5h22M3 5v15h3v-9h12v9h3V5M3 8h18";
 pub const SHIELD: &str = "M12 2l8 3v6c0 5-3 9-8 11-5-2-8-6-8-11V5zM8 12l3 3 5-6";
+pub const SLIDERS: &str = "M3 7h10M19 7h2M3 17h2M11 17h10M16 4a3 3 0 1 0 0 6 3 3 0 0 0 0-6zM8 14a3 3 0 1 0 0 6 3 3 0 0 0 0-6z";
 pub const SPLIT: &str = "M3 4h18v16H3zM12 4v16";
 pub const STATEFUL_SET: &str = "M2 5h8l2 3h10v13H2zM7 17v-1M12 17v-3M17 17v-5";
 pub const TABLE: &str = "M3 4h18v16H3zM3 10h18M3 15h18M9 4v16";

@@ -74,7 +74,7 @@ pub enum Shortcut {
     Zoom(i32),
     /// Shows the list of shortcuts.
     Help,
-    /// Opens the next diagram of the sidebar rows with this number key.
+    /// Opens the next diagram of those with this number key.
     Diagram(usize),
     /// Controls playback.
     Time(Playback),

@@ -1,18 +1,13 @@
 ## The list of diagrams
 
-web-sidebar-cluster = Cluster
-web-sidebar-application = Anwendung
-web-sidebar-pod = Pod
-web-sidebar-deployment = Deployment
-web-sidebar-statefulset = StatefulSet
-web-sidebar-daemonset = DaemonSet
-web-sidebar-job = Job
-web-sidebar-service = Service
-web-sidebar-ingress = Ingress
-web-sidebar-namespace = Namespace
-web-sidebar-configuration = Konfiguration
-web-sidebar-storage = Storage
-web-tabs-label = Ansichten für { $title }
+web-picker-choose = Diagramm wählen
+web-picker-components = Cluster und Komponenten
+web-picker-objects = Objekte
+web-picker-overviews = Übersichten und Werkzeuge
+web-picker-failing = Hat Probleme
+web-picker-lacking = In diesem Cluster nicht vorhanden
+web-tabs-label = Verwandte Ansichten
+web-tab-policies = Policies
 web-tab-map = Karte
 web-tab-components = Komponenten
 web-tab-containers = Container
@@ -20,8 +15,6 @@ web-tab-timeline = Zeitleiste
 web-tab-rollout = Rollout
 web-tab-endpoints = Endpunkte
 web-tab-objects = Objekte
-web-sidebar-failing = Hat Probleme
-web-sidebar-menu = Diagramm: { $title }
 
 ## The panes
 

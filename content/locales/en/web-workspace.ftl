@@ -1,18 +1,13 @@
 ## The list of diagrams
 
-web-sidebar-cluster = Cluster
-web-sidebar-application = Application
-web-sidebar-pod = Pod
-web-sidebar-deployment = Deployment
-web-sidebar-statefulset = StatefulSet
-web-sidebar-daemonset = DaemonSet
-web-sidebar-job = Job
-web-sidebar-service = Service
-web-sidebar-ingress = Ingress
-web-sidebar-namespace = Namespace
-web-sidebar-configuration = Configuration
-web-sidebar-storage = Storage
-web-tabs-label = { $title } views
+web-picker-choose = Choose a diagram
+web-picker-components = Cluster and components
+web-picker-objects = Objects
+web-picker-overviews = Overviews and tools
+web-picker-failing = Has problems
+web-picker-lacking = None in this cluster
+web-tabs-label = Related views
+web-tab-policies = Policies
 web-tab-map = Map
 web-tab-components = Components
 web-tab-containers = Containers
@@ -20,8 +15,6 @@ web-tab-timeline = Timeline
 web-tab-rollout = Rollout
 web-tab-endpoints = Endpoints
 web-tab-objects = Objects
-web-sidebar-failing = Has problems
-web-sidebar-menu = { $title } diagram
 
 ## The panes
 

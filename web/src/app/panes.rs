@@ -8,19 +8,22 @@ use yew::prelude::*;
 
 use crate::canvas::Canvas;
 use crate::deferred;
-use crate::page::{Action, Activity, Bus, Dialog, LayoutAction, Page, Phase, Picture, Screen, Tab};
+use crate::page::{
+    Action, Activity, Arrangement, Bus, Dialog, LayoutAction, Page, Phase, Picture, Screen, Tab,
+};
 use crate::panel::author::Author;
 use crate::panel::compare::{Differences, side_by_side};
+use crate::panel::diagram_bar::{DiagramBar, DiagramBarProps};
 use crate::panel::dialogs::Dialogs;
 use crate::panel::faults::Group;
 use crate::panel::header::Header;
 use crate::panel::learn::Learn;
 use crate::panel::learn::exam::{self, ExamBanner};
 use crate::panel::object_tree::ObjectTree;
+use crate::panel::picker::{Navigation, Rail};
 use crate::panel::question::QuestionBar;
 use crate::panel::resilience::Resilience;
 use crate::panel::resources::Resources;
-use crate::panel::sidebar::{DiagramMenu, Navigation, Sidebar, ViewTabs};
 use crate::panel::teach::{Teach, TeachProps};
 use crate::panel::tutorial::{ScenePane, Tutorial};
 use crate::panel::{find, present, visit};
@@ -136,9 +139,7 @@ pub fn teach(page: &Page) -> Html {
 }
 
 /// Renders the diagram area, with the controls that choose what it shows.
-pub fn stage(page: &Page, bus: &Bus) -> Html {
-    let navigation = Navigation::of(page);
-    let board = page.board(page.view);
+pub fn stage(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
     let (time, selected) = (&page.run.time, &page.run.side.selected);
     let scene = page.tutorial_scene();
 
@@ -146,13 +147,11 @@ pub fn stage(page: &Page, bus: &Bus) -> Html {
         <>
             { in_playground(page, || html! {
                 <>
-                    <Sidebar navigation={navigation.clone()} offers_tour=false />
-                    <DiagramMenu navigation={navigation.clone()} expanded={page.expanded()}
-                        subject={board.focus.clone()} choices={board.choices.to_vec()} />
-                    <ObjectTree board={page.board(View::Cluster)} selected={selected.clone()} open={page.layout.outline} />
-                    if !page.run.stage.shows_diagram() || time.is_split() {
-                        <div class="view-bar"><ViewTabs ..navigation.clone() /></div>
+                    if page.arrangement() == Arrangement::Columns {
+                        <Rail ..Navigation::of(page) />
                     }
+                    <DiagramBar ..DiagramBarProps::of(page, faults) />
+                    <ObjectTree board={page.board(View::Cluster)} selected={selected.clone()} open={page.layout.outline} />
                 </>
             }) }
             if let Some(state) = page.activity.tutorial() {
@@ -160,7 +159,7 @@ pub fn stage(page: &Page, bus: &Bus) -> Html {
             }
             // A scene has the page's only diagram, so that shortcuts and IDs lead to it.
             if scene.is_none() {
-                { view(page, navigation, bus) }
+                { view(page, bus) }
             }
             if let Some(compared) = time.compared().cloned() {
                 { deferred::html(|| html! { <Differences {compared} names={page.names()} /> }) }
@@ -173,7 +172,7 @@ pub fn stage(page: &Page, bus: &Bus) -> Html {
 }
 
 /// Renders the diagram, or what takes its place.
-fn view(page: &Page, navigation: Navigation, bus: &Bus) -> Html {
+fn view(page: &Page, bus: &Bus) -> Html {
     let (stage, selected) = (&page.run.stage, page.run.side.selected.clone());
 
     if let Some(listing) = stage.resources.clone() {
@@ -199,8 +198,8 @@ fn view(page: &Page, navigation: Navigation, bus: &Bus) -> Html {
     let stop = page.run.time.story().map(|story| story.stops[story.at as usize].clone());
     let Picture { view, board, emphasis } = page.picture();
     html! {
-        <Canvas {view} {board} {emphasis} pane={page.still_pane()} is_scene={page.activity.scene().is_some()} {selected} {stop} {navigation}
-            problems={page.shown_problems().total} hide_diagnosis={diagnosis.is_off()}
+        <Canvas {view} {board} {emphasis} pane={page.still_pane()} is_scene={page.activity.scene().is_some()} {selected} {stop}
+            expanded={page.expanded()} hide_diagnosis={diagnosis.is_off()}
             playing={page.run.time.clock.playing} speed={page.run.time.clock.speed} presenting={page.screen() == Screen::Present}
             namespace={page.terminal.place.1.clone()} spotlight={page.present.spotlight}
             grid_options={page.grid_options} manifest={page.manifest()} waiting={page.waiting_text()} />

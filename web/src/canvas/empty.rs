@@ -12,18 +12,30 @@ pub fn card(view: View, example: Option<&Example>, bus: &Bus) -> Html {
         <div class="empty">
             <div>
                 <h2>{ view.row().empty.text() }</h2>
-                { example.map(|example| offer(view, example, bus)).unwrap_or_default() }
+                if let Some(example) = example {
+                    <p id="example-description">{ &example.description }</p>
+                    { button(view, example, bus) }
+                    <code>{ &example.command }</code>
+                }
             </div>
         </div>
     }
 }
 
-/// Renders the bar below a diagram that shows only system objects or other examples.
-pub fn bar(view: View, example: &Example, bus: &Bus) -> Html {
-    html! { <div class="example-bar">{ offer(view, example, bus) }</div> }
+/// Renders the offer beside the summary of a diagram that shows only system objects or other examples.
+pub fn offer(view: View, example: &Example, bus: &Bus) -> Html {
+    html! {
+        <div class="example-offer">
+            { button(view, example, bus) }
+            <div class="popup">
+                <p id="example-description">{ &example.description }</p>
+                <code>{ &example.command }</code>
+            </div>
+        </div>
+    }
 }
 
-fn offer(view: View, example: &Example, bus: &Bus) -> Html {
+fn button(view: View, example: &Example, bus: &Bus) -> Html {
     let onclick = {
         let (bus, example) = (bus.clone(), example.clone());
         move |_: MouseEvent| {
@@ -39,12 +51,8 @@ fn offer(view: View, example: &Example, bus: &Bus) -> Html {
     };
 
     html! {
-        <>
-            <p id="example-description">{ &example.description }</p>
-            <button type="button" class="primary" aria-describedby="example-description" {onclick} {onkeydown}>
-                { t!("web-canvas-add-example") }
-            </button>
-            <code>{ &example.command }</code>
-        </>
+        <button type="button" class="primary" aria-describedby="example-description" {onclick} {onkeydown}>
+            { t!("web-canvas-add-example") }
+        </button>
     }
 }

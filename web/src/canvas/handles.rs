@@ -22,6 +22,7 @@ use yew::prelude::*;
 
 use super::{links, px};
 use crate::page::{Action, Bus, Dialog, DialogAction};
+use crate::panel::picker;
 use button::HandleButton;
 use preview::Preview;
 use shown::{Change, Shown};
@@ -39,7 +40,7 @@ pub struct HandlesProps {
     pub zoom: f64,
     /// The terminal's default namespace.
     pub namespace: AttrValue,
-    /// Whether the subject's name opens Find.
+    /// Whether the subject's name opens the picker, or Find in Present mode.
     pub has_find: bool,
 }
 
@@ -85,7 +86,14 @@ pub fn Handles(props: &HandlesProps) -> Html {
     });
 
     let name = props.scene.name_area().filter(|_| props.has_find).map(|area| {
-        let onclick = bus.act.reform(|_| Action::Dialog(DialogAction::Open(Dialog::Find)));
+        let act = bus.act.clone();
+        let onclick = move |event: MouseEvent| {
+            // A click that reaches the page closes every menu.
+            event.stop_propagation();
+            if !picker::choose_object() {
+                act.emit(Action::Dialog(DialogAction::Open(Dialog::Find)));
+            }
+        };
         html! {
             <button type="button" class="subject" style={position(to_pixels(area, props.zoom))}
                 aria-label={t!("web-handle-choose")} title={t!("web-handle-choose")} {onclick} onkeydown={keep_activation_keys} />

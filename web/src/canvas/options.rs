@@ -1,22 +1,23 @@
-//! The diagram's section of the More menu: zoom, table view, export, counts and legend.
+//! The menu of the diagram's options: zoom, size, table view, export, legend and counts.
 
 use std::rc::Rc;
 
 use diagram::diagrams::application::Level;
 use diagram::{Board, Scene, glyph_of, legend};
 use i18n::{Message, msg, t};
-use protocol::{Item, StatusIcon, View};
+use protocol::{ColorBy, GridOptions, Grouping, Item, StatusIcon, View};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::toolbar::one_of;
 use super::zoom::Zoom;
-use super::{export, focus, found};
+use super::{export, focus};
 use crate::app::close_menus;
 use crate::deferred;
 use crate::display::kind;
-use crate::page::{Action, Bus, SideAction};
+use crate::icon::{self, icon};
+use crate::page::{Action, Bus, Column, LayoutAction, StageAction};
 use crate::panel::resources;
+use crate::select::Select;
 use crate::status_icon::Symbol;
 
 /// The end of a failing call: a disk with a cross cut out of it.
@@ -28,6 +29,17 @@ const LEVELS: [(Option<Level>, Message); 4] = [
     (Some(Level::Standard), msg!("web-canvas-cards-standard")),
     (Some(Level::Compact), msg!("web-canvas-cards-compact")),
     (Some(Level::Tiles), msg!("web-canvas-cards-tiles")),
+];
+const COLORS: [(ColorBy, Message); 4] = [
+    (ColorBy::Status, msg!("web-canvas-color-status")),
+    (ColorBy::Age, msg!("web-canvas-color-age")),
+    (ColorBy::Cpu, msg!("web-canvas-color-cpu")),
+    (ColorBy::Memory, msg!("web-canvas-color-memory")),
+];
+const GROUPS: [(Grouping, Message); 3] = [
+    (Grouping::Zone, msg!("web-canvas-group-zone")),
+    (Grouping::Owner, msg!("web-canvas-group-owner")),
+    (Grouping::Namespace, msg!("web-canvas-group-namespace")),
 ];
 
 /// Properties of [`Options`].
@@ -41,8 +53,10 @@ pub struct OptionsProps {
     pub scene: Rc<Scene>,
     /// Whether the table view replaces the diagram.
     pub as_table: UseStateHandle<bool>,
-    /// The number of problems in the whole cluster.
-    pub problems: u32,
+    /// The grouping and coloring of the grid view.
+    pub grid_options: GridOptions,
+    /// The column that has the window.
+    pub expanded: Option<Column>,
     /// The chosen level of the Application map's cards, while the map is shown.
     pub level: Option<UseStateHandle<Option<Level>>>,
     /// The diagram's zoom state.
@@ -51,45 +65,48 @@ pub struct OptionsProps {
     pub fit: Callback<MouseEvent>,
 }
 
-/// Renders the options into the header's More menu. An embedded lesson has none, so there they get
-/// their own menu.
+/// Renders the button, and the menu that it opens.
 #[component]
 pub fn Options(props: &OptionsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
+    let is_open = use_state_eq(|| false);
     let is_legend_open = use_state_eq(|| false);
-    let host = use_state_eq(|| None::<Element>);
-    let set_host = host.setter();
-    // After a scene, the header appears only once its code has loaded.
-    use_effect_with(bus.loaded_modules, move |_| {
-        set_host.set(found("#diagram-options").map(Element::from))
-    });
+    let label = t!("web-canvas-options");
 
-    let options = || deferred::html(|| options(props, &is_legend_open, &bus));
-    match (*host).clone() {
-        Some(host) => create_portal(options(), host),
-        None if crate::query::is_figure() => html! {
-            <details class="menu">
-                <summary>{ t!("web-header-more") }</summary>
-                <div class="popup up diagram-options">{ options() }</div>
-            </details>
-        },
-        None => Html::default(),
+    html! {
+        <details class="menu" id="options" ontoggle={track_open(&is_open)}>
+            <summary class="button icon" title={label} aria-label={label}>{ icon(icon::SLIDERS) }</summary>
+            if deferred::is_mounted(*is_open) {
+                <div class="popup">{ deferred::panel(|| options(props, &is_legend_open, &bus)) }</div>
+            }
+        </details>
     }
 }
 
+/// Returns the handler that records whether a `details` element is open.
+fn track_open(is_open: &UseStateHandle<bool>) -> Callback<Event> {
+    let is_open = is_open.setter();
+    Callback::from(move |event: Event| {
+        is_open.set(event.target_unchecked_into::<Element>().has_attribute("open"))
+    })
+}
+
+/// Closes the menu, whose focused button disappears with it.
+fn close() {
+    close_menus();
+    focus("#options > summary");
+}
+
 fn options(props: &OptionsProps, is_legend_open: &UseStateHandle<bool>, bus: &Bus) -> Html {
-    let ontoggle = {
-        let is_open = is_legend_open.setter();
-        Callback::from(move |event: Event| {
-            is_open.set(event.target_unchecked_into::<Element>().has_attribute("open"))
-        })
-    };
+    let expand = bus.act.reform(|_: MouseEvent| {
+        close();
+        Action::Layout(LayoutAction::Expand(Some(Column::Diagram)))
+    });
     let toggle_table = {
         let as_table = props.as_table.clone();
         Callback::from(move |_: MouseEvent| {
             as_table.set(!*as_table);
-            close_menus();
-            focus("#more > summary");
+            close();
         })
     };
     let save = |format: Format| {
@@ -103,27 +120,69 @@ fn options(props: &OptionsProps, is_legend_open: &UseStateHandle<bool>, bus: &Bu
 
     html! {
         <>
-            <h2>{ t!("web-diagram") }</h2>
             { props.zoom.buttons(props.fit.clone()) }
             if let Some(level) = props.level.clone() {
                 { one_of(t!("web-canvas-cards"), &LEVELS, *level, Callback::from(move |new| level.set(new))) }
             }
+            if props.view == View::AllNodes {
+                { grid_options(props.grid_options, bus) }
+            }
             <ul>
+                // The diagram's bar has the button that restores the terminal.
+                if props.expanded != Some(Column::Diagram) {
+                    <li class="expand"><button type="button" onclick={expand}>{ t!("web-workspace-expand-diagram") }</button></li>
+                }
                 <li><button type="button" onclick={toggle_table}>{ table_label }</button></li>
                 <li><button type="button" onclick={save(Format::Svg)}>{ t!("web-canvas-save-svg") }</button></li>
                 <li><button type="button" onclick={save(Format::Png)}>{ t!("web-canvas-save-png") }</button></li>
             </ul>
-            <details class="legend" {ontoggle}>
+            <details class="legend" ontoggle={track_open(is_legend_open)}>
                 <summary class="more">{ t!("web-legend") }</summary>
                 if **is_legend_open {
                     { legend_entries(props) }
                 }
             </details>
             if !counts.is_empty() {
-                <ul class="counts">{ for counts.iter().map(|count| count_button(count, props, bus)) }</ul>
+                <ul class="counts">{ for counts.iter().map(|count| count_button(count, bus)) }</ul>
             }
         </>
     }
+}
+
+/// Renders the grid view's grouping and coloring.
+fn grid_options(options: GridOptions, bus: &Bus) -> Html {
+    let choose = bus.act.reform(|options| Action::Stage(StageAction::GridOptions(options)));
+    let choose_group = choose.reform(move |group| GridOptions { group, ..options });
+    let choose_color = choose.reform(move |colour| GridOptions { colour, ..options });
+
+    html! {
+        <>
+            { one_of(t!("web-canvas-group"), &GROUPS, options.group, choose_group) }
+            { one_of(t!("web-canvas-color"), &COLORS, options.colour, choose_color) }
+        </>
+    }
+}
+
+/// Renders a labeled list of options.
+fn one_of<T: Copy + PartialEq>(
+    label: &'static str,
+    all: &'static [(T, Message)],
+    current: T,
+    choose: Callback<T>,
+) -> Html {
+    let options: Vec<(AttrValue, AttrValue)> = all
+        .iter()
+        .enumerate()
+        .map(|(index, (_, label))| (index.to_string().into(), label.text().into()))
+        .collect();
+    let value =
+        all.iter().position(|(option, _)| *option == current).unwrap_or_default().to_string();
+    let onchoose = Callback::from(move |index: String| {
+        if let Some((option, _)) = index.parse().ok().and_then(|index: usize| all.get(index)) {
+            choose.emit(*option);
+        }
+    });
+    html! { <label class="sight">{ label }<Select {label} {options} {value} {onchoose} /></label> }
 }
 
 #[derive(Clone, Copy)]
@@ -145,20 +204,12 @@ fn save(props: &OptionsProps, format: Format, bus: &Bus) {
     });
 }
 
-/// Renders a count. A count of failures opens Problems, and any other opens Resources.
-fn count_button(count: &protocol::Count, props: &OptionsProps, bus: &Bus) -> Html {
-    use StatusIcon::{CrashLoop, Failed, NotReady, Pending};
-    let is_problem =
-        props.problems > 0 && matches!(count.mark, CrashLoop | Failed | NotReady | Pending);
+/// Renders a count, which opens Resources.
+fn count_button(count: &protocol::Count, bus: &Bus) -> Html {
     let bus = bus.clone();
     let onclick = move |_| {
         close_menus();
-        if is_problem {
-            bus.act.emit(Action::Side(SideAction::Problems));
-            focus("#inspector");
-        } else {
-            resources::open(&bus, resources::show_all("Pod"));
-        }
+        resources::open(&bus, resources::show_all("Pod"));
     };
     html! {
         <li><button type="button" {onclick}><Symbol mark={count.mark} />{ format!("{} {}", count.number, count.word) }</button></li>

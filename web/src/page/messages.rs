@@ -153,6 +153,7 @@ mod tests {
                 about: None,
                 warning: true,
             }],
+            lacking: Vec::new(),
             requests: Requests::default(),
             beside: Vec::new(),
             progress: None,

@@ -13,7 +13,7 @@ use super::conceal::{ShownBoard, ShownTraffic};
 use super::time::Displayed;
 use super::{Page, Screen, Tab};
 use crate::board::Board;
-use crate::panel::sidebar::{Destination, groups};
+use crate::panel::picker::{Destination, groups};
 
 /// The state of the diagram area for one run.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -24,6 +24,11 @@ pub struct StageState {
     pub subject: Subject,
     /// The object that each view was last asked to show, for when the subject leads to no other.
     pub focus: BTreeMap<View, Key>,
+    /// The entry of `focus` that the open tab has from the previous one. Nobody chose that object, so it
+    /// lasts only while the tab is open.
+    inherited: Option<(View, Key)>,
+    /// The diagrams of the kinds that the cluster lacks.
+    pub lacking: Vec<View>,
     /// The diagram items of the compared branch.
     pub(super) beside: Rc<Board>,
     /// The boards on screen that have something concealed.
@@ -91,9 +96,19 @@ impl StageState {
 
     /// Points a diagram at an object, which becomes the subject. With `None`, it shows its default.
     pub(super) fn set_focus(&mut self, view: View, key: Option<Key>) {
+        self.inherited.take_if(|(heir, _)| *heir == view);
         self.focus.remove(&view);
         self.focus.extend(key.clone().map(|key| (view, key)));
         self.subject = Subject::object(key);
+    }
+
+    /// Forgets the object that a tab has from the previous one, unless that tab is `view`.
+    fn forget_inherited(&mut self, view: View) {
+        if let Some((heir, key)) = self.inherited.take_if(|(heir, _)| *heir != view)
+            && self.focus.get(&heir) == Some(&key)
+        {
+            self.focus.remove(&heir);
+        }
     }
 
     /// Makes a selected item the subject, unless it's a component, a hop or another part of a drawing.
@@ -113,6 +128,7 @@ impl StageState {
     }
 
     pub(super) fn apply_frame(&mut self, frame: &Frame) {
+        self.lacking.clone_from(&frame.lacking);
         for view in &frame.beside {
             Rc::make_mut(&mut self.beside).apply(view);
         }
@@ -234,6 +250,7 @@ impl Page {
         self.view = view;
         self.run.side.awaiting_selection = false;
         self.run.stage.return_to_diagram();
+        self.run.stage.forget_inherited(view);
 
         if let Some(board) = self.run.stage.boards.get_mut(&view) {
             Rc::make_mut(board).fit();
@@ -258,17 +275,20 @@ impl Page {
         }
     }
 
-    /// Keeps the object of the previous diagram, if that is another tab of the same row.
+    /// Keeps the object of the previous diagram, if that is another tab of the same group.
     fn continue_from_tab(&mut self, previous: View) {
         let tabs = [previous, self.view].map(Destination::Diagram);
-        if previous == self.view || !groups().any(|row| tabs.iter().all(|tab| row.contains(*tab))) {
+        if previous == self.view
+            || !groups().any(|group| tabs.iter().all(|tab| group.contains(*tab)))
+        {
             return;
         }
 
         let stage = &mut self.run.stage;
         let shown = stage.boards.get(&previous).and_then(|board| board.focus.clone());
         if let Some(key) = shown.filter(|key| !key.starts_with("namespace/")) {
-            stage.focus.insert(self.view, key);
+            stage.focus.insert(self.view, key.clone());
+            stage.inherited = Some((self.view, key));
         }
     }
 
@@ -411,6 +431,21 @@ impl Page {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_tab_forgets_the_object_of_the_previous_tab_when_it_closes() {
+        let mut page = Page { view: View::Service, ..Page::default() };
+        let built_in = Some("service/default/kubernetes".to_owned());
+        let board = page.run.stage.boards.entry(View::Service).or_default();
+        Rc::make_mut(board).focus.clone_from(&built_in);
+
+        page.apply_stage(StageAction::Show(View::Labels));
+        assert_eq!(page.subscriptions()[1].focus, built_in);
+
+        page.show_new_workloads();
+        page.apply_stage(StageAction::Show(View::Labels));
+        assert_eq!(page.subscriptions()[1].focus, None);
+    }
 
     #[test]
     fn a_component_offers_its_diagram_only_if_a_click_opens_it() {

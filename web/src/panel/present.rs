@@ -13,7 +13,6 @@ mod projector;
 mod qr;
 mod skip_wait;
 pub mod steps;
-pub mod thumbnail;
 
 use std::cell::Cell;
 use std::rc::Rc;

@@ -16,7 +16,7 @@ use crate::canvas::focus;
 use crate::icon::{self, icon};
 use crate::page::{Action, Bus, DialogAction, Page, Screen, ShareState};
 use crate::panel::author::MyLessons;
-use crate::panel::present::thumbnail::thumbnail;
+use crate::panel::thumbnail::thumbnail;
 use crate::panel::{present, tutorial};
 use classes::Classes;
 pub use job::run_job;

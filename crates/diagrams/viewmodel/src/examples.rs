@@ -10,7 +10,7 @@ use api::object::Key;
 use i18n::{Message, msg, t};
 use protocol::{Example, StatusIcon, View};
 
-use crate::diagrams::{Subject, entry, is_system};
+use crate::diagrams::{ENTRIES, Entry, Subject, entry, is_system};
 use crate::item::subject_of;
 use crate::status::node_state;
 use crate::world::World;
@@ -62,8 +62,7 @@ pub fn offer(view: View, world: &World) -> Option<Example> {
     }
 
     // Any example fills a diagram of the whole cluster.
-    let is_overview =
-        matches!(view, View::Application | View::Cluster | View::AllNodes | View::NodeResources);
+    let is_overview = is_overview(view);
     if is_overview && world.keys("Pod").any(|pod| !is_system(&pod.namespace)) {
         return None;
     }
@@ -75,6 +74,22 @@ pub fn offer(view: View, world: &World) -> Option<Example> {
     };
     adapt(&mut example, view, world);
     Some(example)
+}
+
+/// Returns the diagrams of the kinds that the cluster has no object of, apart from the system's.
+pub fn lacking(world: &World) -> Vec<View> {
+    let has_kind = |kind: &&str| world.keys(kind).any(|key| !comes_with_cluster(kind, key));
+    let is_lacking = |entry: &&Entry| {
+        // Every cluster has nodes and namespaces.
+        !is_overview(entry.view)
+            && entry.view != View::Namespace
+            && entry.example.as_ref().is_some_and(|example| !example.kinds.iter().any(has_kind))
+    };
+    ENTRIES.iter().filter(is_lacking).map(|entry| entry.view).collect()
+}
+
+fn is_overview(view: View) -> bool {
+    matches!(view, View::Application | View::Cluster | View::AllNodes | View::NodeResources)
 }
 
 /// Returns whether an object is the main one of a diagram's example.
@@ -148,7 +163,14 @@ fn agent_nodes(world: &World) -> Vec<&str> {
 /// Returns whether there is an object of a kind that comes neither with the cluster nor with an
 /// example.
 fn has_users_object(world: &World, kind: &str) -> bool {
-    let is_built_in = |name: &str| match kind {
+    let is_in_example = |key: &Key| NAMESPACES.contains(&key.namespace.as_str());
+    world.keys(kind).any(|key| !comes_with_cluster(kind, key) && !is_in_example(key))
+}
+
+/// Returns whether an object is part of the cluster or of an add-on.
+fn comes_with_cluster(kind: &str, key: &Key) -> bool {
+    let name = key.name.as_str();
+    let is_built_in = match kind {
         "Service" => name == "kubernetes",
         "ConfigMap" => name == "kube-root-ca.crt",
         "ClusterRoleBinding" => {
@@ -156,9 +178,5 @@ fn has_users_object(world: &World, kind: &str) -> bool {
         }
         _ => false,
     };
-    world.keys(kind).any(|key| {
-        !is_system(&key.namespace)
-            && !NAMESPACES.contains(&key.namespace.as_str())
-            && !is_built_in(&key.name)
-    })
+    is_built_in || is_system(&key.namespace)
 }

@@ -334,6 +334,11 @@ impl Views {
         key_of_subject(&subject::addressed(&self.world, urls, namespace)?)
     }
 
+    /// Returns the diagrams of the kinds that the cluster has no object of, apart from the system's.
+    pub fn lacking(&self) -> Vec<View> {
+        examples::lacking(&self.world)
+    }
+
     /// Searches for objects that match a query.
     pub fn find(&self, text: &str) -> Found {
         crate::find::find(&self.world, text, self.now)

@@ -85,6 +85,8 @@ pub struct Frame {
     pub clock: ClockState,
     /// The changes to each subscribed diagram.
     pub views: Vec<ViewFrame>,
+    /// The diagrams of the kinds that the cluster has no object of, apart from the system's.
+    pub lacking: Vec<View>,
     /// New activity log entries, oldest first.
     pub log: Vec<LogLine>,
     /// Counts of the network requests that Pods have sent since the start.

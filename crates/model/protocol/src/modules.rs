@@ -85,7 +85,7 @@ macro_rules! modules {
 }
 
 modules! {
-    /// The header, the sidebar and the other panels of the first screen.
+    /// The header, the diagram's bar and the other panels of the first screen.
     PLAYGROUND: Playground = "playground";
     /// Present mode, embedded figures, handles and what the diagrams share.
     SCENE: Scene = "scene";

@@ -71,7 +71,7 @@ pub struct Row {
     pub view: View,
     /// The name used in scenario files, links and file names.
     pub name: &'static str,
-    /// Where the sidebar has it.
+    /// Where its tab is.
     pub place: TabPlace,
     /// The title.
     pub title: Message,
@@ -81,12 +81,12 @@ pub struct Row {
     pub empty: Message,
 }
 
-/// Where the sidebar has a diagram.
+/// Where a diagram's tab is in the bar above the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TabPlace {
-    /// It is the first tab of its own row.
+    /// It is the first tab of its own group.
     First,
-    /// It is a further tab in another diagram's row, in the order of [`ROWS`].
+    /// It is a further tab in another diagram's group, in the order of [`ROWS`].
     Beside(View),
     /// It has no tab, and opens from a component in the Cluster diagram.
     Component,
@@ -405,6 +405,8 @@ pub struct Answer {
     pub text: String,
     /// An optional second sentence about the cause: `The registry has no such tag.`
     pub why: String,
+    /// The object or component whose problem the summary states.
+    pub problem: Option<Key>,
     /// Up to two suggested commands.
     pub help: Vec<Help>,
     /// The number of objects with each status, including those that are not drawn.

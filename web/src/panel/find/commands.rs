@@ -11,7 +11,7 @@ use crate::language::LANGUAGES;
 use crate::page::{
     Action, Activity, Dialog, DialogAction, LayoutAction, Page, PresentAction, Screen, Tab,
 };
-use crate::panel::sidebar::Destination;
+use crate::panel::picker::Destination;
 use crate::panel::{author, guide_links, present, tab_bar};
 use crate::query;
 use crate::theme::Theme;

@@ -10,7 +10,7 @@ use super::target::Target;
 use crate::display::{kind, status};
 use crate::page::{Action, Page, StageAction};
 use crate::panel::class;
-use crate::panel::sidebar::Destination;
+use crate::panel::picker::Destination;
 use crate::{about, query};
 
 /// The maximum number of components, and of lessons.

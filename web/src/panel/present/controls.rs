@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::{keys, on_click, on_move, projector, qr, skip_wait, steps};
 use crate::app::close_menus;
-use crate::canvas::{chooser, focus};
+use crate::canvas::focus;
 use crate::deferred;
 use crate::display::{SPEEDS, minutes, moment, speed};
 use crate::icon::{self, icon};
@@ -18,6 +18,7 @@ use crate::panel::embed_code;
 use crate::panel::faults::{Faults, Group};
 use crate::panel::futures;
 use crate::panel::history::Branches;
+use crate::panel::picker::chooser;
 use crate::panel::scene_file;
 use crate::select::Select;
 use crate::timeline::{Slider, play};
@@ -126,7 +127,7 @@ fn more(page: &Page, bus: &Bus) -> Html {
                 </ul>
                 <div class="present-options">
                     <label>{ t!("present-diagram") }{ diagram_list(page.view, bus) }</label>
-                    <label>{ t!("present-object") }{ chooser(page.view, &board.choices, board.focus.as_deref(), bus) }</label>
+                    { chooser(page.view, &board.choices, board.focus.as_deref(), bus) }
                     <label>{ t!("present-speed") }{ speed_list(page, bus) }</label>
                 </div>
             </div>

@@ -7,7 +7,6 @@ use protocol::{Command, LECTURES, SceneAddress, SceneCommand};
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-use super::thumbnail::thumbnail;
 use super::{DIAGRAM, keys, lecture_title, notes, on_click, open_lecture, qr};
 use crate::canvas::{focus, found};
 use crate::icon::{self, icon};
@@ -16,6 +15,7 @@ use crate::page::{Action, Bus, LectureState, Move, Page, Position, PresentAction
 use crate::panel::dialogs::Copy;
 use crate::panel::gate::Cleared;
 use crate::panel::share::here;
+use crate::panel::thumbnail::thumbnail;
 use crate::panel::{scene_file, tutorial};
 
 /// The most scenes that fit in two rows of larger cards.

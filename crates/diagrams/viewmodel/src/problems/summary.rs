@@ -8,7 +8,7 @@ use diagnosis::problems::{Problem, Target};
 use protocol::{Answer, ClusterProblem, Help, StatusIcon, View};
 
 use super::index::{Involvement, Rank, pod_key};
-use super::{Problems, explanation_cost};
+use super::{Problems, explanation_cost, target_key};
 use crate::canvas::Canvas;
 use crate::diagrams::{DiagramContext, Extent, entry, next_step};
 use crate::facts::Facts;
@@ -59,7 +59,8 @@ impl Problems {
         }
 
         let (text, counts) = (problem.sentence(), own.counts.clone());
-        Some(Answer { mark: problem.mark, text, why, help, counts, example: None })
+        let key = Some(target_key(&problem.target));
+        Some(Answer { mark: problem.mark, text, why, problem: key, help, counts, example: None })
     }
 
     /// Returns a problem's cause, or an empty string if it isn't known.
@@ -98,7 +99,8 @@ impl Problems {
                 kinds.contains(&kind) && cx.world.object(kind, &missing.key).is_none()
             })?;
             let (text, why) = (problem.sentence_about(missing), listed.cause.clone());
-            Some(Answer { mark: problem.mark, text, why, ..Answer::default() })
+            let key = Some(listed.key.clone());
+            Some(Answer { mark: problem.mark, text, why, problem: key, ..Answer::default() })
         })
     }
 

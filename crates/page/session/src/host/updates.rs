@@ -96,6 +96,7 @@ impl Host {
             at: feed::micros(run.cluster.now()),
             clock: self.state.playback.state(),
             views: Vec::new(),
+            lacking: run.views.lacking(),
             log,
             requests: comparison::requests(&run.cluster),
             beside: Vec::new(),
@@ -220,6 +221,7 @@ impl Host {
         self.frames.merge_announced(&mut log);
         let requests = comparison::requests(&run.cluster);
         let progress = run.progress();
+        let lacking = run.views.lacking();
         let beside =
             self.second_cluster().map(|(second, past)| second.frame(past)).unwrap_or_default();
         if have_problems_changed {
@@ -234,7 +236,7 @@ impl Host {
         }
 
         let seq = self.frames.next_seq();
-        let frame = Frame { seq, at, clock, views, log, requests, beside, progress };
+        let frame = Frame { seq, at, clock, views, lacking, log, requests, beside, progress };
         self.out.push(self.frames.send(frame, wall));
     }
 

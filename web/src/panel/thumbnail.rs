@@ -1,4 +1,5 @@
-//! The overview's small pictures. They are symbols of the topics, and show no cluster's state.
+//! The small pictures of the picker and of a lecture's overview. They are symbols of the topics, and
+//! show no cluster's state.
 
 use protocol::SCENES;
 use yew::prelude::*;
@@ -25,12 +26,19 @@ use Shape::{Card, Path, Pod, Rect, Volume};
 /// Renders the picture of the scene with this index, or of a slide that has only text. The user's
 /// own scenes get the picture of a cluster.
 pub fn thumbnail(scene: Option<usize>) -> Html {
-    let shapes = match scene.map(|index| SCENES.get(index).copied().unwrap_or("cluster")) {
-        None => vec![Path("text", "M28 36h96M28 54h96M28 72h96M28 90h56")],
-        Some(name) => of_resource(name)
-            .or_else(|| of_application(name))
-            .map_or_else(|| of_component(name), <[Shape]>::to_vec),
-    };
+    match scene {
+        Some(index) => picture(SCENES.get(index).copied().unwrap_or("cluster")),
+        None => svg(vec![Path("text", "M28 36h96M28 54h96M28 72h96M28 90h56")]),
+    }
+}
+
+/// Renders the picture of a scene, or of a view that no scene is about.
+pub fn picture(name: &str) -> Html {
+    let shapes = of_resource(name).or_else(|| of_application(name)).or_else(|| of_view(name));
+    svg(shapes.map_or_else(|| of_component(name), <[Shape]>::to_vec))
+}
+
+fn svg(shapes: Vec<Shape>) -> Html {
     html! { <svg class="thumbnail" viewBox="0 0 152 124" aria-hidden="true">{ for shapes.into_iter().map(draw) }</svg> }
 }
 
@@ -117,17 +125,15 @@ fn of_resource(scene: &str) -> Option<&'static [Shape]> {
             Volume([106, 84, 24]),
         ],
         "job" => &[
-            Path("line", "M30 36v12M76 36v12M122 36v12"),
-            Rect("steel", [10, 10, 132, 26, 5]),
-            Path("schedule", "M18 23h116M30 20v6M76 20v6M122 20v6"),
-            Rect("card", [10, 48, 40, 66, 5]),
-            Rect("card", [56, 48, 40, 66, 5]),
-            Rect("card", [102, 48, 40, 66, 5]),
-            Path(
-                "done",
-                "m23 69 5 5 9-10M23 95l5 5 9-10M69 69l5 5 9-10M69 95l5 5 9-10M115 69l5 5 9-10",
-            ),
-            Rect("ready", [115, 88, 14, 14, 7]),
+            Path("line", "M30 38v14M76 38v14M122 38v14"),
+            Card(icon::JOB, [10, 10, 132, 28]),
+            Rect("current", [10, 52, 40, 40, 8]),
+            Rect("current", [56, 52, 40, 40, 8]),
+            Rect("card", [102, 52, 40, 40, 8]),
+            Path("done", "m23 72 5 5 9-10M69 72l5 5 9-10"),
+            Rect("ready", [115, 65, 14, 14, 7]),
+            Rect("tray", [10, 102, 132, 10, 5]),
+            Rect("ready", [10, 102, 86, 10, 5]),
         ],
         "service" => &[
             Path("request", "M56 62h38M74 62V22h20M74 62v40h20"),
@@ -254,6 +260,76 @@ fn of_application(scene: &str) -> Option<&'static [Shape]> {
             Path("text", "M78 34h22M78 62h22M78 90h26"),
             Path("done", "m116 34 5 5 9-10M116 62l5 5 9-10"),
             Path("symbol", "m117 84 12 12m0-12-12 12"),
+        ],
+        _ => return None,
+    })
+}
+
+/// Returns the picture of a view that no scene is about.
+fn of_view(name: &str) -> Option<&'static [Shape]> {
+    Some(match name {
+        "cronjob" => &[
+            Path("line", "M30 36v12M76 36v12M122 36v12"),
+            Rect("steel", [10, 10, 132, 26, 5]),
+            Path("schedule", "M18 23h116M30 20v6M76 20v6M122 20v6"),
+            Rect("card", [10, 48, 40, 66, 5]),
+            Rect("card", [56, 48, 40, 66, 5]),
+            Rect("card", [102, 48, 40, 66, 5]),
+            Path(
+                "done",
+                "m23 69 5 5 9-10M23 95l5 5 9-10M69 69l5 5 9-10M69 95l5 5 9-10M115 69l5 5 9-10",
+            ),
+            Rect("ready", [115, 88, 14, 14, 7]),
+        ],
+        "application" => &[
+            Path("request", "M44 62h12M96 62h6V32h6M102 62v30h6"),
+            Card(icon::INGRESS, [8, 44, 36, 36]),
+            Card(icon::DEPLOYMENT, [56, 44, 40, 36]),
+            Card(icon::DEPLOYMENT, [108, 14, 36, 36]),
+            Card(icon::VOLUME, [108, 74, 36, 36]),
+        ],
+        "all-nodes" => &[
+            Rect("tray", [10, 10, 132, 104, 6]),
+            Path("cells", "M28 28h110M28 51h110M28 74h60M124 74h10M28 97h110"),
+            Rect("stale", [93, 67, 14, 14, 7]),
+        ],
+        "pod-timeline" => &[
+            Path("line", "M14 12v100h126"),
+            Rect("steel", [22, 16, 30, 16, 4]),
+            Rect("accent", [46, 39, 36, 16, 4]),
+            Rect("muted", [70, 62, 40, 16, 4]),
+            Rect("ready", [102, 85, 38, 16, 4]),
+        ],
+        "request-path" => &[
+            Path("request", "M52 28h72v34H28v34h70"),
+            Pod([10, 19, 42]),
+            Rect("steel", [78, 17, 30, 22, 4]),
+            Card(icon::SERVICE, [56, 47, 40, 30]),
+            Rect("steel", [44, 85, 30, 22, 4]),
+            Pod([98, 87, 44]),
+        ],
+        "table" => &[
+            Rect("card", [10, 12, 132, 100, 6]),
+            Rect("steel", [10, 12, 132, 22, 6]),
+            Path(
+                "text",
+                "M24 52h40M84 52h16M118 52h10M24 73h30M84 73h16M118 73h10M24 94h36M84 94h16M118 94h10",
+            ),
+        ],
+        "resilience" => &[
+            Card(icon::SHIELD, [8, 42, 40, 40]),
+            Rect("current", [58, 14, 86, 28, 5]),
+            Rect("stale", [58, 48, 86, 28, 5]),
+            Rect("current", [58, 82, 86, 28, 5]),
+            Path("done", "m68 28 5 5 9-10M68 96l5 5 9-10"),
+            Path("symbol", "m69 56 12 12m0-12-12 12"),
+        ],
+        "tree" => &[
+            Path("line", "M26 32v69h22M26 49h22M26 75h22"),
+            Rect("steel", [14, 12, 70, 20, 4]),
+            Pod([48, 40, 88]),
+            Pod([48, 66, 72]),
+            Pod([48, 92, 80]),
         ],
         _ => return None,
     })
