@@ -86,7 +86,7 @@ web-bookmark-name = Name des Lesezeichens bei { $time }
 web-bookmark-show = Anzeigen
 web-bookmark-remove = Entfernen
 web-bookmark-menu = Lesezeichen
-web-bookmark-empty = Setze Lesezeichen an den Stellen, die du vorführen willst. Bild ab springt zum nächsten, Escape zurück zum aktuellen.
+web-bookmark-empty = Setze Lesezeichen an den Stellen, die du präsentieren willst. Bild ab springt zum nächsten, Escape zurück zum aktuellen.
 web-bookmark-add = Lesezeichen setzen
 web-bookmark-add-all = Lesezeichen für jede Aktion
 web-bookmark-copied = Der Präsentationslink wurde kopiert.
@@ -96,4 +96,4 @@ web-bookmark-left-out = { $count ->
        *[other] Im Link fehlen { $count } Lesezeichen, die auf anderen Zweigen liegen.
     }
 web-bookmark-record = Als Szene speichern
-web-bookmark-copy = Link zur Vorführung kopieren
+web-bookmark-copy = Link zur Präsentation kopieren

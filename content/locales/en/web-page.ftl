@@ -40,7 +40,7 @@ web-figure-unknown-diagram = There is no diagram "{ $name }".
 web-figure-diagrams = Use one of these names: { $names }.
 web-figure-open = Open in Orrery
 
-web-shortcut-play = Pause or resume
+web-shortcut-play = Pause or resume the clock
 web-shortcut-step = Previous or next event
 web-shortcut-undo = Undo or redo
 web-shortcut-seek = On the timeline: go to another time
