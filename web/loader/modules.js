@@ -74,13 +74,14 @@ export class ModuleLoader extends EventTarget {
   /**
    * Resolves once these modules need little or nothing more from the network.
    * @param {ModuleEntry[]} entries
+   * @param {number} [leftBytes] How much that may be.
    * @returns {Promise<void>}
    */
-  nearlyArrived(entries) {
+  nearlyArrived(entries, leftBytes = OVERLAP_BYTES) {
     return new Promise((resolve) => {
       const check = () => {
         const { loaded, total } = this.progressOf(entries);
-        if (total - loaded > OVERLAP_BYTES) return;
+        if (total - loaded > leftBytes) return;
         this.removeEventListener("progress", check);
         resolve();
       };

@@ -3,6 +3,7 @@
 //
 // A preview has the live page's IDs and classes. It's in a closed shadow tree, so that no selector finds it in the live page's place.
 import { LessonPreview, parseLessonAddress } from "./lesson-preview.js";
+import { applyTheme, setting } from "./placeholder.js";
 import { pressHandle } from "./queued-tap.js";
 import { ScenePreview, parseSceneAddress } from "./scene-preview.js";
 
@@ -19,18 +20,6 @@ const HEAD_START_MS_MAX = 2_000;
 const FADE_MS = 250;
 /** The query parameters with which the page opens something else than its fragment's usual screen. */
 const OTHER_SCREENS = ["bare", "bench"];
-
-/**
- * Reads a setting, like `web/src/storage.rs`.
- * @param {string} name
- */
-function setting(name) {
-  try {
-    return localStorage.getItem(`orrery:${name}`) ?? localStorage.getItem(name);
-  } catch {
-    return null;
-  }
-}
 
 /**
  * Adds a style sheet, and resolves when it applies.
@@ -56,13 +45,6 @@ export class Preview {
     this.options = options;
     Object.assign(globalThis, { orreryPressHandle: pressHandle });
     addEventListener("hashchange", () => this.close(), { signal: this.closing.signal });
-
-    // The placeholder draws the default cluster, which must not pass for another one.
-    const kind = /^#(scene|lesson)\//.exec(location.hash)?.[1];
-    if (kind) {
-      this.host.classList.add(`for-${kind}`);
-      this.host.querySelector("strong")?.replaceChildren(`Loading the ${kind}…`);
-    }
 
     // Without its preview, the page still opens.
     const shown = this.show().catch(() => {});
@@ -127,8 +109,7 @@ export class Preview {
     const [content] = await Promise.all([loading, this.addStyles(shadow)]);
     if (!content || this.closing.signal.aborted) return;
 
-    const preferredTheme = matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";
-    document.documentElement.dataset.theme ??= setting("theme") ?? preferredTheme;
+    applyTheme();
 
     const progress = /** @type {HTMLElement} */ (this.host.querySelector(".arrival"));
     progress.slot = "progress";

@@ -32,6 +32,6 @@ export class DownloadProgress {
     const megabytes = (/** @type {number} */ bytes) => (bytes / 1e6).toFixed(1);
     const text = loaded < total ? `${megabytes(loaded)} of ${megabytes(total)} MB` : "Starting";
     if (output.textContent !== text) output.textContent = text;
-    /** @type {HTMLElement} */ (document.querySelector("#still .api")).style.setProperty("--arrived", (loaded / total).toFixed(2));
+    /** @type {HTMLElement | null} */ (document.querySelector("#still .api"))?.style.setProperty("--arrived", (loaded / total).toFixed(2));
   }
 }

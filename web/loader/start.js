@@ -6,6 +6,7 @@ import { fetched, fetchedOnce, here, inside, isFigure, reportFailure, retried, s
 import { ModuleLoader } from "./modules.js";
 import { OfflineDemand } from "./offline.js";
 import { PageModules } from "./page-modules.js";
+import { Placeholder } from "./placeholder.js";
 import { Preview } from "./preview.js";
 import { DownloadProgress } from "./progress.js";
 import { applyStyles } from "./styles.js";
@@ -28,6 +29,8 @@ const figure = isFigure ? script(FILES.figure) : Promise.resolve();
 const live = latch();
 /** How long background work waits for that, which never happens in a hidden tab. */
 const LIVE_WAIT_MS = 2_000;
+/** What a slow connection delivers during a request's round trip. */
+const ROUND_TRIP_BYTES = 40_000;
 
 globalThis.orreryOpenFolder = (sources) => live.promise.then(loadEditor).then((editor) => editor.openFolder(sources), () => {});
 
@@ -69,7 +72,7 @@ function latch() {
 function cleared({ type, data, currentTarget }) {
   if (type === "message" && ["Loaded", "Ready", "Lesson", "Scene"].some((first) => first in data)) return;
   for (const event of ["message", "error"]) currentTarget.removeEventListener(event, cleared);
-  afterPaint(() => preview.isShown || document.getElementById("still")?.remove());
+  afterPaint(() => preview.isShown || placeholder.remove());
   setTimeout(live.set, LIVE_WAIT_MS);
 }
 
@@ -83,9 +86,7 @@ function onFirstFrame({ data, currentTarget }) {
   afterPaint(live.set);
 }
 
-live.promise.then(loadFont).catch(() => {});
-
-/** Adds Inter once the cluster is live, so that it doesn't delay the start. Until then, text uses a system font. */
+/** Adds Inter once the cluster can be used, so that it doesn't delay the start. Until then, text uses a system font. */
 async function loadFont() {
   const bytes = await (await fetched(FILES.font)).arrayBuffer();
   document.fonts.add(new FontFace("Inter Variable", bytes, { weight: "100 900", display: "swap" }));
@@ -108,6 +109,7 @@ const runs = isFigure ? Promise.resolve() : script(FILES.runs).then((module) => 
 /** Whoever was here before, or follows a link, gets another cluster than the first one. */
 const isFirstVisit = () => runs.then(() => !location.hash && !location.search && !globalThis.orreryRuns.find("")).catch(() => false);
 const isFirst = isFirstVisit();
+const placeholder = new Placeholder(runs.then(() => Boolean(globalThis.orreryRuns?.find(""))).catch(() => false));
 
 const loader = new ModuleLoader([FILES.worker, FILES.page], newWorker, live.promise);
 const workerModules = new WorkerModules(FILES.worker, loader);
@@ -152,10 +154,18 @@ const pageTurn = Promise.race([loader.nearlyArrived(neededFiles("worker")), mode
 const page = loader.load(FILES.page.modules[0], pageTurn);
 const pageLinked = pageModules.load(pageVisit.start, pageTurn);
 
+/** The first screen's prompt is open, so the modules for a command follow its own, with one round trip of overlap. */
+const commandModules = opensFirstScreen ? visitOf(FILES.worker, "command").start : [];
+const commandTurn = Promise.race([loader.nearlyArrived(["worker", "page"].flatMap(neededFiles), ROUND_TRIP_BYTES), pageLinked]);
+const commandLoaded = opensFirstScreen && commandTurn.then(() => Promise.all([pageModules.load(visitOf(FILES.page, "command").start), workerModules.load(commandModules)]));
+/** Resolves once other downloads delay neither the cluster nor its first command. */
+const usable = Promise.allSettled([live.promise, commandLoaded]);
+usable.then(loadFont).catch(() => {});
+
 /** The modules for a scene's other stages and its handles, or for the usual next steps, which a figure doesn't offer. */
 const laterModules = isFigure && !location.hash.startsWith("#scene/") ? [] : workerVisit.later;
 // Below a scene's still, they arrive while the cluster starts, when the connection would be idle. They would delay a lesson's start.
-const visitLoaded = (preview.showsScene ? pageLinked : live.promise).then(() => Promise.all([workerModules.load(laterModules), pageModules.load(pageVisit.later)]));
+const visitLoaded = (preview.showsScene ? pageLinked : usable).then(() => Promise.all([workerModules.load(laterModules), pageModules.load(pageVisit.later)]));
 
 /** Loads the page's code for a scene or lesson that is about to open. */
 function prepareVisit(key) {
@@ -199,7 +209,7 @@ globalThis.orreryWorker = (aside) => {
   const { worker, attend } = (!aside && waiting) || start();
   watchForGoneFiles(worker, [FILES.worker.start, FILES.worker.script].map(here));
   if (!aside) typeAhead.watch(worker);
-  if (!aside) workerModules.loadAheadOfCommands(worker, prepareVisit);
+  if (!aside) workerModules.loadAheadOfCommands(worker, prepareVisit, commandModules);
   if (!aside) preview.watch(worker);
   if (!aside) offline?.watch(worker);
   if (!aside && isFigure) rememberFigureRun(worker);
@@ -261,12 +271,12 @@ globalThis.orreryLoadLanguage = async (code) => {
 };
 
 // The page clears its body when it starts, and the picture stays until there is something to see instead.
-const still = document.getElementById("still");
+const still = placeholder.host;
 const [[bindings], module] = await Promise.all([scripts, page]).catch(downloadFailed);
 const instance = await WebAssembly.instantiate(module, bindings.imports());
 globalThis.orreryIsComplete = (index) => pageModules.has(index);
 // The first screen asks for the code of its hidden panels too.
-globalThis.orreryRequestModule = (index) => pageModules.request(index, opensFirstScreen ? live.promise : Promise.resolve());
+globalThis.orreryRequestModule = (index) => pageModules.request(index, opensFirstScreen ? usable : Promise.resolve());
 pageModules.start(instance);
 await pageLinked;
 await Promise.all([workerModules.load(currentVisit().worker.start), pageModules.load(currentVisit().page.start)]);
@@ -280,7 +290,7 @@ else visitLoaded.then(() => loader.finish(), () => {});
 
 /** Loads all other modules, and then has the service worker store the site. */
 async function keepOffline() {
-  await Promise.all([offline.wanted, live.promise]);
+  await Promise.all([offline.wanted, usable]);
   await Promise.allSettled([visitLoaded, pageModules.load(FILES.page.visits.link.start)]);
   if (await workerModules.loadAll()) offline.allowPreloading();
   await loader.finish();

@@ -12,8 +12,8 @@
  */
 
 /**
- * The modules of the page or the worker. A visit's key is `""` for the first screen, `scene`, `scene/NAME`, `scene/NUMBER`,
- * `lesson`, `lesson/NAME`, or `link` for anything else.
+ * The modules of the page or the worker. A visit's key is `""` for the first screen, `command` for that screen and its
+ * first command, `scene`, `scene/NAME`, `scene/NUMBER`, `lesson`, `lesson/NAME`, or `link` for anything else.
  * @typedef {{ modules: ModuleEntry[], visits: Record<string, Visit> }} Manifest
  */
 

@@ -76,8 +76,9 @@ export class WorkerModules {
    * Holds back a command that opens another scene, stage or lesson, and those after it, until its modules have arrived.
    * @param {Worker} worker
    * @param {(key: string) => void} onVisit Gets the key of what opens.
+   * @param {number[]} terminalModules What the terminal's commands wait for in the same way.
    */
-  loadAheadOfCommands(worker, onVisit) {
+  loadAheadOfCommands(worker, onVisit, terminalModules) {
     const post = worker.postMessage.bind(worker);
     let queue = Promise.resolve();
     let held = 0;
@@ -93,7 +94,7 @@ export class WorkerModules {
       // A boot needn't wait for a scene's other stages, and neither does taking over from its first still.
       const { step, stage } = command.Scene?.Restore ?? {};
       const isStart = command.Boot || (step === 0 && stage === 0);
-      const needed = key ? visitOf(this.manifest, key, !isStart).start : [];
+      const needed = [...(key ? visitOf(this.manifest, key, !isStart).start : []), ...(command.Terminal ? terminalModules : [])];
       const missing = needed.filter((index) => !this.#settled.has(index));
       if (command.loader || (held === 0 && missing.length === 0)) return post(command);
 

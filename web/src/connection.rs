@@ -80,6 +80,9 @@ fn use_connection(page: &UseReducerHandle<Page>, secondary: Option<Start>) -> Bu
                 }
 
                 autosave.before_command(&command);
+                if let Command::Boot { start } = &command {
+                    act.emit(booting(start));
+                }
                 if bookmarks::leaves(&command) {
                     act.emit(Action::Present(PresentAction::Moved));
                 }
@@ -222,6 +225,10 @@ fn language_switch(
         current.set(loaded.unwrap_or_default());
     });
     Callback::from(move |code| language::switch(code, done.clone()))
+}
+
+fn booting(start: &Start) -> Action {
+    Action::Simulator(SimulatorAction::Booting { is_default: matches!(start, Start::Default) })
 }
 
 fn opens_file(command: &Command) -> bool {
@@ -416,6 +423,7 @@ fn start(
             }
             let start = requested.or(left.map(Start::Share)).unwrap_or_else(start_from_url);
             autosave.begin(&start);
+            act.emit(booting(&start));
             if let Some(package) = lms::package_command() {
                 link.send(package);
             }

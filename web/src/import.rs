@@ -2,11 +2,11 @@
 
 use gloo_timers::callback::Timeout;
 use i18n::t;
-use js_sys::{Function, Reflect, Uint8Array};
+use js_sys::{Array, Function, Reflect, Uint8Array};
 use protocol::{Command, FileCommand};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Event, File, FileList, FileReader, HtmlInputElement};
+use web_sys::{Element, Event, File, FileList, FileReader, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::js::property;
@@ -28,13 +28,13 @@ pub fn use_import(bus: &Bus) {
     });
     // Browsers allow a drop only if `dragover` is canceled.
     use_window_event("dragover", |event: Event| {
-        if !is_typing(&event) {
+        if !is_dragged_into_field(&event) {
             event.prevent_default();
         }
     });
     let handler_bus = bus.clone();
     use_window_event("drop", move |event: Event| {
-        if is_typing(&event) {
+        if is_dragged_into_field(&event) {
             return;
         }
         event.prevent_default();
@@ -48,6 +48,17 @@ pub fn use_import(bus: &Bus) {
             files => open_files(&handler_bus, files.to_vec(), Vec::new()),
         }
     });
+}
+
+/// Returns whether a drag is for the text field below it. A prompt takes text, but no files.
+fn is_dragged_into_field(event: &Event) -> bool {
+    let types = property(&property(event, "dataTransfer"), "types");
+    let has_files = types.dyn_ref::<Array>().is_some_and(|it| it.includes(&"Files".into(), 0));
+    let is_on_prompt = event
+        .target_dyn_into::<Element>()
+        .is_some_and(|target| target.matches(".prompt *").unwrap_or(false));
+
+    is_typing(event) && !(has_files && is_on_prompt)
 }
 
 /// Reads a file and has the worker open it.

@@ -154,8 +154,12 @@ impl Prompt {
 
     /// Sends the line.
     pub fn enter(&self) {
-        let text = self.take_text();
-        self.outbox.borrow_mut().lines.push_back(text);
+        self.submit(self.take_text());
+    }
+
+    /// Sends a line as if it had been entered, and leaves the field as it is.
+    pub fn submit(&self, line: String) {
+        self.outbox.borrow_mut().lines.push_back(line);
         self.flush();
     }
 

@@ -10,6 +10,8 @@ import { groupFunctions } from "./group-functions.js";
 const SHARED = 0, SNAPSHOT = 1;
 /** All scenes have the same budgets, so a byte counts most for the largest. The weight falls with this power of a scene's size. */
 const SCENE_WEIGHT_MAX = 8, SCENE_WEIGHT_POWER = 6;
+/** A new visitor waits for the first command's modules. */
+const COMMAND_WEIGHT = 16;
 
 const [folder] = process.argv.slice(2);
 const read = (/** @type {string} */ name) => readFileSync(join(folder, name), "utf8");
@@ -32,7 +34,10 @@ function weightsOf(lists) {
   const isScene = (/** @type {number} */ at) => profiles[at].keys[0]?.startsWith("scene/");
   const bytes = lists.map((list) => list.reduce((sum, index) => sum + sizes[index], 0));
   const largest = Math.max(...bytes.filter((_, at) => isScene(at)));
-  return bytes.map((own, at) => (isScene(at) ? SCENE_WEIGHT_MAX * (own / largest) ** SCENE_WEIGHT_POWER : 1));
+  return bytes.map((own, at) => {
+    if (isScene(at)) return SCENE_WEIGHT_MAX * (own / largest) ** SCENE_WEIGHT_POWER;
+    return lists === phases[0] && profiles[at].keys.includes("") ? COMMAND_WEIGHT : 1;
+  });
 }
 
 /** @param {number[]} functions */
@@ -47,6 +52,9 @@ for (const profile of profiles) {
   const start = profile.keys.includes("") ? [SHARED, SNAPSHOT] : modulesOf(profile.start);
   const later = [...new Set([profile.start, profile.all].flatMap(modulesOf))].filter((module) => !start.includes(module));
   for (const key of profile.keys) visits[key] = { start, later };
+
+  // The playground's profile starts with its first command.
+  if (profile.keys.includes("")) visits.command = { start: [...new Set([...start, ...modulesOf(profile.start)])], later: [] };
 }
 
 writeFileSync(join(folder, "groups.txt"), groups.map((functions) => `${functions.join(" ")}\n`).join(""));

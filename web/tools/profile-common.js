@@ -43,6 +43,8 @@ const VIEWS = [
 const OBJECTS = ["node/node-1", "deployment/default/web", "service/default/web", "part/kube-apiserver"];
 const MANIFEST = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: own\nspec:\n  containers:\n  - name: web\n    image: nginx\n";
 const STARTER = readFileSync(new URL("../../crates/page/session/src/workspace/starter.yaml", import.meta.url), "utf8");
+/** The commands that the terminal's welcome offers. */
+const OFFERS = readFileSync(new URL("../loader/welcome.html", import.meta.url), "utf8").match(/(?<=<button[^>]*>)[^<]+/g) ?? [];
 /** The tracks whose lessons and incidents are opened. Every lesson waits for what the first track needs. */
 const TRACKS = ["fundamentals", "workloads", "networking"];
 /** The number of calls during all of this from which a function counts as hot. */
@@ -95,22 +97,9 @@ function saveAndReload(visitor) {
   visitor.sendAndWait({ Boot: { start: { Share: visitor.latest.Kept.fragment } } });
 }
 
-/**
- * The page saves the run as soon as a command starts, and again while its effects unfold.
- * @param {Visitor} visitor
- * @param {string} line
- */
-function typeWithAutosave(visitor, line) {
-  visitor.worker.send({ Terminal: { Run: { id: 1, line } } });
-  for (let pauseMs = 1; pauseMs < 4 * WAIT_MS; pauseMs *= 2) {
-    visitor.worker.send({ Time: "Keep" });
-    visitor.wait(pauseMs);
-  }
-}
-
 function useDefaultCluster() {
   for (const clockReadMs of [FAST_MS, ...SLOW_CLOCK_READS_MS]) {
-    typeWithAutosave(arrive("Default", { clockReadMs, hasSnapshot: true }), "kubectl create deployment own --image=nginx");
+    arrive("Default", { clockReadMs, hasSnapshot: true }).typeWithAutosave("kubectl create deployment own --image=nginx");
   }
 
   const visitor = arrive("Default", { hasSnapshot: true });
@@ -175,12 +164,15 @@ function openLesson(visitor, name) {
 
 /** @returns {Profile} */
 function profilePlayground() {
-  // The first screen needs only the shared module. The modules of its usual first command download next.
-  const visitor = arrive("Default", { hasSnapshot: true });
-  visitor.type("kubectl get pods");
-  visitor.save();
+  // The first screen needs only the shared module. The modules of the first offered command download next.
+  const visitors = [FAST_MS, SLOW_MS].map((clockReadMs) => arrive("Default", { clockReadMs, hasSnapshot: true }));
+  for (const visitor of visitors) {
+    visitor.typeWithAutosave(OFFERS[0]);
+    visitor.save();
+  }
   const start = functionsCalled();
 
+  for (const line of OFFERS) visitors[0].typeWithAutosave(line);
   useWelcomePanel();
   useDefaultCluster();
   return { keys: [""], start, all: functionsCalled(), hot: functionsCalled(HOT_CALLS_MIN) };
@@ -190,8 +182,8 @@ function profilePlayground() {
 function profileLessons() {
   const lesson = "lesson/self-heal";
   // A returning visitor's worker starts from the stored snapshot.
-  typeWithAutosave(arrive({ Share: `#${lesson}` }, { hasSnapshot: true }), "kubectl get nodes");
-  typeWithAutosave(arrive({ Share: `#${lesson}` }, { clockReadMs: SLOW_MS }), "kubectl get nodes");
+  arrive({ Share: `#${lesson}` }, { hasSnapshot: true }).typeWithAutosave("kubectl get nodes");
+  arrive({ Share: `#${lesson}` }, { clockReadMs: SLOW_MS }).typeWithAutosave("kubectl get nodes");
   const visitor = arrive({ Share: `#${lesson}` });
   visitor.sendAndWait({ Class: { Outline: lesson } });
   visitor.sendAndWait({ Boot: { start: { Pupil: { lesson, name: "Student 1" } } } });

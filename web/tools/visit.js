@@ -1,7 +1,8 @@
 // @ts-check
 // node visit.js DIST --manifest WORKER_JSON [--explore] ADDRESS…
-// Plays each visit on the site's own worker and its loader, at a fast and a slow pace. An ADDRESS is a URL fragment, or a scenario
-// file, which is opened through a share link. A visit lasts a few seconds. With --explore, it also plays every stage of its scene
+// Plays each visit on the site's own worker and its loader, at a fast and a slow pace. An ADDRESS is a URL fragment, a kubectl
+// command for the first screen, or a scenario file, which is opened through a share link.
+// A visit lasts a few seconds. With --explore, it also plays every stage of its scene
 // and presses every handle.
 // Prints a line of JSON for each, with its `key` in the manifest and the worker's files: those that it needs until it's `live`,
 // `all` that it downloads, and the `missed` modules, which the manifest doesn't provide in time.
@@ -91,8 +92,9 @@ async function fragmentOf(address) {
 
 /** @param {string} address */
 async function visit(address) {
-  const fragment = await fragmentOf(address);
-  const path = fragment.slice(1);
+  const isCommand = address.startsWith("kubectl ");
+  const fragment = isCommand ? "" : await fragmentOf(address);
+  const path = isCommand ? "command" : fragment.slice(1);
   const key = [path, path.split("/")[0]].find((key) => key in manifest.visits) ?? "link";
   const { start, later } = manifest.visits[key];
   const live = new Set(start.map((index) => urls[index]));
@@ -109,6 +111,7 @@ async function visit(address) {
       if (urls.indexOf(url) > 0) missed.add(url);
     });
     visitor.open(fragment ? { Share: fragment } : "Default");
+    if (isCommand) visitor.typeWithAutosave(address);
     visitor.wait();
     isLive = true;
     if (!values.explore) continue;

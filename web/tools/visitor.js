@@ -70,6 +70,18 @@ export class Visitor {
     this.sendAndWait({ Terminal: { Run: { id: 1, line } } });
   }
 
+  /**
+   * The page saves the run as soon as a command starts, and again while its effects unfold.
+   * @param {string} line
+   */
+  typeWithAutosave(line) {
+    this.worker.send({ Terminal: { Run: { id: 1, line } } });
+    for (let pauseMs = 1; pauseMs < 4 * WAIT_MS; pauseMs *= 2) {
+      this.worker.send({ Time: "Keep" });
+      this.wait(pauseMs);
+    }
+  }
+
   /** Sends the terminal's contents, as the page does whenever they change. */
   annotate() {
     const terminal = '$\x1fecho "a"\x1ep\x1fa\n\x1e$\x1fls\x1f0\x1f26000000\x1ep\x1fweb\x1fpod/default/web\x1eo\x1f0\x1e';

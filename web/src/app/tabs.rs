@@ -48,9 +48,7 @@ fn terminal(page: &Page, bus: &Bus) -> Html {
                     { expand_button(Column::Tools, page.expanded(), bus) }
                 </div>
             }
-            { deferred::panel(|| html! {
-                <Terminal screen={page.terminal.clone()} elsewhere={terminal::elsewhere(page)} />
-            }) }
+            <Terminal screen={page.terminal.clone()} elsewhere={terminal::elsewhere(page)} has_welcome={page.shows_welcome()} />
         </>
     }
 }

@@ -46,6 +46,8 @@ pub struct RunState {
     pub submission: Option<Rc<str>>,
     /// The actions of the opened link's author.
     pub link_steps: Rc<Vec<Milestone>>,
+    /// Whether the terminal begins with the welcome, whose commands need the default cluster.
+    pub(super) has_welcome: bool,
     /// Whether the user has been offered the terminal's oldest output as a file.
     pub has_offered_output: bool,
     /// Whether the worker has sent a diagram, which it does once the run has opened.
@@ -57,6 +59,8 @@ pub struct RunState {
 pub struct OpeningState {
     /// Whether the run was restored from storage.
     pub resumed: bool,
+    /// Whether it's a new default cluster.
+    pub is_default: bool,
     /// The ID of the saved run that it replaces.
     pub left: Option<String>,
 }
@@ -78,6 +82,7 @@ impl Page {
         }
 
         let previous = std::mem::take(&mut self.run);
+        self.run.has_welcome = std::mem::take(&mut self.opening.is_default);
         self.editor.files = Rc::default();
         if let (Some(old), Some(new)) = (self.activity.scene(), scene) {
             self.run.stage.carry_over(previous.stage, old.address.scene == new.scene);

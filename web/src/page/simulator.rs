@@ -45,6 +45,11 @@ pub enum SimulatorAction {
     Lost(String),
     /// A new worker is starting.
     Restarted,
+    /// The worker has been asked for another run.
+    Booting {
+        /// Whether that is a new default cluster.
+        is_default: bool,
+    },
     /// A saved run is being restored.
     Resumed,
     /// The current run is being replaced. Holds its ID among the saved runs.
@@ -58,6 +63,7 @@ impl Page {
             SimulatorAction::Lost(_) if matches!(self.simulator.phase, Phase::Crashed(_)) => {}
             SimulatorAction::Lost(reason) => self.simulator.phase = Phase::Lost(reason),
             SimulatorAction::Restarted => self.restart(),
+            SimulatorAction::Booting { is_default } => self.opening.is_default = is_default,
             SimulatorAction::Resumed => self.opening.resumed = true,
             SimulatorAction::Replaced(id) => self.opening.left = Some(id),
         }

@@ -10,7 +10,17 @@ use crate::notice_action::NoticeAction;
 use crate::panel::terminal::{TerminalAction, one_line, transcript};
 
 impl Page {
+    /// Returns whether the terminal begins with the welcome.
+    pub fn shows_welcome(&self) -> bool {
+        self.run.has_welcome && self.activity == super::Activity::Playground
+    }
+
     pub(super) fn apply_terminal(&mut self, action: TerminalAction) {
+        if self.terminal.open == 0
+            && matches!(action, TerminalAction::Clear | TerminalAction::Close(0))
+        {
+            self.run.has_welcome = false;
+        }
         if let TerminalAction::Run { id, .. } = action {
             self.run.submission = None;
             // Opening the terminal would move or cover the diagram that the command changes.

@@ -2,6 +2,8 @@
 
 mod attach;
 mod colors;
+mod controls;
+mod early_input;
 mod entry;
 mod hidden_input;
 mod input;
@@ -12,22 +14,22 @@ mod prompt;
 mod redirect;
 mod screen;
 mod table;
+mod welcome;
 
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Command, TerminalCommand};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::canvas::{focus, found, use_size};
-use crate::clipboard::copy;
-use crate::icon::{self, icon};
+use crate::canvas::{focus, use_size};
+use crate::deferred;
 use crate::page::{Action, Bus, Page};
 use crate::panel::follow::Follow;
-use crate::panel::gate::Cleared;
 use crate::prompt::{KeyRow, use_close_guard};
 use crate::roving_tabindex::move_focus;
+use controls::{Controls, act};
+use early_input::use_early_input;
 use entry::BLOCK_ROWS;
 use hidden_input::{HiddenInput, use_kept_focus};
 use input::{Input, InputProps};
@@ -36,6 +38,7 @@ use prompt::split_prompt;
 use redirect::use_redirected_typing;
 use screen::When;
 use table::TableFinder;
+use welcome::Welcome;
 
 pub use entry::{Entry, transcript};
 pub use input::fill_prompt;
@@ -52,6 +55,9 @@ pub struct TerminalProps {
     pub screen: Rc<Screen>,
     /// The labels of the commands in each tab on screen. See [`elsewhere`].
     pub elsewhere: Vec<Labels>,
+    /// Whether the first tab begins with the welcome.
+    #[prop_or_default]
+    pub has_welcome: bool,
 }
 
 /// An optional label for each command of a tab.
@@ -79,6 +85,10 @@ pub fn elsewhere_label(page: &Page, (branch, at): When) -> Option<&'static str> 
 /// Output auto-scrolls while the user is within this many pixels of the bottom.
 const NEAR: i32 = 12;
 
+/// The context and the namespace of a new kubeconfig, which the prompt doesn't name.
+const DEFAULT_CONTEXT: &str = "orrery";
+const DEFAULT_NAMESPACE: &str = "default";
+
 /// Renders the open tab, and the second one of a split.
 #[component]
 pub fn Terminal(props: &TerminalProps) -> Html {
@@ -86,13 +96,12 @@ pub fn Terminal(props: &TerminalProps) -> Html {
     use_close_guard(&bus);
     use_redirected_typing();
 
-    // Splitting can put another tab in the focused field's place, so keep focus with the open tab.
-    use_effect_with((props.screen.open, props.screen.beside), |_| {
-        if found(".shell:not(.open):focus-within").is_some() {
-            focus("#command");
+    let shell = |(at, elsewhere): (usize, &Labels)| {
+        html! {
+            <Shell key={props.screen.tabs[at].number} screen={props.screen.clone()} {at} elsewhere={elsewhere.clone()}
+                has_welcome={props.has_welcome && at == 0} />
         }
-    });
-    let shell = |(at, elsewhere): (usize, &Labels)| html! { <Shell screen={props.screen.clone()} {at} elsewhere={elsewhere.clone()} /> };
+    };
     html! { <div class="terminal">{ for props.screen.shown().into_iter().zip(&props.elsewhere).map(shell) }</div> }
 }
 
@@ -102,9 +111,10 @@ struct ShellProps {
     /// The index of the tab.
     at: usize,
     elsewhere: Labels,
+    has_welcome: bool,
 }
 
-/// Renders one tab's output and prompt. The open tab also has the terminal's buttons.
+/// Renders one tab's output and prompt.
 #[component]
 fn Shell(props: &ShellProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -146,26 +156,18 @@ fn Shell(props: &ShellProps) -> Html {
         Callback::from(move |()| {
             *follows.borrow_mut() = true;
             if let Some(element) = scroll.cast::<Element>() {
-                let way = web_sys::ScrollIntoViewOptions::new();
-                way.set_block(web_sys::ScrollLogicalPosition::Nearest);
-                element.scroll_into_view_with_scroll_into_view_options(&way);
+                scroll_into_view(&element);
             }
         })
     };
     let running: Rc<[u32]> =
         tab.entries.iter().filter(|entry| entry.code.is_none()).map(|entry| entry.id).collect();
     let reads = tab.reading_command();
-    let act = |act: TerminalAction| {
-        let bus = bus.clone();
-        Callback::from(move |_: MouseEvent| {
-            bus.act.emit(Action::Terminal(act.clone()));
-            focus("#command");
-        })
-    };
+    let queue = use_early_input(is_open);
     let open = Action::Terminal(TerminalAction::Open(props.at));
     let onfocusin = (!is_open).then(|| bus.act.reform(move |_: FocusEvent| open.clone()));
     // A click on the empty space below the prompt focuses it.
-    let onclick = act(TerminalAction::Open(props.at)).filter_reform(|event: MouseEvent| {
+    let onclick = act(TerminalAction::Open(props.at), &bus).filter_reform(|event: MouseEvent| {
         event.target_dyn_into::<Element>()?.matches(".shell").ok()?.then_some(event)
     });
     let onclick = Callback::from(move |event| {
@@ -174,23 +176,6 @@ fn Shell(props: &ShellProps) -> Html {
     let (field, output) = match is_open {
         true => ("command", t!("web-terminal-output").to_owned()),
         false => ("other-command", t!("web-terminal-output-of", number = tab.number)),
-    };
-    let stop = {
-        let (send, running) = (bus.send.clone(), running.clone());
-        Callback::from(move |_: MouseEvent| {
-            running
-                .iter()
-                .for_each(|&id| send.emit(Command::Terminal(TerminalCommand::Interrupt { id })))
-        })
-    };
-
-    // Like a real terminal's, a tab that closes ends its commands.
-    let close = {
-        let (stop, close) = (stop.clone(), act(TerminalAction::Close(props.at)));
-        Callback::from(move |event: MouseEvent| {
-            close.emit(event.clone());
-            stop.emit(event);
-        })
     };
 
     // A program's prompt moves from its output to the input row.
@@ -214,12 +199,18 @@ fn Shell(props: &ShellProps) -> Html {
         focus("#command");
     });
 
-    let choices = props.screen.choices.clone();
-    let input =
-        InputProps { id: field, choices, reads, reads_command, running: running.clone(), sends };
+    let input = InputProps {
+        id: field,
+        choices: props.screen.choices.clone(),
+        reads,
+        reads_command,
+        running: running.clone(),
+        is_busy: tab.activity() == Activity::Running,
+        queue: queue.clone(),
+        sends,
+    };
     use_kept_focus(field, tab.hides_input());
 
-    let (context, namespace) = &props.screen.place;
     html! {
         <div class={classes!("shell", is_open.then_some("open"))} {onfocusin} {onclick}>
             <div class="scroll" ref={scroll} {onscroll} ondblclick={Callback::from(whole_name)} tabindex="0"
@@ -227,19 +218,20 @@ fn Shell(props: &ShellProps) -> Html {
                 if cleared > 0 {
                     <button type="button" class="link" onclick={reveal}>{ t!("web-terminal-earlier", rows = cleared_rows) }</button>
                 }
+                if props.has_welcome && cleared == 0 && !tab.entries.first().is_some_and(|entry| entry.has_cleared) {
+                    <Welcome />
+                }
                 { for entries.iter().enumerate().skip(cleared).map(|(i, entry)| html! {
                     <CommandOutput key={tab.dropped + i} entry={entry.clone()} elsewhere={props.elsewhere.get(i).copied().flatten()} />
+                }) }
+                { for queue.iter().map(|line| html! {
+                    <div class="typed queued">{ "$ " }{ line }<span class="whence">{ t!("web-terminal-queued") }</span></div>
                 }) }
             </div>
             <div class="prompt">
                 if reads.is_none() {
                     <label for={field}>
-                        <span class="place" title={t!("web-terminal-context", context, namespace)}>
-                            if !context.is_empty() {
-                                <span class="context">{ format!("{context}:") }</span>
-                            }
-                            { namespace }
-                        </span>
+                        { place(&props.screen.place) }
                         <span aria-hidden="true">{ "$" }</span>
                         <span class="unseen">{ t!("web-terminal-command") }</span>
                     </label>
@@ -256,74 +248,27 @@ fn Shell(props: &ShellProps) -> Html {
                 } else {
                     <Input ..input />
                 }
-                if !running.is_empty() {
-                    <button type="button" onclick={stop}>{ t!("web-terminal-stop") }</button>
-                }
-                if is_open {
-                    <div class="terminal-controls">
-                        <div class="terminal-tools">
-                            if !tab.entries.is_empty() {
-                                <CopyOutput tab={tab.clone()} />
-                                <button type="button" onclick={act(TerminalAction::Clear)}>{ t!("web-terminal-clear") }</button>
-                            }
-                            <button type="button" class="button icon split" aria-label={t!("web-terminal-split")} title={t!("web-terminal-split")}
-                                aria-pressed={props.screen.beside.is_some().to_string()} onclick={act(TerminalAction::Split)}>{ icon(icon::SPLIT) }</button>
-                        </div>
-                        { tabs(&props.screen, &act, close) }
-                    </div>
-                }
+                <Controls screen={props.screen.clone()} at={props.at} {running} />
             </div>
             <KeyRow />
         </div>
     }
 }
 
-#[derive(Clone, PartialEq, Properties)]
-struct CopyOutputProps {
-    tab: Rc<screen::Tab>,
-}
-
-/// Renders the button that copies a tab. The text is built on click, because it can be long.
-#[component]
-fn CopyOutput(props: &CopyOutputProps) -> Html {
-    crate::language::use_language();
-    let copied = use_state(|| None::<Rc<screen::Tab>>);
-    let (tab, set_copied) = (props.tab.clone(), copied.setter());
-    let onclick = Callback::from(move |_: MouseEvent| {
-        set_copied.set(copy(&Cleared::on_screen(transcript(&tab.entries))).then(|| tab.clone()))
-    });
-    html! {
-        <>
-            <span role="status">{ if copied.as_ref() == Some(&props.tab) { t!("web-copied") } else { "" } }</span>
-            <button type="button" {onclick}>{ t!("web-copy") }</button>
-        </>
+/// Renders kubectl's context and namespace, where they aren't the default.
+fn place((context, namespace): &(String, String)) -> Html {
+    let names_context = !context.is_empty() && context != DEFAULT_CONTEXT;
+    if !names_context && (namespace.is_empty() || namespace == DEFAULT_NAMESPACE) {
+        return Html::default();
     }
-}
 
-fn tabs(
-    screen: &Screen,
-    act: &dyn Fn(TerminalAction) -> Callback<MouseEvent>,
-    close: Callback<MouseEvent>,
-) -> Html {
-    let several = screen.tabs.len() > 1;
-    let button = |(i, tab): (usize, &Rc<screen::Tab>)| {
-        let open = i == screen.open;
-        html! {
-            <button key={tab.number} type="button" class={classes!(open.then_some("open"))}
-                aria-pressed={open.to_string()} aria-label={t!("web-terminal-tab", number = tab.number)}
-                onclick={act(TerminalAction::Open(i))}>{ tab.number }</button>
-        }
-    };
     html! {
-        <div class="shells" role="group" aria-label={t!("web-terminal-tabs")}>
-            if several {
-                { for screen.tabs.iter().enumerate().map(button) }
-                <button type="button" aria-label={t!("web-terminal-close")} title={t!("web-terminal-close")}
-                    onclick={close}>{ "×" }</button>
+        <span class="place" title={t!("web-terminal-context", context, namespace)}>
+            if names_context {
+                { format!("{context}:") }
             }
-            <button type="button" aria-label={t!("web-terminal-new")} title={t!("web-terminal-new")}
-                onclick={act(TerminalAction::Add)}>{ "+" }</button>
-        </div>
+            { namespace }
+        </span>
     }
 }
 
@@ -386,7 +331,8 @@ fn CommandOutput(props: &CommandOutputProps) -> Html {
                 </pre>
             }
             if entry.code.is_none() && entry.reads.is_none() {
-                <div class="quiet">{ t!("web-terminal-running") }</div>
+                // On a first visit, the code that runs commands and that which reads output arrive together.
+                <div class="quiet">{ if deferred::has(deferred::SCENE) { t!("web-terminal-running") } else { t!("web-terminal-loading") } }</div>
             }
             if entry.was_unanswered {
                 <RunOffer entry={entry.clone()} />
@@ -417,6 +363,13 @@ fn RunOffer(props: &RunOfferProps) -> Html {
             <button type="button" class="link" {onclick}>{ t!("web-terminal-run") }</button>
         </div>
     }
+}
+
+/// Scrolls as little as it takes to show an element.
+fn scroll_into_view(element: &Element) {
+    let options = web_sys::ScrollIntoViewOptions::new();
+    options.set_block(web_sys::ScrollLogicalPosition::Nearest);
+    element.scroll_into_view_with_scroll_into_view_options(&options);
 }
 
 /// Makes a double click select a whole name, including hyphens, dots and slashes.

@@ -51,6 +51,17 @@ impl Field {
         self.fit_rows();
     }
 
+    /// Takes the text and the selection of another field, and puts `prefix` before them.
+    pub fn continue_from(&self, prefix: &str, other: &HtmlTextAreaElement) {
+        let text = other.value();
+        let [start, end] = [other.selection_start(), other.selection_end()]
+            .map(|units| prefix.len() + up_to(&text, units.ok().flatten().unwrap_or(0)).len());
+
+        let line = Line::new(&[prefix, &text].concat());
+        self.set_line(&line);
+        self.select(&line.text, start..end);
+    }
+
     /// Selects a byte range of `text`, which the field holds.
     pub fn select(&self, text: &str, range: Range<usize>) {
         let units = |end: usize| text[..end].encode_utf16().count() as u32;

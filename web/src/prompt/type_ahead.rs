@@ -1,6 +1,5 @@
-//! Keeps what is typed between asking for a prompt and its appearance. On a first visit, the
-//! terminal's code can still be downloading. `web/loader/type-ahead.js` keeps the keys that wait for
-//! an editor.
+//! Keeps what is typed between asking for a prompt and its appearance. Its pane can be hidden, or
+//! its code can still be downloading. `web/loader/type-ahead.js` keeps the keys that wait for an editor.
 
 use wasm_bindgen::JsCast;
 use web_sys::Element;

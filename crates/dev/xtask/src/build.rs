@@ -13,6 +13,7 @@ mod link_previews;
 pub mod nodejs;
 mod order;
 pub mod page_modules;
+mod placeholder;
 pub mod single_file;
 mod site;
 mod split;
@@ -93,7 +94,7 @@ fn assemble(mode: Mode, prebuilt: Option<&Path>) -> Result<Files> {
     tools::for_page()?;
     let site_address = link_previews::site_address()?;
     let root = process::root();
-    let page = std::fs::read_to_string(root.join("index.html"))?;
+    let page = placeholder::page()?;
 
     println!("[1/2] Compiling to WebAssembly (the longest step)");
     let mut files = binaries::build(mode, prebuilt)?;

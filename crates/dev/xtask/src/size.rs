@@ -26,10 +26,16 @@ struct Budget {
 
 const SCENE_BUDGET: Budget = Budget { live_kb: 1800, all_kb: Some(2100) };
 
-/// The other visits, each with its kilobytes until it's live. An address is a URL fragment, or a
-/// scenario file to open through a share link.
-const VISITS: [(&str, usize); 3] =
-    [("", 1450), ("#lesson/self-heal", 3100), ("content/examples/service.yaml", 3100)];
+/// The other visits, each with its kilobytes until it's live. An address is a URL fragment, a command
+/// that the first screen must have answered, or a scenario file to open through a share link.
+const VISITS: [(&str, usize); 4] = [
+    // The first screen includes the terminal.
+    ("", 1500),
+    // That takes ten seconds at 1.6 Mbit/s.
+    ("kubectl get pods", 1950),
+    ("#lesson/self-heal", 3100),
+    ("content/examples/service.yaml", 3100),
+];
 
 /// The prefixes of the files that every visit waits for, besides modules.
 const STARTUP: [&str; 6] = ["index.html", "page-", "runs-", "start-", "web-", "worker-"];

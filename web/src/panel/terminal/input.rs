@@ -9,7 +9,9 @@ use i18n::t;
 use protocol::Completion;
 use yew::prelude::*;
 
+use super::early_input::{Queue, use_queued_commands};
 use super::screen::Choices;
+use super::scroll_into_view;
 use crate::canvas::{focus, found};
 use crate::prompt::{Field, Prompt, PromptOptions, Reader, key_press, use_prompt};
 use crate::readline::{History, KeyPress, Line};
@@ -41,6 +43,10 @@ pub struct InputProps {
     pub reads_command: bool,
     /// The IDs of the running commands.
     pub running: Rc<[u32]>,
+    /// Whether the latest command is running, and doesn't ask for input.
+    pub is_busy: bool,
+    /// The commands that were entered before the page started.
+    pub queue: Queue,
     /// Called just before the input is sent.
     pub sends: Callback<()>,
 }
@@ -85,6 +91,15 @@ fn load_history() {
     PROGRAM_HISTORY.with(|history| history.take());
 }
 
+/// Adds a command that a button has run to the history.
+pub(super) fn remember(command: &str) {
+    load_history();
+    HISTORY.with(|history| {
+        history.borrow_mut().push(command);
+        save_history(&history.borrow());
+    });
+}
+
 /// If storage is unavailable, the history lasts only until the page is closed.
 fn save_history(history: &History) {
     if let Some(storage) = storage(false) {
@@ -116,7 +131,7 @@ fn use_unfinished_line(props: &InputProps, prompt: &Rc<Prompt>) {
     });
 }
 
-/// The list of completions above the input field.
+/// The list of completions below the input field.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Suggestions {
     all: Vec<Completion>,
@@ -139,6 +154,7 @@ struct TabState {
 pub fn Input(props: &InputProps) -> Html {
     let prompt = use_prompt(props.prompt_options(false));
     use_unfinished_line(props, &prompt);
+    use_queued_commands(&prompt, &props.queue, props.is_busy);
     let tab = use_mut_ref(TabState::default);
     let suggestions = use_state_eq(Suggestions::default);
     {
@@ -149,6 +165,11 @@ pub fn Input(props: &InputProps) -> Html {
             }
         });
     }
+    use_effect_with((*suggestions).clone(), |_| {
+        if let Some(highlighted) = found(".choices > [aria-selected=true]") {
+            scroll_into_view(&highlighted);
+        }
+    });
 
     let oninput = {
         let (prompt, suggestions, tab) = (prompt.clone(), suggestions.setter(), tab.clone());
@@ -186,10 +207,16 @@ pub fn Input(props: &InputProps) -> Html {
         })
     };
 
-    let hint = if props.reads.is_some() { "" } else { "kubectl get pods -o wide" };
+    // The style sheet recognizes an empty field by its placeholder.
+    let hint = if props.reads.is_some() { " " } else { t!("web-terminal-placeholder") };
     let marked = (!suggestions.all.is_empty()).then(|| format!("choice-{}", suggestions.at));
     html! {
         <div class="line">
+            <textarea id={props.id} ref={prompt.node.clone()} rows="1" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false"
+                aria-description={t!("web-terminal-keys")}
+                aria-controls={marked.clone().map(|_| "choices")} aria-activedescendant={marked}
+                placeholder={hint} {oninput} {onkeydown} />
+            { prompt.note() }
             if !suggestions.all.is_empty() {
                 <ul class="choices" id="choices" role="listbox" aria-label={t!("web-terminal-completions")}>
                     { for suggestions.all.iter().enumerate().map(|(i, Completion { text, hint })| html! {
@@ -200,11 +227,6 @@ pub fn Input(props: &InputProps) -> Html {
                     }) }
                 </ul>
             }
-            { prompt.note() }
-            <textarea id={props.id} ref={prompt.node.clone()} rows="1" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false"
-                aria-description={t!("web-terminal-keys")}
-                aria-controls={marked.clone().map(|_| "choices")} aria-activedescendant={marked}
-                placeholder={hint} {oninput} {onkeydown} />
         </div>
     }
 }
@@ -234,6 +256,10 @@ fn press_in_field(
     is_workstation: bool,
 ) -> bool {
     let leaves = std::mem::replace(&mut tab.leaves, key.name == "Escape");
+    // The prompt has the focus from the start. With nothing to delete, the key is Find's.
+    if key.is_control("k") && prompt.field().line().text.is_empty() {
+        return false;
+    }
     if prompt.press(key) {
         tab.request = None;
         return true;
@@ -321,7 +347,7 @@ fn first_placeholder(text: &str) -> Option<Range<usize>> {
 
 /// Returns whether a shell would wait for more input: an open quote, an unterminated here-document
 /// or a trailing backslash.
-fn is_unfinished(text: &str) -> bool {
+pub(super) fn is_unfinished(text: &str) -> bool {
     let mut scanner = LineScanner::default();
     let mut ends: Vec<String> = Vec::new();
     for line in text.split('\n') {

@@ -44,8 +44,6 @@ pub struct Screen {
     pub tabs: Vec<Rc<Tab>>,
     /// The index of the open tab.
     pub open: usize,
-    /// The index of the tab shown next to the open one, if the terminal is split.
-    pub beside: Option<usize>,
     /// The kubectl context and namespace shown in the prompt.
     pub place: (String, String),
     /// The latest tab completions.
@@ -66,7 +64,6 @@ impl Default for Screen {
         Screen {
             tabs: vec![Rc::new(first)],
             open: 0,
-            beside: None,
             place: Default::default(),
             choices: Rc::default(),
             may_have_raw_output: false,
@@ -93,10 +90,8 @@ pub enum TerminalAction {
     Offer(Vec<String>),
     /// Clears the open tab.
     Clear,
-    /// Opens a new tab.
+    /// Opens a new tab. The second one splits the terminal.
     Add,
-    /// Shows a second tab next to the open one, or ends the split.
-    Split,
     /// Switches to the tab at this index.
     Open(usize),
     /// Closes the tab at this index, unless it's the only one.
@@ -159,9 +154,9 @@ impl Screen {
         &self.tabs[self.open]
     }
 
-    /// Returns the indexes of the tabs on screen, in order.
+    /// Returns the indexes of the tabs on screen, in order. Tabs are shown in pairs.
     pub fn shown(&self) -> Vec<usize> {
-        (0..self.tabs.len()).filter(|at| *at == self.open || Some(*at) == self.beside).collect()
+        (0..self.tabs.len()).filter(|at| at / 2 == self.open / 2).collect()
     }
 
     /// Applies a message from the worker.
@@ -266,26 +261,11 @@ impl Screen {
                 deferred::SCENE.run(|| self.clear());
             }
             TerminalAction::Add => self.add_tab(),
-            TerminalAction::Split if self.beside.is_some() => self.beside = None,
-            TerminalAction::Split => {
-                let first = self.open;
-                let other = (0..self.tabs.len()).find(|at| *at != first);
-                self.act(other.map_or(TerminalAction::Add, TerminalAction::Open), now);
-                self.beside = Some(first);
-            }
-            TerminalAction::Open(at) => {
-                let at = at.min(self.tabs.len() - 1);
-                if self.beside == Some(at) {
-                    self.beside = Some(self.open);
-                }
-                self.open = at;
-            }
+            TerminalAction::Open(at) => self.open = at.min(self.tabs.len() - 1),
             TerminalAction::Close(at) => {
                 if self.tabs.len() > 1 && at < self.tabs.len() {
                     let tab = self.tabs.remove(at);
                     self.closed.extend(tab.entries.iter().filter(|it| it.code.is_none()).cloned());
-                    // The other half of a split takes over.
-                    self.open = self.beside.take().filter(|_| at == self.open).unwrap_or(self.open);
                     self.open = if self.open > at {
                         self.open - 1
                     } else {
@@ -512,7 +492,7 @@ mod tests {
     #[test]
     fn a_split_shows_two_different_tabs() {
         let mut screen = Screen::default();
-        screen.act(TerminalAction::Split, START);
+        screen.act(TerminalAction::Add, START);
         assert_eq!(screen.shown(), [0, 1]);
         screen.act(TerminalAction::Open(0), START);
         assert_eq!((screen.open, screen.shown()), (0, vec![0, 1]));

@@ -76,7 +76,12 @@ pub fn definition(case: &Case) -> (Vec<Metric>, Measure) {
             Ok(Vec::from_iter(driver.resilience(&case.manifests())?))
         }),
         FirstVisit => (vec![seconds, cost("first-visit, first command", "s")], visit),
-        SlowVisit => (vec![seconds, cost("slow-visit, first command", "s")], visit),
+        SlowVisit => (
+            vec![seconds, cost("slow-visit, prompt", "s"), cost("slow-visit, first command", "s")],
+            |driver, case| {
+                numbers(&driver.interaction(case)?, &["wait_s", "prompt_s", "command_s"])
+            },
+        ),
         RepeatVisit => (vec![seconds, cost("repeat-visit, first command", "s")], visit),
         Reload => (vec![seconds, cost("reload, first command", "s")], visit),
         Lesson | Figures | Grading | SlowScene | SlowPicture | SlowChapter | SlowLesson

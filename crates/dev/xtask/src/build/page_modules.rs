@@ -38,6 +38,7 @@ pub fn visits() -> BTreeMap<String, Visit> {
     let all = Vec::from_iter(0..MODULES.len());
     let general = [
         ("", vec![0, PLAYGROUND]),
+        ("command", vec![0, PLAYGROUND, SCENE]),
         ("scene", vec![0, SCENE]),
         ("lesson", all.clone()),
         ("link", all),

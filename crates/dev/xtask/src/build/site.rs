@@ -17,7 +17,8 @@ use serde_json::json;
 use super::{CONTENT_SECURITY_POLICY, Files, content_hash, head, nodejs, replace_once};
 
 /// The style sheets that the placeholder in index.html needs. The start script applies the others.
-const PLACEHOLDER_STYLES: [&str; 2] = ["web/styles/tokens.css", "web/styles/still.css"];
+const PLACEHOLDER_STYLES: [&str; 3] =
+    ["web/styles/tokens.css", "web/styles/still.css", "web/styles/terminal-welcome.css"];
 const UPDATE: &str = include_str!("../../../../../web/loader/update.js");
 const SERVICE_WORKER: &str = include_str!("../../../../../web/loader/service-worker.js");
 
