@@ -22,9 +22,9 @@ use crate::page::{
 };
 use crate::panel::announce::Announce;
 use crate::panel::crash::Crash;
+use crate::panel::details::TourState;
 use crate::panel::divider::dividers;
 use crate::panel::faults;
-use crate::panel::inspector::GuideState;
 use crate::panel::present::use_present_mode;
 use crate::panel::tab_bar::{TabBar, TabBarProps};
 use crate::panel::toast::{toasts, use_notice_expiry, use_toast_placement};
@@ -38,7 +38,7 @@ pub fn App() -> Html {
         let presentation = Rc::new(Presentation::load());
         let page = Page {
             layout: LayoutState::new(Sizes::load(), window_size()),
-            guide: GuideState::load(),
+            tour: TourState::load(),
             present: PresentState { presentation, ..PresentState::default() },
             ..Page::default()
         };

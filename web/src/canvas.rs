@@ -36,8 +36,8 @@ use yew::prelude::*;
 use crate::deferred;
 use crate::keys::{Move, Shortcut, shortcut_for};
 use crate::page::{
-    Action, Bus, Column, Dialog, DialogAction, LayoutAction, PresentAction, Screen, ShownManifest,
-    StageAction, Tab,
+    Action, Bus, Column, Dialog, DialogAction, LayoutAction, ManifestPlace, PresentAction, Screen,
+    ShownManifest, StageAction, Tab,
 };
 use crate::panel::follow;
 use crate::panel::picker::diagram_for_digit;
@@ -49,8 +49,8 @@ pub use export::{save_bytes, save_text, svg_url};
 pub use focus::{awaited_focus, focus, focus_now};
 use handles::Handles;
 use highlight::HopHighlight;
-use manifest::ManifestPane;
-pub use manifest::manifest_button;
+use manifest::DrawnDiagram;
+pub use manifest::{DetachedManifest, is_reading_manifest, manifest_button};
 use map::use_map;
 use options::Options;
 use playback::use_playback;
@@ -116,7 +116,7 @@ pub struct CanvasProps {
     /// The grouping and coloring of the grid view.
     #[prop_or_default]
     pub grid_options: GridOptions,
-    /// The Manifest pane, if the diagram has one.
+    /// The manifest, if the diagram has one.
     #[prop_or_default]
     pub manifest: Option<ShownManifest>,
     /// The terminal's default namespace, which the commands of handles needn't name.
@@ -131,7 +131,8 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let as_table = use_state(|| false);
     let size = use_size(frame.clone(), *as_table);
     let manifest = props.manifest.as_ref().filter(|manifest| manifest.is_open);
-    let pane = props.pane.filter(|_| manifest.is_none());
+    let has_manifest_pane = manifest.is_some_and(|it| it.place == ManifestPlace::BesideDiagram);
+    let pane = props.pane.filter(|_| !has_manifest_pane);
     let layout_size = pane.unwrap_or(*size);
     let map = use_map(frame.clone());
     let is_map = props.view == View::Application;
@@ -247,7 +248,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     };
     let ratio = pane.map(|pane| format!("--pane-ratio: {}", pane.w / pane.h));
     html! {
-        <section class={classes!("stage", manifest.map(|_| "has-manifest"), pane.map(|_| "has-pane"))} style={ratio} aria-label={label}>
+        <section class={classes!("stage", has_manifest_pane.then_some("has-manifest"), pane.map(|_| "has-pane"))} style={ratio} aria-label={label}>
             if !is_second {
                 <SvgDefs />
             }
@@ -258,7 +259,6 @@ pub fn Canvas(props: &CanvasProps) -> Html {
             if props.half.is_none() {
                 <Summary view={props.view} answer={props.board.answer.clone()} hide_diagnosis={props.hide_diagnosis}>
                     if !props.whole {
-                        { deferred::html_in(deferred::SCENE, || manifest_button(props.manifest.as_ref(), &bus)) }
                         if let Some(example) = example.filter(|_| !is_empty) {
                             { empty::offer(props.view, example, &bus) }
                         }
@@ -268,9 +268,9 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                 </Summary>
             }
             if let Some(state) = manifest {
-                { deferred::html(|| html! {
-                    <ManifestPane state={state.clone()} scene={scene.clone()} {zoom} canvas={(!*as_table).then(|| frame.clone())}
-                        selected={props.selected.clone()} />
+                { deferred::html(|| {
+                    let diagram = DrawnDiagram { scene: scene.clone(), zoom, canvas: (!*as_table).then(|| frame.clone()) };
+                    manifest::link(state, diagram, props.selected.clone())
                 }) }
             }
             if *as_table {
@@ -396,7 +396,7 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, 
             if selected.is_some() {
                 bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Details)));
             }
-            return focus("#inspector");
+            return focus(crate::panel::details::DETAILS);
         }
         Shortcut::Break => return focus("#faults > summary"),
         Shortcut::OpenDiagram

@@ -509,7 +509,7 @@ pub fn use_commands(page: &UseReducerHandle<Page>, bus: &Bus) {
         });
     }
 
-    // A scene has no inspector, so a tap on an object must not download the worker's code for one.
+    // A scene has no Details, so a tap on an object must not download the worker's code for it.
     let inspects = page.activity.scene().is_none() || crate::deferred::has(crate::deferred::REST);
     let selected = if inspects { page.run.side.selected.clone() } else { None };
     let send = bus.send.clone();

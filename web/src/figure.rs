@@ -17,9 +17,10 @@ use crate::deferred;
 use crate::display::moment;
 use crate::page::{self, Bus, LayoutAction, Page, Phase};
 use crate::panel::crash::Crash;
+use crate::panel::details::action_button;
 use crate::panel::editor::Editor;
 use crate::panel::faults;
-use crate::panel::inspector::{ReplayButton, button};
+use crate::panel::link_steps::ReplayButton;
 use crate::panel::present::command::{CommandLine, SceneLine};
 use crate::panel::scene_stage::scene_stage;
 use crate::panel::terminal::{self, Terminal};
@@ -170,7 +171,7 @@ fn cluster(page: &Page, bus: &Bus) -> Html {
                     { deferred::html(|| html! { <ReplayButton steps={page.run.link_steps.clone()} now_s={page.run.time.at / 1_000_000} /> }) }
                 }
                 <span class={classes!("deeds", page.run.side.selected.is_none().then_some("help"))}>
-                    { for actions(page).iter().map(|action| button(action, false, bus)) }
+                    { for actions(page).iter().map(|action| action_button(action, bus)) }
                 </span>
                 <span class="space"></span>
                 <button type="button" class="button reset" onclick={bus.send.reform(|_| open_address())}>{ t!("present-reset-short") }</button>

@@ -52,7 +52,7 @@ pub enum Shortcut {
     Owner,
     /// Selects the first child item.
     Child,
-    /// Focuses the inspector.
+    /// Focuses Details.
     Inspect,
     /// Clears the selection.
     Close,

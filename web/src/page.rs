@@ -41,7 +41,7 @@ use std::rc::Rc;
 use protocol::{GridOptions, Key, Message, Question, View};
 use yew::Reducible;
 
-use crate::panel::inspector::GuideState;
+use crate::panel::details::TourState;
 use crate::panel::terminal::{Screen as TerminalScreen, TerminalAction};
 use crate::track::Filter;
 pub use activity::{Activity, Allowed, Diagnosis, LessonRules};
@@ -53,14 +53,14 @@ pub use files::{Applied, CursorRequest, Draft, EditorState};
 pub use layout::{Arrangement, Column, LayoutAction, LayoutState, Tab};
 pub use learn::LearnState;
 pub use lecture::{Deck, LectureState, Move, Position, SceneRun, Slide};
-pub use manifest::ShownManifest;
+pub use manifest::{ManifestPlace, ShownManifest};
 pub use notice::{Notice, ToastAction, ToastState};
 pub use place::{PlaceAction, PlaceState, Request, Screen};
 pub use present::{Overlay, PresentAction, PresentState};
 pub use run::{OpeningState, RunState};
 pub use saving::{SavingState, UnsavedRun, WriteStatus};
 pub use scene::{OutputPlace, Picture};
-pub use side::{Intent, SideAction, SideState};
+pub use side::{SideAction, SideState};
 pub use simulator::{Phase, SimulatorAction, SimulatorState};
 pub use sizes::{Divider, Sizes, WindowSize, window_size};
 pub use stage::StageAction;
@@ -103,8 +103,8 @@ pub struct Page {
     pub learn: LearnState,
     /// Present mode.
     pub present: PresentState,
-    /// The progress through the guide for a first visit.
-    pub guide: GuideState,
+    /// The progress through the tour for a first visit.
+    pub tour: TourState,
     /// The question or answer from the opened link. It outlasts a restart of the link's lesson.
     pub question: Option<Rc<Question>>,
     /// Set while another cluster covers the user's own.
@@ -130,7 +130,7 @@ impl Default for Page {
             editor: EditorState::default(),
             learn: LearnState::default(),
             present: PresentState::default(),
-            guide: GuideState::default(),
+            tour: TourState::default(),
             question: None,
             visit: None,
         }
@@ -174,7 +174,7 @@ pub enum Action {
     Terminal(TerminalAction),
     /// Loads text into the editor.
     Edit(String),
-    /// Sets the command whose change the Manifest pane previews.
+    /// Sets the command whose change the manifest previews.
     Preview(Option<yew::AttrValue>),
     /// Changes the event filter.
     Filter(Filter),

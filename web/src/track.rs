@@ -59,8 +59,8 @@ pub enum Filter {
 }
 
 impl Filter {
-    /// Every filter with its label, in declaration order.
-    pub const ALL: [(Filter, Message); 9] = [
+    /// The filters that need no selection, with their labels.
+    pub const CHOICES: [(Filter, Message); 8] = [
         (Filter::Everything, msg!("web-events-all")),
         (Filter::Warnings, msg!("web-events-warnings")),
         (Filter::Done, msg!("web-events-actions")),
@@ -69,7 +69,6 @@ impl Filter {
         (Filter::Network, msg!("web-events-network")),
         (Filter::Data, msg!("web-events-storage")),
         (Filter::Nodes, msg!("web-nodes")),
-        (Filter::Selected, msg!("web-events-selected")),
     ];
 
     /// Returns whether an event passes this filter.

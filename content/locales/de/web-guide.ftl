@@ -10,6 +10,7 @@ guide-lesson-chapter = Mehr zu diesem Thema im Leitfaden (Englisch)
 guide-start = Tour starten
 guide-position = Schritt { $number } von { $count }
 guide-skip = Überspringen
+guide-delete = Lösche einen Pod und sieh zu, wie Kubernetes ihn ersetzt.
 guide-following = Die Uhr steht. Klicke unter dem Diagramm auf Weiter, um zu sehen, wie jede Komponente auf den gelöschten Pod reagiert.
 guide-deleted = Dem ReplicaSet-Controller fehlte ein Pod, also hat er einen Ersatz erstellt.
 guide-scale = Fordere mehr Replicas an und sieh zu, wo der Scheduler sie platziert.

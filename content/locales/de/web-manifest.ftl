@@ -4,6 +4,7 @@ web-manifest = Manifest
 web-manifest-hint = Das YAML zu diesem Diagramm ein- oder ausblenden
 web-manifest-empty = Wähle ein Objekt aus, um sein Manifest zu sehen.
 web-manifest-point = Zeige oder tippe auf eine Zeile, um zu sehen, was das Feld bewirkt.
+web-manifest-who = Wer hat das gesetzt?
 web-manifest-more = Nicht gezeigte zugehörige Objekte: { $more }
 web-manifest-defaults = Standardwerte und Status, von Kubernetes ergänzt
 web-manifest-unwritten = Das Manifest setzt dieses Feld nicht.

@@ -10,6 +10,7 @@ guide-lesson-chapter = Read about this topic in the guide
 guide-start = Take the tour
 guide-position = Step { $number } of { $count }
 guide-skip = Skip the tour
+guide-delete = Delete a Pod and watch Kubernetes replace it.
 guide-following = The clock is paused. Press Next below the diagram to see what each component does about the deleted Pod.
 guide-deleted = The ReplicaSet controller was one Pod short, so it created a replacement.
 guide-scale = Ask for more replicas, and watch where the scheduler puts them.

@@ -1,9 +1,10 @@
-# The Manifest pane beside a diagram.
+# The manifest, in Details or beside a figure's diagram.
 
 web-manifest = Manifest
 web-manifest-hint = Show or hide the YAML of this diagram
 web-manifest-empty = Select an object to see its manifest.
 web-manifest-point = Point at a line or tap it to see what the field does.
+web-manifest-who = Who set this?
 web-manifest-more = Related objects not shown: { $more }
 web-manifest-defaults = Defaults and status, added by Kubernetes
 web-manifest-unwritten = The manifest doesn't set this field.

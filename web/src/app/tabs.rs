@@ -1,15 +1,15 @@
 //! Passes the page's state to the panes that the tabs open.
 
-use protocol::{UserAction, View};
+use protocol::UserAction;
 use yew::prelude::*;
 
 use crate::deferred;
 use crate::page::{Arrangement, Bus, Column, Page, Tab};
 use crate::panel::author;
 use crate::panel::browser::{self, Browser};
+use crate::panel::details::{Details, DetailsProps};
 use crate::panel::editor::Editor;
 use crate::panel::history::{History, HistoryTab};
-use crate::panel::inspector::{Inspector, Intro};
 use crate::panel::tab_bar::{expand_button, title};
 use crate::panel::terminal::{self, Terminal};
 
@@ -90,21 +90,7 @@ fn browser(page: &Page) -> Html {
 }
 
 fn details(page: &Page) -> Html {
-    let side = page.shown_side();
-    let selected = side.selected.as_deref();
-    let best_view = selected.and_then(View::fitting);
-    let closer =
-        best_view.is_some_and(|view| view != page.view || page.run.stage.resources.is_some());
-    let can_open = side.selected.as_ref().is_some_and(|key| page.opened_by_click(key).is_some());
-
-    when_needed(page, Tab::Details, || {
-        html! {
-            <Inspector {can_open} selected={side.selected.clone()} item={selected.and_then(|key| page.item(key))} {closer}
-                inspection={side.inspection.clone()} written={side.written.clone()}
-                side={side.clone()} diagnosis={page.allowed().diagnosis} now_s={page.run.time.at / 1_000_000}
-                intro={Intro::of(page)} />
-        }
-    })
+    when_needed(page, Tab::Details, || html! { <Details ..DetailsProps::of(page) /> })
 }
 
 fn history(page: &Page) -> Html {

@@ -1,5 +1,6 @@
-//! The Manifest pane: the YAML of the diagram's subject, linked to its shapes in both directions.
+//! The manifest: the YAML of an object, linked to the diagram's shapes in both directions.
 //!
+//! It's a section of Details. An embedded figure has no Details, and shows it beside the diagram.
 //! All of it is [deferred](crate::deferred), so it brings its own style sheet and interface text.
 
 i18n::catalog!("..", "web-manifest");
@@ -12,8 +13,10 @@ macro_rules! t {
     };
 }
 
+mod detached;
 mod document;
 mod highlights;
+mod note;
 mod pointing;
 mod scrolling;
 
@@ -29,7 +32,10 @@ use super::found;
 use super::handles::{position, to_pixels};
 use crate::deferred;
 use crate::icon::{self, icon};
-use crate::page::{Action, Bus, LayoutAction, ShownManifest};
+use crate::page::{Action, Bus, LayoutAction, ManifestPlace, ShownManifest};
+use crate::panel::details::DETAILS;
+use detached::AnnounceDiagram;
+pub use detached::DetachedManifest;
 use document::Document;
 use highlights::{Highlights, NAME, Origin, Shape};
 use pointing::use_pointing;
@@ -44,16 +50,49 @@ const SHAPE_MARGIN: f64 = 12.0;
 /// The corner radius of a shape that is only a part of its figure.
 const CONTROL_RADIUS: f64 = 8.0;
 
-/// Renders the button that opens and closes the pane.
-pub fn manifest_button(state: Option<&ShownManifest>, bus: &Bus) -> Html {
+/// The diagram whose shapes a manifest is linked to.
+#[derive(Clone, Default, PartialEq)]
+pub struct DrawnDiagram {
+    /// The layout.
+    pub scene: Rc<Scene>,
+    /// Its display scale.
+    pub zoom: f64,
+    /// The element that it scrolls in, unless the table view replaces it.
+    pub canvas: Option<NodeRef>,
+}
+
+/// Renders the canvas's part of an open manifest: the pane beside it, or its link to Details.
+pub fn link(state: &ShownManifest, diagram: DrawnDiagram, selected: Option<Key>) -> Html {
+    if state.place == ManifestPlace::BesideDiagram {
+        html! { <ManifestPane state={state.clone()} {diagram} {selected} /> }
+    } else {
+        html! { <AnnounceDiagram {diagram} /> }
+    }
+}
+
+/// Returns whether Details has been scrolled to the manifest, which then covers its middle.
+pub fn is_reading_manifest() -> bool {
+    let (Some(page), Some(lines)) = (found(DETAILS), found(".manifest-section")) else {
+        return false;
+    };
+
+    let (page, lines) = (page.get_bounding_client_rect(), lines.get_bounding_client_rect());
+    (lines.top()..lines.bottom()).contains(&(page.top() + page.height() / 2.0))
+}
+
+fn add_style() {
     static STYLE: std::sync::Once = std::sync::Once::new();
     STYLE.call_once(|| deferred::add_style(include_str!("../../styles/manifest.css")));
+}
+
+/// Renders the button that opens and closes a figure's manifest.
+pub fn manifest_button(state: Option<&ShownManifest>, bus: &Bus) -> Html {
+    add_style();
 
     let Some(state) = state else { return Html::default() };
-    let is_visible = state.is_open && !state.is_displaced;
     let onclick = bus.act.reform(|_| Action::Layout(LayoutAction::ToggleManifest));
     html! {
-        <button type="button" class="button manifest-button" aria-expanded={is_visible.to_string()}
+        <button type="button" class="button manifest-button" aria-expanded={state.is_open.to_string()}
             aria-label={t!("web-manifest")} title={t!("web-manifest-hint")} {onclick}>
             { icon(icon::FILE) }<span>{ t!("web-manifest") }</span>
         </button>
@@ -66,11 +105,7 @@ pub struct ManifestPaneProps {
     /// The page's part of the state.
     pub state: ShownManifest,
     /// The diagram.
-    pub scene: Rc<Scene>,
-    /// Its display scale.
-    pub zoom: f64,
-    /// The element that it scrolls in, unless the table view replaces it.
-    pub canvas: Option<NodeRef>,
+    pub diagram: DrawnDiagram,
     /// The selected object.
     pub selected: Option<Key>,
 }
@@ -79,7 +114,9 @@ pub struct ManifestPaneProps {
 #[component]
 pub fn ManifestPane(props: &ManifestPaneProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let state = &props.state;
+    add_style();
+    let (state, DrawnDiagram { scene, zoom, canvas }) = (&props.state, &props.diagram);
+    let place = state.place;
     let manifest = state.content.clone().unwrap_or_default();
 
     let shows_defaults = use_state_eq(|| false);
@@ -114,38 +151,33 @@ pub fn ManifestPane(props: &ManifestPaneProps) -> Html {
     };
     use_query(query, &bus);
 
-    let shapes = use_memo((props.scene.clone(), props.zoom), |(scene, zoom)| shapes(scene, *zoom));
-    let selected = props.selected.as_deref().and_then(|key| props.scene.figure(key));
-    let area = selected.map(|figure| to_pixels(figure.area(), props.zoom));
+    let shapes = use_memo((scene.clone(), *zoom), |(scene, zoom)| shapes(scene, *zoom));
+    let selected = props.selected.as_deref().and_then(|key| scene.figure(key));
+    let area = selected.map(|figure| to_pixels(figure.area(), *zoom));
     let pointed = use_pointing(&manifest, &shapes, shapes.iter().find(|it| Some(it.area) == area));
     let highlights = Highlights::of(&manifest, &shapes, pointed.as_ref());
     use_editor_marks(highlights.editor_marks(&manifest));
     use_editor_cursor(&manifest, *is_editing);
 
-    use_effect_with(pointed.clone(), |pointed| {
+    use_effect_with((pointed.clone(), state.content.is_some()), move |(pointed, _)| {
         let Some((origin, _)) = pointed else { return };
         // When the pointer leaves a field, the held one returns. That must not scroll what is under it.
-        if *origin != Origin::Pane {
-            reveal(".manifest-pane:not(:hover)", LINKED, LINE_MARGIN);
+        if *origin != Origin::Pane && found(".manifest-pane:hover, .field-note:hover").is_none() {
+            reveal_lines(place, LINKED);
         }
         if *origin != Origin::Diagram {
             // If not all shapes fit, the line's own one stays in view.
             for ring in [".field-ring.linked:last-child", ".field-ring.linked"] {
-                reveal(".has-manifest > .canvas:not(:hover)", ring, SHAPE_MARGIN);
+                reveal(".stage > .canvas:not(:hover)", ring, SHAPE_MARGIN);
             }
         }
     });
 
     let last_diff = use_mut_ref(Diff::default);
     let origin = pointed.as_ref().map(|(origin, _)| *origin);
-    use_effect_with((Diff::of(&manifest), state.is_displaced), move |(diff, is_displaced)| {
-        let target = diff.scroll_target(&mut last_diff.borrow_mut(), origin);
-        if let Some(selector) = target {
-            reveal(".manifest-pane", selector, LINE_MARGIN);
-        }
-        // A hidden pane can't scroll, so its diff is still new when it returns.
-        if *is_displaced {
-            *last_diff.borrow_mut() = Diff::default();
+    use_effect_with(Diff::of(&manifest), move |diff| {
+        if let Some(selector) = diff.scroll_target(&mut last_diff.borrow_mut(), origin) {
+            reveal_lines(place, selector);
         }
     });
 
@@ -153,20 +185,15 @@ pub fn ManifestPane(props: &ManifestPaneProps) -> Html {
         html! {
             <Document key={document.key.as_str()} manifest={manifest.clone()} {index} linked={highlights.paths_in(&document.key)}
                 set_defaults={shows_defaults.setter()} set_revealed={revealed.setter()}
-                set_editing={state.can_edit.then(|| is_editing.setter())} />
+                set_editing={state.can_edit.then(|| is_editing.setter())} can_ask={note::can_ask(place, &bus)} />
         }
     });
-    let canvas = props.canvas.as_ref().and_then(NodeRef::cast::<Element>);
+    let canvas = canvas.as_ref().and_then(NodeRef::cast::<Element>);
     let more = manifest.more;
-    let class = classes!(
-        "manifest-pane",
-        is_editing.then_some("edited"),
-        state.is_displaced.then_some("displaced")
-    );
 
     html! {
         <>
-            <section {class} aria-label={t!("web-manifest")}>
+            <section class="manifest-pane" aria-label={t!("web-manifest")}>
                 <div>{ for documents }</div>
                 if state.content.is_none() {
                     <p>{ i18n::t!("web-loading") }</p>
@@ -177,7 +204,7 @@ pub fn ManifestPane(props: &ManifestPaneProps) -> Html {
                 }
                 <div class="preview-error" role="status">{ &manifest.preview_error }</div>
             </section>
-            { tip(&highlights) }
+            { note::note(&highlights, pointed.as_ref(), place, &bus) }
             if let Some(canvas) = canvas {
                 { create_portal(rings(&highlights), canvas) }
             }
@@ -253,6 +280,15 @@ fn shapes(scene: &Scene, zoom: f64) -> Vec<Shape> {
     shapes
 }
 
+/// Scrolls to the first line that matches a selector, unless the user reads another part of Details.
+fn reveal_lines(place: ManifestPlace, selector: &str) {
+    if place == ManifestPlace::BesideDiagram {
+        reveal(".manifest-pane", selector, LINE_MARGIN);
+    } else if is_reading_manifest() {
+        reveal(DETAILS, selector, LINE_MARGIN);
+    }
+}
+
 /// Scrolls a container to the first of its elements that matches a selector.
 fn reveal(container: &str, selector: &str, margin: f64) {
     if let Some(container) = found(container)
@@ -275,21 +311,6 @@ fn rings(highlights: &Highlights<'_>) -> Html {
             { for highlights.shapes.iter().map(|shape| {
                 ring(shape, classes!("linked", mismatched.contains(shape).then_some("mismatched")))
             }) }
-        </div>
-    }
-}
-
-/// Renders the field's sentence. Its place is always reserved, so that it covers and moves nothing.
-fn tip(highlights: &Highlights<'_>) -> Html {
-    let (name, about) = match (highlights.described, highlights.unwritten) {
-        (Some(line), _) => (line.name.as_str(), line.about.clone()),
-        (None, Some(path)) => (path, t!("web-manifest-unwritten")),
-        (None, None) => return html! { <div class="field-note">{ t!("web-manifest-point") }</div> },
-    };
-
-    html! {
-        <div id={TIP_ID} role="tooltip" class="field-note">
-            <code>{ name }</code>{ " " }{ about }
         </div>
     }
 }

@@ -8,7 +8,7 @@ use protocol::{Answer, StatusIcon, View};
 use yew::prelude::*;
 
 use super::focus;
-use crate::page::{Action, Bus, Intent, SideAction};
+use crate::page::{Action, Bus, SideAction};
 use crate::status_icon::Symbol;
 
 /// Properties of [`Summary`].
@@ -59,8 +59,8 @@ fn sentence(answer: &Answer, bus: &Bus) -> Html {
     let Some(key) = answer.problem.clone() else { return content };
 
     let onclick = bus.act.reform(move |_: MouseEvent| {
-        focus("#inspector");
-        Action::Side(SideAction::Open(key.clone(), Intent::Why))
+        focus(crate::panel::details::DETAILS);
+        Action::Side(SideAction::Open(key.clone()))
     });
     html! { <button type="button" {onclick} aria-description={t!("web-canvas-open-problem")}>{ content }</button> }
 }

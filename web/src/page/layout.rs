@@ -31,7 +31,7 @@ pub struct LayoutState {
     pub background_command: Option<u32>,
     /// Whether the object tree is open.
     pub outline: bool,
-    /// Whether the manifest is open.
+    /// Whether an embedded figure's manifest is open.
     pub shows_manifest: bool,
 }
 
@@ -99,7 +99,7 @@ pub enum LayoutAction {
     CloseEditor,
     /// Opens or closes the object tree.
     ObjectTree(bool),
-    /// Opens or closes the manifest.
+    /// Opens or closes an embedded figure's manifest.
     ToggleManifest,
 }
 

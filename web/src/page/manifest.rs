@@ -1,19 +1,20 @@
-//! The state of the Manifest pane beside the diagram.
+//! The state of the manifest, which is in Details, or beside the diagram of an embedded figure.
 
 use std::rc::Rc;
 
 use protocol::{Manifest, View};
 use yew::AttrValue;
 
-use super::{Activity, Page, Phase, Screen, Tab};
+use super::{Activity, Page, Phase, Tab};
+use crate::query;
 
-/// What the Manifest button and its pane show.
+/// What the manifest shows, and where.
 #[derive(Clone)]
 pub struct ShownManifest {
-    /// Whether the pane is open.
+    /// Whether its lines are on screen, or else the editor, which has the same links to the shapes.
     pub is_open: bool,
-    /// Whether another panel temporarily hides the pane on a phone. The highlights stay.
-    pub is_displaced: bool,
+    /// Where it is.
+    pub place: ManifestPlace,
     /// The worker's last answer.
     pub content: Option<Rc<Manifest>>,
     /// The command of the handle that the user is about to use.
@@ -24,43 +25,84 @@ pub struct ShownManifest {
     pub can_edit: bool,
 }
 
+/// Where the manifest is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ManifestPlace {
+    /// In a pane of its own, because a figure has no Details.
+    BesideDiagram,
+    /// In Details.
+    Details,
+    /// In Details, which another tab hides.
+    HiddenDetails,
+}
+
 /// Compares the content by address, which keeps the code for its lines out of the first screen.
 impl PartialEq for ShownManifest {
     fn eq(&self, other: &Self) -> bool {
         self.content.as_ref().map(Rc::as_ptr) == other.content.as_ref().map(Rc::as_ptr)
             && self.preview == other.preview
             && self.is_open == other.is_open
-            && self.is_displaced == other.is_displaced
+            && self.place == other.place
             && self.has_editor == other.has_editor
             && self.can_edit == other.can_edit
     }
 }
 
 impl Page {
-    /// Returns the state of the Manifest pane, if the diagram has one.
+    /// Returns the state of the manifest, if the selection or the diagram has one.
     pub fn manifest(&self) -> Option<ShownManifest> {
-        // An author's manifests open in the Cluster diagram, and a figure has no inspector for them.
-        let is_own_figure =
-            matches!(self.activity, Activity::Playground) && crate::query::is_figure();
-        let shows_components = match self.view {
-            View::Cluster => !is_own_figure,
-            view => view.is_inside() || view == View::AllNodes,
-        };
-        if shows_components || self.run.time.is_split() || self.simulator.phase != Phase::Running {
+        let place = self.manifest_place();
+        if self.simulator.phase != Phase::Running || !self.has_manifest(place) {
             return None;
         }
 
-        // A presentation has no toolbar, whose button would close the pane.
-        let is_presenting = self.screen() == Screen::Present && !crate::query::is_figure();
-        let hides_causes = self.allowed().diagnosis.is_off();
+        let has_editor = self.layout.has_editor && self.shows(Tab::Files);
+        let is_open = match place {
+            ManifestPlace::BesideDiagram => self.layout.shows_manifest,
+            ManifestPlace::Details => self.run.side.shows_manifest,
+            ManifestPlace::HiddenDetails => self.run.side.shows_manifest && has_editor,
+        };
         Some(ShownManifest {
-            is_open: self.layout.shows_manifest && !is_presenting,
-            is_displaced: false,
-            content: self.run.manifest.clone().filter(|it| it.query.hides_causes == hides_causes),
+            is_open,
+            place,
+            content: self.run.manifest.clone().filter(|it| self.is_current(it, place)),
             preview: self.run.previewed_command.clone(),
-            has_editor: self.layout.has_editor && self.shows(Tab::Files),
+            has_editor,
             can_edit: self.activity.scene().is_none(),
         })
+    }
+
+    fn manifest_place(&self) -> ManifestPlace {
+        // A figure with a lesson is the whole application.
+        if query::is_figure() && query::param("lesson").is_none() {
+            ManifestPlace::BesideDiagram
+        } else if self.shows(Tab::Details) {
+            ManifestPlace::Details
+        } else {
+            ManifestPlace::HiddenDetails
+        }
+    }
+
+    fn has_manifest(&self, place: ManifestPlace) -> bool {
+        let side = &self.run.side;
+        let is_figure = place == ManifestPlace::BesideDiagram;
+        if !is_figure && side.selected.is_some() {
+            return side.inspection.as_ref().is_some_and(|inspection| !inspection.gone);
+        }
+
+        let shows_components = match self.view {
+            // An author's manifests open in the Cluster diagram.
+            View::Cluster => !(is_figure && matches!(self.activity, Activity::Playground)),
+            view => view.is_inside() || view == View::AllNodes,
+        };
+        !shows_components && !self.run.time.is_split()
+    }
+
+    /// Returns whether an answer may be shown. Details must not have it below another object's name.
+    fn is_current(&self, manifest: &Manifest, place: ManifestPlace) -> bool {
+        let query = &manifest.query;
+        query.hides_causes == self.allowed().diagnosis.is_off()
+            && (place == ManifestPlace::BesideDiagram || query.selected == self.run.side.selected)
     }
 
     pub(super) fn toggle_manifest(&mut self) {
@@ -74,18 +116,33 @@ mod tests {
     use protocol::Message;
 
     use super::*;
-    use crate::page::test_support;
+    use crate::page::{LayoutAction, SideAction, test_support};
 
-    #[test]
-    fn an_answer_with_causes_disappears_once_they_are_hidden() {
+    fn with_open_manifest() -> Page {
         let mut page = Page::default();
         page.open_run(None, None);
         page.show(View::Service);
-        page.toggle_manifest();
+        page.apply_side(SideAction::Problems);
+        page.apply_side(SideAction::ShowManifest(true));
         page.receive(Message::Manifest(Box::default()));
+        page
+    }
+
+    #[test]
+    fn an_answer_with_causes_disappears_once_they_are_hidden() {
+        let mut page = with_open_manifest();
         assert!(page.manifest().unwrap().content.is_some());
 
         page.enter(Activity::Exam(test_support::lesson("storage").into()));
         assert!(page.manifest().unwrap().content.is_none());
+    }
+
+    #[test]
+    fn the_links_to_the_shapes_last_while_details_or_the_editor_is_on_screen() {
+        let mut page = with_open_manifest();
+        for (tab, is_open) in [(Tab::Files, true), (Tab::Terminal, false), (Tab::Details, true)] {
+            page.apply_layout(LayoutAction::Open(tab));
+            assert_eq!(page.manifest().unwrap().is_open, is_open, "{tab:?}");
+        }
     }
 }

@@ -26,7 +26,7 @@ pub struct RunState {
     pub(super) scene: SceneState,
     /// The selection and the cluster's problems.
     pub side: SideState,
-    /// The contents of the Manifest pane. Components use [`Page::manifest`].
+    /// The contents of the manifest. Components use [`Page::manifest`].
     pub(super) manifest: Option<Rc<protocol::Manifest>>,
     /// The command of the handle that the user is about to use.
     pub(super) previewed_command: Option<yew::AttrValue>,
@@ -98,7 +98,7 @@ impl Page {
         }
 
         self.present.close_panels();
-        self.guide.is_active = false;
+        self.tour.close();
         self.leave_step();
 
         // A scene without a diagram of its own must not keep that of the previous slide.

@@ -5,22 +5,10 @@ use std::rc::Rc;
 use protocol::{Inspection, Key, ProblemList, View, Written};
 
 use super::{Diagnosis, Page, Tab};
-use crate::panel::inspector::GuideState;
+use crate::panel::details::TourState;
+use crate::track::Filter;
 
-/// What the user wants to do with an object that they open from a list.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Intent {
-    /// See it in the inspector.
-    Inspect,
-    /// Read the explanation of its status.
-    Why,
-    /// Read its Events.
-    Events,
-    /// Edit its YAML.
-    Edit,
-}
-
-/// The state behind the right panel.
+/// The state behind Details.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SideState {
     /// The selected object.
@@ -28,16 +16,16 @@ pub struct SideState {
     /// Whether the selected object is missing from the current diagram. The page switches diagrams
     /// once the worker confirms that the object exists.
     pub awaiting_selection: bool,
-    /// The inspector's data for the selected object.
+    /// The worker's data for the selected object.
     pub inspection: Option<Rc<Inspection>>,
     /// The origin of the value that the user clicked.
     pub written: Option<Rc<Written>>,
     /// The cluster's problems. Use [`Page::shown_problems`] for anything that the user didn't open.
     pub problems: Rc<ProblemList>,
-    /// Whether the user has changed the cluster, which ends the introduction.
-    pub has_acted: bool,
-    /// The latest request for an inspector tab, numbered so that it can be repeated.
-    pub request: Option<(u32, Intent)>,
+    /// Whether the manifest is unfolded.
+    pub shows_manifest: bool,
+    /// Whether the cluster's events are unfolded. An object's always are.
+    pub shows_events: bool,
 }
 
 impl SideState {
@@ -55,19 +43,23 @@ impl SideState {
     }
 }
 
-/// An action that changes the right panel.
+/// An action that changes Details.
 #[derive(Clone, Debug)]
 pub enum SideAction {
     /// Selects an object from a list, without leaving the current diagram.
-    Open(Key, Intent),
+    Open(Key),
     /// Clears the selection, and lists the problems.
     Problems,
-    /// Closes the panel and clears the selection.
+    /// Closes Details and clears the selection.
     Close,
-    /// Opens the guide for a first visit, from its beginning if it has ended.
+    /// Unfolds or folds the manifest.
+    ShowManifest(bool),
+    /// Unfolds or folds the cluster's events.
+    ShowEvents(bool),
+    /// Opens the tour for a first visit, from its beginning if it has ended.
     StartTour,
-    /// Records progress through the guide for a first visit.
-    Guide(GuideState),
+    /// Records progress through the tour for a first visit.
+    Tour(TourState),
     /// Closes the list of a shared link's steps.
     CloseLinkSteps,
 }
@@ -75,11 +67,10 @@ pub enum SideAction {
 impl Page {
     pub(super) fn apply_side(&mut self, action: SideAction) {
         match action {
-            SideAction::Open(key, intent) => {
-                self.open_object(key, intent);
-                self.edit_requested();
-            }
+            SideAction::Open(key) => self.open_object(key),
             SideAction::Problems => {
+                self.tour.close();
+                self.run.side.shows_manifest = false;
                 self.select(None);
                 self.reveal(Tab::Details);
             }
@@ -87,18 +78,20 @@ impl Page {
                 self.layout.close_details();
                 self.select(None);
                 self.run.link_steps = Rc::default();
-                self.guide.is_active = false;
+                self.run.side.shows_manifest = false;
+                self.tour.close();
             }
+            SideAction::ShowManifest(is_open) => self.run.side.shows_manifest = is_open,
+            SideAction::ShowEvents(_) if self.run.side.selected.is_some() => {}
+            SideAction::ShowEvents(is_open) => self.run.side.shows_events = is_open,
             SideAction::StartTour => {
                 self.select(None);
                 self.run.link_steps = Rc::default();
-                if self.guide.has_ended() {
-                    self.guide = GuideState::default();
-                }
+                self.tour.open();
                 self.show(View::Cluster);
                 self.reveal(Tab::Details);
             }
-            SideAction::Guide(guide) => self.guide = guide,
+            SideAction::Tour(tour) => self.tour = tour,
             SideAction::CloseLinkSteps => self.run.link_steps = Rc::default(),
         }
     }
@@ -106,10 +99,12 @@ impl Page {
     pub(super) fn select(&mut self, key: Option<Key>) {
         let had_selection = self.run.side.selected.is_some();
         self.run.side.set_selected(key.clone());
-        self.run.side.request = None;
         let Some(key) = key else {
-            if had_selection {
+            if had_selection && !self.tour.is_open {
                 self.layout.close_details();
+            }
+            if self.filter == Filter::Selected {
+                self.filter = Filter::Everything;
             }
             return;
         };
@@ -138,7 +133,6 @@ impl Page {
 
         let before = self.run.side.inspection.take();
         self.run.side.inspection = Some(Rc::new(last_known(inspection, before.as_deref())));
-        self.edit_requested();
     }
 
     /// Shows who set the value that the user clicked.
@@ -188,20 +182,11 @@ impl Page {
     }
 
     /// Selects an object without leaving the current diagram.
-    fn open_object(&mut self, key: Key, intent: Intent) {
+    fn open_object(&mut self, key: Key) {
         self.run.stage.select(&key);
         self.run.side.set_selected(Some(key));
-        self.run.side.request =
-            Some((self.run.side.request.map_or(0, |(number, _)| number + 1), intent));
+        self.run.side.shows_manifest = false;
         self.reveal(Tab::Details);
-    }
-
-    /// Opens the editor, once the object that the user wants to edit has arrived.
-    fn edit_requested(&mut self) {
-        let Some(inspection) = self.run.side.inspection.clone() else { return };
-        if self.run.side.request.take_if(|(_, intent)| *intent == Intent::Edit).is_some() {
-            self.edit("", &inspection.yaml);
-        }
     }
 }
 
@@ -302,8 +287,9 @@ mod tests {
 
     #[test]
     fn a_tour_that_has_ended_starts_again() {
-        let mut page = Page { guide: GuideState { done: 4, is_active: false }, ..Page::default() };
+        let mut page =
+            Page { tour: TourState { done: 4, ..TourState::default() }, ..Page::default() };
         page.apply_side(SideAction::StartTour);
-        assert!(page.shows(Tab::Details) && page.guide.done == 0);
+        assert!(page.shows(Tab::Details) && page.tour.is_open && page.tour.done == 0);
     }
 }

@@ -84,7 +84,7 @@ impl Page {
                 lecture: old.present.lecture.restarted(),
                 ..Default::default()
             },
-            guide: old.guide,
+            tour: old.tour,
             place: old.place,
             visit: old.visit,
             ..Page::default()

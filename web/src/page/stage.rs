@@ -64,7 +64,7 @@ pub enum StageAction {
     Focus(View, Key),
     /// Focuses a diagram on the example that the last command adds, and keeps the diagram in view.
     FocusExample(View, Key),
-    /// Switches to a diagram and focuses it on an object, without changing the right panel.
+    /// Switches to a diagram and focuses it on an object, without changing Details.
     ShowObject(View, Key),
     /// Opens the Resources view, or returns to the diagram.
     Resources(Option<Listing>),
@@ -304,7 +304,7 @@ impl Page {
 
     /// Returns the diagram that a click on a component opens, and its focus.
     pub fn opened_by_click(&self, key: &Key) -> Option<(View, Option<Key>)> {
-        // A component's inside explains faults, as Why? does.
+        // A component's inside explains faults, as Details does.
         if self.allowed().diagnosis.is_off() || self.is_predicting(key) {
             return None;
         }
@@ -328,9 +328,7 @@ impl Page {
             return self.open(self.view, Some(node));
         }
 
-        let free = self.screen() == Screen::Play
-            && self.run.time.story().is_none()
-            && self.run.time.compared().is_none();
+        let free = self.may_change_diagram();
         if let Some(view) = self
             .run
             .side
@@ -341,6 +339,19 @@ impl Page {
         {
             self.open(view, self.run.side.selected.clone());
         }
+    }
+
+    /// Returns whether [`Page::closer`] would open another diagram.
+    pub fn has_closer_diagram(&self) -> bool {
+        let fitting = self.run.side.selected.as_deref().and_then(View::fitting);
+        self.may_change_diagram()
+            && fitting.is_some_and(|view| view != self.view || !self.run.stage.shows_diagram())
+    }
+
+    fn may_change_diagram(&self) -> bool {
+        self.screen() == Screen::Play
+            && self.run.time.story().is_none()
+            && self.run.time.compared().is_none()
     }
 
     /// Shows the Application map after the user has applied workloads, unless something else has

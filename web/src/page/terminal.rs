@@ -110,7 +110,6 @@ impl Page {
 
     /// Records a change to the cluster, for the Follow button of the command or the editor.
     pub(super) fn cluster_changed(&mut self, command_id: Option<u32>, number: u32, at: Micros) {
-        self.run.side.has_acted = true;
         self.run.submission = None;
         match command_id {
             Some(id) => {

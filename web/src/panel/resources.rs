@@ -10,7 +10,7 @@ use protocol::{Key, Listing, ResourceTable};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::problems::action_button;
+use super::details::page_button;
 use crate::canvas::focus;
 use crate::field::Field;
 use crate::page::{Action, Bus, StageAction};
@@ -108,7 +108,7 @@ pub fn Resources(props: &ResourcesProps) -> Html {
                     <label>{ t!("web-resources-selector") }<Field field={selector} value={listing.selector.clone()} maxlength="300" /></label>
                 </div>
                 <label class="check"><input type="checkbox" checked={*wide} onchange={toggle} />{ t!("web-resources-wide") }</label>
-                { action_button("button", t!("web-resources-close"), Action::Stage(StageAction::Resources(None)), &bus) }
+                { page_button("button", t!("web-resources-close"), Action::Stage(StageAction::Resources(None)), &bus) }
             </div>
             <ol class="kinds" aria-label={t!("web-resources-kinds")} onkeydown={Callback::from(move_focus)}>
                 { for table.kinds.iter().enumerate().map(kind_button) }

@@ -189,7 +189,7 @@ pub fn inspect_with(
 }
 
 /// Returns the key of an item's object, which is a Pod for a Service's client.
-pub(crate) fn object_key_of(item_key: &str) -> String {
+pub fn object_key_of(item_key: &str) -> String {
     match item_key.strip_prefix("client/") {
         Some(pod) if pod.contains('/') => format!("pod/{pod}"),
         _ => item_key.to_owned(),
@@ -229,6 +229,8 @@ fn empty(key: &str, kind: Kind, title: String) -> Inspection {
         place: String::new(),
         title,
         answer: Answer::default(),
+        repair_count: 0,
+        inputs: Vec::new(),
         state: state(StatusIcon::Plain, ""),
         gone: false,
         summary: Vec::new(),

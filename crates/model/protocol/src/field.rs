@@ -35,6 +35,18 @@ impl Field {
         Field::steps(outer).all(|step| inner.next().is_some_and(|other| is_same(step, other)))
     }
 
+    /// Returns the path with each list item given by its index alone: `containers[0].image`.
+    pub fn path_by_index(&self) -> String {
+        let mut path = String::new();
+        for part in self.path.split_inclusive(']') {
+            match part.split_once('=') {
+                Some((until_index, _)) => path.extend([until_index, "]"]),
+                None => path.push_str(part),
+            }
+        }
+        path
+    }
+
     /// Splits a path into its keys and list items, without the brackets.
     pub fn steps(mut path: &str) -> impl Iterator<Item = &str> {
         std::iter::from_fn(move || {
@@ -70,6 +82,12 @@ mod tests {
         check("spec.selector.app", "spec.selector", false);
         check("metadata.labels[app]", "metadata.labels.app", true);
         check("metadata.labels.app", "metadata.labels[app.kubernetes.io/name]", false);
+    }
+
+    #[test]
+    fn a_path_by_index_has_no_names_of_items() {
+        let field = Field::new("pod/a/b", "spec.containers[0=web].env[2=A].labels[app].value");
+        assert_eq!(field.path_by_index(), "spec.containers[0].env[2].labels[app].value");
     }
 
     #[test]

@@ -140,6 +140,11 @@ pub struct Inspection {
     pub title: String,
     /// The explanation of the object's state, with suggested fixes.
     pub answer: Answer,
+    /// How many of the answer's commands, from the first, have repaired the object on a fork.
+    pub repair_count: u32,
+    /// The fields that decided the object's failure, with their values. Each `name` is a path, and
+    /// `link` is the object that has it.
+    pub inputs: Vec<Fact>,
     /// The status.
     pub state: State,
     /// Whether the object has been deleted. The other fields then hold what is still known.

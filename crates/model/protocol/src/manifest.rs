@@ -1,4 +1,4 @@
-//! The manifest beside a diagram: the YAML of its subject, and the lines that connect other objects to it.
+//! The manifest of a diagram: the YAML of its subject, and the lines that connect other objects to it.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,7 +7,7 @@ use crate::{Field, Fit, Key, Kind, YamlToken};
 /// What the open Manifest pane asks for. It never changes the run, and stays in effect for the next one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ManifestQuery {
-    /// The object to show, if the visible diagram draws it. Otherwise, that diagram's subject is shown.
+    /// The object to show. Without one that exists, the visible diagram's subject is shown.
     pub selected: Option<Key>,
     /// A handle's command line, to show the change that it would make.
     pub preview: Option<String>,

@@ -9,8 +9,6 @@ use crate::{Cause, Futures, FuturesCommand, Key, Micros};
 pub enum Value {
     /// A field path, such as `status.readyReplicas`.
     Field(String),
-    /// A 0-based line of the object's YAML.
-    Line(u32),
     /// The name of a summary row, such as `Ready`, or the text of a count in a diagram.
     Named(String),
 }

@@ -146,9 +146,9 @@ impl ManifestPane {
 
     /// Chooses the object whose whole manifest is shown.
     fn subject(&self, run: &Run, view: View, drawn: &[&str]) -> Option<FieldRef> {
-        let if_drawn = |key: &Key| drawn.iter().copied().find(|drawn| *drawn == object_of(key));
         let exists = |key: &&str| place(run, key).is_some_and(|it| it.get(&run.cluster).is_some());
-        let selected = self.query.selected.as_ref().and_then(if_drawn).filter(exists);
+        let selected = self.query.selected.as_deref().map(viewmodel::object_key_of);
+        let selected = selected.as_deref().filter(exists);
 
         // These diagrams are about a namespace or the cluster, but explain objects of other kinds.
         let explained: &[&str] = match view {

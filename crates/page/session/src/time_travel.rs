@@ -51,8 +51,7 @@ impl Host {
             TimeCommand::Futures(command) => self.futures(command, wall),
             TimeCommand::Who { key, value } => {
                 let Some(run) = &self.run else { return };
-                let yaml = self.state.inspection.as_ref().map_or("", |seen| seen.yaml.as_str());
-                match run.explain_value(self.shown_branch(), key, &value, yaml) {
+                match run.explain_value(self.shown_branch(), key, &value) {
                     Ok(written) => self.out.push(Message::Time(TimeMessage::Written(written))),
                     Err(reason) => self.notice(&reason),
                 }

@@ -1,4 +1,4 @@
-//! Maps a value on the page (a YAML line, a table cell or a count in a diagram) to the object field
+//! Maps a value on the page (a fact, a table cell or a count in a diagram) to the object field
 //! that holds it.
 
 mod counts;
@@ -6,7 +6,6 @@ mod state;
 
 use api::Object;
 use cluster::Cluster;
-use editor::levels;
 
 /// The field behind each column of kubectl's tables. The file's header describes its format.
 const COLUMNS: &str = include_str!("values/columns.txt");
@@ -97,63 +96,4 @@ fn item(object: &Object, lists: &[&str], name: &str) -> Option<String> {
     let mut fields = lists.iter().map(|list| format!("{list}[{name}]"));
     fields
         .find(|field| field.parse::<history::Path>().is_ok_and(|path| path.of(&document).is_some()))
-}
-
-/// Returns the path of the field on a 0-based line of YAML, such as `spec.containers[0].image`.
-pub fn of_line(yaml: &str, line: usize) -> String {
-    let mut stack: Vec<(usize, Step<'_>)> = Vec::new();
-    for text in yaml.lines().take(line + 1) {
-        for level in levels(text) {
-            let is_inner = |(indent, step): &(usize, Step<'_>)| match (level.key, step) {
-                // List items can have the same indentation as their key.
-                (None, Step::Key(_)) => *indent > level.indent,
-                (None, Step::Item(_)) => *indent > level.indent,
-                (Some(_), _) => *indent >= level.indent,
-            };
-            while stack.last().is_some_and(is_inner) {
-                stack.pop();
-            }
-            match (level.key, stack.last_mut()) {
-                (Some(key), _) => stack.push((level.indent, Step::Key(key))),
-                (None, Some((_, Step::Item(at)))) => *at += 1,
-                (None, _) => stack.push((level.indent, Step::Item(0))),
-            }
-        }
-    }
-    let mut path = String::new();
-    for (_, step) in stack {
-        match step {
-            Step::Key(key) if path.is_empty() => path.push_str(key),
-            Step::Key(key) => path.extend([".", key]),
-            Step::Item(at) => path.push_str(&format!("[{at}]")),
-        }
-    }
-    path
-}
-
-enum Step<'a> {
-    Key(&'a str),
-    Item(usize),
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn maps_yaml_lines_to_field_paths() {
-        let yaml = "kind: Pod\nspec:\n  containers:\n  - image: a\n    ports:\n    - containerPort: 80\n  - image: b\n  nodeName: c\n";
-        let want = [
-            "kind",
-            "spec",
-            "spec.containers",
-            "spec.containers[0].image",
-            "spec.containers[0].ports",
-            "spec.containers[0].ports[0].containerPort",
-            "spec.containers[1].image",
-            "spec.nodeName",
-        ];
-        let found: Vec<String> = (0..want.len()).map(|line| of_line(yaml, line)).collect();
-        assert_eq!(found, want);
-    }
 }

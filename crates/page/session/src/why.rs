@@ -24,17 +24,16 @@ const MESSAGE_MAX: usize = 200;
 const UNREAD_MAX: usize = 3;
 
 impl Run {
-    /// Explains which writes led to a value at the displayed time of `branch`. `yaml` is the text
-    /// that the inspector shows. The error is a notice for the user.
+    /// Explains which writes led to a value at the displayed time of `branch`. The error is a
+    /// notice for the user.
     pub(crate) fn explain_value(
         &self,
         branch: BranchId,
         key: Key,
         value: &Value,
-        yaml: &str,
     ) -> Result<Written, String> {
         let (holder, field) =
-            locate(&self.cluster, &key, value, yaml).ok_or(t!("provenance-computed"))?;
+            locate(&self.cluster, &key, value).ok_or(t!("provenance-computed"))?;
         let place = FieldRef::read(&self.cluster, &holder, &field)
             .map_err(|error| t!("provenance-bad-reference", error))?;
         let links = self.past.why(&self.cluster, branch, &place);
@@ -76,7 +75,7 @@ impl Run {
 
 /// Returns the key of the object that holds a value, and the path of its field. Returns `None` for
 /// a computed value, which no field holds.
-fn locate(cluster: &Cluster, key: &str, value: &Value, yaml: &str) -> Option<(String, String)> {
+fn locate(cluster: &Cluster, key: &str, value: &Value) -> Option<(String, String)> {
     // A `#` suffix distinguishes several rows of the same object.
     let key = protocol::object_of(key);
     let place = FieldRef::read(cluster, key, "").ok();
@@ -86,7 +85,6 @@ fn locate(cluster: &Cluster, key: &str, value: &Value, yaml: &str) -> Option<(St
 
     Some(match value {
         Value::Field(field) => (key.into(), values::resolve_column(object.as_ref(), field)),
-        Value::Line(line) => (key.into(), values::of_line(yaml, *line as usize)),
         Value::Named(name) => {
             let (holder, field) = values::named(cluster, &object?, name)?;
             (key_of(holder.info(), &api::Key::of(holder.meta())), field)

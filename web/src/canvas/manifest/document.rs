@@ -1,14 +1,16 @@
-//! One object in the Manifest pane: its heading, its actions and its lines.
+//! One object in the manifest: its heading, its actions and its lines.
 
 use std::rc::Rc;
 
 use diagram::glyph_of;
 use protocol::{
-    Command, Export, FileCommand, Fit, Key, LineChange, Manifest, ManifestDocument, ManifestLine,
+    Command, Export, Field, FileCommand, Fit, Key, LineChange, Manifest, ManifestDocument,
+    ManifestLine,
 };
 use yew::prelude::*;
 
 use super::TIP_ID;
+use super::note::ask_who_set;
 use crate::canvas::focus;
 use crate::clipboard::copy;
 use crate::icon::{self, icon};
@@ -32,6 +34,8 @@ pub struct DocumentProps {
     pub set_revealed: UseStateSetter<Option<Key>>,
     /// Reports that Edit was pressed. `None` if there is no editor.
     pub set_editing: Option<UseStateSetter<bool>>,
+    /// Whether Enter on a line asks who set its field.
+    pub can_ask: bool,
 }
 
 /// Renders an object.
@@ -54,8 +58,20 @@ pub fn Document(props: &DocumentProps) -> Html {
         move |_| defaults.set(!is_unfolded)
     };
 
+    let onkeydown = props.can_ask.then(|| {
+        let (bus, key) = (bus.clone(), document.key.clone());
+        move |event: KeyboardEvent| {
+            let line = event.target_dyn_into::<web_sys::Element>();
+            if event.key() == "Enter"
+                && let Some(path) = line.and_then(|line| line.get_attribute("data-path"))
+            {
+                ask_who_set(&Field::new(&key, &path), &bus);
+            }
+        }
+    });
+
     html! {
-        <div role="group" aria-label={document.title.clone()} data-object={document.key.clone()}>
+        <div role="group" aria-label={document.title.clone()} data-object={document.key.clone()} {onkeydown}>
             <div class="manifest-heading">
                 <svg aria-hidden="true"><use href={format!("#{}", glyph_of(document.kind))} /></svg>
                 <strong>{ &document.title }</strong>

@@ -58,8 +58,9 @@ pub fn use_pointing(
     {
         let (current, hold) = (current.clone(), hold.clone());
         use_window_capture("focusin", move |event| {
-            // A handle's text field keeps the highlights of its handle.
-            if closest(&event, EDITOR).or(closest(&event, ".handle-preview")).is_none() {
+            // A handle's text field keeps the highlights of its handle, and so does a line's note.
+            if closest(&event, EDITOR).or(closest(&event, ".handle-preview, .field-note")).is_none()
+            {
                 let target = target_of(&event, &current.borrow());
                 hold.emit(target);
             }
@@ -72,7 +73,7 @@ pub fn use_pointing(
     {
         let (held, hold) = (held.setter(), hold.clone());
         use_window_capture("click", move |event| {
-            if closest(&event, ".rich, .handles").is_some() {
+            if closest(&event, ".rich, .handles, .field-note").is_some() {
                 return;
             }
             let target = target_of(&event, &current.borrow());

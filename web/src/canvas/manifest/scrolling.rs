@@ -1,4 +1,4 @@
-//! Decides where the Manifest pane scrolls when its diff changes.
+//! Decides where the manifest scrolls when its diff changes.
 //!
 //! The last command's diff reappears after each preview or change of subject, and then causes no scrolling.
 

@@ -111,7 +111,7 @@ fn a_task_keeps_only_its_own_explaining_diagram() {
 
 #[test]
 fn requests_for_explanations_are_refused() {
-    let who = TimeCommand::Who { key: "node/node-1".into(), value: Value::Line(0) };
+    let who = TimeCommand::Who { key: "node/node-1".into(), value: Value::Field(String::new()) };
     for command in [
         Command::Follow(FollowCommand::Change(None)),
         Command::Time(who),

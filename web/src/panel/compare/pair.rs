@@ -59,7 +59,7 @@ fn header(page: &Page, bus: &Bus) -> Html {
 /// What surrounds the diagram of one side.
 #[derive(Clone, Default, PartialEq)]
 pub struct SideContent {
-    /// Whether it shows the cluster that the terminal and the inspector do.
+    /// Whether it shows the cluster that the terminal and Details do.
     pub is_own: bool,
     /// Whether it's one of two futures, which both take commands.
     pub is_future: bool,

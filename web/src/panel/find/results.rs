@@ -108,7 +108,7 @@ impl Scope {
             mark: item.state.mark,
             // A component on a node has the key `part/kubelet/node-1`.
             name: item.key["part/".len()..].replace('/', ", "),
-            note: t!("web-inspector-component").into(),
+            note: t!("web-details-component").into(),
             target: Target::Component(item.key.clone()),
         })
     }

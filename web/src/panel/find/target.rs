@@ -73,7 +73,7 @@ impl Target {
             Target::Tour => {
                 bus.act.emit(Action::Screen(Screen::Play));
                 bus.act.emit(Action::Side(SideAction::StartTour));
-                focus("#inspector");
+                focus("#details-page");
             }
             Target::Share => share::ask(bus, false),
             Target::SaveFile => {

@@ -9,7 +9,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::canvas::use_size;
-use crate::page::{Action, Bus, Intent, SideAction};
+use crate::page::{Action, Bus, SideAction};
 use crate::status_icon::Symbol;
 
 /// The height of a row in pixels, as in resources.css.
@@ -60,7 +60,7 @@ pub fn Grid(props: &GridProps) -> Html {
         let (act, cursor) = (bus.act.clone(), cursor.setter());
         Callback::from(move |(at, key): (u32, Key)| {
             cursor.set(at);
-            act.emit(Action::Side(SideAction::Open(key, Intent::Inspect)));
+            act.emit(Action::Side(SideAction::Open(key)));
         })
     };
     let onkeydown = {

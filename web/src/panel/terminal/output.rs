@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::colors::css;
 use super::entry::Block;
 use crate::page::{Action, Bus};
-use crate::panel::inspector::value;
+use crate::panel::details::value;
 
 /// A run of lines with more pieces is shown as plain text, because each piece is an element.
 const PIECES_MAX: usize = 10_000;

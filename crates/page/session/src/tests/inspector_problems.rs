@@ -82,3 +82,14 @@ fn the_heading_has_no_problem_while_explanations_are_off() {
         assert_eq!((state.mark, state.note.as_str()), (StatusIcon::Ready, ""), "{name}");
     }
 }
+
+#[test]
+fn a_wrong_target_port_comes_with_its_field_and_a_repair() {
+    let line =
+        r#"kubectl patch service web -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'"#;
+    let inspection = inspect_after(&mut running(), line, "service/default/web");
+
+    let input = &inspection.inputs[0];
+    assert!(input.name.ends_with(".targetPort") && input.value == "8080", "{input:?}");
+    assert_eq!(inspection.repair_count, 1);
+}

@@ -1,5 +1,5 @@
-//! What the simulator guessed or ignored: notes in Problems, and in the inspector with a form that
-//! describes the image.
+//! What the simulator guessed or ignored: notes below the problems, and on an object's page with a form
+//! that describes the image.
 
 use i18n::t;
 use protocol::{ImageDescription, Inspection, ProblemList};
@@ -7,15 +7,14 @@ use wasm_bindgen::JsValue;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::page::{Action, Bus, Intent, SideAction};
-use crate::panel::problems::action_button;
+use super::problems::open_link;
+use crate::page::Bus;
 
 /// Renders the cluster's assumptions, if there are any.
 pub fn notes(list: &ProblemList, bus: &Bus) -> Html {
     let more = list.more_assumptions;
     let notes = list.assumptions.iter().map(|note| {
-        let open = Action::Side(SideAction::Open(note.key.clone(), Intent::Inspect));
-        html! { <p>{ action_button("link", &note.object, open, bus) }{ &note.text }</p> }
+        html! { <p>{ open_link("", &note.object, &note.key, bus) }{ &note.text }</p> }
     });
     section(
         notes

@@ -1,4 +1,4 @@
-//! The inspector's "Why?" tab: an explanation of the status, its causes and suggested fixes.
+//! Explains an object's status: its cause, its repair and how it came about.
 
 use i18n::t;
 use protocol::{
@@ -8,20 +8,18 @@ use protocol::{
 use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
-use super::link;
+use super::DETAILS;
+use super::facts::{self, link};
 use crate::canvas::focus;
 use crate::display::minutes;
 use crate::page::{Action, Bus, StageAction};
 use crate::panel::follow::Follow;
 
-/// Renders the "Why?" tab, without the explanation that `written` already shows above it.
-pub fn why(inspection: &Inspection, written: Option<&Written>, bus: &Bus) -> Html {
+/// Renders the explanation and what to do next, without the sentences that `written` shows above it.
+pub fn cause_and_repair(inspection: &Inspection, written: Option<&Written>, bus: &Bus) -> Html {
     let answer = &inspection.answer;
     let is_new = |text: &str| !text.is_empty() && !written.is_some_and(|it| it.says(text));
-    let find_cause = {
-        let (bus, key) = (bus.clone(), inspection.key.clone());
-        Callback::from(move |_: MouseEvent| bus.who(&key, &Value::Field(String::new())))
-    };
+
     html! {
         <>
             if is_new(&answer.text) {
@@ -30,29 +28,86 @@ pub fn why(inspection: &Inspection, written: Option<&Written>, bus: &Bus) -> Htm
             if is_new(&answer.why) {
                 <p class="because">{ &answer.why }</p>
             }
-            if !matches!(answer.mark, StatusIcon::Ready | StatusIcon::Succeeded) {
-                <p class="because"><button type="button" class="button" onclick={find_cause}>{ t!("web-inspector-find-cause") }</button></p>
-            }
+            { facts::inputs(inspection, bus) }
+            { next_steps(inspection, bus) }
             if !inspection.verdicts.is_empty() {
                 <table class="verdicts">
-                    <caption class="unseen">{ t!("web-inspector-verdicts") }</caption>
+                    <caption class="unseen">{ t!("web-details-verdicts") }</caption>
                     <tbody>{ for inspection.verdicts.iter().map(|verdict| verdict_row(verdict, bus)) }</tbody>
                 </table>
             }
-            { scheduling_link(inspection, bus) }
-            if !inspection.causes.is_empty() {
-                { chain(&inspection.causes, t!("web-inspector-causes"), bus) }
-            }
-            if let Some(number) = inspection.change {
-                <p><Follow what={FollowCommand::Change(Some(number))} /></p>
-            }
-            if !answer.help.is_empty() {
-                <section class="try">
-                    <h3>{ t!("web-inspector-fixes") }</h3>
-                    { for answer.help.iter().map(|help| suggested_fix(help, bus)) }
-                </section>
-            }
         </>
+    }
+}
+
+/// Renders the repairs that worked on a fork, and then the other suggested commands.
+fn next_steps(inspection: &Inspection, bus: &Bus) -> Html {
+    let help = &inspection.answer.help;
+    let (repairs, suggestions) = help.split_at(help.len().min(inspection.repair_count as usize));
+
+    html! {
+        <>
+            if !repairs.is_empty() {
+                <div class="next-steps repairs">
+                    for (index, repair) in repairs.iter().enumerate() {
+                        { command_button(if index == 0 { "primary" } else { "soft" }, repair, bus) }
+                    }
+                    <span class="quiet">{ t!("web-details-tried") }</span>
+                </div>
+            }
+            <div class="next-steps">
+                { for suggestions.iter().map(|help| command_button("soft", help, bus)) }
+            </div>
+        </>
+    }
+}
+
+/// Renders the links that lead further into the cause, unless the object is healthy.
+pub fn cause_links(inspection: &Inspection, bus: &Bus) -> Html {
+    if matches!(
+        inspection.answer.mark,
+        StatusIcon::Ready | StatusIcon::Succeeded | StatusIcon::Plain
+    ) {
+        return Html::default();
+    }
+
+    let (asking_bus, key) = (bus.clone(), inspection.key.clone());
+    let onclick = move |_| asking_bus.who(&key, &Value::Field(String::new()));
+    html! {
+        <>
+            <button type="button" class="link" {onclick}>{ t!("web-details-find-cause") }</button>
+            { scheduling_link(inspection, bus) }
+        </>
+    }
+}
+
+/// Renders a button that runs a command in the terminal.
+fn command_button(class: &'static str, help: &Help, bus: &Bus) -> Html {
+    let line = help.line.clone();
+    let onclick = bus.run.reform(move |_| {
+        // The button disappears with the problem.
+        focus(DETAILS);
+        line.clone()
+    });
+    html! { <button type="button" class={classes!("button", class)} title={help.line.clone()} {onclick}>{ &help.label }</button> }
+}
+
+/// Renders the writes that led to the object's state.
+pub fn history(inspection: &Inspection, bus: &Bus) -> Html {
+    if inspection.causes.is_empty() && inspection.change.is_none() {
+        return Html::default();
+    }
+
+    html! {
+        <div class="object-history">
+            <div class="section-heading">
+                <h3>{ t!("web-details-causes") }</h3>
+                if let Some(number) = inspection.change {
+                    <Follow what={FollowCommand::Change(Some(number))} />
+                }
+            </div>
+            { chain(&inspection.causes, t!("web-details-causes"), bus) }
+        </div>
     }
 }
 
@@ -70,7 +125,7 @@ fn scheduling_link(inspection: &Inspection, bus: &Bus) -> Html {
         focus(".stage .canvas");
         Action::Stage(StageAction::Open(View::Scheduler, pod.clone()))
     });
-    html! { <p><button type="button" class="button" {onclick}>{ t!("web-inspector-scheduling") }</button></p> }
+    html! { <button type="button" class="link" {onclick}>{ t!("web-details-scheduling") }</button> }
 }
 
 /// Renders the origin of the value that the user clicked.
@@ -78,7 +133,7 @@ pub fn written(written: &Written, bus: &Bus) -> Html {
     html! {
         <section class="written" role="status">
             <p class="lead">{ &written.value }</p>
-            { chain(&written.causes, t!("web-inspector-written"), bus) }
+            { chain(&written.causes, t!("web-details-written"), bus) }
             if !written.replay.is_empty() {
                 <p class="because">{ &written.replay }</p>
             }
@@ -88,7 +143,7 @@ pub fn written(written: &Written, bus: &Bus) -> Html {
 
 /// Scrolls to the start of [`written`], which appears above what the user is looking at.
 pub fn reveal_written() {
-    if let Some(heading) = crate::canvas::found(".inspector .written > .lead") {
+    if let Some(heading) = crate::canvas::found(".details .written > .lead") {
         let options = ScrollIntoViewOptions::new();
         options.set_block(ScrollLogicalPosition::Nearest);
         heading.scroll_into_view_with_scroll_into_view_options(&options);
@@ -102,7 +157,7 @@ fn chain(causes: &[Cause], label: &'static str, bus: &Bus) -> Html {
     html! {
         <>
             if !is_newest_first {
-                <p class="because">{ t!("web-inspector-causal-order") }</p>
+                <p class="because">{ t!("web-details-causal-order") }</p>
             }
             <ol class="causes" aria-label={label}>{ for causes.iter().map(|cause| html! { <li>{ cause_row(cause, bus) }</li> }) }</ol>
         </>
@@ -114,7 +169,7 @@ fn verdict_row(verdict: &Verdict, bus: &Bus) -> Html {
     let key = (!verdict.node.contains(' ')).then(|| format!("node/{}", verdict.node));
     html! {
         <tr title={verdict.plugin.clone()}>
-            <th scope="row">{ link(&verdict.node, &key, bus) }</th>
+            <th scope="row">{ link(&verdict.node, key.as_ref(), bus) }</th>
             <td>{ verdict.reason.strip_prefix("node(s) ").unwrap_or(&verdict.reason) }</td>
         </tr>
     }
@@ -124,7 +179,7 @@ fn cause_row(cause: &Cause, bus: &Bus) -> Html {
     let name = cause.about.as_deref().and_then(|key| key.rsplit('/').next());
     let text = match name.and_then(|name| Some((name, cause.text.split_once(name)?))) {
         Some((name, (before, after))) => {
-            html! { <>{ before }{ link(name, &cause.about, bus) }{ after }</> }
+            html! { <>{ before }{ link(name, cause.about.as_ref(), bus) }{ after }</> }
         }
         None => html! { &cause.text },
     };
@@ -135,7 +190,7 @@ fn cause_row(cause: &Cause, bus: &Bus) -> Html {
     };
     html! {
         <>
-            <button type="button" class="link when" title={t!("web-inspector-go-to-time")} onclick={go}>{ minutes(cause.at) }</button>
+            <button type="button" class="link when" title={t!("web-details-go-to-time")} onclick={go}>{ minutes(cause.at) }</button>
             <div>
                 { text }
                 if !cause.said.is_empty() {
@@ -147,25 +202,4 @@ fn cause_row(cause: &Cause, bus: &Bus) -> Html {
             </div>
         </>
     }
-}
-
-fn suggested_fix(help: &Help, bus: &Bus) -> Html {
-    html! { <><p>{ &help.label }</p><Run line={help.line.clone()} run={bus.run.clone()} /></> }
-}
-
-/// Properties of [`Run`].
-#[derive(Clone, PartialEq, Properties)]
-pub struct RunProps {
-    /// The command to show and run.
-    pub line: AttrValue,
-    /// Called with the command on click.
-    pub run: Callback<String>,
-}
-
-/// Renders a command as a button that runs it in the terminal.
-#[component]
-pub fn Run(props: &RunProps) -> Html {
-    let (run, line) = (props.run.clone(), props.line.clone());
-    let onclick = Callback::from(move |_: MouseEvent| run.emit(line.to_string()));
-    html! { <button type="button" class="run" title={t!("web-run-hint")} {onclick}>{ crate::panel::learn::prose::command(&props.line) }</button> }
 }

@@ -1,14 +1,16 @@
-//! The guide for a first visit: delete a Pod, scale, power off a node, take a lesson. Each task is
+//! The tour for a first visit: delete a Pod, scale, power off a node, take a lesson. Each task is
 //! offered once, and plays at a speed at which its effects can be watched.
 
 use i18n::t;
-use protocol::{Clock, Command, Fault, FollowCommand, Item, Kind, Speed, StatusIcon, UserAction};
+use protocol::{
+    Clock, Command, Fault, FollowCommand, Item, Kind, Speed, StatusIcon, UserAction, View,
+};
 use yew::prelude::*;
 
 use crate::board::Board;
-use crate::page::{Action, Bus, SideAction};
+use crate::page::{Action, Bus, Page, SideAction};
 use crate::panel::follow;
-use crate::panel::inspector::Run;
+use crate::panel::learn::prose::command;
 use crate::storage;
 
 /// The number of tasks.
@@ -20,31 +22,41 @@ const SLOW: Clock = Clock::SpeedFor(Speed::Times(0.25), 3_000_000);
 /// A lost node's Pods are replaced after 6 minutes, which this shortens to about 23 seconds.
 const FAST: Clock = Clock::SpeedFor(Speed::Times(16.0), 370_000_000);
 
-/// The user's progress through the guide.
+/// The user's progress through the tour.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct GuideState {
+pub struct TourState {
     /// The number of tasks done. Saved between visits.
     pub done: u8,
+    /// Whether Details shows the tour instead of the problems.
+    pub is_open: bool,
     /// Whether the user did the last of them on the current cluster.
     pub is_active: bool,
 }
 
-impl GuideState {
+impl TourState {
     /// Loads the progress from local storage.
-    pub fn load() -> GuideState {
+    pub fn load() -> TourState {
         let done = storage::get(SETTING).and_then(|done| done.parse().ok());
-        GuideState { done: done.unwrap_or(0), is_active: false }
+        TourState { done: done.unwrap_or(0), ..TourState::default() }
     }
 
-    /// Returns whether the user has finished or skipped the guide.
-    pub fn has_ended(self) -> bool {
-        self.done >= TASKS
+    /// Opens the tour, from its beginning if the user has finished or skipped it.
+    pub fn open(&mut self) {
+        if self.done >= TASKS {
+            *self = TourState::default();
+        }
+        self.is_open = true;
+    }
+
+    /// Closes the tour, and keeps the progress.
+    pub fn close(&mut self) {
+        *self = TourState { done: self.done, ..TourState::default() };
     }
 }
 
 /// A task, with the objects that it acts on.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Task {
+pub(super) enum Task {
     /// Runs this command, which deletes a Pod.
     Delete(String),
     /// Runs this command, which scales a Deployment up.
@@ -56,7 +68,7 @@ pub enum Task {
 }
 
 /// Returns the task after the first `done`. Without a Deployment to act on, that is the last one.
-pub fn task(done: u8, board: &Board) -> Option<Task> {
+fn task(done: u8, board: &Board) -> Option<Task> {
     // The run is still opening.
     if board.is_empty() {
         return None;
@@ -89,32 +101,46 @@ fn deployment(pod: &Item) -> Option<&str> {
     parts.next().filter(|_| is_generated && pod.kind == Kind::Pod && pod.namespace == "default")
 }
 
-/// Properties of [`Guide`].
+/// Properties of [`Tour`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct GuideProps {
+pub struct TourProps {
     /// The next task.
-    pub task: Task,
+    task: Task,
     /// The user's progress.
-    pub progress: GuideState,
+    progress: TourState,
     /// Whether Follow is on.
-    pub is_following: bool,
+    is_following: bool,
+}
+
+impl TourProps {
+    /// Collects the state of the tour, while it's open.
+    pub fn of(page: &Page) -> Option<TourProps> {
+        if !page.tour.is_open {
+            return None;
+        }
+
+        let task = task(page.tour.done, &page.board(View::Cluster))?;
+        Some(TourProps { task, progress: page.tour, is_following: page.run.time.story().is_some() })
+    }
 }
 
 /// Renders what to watch after the previous task, and the next task.
 #[component]
-pub fn Guide(props: &GuideProps) -> Html {
+pub fn Tour(props: &TourProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let GuideState { done, is_active } = props.progress;
+    let TourState { done, is_active, .. } = props.progress;
     let perform = {
         let (bus, props) = (bus.clone(), props.clone());
-        Callback::from(move |_: String| perform(&props, &bus))
+        Callback::from(move |_: MouseEvent| perform(&props, &bus))
     };
     let button = |label: String| {
-        html! { <button type="button" class="button primary" onclick={perform.reform(|_| String::new())}>{ label }</button> }
+        html! { <button type="button" class="button primary" onclick={&perform}>{ label }</button> }
     };
-    let run = |line: &String| html! { <Run line={line.clone()} run={perform.clone()} /> };
+    let run = |line: &String| {
+        html! { <button type="button" class="run" title={t!("web-run-hint")} onclick={&perform}>{ command(line) }</button> }
+    };
     let (number, text, action) = match &props.task {
-        Task::Delete(line) => (1, t!("web-welcome-delete"), run(line)),
+        Task::Delete(line) => (1, t!("guide-delete"), run(line)),
         Task::Scale(line) => (2, t!("guide-scale"), run(line)),
         Task::PowerOff(key) => {
             let name = key.trim_start_matches("node/");
@@ -131,21 +157,21 @@ pub fn Guide(props: &GuideProps) -> Html {
         _ => t!("guide-powered-off"),
     };
     html! {
-        <section class="guide" aria-label={t!("guide-label")}>
-            <p class="guide-watch" role="status">{ watch }</p>
+        <div class="tour">
+            <p class="tour-watch" role="status">{ watch }</p>
             if !is_busy {
-                <p class="guide-position">
+                <p class="tour-position">
                     <span>{ t!("guide-position", number, count = TASKS) }</span>
                     <button type="button" class="button plain" onclick={move |_: MouseEvent| advance(TASKS, &bus)}>{ t!("guide-skip") }</button>
                 </p>
                 <p class="lead">{ text }</p>
                 { action }
             }
-        </section>
+        </div>
     }
 }
 
-fn perform(props: &GuideProps, bus: &Bus) {
+fn perform(props: &TourProps, bus: &Bus) {
     match &props.task {
         Task::Delete(line) => {
             bus.run.emit(line.clone());
@@ -169,7 +195,10 @@ fn perform(props: &GuideProps, bus: &Bus) {
 
 fn advance(done: u8, bus: &Bus) {
     storage::set(SETTING, &done.to_string());
-    bus.act.emit(Action::Side(SideAction::Guide(GuideState { done, is_active: done < TASKS })));
+
+    let is_open = done < TASKS;
+    let progress = TourState { done, is_open, is_active: is_open };
+    bus.act.emit(Action::Side(SideAction::Tour(progress)));
 }
 
 #[cfg(test)]
