@@ -11,7 +11,7 @@ export async function find(page, name) {
   await page.locator("#more > summary").click();
   await page.locator("#more li > button").first().click();
   await page.locator(".find input").fill(name);
-  await page.locator("#hits [role=option]").filter({ has: page.getByText(name, { exact: true }).and(page.locator("b")) }).first().click();
+  await page.locator("#hits[aria-busy=false] [role=option]").filter({ has: page.getByText(name, { exact: true }).and(page.locator("b")) }).first().click();
 }
 
 /** Goes to Playground, Learn or Teach. Where a breadcrumb replaces the doors, it uses Find. */

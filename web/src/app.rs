@@ -64,7 +64,7 @@ pub fn App() -> Html {
         side.selected.as_deref(),
         side.inspection.as_deref(),
     );
-    // Memoized, so that the header renders again only when the groups change.
+    // Memoized, so that the fault menu renders again only when the groups change.
     let faults = use_memo(faults, Vec::clone);
 
     let is_presenting = page.screen() == Screen::Present;
@@ -86,7 +86,7 @@ pub fn App() -> Html {
             { panes::exam_banner(&page) }
             <div {class} hidden={has_crashed} data-show={page.view.row().name} {style}
                 onkeydown={move |event| on_key(&event, &act)} onclick={menus::close_other_menus}>
-                { panes::in_playground(&page, || panes::header(&page, faults.clone())) }
+                { panes::in_playground(&page, || panes::header(&page)) }
                 { panes::top_row(&page, &bus) }
                 <main class={layout_classes(&page)} data-tab={page.front_tab().name()}>
                     { panes::in_playground(&page, || panes::text(&page, &bus)) }

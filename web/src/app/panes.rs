@@ -62,13 +62,12 @@ pub fn exam_banner(page: &Page) -> Html {
 }
 
 /// Renders the header.
-pub fn header(page: &Page, faults: Rc<Vec<Group>>) -> Html {
+pub fn header(page: &Page) -> Html {
     let screen = page.screen();
     let lesson = if screen == Screen::Learn { page.activity.lesson() } else { None };
 
     html! {
-        <Header {screen} {faults}
-            lesson={lesson.map(|lesson| lesson.card.clone())} can_leave={page.allowed().other_lessons}
+        <Header {screen} lesson={lesson.map(|lesson| lesson.card.clone())} can_leave={page.allowed().other_lessons}
             tutorial={page.shown_tutorial().cloned()} author={page.shown_author().cloned()}
             is_viewing={page.visit.is_some()} />
     }

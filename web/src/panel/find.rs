@@ -54,7 +54,8 @@ pub fn Find(props: &FindProps) -> Html {
     use_effect_with(*at, |_| reveal_active_result());
 
     // Enter can arrive before the results for the last keystroke, so wait for them.
-    let due = *entered && found.is_some_and(|found| found.text == *text);
+    let is_answered = found.is_some_and(|found| found.text == *text);
+    let due = *entered && is_answered;
     let (chosen, take) = (results.get(*at).map(|result| result.target.clone()), go.clone());
     use_effect_with(due, move |due| {
         chosen.into_iter().filter(|_| *due).for_each(|target| take.emit(target))
@@ -90,7 +91,7 @@ pub fn Find(props: &FindProps) -> Html {
                 aria-expanded={any.to_string()} aria-activedescendant={any.then(|| format!("hit-{}", *at))}
                 placeholder="web, node-2, svc, app=web, pending" autocomplete="off" autocapitalize="off"
                 spellcheck="false" maxlength="300" {oninput} {onkeydown} />
-            <ul id="hits" role="listbox" aria-label={t!("web-find-results")} hidden={!any}>
+            <ul id="hits" role="listbox" aria-label={t!("web-find-results")} aria-busy={(!is_answered).to_string()} hidden={!any}>
                 { for results.into_iter().enumerate().map(|(i, SearchResult { mark, name, note, target })| html! {
                     <li id={format!("hit-{i}")} role="option" aria-selected={(i == *at).to_string()}
                         onclick={go.reform(move |_| target.clone())}>

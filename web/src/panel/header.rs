@@ -2,8 +2,6 @@
 
 mod my_cluster;
 
-use std::rc::Rc;
-
 use i18n::t;
 use protocol::{DraftSource, LessonCard};
 use yew::prelude::*;
@@ -12,7 +10,6 @@ use crate::canvas::focus_now;
 use crate::deferred;
 use crate::icon::{self, icon};
 use crate::page::{Action, AuthorState, Bus, Dialog, DialogAction, Screen, TutorialState};
-use crate::panel::faults::{Faults, Group};
 use crate::panel::share::ask;
 use crate::panel::{author, learn, tutorial};
 use my_cluster::MyClusterMenu;
@@ -32,8 +29,6 @@ pub struct HeaderProps {
     pub author: Option<AuthorState>,
     /// Whether a preview or another user's cluster is shown.
     pub is_viewing: bool,
-    /// The sections of the fault menu.
-    pub faults: Rc<Vec<Group>>,
 }
 
 /// Renders the header.
@@ -59,7 +54,6 @@ pub fn Header(props: &HeaderProps) -> Html {
                 { doors(props.screen, &bus) }
                 <span class="space"></span>
             }
-            <Faults groups={props.faults.clone()} />
             if crate::query::is_figure() {
                 { deferred::html(|| crate::figure::full_app_link("")) }
             } else {
@@ -156,8 +150,6 @@ fn more_menu(bus: &Bus) -> Html {
                     { item(t!("web-settings"), "", Dialog::Settings) }
                     { item(t!("web-help"), "", Dialog::Help) }
                 </ul>
-                // The canvas renders its options into this element.
-                <div id="diagram-options" class="diagram-options"></div>
             </div>
         </details>
     }
