@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { diagram, more, select, transitionsEnded } from "./hands.mjs";
+import { diagram, diagramOption, select, transitionsEnded } from "./hands.mjs";
 import { assertQuiet, close, open, play, type, violations } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
@@ -66,7 +66,7 @@ test("the inspector opens a component, and a table is its text alternative", asy
   await button(page, "Open diagram").click();
   await isOpen(page, "Scheduler");
 
-  await more(page, "Show as table");
+  await diagramOption(page, "Show as table");
   await page.locator(".stage table").getByRole("cell", { name: "Untolerated taint", exact: true }).waitFor();
   assertQuiet(opened);
 });

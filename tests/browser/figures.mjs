@@ -117,7 +117,7 @@ async function lanes(page) {
       return Math.round(performance.now() - begun);
     });
   const first = await shown("Show Pod timeline");
-  await page.locator(".rail").getByRole("button", { name: "Pod", exact: true }).click();
+  await page.locator(".view-tabs").getByRole("button", { name: "Containers" }).click();
   await page.waitForTimeout(1000);
   return `${first} ms with the replay of their commands, ${await shown("Timeline")} ms to draw them`;
 }

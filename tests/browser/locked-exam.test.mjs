@@ -63,7 +63,7 @@ test("no diagram or panel of a locked exam names the cause", async () => {
 
   await press(page, "Diagram");
   await page.locator("#diagrams > summary").click();
-  const entries = page.locator("#diagrams .diagram-list button");
+  const entries = page.locator("#diagrams .gallery button");
   await entries.first().waitFor();
   const titles = await entries.allInnerTexts();
   await page.locator("#diagrams > summary").click();

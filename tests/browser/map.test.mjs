@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
-import { keys } from "./hands.mjs";
+import { chooseObject, keys } from "./hands.mjs";
 import { apply, assertQuiet, close, play, press, type, violations } from "./harness.mjs";
 
 after(close);
@@ -25,7 +25,7 @@ test("the map opens after an apply, and shows a broken call in the diagram, the 
   await advanceUntil(page, page.locator(".says").getByText("Deployment loans calls a port that the Service doesn't have."));
   assert.deepEqual(await violations(page), []);
 
-  await page.locator("#more > summary").click();
+  await page.locator("#options > summary").click();
   const [file] = await Promise.all([page.waitForEvent("download"), press(page, "Save as SVG")]);
   assert.match(readFileSync(await file.path(), "utf8"), /\.map-card.*Calls a wrong port/s);
   await press(page, "Show as table");
@@ -39,7 +39,7 @@ test("the map is filtered by namespace, and a card is selected by keyboard and o
   await type(page, "kubectl create namespace shop; for n in a b; do kubectl -n shop create deployment $n --image=nginx; done");
   await card(page, "deployment/shop/b").waitFor();
   await card(page, "deployment/default/web").waitFor();
-  await page.getByLabel("Object shown in the Application diagram").selectOption({ label: "shop" });
+  await chooseObject(page, "shop");
   await card(page, "deployment/default/web").waitFor({ state: "detached" });
   await card(page, "deployment/shop/a").waitFor();
 

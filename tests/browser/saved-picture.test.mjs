@@ -13,7 +13,7 @@ test("a saved picture has nothing of the last animation", async () => {
   await type(page, "kubectl scale deployment web --replicas=2");
   await advance(page, 5);
 
-  await page.locator("#more > summary").click();
+  await page.locator("#options > summary").click();
   const [file] = await Promise.all([page.waitForEvent("download"), press(page, "Save as SVG")]);
   const picture = readFileSync(await file.path(), "utf8");
   assert.match(picture, /kube-apiserver/);

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { autosaved, breakIt, diagram, keys, more, myCluster, select, transitionsEnded } from "./hands.mjs";
+import { autosaved, breakIt, diagram, diagramOption, keys, myCluster, select, transitionsEnded } from "./hands.mjs";
 import { assertQuiet, close, nodesOf, openTab, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
@@ -20,6 +20,12 @@ async function cluster(page, fields) {
   for (const [name, value] of Object.entries(fields)) await page.locator(`dialog [name=${name}]`).fill(value);
   await press(page, "Start empty");
   await advance(page, 0);
+}
+
+async function chooseGridOption(page, name, label) {
+  await page.locator("#options > summary").click();
+  await page.locator("#options").getByLabel(name).selectOption({ label });
+  await page.locator("#options > summary").click();
 }
 
 async function find(page, words) {
@@ -52,7 +58,7 @@ test("cells are picked by pointer and by keys, grouped and coloured", async () =
   await cluster(page, { nodes: "200" });
   await diagram(page, "All nodes");
   await advanceUntil(page, page.locator(".says").getByText("201 nodes are ready."));
-  await page.getByLabel("Color by").selectOption({ label: "memory" });
+  await chooseGridOption(page, "Color by", "memory");
   await page.locator(".cells.step1").click({ position: { x: 14, y: 14 } });
   await inspected(page, "control-plane");
   await keys(page, "ArrowRight");
@@ -60,7 +66,7 @@ test("cells are picked by pointer and by keys, grouped and coloured", async () =
   await keys(page, "ArrowRight");
   await stage(page, "All nodes").locator('[data-key="node/node-2"]').waitFor();
   await type(page, "kubectl create deployment shop --image=ngnix --replicas=30");
-  await page.getByLabel("Group").selectOption({ label: "Pods by owner" });
+  await chooseGridOption(page, "Group", "Pods by owner");
   await advanceUntil(page, page.locator(".says").getByText("A Pod of Deployment shop can't pull its image"));
   assert.deepEqual([await faults(page), await violations(page)], [[], []]);
   assertQuiet(opened);
@@ -125,16 +131,16 @@ test("a drawing is made larger, dragged, and fits again", async () => {
   await keys(page, "+", "+");
   await times(2);
   const before = await frame.evaluate((frame) => frame.scrollLeft);
-  await page.mouse.move(600, 300);
+  await page.mouse.move(1000, 300);
   await page.mouse.down();
-  await page.mouse.move(500, 300, { steps: 5 });
+  await page.mouse.move(900, 300, { steps: 5 });
   await page.mouse.up();
   assert.equal(await frame.evaluate((frame) => frame.scrollLeft), before + 100);
   assert.equal(await page.locator(".drawing .ring").count(), 0, "a drag selects nothing");
-  await more(page, "200%");
+  await diagramOption(page, "200%");
   await keys(page, "Escape");
   await times(1);
-  await page.mouse.move(600, 300);
+  await page.mouse.move(1000, 300);
   await page.keyboard.down("Control");
   await page.mouse.wheel(0, -100);
   await times(1.25);
@@ -142,7 +148,7 @@ test("a drawing is made larger, dragged, and fits again", async () => {
 
 test("a drawing is saved as SVG and as PNG", async () => {
   const { page } = await play();
-  await page.locator("#more > summary").click();
+  await page.locator("#options > summary").click();
   for (const [words, has] of [["Save as SVG", /^<svg .*kube-apiserver/s], ["Save as PNG", /^.PNG/]]) {
     const [file] = await Promise.all([page.waitForEvent("download"), press(page, words)]);
     assert.match(readFileSync(await file.path(), "latin1"), has);

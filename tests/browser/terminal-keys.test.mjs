@@ -85,7 +85,7 @@ test("with a keyboard", async (t) => {
     await keyboard.press("Control+c");
 
     const resume = await typeAhead();
-    await page.locator(".lens.open").first().click();
+    await page.locator(".view-tabs .open").first().click();
     await resume();
     await promptHas(page, "kubectl version ");
     await page.locator("#command").click();

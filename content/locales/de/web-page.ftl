@@ -142,7 +142,6 @@ web-find-history-keywords = Aktionen Lesezeichen Zweige
 web-find-learn-keywords = Lektionen Störungen Übungsprüfung
 web-find-teach-keywords = Klassenlink Abgaben bewerten Folien Szenen
 web-find-open-keywords = Datei Ordner Adresse
-web-find-tree = Objektbaum
 web-find-follow = Der letzten Änderung folgen
 web-find-pause = Uhr anhalten
 web-find-resume = Uhr weiterlaufen lassen

@@ -142,7 +142,6 @@ web-find-history-keywords = actions bookmarks branches
 web-find-learn-keywords = lessons incidents practice exam
 web-find-teach-keywords = class link grade submissions slides scenes
 web-find-open-keywords = file folder address
-web-find-tree = Object tree
 web-find-follow = Follow the last change
 web-find-pause = Pause the clock
 web-find-resume = Resume the clock

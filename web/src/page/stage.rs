@@ -27,6 +27,8 @@ pub struct StageState {
     /// The entry of `focus` that the open tab has from the previous one. Nobody chose that object, so it
     /// lasts only while the tab is open.
     inherited: Option<(View, Key)>,
+    /// The diagram that has just opened. Until its next frame, its board is from an earlier visit.
+    awaited: Option<View>,
     /// The diagrams of the kinds that the cluster lacks.
     pub lacking: Vec<View>,
     /// The diagram items of the compared branch.
@@ -133,6 +135,7 @@ impl StageState {
             Rc::make_mut(&mut self.beside).apply(view);
         }
         for view in &frame.views {
+            self.awaited.take_if(|awaited| *awaited == view.view);
             let board = Rc::make_mut(self.boards.entry(view.view).or_default());
             match self.carried.remove(&view.view) {
                 true => board.apply_in_place(view),
@@ -206,9 +209,12 @@ impl Page {
         match action {
             StageAction::Show(view) => {
                 let previous = self.view;
+                let is_previous_current = stage.awaited != Some(previous);
                 self.show(view);
                 self.focus_on_problem();
-                self.continue_from_tab(previous);
+                if is_previous_current {
+                    self.continue_from_tab(previous);
+                }
             }
             StageAction::ShowProblem(view) => {
                 self.apply_stage(StageAction::Show(view));
@@ -247,6 +253,9 @@ impl Page {
     }
 
     pub(super) fn show(&mut self, view: View) {
+        if view != self.view {
+            self.run.stage.awaited = Some(view);
+        }
         self.view = view;
         self.run.side.awaiting_selection = false;
         self.run.stage.return_to_diagram();
@@ -454,6 +463,11 @@ mod tests {
         assert_eq!(page.subscriptions()[1].focus, built_in);
 
         page.show_new_workloads();
+        page.apply_stage(StageAction::Show(View::Labels));
+        assert_eq!(page.subscriptions()[1].focus, None);
+
+        // The Service diagram has had no frame since, so its board still has the old object.
+        page.apply_stage(StageAction::Show(View::Service));
         page.apply_stage(StageAction::Show(View::Labels));
         assert_eq!(page.subscriptions()[1].focus, None);
     }

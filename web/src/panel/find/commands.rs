@@ -192,12 +192,11 @@ fn diagrams(table: &mut Table) {
     let diagrams = ROWS.iter().map(|row| Destination::Diagram(row.view));
 
     table.group = t!("web-diagram");
-    for destination in diagrams.chain([Destination::Resources, Destination::Resilience]) {
+    let others = [Destination::Resources, Destination::Resilience, Destination::ObjectTree];
+    for destination in diagrams.chain(others) {
         let open = Target::Action(destination.action());
         table.add(destination.title(), destination.tab_title(), open);
     }
-    let tree = Action::Layout(LayoutAction::ObjectTree(true));
-    table.add(t!("web-find-tree"), "", Target::Action(tree));
 }
 
 fn settings(table: &mut Table) {
