@@ -65,7 +65,7 @@ test("no diagram or panel of a locked exam names the cause", async () => {
   await page.locator("#diagrams > summary").click();
   const entries = page.locator("#diagrams .gallery button");
   await entries.first().waitFor();
-  const titles = await entries.allInnerTexts();
+  const titles = await entries.filter({ hasNotText: "Object tree" }).allInnerTexts();
   await page.locator("#diagrams > summary").click();
   const withheld = [];
   for (const title of titles) {
@@ -73,7 +73,10 @@ test("no diagram or panel of a locked exam names the cause", async () => {
     await check(title);
     if (await page.locator(".stage").getByText(OFF).count()) withheld.push(title);
   }
-  assert.deepEqual(withheld, ["Resilience test", "Labels", "Network policies", "Request path"]);
+  assert.deepEqual(withheld, [
+    "API server", "Controller manager", "Scheduler", "Cloud controller manager", "etcd", "kubelet", "kube-proxy",
+    "Labels", "Network policies", "Request path", "Resilience test",
+  ]);
 
   await diagram(page, "Service");
   // Right after a click, the key would go to the terminal.

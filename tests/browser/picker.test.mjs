@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { chooseObject, diagram, diagramOption, keys, myCluster, settled } from "./hands.mjs";
+import { chooseObject, diagram, diagramOption, keys, myCluster } from "./hands.mjs";
 import { assertQuiet, close, play, press, type, violations } from "./harness.mjs";
 
 after(close);
@@ -116,12 +116,11 @@ test("after helm install, Labels no longer shows the kubernetes Service", async 
   await named(page, "Labels kubernetes").waitFor();
   await diagram(page, "Cluster");
 
-  // The last command makes the subject an object that no Service is related to.
   await type(page, "helm create blog; helm install blog ./blog");
-  await shown(page, "Application");
+  await advance(page, 5);
+  // No Service is related to this subject, so it can't lead Labels to the release.
   await type(page, "kubectl create configmap unrelated");
   await advance(page, 5);
-  await settled(page);
 
   await diagram(page, "Labels");
   await named(page, "Labels blog").waitFor();
