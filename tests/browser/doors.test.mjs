@@ -90,7 +90,7 @@ test("Find leads to tabs, pages, dialogs and settings, and the keyboard continue
   assert.deepEqual(await violations(page), []);
 
   await choose("history");
-  await page.locator(".tab-bar [data-tab=history]:focus").waitFor();
+  await page.locator("#history :focus").waitFor();
   await choose("object tree");
   await page.locator("[role=treeitem]:focus").waitFor();
   await choose("shortcuts");

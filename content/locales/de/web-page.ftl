@@ -122,7 +122,7 @@ web-fidelity-simplified = Vereinfacht
 web-fidelity-simplified-list = Ein Container-Image ist ein beschriebenes Verhalten: Startzeit, Ports, Logs und Ende. Wie lange etwas dauert, bestimmt ein Zufallsgenerator mit festem Seed.
 web-fidelity-absent = Nicht simuliert
 web-fidelity-absent-list = Es laufen keine echten Container, und kein Netzwerkverkehr verlässt den Tab.
-web-dialog-shortcuts-scope = Kürzel mit einer Taste wirken, wenn das Diagramm oder die Zeitleiste den Fokus hat. Die Taste / wirkt überall außerhalb von Textfeldern. Bei offenem Terminal landet Text nach einem Klick in der Befehlszeile. Gehe dann mit Tab zum Diagramm.
+web-dialog-shortcuts-scope = Kürzel mit einer Taste wirken, wenn das Diagramm oder die Zeitleiste den Fokus hat. Die Taste / wirkt überall außerhalb von Textfeldern. Nach einem Klick landet Text im Terminal. Gehe dann mit Tab zum Diagramm.
 web-dialog-shortcuts-enable = Kürzel mit einer Taste aktivieren
 
 web-find-label = Name, Kind, Label oder Status

@@ -88,10 +88,14 @@ impl Target {
 
 /// Returns where the keyboard continues after an action that opens a pane.
 fn focus_after(action: &Action) -> Option<&'static str> {
-    match action {
-        Action::Layout(LayoutAction::Open(Tab::Terminal)) => Some("#command"),
-        Action::Layout(LayoutAction::Open(_)) => Some(".tab-bar .tab.open"),
-        Action::Layout(LayoutAction::ObjectTree(true)) => Some("[role=treeitem][tabindex='0']"),
-        _ => None,
-    }
+    let Action::Layout(action) = action else { return None };
+    Some(match action {
+        LayoutAction::Open(Tab::Terminal) => "#command",
+        LayoutAction::Open(Tab::Files) => ".editor .rich",
+        LayoutAction::Open(Tab::Browser) => ".browser-address input",
+        LayoutAction::Open(Tab::Details) => "#details-page",
+        LayoutAction::Open(Tab::History) => "#history button:enabled",
+        LayoutAction::ObjectTree(true) => "[role=treeitem][tabindex='0']",
+        _ => return None,
+    })
 }
