@@ -26,9 +26,8 @@ const SCREENS = [
     await page.getByRole("treeitem", { name: /^pod default\/web-/ }).first().dispatchEvent("click");
     await page.locator(".causes").waitFor();
   }],
-  ["its summary", (page) => press(page, "Summary")],
-  ["its YAML", (page) => press(page, "YAML")],
-  ["its events", (page) => page.getByRole("button", { name: /^Events \d/ }).click()],
+  ["its manifest", (page) => press(page, "Manifest")],
+  ["its events", (page) => press(page, "Events")],
   ["an answer in the terminal", (page) => type(page, "kubectl get pods")],
   ["a failure in the terminal", (page) => type(page, "kubectl get pod nobody")],
   ["a problem in the editor", (page) => apply(page, "a: b\n  c: d\n")],
@@ -162,7 +161,7 @@ function focused() {
   const element = document.activeElement;
   if (!element || element === document.body) return null;
   const style = getComputedStyle(element);
-  const part = element.closest("header, .rail, .outline, .stage, .inspector, .command-bar, .dock, .timeline");
+  const part = element.closest("header, .rail, .outline, .stage, #details, .command-bar, .dock, .timeline");
   return {
     // CodeMirror lives in a shadow root.
     name: (element.shadowRoot?.activeElement ?? element).ariaLabel ?? element.labels?.[0]?.textContent ?? element.textContent.trim().slice(0, 40),

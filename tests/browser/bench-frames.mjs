@@ -1,6 +1,6 @@
 // Measures the page's frame rate, for `cargo xtask bench --page` and `--against`.
 
-import { diagram, drop } from "./hands.mjs";
+import { diagram, drop, inDetails } from "./hands.mjs";
 import { launch, open, type } from "./harness.mjs";
 
 /** How long a measurement lasts. */
@@ -20,13 +20,13 @@ export async function rolloutFrameRate(url, slowdown, prepare = async () => {}) 
   }
 }
 
-/** Shows the Deployment diagram, with its manifest if the build has that pane. */
+/** Shows the Deployment diagram, with its manifest. Earlier builds have a button for it above the diagram. */
 export async function openManifest(page) {
   await diagram(page, "Deployment");
   await page.locator("[data-show=deployment] .stage .drawing text", { hasText: "many" }).first().waitFor();
-  if ((await page.locator(".manifest-button").count()) === 0) return;
+  if (await page.locator(".manifest-button").count()) await page.locator(".manifest-button").click();
+  else await inDetails(page, "Manifest");
 
-  await page.locator(".manifest-button").click();
   await page.locator(".manifest-line").first().waitFor();
 }
 

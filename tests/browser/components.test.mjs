@@ -58,7 +58,7 @@ test("a click opens a component, the strip opens the others, and Escape returns"
   assertQuiet(opened);
 });
 
-test("the inspector opens a component, and a table is its text alternative", async () => {
+test("Details opens a component, and a table is its text alternative", async () => {
   const opened = await play("", { height: 650 });
   const { page } = opened;
 
@@ -134,7 +134,6 @@ test("a refusal, a failed request and a Pending Pod lead to their decisions", as
   await diagram(page, "Cluster");
   await advanceUntil(page, page.locator('.stage .figure[data-key="pod/default/other"]'));
   await select(page, "pod/default/picky");
-  await button(page, "Why?").click();
   await click("Show the scheduler's decision");
   await isOpen(page, "Scheduler");
   assert.match(await description(page), /picky/);

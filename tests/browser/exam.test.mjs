@@ -73,9 +73,8 @@ test("a task keeps its cluster, which can be opened and retried without changing
 
   await door(page, "Playground");
   await page.locator(`.stage [data-key="pod/${namespace}/${name}"]`).first().click();
-  await press(page, "Why?");
   await page.getByText("Explanations are off during an exam.").waitFor();
-  await press(page, "Problems");
+  await press(page, "Back to the problems");
   await page.getByText("Explanations are off during an exam.").waitFor();
   await press(page, "Learn");
   await endExam(page);

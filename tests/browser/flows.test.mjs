@@ -56,7 +56,7 @@ test("watch a change hop by hop, by mouse", async () => {
   const { page, items } = opened;
   await page.getByLabel("Speed").selectOption("2×");
   await help(page, "Take the tour");
-  await page.locator(".hello .run").click();
+  await page.locator(".tour .run").click();
   await page.locator(".hold .ticket", { hasText: "delete web-…" }).waitFor();
   await advance(page, 0);
   const followedAt = await clock(page);
@@ -108,7 +108,7 @@ test("present with a clicker: one sentence, its hops, a light, a code to scan", 
   await page.locator(".typed .follow").waitFor();
   await present(page);
   await advanceUntil(page, told(page).getByText("The cluster matches the desired state."));
-  assert.equal(await page.locator(".rail, .inspector, .dock, .header").filter({ visible: true }).count(), 0);
+  assert.equal(await page.locator(".rail, #details, .dock, .header").filter({ visible: true }).count(), 0);
   await transitionsEnded(page);
   assert.deepEqual(await faults(page), []);
   await keys(page, "PageDown");
@@ -132,7 +132,7 @@ for (const [width, height] of [[1366, 768], [390, 844]]) {
   test(`nothing is covered while a change is followed at ${width} by ${height}`, async () => {
     const { page, items } = await play("", { width, height });
     await help(page, "Take the tour");
-    await page.locator(".hello .run").click();
+    await page.locator(".tour .run").click();
     for (let hop = 0; hop < 5; hop++) {
       await told(page).waitFor();
       await advance(page, 0);
@@ -142,7 +142,7 @@ for (const [width, height] of [[1366, 768], [390, 844]]) {
     }
     await page.locator("#end-follow").click();
     await select(page, `pod/default/${web(items)[1].name}`);
-    await page.locator(".inspector .lead").waitFor();
+    await page.locator("#details .lead").waitFor();
   });
 }
 
@@ -167,9 +167,9 @@ test("everyday tasks, by mouse", async (t) => {
   await t.test("ask why nobody answers, and mend it, by mouse", async () => {
     await type(page, MISSPELLED);
     await page.locator('.figure[data-key="service/default/web"]').click();
-    await page.locator(".inspector .lead", { hasText: "no Pod matches the selector" }).waitFor();
-    await page.locator(".inspector .try .run").first().click();
-    await advanceUntil(page, page.locator(".inspector .lead", { hasText: /The Service routes to all 3/ }));
+    await page.locator("#details .lead", { hasText: "no Pod matches the selector" }).waitFor();
+    await page.locator("#details .repairs .primary").first().click();
+    await advanceUntil(page, page.locator("#details .lead", { hasText: /The Service routes to all 3/ }));
   });
 
   await t.test("apply, by mouse", async () => {
@@ -195,11 +195,11 @@ test("everyday tasks, by keyboard", async (t) => {
     }
     await page.getByRole("heading", { name: "web", exact: true }).waitFor();
     await keys(page, "Enter");
-    await page.waitForFunction(() => document.activeElement?.id === "inspector");
-    await page.locator(".inspector .try .run").first().waitFor();
-    await tabTo(page, /^kubectl /);
+    await page.waitForFunction(() => document.activeElement?.id === "details-page");
+    await page.locator("#details .repairs .primary").first().waitFor();
+    await tabTo(page, await page.locator("#details .repairs .primary").innerText());
     await keys(page, "Enter");
-    await advanceUntil(page, page.locator(".inspector .lead", { hasText: /The Service routes to all 3/ }));
+    await advanceUntil(page, page.locator("#details .lead", { hasText: /The Service routes to all 3/ }));
   });
 
   await t.test("trace a request, by keyboard", async () => {

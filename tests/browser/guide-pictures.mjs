@@ -38,7 +38,6 @@ export const GUIDE_PICTURES = {
       await press(page, "Collapse bottom panel");
 
       await select(page, "pod/default/picky");
-      await press(page, "Why?");
       await press(page, "Show the scheduler's decision");
       await advanceUntil(page, page.locator(".stage .drawing .text-on-accent", { hasText: "Scheduler" }));
     },

@@ -2,6 +2,7 @@
 
 import { WAIT_MS_MAX, advance, hasTestClock } from "./clock.mjs";
 
+export { inDetails } from "./details.mjs";
 export { door, find, help, more, myCluster, openFile, present, presentLecture, setting } from "./doors.mjs";
 
 /** Selects an object by its key. The outline is in the document also while it is not seen. */

@@ -47,7 +47,7 @@ test("no diagram or panel of a locked exam names the cause", async () => {
   await page.keyboard.press("Enter");
   await page.locator(".browser-message").getByText(/refused/i).waitFor();
   await check("Browser");
-  await press(page, "Problems");
+  await openTab(page, "Details");
   await check("Problems");
 
   await press(page, "Diagram");
@@ -55,11 +55,11 @@ test("no diagram or panel of a locked exam names the cause", async () => {
   await page.locator(`.stage [data-key="${service}"]`).first().click();
   await page.locator(".stage svg text", { hasText: "No endpoints" }).first().waitFor();
   await check("the selected Service");
-  for (const tab of ["Inspector", "Why?", "Summary", "YAML"]) {
+  for (const tab of ["Manifest", "Events"]) {
     await press(page, tab);
     await check(tab);
   }
-  assert.equal(await page.locator(".inspector button.value").count(), 0);
+  assert.equal(await page.locator("#details button.value").count(), 0);
 
   await press(page, "Diagram");
   await page.locator("#diagrams > summary").click();
@@ -87,7 +87,10 @@ test("no diagram or panel of a locked exam names the cause", async () => {
 
   // Play has the panels that the workbench lacks.
   await door(page, "Playground");
-  for (const tab of ["History", "Events", "Traffic"]) {
+  await openTab(page, "Details");
+  await press(page, "Events");
+  await check("Events");
+  for (const tab of ["History", "Browser"]) {
     await openTab(page, tab);
     await check(tab);
   }

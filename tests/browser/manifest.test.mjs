@@ -1,11 +1,11 @@
 // @ts-check
-// The wiring of the Manifest pane to the diagram, the handles and the editor. The `session` crate tests its contents.
+// The wiring of the manifest to the diagram, the handles and the editor. The `session` crate tests its contents.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
-import { diagram, settled } from "./hands.mjs";
+import { diagram, inDetails, select, settled } from "./hands.mjs";
 import { assertQuiet, close, editorText, open, play, press, type, violations } from "./harness.mjs";
 
 after(close);
@@ -39,31 +39,27 @@ async function box(page, selector) {
 }
 
 /**
- * Points at a line, and checks that its whole sentence appears without covering or moving anything.
+ * Points at a line, and checks that its whole sentence appears in Details, without covering the line.
  * @param {Page} page
  * @param {string} field
  */
 async function checkSentence(page, field) {
-  const panes = () => Promise.all([box(page, ".canvas"), box(page, ".manifest-pane")]);
-  const before = await panes();
   await line(page, `${field}:`).hover();
   await described(page, field);
-  assert.deepEqual(await panes(), before);
 
-  const tip = await box(page, "#field-tip");
-  for (const pane of before) {
-    const gap = Math.max(pane.left - tip.right, tip.left - pane.right, pane.top - tip.bottom, tip.top - pane.bottom);
-    assert.ok(gap > -1, "the sentence covers a pane");
-  }
-  assert.ok(await page.locator("#field-tip").evaluate((tip) => tip.scrollHeight <= tip.clientHeight), "the sentence is cut off");
+  const [pane, pointed, note] = [await box(page, "#details"), await box(page, ".manifest-line:hover"), await box(page, ".field-note")];
+  assert.ok(note.top >= pointed.top + pointed.height / 2 && note.bottom <= pane.bottom + 1, "the sentence is out of place");
+  assert.ok(await page.locator(".field-note").evaluate((note) => note.scrollHeight <= note.clientHeight), "the sentence is cut off");
 }
 
 test("lines, shapes, handles and the editor lead to each other", async () => {
   const opened = await play("", { height: 650 });
   const { page } = opened;
   await diagram(page, "Service");
-  await press(page, "Manifest");
+  const canvas = await box(page, ".canvas");
+  await inDetails(page, "Manifest");
   await advanceUntil(page, line(page, "kind: Service"));
+  assert.deepEqual(await box(page, ".canvas"), canvas);
 
   // The selector leads to its chip, the three Pods and the template's label.
   await line(page, "selector:").focus();
@@ -89,17 +85,20 @@ test("lines, shapes, handles and the editor lead to each other", async () => {
   assert.equal(await readFile(await download.path(), "utf8"), await editorText(page));
   await page.locator(".cm-line", { hasText: "selector:" }).hover();
   await described(page, "spec.selector");
+  assert.equal(await page.locator(".field-ring.linked").count(), 4);
 
   // In a file with several objects, Edit goes to the subject.
   await type(page, "for n in one two; do echo ---; kubectl create configmap $n --dry-run=client -o yaml; done > both.yaml; kubectl apply -f both.yaml");
   await type(page, "kubectl get configmap two");
   await diagram(page, "ConfigMap");
+  await inDetails(page, "Manifest");
   await advanceUntil(page, line(page, "name: two"));
   await page.locator(".manifest-pane").getByRole("button", { name: "Edit" }).click();
   await advanceUntil(page, page.locator(".cm-line:has-text('name: one') ~ .cm-line.linked", { hasText: "apiVersion" }));
 
   await type(page, "kubectl create secret generic db --from-literal=password=hunter2");
   await diagram(page, "Secret");
+  await inDetails(page, "Manifest");
   await advanceUntil(page, line(page, "password:"));
   assert.equal(await line(page, btoa("hunter2")).count(), 0);
   await press(page, "Show values");
@@ -145,47 +144,41 @@ test("a figure's editor stays beside the diagram when a command changes the subj
   assertQuiet(opened);
 });
 
-test("on a phone, the manifest takes turns with the diagram list and the terminal", async () => {
-  const opened = await play("", { width: 390, height: 664 });
+test("a shape scrolls Details to its line, and a line leads to whoever set it", async () => {
+  const opened = await play("", { height: 650 });
   const { page } = opened;
-  await diagram(page, "Deployment");
-  await press(page, "Manifest");
-  await advanceUntil(page, line(page, "kind: Deployment"));
-
+  await type(page, "kubectl set image deployment/web nginx=nginx:1.26");
   await diagram(page, "Service");
+  await inDetails(page, "Service web");
+  await inDetails(page, "Manifest");
   await advanceUntil(page, line(page, "kind: Service"));
-  assert.ok(await page.locator(".rail").isHidden(), "the diagram list stays open");
-  await checkSentence(page, "selector");
 
-  await press(page, "Terminal");
-  await page.locator(".manifest-pane").waitFor({ state: "hidden" });
-  assert.ok((await box(page, ".canvas")).height >= 200);
+  await page.getByRole("button", { name: "Change the targetPort of port 80" }).hover();
+  await line(page, "targetPort", ".linked").waitFor();
+  assert.ok((await box(page, ".manifest-line.linked")).bottom <= (await box(page, ".field-note")).top, "the line is out of view");
 
-  await page.getByRole("button", { name: "Manifest", expanded: false }).click();
-  await advanceUntil(page, line(page, "kind: Service"));
-  assert.ok(await page.locator(".dock").isHidden(), "the terminal stays open");
+  // The Service diagram doesn't draw the Deployment.
+  await type(page, "kubectl get deployments");
+  await page.locator(".terminal pre button", { hasText: /^web$/ }).last().click();
+  await diagram(page, "Service");
+  await advanceUntil(page, line(page, "kind: Deployment"));
+  await line(page, "image: nginx:1.26", ":not(.removed)").click();
+  await press(page, "Who set this?");
+  await page.locator(".written .said", { hasText: "kubectl set image" }).waitFor();
+
+  await line(page, "replicas: 3").press("Enter");
+  await page.locator(".written > .lead", { hasText: "replicas is 3" }).waitFor();
   assertQuiet(opened);
 });
 
-test("the fix buttons, the field's sentence and the Manifest button fit above the terminal", async () => {
-  const opened = await play("", { height: 650 });
+test("on a phone, the manifest has room for a field's sentence", async () => {
+  const opened = await play("", { width: 390, height: 664 });
   const { page } = opened;
-  await diagram(page, "Deployment");
-  await type(page, "kubectl set selector service web app=wbe; kubectl set image deployment/web nginx=ngnix:1.27");
-  await press(page, "Manifest");
-  const fix = '.press[data-run*="rollout undo"]';
-  await advanceUntil(page, page.locator(fix));
-  assert.ok((await box(page, fix)).bottom <= (await box(page, ".canvas")).bottom, "the fix is cut off");
-  await checkSentence(page, "replicas");
-
-  // Without the right panel, the toolbar also counts the problems.
-  await page.locator(".close-side").click();
-  await diagram(page, "Application");
-  await advanceUntil(page, page.locator(".toolbar > .pick"));
-  for (const width of [1024, 920, 800, 390]) {
-    await page.setViewportSize({ width, height: 650 });
-    const [button, summary] = await Promise.all([box(page, ".manifest-button"), box(page, ".toolbar > p")]);
-    assert.ok(button.top < summary.bottom, `the button has its own row at ${width} px`);
-  }
+  await diagram(page, "Service");
+  await select(page, "service/default/web");
+  await inDetails(page, "Manifest");
+  await advanceUntil(page, line(page, "kind: Service"));
+  await checkSentence(page, "selector");
+  assert.deepEqual(await violations(page), []);
   assertQuiet(opened);
 });

@@ -45,7 +45,7 @@ test("the map is filtered by namespace, and a card is selected by keyboard and o
 
   await diagram(page, "Application").focus();
   await keys(page, "ArrowDown");
-  await page.locator("#inspector").getByRole("heading", { name: "a", exact: true }).waitFor();
+  await page.locator("#details").getByRole("heading", { name: "a", exact: true }).waitFor();
   await card(page, "deployment/shop/b").getByText("b", { exact: true }).dblclick();
   await diagram(page, "Deployment").waitFor();
   assertQuiet(opened);

@@ -52,18 +52,18 @@ test("on a phone", async (t) => {
 
   await t.test("the tour's command needs no scrolling", async () => {
     await help(page, "Take the tour");
-    await checkWithin(page, ".hello .run", ".inspector");
+    await checkWithin(page, ".tour .run", "#details");
   });
 
-  await t.test("an explanation can be read, and the inspector's actions stay off the timeline", async () => {
+  await t.test("an explanation can be read, and an object's actions stay off the timeline", async () => {
     await select(page, `pod/default/${web(items)[0].name}`);
     await page.locator(".causes").waitFor();
-    await checkWithin(page, ".inspector .lead", ".inspector");
+    await checkWithin(page, "#details .lead", "#details");
     await checkTimeline(page);
     assert.deepEqual(await violations(page), []);
 
-    await page.locator(".inspector").evaluate((inspector) => inspector.scrollBy(0, inspector.scrollHeight));
-    await checkWithin(page, ".inspector .actions .harm", ".inspector");
+    await page.locator("#details .object-actions").scrollIntoViewIfNeeded();
+    await checkWithin(page, "#details .object-actions .harm", "#details");
   });
 
   await t.test("a tap on a Pod opens Details over a part of the diagram", async () => {

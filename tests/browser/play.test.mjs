@@ -48,30 +48,6 @@ test("a telephone shows one column that does not scroll sideways, below one line
   assert.ok(overflow <= 0, `${overflow} px too wide`);
 });
 
-test("the right panel opens with a selection and folds away, and the browser remembers", async () => {
-  const { page, items } = await play("", { width: 1366, height: 768 });
-  const share = () => page.evaluate(() => {
-    const { width, height } = document.querySelector(".stage").getBoundingClientRect();
-    return (width * height) / (innerWidth * innerHeight);
-  });
-  const selectPod = async () => {
-    await select(page, `pod/default/${web(items)[0].name}`);
-    await page.locator(".causes").waitFor({ state: "attached" });
-  };
-  assert.ok((await share()) > 0.72, `${await share()} at the start`);
-  await selectPod();
-  assert.ok((await share()) < 0.6, `${await share()} with a selection`);
-  await press(page, "Close right panel");
-  assert.ok((await share()) > 0.72, `${await share()} with the panel closed`);
-
-  await selectPod();
-  await press(page, "Collapse inspector");
-  await page.reload();
-  await waitForOutline(page, "the cluster again", alive);
-  await selectPod();
-  assert.ok((await share()) > 0.72, "it was forgotten");
-});
-
 test("a link opens the same run in another browser: the same pods and the same trace", async () => {
   const { page, items, release } = await play();
   await type(page, "kubectl create deployment shared --image=nginx:1.27 --replicas=2");
@@ -183,7 +159,7 @@ test("the panels of the default cluster", async (t) => {
     }
   });
 
-  await t.test("the inspector shows a Pod's state, causes and YAML, and deletes it", async () => {
+  await t.test("Details shows a Pod's state, causes and YAML, and deletes it", async () => {
     const [, { name }] = web(items);
     await select(page, `pod/default/${name}`);
     await page.getByText(/^The Pod is running on node-\d and is ready\.$/).waitFor();
@@ -191,8 +167,8 @@ test("the panels of the default cluster", async (t) => {
     for (const part of ["The scheduler picked", "created it from its template", "Created when the cluster was set up"]) {
       await causes.getByText(part).first().waitFor();
     }
-    await press(page, "YAML");
-    await page.locator("pre.yaml", { hasText: "kind: Pod" }).waitFor();
+    await press(page, "Manifest");
+    await page.locator(".manifest-line", { hasText: "kind: Pod" }).waitFor();
 
     await press(page, "Delete");
     await waitForOutline(page, `${name} is replaced`, (items) => alive(items) && web(items).every((pod) => pod.name !== name));

@@ -48,7 +48,7 @@ test("the first screen", async (t) => {
     await field.fill("scheduler");
     await page.getByRole("option", { name: /^kube-scheduler\s*Kubernetes component/i }).click();
     await shown(page, "Cluster");
-    await page.locator(".inspector").getByRole("heading", { name: /scheduler/ }).waitFor();
+    await page.locator("#details").getByRole("heading", { name: /scheduler/ }).waitFor();
 
     await keys(page, "ControlOrMeta+k");
     await field.fill("cloud controller");

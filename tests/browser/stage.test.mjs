@@ -11,7 +11,7 @@ import { faults } from "./layout.mjs";
 after(close);
 
 const stage = (page, title) => page.getByRole("application", { name: new RegExp(`^${title} diagram`) });
-const inspected = (page, name) => page.locator(".inspector").getByRole("heading", { name, exact: true }).waitFor();
+const inspected = (page, name) => page.locator("#details").getByRole("heading", { name, exact: true }).waitFor();
 const printed = (page, text) => advanceUntil(page, page.locator(".terminal pre", { hasText: text }));
 
 /** Starts an empty cluster with these fields of the form. */
@@ -46,7 +46,7 @@ test("what is found opens its diagram, unless the stage shows it already", async
   await stage(page, "Deployment").locator(`[data-key="pod/default/${web(items)[0].name}"]`).dblclick();
   await stage(page, "Pod").waitFor();
   await type(page, `kubectl label pod ${web(items)[0].name} seen=yes`);
-  await press(page, "YAML");
+  await press(page, "Manifest");
   await page.getByText("managedFields", { exact: true }).click();
   await page.getByText("manager: kubectl-label").waitFor();
   assertQuiet(opened);
@@ -83,10 +83,10 @@ test("a pod of a crowd is read and picked by pointer, and the gap beside it is i
   await chips.hover({ position: { x: 10, y: 6 } });
   const read = await chips.locator("title").textContent();
   await chips.click({ position: { x: 10, y: 6 } });
-  const heading = page.locator(".inspector").getByRole("heading", { name: /…\w{5}$/ });
+  const heading = page.locator("#details").getByRole("heading", { name: /…\w{5}$/ });
   assert.ok(read.includes((await heading.textContent()).slice(-5)), read);
   // The inspector narrows the diagram, which resizes the Pods, so move across the first one to find the gap.
-  const node = page.locator(".inspector").getByRole("heading", { name: /^node-\d+$/ });
+  const node = page.locator("#details").getByRole("heading", { name: /^node-\d+$/ });
   for (let x = 11; x < 60 && !(await node.isVisible()); x += 1) {
     const box = await chips.boundingBox();
     if (box) await page.mouse.click(box.x + x, box.y + 6);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance } from "./clock.mjs";
-import { autosaved, clock, keys, place, select, setting, tabTo, transitionsEnded } from "./hands.mjs";
+import { autosaved, clock, inDetails, keys, place, select, setting, tabTo, transitionsEnded } from "./hands.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, close, openTab, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
 
@@ -98,15 +98,15 @@ test("walk, take back and do again, by keyboard", async () => {
 test("the events follow the slider, a filter acts on both, and those of one object are found", async () => {
   const { page, items, at } = await scaled({}, 3);
   const [{ name }] = web(items);
-  await openTab(page, "Events");
-  const rows = page.locator(".happened li");
+  await inDetails(page, "Events");
+  const rows = page.locator(".events li");
   await rows.filter({ hasText: "was created" }).first().waitFor();
   const then = await place(page, at - 2);
   await page.mouse.click(then.x, then.y);
-  await page.locator(".happened li.later", { hasText: "was created" }).first().waitFor();
+  await page.locator(".events li.later", { hasText: "was created" }).first().waitFor();
   await select(page, `pod/default/${name}`);
-  await page.getByRole("combobox", { name: /^Show/ }).selectOption({ label: "Selected object" });
-  await page.waitForFunction((name) => [...document.querySelectorAll(".happened li")].every((row) => row.textContent.includes(name)), name);
+  await page.getByLabel("Only these on the timeline").check();
+  await page.waitForFunction((name) => [...document.querySelectorAll(".events li")].every((row) => row.querySelector("small") || row.textContent.includes(name)), name);
   await slider(page).focus();
   await advance(page, 0);
   const before = await clock(page);

@@ -244,7 +244,7 @@ test("the keyboard reaches Details and the faults from a Write step's diagram", 
   await page.locator("#faults > summary:focus").waitFor();
   await keys(page, "Escape");
   await page.getByRole("application").press("Enter");
-  await page.locator("#inspector:focus").waitFor();
+  await page.locator("#details-page:focus").waitFor();
   await page.locator("#details").getByRole("button", { name: /^Close/ }).press("Enter");
   await page.locator(".stage .canvas:focus").waitFor();
 });

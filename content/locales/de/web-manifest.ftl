@@ -1,4 +1,4 @@
-# The Manifest pane beside a diagram.
+# The manifest, in Details or beside a figure's diagram.
 
 web-manifest = Manifest
 web-manifest-hint = Das YAML zu diesem Diagramm ein- oder ausblenden

@@ -1,4 +1,4 @@
-### The Problems list and the Resources view.
+### The Resources view.
 
 web-resilience = Resilienztest
 web-resilience-question = Übersteht meine Anwendung Rollouts, Drains und Node-Ausfälle?

@@ -21,7 +21,7 @@ web-details-back = Back to the problems
 web-details-manifest = Manifest
 web-details-requests = Requests
 web-details-hide = Hide
-web-details-tried = Tried on a copy of the cluster, where it worked.
+web-details-tried = Tried successfully on a copy of the cluster.
 
 ## The problems
 web-problems = Problems

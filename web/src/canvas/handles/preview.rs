@@ -149,7 +149,7 @@ pub fn Preview(props: &PreviewProps) -> Html {
     }
 }
 
-/// Shows a command's change in the Manifest pane, for as long as the bubble is there.
+/// Shows a command's change in the manifest, for as long as the bubble is there.
 #[hook]
 fn use_manifest_preview(effect: &Effect, line: Option<String>, bus: &Bus) {
     let first = use_memo((), |()| line.clone());

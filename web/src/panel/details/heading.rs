@@ -11,7 +11,6 @@ use crate::page::{Action, Bus, SideAction};
 use crate::status_icon::Symbol;
 
 /// The contents of the heading.
-#[derive(Default)]
 pub struct Heading {
     /// The status. If it has a word, that comes first.
     pub state: State,
@@ -26,12 +25,13 @@ pub struct Heading {
 impl Heading {
     /// Creates a heading that is only a title.
     pub fn plain(title: &str) -> Heading {
-        Heading { title: title.into(), ..Heading::default() }
+        Heading::marked(StatusIcon::Plain, title)
     }
 
     /// Creates a heading with a status icon.
     pub fn marked(mark: StatusIcon, title: &str) -> Heading {
-        Heading { state: State { mark, ..State::default() }, ..Heading::plain(title) }
+        let state = State { mark, ..State::default() };
+        Heading { state, place: String::new(), title: title.into(), links: Html::default() }
     }
 
     /// Creates the heading of an API object.
