@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use protocol::{LessonState, TextNode};
 
-use super::{Activity, Arrangement, Page, Tab};
+use super::{Activity, Arrangement, Page, Screen, Tab};
 
 impl Page {
     /// Stores the lesson's state, and shows what a new step is about.
@@ -56,7 +56,14 @@ impl Page {
     pub(super) fn leave_step(&mut self) {
         self.layout.has_opened_step = false;
         self.layout.close_details();
-        if !self.is_authoring() {
+        if self.is_authoring() {
+            return;
+        }
+
+        // The playground keeps its tab, because a folder asks for Files before its new run has opened.
+        if self.screen() == Screen::Play {
+            self.layout.has_editor = false;
+        } else {
             self.close_editor();
         }
     }

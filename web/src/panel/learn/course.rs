@@ -166,11 +166,11 @@ pub fn Course(props: &CourseProps) -> Html {
 
 /// Renders the banner that leads to the guide. Where there is none, it leads to the guide's scenes.
 fn guide_banner() -> Html {
-    let (summary, link) = match guide_links::contents("button primary") {
+    let (summary, link) = match guide_links::contents("button outlined") {
         Some(link) => (t!("guide-summary", count = SCENES.len()), link),
         None => (
             t!("lecture-summary", count = LECTURES[0].len()),
-            html! { <a class="button primary" href={SceneAddress::start_of(0).to_string()}>{ t!("lecture-open") }</a> },
+            html! { <a class="button outlined" href={SceneAddress::start_of(0).to_string()}>{ t!("lecture-open") }</a> },
         ),
     };
 
