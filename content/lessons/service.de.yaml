@@ -114,7 +114,7 @@ steps:
   - {text: Der Selector von storefront passt auf keinen Pod, why: Der Selector ist noch nicht app=website.}
   hints:
   - Dieses Label hängt am Service selbst. Der Selector steht unter `spec`.
-  - Ändere im Editor den Wert unter `spec.selector` und klicke auf **Anwenden**.
+  - Ändere unter **Dateien** den Wert unter `spec.selector` und klicke auf **Anwenden**.
   quiz:
     ask: Was passiert, wenn der Selector eines Service auf keinen Pod passt?
     options:

@@ -32,8 +32,9 @@ const SCREENS = [
   ["a failure in the terminal", (page) => type(page, "kubectl get pod nobody")],
   ["a problem in the editor", (page) => apply(page, "a: b\n  c: d\n")],
   ["a request", async (page) => {
-    await openTab(page, "Traffic");
-    await press(page, "Send");
+    await openTab(page, "Browser");
+    await press(page, "Open http://web");
+    await page.locator(".traces button").first().click();
     await page.locator(".hops").getByText("DNS").first().waitFor();
   }],
   ["the faults", (page) => page.locator("#faults > summary").click()],

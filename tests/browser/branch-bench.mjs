@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { Build, openLive, runCommand, work } from "./bench-waits.mjs";
 import { autosaved } from "./hands.mjs";
+import { openTab } from "./harness.mjs";
 import { baseUrl, close } from "./harness.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -22,7 +23,9 @@ async function prepare(page, url, branches, clockSecondsMin) {
   for (let count = 2; count <= branches; count++) {
     await runCommand(page, `kubectl create configmap try-${count}`);
     await page.locator(".undo button").first().click();
-    await page.locator(".branches > summary", { hasText: String(count) }).waitFor();
+    await openTab(page, "History");
+    await page.locator(".branch-list li").nth(count - 1).waitFor();
+    await openTab(page, "Terminal");
   }
 
   await runCommand(page, `echo ${branches} branches`);
@@ -52,7 +55,9 @@ try {
     for (const run of runs) {
       await build.inTab(1, async (/** @type {Page} */ page) => {
         const { wait_s, clockSeconds } = await openLive(page, run.url, run);
-        assert.equal((await page.locator(".branches li").count()) || 1, run.branches);
+        await openTab(page, "History");
+        await page.locator(".history").waitFor();
+        assert.equal((await page.locator(".branch-list li").count()) || 1, run.branches);
         console.log(`Branches: ${run.branches}. ${clockSeconds} virtual seconds in ${wait_s.toFixed(2)} s.`);
         run.best = Math.min(run.best, wait_s);
       });

@@ -52,9 +52,35 @@ test("the demo application takes an order, and its error page leads to Follow", 
   await visit(page, "wbe");
   await page.getByText("Cluster DNS has no address for wbe").waitFor();
   assert.deepEqual(await violations(page), []);
-  await press(page, "Follow the request");
+  await page.locator(".browser-status .follow").click();
   await page.locator("#told", { hasText: "requests http://wbe/" }).waitFor();
   assertSiteQuiet(opened);
+});
+
+test("one list has the requests of the tab and of the terminal, and a selection limits it", async () => {
+  const { page } = await play();
+  const rows = page.locator(".traces button");
+  await type(page, "kubectl create deployment api --image=nginx; kubectl expose deployment api --port=80 --target-port=8080");
+  await advance(page, STARTUP_SECONDS);
+  await type(page, "kubectl exec deploy/client -- wget -qO- api");
+  await advance(page, 2);
+  await visit(page, "web");
+  await site(page).getByText("Welcome to nginx!").waitFor();
+  assert.match((await rows.allTextContents()).join("\n"), /^.*web.*200 OK.*\n.*api.*refused.*$/);
+
+  await page.locator('.stage [data-key="service/default/api"]').first().dispatchEvent("click");
+  await openTab(page, "Browser");
+  await rows.filter({ hasText: "200 OK" }).waitFor({ state: "detached" });
+  await rows.click();
+  await page.locator(".hops").getByText("dropped").waitFor();
+  assert.deepEqual(await violations(page), []);
+
+  await page.getByLabel("Only api").uncheck();
+  await rows.filter({ hasText: "200 OK" }).waitFor();
+  await page.locator(".request-path .follow").click();
+  await page.getByRole("application", { name: /^Request path diagram/ }).waitFor();
+  await press(page, "Close the path");
+  await site(page).getByText("Welcome to nginx!").waitFor();
 });
 
 test("the address bar shows the page's address, even if that hasn't changed", async () => {
@@ -181,7 +207,7 @@ test("the guide offers each of its four steps once", async () => {
   assert.deepEqual({ ...(await page.locator(".stage").boundingBox()), height: before.height }, before);
   await page.locator("#end-follow").click();
   await guide.getByText("--replicas=6").click();
-  await page.waitForFunction(() => document.querySelector("#speed").value.startsWith("0.25"));
+  await page.waitForFunction(() => document.querySelector("#speed-menu > summary").textContent === "0.25×");
   await waitForOutline(page, "six Pods", (items) => web(items).length >= 6);
   await guide.getByRole("button", { name: /^Power off node-/ }).click();
   await guide.getByText("The clock speeds up").waitFor();

@@ -163,7 +163,7 @@ test("the cluster, settings, lesson, deck and exam that d3f79be5 stored still op
   const { page } = opened;
   const go = (hash) => page.evaluate((hash) => void (location.hash = hash), hash);
 
-  await page.locator(".branches").waitFor();
+  await page.locator(".timeline span.fork").waitFor({ state: "attached" });
   assert.equal(await page.locator("html").getAttribute("data-theme"), "dark");
   await openTab(page, "Terminal");
   await page.locator(".terminal pre", { hasText: "configmap/kept created" }).waitFor();

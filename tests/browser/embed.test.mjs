@@ -270,7 +270,7 @@ test("a figure has the palette and the height of its article, and opens the whol
   await page.evaluate(() => document.querySelector("orrery-cluster").run("kubectl scale deployment web --replicas=5"));
   await page.evaluate(() => document.querySelector("orrery-cluster").pause());
   // The clock stands still once its hand says so.
-  await frame.getByRole("button", { name: "Play" }).waitFor();
+  await frame.getByRole("button", { name: "Resume" }).waitFor();
   const at = await frame.locator(".plinth output").textContent();
   const opening = context.waitForEvent("page");
   await frame.getByRole("link", { name: "Open in Orrery" }).click();

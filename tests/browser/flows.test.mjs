@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { breakIt, clock, help, keys, present, select, settled, tabTo, toStage, transitionsEnded } from "./hands.mjs";
+import { breakIt, clock, help, keys, present, select, setSpeed, settled, tabTo, toStage, transitionsEnded } from "./hands.mjs";
 import { faults } from "./layout.mjs";
 import { apply, assertQuiet, close, openTab, play, press, type, waitForOutline, web } from "./harness.mjs";
 import { roomUrl } from "./room-url.mjs";
@@ -54,7 +54,7 @@ const MISSPELLED = `kubectl patch service web -p '{"spec":{"selector":{"app":"wb
 test("watch a change hop by hop, by mouse", async () => {
   const opened = await play("", { reducedMotion: "no-preference" });
   const { page, items } = opened;
-  await page.getByLabel("Speed").selectOption("2×");
+  await setSpeed(page, "4×");
   await help(page, "Take the tour");
   await page.locator(".tour .run").click();
   await page.locator(".hold .ticket", { hasText: "delete web-…" }).waitFor();
@@ -65,7 +65,7 @@ test("watch a change hop by hop, by mouse", async () => {
   inOrder(await hops(page, () => page.locator("#next-hop").click()), REBORN);
   // The clock goes on at the speed that it had, and nothing was lost.
   await page.getByRole("button", { name: "Pause", exact: true }).waitFor();
-  assert.equal(await page.getByLabel("Speed").inputValue(), "2×");
+  assert.equal(await page.locator("#speed-menu > summary").innerText(), "4×");
   const after = await waitForOutline(page, "three pods of web", (all) => web(all).length === 3);
   const names = web(items).map(({ name }) => name);
   assert.equal(web(after).filter(({ name }) => names.includes(name)).length, 2);
@@ -150,10 +150,10 @@ test("everyday tasks, by mouse", async (t) => {
   const { page } = await play();
 
   await t.test("trace a request, by mouse", async () => {
-    await openTab(page, "Traffic");
-    await press(page, "Send");
-    await page.locator(".traffic").getByText(/200 OK from web-/).first().waitFor();
-    await page.locator(".traffic .follow").click();
+    await openTab(page, "Browser");
+    await press(page, "Open http://web");
+    await page.locator(".traces").getByText(/200 OK from web-/).first().click();
+    await page.locator(".request-path .follow").click();
     inOrder(await hops(page, () => page.locator("#next-hop").click()), WAY);
   });
 
@@ -207,9 +207,10 @@ test("everyday tasks, by keyboard", async (t) => {
     await advance(page, 2);
     await toStage(page);
     await keys(page, "t");
-    await page.waitForFunction(() => document.activeElement?.value === "http://web/");
-    await keys(page, "Enter");
-    await page.locator(".traffic .follow").waitFor();
+    await page.waitForFunction(() => document.activeElement?.matches(".browser-address input"));
+    await keys(page, "ControlOrMeta+a");
+    await page.keyboard.type("web\n");
+    await page.locator(".browser-status .follow").waitFor();
     await tabTo(page, "Follow");
     await keys(page, "Enter");
     inOrder(await hops(page, () => keys(page, "PageDown")), WAY);

@@ -79,6 +79,16 @@ export const settled = (page) =>
     for (let left = 6; left > 0; left--) await frame();
   });
 
+/**
+ * Chooses a speed in the timeline's menu.
+ * @param {import("playwright-core").Page} page
+ * @param {string} name
+ */
+export async function setSpeed(page, name) {
+  await page.locator("#speed-menu > summary").click();
+  await page.locator("#speed-menu").getByRole("button", { name, exact: true }).click();
+}
+
 /** The second that the cluster's clock shows. */
 export async function clock(page) {
   const text = await page.getByLabel("Cluster time").textContent();

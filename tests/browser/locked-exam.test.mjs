@@ -94,7 +94,8 @@ test("no diagram or panel of a locked exam names the cause", async () => {
     await openTab(page, tab);
     await check(tab);
   }
-  await page.locator(".traces").getByText(/refused/).first().waitFor();
+  await page.locator(".traces").getByText(/refused/).first().click();
+  await page.locator(".request-path").waitFor();
   assert.equal(await page.locator(".hops li, button.follow").count(), 0);
 
   await page.keyboard.press("Control+k");

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { diagram, breakIt, clock, select, transitionsEnded } from "./hands.mjs";
+import { breakIt, clock, diagram, select, setSpeed, transitionsEnded } from "./hands.mjs";
 import { SIZES, faults } from "./layout.mjs";
 import { alive, assertQuiet, baseUrl, close, nodesOf, open, openTab, outline, play, podsOf, press, type, waitForOutline, web } from "./harness.mjs";
 
@@ -105,7 +105,7 @@ test("the stage is worked by keyboard while it has the focus", async () => {
   await selected.waitFor({ state: "attached" });
   assert.equal(await selected.count(), 1);
   await page.keyboard.press(" ");
-  await page.getByRole("button", { name: "Play", exact: true }).nth(1).waitFor();
+  await page.getByRole("button", { name: "Resume", exact: true }).waitFor();
   await page.keyboard.press("4");
   await page.locator("button[aria-pressed=true]", { hasText: "Service" }).waitFor();
   await page.keyboard.press("Escape");
@@ -142,18 +142,20 @@ test("the panels of the default cluster", async (t) => {
     assert.equal(await page.locator("#command").inputValue(), "kubectl get pods");
   });
 
-  await t.test("the Traffic tab keeps a typed URL while the cluster runs, and lists the hops of a request to it", async () => {
-    await openTab(page, "Traffic");
-    const counter = page.locator(".traffic p.quiet").first();
+  await t.test("the Browser tab keeps a typed URL while the cluster runs, and lists the hops of a request to it", async () => {
+    await openTab(page, "Browser");
+    const counter = page.locator(".request-totals");
     const before = await counter.textContent();
-    const field = page.getByLabel("to", { exact: true });
+    const field = page.getByLabel("Address", { exact: true });
     await field.fill("http://web/typed");
     await advanceUntil(page, async () => (await counter.textContent()) !== before);
     assert.equal(await field.inputValue(), "http://web/typed");
 
-    await press(page, "Send");
+    await field.press("Enter");
+    await page.locator(".traces button", { hasText: "/typed" }).click();
     const path = page.getByRole("region", { name: "Request path" });
     await path.getByText(/^404 Not Found from web-/).waitFor();
+    for (const rules of await path.getByText("iptables rules", { exact: true }).all()) await rules.click();
     for (const text of [/^DNS$/, /KUBE-SERVICES/, /(?<!not )selected/, /KUBE-SVC-/]) {
       await path.locator(".hops").getByText(text).first().waitFor();
     }
@@ -176,11 +178,11 @@ test("the panels of the default cluster", async (t) => {
 
   await t.test("the fault menu powers off a node, and the speed menu shortens the wait for NotReady", async () => {
     await breakIt(page, "Power off node-2");
-    await page.getByLabel("Speed").selectOption("64×");
+    await setSpeed(page, "16×");
     await advance(page, 0);
     const start = await clock(page);
 
-    await advance(page, 1);
+    await advance(page, 4);
     assert.equal(Math.round((await clock(page)) - start), 64);
     await page.getByRole("treeitem", { name: /^node-2, NotReady/ }).waitFor({ state: "attached" });
   });

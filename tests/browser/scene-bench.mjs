@@ -200,7 +200,7 @@ function playWholeSteps(delayMs) {
   let timer = 0;
 
   const next = () => document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true }));
-  const runOn = () => document.querySelector('.play[aria-label="Play"]')?.dispatchEvent(new MouseEvent("click", { bubbles: true }));
+  const runOn = () => document.querySelector('.play[aria-label="Resume"]')?.dispatchEvent(new MouseEvent("click", { bubbles: true }));
 
   /** @param {MessageEvent} event */
   function onMessage({ data }) {

@@ -62,11 +62,11 @@ const SCREENS = {
     await page.keyboard.press("Escape");
     await diagram(page, "Cluster");
     await page.getByRole("slider", { name: "Time" }).press("PageDown");
-    await page.getByRole("group", { name: "History" }).waitFor();
+    await page.getByRole("group", { name: "Viewing the past" }).waitFor();
   },
   compare: async (page) => {
     await type(page, "kubectl scale deployment web --replicas=5");
-    await page.locator(".branches > summary").click();
+    await openTab(page, "History");
     await press(page, "Compare");
     await page.locator(".differs").waitFor();
   },

@@ -101,7 +101,7 @@ test("a speed that is chosen as a new cluster starts does not stay in the list",
   const { page } = opened;
   await myCluster(page, "New cluster");
   await page.getByRole("button", { name: "Start empty" }).evaluate(async (start) => {
-    const speed = document.querySelector("#speed");
+    const speed = document.querySelector("#speed-menu .choice > :nth-child(3)");
     // As a busy page does, it asks for the next frame only when the model has done both.
     const { postMessage } = Worker.prototype;
     await new Promise((resolve) => {
@@ -112,11 +112,10 @@ test("a speed that is chosen as a new cluster starts does not stay in the list",
         resolve();
       };
     });
-    speed.value = "16×";
-    speed.dispatchEvent(new Event("change", { bubbles: true }));
+    speed.click();
     start.click();
   });
-  await page.waitForFunction(() => document.querySelector("#speed").value === "1×");
+  await page.waitForFunction(() => document.querySelector("#speed-menu > summary").textContent === "1×");
   assertQuiet(opened);
 });
 

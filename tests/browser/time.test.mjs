@@ -3,14 +3,14 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance } from "./clock.mjs";
-import { autosaved, clock, inDetails, keys, place, select, setting, tabTo, transitionsEnded } from "./hands.mjs";
+import { autosaved, clock, inDetails, keys, place, select, setSpeed, setting, tabTo, transitionsEnded } from "./hands.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, close, openTab, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
 
 after(close);
 
 const slider = (page) => page.getByRole("slider", { name: "Time" });
-const bygone = (page) => page.getByRole("group", { name: "History" });
+const bygone = (page) => page.getByRole("group", { name: "Viewing the past" });
 /** The clock stands before this second. */
 const earlier = (page, second) =>
   page.waitForFunction((second) => {
@@ -35,13 +35,15 @@ async function scaled(options, settleSeconds = 0) {
 test("look back, ask there, act there and go on with the old branch, by mouse", async () => {
   const opened = await scaled({}, 5);
   const { page, at } = opened;
+  const boxes = () => Promise.all([page.locator(".stage .canvas").boundingBox(), slider(page).boundingBox()]);
+  const before = await boxes();
   const then = await place(page, at - 3);
   await page.mouse.move(then.x + 60, then.y);
   await page.locator(".hint").waitFor();
   await page.mouse.down();
   await page.mouse.move(then.x, then.y, { steps: 5 });
   await page.mouse.up();
-  await bygone(page).getByText(/Viewing \d/).waitFor();
+  await bygone(page).getByText(/ ago\.$/).waitFor();
   // The clock passes the places on the way of the mouse.
   await earlier(page, at - 2.5);
   await pods(page, 3);
@@ -53,18 +55,20 @@ test("look back, ask there, act there and go on with the old branch, by mouse", 
   await page.locator(".terminal .elsewhere", { hasText: "--replicas=5" }).getByText("later", { exact: true }).waitFor();
   await transitionsEnded(page);
   assert.deepEqual(await faults(page), []);
+  assert.deepEqual(await boxes(), before, "the past moves neither the diagram nor the slider");
 
   await type(page, "kubectl scale deployment web --replicas=1");
   await pods(page, 1);
   await bygone(page).waitFor({ state: "detached" });
   await page.locator(".terminal .elsewhere", { hasText: "--replicas=5" }).getByText("on another branch").waitFor();
-  await page.locator(".branches > summary").click();
+  await openTab(page, "History");
   await page.getByLabel("Name of branch 2").fill("one is enough");
   await page.keyboard.press("Tab");
   await page.locator("span.fork", { hasText: "Original run" }).waitFor();
-  await page.locator(".branches").getByRole("button", { name: "Switch", exact: true }).click();
+  await page.locator(".branch-list").getByRole("button", { name: "Switch", exact: true }).click();
   await pods(page, 5);
   await page.locator("span.fork", { hasText: "one is enough" }).waitFor();
+  assert.deepEqual(await boxes(), before, "nor does a second branch");
   assertQuiet(opened);
 });
 
@@ -75,7 +79,7 @@ test("walk, take back and do again, by keyboard", async () => {
   const now = await clock(page);
   // As quickly as one can, a second at a time, to before the change.
   await keys(page, ...Array(Math.ceil(now - at) + 2).fill("ArrowLeft"));
-  await bygone(page).getByText(/Viewing \d/).waitFor();
+  await bygone(page).getByText(/ ago\.$/).waitFor();
   await earlier(page, at);
   await pods(page, 3);
   await advance(page, 5);
@@ -93,6 +97,28 @@ test("walk, take back and do again, by keyboard", async () => {
   await pods(page, 3);
   await page.getByRole("button", { name: "Redo scale deployment web" }).click();
   await pods(page, 5);
+});
+
+test("the speed menu and its keys change the speed, and a step back or a bookmark leads to the past", async () => {
+  const { page } = await scaled();
+  const menu = page.locator("#speed-menu");
+  await setSpeed(page, "16×");
+  await menu.getByLabel("Speed 16×").waitFor();
+  await keys(page, "[");
+  await menu.getByLabel("Speed 4×").waitFor();
+
+  await openTab(page, "History");
+  await press(page, "Add bookmark");
+  await menu.locator("summary").click();
+  await press(page, "Step back");
+  await bygone(page).waitFor();
+  assert.deepEqual(await violations(page), []);
+  await press(page, "Back to now");
+  await bygone(page).waitFor({ state: "detached" });
+
+  await advance(page, 2);
+  await page.locator(".bookmark-list").getByRole("button", { name: "Show" }).click();
+  await bygone(page).getByText(/ ago\.$/).waitFor();
 });
 
 test("the events follow the slider, a filter acts on both, and those of one object are found", async () => {
@@ -126,8 +152,8 @@ for (const [width, height] of [[1366, 768], [390, 844]]) {
     await bygone(page).waitFor();
     await type(page, "kubectl scale deployment web --replicas=1");
     await pods(page, 1);
-    await page.locator(".branches > summary").click();
-    await page.locator(".branches").getByRole("button", { name: "Compare", exact: true }).click();
+    await openTab(page, "History");
+    await page.locator(".branch-list").getByRole("button", { name: "Compare", exact: true }).click();
     // The other one has three pods still, or five already.
     const rows = page.locator(".differs tr");
     await rows.filter({ hasText: "Deployment web spec.replicas" }).filter({ hasText: /1\s*[35]$/ }).waitFor();
@@ -164,7 +190,7 @@ test("the past has no layout or axe errors in any theme", async () => {
   const { page } = await scaled();
   await slider(page).focus();
   await keys(page, "PageDown");
-  await bygone(page).getByText(/Viewing \d/).waitFor();
+  await bygone(page).getByText(/ ago\.$/).waitFor();
   await advance(page, 0);
 
   for (const [theme, width, height] of [["Light", 1366, 768], ["Dark", 1280, 720], ["Projector", 1920, 1080], ["Light", 390, 844]]) {

@@ -5,7 +5,7 @@ import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
 import { door, keys, tabTo } from "./hands.mjs";
 import { faults } from "./layout.mjs";
-import { assertQuiet, close, open, play, podsOf, press, type, violations, waitForOutline } from "./harness.mjs";
+import { assertQuiet, close, open, openTab, play, podsOf, press, type, violations, waitForOutline } from "./harness.mjs";
 
 after(close);
 
@@ -43,8 +43,11 @@ test("whoever looks at a pupil's cluster comes back to their own with one button
   await type(page, "kubectl scale deployment own --replicas=2");
   await page.getByText("deployment.apps/own scaled").waitFor();
   await page.locator(".undo .button").first().click();
-  const branches = () => page.locator(".branches > summary").innerText();
-  await page.locator(".branches").waitFor();
+  const branches = async () => {
+    await openTab(page, "History");
+    await page.locator(".branch-list").waitFor();
+    return page.locator(".branch-list li").count();
+  };
   const before = await branches();
   await press(page, "Deployment");
   await door(page, "Teach");

@@ -274,7 +274,8 @@ class Walk {
       case "shape":
         return [action(`click ${label}`, click, 0.5), action(`double-click ${label}`, ({ x, y }) => page.mouse.dblclick(x, y), 0.1)];
       default:
-        return [action(`click ${label}`, click)];
+        // At the maximum speed, the test clock never returns.
+        return control.name === "max" ? [] : [action(`click ${label}`, click)];
     }
   }
 

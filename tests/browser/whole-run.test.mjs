@@ -51,16 +51,16 @@ test("a prepared demo keeps its branch, bookmark and output through a lesson and
     for (const name of ["prepared", "improvised"]) await created(page, name).waitFor({ state: "attached" });
   }
 
-  await page.locator(".branches > summary").click();
+  await openTab(page, "History");
   await press(page, "Switch");
   await type(page, "kubectl get configmap prepared -o jsonpath='found {.metadata.name}'");
   await page.locator(".terminal pre", { hasText: "found prepared" }).waitFor();
   await storedRun(page, ({ text }) => text.includes("found") && text.includes('"bookmarks":[[0,'));
 
   page.once("dialog", (/** @type {import("playwright-core").Dialog} */ dialog) => dialog.accept());
-  await page.locator(".branches > summary").click();
+  await openTab(page, "History");
   await press(page, "Delete");
-  await page.locator(".branches").waitFor({ state: "detached" });
+  await page.locator(".branch-list").waitFor({ state: "detached" });
   assertQuiet(opened);
 });
 

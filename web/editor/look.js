@@ -16,7 +16,7 @@ export const look = EditorView.theme({
   "&": { height: "100%", color: "var(--ink)", backgroundColor: "var(--panel)", fontSize: "var(--type-code)" },
   "&.cm-focused": { outline: "none" },
   ".cm-scroller": { fontFamily: "var(--mono)", lineHeight: "1.5" },
-  ".cm-content": { caretColor: "var(--ink)", padding: "6px 0" },
+  ".cm-content": { caretColor: "var(--ink)", padding: "2px 0 6px" },
   ".cm-cursor": { borderLeftColor: "var(--ink)", borderLeftWidth: "2px" },
   "&.cm-focused .cm-vimCursorLayer .cm-fat-cursor": { background: "var(--ink)", color: "var(--panel) !important" },
   "&:not(.cm-focused) .cm-vimCursorLayer .cm-fat-cursor": { outlineColor: "var(--quiet)" },

@@ -13,4 +13,3 @@ browser-page = Vom Cluster ausgelieferte Seite
 browser-from = von
 browser-open = { $url } öffnen
 browser-demo = Demo-Anwendung installieren
-browser-follow = Der Anfrage folgen

@@ -2,6 +2,7 @@
 
 futures-open = Zwei Verläufe vergleichen
 futures-open-hint = Hier verzweigen, eine Sache ändern und beide Cluster laufen sehen
+futures-terminal = Befehl eingeben
 futures-title = Zwei Verläufe
 futures-heading = { $title }: zwei Verläufe
 futures-prompt = Verzweigt bei { $time }. Ändere eine Sache im Diagramm, per Befehl oder Störung.

@@ -1,5 +1,4 @@
 web-panel-editor = Editor
-web-panel-traffic = Traffic
 web-panel-events = Ereignisse
 web-differences = Unterschiede
 
@@ -131,17 +130,19 @@ web-terminal-key-row = Zusatztasten
 web-terminal-completions = Vervollständigungen
 web-terminal-keys = Tab vervollständigt, Strg-R durchsucht den Verlauf. Um das Feld zu verlassen, drücke Escape und dann Tab.
 
-web-traffic-from = Von
-web-traffic-to = an
-web-traffic-send = Senden
 web-traffic-totals = Clients haben { $all ->
     [one] 1 Anfrage
    *[other] { $all } Anfragen
 } gesendet; fehlgeschlagen: { $lost }.
 web-traffic-requests = Anfragen
 web-traffic-path = Weg der Anfrage
-web-traffic-empty = Sende eine Anfrage, um jede ihrer Stationen zu sehen.
-web-traffic-took = in { $duration }
+web-traffic-empty = Öffne eine Adresse oder führe curl im Terminal aus. Ein Klick auf die Anfrage zeigt dann hier ihren Weg.
+web-traffic-only = Nur { $name }
+web-traffic-summary = { $url } · gesendet von { $client } · { $duration }
+web-traffic-outside = außerhalb des Clusters
+web-traffic-hops = Stationen
+web-traffic-rules = iptables-Regeln
+web-traffic-close = Weg schließen
 web-traffic-passed = passiert
 web-traffic-selected = ausgewählt
 web-traffic-skipped = nicht ausgewählt

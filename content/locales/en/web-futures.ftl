@@ -2,6 +2,7 @@
 
 futures-open = Compare two futures
 futures-open-hint = Fork this moment, change one thing, and watch both clusters run
+futures-terminal = Type a command
 futures-title = Two futures
 futures-heading = { $title }: two futures
 futures-prompt = Forked at { $time }. Change one thing with a handle, a command or a fault.

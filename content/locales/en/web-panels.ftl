@@ -1,5 +1,4 @@
 web-panel-editor = Editor
-web-panel-traffic = Traffic
 web-panel-events = Events
 web-differences = Differences
 
@@ -139,9 +138,10 @@ web-traffic-requests = Requests
 web-traffic-path = Request path
 web-traffic-empty = Open an address, or run curl in the terminal. Then click the request here to see its path.
 web-traffic-only = Only { $name }
-web-traffic-summary = { $url } from { $client }, in { $duration }
+web-traffic-summary = { $url } · sent from { $client } · { $duration }
 web-traffic-outside = outside the cluster
 web-traffic-hops = Hops
+web-traffic-rules = iptables rules
 web-traffic-close = Close the path
 web-traffic-passed = passed
 web-traffic-selected = selected

@@ -51,6 +51,11 @@ impl Page {
         Rc::make_mut(&mut self.terminal).hear(message, shown);
         self.limit_output();
 
+        // Like Vim, the pager takes the whole column.
+        if opens_pager && self.arrangement() == super::Arrangement::Columns {
+            self.open_tab(Tab::Terminal);
+        }
+
         // Only the terminal can stop a command that is still running.
         if attaches && self.screen() == super::Screen::Play && !self.editor_replaces_terminal() {
             self.reveal(Tab::Terminal);

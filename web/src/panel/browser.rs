@@ -256,9 +256,14 @@ fn ClientSelect(props: &ClientSelectProps) -> Html {
         options.push((key.clone().into(), label.clone().into()));
     }
     let value = (*chosen).clone();
+    let url = page.map(|page| page.url.clone());
     let onchoose = Callback::from(move |key: String| {
         chosen.set(key.clone().into());
         bus.send.emit(Command::Browser(BrowserCommand::Client(key)));
+        // That reloads with a dry run, whose path the list wouldn't have.
+        if let Some(url) = &url {
+            open(&bus, url);
+        }
     });
     html! { <Select label={t!("browser-client")} {options} {value} {onchoose} /> }
 }

@@ -8,8 +8,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::canvas::found;
-use crate::page::Bus;
+use crate::canvas::{focus, found};
+use crate::icon::{self, icon};
+use crate::page::{Action, Bus, StageAction};
 use crate::panel::gate::{self, Cleared};
 use crate::panel::share::url;
 
@@ -35,6 +36,10 @@ pub fn Resilience(props: &ResilienceProps) -> Html {
         // Focusing fails only for an element that can't have the focus.
         let _ = id.and_then(|id| found(&format!("#{id}"))).map(|button| button.focus());
     });
+    let close = bus.act.reform(|_: MouseEvent| {
+        focus(".tab-bar .tab.open");
+        Action::Stage(StageAction::Resources(None))
+    });
     let onclick = Callback::from(move |event: MouseEvent| {
         press(&bus, &event);
     });
@@ -43,6 +48,7 @@ pub fn Resilience(props: &ResilienceProps) -> Html {
     };
     html! {
         <section class="stage resilience" aria-label={t!("web-resilience")} {onclick}>
+            <button type="button" class="button outlined close-resilience" onclick={close}>{ icon(icon::CLOSE) }{ t!("web-close") }</button>
             { part(0) }{ part(1) }
             <div class="panes">{ part(2) }{ part(3) }</div>
         </section>

@@ -1,5 +1,6 @@
 //! The timeline's slider, with event markers and the newest other branch below it.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use i18n::t;
@@ -20,6 +21,8 @@ const PAGE: i64 = 10;
 const BRANCH_Y: f64 = 31.0;
 /// A click within this many pixels of that branch's line seeks on it.
 const BRANCH_REACH: f64 = 3.0;
+/// Where that branch's name takes the place of tick labels, as shares of the slider from the branch's end.
+const BRANCH_NAME: Range<f64> = -0.03..0.18;
 /// The height of the tick labels at the bottom. Dragging there selects a range without Shift, which
 /// touch screens lack.
 const TIMES: f64 = 14.0;
@@ -286,13 +289,21 @@ fn Marks(props: &MarksProps) -> Html {
         let (from, to) = (x(track.parted(*shown, branch.id)), x(branch.end));
         format!("M{from:.1} 24L{:.1} {BRANCH_Y}H{to:.1}", from + 4.0)
     });
+    let is_covered = |at: Micros| {
+        other.is_some_and(|branch| {
+            BRANCH_NAME.contains(&(scale.share(at) - scale.share(branch.end)))
+        })
+    };
+
     html! {
         <>
             <svg viewBox="0 0 1000 48" preserveAspectRatio="none" aria-hidden="true">
                 <path d={quiet} /><path class="own" d={selected_event} /><path class="bad" d={bad} />
                 { for fork.map(|d| html! { <path class="fork" {d} /> }) }
             </svg>
-            { for scale.times().map(|(_, at)| html! { <span class="hour" style={place(at)}>{ minutes(at) }</span> }) }
+            { for scale.times().map(|(_, at)| html! {
+                <span class={classes!("hour", is_covered(at).then_some("covered"))} style={place(at)}>{ minutes(at) }</span>
+            }) }
             if let Some(branch) = other.filter(|branch| has(branch.end)) {
                 <span class="fork" style={place(branch.end)}>{ &branch.name }</span>
             }

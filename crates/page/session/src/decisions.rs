@@ -128,11 +128,14 @@ impl Decisions {
             views.frame_with(&ClusterFacts(displayed.feed, displayed.cluster), Some(&source));
         let searched = source.searched.into_inner();
 
-        let asked: Vec<Query> =
-            views.cursors().flat_map(|cursor| &cursor.queries).cloned().collect();
+        let asked = views.cursors().flat_map(|cursor| &cursor.queries).cloned();
+        let asked: Vec<Query> = asked.chain([user_requests()]).collect();
         displayed.cluster.track_only(&asked);
         for (query, found) in searched {
             displayed.cluster.track(query, found);
+        }
+        if !displayed.cluster.is_tracking(&user_requests()) {
+            displayed.cluster.track(user_requests(), None);
         }
         self.drawn = matches(views, displayed.cluster);
         frame
@@ -184,6 +187,13 @@ impl Decisions {
             self.release(views);
         }
     }
+}
+
+/// Returns the query for the user's network requests, which the displayed cluster always tracks.
+///
+/// It has no match from before that began. Its bound keeps it apart from a diagram's query, which must.
+pub fn user_requests() -> Query {
+    Query::all(Topic::Network).by_user().after(Position::start_of(Instant::START))
 }
 
 /// Returns the position of the latest match of each of the open diagram's queries.

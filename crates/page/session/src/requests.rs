@@ -11,9 +11,10 @@ use base::Instant;
 use cluster::Asked;
 use cluster::decisions::{Decision, NetworkRequest, Position, Report, Sort};
 use network::Trace;
-use protocol::{FollowState, Key, Message};
+use protocol::{FollowState, Key, Message, View};
 use viewmodel::Source as _;
 
+use crate::decisions::user_requests;
 use crate::feed;
 use crate::host::{CommandContext, sender};
 use crate::source::ClusterSource;
@@ -86,6 +87,8 @@ impl CommandContext<'_> {
             }
         };
 
+        // A command that is still running didn't send this request.
+        self.run.decisions.take_new(&self.run.cluster, View::RequestPath);
         self.report_request(sender(&from), &url);
         let views = &mut self.run.views;
         match sender(&from).split_once('/') {
@@ -138,6 +141,22 @@ impl CommandContext<'_> {
             if asked.from.is_empty() { TERMINAL.into() } else { format!("pod/{}", asked.from) };
         let number = self.send_trace(asked.at, from, asked.url.to_string(), &asked.trace);
         self.out.push(Message::Asked { line, number });
+    }
+
+    /// Reports the trace of the latest request that a command has sent from a container, if that is new.
+    pub(crate) fn report_container_request(&mut self) {
+        let cluster = &self.run.cluster;
+        if self.run.copy_ends().is_some() || !self.run.decisions.has_new_request(cluster) {
+            return;
+        }
+
+        if let Some(decision) = cluster.latest_decision(&user_requests()).cloned()
+            && let Report::NetworkRequest(request) = &decision.report
+            && let Some(pod) = &request.pod
+        {
+            let from = viewmodel::key_of(Pod::INFO, pod);
+            self.send_trace(decision.position.at, from, request.url.clone(), &request.trace);
+        }
     }
 
     /// Stores a trace and sends it to the page. Returns its ID.
@@ -199,6 +218,19 @@ mod tests {
         board.apply(&ViewFrame { view, reset: None, answer: None, grid: None, choices: None, ops });
         let drawn = svg(&layout(view, &board, Size { w: 994.0, h: 580.0 }), &board.answer, "");
         assert_eq!(drawn.contains("all requests go to one Pod"), want, "{command}");
+    }
+
+    #[test]
+    fn a_request_from_a_container_reaches_the_page_with_its_service() {
+        let mut page = Page::open(Start::File(EXAMPLE.into()));
+        page.until("the clients ask", |page| page.requests.all > page.requests.lost);
+
+        page.run("kubectl exec deploy/client -- wget -qO- web");
+        page.until("the request is reported", |page| page.trace.is_some());
+
+        let trace = page.trace.take().unwrap();
+        assert!(trace.from.starts_with("pod/default/client-"), "{trace:?}");
+        assert!(trace.services.contains(&"service/default/web".to_owned()), "{trace:?}");
     }
 
     #[test]

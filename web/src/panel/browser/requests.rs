@@ -134,7 +134,10 @@ fn hop_row(hop: &Hop, bus: &Bus) -> Html {
                 { place }<span class="quiet">{ format!(" {word}, {}", duration(hop.after)) }</span>
                 <p>{ &hop.text }</p>
                 if !hop.rules.is_empty() {
-                    <pre>{ hop.rules.join("\n") }</pre>
+                    <details>
+                        <summary class="more">{ t!("web-traffic-rules") }</summary>
+                        <pre>{ hop.rules.join("\n") }</pre>
+                    </details>
                 }
             </div>
         </li>

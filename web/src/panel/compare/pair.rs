@@ -9,7 +9,7 @@ use protocol::{Command, FuturesCommand, TimeCommand};
 use yew::prelude::*;
 
 use crate::canvas::{Canvas, CanvasProps, focus};
-use crate::page::{Bus, Page, Screen};
+use crate::page::{Action, Bus, Column, LayoutAction, Page, Screen, Tab};
 use crate::panel::futures;
 
 /// Renders both sides in place of the diagram. With `pane`, they are laid out as in a still of that size.
@@ -47,10 +47,17 @@ fn header(page: &Page, bus: &Bus) -> Html {
         focus(".tab-bar .tab.open");
         Command::Time(stop.clone())
     });
+    let show_terminal = bus.act.reform(|_: MouseEvent| {
+        focus("#command");
+        Action::Layout(LayoutAction::Reveal(Tab::Terminal))
+    });
 
     html! {
         <header>
             <p role="status" title={sentence.clone()}>{ sentence }</p>
+            if page.run.time.futures().is_some() && page.expanded() == Some(Column::Diagram) {
+                <button type="button" class="button" onclick={show_terminal}>{ t!("futures-terminal") }</button>
+            }
             <button type="button" id="end-futures" class="button primary" {onclick}>{ t!("web-history-stop-comparing") }</button>
         </header>
     }

@@ -106,7 +106,10 @@ impl CommandContext<'_> {
                         self.run.mark_late_change();
                     }
                     let expects_refusals = self.expects_refusals(&output);
-                    output.asked.into_iter().for_each(|asked| self.asked(id, *asked));
+                    match output.asked {
+                        Some(asked) => self.asked(id, *asked),
+                        None => self.report_container_request(),
+                    }
                     self.link_decisions(id, expects_refusals);
                 }
                 Some(OutputTarget::Editor(yaml, reports)) => {
