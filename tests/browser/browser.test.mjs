@@ -1,4 +1,4 @@
-// The Browser tab, Present mode's controls, the guide for a first visit and the steps of a shared link.
+// The Browser tab, Present mode's controls and the guide for a first visit.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
@@ -214,21 +214,4 @@ test("the guide offers each of its four steps once", async () => {
   await press(page, "Open the lessons");
   await page.locator(".desk.learning").waitFor();
   assert.equal(await page.evaluate(() => localStorage.getItem("orrery:guide")), "4");
-});
-
-test("a shared link lists its author's steps and replays them", async () => {
-  const { page, release } = await play();
-  await type(page, "kubectl scale deployment web --replicas=5");
-  await page.locator(".typed .follow").waitFor();
-  await breakIt(page, "Power off node-1");
-  await press(page, "Share");
-  await page.waitForFunction(() => document.querySelector("dialog .linkrow input")?.value.includes("#"));
-  const link = await page.getByLabel("Link", { exact: true }).inputValue();
-  await release();
-  const guest = (await open(new URL(link).hash)).page;
-  await guest.locator(".link-steps li").first().waitFor();
-  assert.match(await guest.locator(".link-steps ol").innerText(), /kubectl scale deployment web --replicas=5.*node-1/s);
-  await press(guest, "Replay the steps");
-  await guest.locator(".link-steps [aria-current]").waitFor({ state: "detached" });
-  await advanceUntil(guest, guest.locator(".link-steps li:last-child[aria-current]"), { stepSeconds: 0.5 });
 });

@@ -162,7 +162,7 @@ test("what Share gives for an article is a figure of this cluster, with the diag
   const own = await play();
   await press(own.page, "Deployment");
   await press(own.page, "Share");
-  await press(own.page, "Embed code");
+  await press(own.page, "Embed");
   assert.ok((await own.page.locator("#embed-code").inputValue()).length < 1000);
   await own.page.getByLabel(/^Preview image/).check();
   await own.page.getByText("Checking for credentials").waitFor({ state: "detached" });
@@ -189,7 +189,7 @@ test("a preview image shows the diagram at rest", async () => {
   await type(page, "kubectl scale deployment web --replicas=4");
   await advanceUntil(page, async () => (await page.locator('[role=treeitem][data-key^="pod/default/web-"]').count()) === 4);
   await press(page, "Share");
-  await press(page, "Embed code");
+  await press(page, "Embed");
   await page.getByLabel(/^Preview image/).check();
   await page.getByText("Checking for credentials").waitFor({ state: "detached" });
   const code = await page.locator("#embed-code").inputValue();

@@ -67,6 +67,7 @@ test("Share lists the link's files and Secrets, without the files that the chart
   await page.locator(".terminal").getByText("STATUS: deployed").waitFor();
 
   await press(page, "Share");
+  await press(page, "Contents");
   const contents = page.getByRole("region", { name: "The recipient can read" });
   await contents.getByText("app/values.yaml").waitFor();
   assert.deepEqual(await contents.locator("code").allTextContents(), [

@@ -29,13 +29,14 @@ test("a link, a file, a QR code and a crash report name a credential and ask fir
   }
 
   await press(page, "Share");
-  await asks("dialog", "#share-link, .scan");
+  await asks("dialog", "#share-link");
   await page.getByRole("list", { name: "1 file is left out" }).getByText("app/k8s/app.yaml").waitFor();
   assert.deepEqual(await violations(page), []);
   await page.getByText("Choose the files to share").click();
   await page.getByRole("checkbox", { name: "app/.env" }).click();
   await page.locator("#share-link").waitFor();
 
+  await press(page, "File");
   const [shared] = await Promise.all([page.waitForEvent("download"), press(page, "Save as file")]);
   assert.match(readFileSync(await shared.path(), "utf8"), /app\/\.env.*The sender left this file's contents out/);
   await keys(page, "Escape");
@@ -50,6 +51,7 @@ test("a link, a file, a QR code and a crash report name a credential and ask fir
   // The choice outlasts the dialog.
   await press(page, "Share");
   await page.locator("#share-link").waitFor();
+  await press(page, "Contents");
   await page.getByText("Choose the files to share").click();
   await page.getByRole("checkbox", { name: "app/.env", checked: false }).click();
   await asks("dialog", "#share-link");
@@ -67,6 +69,21 @@ test("a link, a file, a QR code and a crash report name a credential and ask fir
   await asks("dialog", ".crashlog");
   await press(page, "Continue anyway");
   await page.locator(".crashlog").waitFor();
+});
+
+test("a link whose output has a credential is copied only after consent", async () => {
+  const { page } = await play();
+  await type(page, "kubectl create token default");
+  await page.locator(".terminal pre", { hasText: "eyJ" }).waitFor();
+
+  await press(page, "Share");
+  await page.getByRole("list", { name: "Likely credentials" }).getByText(/output/i).waitFor();
+  await page.getByRole("dialog").getByRole("button", { name: "Copy", exact: true }).click();
+  await page.getByText("Not copied yet.").waitFor();
+  assert.equal(await page.getByLabel("Link", { exact: true }).inputValue(), "");
+
+  await press(page, "Continue anyway");
+  await page.getByText("Copied", { exact: true }).waitFor();
 });
 
 test("a presentation link has what was typed in Present, asks first, and opens with its bookmark", async () => {
@@ -99,5 +116,6 @@ test("Share doesn't rule out that a file is in the link if it was rewritten afte
   await page.locator("#dock-editor .cm-content").first().fill("# Nothing");
 
   await press(page, "Share");
+  await press(page, "Contents");
   await page.getByRole("list", { name: "1 file is left out, unless you applied it" }).getByText("map.yaml").waitFor();
 });

@@ -80,8 +80,8 @@ export const GUIDE_PICTURES = {
       await page.locator('.stage [data-key="service/default/web"]').first().click();
 
       await page.getByText("Share", { exact: true }).first().click();
-      await page.getByText("Scan to open").waitFor();
-      await page.getByRole("textbox", { name: /ask a question/ }).fill("Why does this Service have no endpoints?");
+      await page.getByLabel("Your question").fill("Why does this Service have no endpoints?");
+      await page.locator("#share-link").waitFor();
     },
   },
   resilience: {

@@ -7,7 +7,7 @@ import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
 import { autosaved, keys, tabTo, toStage, transitionsEnded } from "./hands.mjs";
-import { alive, assertQuiet, close, open, play, podsOf, press, type, waitForOutline } from "./harness.mjs";
+import { alive, assertQuiet, close, open, play, podsOf, press, type, violations, waitForOutline } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
 after(close);
@@ -33,7 +33,7 @@ async function askAndAnswer(use, fill) {
   await asker.page.getByRole("heading", { name: /nobody can open it/ }).waitFor();
   await use(button(asker.page, "Share"));
   const plain = await linkOf(asker.page);
-  await fill(asker.page.getByLabel("Or ask a question about this cluster"), QUESTION);
+  await fill(asker.page.getByLabel("Your question"), QUESTION);
   const question = await linkOf(asker.page, plain);
   assert.ok(question.length <= 300, `${question.length} characters`);
   assertQuiet(asker);
@@ -56,7 +56,7 @@ async function askAndAnswer(use, fill) {
   const back = await open(fragment(answer));
   const answered = back.page.getByRole("region", { name: "Answer", exact: true });
   await answered.getByText("A typo in the selector.").waitFor();
-  await answered.getByText("1 command").waitFor();
+  assert.match(await back.page.locator(".terminal").innerText(), /Commands of the answer\s+\$ kubectl/);
   await back.page.locator(".twin").waitFor();
   assertQuiet(back);
   return { page: back.page, answered };
@@ -65,7 +65,8 @@ async function askAndAnswer(use, fill) {
 test("a question is answered and the answer taken over, by mouse", async () => {
   const fill = async (field, text) => {
     await field.fill(text);
-    await field.locator("xpath=ancestor::form").getByRole("button").click();
+    await field.locator("xpath=ancestor::form").getByRole("button", { name: "Copy" }).click();
+    await field.page().getByText("Copied", { exact: true }).waitFor();
   };
   const { page, answered } = await askAndAnswer((found) => found.click(), fill);
   await answered.getByRole("button", { name: "After" }).click();
@@ -85,6 +86,7 @@ test("a question is answered and the answer taken over, by keyboard", async () =
     await field.focus();
     await field.page().keyboard.type(text);
     await field.press("Enter");
+    await field.page().getByText("Copied", { exact: true }).waitFor();
   };
   const { page, answered } = await askAndAnswer(use, fill);
   await answered.getByRole("button", { name: "Before" }).focus();
@@ -92,6 +94,46 @@ test("a question is answered and the answer taken over, by keyboard", async () =
   await keys(page, "Enter");
   await answered.waitFor({ state: "detached" });
 });
+
+for (const size of [{ width: 1366, height: 650 }, { width: 390, height: 664 }]) {
+  test(`a link opens with the sender's question, commands and output, at ${size.width} pixels`, async () => {
+    const question = `<b>Why</b> ${"does this command fail? ".repeat(16)}`.trim();
+    const sender = await play("", size);
+    await type(sender.page, "kubectl get nodes -o name; echo '<i>text</i>'");
+    await type(sender.page, "kubectl get pdos");
+    await sender.page.locator(".terminal .failed").waitFor();
+    await press(sender.page, "Share");
+    await sender.page.getByLabel("Your question").fill(question);
+    const link = await linkOf(sender.page);
+    assert.ok(await sender.page.getByRole("dialog").evaluate((dialog) => dialog.scrollHeight <= dialog.clientHeight));
+    await sender.release();
+
+    const recipient = await open(fragment(link), size);
+    const { page } = recipient;
+    const card = page.getByRole("region", { name: "Question", exact: true });
+    const check = async () => {
+      await card.getByText(question).waitFor();
+      await page.locator(".terminal .failed", { hasText: "pdos" }).waitFor();
+      assert.ok(await card.evaluate((card) => card.scrollHeight <= card.clientHeight), "the whole question is visible");
+      assert.equal(await page.locator(".terminal pre", { hasText: /node\/node-1[^]*<i>text<\/i>/ }).count(), 1);
+    };
+    await check();
+    assert.deepEqual(await violations(page), []);
+
+    await type(page, "echo mine");
+    await autosaved(page, "echo mine");
+    await page.reload();
+    await page.getByText("Your cluster is as it was last saved.").waitFor();
+    await check();
+    assert.match(await page.locator(".terminal").innerText(), /End of the replayed commands\s+\$ echo mine/);
+
+    const box = await page.locator(".stage .canvas").boundingBox();
+    await card.getByRole("button", { name: "Close" }).click();
+    await card.waitFor({ state: "detached" });
+    assert.deepEqual(await page.locator(".stage .canvas").boundingBox(), box);
+    assertQuiet(recipient);
+  });
+}
 
 const copied = (items) => podsOf(items, "shop").filter(({ status }) => status === "Running").length === 2;
 
@@ -141,7 +183,7 @@ test("a link, a damaged one and a lesson leave the way back to what was done", a
   await waitForOutline(page, "the own pod again", own);
 });
 
-test("the share dialog makes a class link of the lesson that runs, and of a cluster without one", async () => {
+test("the share dialog makes a class link of the lesson that runs", async () => {
   const teacher = await open("#lesson/does-not-start");
   await teacher.page.locator(".lesson .prose").waitFor();
   await press(teacher.page, "Share");
@@ -156,14 +198,6 @@ test("the share dialog makes a class link of the lesson that runs, and of a clus
   await pupil.page.getByLabel("Name", { exact: true }).fill("Anna");
   await pupil.page.keyboard.press("Enter");
   await pupil.page.getByRole("button", { name: "Submit" }).waitFor();
-  await pupil.release();
-
-  const { page } = await play();
-  await press(page, "Share");
-  const plain = fragment(await linkOf(page));
-  await press(page, "Class link");
-  assert.equal(fragment(await page.getByRole("textbox", { name: "Class link" }).inputValue()), plain);
-  await page.getByText("To collect submissions, record a lesson first").waitFor();
 });
 
 test("a run is saved as a file and opens again", async () => {
@@ -171,6 +205,7 @@ test("a run is saved as a file and opens again", async () => {
   await type(page, "kubectl create deployment own --image=nginx");
   await press(page, "Share");
   const download = page.waitForEvent("download");
+  await press(page, "File");
   await press(page, "Save as file");
   const text = readFileSync(await (await download).path(), "utf8");
   assert.match(text, /^# A run of Orrery\./);

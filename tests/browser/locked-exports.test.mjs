@@ -40,6 +40,8 @@ async function files(page) {
   await autosaved(page, "my-work");
 
   await press(page, "Share");
+  await page.locator("#share-link").waitFor();
+  await press(page, "File");
   const shared = await download(page, page.getByRole("button", { name: "Save as file" }));
   await myCluster(page, "All clusters");
   return [shared, await download(page, page.locator(".saved-runs .open").getByRole("button", { name: "Download" }))];

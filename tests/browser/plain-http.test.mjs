@@ -24,6 +24,7 @@ test("over plain HTTP, a run is saved, its link is copied and opens, and so do a
   await advanceUntil(page, () => page.locator(ownPod).count());
 
   await press(page, "Share");
+  await press(page, "QR code");
   await page.locator(".scan svg").waitFor();
   const link = await page.locator("#share-link").inputValue();
   await page.evaluate(() => addEventListener("copy", () => (document.body.dataset.copied = String(getSelection()))));
@@ -45,7 +46,7 @@ test("on loopback, Share and Present say why they have no QR code", async () => 
   const { page } = await play();
   for (const name of ["Share", "Present"]) {
     await find(page, name);
-    await page.getByText("Why no QR code?").click();
+    await page.getByText(name === "Share" ? "QR code" : "Why no QR code?", { exact: true }).click();
     await page.getByText("cargo xtask play --release --host").waitFor();
     assert.equal(await page.getByRole("img", { name: "QR code" }).count(), 0);
     assert.deepEqual(await violations(page), []);

@@ -55,17 +55,12 @@ test("a link opens the same run in another browser: the same pods and the same t
   await waitForOutline(page, "two pods of shared", (items) => podsOf(items).filter(runs).length === 2);
   await press(page, "Pause");
   await press(page, "Share");
-  const link = await page.getByLabel("Link", { exact: true }).inputValue();
+  const link = await page.locator("#share-link").inputValue();
   assert.ok(link.startsWith(`${await baseUrl()}#1`), link);
-  const trace = await page.locator("#share-trace").textContent();
-  assert.match(trace, /^[0-9a-f]{16}$/);
   await release();
 
   const again = await open(link.slice(link.indexOf("#")));
   await again.page.getByRole("status").getByText("The state matches the original.").waitFor();
-  await press(again.page, "Share");
-  assert.equal(await again.page.locator("#share-trace").textContent(), trace);
-  await again.page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
   const names = (items) => podsOf(items).map(({ namespace, name }) => `${namespace}/${name}`).sort();
   const all = names(items);
   const copy = names(await waitForOutline(again.page, "the pods of the first page", (found) => all.every((name) => names(found).includes(name))));
@@ -77,13 +72,13 @@ test("a link to the start opens before anything was done", async () => {
   const { page, release } = await play();
   await type(page, "kubectl create deployment shared --image=nginx:1.27");
   await press(page, "Share");
-  await press(page, "Embed code");
+  await press(page, "Embed");
   await page.getByRole("dialog").getByLabel("Timeline", { exact: true }).check();
-  await press(page, "From the start");
+  await page.getByLabel("From the start").click();
   await advance(page, 0);
-  await page.getByText("without your actions").waitFor();
+  await page.getByText("without your commands").waitFor();
   assert.match(await page.locator("#embed-code").inputValue(), / timeline src=/);
-  const link = await page.getByLabel("Link", { exact: true }).inputValue();
+  const link = await page.locator("#share-link").inputValue();
   await release();
 
   const again = await open(link.slice(link.indexOf("#")));

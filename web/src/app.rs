@@ -68,7 +68,7 @@ pub fn App() -> Html {
     let faults = use_memo(faults, Vec::clone);
 
     let is_presenting = page.screen() == Screen::Present;
-    let has_bar = (page.question.is_some() || page.visit.is_some()) && !is_presenting;
+    let has_bar = page.visit.is_some() && !is_presenting;
     let class = classes!(
         "app",
         is_presenting.then_some("present"),

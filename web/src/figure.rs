@@ -5,6 +5,7 @@
 //! player, or with `bare` only its diagram. `web/embed/frame.js` talks to the host page.
 
 mod bare;
+mod replay_button;
 
 use i18n::t;
 use protocol::{Action, Command, ROWS, SCENE, SCENES, SceneAddress, Stop, UserAction, View};
@@ -20,7 +21,6 @@ use crate::panel::crash::Crash;
 use crate::panel::details::action_button;
 use crate::panel::editor::Editor;
 use crate::panel::faults;
-use crate::panel::link_steps::ReplayButton;
 use crate::panel::present::command::{CommandLine, SceneLine};
 use crate::panel::scene_stage::scene_stage;
 use crate::panel::terminal::{self, Terminal};
@@ -30,6 +30,7 @@ use crate::run_address;
 use crate::status_icon::Symbol;
 use crate::timeline::{Timeline, play};
 use crate::window_events::use_window_event;
+use replay_button::ReplayButton;
 
 /// Starts the page as a figure.
 pub fn render() {
@@ -186,7 +187,7 @@ fn cluster(page: &Page, bus: &Bus) -> Html {
 /// Returns whether the last command has a result that the diagram doesn't show: it failed, or it
 /// only printed something.
 fn has_unseen_result(page: &Page) -> bool {
-    let last = page.terminal.tab().entries.last();
+    let last = page.terminal.tab().entries.last().filter(|entry| !entry.is_note);
     last.is_some_and(|entry| entry.has_failed() || entry.code.is_some() && entry.follow.is_none())
 }
 

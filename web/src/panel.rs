@@ -25,7 +25,6 @@ pub mod help;
 pub mod history;
 pub mod learn;
 pub mod link_contents;
-pub mod link_steps;
 pub mod my_clusters;
 pub mod new_cluster;
 pub mod object_tree;

@@ -26,3 +26,16 @@ injected-vm-terminated = Die VM von { $node } wurde gelöscht.
 injected-cloud-unreachable = Die API des Cloud-Providers ist nicht erreichbar.
 injected-cloud-reachable = Die API des Cloud-Providers ist wieder erreichbar.
 injected-process-killed = Der Prozess in { $namespace }/{ $pod } wurde beendet.
+
+transcript-start = Befehle, die zu diesem Cluster geführt haben
+transcript-answer = Befehle der Antwort
+transcript-end = Ende der wiederholten Befehle
+transcript-commands-left-out = { $count ->
+    [one] 1 früherer Befehl lief auch, wird aber nicht angezeigt
+   *[other] { $count } frühere Befehle liefen auch, werden aber nicht angezeigt
+}
+transcript-lines-left-out = { $count ->
+    [one] 1 frühere Zeile wird nicht angezeigt
+   *[other] { $count } frühere Zeilen werden nicht angezeigt
+}
+transcript-command-cut = Der Rest dieses Befehls wird nicht angezeigt

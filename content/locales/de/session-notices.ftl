@@ -23,6 +23,7 @@ open-lecture-download = Die Vorlesung konnte nicht heruntergeladen werden. Prüf
 open-unknown-lesson = Es gibt keine Lektion namens „{ $name }“.
 open-remote-unknown = Diese Datei lässt sich nicht öffnen, weil sie weder Szenario noch Lektion, Kurs, gespeicherter Lauf oder Kubernetes-Manifest ist.
 problems-none = Nichts schlägt fehl.
+problems-not-replayed = Eine Wiederholung hat die damalige Liste nicht. Führe problems noch einmal aus, um die aktuelle zu sehen.
 problems-unsettled = Diese Objekte haben ihren gewünschten Zustand nicht erreicht:
 problems-assumptions = Orrery hat Folgendes geraten oder ignoriert, daher kann sich ein echter Cluster anders verhalten:
 problems-more = { $more ->

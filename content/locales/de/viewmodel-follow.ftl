@@ -5,7 +5,7 @@
 history-scheduled = Der Scheduler hat { $node } gewählt
 history-replaced = { $actor } hat { $name } als Ersatz erstellt
 history-deleted = { $actor } hat das Objekt gelöscht
-history-command = Deine Aktion:
+history-command = Ausgelöst durch diese Aktion:
 history-back-off = Das kubelet wartet { $span }, bevor es { $container } neu startet
 history-exited = Container { $container } endete mit Exit-Code { $code }
 history-exited-with-log = Container { $container } endete mit Exit-Code { $code } und schrieb ins Log

@@ -20,14 +20,7 @@ guide-powered-off = Die Uhr läuft schneller. Nach etwa 50 Sekunden gilt der Nod
 guide-learn = Lerne, wie das alles funktioniert. Die erste Lektion dauert nur ein paar Minuten.
 guide-open-lessons = Lektionen öffnen
 
-guide-link-title = Ein geteilter Cluster
-guide-link-steps = { $count ->
-    [one] Dieser Link enthält einen Schritt bis zu diesem Zustand.
-   *[other] Dieser Link enthält { $count } Schritte bis zu diesem Zustand.
-}
 guide-own-title = Dein Cluster aus dem Leitfaden
-guide-own-steps = Diese Schritte führten hierher: erst die des Kapitels, dann deine eigenen.
 guide-back = Zurück zum Kapitel
 guide-link-more = Spätere Schritte, die hier fehlen: { $count }
 guide-replay = Schritte abspielen
-guide-replay-from = Ab diesem Schritt abspielen

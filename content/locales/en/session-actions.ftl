@@ -26,3 +26,16 @@ injected-vm-terminated = The VM of { $node } was terminated.
 injected-cloud-unreachable = The cloud provider API is unreachable.
 injected-cloud-reachable = The cloud provider API is reachable again.
 injected-process-killed = The process in { $namespace }/{ $pod } was killed.
+
+transcript-start = Commands that led to this cluster
+transcript-answer = Commands of the answer
+transcript-end = End of the replayed commands
+transcript-commands-left-out = { $count ->
+    [one] 1 earlier command ran too, but isn't shown
+   *[other] { $count } earlier commands ran too, but aren't shown
+}
+transcript-lines-left-out = { $count ->
+    [one] 1 earlier line isn't shown
+   *[other] { $count } earlier lines aren't shown
+}
+transcript-command-cut = The rest of this command isn't shown

@@ -23,6 +23,7 @@ open-lecture-download = The lecture couldn't be downloaded. Check your connectio
 open-unknown-lesson = There is no lesson named "{ $name }".
 open-remote-unknown = Can't open this file because it isn't a scenario, lesson, course, saved run or Kubernetes manifest.
 problems-none = Nothing is failing.
+problems-not-replayed = A replay doesn't have the list of that time. Run problems again for the current one.
 problems-unsettled = These objects haven't reached their desired state:
 problems-assumptions = Orrery guessed or ignored these things, so a real cluster may behave differently:
 problems-more = { $more ->

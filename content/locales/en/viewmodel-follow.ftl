@@ -5,7 +5,7 @@
 history-scheduled = The scheduler picked { $node }
 history-replaced = { $actor } created { $name } to replace it
 history-deleted = { $actor } deleted it
-history-command = You did this:
+history-command = Caused by this action:
 history-back-off = The kubelet backs off { $span } before it restarts { $container }
 history-exited = Container { $container } exited with code { $code }
 history-exited-with-log = Container { $container } exited with code { $code } and logged

@@ -20,14 +20,7 @@ guide-powered-off = The clock speeds up. The node is marked NotReady after about
 guide-learn = Learn how it all works. The first lesson takes a few minutes.
 guide-open-lessons = Open the lessons
 
-guide-link-title = A shared cluster
-guide-link-steps = { $count ->
-    [one] The author of this link took one step to get here.
-   *[other] The author of this link took { $count } steps to get here.
-}
 guide-own-title = Your cluster from the guide
-guide-own-steps = These steps led here: first the chapter's, then any of your own.
 guide-back = Back to the chapter
 guide-link-more = Later steps that aren't listed: { $count }
 guide-replay = Replay the steps
-guide-replay-from = Replay from this step

@@ -21,7 +21,6 @@ use crate::panel::learn::Learn;
 use crate::panel::learn::exam::{self, ExamBanner};
 use crate::panel::object_tree::ObjectTree;
 use crate::panel::picker::{Navigation, Rail};
-use crate::panel::question::QuestionBar;
 use crate::panel::resilience::Resilience;
 use crate::panel::resources::Resources;
 use crate::panel::teach::{Teach, TeachProps};
@@ -73,22 +72,13 @@ pub fn header(page: &Page) -> Html {
     }
 }
 
-/// Renders the row above the main area: a presentation's title, a visit's bar or a link's question.
+/// Renders the row above the main area: a presentation's title or a visit's bar.
 pub fn top_row(page: &Page, bus: &Bus) -> Html {
-    let time = &page.run.time;
-
     if page.screen() == Screen::Present {
         // The row keeps its place while the heading's code loads.
         deferred::SCENE.run(|| present::heading(page, bus)).unwrap_or_else(|| html! { <div></div> })
     } else if let Some(visit) = &page.visit {
         deferred::html(|| visit::bar(&visit.guest, bus))
-    } else if let Some(question) = page.question.clone() {
-        deferred::html(|| {
-            html! {
-                <QuestionBar {question} look={page.run.time.look().cloned()} track={time.track.clone()}
-                    is_comparing={page.run.time.compared().is_some()} />
-            }
-        })
     } else {
         Html::default()
     }
@@ -232,7 +222,7 @@ pub fn dialogs(page: &Page) -> Html {
 
     html! {
         <Dialogs dialog={dialogs.open} address={dialogs.address.clone()} share={dialogs.share.clone()}
-            found={dialogs.found.clone()} {about} {scope} question={page.question.clone()}
+            found={dialogs.found.clone()} {about} {scope}
             is_covered={page.screen().covers_cluster()} offers_tour={find::offers_tour(page)}
             view={page.view} has_lesson={page.activity.lesson().is_some()}
             version={page.simulator.version.clone()} report={page.simulator.reports.last().cloned()} />

@@ -9,7 +9,9 @@ use crate::panel::author;
 use crate::panel::browser::{self, Browser};
 use crate::panel::details::{Details, DetailsProps};
 use crate::panel::editor::Editor;
+use crate::panel::guide_links::BackToChapter;
 use crate::panel::history::{History, HistoryTab};
+use crate::panel::question::QuestionCard;
 use crate::panel::tab_bar::{expand_button, title};
 use crate::panel::terminal::{self, Terminal};
 
@@ -48,9 +50,24 @@ fn terminal(page: &Page, bus: &Bus) -> Html {
                     { expand_button(Column::Tools, page.expanded(), bus) }
                 </div>
             }
+            { link_card(page) }
             <Terminal screen={page.terminal.clone()} elsewhere={terminal::elsewhere(page)} has_welcome={page.shows_welcome()} />
         </>
     }
+}
+
+/// Renders a link's question, or the way back to the chapter of the guide that the link is from.
+fn link_card(page: &Page) -> Html {
+    let time = &page.run.time;
+    let Some(question) = page.question.clone() else {
+        return html! { <BackToChapter run={time.run_number} /> };
+    };
+
+    deferred::html(|| {
+        html! {
+            <QuestionCard {question} look={time.look().cloned()} track={time.track.clone()} is_comparing={time.compared().is_some()} />
+        }
+    })
 }
 
 fn files(page: &Page) -> Html {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use protocol::{Found, Message, Moment};
+use protocol::{Found, LinkCommand, Message};
 use yew::AttrValue;
 
 use super::{Page, Phase, Screen, class};
@@ -67,12 +67,12 @@ pub struct ShareState {
     pub fragment: Option<Rc<str>>,
     /// The same as a run file, if there is one.
     pub file: Option<Rc<str>>,
-    /// The time and state checksum at which the link opens.
-    pub moment: Option<Moment>,
+    /// The command that added a question or an answer to the link, if one did.
+    pub message: Option<LinkCommand>,
+    /// Whether the worker has yet to replace the link by one with that message.
+    pub is_renewing: bool,
     /// The running lesson from its start, for a class link.
     pub lesson: Option<Rc<class::LessonLink>>,
-    /// Whether to copy the link as soon as it's ready.
-    pub copies: bool,
     /// The diagram's items when the link was requested.
     pub board: Rc<Board>,
 }
@@ -97,8 +97,10 @@ pub enum DialogAction {
         /// Whether the link opens at the start of the run instead of the current time.
         from_start: bool,
     },
-    /// Opens a dialog for a question or answer link, which is copied as soon as it's ready.
-    ShareAndCopy(Dialog),
+    /// Opens the Answer dialog, whose link this command requests.
+    Answer(LinkCommand),
+    /// Notes that the link is being replaced by one with another question or answer.
+    RenewLink(Option<LinkCommand>),
 }
 
 impl DialogState {
@@ -142,9 +144,13 @@ impl Page {
                 dialogs.open = Some(Dialog::Share);
                 dialogs.share = ShareState { from_start, ..share };
             }
-            DialogAction::ShareAndCopy(dialog) => {
-                dialogs.open = Some(dialog);
-                dialogs.share = ShareState { copies: true, ..share };
+            DialogAction::Answer(message) => {
+                dialogs.open = Some(Dialog::Answer);
+                dialogs.share = ShareState { message: Some(message), ..share };
+            }
+            DialogAction::RenewLink(message) => {
+                dialogs.share.message = message;
+                dialogs.share.is_renewing = true;
             }
         }
     }
@@ -160,15 +166,10 @@ impl Page {
         self.dialogs.first_address.take_if(|state| is_answer && *state == FirstAddress::Opening);
     }
 
-    pub(super) fn set_share_link(
-        &mut self,
-        fragment: Rc<str>,
-        file: Option<Rc<str>>,
-        moment: Option<Moment>,
-    ) {
+    pub(super) fn set_share_link(&mut self, fragment: Rc<str>, file: Option<Rc<str>>) {
         self.present.link = Some(fragment.clone());
         self.dialogs.share.fragment = Some(fragment);
         self.dialogs.share.file = file;
-        self.dialogs.share.moment = moment;
+        self.dialogs.share.is_renewing = false;
     }
 }

@@ -313,6 +313,11 @@ impl Page {
         self.reveal(Tab::Diagram);
     }
 
+    /// Shows a view that would take the window, although the user didn't ask for it.
+    pub(super) fn begin_view_beside_terminal(&mut self) {
+        self.layout.keeps_terminal = true;
+    }
+
     /// Hides a presentation's editor, and returns a lesson to the Watch layout.
     pub(super) fn close_editor(&mut self) {
         self.present.shows_editor = false;

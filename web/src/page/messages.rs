@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use protocol::{FollowCommand, Frame, Message, Question};
 
-use super::{Applied, Notice, Page, Phase};
+use super::{Applied, Notice, Page, Phase, Tab};
 use crate::panel::crash::Report;
 
 impl Page {
@@ -69,8 +69,8 @@ impl Page {
             Message::Found(found) => self.dialogs.found = Some(Rc::new(found)),
             // The worker's handle gives this to the gate.
             Message::Review(_) => {}
-            Message::Share { fragment, file, moment } => {
-                self.set_share_link(fragment.into(), file.map(Rc::from), moment);
+            Message::Share { fragment, file, .. } => {
+                self.set_share_link(fragment.into(), file.map(Rc::from));
             }
 
             Message::Lesson(lesson) => {
@@ -114,13 +114,16 @@ impl Page {
         self.run.time.apply_frame(frame);
     }
 
-    /// Stores a link's question or answer. A new question selects the object that it refers to.
+    /// Stores a link's question or answer. A new one comes on screen, and selects the object that it
+    /// refers to.
     fn set_question(&mut self, question: Option<Question>) {
         if let Some(new) = &question
             && self.question.as_ref().is_none_or(|old| old.asks != new.asks)
-            && let Some(about) = new.about.clone()
         {
-            self.run.side.selected = Some(about);
+            self.reveal(Tab::Terminal);
+            if let Some(about) = new.about.clone() {
+                self.run.side.selected = Some(about);
+            }
         }
         self.question = question.map(Rc::new);
     }

@@ -44,7 +44,9 @@ pub struct RunState {
     pub solution: Option<Rc<protocol::Solution>>,
     /// The submission code, from when the worker has created it until the student does more.
     pub submission: Option<Rc<str>>,
-    /// The actions of the opened link's author.
+    /// Whether the run is the user's own, and was stored by a release that kept its output elsewhere.
+    pub(super) has_legacy_output: bool,
+    /// The actions of the opened link's author, which an embedded figure can replay.
     pub link_steps: Rc<Vec<Milestone>>,
     /// Whether the terminal begins with the welcome, whose commands need the default cluster.
     pub(super) has_welcome: bool,

@@ -60,8 +60,6 @@ pub enum SideAction {
     StartTour,
     /// Records progress through the tour for a first visit.
     Tour(TourState),
-    /// Closes the list of a shared link's steps.
-    CloseLinkSteps,
 }
 
 impl Page {
@@ -77,7 +75,6 @@ impl Page {
             SideAction::Close => {
                 self.layout.close_details();
                 self.select(None);
-                self.run.link_steps = Rc::default();
                 self.run.side.shows_manifest = false;
                 self.tour.close();
             }
@@ -86,13 +83,11 @@ impl Page {
             SideAction::ShowEvents(is_open) => self.run.side.shows_events = is_open,
             SideAction::StartTour => {
                 self.select(None);
-                self.run.link_steps = Rc::default();
                 self.tour.open();
                 self.show(View::Cluster);
                 self.reveal(Tab::Details);
             }
             SideAction::Tour(tour) => self.tour = tour,
-            SideAction::CloseLinkSteps => self.run.link_steps = Rc::default(),
         }
     }
 

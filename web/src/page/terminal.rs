@@ -44,6 +44,12 @@ impl Page {
             return;
         }
 
+        // A visit has the transcript of its grading, and an earlier release's run has its own output.
+        let has_output = self.visit.is_some() || self.run.has_legacy_output;
+        if has_output && matches!(message, TerminalMessage::Replayed(_)) {
+            return;
+        }
+
         let opens_pager = matches!(message, TerminalMessage::Page { .. });
         let attaches = matches!(&message, TerminalMessage::Attached(commands)
             if commands.iter().any(|command| !command.is_background));

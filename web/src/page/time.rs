@@ -182,6 +182,8 @@ impl Page {
                 self.run.stage.return_to_diagram();
             }
             match &next {
+                // The answer's buttons and commands are in the terminal's pane.
+                Beside::Branch(_) if self.shows_answer() => self.begin_view_beside_terminal(),
                 Beside::Branch(_) => self.begin_wide_view(),
                 Beside::Future(futures) if !futures.is_scripted => self.begin_wide_view(),
                 _ => {}
@@ -197,12 +199,17 @@ impl Page {
         self.mark_differences();
     }
 
+    fn shows_answer(&self) -> bool {
+        self.question.as_ref().is_some_and(|question| question.answer.is_some())
+    }
+
     fn restore_annotations(&mut self, annotations: Option<Annotations>) {
         if let Some(Annotations { terminal, bookmarks }) = annotations {
             Rc::make_mut(&mut self.terminal).restore(&terminal);
             self.present.presentation = Rc::new(Presentation::restore(&bookmarks));
         } else if self.opening.resumed {
             Rc::make_mut(&mut self.terminal).restore_legacy();
+            self.run.has_legacy_output = true;
         }
     }
 

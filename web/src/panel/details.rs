@@ -17,13 +17,12 @@ mod undrawn;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Item, Key, Milestone, View};
+use protocol::{Item, Key, View};
 use yew::prelude::*;
 
 use crate::canvas::{found, is_reading_manifest};
 use crate::display::KindName;
 use crate::page::{Bus, Page, ShownManifest, SideState, Tab};
-use crate::panel::link_steps::LinkSteps;
 use events::{Events, Log};
 use heading::Heading;
 use manifest::ManifestSection;
@@ -54,7 +53,6 @@ pub struct DetailsProps {
     log: Option<Log>,
     /// The tour's next task, while the tour is open.
     tour: Option<TourProps>,
-    link_steps: Rc<Vec<Milestone>>,
     /// The simulated time being shown, in seconds.
     now_s: u64,
 }
@@ -80,7 +78,6 @@ impl DetailsProps {
             manifest: page.manifest(),
             log: (shows_events && page.shows(Tab::Details)).then(|| Log::of(page)),
             tour: TourProps::of(page),
-            link_steps: page.run.link_steps.clone(),
             now_s: page.run.time.at / 1_000_000,
             side,
         }
@@ -138,10 +135,6 @@ pub fn Details(props: &DetailsProps) -> Html {
 
 /// Returns the heading and the top of the page while nothing is selected.
 fn overview(props: &DetailsProps, bus: &Bus) -> (Heading, Html) {
-    if !props.link_steps.is_empty() {
-        let steps = html! { <LinkSteps steps={props.link_steps.clone()} now_s={props.now_s} /> };
-        return (Heading::plain(t!("web-details")), steps);
-    }
     if let Some(tour) = props.tour.clone() {
         return (Heading::plain(t!("guide-label")), html! { <Tour ..tour /> });
     }

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Found, Item, Question, View};
+use protocol::{Found, Item, View};
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
@@ -32,9 +32,6 @@ pub struct CopyProps {
     /// Whether to style it as the primary button.
     #[prop_or_default]
     pub primary: bool,
-    /// Whether the text was already copied automatically.
-    #[prop_or_default]
-    pub copied: bool,
 }
 
 /// Renders a button that copies text and confirms it.
@@ -48,7 +45,7 @@ pub fn Copy(props: &CopyProps) -> Html {
             copied.set(copy(&text).then(|| text.clone()));
         })
     };
-    let done = props.copied || copied.as_ref() == Some(&props.text);
+    let done = copied.as_ref() == Some(&props.text);
     html! {
         <>
             <button type="button" class={classes!("button", props.primary.then_some("primary"))} {onclick}>{ &props.label }</button>
@@ -70,8 +67,6 @@ pub struct DialogsProps {
     pub version: AttrValue,
     /// The selected item.
     pub about: Option<Rc<Item>>,
-    /// The question from the opened link.
-    pub question: Option<Rc<Question>>,
     /// Whether a page, such as the lesson list, covers the cluster.
     pub is_covered: bool,
     /// Whether the tour can start.
@@ -124,7 +119,7 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
             (t!("web-dialog-share"), form)
         }
         Some(Dialog::Answer) => {
-            let form = html! { <AnswerForm share={props.share.clone()} question={props.question.clone()} /> };
+            let form = html! { <AnswerForm share={props.share.clone()} /> };
             (t!("web-dialog-answer"), form)
         }
         Some(Dialog::Fidelity) => (t!("web-fidelity"), fidelity(&props.version)),

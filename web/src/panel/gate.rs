@@ -135,7 +135,7 @@ pub fn download_unchecked(text: &Rc<str>, name: &'static str) {
 }
 
 /// The state of an export that a component displays.
-#[derive(Default)]
+#[derive(Clone, Default, PartialEq)]
 pub struct Gate {
     /// The export, once it may leave.
     pub cleared: Option<Cleared>,
@@ -144,6 +144,8 @@ pub struct Gate {
     pub view: Html,
     /// Whether the view waits for the user's consent.
     pub is_asking: bool,
+    /// Whether the view has a question, a warning or an offer, so that it must not stay folded.
+    pub needs_attention: bool,
     /// Whether the export opens only where its locked lesson is open.
     pub lacks_lesson: bool,
     /// What the user has decided in the view, once it shows a review.
@@ -186,17 +188,19 @@ pub fn use_gate(send: &Callback<Command>, export: Option<Export>) -> Gate {
     });
 
     let Some(export) = export else { return Gate::default() };
-    let Some(answer) = answer.as_ref().filter(|answer| answer.export == export) else {
+    let Some(answer) = answer.as_ref() else {
         return Gate {
             view: html! { <p class="quiet">{ t!("web-gate-checking") }</p> },
             ..Gate::default()
         };
     };
 
+    // The previous export's view stays until the next answer, so that nothing jumps while the user types.
+    let is_current = answer.export == export;
     let review = &answer.review;
-    if may_have_locked_file(&export, review) {
+    if may_have_locked_file(&answer.export, review) {
         let view = html! { <p class="problem" role="alert">{ t!("web-gate-locked") }</p> };
-        return Gate { view, ..Gate::default() };
+        return Gate { view, needs_attention: true, ..Gate::default() };
     }
 
     let has_agreed =
@@ -204,7 +208,8 @@ pub fn use_gate(send: &Callback<Command>, export: Option<Export>) -> Gate {
     let question = if has_agreed { None } else { question(review, &answer.choices.removed) };
     let is_asking = question.is_some();
     let text = review.changed_link.clone().unwrap_or_else(|| export.into_payload());
-    let cleared = (!is_asking && answer.choices == *choices).then(|| Cleared(text.into()));
+    let may_leave = is_current && !is_asking && answer.choices == *choices;
+    let cleared = may_leave.then(|| Cleared(text.into()));
 
     // Notes count as chosen only while their checkbox is shown.
     let has_notes = choices.has_notes && review.notes.is_some();
@@ -217,6 +222,9 @@ pub fn use_gate(send: &Callback<Command>, export: Option<Export>) -> Gate {
     let agree = move |_| agreed.set(Some(current.clone()));
     let view = html! {
         <div class="gate">
+            if !is_current {
+                <p class="unseen">{ t!("web-gate-checking") }</p>
+            }
             { review_contents(review) }
             { link_choices(review, &choices) }
             if let Some(question) = question {
@@ -227,7 +235,8 @@ pub fn use_gate(send: &Callback<Command>, export: Option<Export>) -> Gate {
             }
         </div>
     };
-    Gate { cleared, view, is_asking, lacks_lesson: review.lacks_lesson, decisions }
+    let needs_attention = is_asking || review.lacks_lesson || review.notes.is_some();
+    Gate { cleared, view, is_asking, needs_attention, lacks_lesson: review.lacks_lesson, decisions }
 }
 
 /// Returns what the user has to agree to before an export leaves, if anything. `removed` are the

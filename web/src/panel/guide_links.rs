@@ -23,12 +23,29 @@ pub fn course_contents(address: &str) -> Option<Html> {
         .then(|| html! { <a class="button" href={COURSE_GUIDE_FOLDER}>{ t!("guide-read") }</a> })
 }
 
+/// Properties of [`BackToChapter`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct BackToChapterProps {
+    /// The number of the open run. Another run has another address.
+    pub run: Option<u32>,
+}
+
 /// Renders the link back to the chapter whose figure made the open link. See `web/guide/figure.js`.
-pub fn back_to_chapter() -> Option<Html> {
-    let origin = storage::get("chapter")?;
-    let (path, link) = origin.split_at(origin.find('#')?);
-    (run_address::hash() == link)
-        .then(|| html! { <a class="button" href={path.to_owned()}>{ t!("guide-back") }</a> })
+#[component]
+pub fn BackToChapter(_: &BackToChapterProps) -> Html {
+    crate::language::use_language();
+    let origin = storage::get("chapter").unwrap_or_default();
+    let (path, link) = origin.split_at(origin.find('#').unwrap_or(0));
+    if path.is_empty() || run_address::hash() != link {
+        return Html::default();
+    }
+
+    html! {
+        <div class="link-question">
+            <p class="text">{ t!("guide-own-title") }</p>
+            <a class="button" href={path.to_owned()}>{ t!("guide-back") }</a>
+        </div>
+    }
 }
 
 /// Renders the link to the chapter of the scene with this index, if that is a built-in one.

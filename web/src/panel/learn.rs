@@ -26,7 +26,6 @@ use crate::panel::class::{self, NameForm};
 use assignment::Overview;
 use course::Course;
 use lesson::Lesson;
-pub use prose::remedy;
 pub use tracks::{open as open_lesson, open_first_lesson};
 
 /// Properties of [`Learn`].

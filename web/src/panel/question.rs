@@ -1,4 +1,4 @@
-//! The bar below the header that shows the question or answer from a link.
+//! The card above the terminal that shows the question or answer from a link.
 
 use std::rc::Rc;
 
@@ -6,17 +6,15 @@ use i18n::t;
 use protocol::{Command, LinkCommand, Look, Question, Reply, TimeCommand};
 use yew::prelude::*;
 
-use crate::app::close_menus;
-use crate::display::moment;
-use crate::page::{Action, Bus};
-use crate::panel::learn::remedy;
+use crate::icon::{self, icon};
+use crate::page::{Action, Bus, LayoutAction, Tab};
 use crate::panel::share::answer;
 use crate::track::Track;
 
-/// Properties of [`QuestionBar`].
+/// Properties of [`QuestionCard`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct QuestionBarProps {
-    /// The question, the answer and the actions taken.
+pub struct QuestionCardProps {
+    /// The question, and its answer if it has one.
     pub question: Rc<Question>,
     /// The point in history being viewed, or `None` for the present.
     pub look: Option<Look>,
@@ -26,44 +24,51 @@ pub struct QuestionBarProps {
     pub is_comparing: bool,
 }
 
-/// Renders the question or answer bar.
+/// Renders the question or the answer, with its buttons.
 #[component]
-pub fn QuestionBar(props: &QuestionBarProps) -> Html {
+pub fn QuestionCard(props: &QuestionCardProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let question = &props.question;
-    let close = {
-        let bus = bus.clone();
-        Callback::from(move |_: MouseEvent| bus.send.emit(Command::Link(LinkCommand::Close)))
+
+    let (label, message, note) = match &question.answer {
+        Some(reply) => (
+            t!("web-question-answer-label"),
+            reply_text(reply),
+            t!("web-question-in-reply", question = question.asks),
+        ),
+        None => (t!("web-question-label"), question.asks.clone(), t!("web-question-label").into()),
     };
     let about = question.about.clone().map(|key| {
-        let act = bus.act.clone();
         let name = key.rsplit('/').next().unwrap_or_default().to_owned();
-        let onclick = Callback::from(move |_: MouseEvent| act.emit(Action::Select(Some(key.clone()))));
-        html! { <button type="button" class="button soft about" {onclick} title={t!("web-question-select")}>{ name }</button> }
+        let onclick = bus.act.reform(move |_| Action::Select(Some(key.clone())));
+        html! {
+            <>{ " · " }<button type="button" class="link" {onclick} title={t!("web-question-select")}>{ name }</button></>
+        }
     });
-    let reply = {
-        let bus = bus.clone();
-        Callback::from(move |_: MouseEvent| answer(&bus, String::new(), String::new()))
-    };
-    let asked = t!("web-question-asked", time = moment(question.at));
+
+    let close = bus.send.reform(|_| Command::Link(LinkCommand::Close));
+    let answering = bus.clone();
     html! {
-        <section class="talk" aria-label={if question.answer.is_some() { t!("web-question-answer-label") } else { t!("web-question-label") }}>
-            if let Some(reply) = &question.answer {
-                <p>
-                    <strong>{ reply_text(reply) }</strong>{ " " }
-                    <span class="quiet">{ t!("web-question-in-reply", question = question.asks) }</span>
+        <section class="link-question" aria-label={label}>
+            <div class="text">
+                <p class="note quiet">
+                    { note }{ for about }
+                    if !question.done.is_empty() && question.answer.is_some() {
+                        { " · " }{ t!("web-question-commands", count = question.done.len()) }
+                    }
                 </p>
-            } else {
-                <p><strong>{ &question.asks }</strong>{ " " }<span class="quiet">{ asked }</span></p>
-            }
-            { about.unwrap_or_default() }
-            { done(question) }
-            if let Some(reply) = &question.answer {
-                { sides(reply, props, &bus) }
-            } else {
-                <button type="button" class="button primary" onclick={reply}>{ t!("web-question-answer") }</button>
-            }
-            <button type="button" class="button" onclick={close}>{ t!("web-close") }</button>
+                <p class="message">{ message }</p>
+            </div>
+            <div class="buttons">
+                if let Some(reply) = &question.answer {
+                    { sides(reply, props, &bus) }
+                } else {
+                    <button type="button" class="button primary" onclick={move |_| answer(&answering)}>{ t!("web-question-answer") }</button>
+                }
+                <button type="button" class="button icon" aria-label={t!("web-close")} title={t!("web-close")} onclick={close}>
+                    { icon(icon::CLOSE) }
+                </button>
+            </div>
         </section>
     }
 }
@@ -78,34 +83,20 @@ fn reply_text(reply: &Reply) -> String {
     }
 }
 
-/// Renders the menu of actions taken since the question. Each can be run again.
-fn done(question: &Question) -> Html {
-    let words = match question.done.len() {
-        0 => return Html::default(),
-        count => t!("web-question-commands", count),
-    };
-    html! {
-        <details class="menu done-since">
-            <summary class="button more">{ words }</summary>
-            <div class="popup">
-                <ol class="did">{ for question.done.iter().map(|done| html! { <li>{ remedy(done) }</li> }) }</ol>
-            </div>
-        </details>
-    }
-}
-
 /// Renders the Before, After and Both switch, and the button that accepts the answer.
-fn sides(reply: &Reply, props: &QuestionBarProps, bus: &Bus) -> Html {
+fn sides(reply: &Reply, props: &QuestionCardProps, bus: &Bus) -> Html {
     let Some(branch) = reply.branch else { return Html::default() };
     let end = props.track.branch(branch).map_or(0, |branch| branch.end);
     let shown = props.look.as_ref().map(|look| look.branch);
     let choice = |words: &'static str, class: &'static str, open: bool, command: TimeCommand| {
+        let act = bus.act.clone();
         let (send, alone) = (bus.send.clone(), props.is_comparing && class.is_empty());
         let onclick = Callback::from(move |_: MouseEvent| {
             if alone {
                 send.emit(Command::Time(TimeCommand::Compare(None)));
             }
             send.emit(Command::Time(command.clone()));
+            act.emit(Action::Layout(LayoutAction::Reveal(Tab::Diagram)));
         });
         html! {
             <button type="button" class={classes!(class, open.then_some("open"))} aria-pressed={open.to_string()} {onclick}>
@@ -116,7 +107,6 @@ fn sides(reply: &Reply, props: &QuestionBarProps, bus: &Bus) -> Html {
     let take = {
         let send = bus.send.clone();
         Callback::from(move |_: MouseEvent| {
-            close_menus();
             send.emit(Command::Time(TimeCommand::Switch(branch)));
             send.emit(Command::Link(LinkCommand::Close));
         })

@@ -12,6 +12,7 @@ mod output;
 mod persist;
 mod prompt;
 mod redirect;
+mod replayed;
 mod screen;
 mod table;
 mod welcome;
@@ -287,6 +288,10 @@ fn CommandOutput(props: &CommandOutputProps) -> Html {
     crate::language::use_language();
     let more = use_state(|| SHOWN);
     let entry = &props.entry;
+    if entry.is_note {
+        return html! { <div class="terminal-note">{ &entry.line }</div> };
+    }
+
     let hidden = entry.blocks.len().saturating_sub(*more);
     let rows = entry.blocks[..hidden].iter().map(|block| block.rows).sum::<usize>();
     let earlier = {

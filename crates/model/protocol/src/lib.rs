@@ -115,7 +115,8 @@ pub use scene::{
     SceneStatus, StageCard, StageOutline, StepOutline, TaskState,
 };
 pub use terminal::{
-    AttachedCommand, Completion, EditorProgram, Mention, Reads, TerminalCommand, TerminalMessage,
+    AttachedCommand, Completion, EditorProgram, Mention, Reads, ReplayedCommand, ReplayedEntry,
+    TerminalCommand, TerminalMessage,
 };
 pub use text::{CommandBlock, ImageSize, LinkTarget, TextElement, TextNode};
 pub use time::{

@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Export, Key, LinkChoices, Micros, Remedy, StoredFiles};
+use crate::{Export, Key, LinkChoices, Remedy, StoredFiles};
 
 /// Link commands other than [`Command::Share`](crate::Command::Share).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -46,8 +46,6 @@ pub struct Question {
     pub asks: String,
     /// The diagram item that the question is about.
     pub about: Option<Key>,
-    /// The virtual time of the question.
-    pub at: Micros,
     /// The actions taken since the question, in order.
     pub done: Vec<Remedy>,
     /// The answer, once there is one.

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::Key;
+use crate::{Key, Micros};
 
 /// Commands from the page to the terminal's shell sessions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -116,6 +116,34 @@ pub struct AttachedCommand {
     pub is_background: bool,
 }
 
+/// A part of the transcript that a link opens with.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ReplayedEntry {
+    /// A command of the link's log.
+    Command(ReplayedCommand),
+    /// A heading, a fault, or a sentence about what is left out.
+    Note(String),
+}
+
+/// A command of a link, with what its replay printed. The terminal only displays it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReplayedCommand {
+    /// The command line.
+    pub line: String,
+    /// Whether the line wasn't typed, but stands for an apply from the editor.
+    pub is_echo: bool,
+    /// Standard output and standard error, interleaved.
+    pub text: String,
+    /// The objects mentioned in the text, in order.
+    pub mentions: Vec<Mention>,
+    /// The exit code, unless the command is still running.
+    pub code: Option<i32>,
+    /// When it was entered.
+    pub at: Micros,
+    /// Its position in the log, if it made a change that Follow can trace.
+    pub change: Option<u32>,
+}
+
 /// A tab completion.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Completion {
@@ -143,6 +171,9 @@ pub enum TerminalMessage {
         /// The exit code, once the command has finished.
         code: Option<i32>,
     },
+    /// The transcript of the link or shared file that has just been replayed, oldest first. It comes
+    /// before [`TerminalMessage::Attached`].
+    Replayed(Vec<ReplayedEntry>),
     /// The running commands that had no ID, oldest first. A run sends this once it has opened, even
     /// if there are none, and again whenever another branch has some.
     Attached(Vec<AttachedCommand>),

@@ -16,6 +16,7 @@ use viewmodel::HistorySnapshot;
 use crate::actions::{self, UserAction};
 use crate::feed::{Feed, instant, micros};
 use crate::goal_markers;
+use crate::outputs::Outputs;
 use crate::run::{OutputTarget, Run};
 use crate::saving::BranchLog;
 use crate::second_cluster::SecondCluster;
@@ -49,6 +50,8 @@ pub struct BranchState {
     pub lessons: VecDeque<(Instant, LessonSession)>,
     /// The user's actions, oldest first.
     pub actions: Vec<UserAction>,
+    /// What its commands have printed.
+    pub(crate) outputs: Outputs,
     /// The saved form of a branch that isn't live. An unloaded branch has only this and its actions.
     pub(crate) log: OnceCell<BranchLog>,
     /// The diagrams' accumulated state, saved while another branch is live.
@@ -87,6 +90,7 @@ impl BranchState {
             session: self.session.as_ref().and(self.lesson(now)).cloned(),
             lessons: lessons.cloned().collect(),
             actions: actions.cloned().collect(),
+            outputs: self.outputs.until(cluster.sessions()),
             ..BranchState::default()
         }
     }

@@ -9,6 +9,7 @@
 mod facts;
 mod finder;
 mod inventory;
+mod messages;
 pub(crate) mod notes;
 pub(crate) mod published;
 #[cfg(test)]
@@ -124,6 +125,10 @@ impl<'a> Reviewer<'a> {
         let mut log = read_log(&share.log).ok()?;
         let run = self.source_of(&share.origin, &log);
 
+        if let Some(run) = run.filter(|_| !log.is_empty()) {
+            self.add_replayed_output(run, &log, &choices.removed);
+        }
+
         self.review.removable = remove_files(&mut log, &choices.removed);
         if choices.removed.iter().any(|path| self.review.removable.contains(path)) {
             // The run will differ. Its outcomes still tell the recipient which commands do.
@@ -154,6 +159,26 @@ impl<'a> Reviewer<'a> {
         self.inventory.add_origin(&share.origin);
         self.add_actions(&share, &log, run);
         Some(())
+    }
+
+    /// Adds the output that the replay of `log` will show. The `removed` files will be missing there.
+    fn add_replayed_output(&mut self, run: &Run, log: &[Entry], removed: &[String]) {
+        // The past that is displayed may be that of any branch.
+        let mut branches = vec![&run.branch_state];
+        if run.suspended.is_some() {
+            branches.extend(run.others.values());
+        }
+        for branch in branches {
+            self.inventory.add_output(&branch.outputs.until(run.cluster.sessions()).text());
+        }
+
+        for entry in log {
+            if let Input::File { name, text } = &entry.command
+                && removed.iter().any(|path| path == name.as_str())
+            {
+                self.inventory.exclude_from_output(text);
+            }
+        }
     }
 
     fn run_file(&mut self, text: &str) -> Option<()> {

@@ -340,7 +340,7 @@ impl Futures {
             self.other.views.discard_pending();
         }
         self.is_replaying &= !is_there;
-        self.send_other_output(out);
+        self.send_other_output(run, out);
     }
 
     /// Runs the other side for one time slice. Returns true once it has reached `until`.
@@ -362,11 +362,14 @@ impl Futures {
         !is_behind
     }
 
-    fn send_other_output(&mut self, out: &mut Vec<Message>) {
+    fn send_other_output(&mut self, run: &mut Run, out: &mut Vec<Message>) {
         let cluster = &mut self.other.cluster;
         cluster.take_edits();
 
         for output in cluster.take_printed() {
+            if let Some(state) = run.others.get_mut(&self.other.branch) {
+                state.outputs.add(&output);
+            }
             if let Some(id) = self.other_commands.get(&output.session) {
                 out.push(terminal::printed(cluster, *id, &output));
             }

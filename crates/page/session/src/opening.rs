@@ -97,6 +97,12 @@ impl Host {
         if let Some(branches) = attachments.branches.take() {
             run.restore_branches(branches);
         }
+        // A class link of an early release can have the teacher's commands.
+        let is_assigned =
+            matches!(start, Start::Student { .. }) || self.classroom.package.is_some();
+        if !is_assigned && (attachments.annotations.is_none() || attachments.lacks_transcript) {
+            run.request_transcript();
+        }
         run.annotations = attachments.annotations.take();
         run.coming_futures = attachments.futures.take();
         if !run.is_fast_forwarding() {
@@ -143,6 +149,7 @@ impl Host {
     /// Hands the run over to the user, once it has reached its opening time.
     pub(crate) fn finish_opening(&mut self, wall: f64) {
         let Some(run) = &mut self.run else { return };
+        self.out.extend(run.take_transcript());
         self.out.extend(run.finish_opening());
         if std::mem::take(&mut run.pause_on_open) {
             self.state.playback.play(false, wall, run.cluster.now());

@@ -65,7 +65,8 @@ impl Run {
         let is_awaited = self.running_commands.contains_key(&output.session)
             || self.background_commands.contains_key(&output.session);
         if !is_awaited {
-            return output.text.clear();
+            output.text = format!("problems: {}\n", t!("problems-not-replayed"));
+            return;
         }
 
         output.text = match self.reason_to_hide_problems() {

@@ -13,7 +13,6 @@ use i18n::t;
 use protocol::{LinkCommand, Message, Remedy, Reply};
 use scenario::{Question, Share, TimelineEvent, remedy};
 
-use crate::feed::micros;
 use crate::run::Run;
 use crate::{Host, downloads, export_review, saving};
 
@@ -87,12 +86,16 @@ impl QuestionThread {
         !self.done.is_empty() && self.with.is_none()
     }
 
+    /// Returns the index in the link's log of the answer's first command, if it has one.
+    pub fn answer_start(&self) -> Option<usize> {
+        (!self.done.is_empty()).then_some(self.before.len())
+    }
+
     fn state(&self, cluster: &Cluster) -> protocol::Question {
         let done = self.since(cluster.log()).iter().filter_map(done);
         protocol::Question {
             asks: self.exchange.asks.to_string(),
             about: self.exchange.about.as_deref().map(str::to_owned),
-            at: micros(self.at),
             done: done.take(DONE_MAX).collect(),
             answer: self.exchange.says.as_ref().map(|says| Reply {
                 says: says.to_string(),

@@ -26,6 +26,7 @@ use crate::resume::PendingRestore;
 use crate::saving::LoadingBranch;
 use crate::scene::ScenePlayer;
 use crate::subject::LatestInput;
+use crate::transcript::PendingTranscript;
 
 /// The scenario that the page opens by default.
 pub(crate) const DEFAULT: &str = include_str!("default.yaml");
@@ -67,6 +68,8 @@ pub struct Run {
     pub replay: VecDeque<Entry>,
     /// Runs the recorded commands while a link or a run file opens.
     replayer: Option<Replayer>,
+    /// Set until the terminal has been sent those commands, if it doesn't have them.
+    pub(crate) pending_transcript: Option<PendingTranscript>,
     /// The question or answer that came with the link.
     pub question: Option<QuestionThread>,
     /// The step of the lecture that this run plays.
@@ -384,6 +387,7 @@ impl Run {
             latest_input: None,
             replay: VecDeque::new(),
             replayer: None,
+            pending_transcript: None,
             question: None,
             scene: None,
             beside: Beside::None,
@@ -535,6 +539,14 @@ impl Run {
     /// for commands that come from the running version.
     pub fn skip_link_check(&mut self) {
         self.replayer = None;
+        self.pending_transcript = None;
+    }
+
+    /// Has the terminal show the replayed commands, unless they recover from a crash or are a draft's.
+    pub(crate) fn request_transcript(&mut self) {
+        if self.reports_replay && self.editor.is_none() && !self.replay.is_empty() {
+            self.pending_transcript = Some(PendingTranscript::default());
+        }
     }
 
     /// Runs the next simulator event or replayed command that is due by `until`. Returns false if
@@ -563,6 +575,9 @@ impl Run {
         if !self.cluster.skip_before(at)
             && let Some(entry) = self.replay.pop_front()
         {
+            if let Some(transcript) = &mut self.pending_transcript {
+                transcript.sessions.insert(self.cluster.log().len(), self.cluster.sessions());
+            }
             replayer.issue(entry, &mut self.cluster);
         }
         true

@@ -201,7 +201,7 @@ fn kind_of(word: &str) -> Option<&'static KindInfo> {
 }
 
 /// Finds the object names and table cells in `text` that can become links.
-fn mentions(cluster: &Cluster, text: &str) -> Vec<Mention> {
+pub(crate) fn mentions(cluster: &Cluster, text: &str) -> Vec<Mention> {
     if !text.contains(ESCAPE) {
         return plain_mentions(cluster, text);
     }

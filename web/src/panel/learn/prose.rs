@@ -244,7 +244,7 @@ fn copy_button(text: &str) -> Html {
 }
 
 /// Renders one step of a solution as a button, or as text if the page can't perform it.
-pub fn remedy(remedy: &Remedy) -> Html {
+fn remedy(remedy: &Remedy) -> Html {
     match &remedy.deed {
         Some(deed) => action_button(&remedy.text, deed.clone()),
         None => html! { &remedy.text },

@@ -35,6 +35,8 @@ pub struct Entry {
     /// Whether the command is only displayed to illustrate a UI action, and didn't run in the
     /// terminal.
     pub echo: bool,
+    /// Whether the line is no command, but a heading or a remark among those of a link.
+    pub is_note: bool,
     /// The output so far.
     pub blocks: Vec<Rc<Block>>,
     /// The number of lines discarded from the start of the output.

@@ -14,11 +14,11 @@ pub fn shown_command(page: &Page) -> Option<Rc<Entry>> {
 }
 
 /// Counts the open tab's last commands that ran after the displayed time, or on another branch,
-/// as an undone command did.
+/// as an undone command did. A note counts too.
 pub fn commands_elsewhere(page: &Page) -> usize {
     let is_elsewhere = |when| elsewhere_label(page, when).is_some();
     let latest_first = page.terminal.tab().entries.iter().rev();
-    latest_first.take_while(|entry| entry.when.is_some_and(is_elsewhere)).count()
+    latest_first.take_while(|entry| entry.is_note || entry.when.is_some_and(is_elsewhere)).count()
 }
 
 /// Returns a command's output as one line, or `None` if it needs the terminal.

@@ -3,6 +3,7 @@
 //! Records are separated by U+001E and their fields by U+001F. The first field is a tag:
 //! - `t` starts the next tab.
 //! - `$`, `!` and `#` start a successful, failed or echoed command. Its branch and time may follow.
+//! - `n` is a note among the commands of a link.
 //! - `p` is a piece of that command's output: its text, its link's key and field, and its style.
 //!   Empty fields at the end are left out. A style is `attributes,foreground,background`, where a
 //!   color is a palette index or 2^24 plus its RGB value. The text has no escape sequences, so the
@@ -134,6 +135,7 @@ fn write_output(entry: &Entry, mut surplus: usize) -> String {
 
 fn command_record(entry: &Entry) -> String {
     let letter = match (entry.echo, entry.has_failed()) {
+        (true, _) if entry.is_note => "n",
         (true, _) => "#",
         (false, false) => "$",
         (false, true) => "!",
@@ -256,6 +258,7 @@ fn read(text: &str) -> Screen {
                     ..Entry::default()
                 });
             }
+            (&["n", text], _) => entry = Some(Entry::note(text.into())),
             (["p", fields @ ..], Some(entry)) => entry.add(&read_piece(fields)),
             (["f", fields @ ..], Some(entry)) => entry.follow = read_follow(fields),
             (["?"], Some(entry)) => entry.was_unanswered = true,

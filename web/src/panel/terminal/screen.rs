@@ -191,6 +191,7 @@ impl Screen {
                     entry.code = code.or(entry.code);
                 }
             }
+            TerminalMessage::Replayed(transcript) => self.add_replayed(transcript, now.0),
             TerminalMessage::Attached(commands) => self.attach_all(commands),
             TerminalMessage::Prompt { context, namespace } => self.place = (context, namespace),
             TerminalMessage::Completions { id, from, choices } => {

@@ -52,6 +52,8 @@ pub(super) struct Inventory {
     known: BTreeSet<String>,
     /// Everything that the export has, which is searched at the end.
     texts: Vec<Text>,
+    /// The contents of the files that the recipient lacks, so that their replay can't print them.
+    unprinted: Vec<String>,
     facts: Facts,
     /// The lines that do more than show something.
     writers: Vec<Writer>,
@@ -375,6 +377,11 @@ impl Inventory {
     /// Adds the terminal's output.
     pub fn add_output(&mut self, output: &str) {
         self.add_searched(Place::Output, output);
+    }
+
+    /// Declares that the recipient's output has nothing of a file's contents, although the sender's had.
+    pub fn exclude_from_output(&mut self, contents: &str) {
+        self.unprinted.push(contents.to_owned());
     }
 
     pub fn add_text(&mut self, place: &str, text: &str) {

@@ -33,7 +33,7 @@ pub(crate) struct Attaching {
 
 impl Attaching {
     /// Keeps output that has no place in the terminal yet.
-    pub(super) fn keep(&mut self, output: &TerminalOutput, cluster: &Cluster) {
+    pub(crate) fn keep(&mut self, output: &TerminalOutput, cluster: &Cluster) {
         if cluster.has_session_ended(output.session) {
             return;
         }

@@ -95,6 +95,9 @@ impl CommandContext<'_> {
             if let Some(format) = output.problems {
                 self.run.answer_problems(&mut output, format);
             }
+            if is_live {
+                self.run.branch_state.outputs.add(&output);
+            }
             self.count_workloads(output.session, &output.reports, output.done.is_some());
             self.report_subject(&output);
             match self.run.running_commands.get_mut(&output.session) {

@@ -23,6 +23,9 @@ pub(crate) struct Attachments {
     pub branches: Option<SavedBranches>,
     pub futures: Option<SavedFutures>,
     pub annotations: Option<Annotations>,
+    /// Whether the run was saved while its link opened, so that the terminal had none of its commands yet.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub lacks_transcript: bool,
     /// What the user typed in files that the log lacks. The browser stores its drafts separately.
     pub drafts: Vec<FileDraft>,
     /// The open tutorial, if it's one of those files.
@@ -43,6 +46,7 @@ impl Attachments {
     pub fn of(run: &Run, log: &str) -> Attachments {
         Attachments {
             annotations: run.annotations.clone(),
+            lacks_transcript: run.pending_transcript.is_some(),
             locked_lesson: run.locked_lesson.clone(),
             ..Attachments::of_branches(run, log)
         }

@@ -34,7 +34,9 @@ impl LoadingBranch {
 
         replay.drain();
         replay.views.discard_pending();
-        replay.cluster.take_printed();
+        for output in replay.cluster.take_printed() {
+            replay.branch_state.outputs.add(&output);
+        }
         replay.cluster.take_edits();
         replay.keep();
         is_behind

@@ -5,7 +5,7 @@ mod headless;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 pub(crate) use headless::Page;
-use protocol::{Command, Kind, Start, Subscription, TerminalCommand, View};
+use protocol::{Command, Kind, ReplayedEntry, Start, Subscription, TerminalCommand, View};
 
 use crate::{CrashRecord, Host};
 
@@ -98,6 +98,15 @@ impl Page {
         self.terminal.clear();
         self.code = None;
         self.send(Command::Terminal(TerminalCommand::Run { id: 1, line: line.into() }));
+    }
+
+    /// Returns the transcript that the run opened with, as text.
+    pub(crate) fn transcript(&self) -> String {
+        let text = |entry: &ReplayedEntry| match entry {
+            ReplayedEntry::Command(command) => format!("$ {}\n{}", command.line, command.text),
+            ReplayedEntry::Note(note) => format!("# {note}\n"),
+        };
+        self.replayed.iter().map(text).collect()
     }
 
     /// Runs a terminal command until it exits.

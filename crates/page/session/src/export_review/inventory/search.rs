@@ -2,12 +2,14 @@
 
 use base::{BTreeMap, BTreeSet, HashMap, HashSet};
 use i18n::t;
+use kubectl::secrets::decoded;
 use scenario::credentials::{Occurrence, counts_by_name, first_in_text};
 
 use super::{Inventory, is_certificate, is_public};
 use crate::apply_messages::without_middle;
 use crate::export_review::facts::is_random;
 use crate::export_review::finder::{Finder, Match, ValueId};
+use crate::export_review::messages::without_messages;
 
 /// The most characters that are quoted of each end of a line, to name it.
 const QUOTED_CHARS_MAX: usize = 30;
@@ -63,7 +65,12 @@ impl Inventory {
             values.retain(|value| !is_public(value, &self.known));
 
             // A certificate shares its public key with the private key.
-            let matches = if is_certificate(&text) { Vec::new() } else { used.finder.find(&text) };
+            let mut matches =
+                if is_certificate(&text) { Vec::new() } else { used.finder.find(&text) };
+            if matches!(place, Place::Output) {
+                values.retain(|value| !self.is_unprinted(value));
+                matches.retain(|found| !self.is_unprinted(&used.spellings[&found.id]));
+            }
             if !values.is_empty() {
                 named.extend(matches.iter().map(|found| found.id));
             }
@@ -101,6 +108,13 @@ impl Inventory {
         }
     }
 
+    /// Returns whether a value, plain or in base64, comes from a file that the recipient lacks.
+    fn is_unprinted(&self, value: &str) -> bool {
+        let is_in_file =
+            |value: &str| self.unprinted.iter().any(|text| text.contains(value.trim()));
+        is_in_file(value) || decoded(value).is_some_and(|plain| is_in_file(&plain))
+    }
+
     /// Returns the credentials of a line or of output that their names and syntax give away.
     fn spelled_in(&self, place: &Place, text: &str) -> Vec<String> {
         match place {
@@ -108,7 +122,7 @@ impl Inventory {
             Place::Line(values) => [values.clone(), self.facts.in_typed(text)].concat(),
             Place::Output => {
                 // `kubectl describe` prints these in place of a value.
-                let mut values = self.facts.in_typed(text);
+                let mut values = self.facts.in_typed(&without_messages(text));
                 values.retain(|value| !value.starts_with('<') && !value.ends_with(" bytes"));
                 values
             }

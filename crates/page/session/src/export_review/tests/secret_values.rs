@@ -258,6 +258,87 @@ fn no_export_has_the_value_of_a_secret_unnamed() {
     assert!(faults.is_empty(), "in {} cases:\n{}", cases.len(), faults.join("\n"));
 }
 
+/// Commands that give Secret `s` a value that no input spells out, and a Pod that gets it.
+const GENERATED: [&str; 2] = [
+    "kubectl create secret generic s --from-literal=login=$(echo | sha256sum | cut -c-20)",
+    "kubectl set env deployment/web --from=secret/s; kubectl rollout status deployment/web; sleep 5",
+];
+/// That value.
+const GENERATED_VALUE: &str = "01ba4719c80b6fe911b0";
+
+/// Commands that only print, each with a text that shows that it has printed a credential.
+const READERS: &[(&str, &str)] = &[
+    ("kubectl get secret s -o yaml", "MDFiYTQ3MTljODBi"),
+    ("kubectl get secrets -o json", "MDFiYTQ3MTljODBi"),
+    ("kubectl get secret s -o jsonpath={.data.login} | base64 -d", GENERATED_VALUE),
+    ("kubectl exec deployment/web -- env", GENERATED_VALUE),
+    ("kubectl create token default", "eyJ"),
+    ("kubectl exec deployment/web -- sh -c 'cat /var/run/*/*/serviceaccount/t*'", "eyJ"),
+    (
+        "kubectl config set-credentials kim --token=$(kubectl create token default); \
+         kubectl config view --raw",
+        "token: eyJ",
+    ),
+    ("openssl genrsa 2048", "PRIVATE KEY"),
+    ("echo REJfUEFTU1dPUkQ9aHVudGVyMgo= | base64 -d", "DB_PASSWORD=hunter2"),
+];
+
+/// Commands whose output is about credentials, but has none.
+const HARMLESS_READERS: &str = "kubectl get secrets,serviceaccounts -A; kubectl describe secret s; \
+    kubectl config view; kubectl get pods,deployments -o yaml | tail -n 300; kubectl describe pods; \
+    kubectl describe nodes; kubectl get events; kubectl logs deployment/web; kubectl explain secret; \
+    kubectl run typo --image=ngnix; sleep 9; kubectl describe pod typo; kubectl get pod typo -o json; \
+    kubectl create token nobody; kubectl delete secret s";
+
+#[test]
+fn a_link_is_named_for_each_credential_that_its_transcript_shows() {
+    let harmless = HARMLESS_READERS.split("; ").collect::<Vec<_>>();
+    let readers = READERS.iter().map(|(line, shown)| (vec![*line], *shown));
+    let cases: Vec<_> = readers.chain([(harmless, "")]).collect();
+
+    let faults = sweep::in_parallel(&cases, |(lines, shown)| {
+        let mut page = running();
+        for line in GENERATED.iter().chain(lines) {
+            page.records(line);
+        }
+        let link = page.link_export();
+        let file = Export::SharedFile(page.shared_file.clone().unwrap());
+
+        // The recipient's own link has the same output.
+        let mut recipient = recipient_of(page.fragment.clone());
+        let forwarded = recipient.link_export();
+        let reviews = [page.review(link), page.review(file), recipient.review(forwarded)];
+
+        let is_shown = !shown.is_empty();
+        let is_right = recipient.transcript().contains(shown)
+            && reviews.iter().all(|review| review.needs_consent() == is_shown);
+        (!is_right).then(|| format!("{lines:?}: {reviews:?}\n{}", recipient.transcript()))
+    });
+    let faults: Vec<String> = faults.into_iter().flatten().collect();
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn a_file_that_is_taken_out_of_a_link_is_not_in_its_transcript() {
+    let create = "kubectl create secret generic s --from-env-file=app/.env";
+    for reader in ["cat app/.env", "base64 app/.env", "kubectl get secret s -o yaml"] {
+        let mut page = with_folder(&[(".env", &format!("DB_PASS={VALUE}\n"))]);
+        page.records(create);
+        page.records(reader);
+        let link = page.link_export();
+        assert!(page.review(link.clone()).needs_consent());
+
+        let choices = LinkChoices { removed: vec!["app/.env".into()], has_notes: false };
+        let review = page.review_with(link, choices);
+        assert!(!review.needs_consent(), "{reader}: {review:?}");
+
+        let transcript = recipient_of(review.changed_link.unwrap()).transcript();
+        let mut finder = finder::Finder::new();
+        finder.add(VALUE);
+        assert!(transcript.contains(reader) && finder.find(&transcript).is_empty(), "{transcript}");
+    }
+}
+
 /// Runs commands, and checks the places that a link names.
 #[track_caller]
 fn check_link(lines: &[&str], expected: &[&str]) -> Page {

@@ -233,6 +233,17 @@ fn leaks(link: &str) -> Vec<(String, String)> {
         }
     }
 
+    // The recipient of a link sees the student's output, but not that of the lesson's own commands.
+    page.finish("history; problems");
+    let (link, _) = shares(page).remove(0);
+    let mut recipient = opened(Start::File(origin(page).file()));
+    recipient.send(Command::Boot {
+        start: Start::Share(cleared(page, Export::Link(link)).into_payload()),
+    });
+    recipient.until("the transcript", |page| page.transcript().contains(WORK));
+    let transcript = Export::Transcript(recipient.transcript());
+    leaks.extend(find(&transcript).map(|answer| ("A link's transcript".into(), answer)));
+
     // A worker without a run reviews a crash report.
     let stored = saved(page);
     let report = cleared(&mut Page::default(), Export::RunFile(crash(page)));

@@ -82,6 +82,8 @@ pub(crate) struct Page {
     pub(crate) running: BTreeMap<u32, String>,
     /// The commands that the host has attached, oldest first.
     pub(crate) attached: Vec<protocol::AttachedCommand>,
+    /// The transcript that the run opened with.
+    pub(crate) replayed: Vec<protocol::ReplayedEntry>,
     /// IDs of the terminal commands that were interrupted.
     pub(crate) ended: Vec<u32>,
     /// The live branch's ID, and all branches.
@@ -125,6 +127,7 @@ impl Page {
                     }
                     self.attached.extend(commands);
                 }
+                Message::Terminal(TerminalMessage::Replayed(entries)) => self.replayed = entries,
                 Message::Applied { lines, problems } => {
                     self.applied = (lines.into_iter().map(|line| line.text).collect(), problems);
                 }

@@ -1,71 +1,29 @@
-//! The steps that a shared link's author took, with buttons that replay them.
+//! The button with which an embedded figure replays the steps of its link.
 
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Clock, Command, Micros, Milestone, Sort, Speed, TimeCommand};
+use protocol::{Clock, Command, Micros, Milestone, Speed, TimeCommand};
 use yew::prelude::*;
 
-use crate::display::minutes;
-use crate::page::{Action, Bus, SideAction};
-use crate::panel::guide_links;
+use crate::page::Bus;
 
 const SECOND: Micros = 1_000_000;
 /// How long before and after each step a replay runs at the normal speed.
 const WATCH: (Micros, Micros) = (3 * SECOND, 6 * SECOND);
-/// The maximum number of steps listed.
-const STEPS_MAX: usize = 100;
 
-/// Properties of [`LinkSteps`] and [`ReplayButton`].
+/// Properties of [`ReplayButton`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct LinkStepsProps {
+pub struct ReplayButtonProps {
     /// The author's actions, oldest first. There is at least one.
     pub steps: Rc<Vec<Milestone>>,
     /// The simulated time being shown, in seconds.
     pub now_s: u64,
 }
 
-/// Renders the steps, and marks the last one before the time being shown.
-#[component]
-pub fn LinkSteps(props: &LinkStepsProps) -> Html {
-    let bus = use_context::<Bus>().expect("the app provides the bus");
-    let steps = &props.steps;
-    let Replay { done, start, .. } = use_replay(props, &bus);
-    let replay = |at: Micros| start.reform(move |_: MouseEvent| at);
-    let row = |(index, step): (usize, &Milestone)| {
-        html! {
-            <li aria-current={(index + 1 == done).then_some("step")}>
-                <button type="button" class="link when" title={t!("guide-replay-from")} onclick={replay(step.at)}>{ minutes(step.at) }</button>
-                <span class={classes!((step.sort == Sort::UserAction).then_some("command"))}>{ &step.text }</span>
-            </li>
-        }
-    };
-    let back = guide_links::back_to_chapter();
-    let (title, lead) = if back.is_some() {
-        (t!("guide-own-title"), String::from(t!("guide-own-steps")))
-    } else {
-        (t!("guide-link-title"), t!("guide-link-steps", count = steps.len()))
-    };
-    html! {
-        <div class="body hello link-steps">
-            <h2>{ title }</h2>
-            <p class="lead">{ lead }</p>
-            <p>
-                <button type="button" class="button primary" onclick={replay(steps[0].at)}>{ t!("guide-replay") }</button>
-                <button type="button" class="button" onclick={bus.act.reform(|_| Action::Side(SideAction::CloseLinkSteps))}>{ t!("web-close") }</button>
-                { for back }
-            </p>
-            <ol>{ for steps.iter().enumerate().take(STEPS_MAX).map(row) }</ol>
-            if steps.len() > STEPS_MAX {
-                <p class="quiet">{ t!("guide-link-more", count = steps.len() - STEPS_MAX) }</p>
-            }
-        </div>
-    }
-}
-
 /// Renders the button that replays the steps in an embedded figure, and the step being replayed.
 #[component]
-pub fn ReplayButton(props: &LinkStepsProps) -> Html {
+pub fn ReplayButton(props: &ReplayButtonProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let Replay { done, is_running, start } = use_replay(props, &bus);
     let first = props.steps[0].at;
@@ -89,7 +47,7 @@ struct Replay {
 }
 
 #[hook]
-fn use_replay(props: &LinkStepsProps, bus: &Bus) -> Replay {
+fn use_replay(props: &ReplayButtonProps, bus: &Bus) -> Replay {
     let (steps, now) = (&props.steps, props.now_s * SECOND);
     let replays = use_state(|| false);
     let done = steps.partition_point(|step| step.at < now + SECOND);
