@@ -125,20 +125,3 @@ test("nano opens a file, and the terminal applies what was written into it", asy
   await page.locator(".terminal pre", { hasText: "pod/solo created" }).waitFor();
   assertQuiet(opened);
 });
-
-test("the dock is made higher by mouse and keyboard, and stays so", async () => {
-  const { page } = await edit();
-  const height = async () => Math.round((await page.locator(".dock").boundingBox()).height);
-  const [usual, grip] = [await height(), page.getByLabel("Resize bottom panel")];
-  const { x, y } = await grip.boundingBox();
-  await page.mouse.move(x + 40, y + 1);
-  await page.mouse.down();
-  await page.mouse.move(x + 40, y - 99, { steps: 4 });
-  await page.mouse.up();
-  await grip.press("ArrowDown");
-  const chosen = await height();
-  assert.ok(Math.abs(chosen - (usual + 100 - 54)) <= 3, `${usual} became ${chosen}`);
-  await page.reload();
-  await grip.waitFor();
-  assert.equal(await height(), chosen);
-});

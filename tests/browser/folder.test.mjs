@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { drop, openFile } from "./hands.mjs";
+import { door, drop, openFile, settled } from "./hands.mjs";
 import { assertQuiet, close, openTab, play, press, type, violations } from "./harness.mjs";
 
 after(close);
@@ -106,15 +106,22 @@ test("several dropped files all open", async () => {
   assertQuiet(opened);
 });
 
-test("a phone shows the rendered manifests only in a maximized panel", async () => {
-  const { page } = await play("", { width: 390, height: 664 });
+test("the rendered manifests are below the file, unless the column is expanded", async () => {
+  const { page } = await play("", { height: 650 });
   await drop(page, CHART);
-  await page.locator(".panes .output:not([hidden])").waitFor({ state: "attached" });
-  const output = page.locator(".panes .output");
-  await output.waitFor({ state: "hidden" });
+  await page.getByRole("textbox", { name: "Rendered manifests" }).waitFor();
+  const isBelow = async () => {
+    await settled(page);
+    const [file, output] = await Promise.all([".panes > .cm-editor", ".panes .output"].map((selector) => page.locator(selector).boundingBox()));
+    return output.y >= file.y + file.height - 1;
+  };
+  assert.ok(await isBelow());
 
-  await press(page, "Maximize panel");
-  await output.waitFor();
+  await press(page, "Expand");
+  assert.ok(!(await isBelow()));
+
+  await page.setViewportSize({ width: 390, height: 664 });
+  assert.ok(await isBelow());
 });
 
 test("Export and Assign list the files that a lesson's author used or chose", async () => {
@@ -122,7 +129,7 @@ test("Export and Assign list the files that a lesson's author used or chose", as
   const { page } = opened;
   await drop(page, { ...CHART, "keys/tls.key": "private", "notes.txt": "unread" });
   await page.getByRole("textbox", { name: "Rendered manifests" }).waitFor();
-  await press(page, "Learn");
+  await door(page, "Teach");
   await press(page, "Write a lesson");
   await page.getByText("Recording step 1").waitFor();
   await page.getByLabel("Step title").fill("Colors");
@@ -130,7 +137,7 @@ test("Export and Assign list the files that a lesson's author used or chose", as
   await type(page, "kubectl create configmap colors --from-file=app/values.yaml");
   await page.locator(".terminal").getByText("configmap/colors created").waitFor();
 
-  await page.getByRole("button", { name: /^Files/ }).click();
+  await page.locator(".lesson").getByRole("button", { name: /^Files/ }).click();
   await page.getByRole("checkbox", { name: "Give students app/keys/tls.key" }).click();
   await page.getByRole("checkbox", { name: "Give students app/keys/tls.key", checked: true }).waitFor();
 

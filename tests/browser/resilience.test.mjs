@@ -51,7 +51,7 @@ test("a finding has a fix that opens in the editor, and a link that replays it",
 
   // In a laptop's window, the editor stands beside the test.
   await page.setViewportSize({ width: 1366, height: 650 });
-  const editor = await page.locator(".dock").boundingBox();
+  const editor = await page.locator("#dock-editor").boundingBox();
   assert.ok(editor.x + editor.width <= (await page.locator(".resilience").boundingBox()).x);
 
   await press(page, "Replay");
