@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { breakIt, diagram, find, help, keys, more, select, settled, transitionsEnded } from "./hands.mjs";
+import { breakIt, diagram, diagramOption, help, keys, more, select, settled, transitionsEnded } from "./hands.mjs";
 import { alive, apply, assertQuiet, close, openTab, play, podsOf, press, type, violations, waitForOutline, web } from "./harness.mjs";
 
 after(close);
@@ -13,18 +13,23 @@ const SCREENS = [
   ["start", async () => {}],
   ["Deployment", (page) => diagram(page, "Deployment")],
   ["Service", (page) => diagram(page, "Service")],
+  ["the picker", async (page) => {
+    await page.locator("#diagrams > summary").click();
+    await page.locator("#diagrams .gallery").waitFor();
+  }],
   ["the legend", async (page) => {
-    await page.locator("#more > summary").click();
+    await keys(page, "Escape");
+    await page.locator("#options > summary").click();
     await page.getByText("Legend", { exact: true }).click();
   }],
   ["the diagram as a table", (page) => press(page, "Show as table")],
   ["the cluster", async (page) => {
-    await more(page, "Show as diagram");
+    await diagramOption(page, "Show as diagram");
     await diagram(page, "Cluster");
   }],
   ["a selected pod", async (page) => {
     await page.getByRole("treeitem", { name: /^pod default\/web-/ }).first().dispatchEvent("click");
-    await page.locator(".causes").waitFor();
+    await page.getByRole("button", { name: "Delete", exact: true }).waitFor();
   }],
   ["its manifest", (page) => press(page, "Manifest")],
   ["its events", (page) => press(page, "Events")],
@@ -37,7 +42,10 @@ const SCREENS = [
     await page.locator(".traces button").first().click();
     await page.locator(".hops").getByText("DNS").first().waitFor();
   }],
-  ["the faults", (page) => page.locator("#faults > summary").click()],
+  ["the faults", async (page) => {
+    await openTab(page, "Diagram");
+    await page.locator("#faults > summary").click();
+  }],
   ["something broken", async (page) => {
     await keys(page, "Escape");
     await breakIt(page, "Unplug the scheduler");
@@ -46,9 +54,9 @@ const SCREENS = [
     await page.locator(".toast").getByRole("button", { name: "Close" }).click();
     await select(page, "part/kube-scheduler");
   }],
-  ["the outline", (page) => find(page, "Object tree")],
+  ["the outline", (page) => diagram(page, "Object tree")],
   ["the keys", async (page) => {
-    await more(page, "Close object tree");
+    await page.locator(".outline").getByRole("button", { name: "Close" }).click();
     await more(page, "Help");
   }],
   ["what is modelled", async (page) => {
@@ -162,7 +170,7 @@ function focused() {
   const element = document.activeElement;
   if (!element || element === document.body) return null;
   const style = getComputedStyle(element);
-  const part = element.closest("header, .rail, .outline, .stage, #details, .command-bar, .dock, .timeline");
+  const part = element.closest("header, .tab-bar, .pane, .divider, .diagram-bar, .outline, .stage, .timeline");
   return {
     // CodeMirror lives in a shadow root.
     name: (element.shadowRoot?.activeElement ?? element).ariaLabel ?? element.labels?.[0]?.textContent ?? element.textContent.trim().slice(0, 40),
@@ -173,6 +181,9 @@ function focused() {
 
 test("the tabulator goes through everything once, part by part, and one sees where it is", async () => {
   const { page } = await play();
+  // The page starts with the focus in the terminal.
+  await page.getByRole("button", { name: "Playground" }).focus();
+  await page.keyboard.press("Shift+Tab");
   const stops = [];
   for (let i = 0; i < 120; i++) {
     await page.keyboard.press("Tab");
@@ -183,9 +194,9 @@ test("the tabulator goes through everything once, part by part, and one sees whe
   assert.ok(stops.length > 20 && stops.length < 120, `${stops.length} stops`);
   assert.deepEqual(stops.filter(({ seen }) => !seen), []);
   const parts = stops.map(({ part }) => part).filter((part, i, all) => part !== all[i - 1]);
-  assert.deepEqual(parts, ["header", "rail", "outline", "stage", "inspector", "command-bar", "dock", "timeline"].filter((part) => parts.includes(part)));
+  assert.deepEqual(parts, ["header", "tab-bar", "pane", "divider", "diagram-bar", "outline", "stage", "timeline"]);
   const names = stops.map(({ name }) => name);
-  for (const name of ["Playground", "Learn", "Teach", "My cluster", "Break something", "Share", "More", "Cluster", "Deployment", "Service", "All nodes", "Read the guide", "Type a command", "Pause", "Step"]) {
+  for (const name of ["Playground", "Learn", "Teach", "My cluster", "Break something", "Share", "More", "Terminal", "Details", "Start with the guide", "Cluster", "Nodes", "Diagram options", "Pause"]) {
     assert.ok(names.includes(name), `${name} is not reached: ${names.join(" | ")}`);
   }
 });
@@ -201,14 +212,13 @@ test("a pod is deleted, a text applied and a node switched off without a mouse",
     }
     assert.fail(`${name} is not reached with ${step}`);
   };
-  await page.keyboard.press("/");
   await page.waitForFunction(() => document.activeElement?.id === "command");
   await page.keyboard.type("kubectl create deployment typed --image=nginx:1.27");
   await keys(page, "Enter");
   const created = (items) => podsOf(items).some(({ name, status }) => name.startsWith("typed-") && status.startsWith("Running")) && web(items).length === 3;
   const rows = await waitForOutline(page, "a pod of typed", created);
 
-  await tabTo("node-1, Ready", "Shift+Tab");
+  await tabTo("node-1, Ready");
   const at = rows.findIndex((item) => item === "node-1, Ready");
   const pod = rows.findIndex((item) => item.startsWith("pod default/web-"));
   await keys(page, ...Array(pod - at).fill("ArrowDown"));
@@ -220,10 +230,8 @@ test("a pod is deleted, a text applied and a node switched off without a mouse",
   await keys(page, "Enter");
   await waitForOutline(page, `${name} is replaced`, (items) => alive(items) && !web(items).some((pod) => pod.name === name));
 
-  await tabTo("Editor");
+  await tabTo("Files", "Shift+Tab");
   await keys(page, "Enter");
-  await page.locator(".cm-content").waitFor();
-  await tabTo("YAML");
   await page.locator(".cm-focused").waitFor();
   await keys(page, "ControlOrMeta+A");
   await page.keyboard.insertText("apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: typed\n");
@@ -231,7 +239,7 @@ test("a pod is deleted, a text applied and a node switched off without a mouse",
   await page.getByText("configmap/typed created").waitFor();
 
   await keys(page, "Escape");
-  await tabTo("Break something", "Shift+Tab");
+  await tabTo("Break something");
   await keys(page, "Enter");
   await tabTo("Power off node-2");
   await keys(page, "Enter");
@@ -265,7 +273,7 @@ test("single keys can be turned off", async () => {
   await page.keyboard.press("3");
   await page.keyboard.press("/");
   await settled(page);
-  assert.equal(await page.locator("button[aria-pressed=true]", { hasText: "Cluster" }).count(), 1);
+  assert.equal(await page.locator("#diagrams > summary").textContent(), "Cluster");
   assert.notEqual(await page.evaluate(() => document.activeElement?.id), "command");
   await page.keyboard.press("ArrowRight");
   assert.equal(await page.locator("[role=treeitem][aria-selected=true]").count(), 1, "keys without a letter still work");

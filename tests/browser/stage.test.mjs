@@ -85,7 +85,7 @@ test("a pod of a crowd is read and picked by pointer, and the gap beside it is i
   await chips.click({ position: { x: 10, y: 6 } });
   const heading = page.locator("#details").getByRole("heading", { name: /…\w{5}$/ });
   assert.ok(read.includes((await heading.textContent()).slice(-5)), read);
-  // The inspector narrows the diagram, which resizes the Pods, so move across the first one to find the gap.
+  // Move across the first Pod to find the gap.
   const node = page.locator("#details").getByRole("heading", { name: /^node-\d+$/ });
   for (let x = 11; x < 60 && !(await node.isVisible()); x += 1) {
     const box = await chips.boundingBox();
@@ -158,7 +158,7 @@ test("after a reload the terminal shows what it showed, and its names select", a
   const { page } = await play();
   await type(page, "kubectl create configmap kept");
   await printed(page, "configmap/kept created");
-  await press(page, "New terminal");
+  await press(page, "Split terminal");
   await type(page, "echo second");
   await printed(page, "second");
   await autosaved(page, "echo second");
@@ -166,7 +166,6 @@ test("after a reload the terminal shows what it showed, and its names select", a
   await page.getByText("Your cluster is as it was last saved.").waitFor();
   await openTab(page, "Terminal");
   await printed(page, "second");
-  await press(page, "Terminal 1");
   await page.locator(".terminal").getByRole("button", { name: /kept$/ }).click();
   await stage(page, "ConfigMap").waitFor();
 });
