@@ -244,7 +244,7 @@ test("everyday tasks, by keyboard", async (t) => {
   await t.test("apply, by keyboard", async () => {
     await toStage(page);
     await toCommand(page);
-    await tabTo(page, "Editor", { back: true });
+    await tabTo(page, "Files", { back: true });
     await keys(page, "Enter");
     await page.locator(".cm-content").waitFor();
     await tabTo(page, "YAML");

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
-import { diagram, inDetails, select, settled } from "./hands.mjs";
+import { diagram, inDetails, settled } from "./hands.mjs";
 import { assertQuiet, close, editorText, open, play, press, type, violations } from "./harness.mjs";
 
 after(close);
@@ -175,7 +175,7 @@ test("on a phone, the manifest has room for a field's sentence", async () => {
   const opened = await play("", { width: 390, height: 664 });
   const { page } = opened;
   await diagram(page, "Service");
-  await select(page, "service/default/web");
+  await page.locator('.figure[data-key="service/default/web"]').dispatchEvent("click");
   await inDetails(page, "Manifest");
   await advanceUntil(page, line(page, "kind: Service"));
   await checkSentence(page, "selector");

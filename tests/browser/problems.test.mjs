@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
-import { diagram, inDetails, select } from "./hands.mjs";
+import { diagram, inDetails } from "./hands.mjs";
 import { apply, assertQuiet, close, open, openTab, play, press, type, violations } from "./harness.mjs";
 
 after(close);
@@ -27,12 +27,12 @@ test("a fault opens nothing, is listed with its cause, and is gone once it's fix
 
   // The Pod diagram opens on the failing Pod, although it isn't the first one.
   await diagram(page, "Pod");
-  await page.locator(".stage svg.drawing").getByText(/ngnix:1\.27/).first().waitFor();
+  await page.locator(".stage svg.drawing text", { hasText: "ngnix:1.27" }).first().waitFor();
 
   await problem.getByRole("heading", { name: "ImagePullBackOff" }).getByRole("button").click();
   await page.locator("#details .inputs").getByText("ngnix:1.27").waitFor();
   assert.deepEqual(await violations(page), []);
-  const [pane, links] = await Promise.all(["#details", "#details .section-links"].map((it) => page.locator(it).boundingBox()));
+  const [pane, links] = await Promise.all(["#details", "#details .links-and-actions"].map((it) => page.locator(it).boundingBox()));
   assert.ok(links.y + links.height <= pane.y + pane.height, "the cause, the repair and the links need scrolling");
 
   await press(page, "Find root cause");
@@ -79,7 +79,8 @@ test("the cluster's events are filtered, and lead to their object and its time",
 test("a Service leads to the requests, and a deleted object keeps its manifest", async () => {
   const opened = await play();
   const { page } = opened;
-  await select(page, "service/default/web");
+  await diagram(page, "Service");
+  await inDetails(page, "Service web");
   await inDetails(page, "Requests");
   await page.locator("#dock-browser").waitFor();
 

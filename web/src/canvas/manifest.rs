@@ -173,10 +173,17 @@ pub fn ManifestPane(props: &ManifestPaneProps) -> Html {
         }
     });
 
-    let last_diff = use_mut_ref(Diff::default);
+    let last_diff = use_mut_ref(|| None);
     let origin = pointed.as_ref().map(|(origin, _)| *origin);
-    use_effect_with(Diff::of(&manifest), move |diff| {
-        if let Some(selector) = diff.scroll_target(&mut last_diff.borrow_mut(), origin) {
+    use_effect_with(state.content.as_deref().map(Diff::of), move |diff| {
+        let Some(diff) = diff else { return };
+
+        // Details opens at the start of the object, and not at a change from before.
+        let first =
+            || if place == ManifestPlace::BesideDiagram { Diff::default() } else { diff.clone() };
+        if let Some(selector) =
+            diff.scroll_target(last_diff.borrow_mut().get_or_insert_with(first), origin)
+        {
             reveal_lines(place, selector);
         }
     });

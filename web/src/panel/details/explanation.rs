@@ -30,13 +30,21 @@ pub fn cause_and_repair(inspection: &Inspection, written: Option<&Written>, bus:
             }
             { facts::inputs(inspection, bus) }
             { next_steps(inspection, bus) }
-            if !inspection.verdicts.is_empty() {
-                <table class="verdicts">
-                    <caption class="unseen">{ t!("web-details-verdicts") }</caption>
-                    <tbody>{ for inspection.verdicts.iter().map(|verdict| verdict_row(verdict, bus)) }</tbody>
-                </table>
-            }
         </>
+    }
+}
+
+/// Renders the scheduler's reason for rejecting each node.
+pub fn verdicts(verdicts: &[Verdict], bus: &Bus) -> Html {
+    if verdicts.is_empty() {
+        return Html::default();
+    }
+
+    html! {
+        <table class="verdicts">
+            <caption class="unseen">{ t!("web-details-verdicts") }</caption>
+            <tbody>{ for verdicts.iter().map(|verdict| verdict_row(verdict, bus)) }</tbody>
+        </table>
     }
 }
 

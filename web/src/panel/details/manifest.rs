@@ -41,11 +41,14 @@ pub fn ManifestSection(props: &ManifestSectionProps) -> Html {
 
     html! {
         <div class="manifest-section">
-            { Section::Manifest.heading(Section::Manifest.hide_button(&bus)) }
+            { Section::Manifest.heading(Html::default()) }
             { lines }
-            if let Some(text) = managed_fields {
-                <details><summary class="more">{ "managedFields" }</summary><pre class="said">{ text }</pre></details>
-            }
+            <div class="manifest-end">
+                if let Some(text) = managed_fields {
+                    <details><summary class="more">{ "managedFields" }</summary><pre class="said">{ text }</pre></details>
+                }
+                { Section::Manifest.hide_button(&bus) }
+            </div>
         </div>
     }
 }

@@ -32,6 +32,10 @@ pub fn ObjectStatus(props: &ObjectStatusProps) -> Html {
     let (inspection, written) = (&*props.inspection, props.written.as_deref());
     let explains = !bus.diagnosis.is_off();
 
+    // The Logs section has what a Pod's read-only command would print.
+    let mut actions = inspection.actions.clone();
+    actions.retain(|action| !action.only_prints || inspection.logs.is_empty());
+
     // Each answer counts, even if it equals the previous one.
     use_effect_with(props.written.as_ref().map(Rc::as_ptr), |_| explanation::reveal_written());
 
@@ -46,9 +50,12 @@ pub fn ObjectStatus(props: &ObjectStatusProps) -> Html {
             <div class="links-and-actions">
                 { links(props, &bus) }
                 if !inspection.gone {
-                    { actions::main_actions(&inspection.actions, &bus) }
+                    { actions::main_actions(&actions, &bus) }
                 }
             </div>
+            if explains {
+                { explanation::verdicts(&inspection.verdicts, &bus) }
+            }
             if inspection.gone && !inspection.summary.is_empty() {
                 <p class="quiet">{ t!("web-details-last-known") }</p>
             }

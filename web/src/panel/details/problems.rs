@@ -78,10 +78,10 @@ fn entry(problem: &ClusterProblem, now_s: u64, bus: &Bus) -> Html {
                 <h3>{ open_link("", &problem.title, explained, bus) }</h3>
                 { open_link("object", &problem.object, key, bus) }
                 <span class="note quiet">{ age(now_s.saturating_sub(problem.since / 1_000_000)) }</span>
-                { next_steps(problem, bus) }
             </div>
             <p>{ &problem.cause }</p>
             { impacts(&problem.impacts, problem.more_impacts, bus) }
+            { next_steps(problem, bus) }
         </li>
     }
 }
