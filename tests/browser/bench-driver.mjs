@@ -3,7 +3,7 @@
 // A simulator job gets a new worker, with no diagram attached. It sends only messages that older builds know too.
 
 import { createInterface } from "node:readline";
-import { openManifest, rolloutFrameRate } from "./bench-frames.mjs";
+import { openManifest, rolloutFrameRate, typingDelay } from "./bench-frames.mjs";
 import { Build, WAITS } from "./bench-waits.mjs";
 import { close, open } from "./harness.mjs";
 import { SCENE_BENCHMARKS } from "./scene-bench.mjs";
@@ -141,7 +141,8 @@ async function dispatch(job) {
   }
 
   if (job.kind === "frames") return rolloutFrameRate(build.url, job.slowdown);
-  if (job.kind === "manifest-frames") return rolloutFrameRate(build.url, job.slowdown, openManifest);
+  if (job.kind === "manifest-frames") return rolloutFrameRate(`${build.url}?show=deployment`, job.slowdown, openManifest);
+  if (job.kind === "typing") return typingDelay(build.url, job.slowdown);
   const visit = WAITS[job.kind] ?? SCENE_BENCHMARKS[job.kind];
   return visit ? visit(build, job.slowdown) : host.evaluate(runJob, job);
 }

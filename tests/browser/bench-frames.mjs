@@ -1,7 +1,8 @@
 // Measures the page's frame rate, for `cargo xtask bench --page` and `--against`.
 
-import { diagram, drop, inDetails } from "./hands.mjs";
-import { launch, open, type } from "./harness.mjs";
+import { enter, openTerminal } from "./bench-prompt.mjs";
+import { drop, inDetails } from "./hands.mjs";
+import { launch, open } from "./harness.mjs";
 
 /** How long a measurement lasts. */
 export const LOOK_MS = 10_000;
@@ -20,9 +21,34 @@ export async function rolloutFrameRate(url, slowdown, prepare = async () => {}) 
   }
 }
 
-/** Shows the Deployment diagram, with its manifest. Earlier builds have a button for it above the diagram. */
+/** Measures the time from each key to the picture that shows it, during a rolling restart of 5,000 Pods. */
+export async function typingDelay(url, slowdown = 1) {
+  const text = "kubectl get pods --all-namespaces --watch";
+  try {
+    const { page, context } = await filled(url, 100, 5000);
+    await (await context.newCDPSession(page)).send("Emulation.setCPUThrottlingRate", { rate: slowdown });
+    await restart(page);
+    await page.evaluate(() => {
+      globalThis.slowKeys = [];
+      const note = (list) => globalThis.slowKeys.push(...list.getEntriesByName("keydown").map(({ duration }) => duration));
+      new PerformanceObserver(note).observe({ type: "event", durationThreshold: 16, buffered: false });
+    });
+
+    await openTerminal(page);
+    await page.keyboard.type(text, { delay: 100 });
+    await page.waitForTimeout(1000);
+
+    // The browser doesn't report keys that took less than a frame.
+    const slow = await page.evaluate(() => globalThis.slowKeys);
+    const keys = sorted([...Array(Math.max(0, text.length - slow.length)).fill(8), ...slow]);
+    return { p75_ms: at(keys, 0.75), longest_ms: at(keys, 1) };
+  } finally {
+    await closePages();
+  }
+}
+
+/** Shows the manifest of the Deployment diagram. Earlier builds have a button for it above the diagram. */
 export async function openManifest(page) {
-  await diagram(page, "Deployment");
   await page.locator("[data-show=deployment] .stage .drawing text", { hasText: "many" }).first().waitFor();
   if (await page.locator(".manifest-button").count()) await page.locator(".manifest-button").click();
   else await inDetails(page, "Manifest");
@@ -53,7 +79,7 @@ manifests: |
 `;
 
 /** Starts a rolling restart of `many`. */
-export const restart = (page) => type(page, "kubectl rollout restart deployment many");
+export const restart = (page) => enter(page, "kubectl rollout restart deployment many");
 
 /** Returns a percentile of sorted numbers. */
 export const at = (sorted, share) => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
@@ -63,7 +89,7 @@ export const sorted = (numbers) => numbers.toSorted((left, right) => left - righ
 /** A page that runs a scenario. */
 export async function running(url, scenario) {
   const { page, context } = await open("", { url });
-  await page.locator(".stage .drawing").waitFor();
+  await page.locator('[data-key^="pod/default/web-"]').first().waitFor({ state: "attached" });
   await drop(page, { "figures.yaml": scenario });
   return { page, context };
 }
@@ -71,7 +97,9 @@ export async function running(url, scenario) {
 /** Opens a cluster of this size, and waits until its Pods are ready. */
 export async function filled(url, nodes, pods) {
   const { page, context } = await running(url, cluster(nodes, pods));
-  await type(page, `kubectl rollout status deployment many`);
+  // The browser reads the file in the background, and a command must not overtake it.
+  await page.locator('[data-key^="pod/default/web-"]').first().waitFor({ state: "detached", timeout: WAIT_MS_MAX });
+  await enter(page, `kubectl rollout status deployment many`);
   await page.getByText("successfully rolled out").first().waitFor({ timeout: WAIT_MS_MAX });
   return { page, context };
 }

@@ -4,12 +4,13 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { Profile } from "./bench-profile.mjs";
+import { openTerminal } from "./bench-prompt.mjs";
 import { serveArticle, serveSlowly } from "./bench-servers.mjs";
 import { autosaved, clock, door, more } from "./hands.mjs";
-import { openTab } from "./harness.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
+const DEFAULT_POD = '[data-key^="pod/default/web-"]';
 const LESSON = "#lesson/nobody-answers";
 /** The long run has its own URL, so that a repeat visit doesn't restore it. */
 const LONG_RUN = "#own/45";
@@ -48,7 +49,7 @@ const WORK = [
   "kubectl get all",
 ];
 
-/** Each benchmark by name. It resolves to seconds: `wait_s` and, if it enters a command, `command_s`. */
+/** Each benchmark by name. It resolves to seconds: `wait_s` and, if it enters a command, `command_s`. A visit also has `prompt_s`. */
 export const WAITS = {
   "first-visit": firstVisit,
   "slow-visit": slowVisit,
@@ -178,14 +179,18 @@ function grading(build, slowdown) {
   });
 }
 
-/** Opens the default cluster, and enters a command as soon as it's live. */
+/** Opens the default cluster, and enters a command as soon as there is a prompt. An earlier build has none until it's live. */
 async function visit(page, url) {
-  const { wait_s } = await openLive(page, url);
+  await page.addInitScript(instrument, { selector: DEFAULT_POD, clockSecondsMin: 0 });
+  await page.goto(url, { waitUntil: "domcontentloaded" });
+  await page.evaluate(() => document.querySelector("#still textarea") || globalThis.bench.live);
+
   const { output, command_s } = await runCommand(page, "kubectl get pods");
+  const [{ wait_s }, prompt_s] = await page.evaluate(() => Promise.all([globalThis.bench.live, globalThis.bench.firstInput]));
   assert.match(output, /^web-.* Running/m, "the cluster has no running Pod");
 
   const paint_s = await page.evaluate(() => performance.getEntriesByName("first-contentful-paint")[0]?.startTime / 1000);
-  return { paint_s, wait_s, command_s };
+  return { paint_s, prompt_s, wait_s, command_s };
 }
 
 /** Enters the commands of `WORK`, waits until the run is saved, and returns its virtual seconds. */
@@ -209,7 +214,7 @@ export async function work(page, url) {
  * @param {string} url
  * @returns {Promise<{ wait_s: number, clockSeconds: number }>} The time since navigation, and the cluster's time.
  */
-export async function openLive(page, url, { selector = '[data-key^="pod/default/web-"]', clockSecondsMin = 0 } = {}) {
+export async function openLive(page, url, { selector = DEFAULT_POD, clockSecondsMin = 0 } = {}) {
   await page.addInitScript(instrument, { selector, clockSecondsMin });
   await page.goto(url, { waitUntil: "commit" });
   return page.evaluate(() => globalThis.bench.live);
@@ -225,10 +230,11 @@ export async function runCommand(page, line) {
   // Playwright's locators wait for several frames, which would count as the page's time.
   const focus = () => {
     globalThis.bench.answer = Promise.withResolvers();
-    document.querySelector("#command")?.focus();
-    return document.activeElement.id === "command";
+    const prompt = document.querySelector("#still textarea") ?? document.querySelector("#command");
+    prompt?.focus();
+    return document.activeElement === prompt;
   };
-  while (!(await page.evaluate(focus))) await openTab(page, "Terminal");
+  while (!(await page.evaluate(focus))) await openTerminal(page);
   await page.keyboard.insertText(line);
   await page.keyboard.press("Enter");
 
@@ -272,6 +278,7 @@ function instrument({ selector, clockSecondsMin }) {
   const isLive = () => isDrawn() && document.querySelector(selector) && clockSeconds() >= clockSecondsMin;
   globalThis.bench = {
     live: until(isLive).then(() => ({ wait_s: seconds(), clockSeconds: clockSeconds() })),
+    firstInput: new Promise((resolve) => addEventListener("input", () => resolve(seconds()), { capture: true, once: true })),
     fastForward(dueSeconds) {
       const micros = Math.round((dueSeconds - clockSeconds()) * 1e6);
       // A temporary speed ends only between time slices, so at maximum speed a fast build would overshoot by minutes.

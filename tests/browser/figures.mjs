@@ -3,7 +3,7 @@
 // `largest`. Only `grading` needs BINARY. Exits with 1 if a benchmark fails, as `limits` does if figures slow scrolling.
 
 import {
-  LOOK_MS, WAIT_MS_MAX, at, closePages, cluster, filled, frameRate, restart, rolloutFrameRate, running, sorted,
+  LOOK_MS, WAIT_MS_MAX, at, closePages, cluster, filled, frameRate, restart, rolloutFrameRate, running, sorted, typingDelay,
 } from "./bench-frames.mjs";
 import { serveArticle } from "./bench-servers.mjs";
 import { Build, WAITS } from "./bench-waits.mjs";
@@ -48,26 +48,9 @@ function describeFrames({ frames_per_s, p95_ms, longest_ms, work_ms }) {
   return `${frames_per_s.toFixed(1)} frames/s, ${gaps}, ${work_ms.toFixed(1)} ms of work each`;
 }
 
-function describeWait({ paint_s, wait_s, command_s }) {
-  const times = Object.entries({ "first content": paint_s, ready: wait_s, "command answered": command_s });
+function describeWait({ paint_s, prompt_s, wait_s, command_s }) {
+  const times = Object.entries({ "first content": paint_s, "typing accepted": prompt_s, ready: wait_s, "command answered": command_s });
   return times.filter(([, seconds]) => seconds).map(([event, seconds]) => `${event} after ${seconds.toFixed(2)} s`).join(", ");
-}
-
-/** From each key to the picture that shows it, at the 75th percentile. */
-async function typing(page) {
-  await page.evaluate(() => {
-    window.__keys = [];
-    const note = (list) => list.getEntries().forEach((entry) => entry.name === "keydown" && window.__keys.push(entry.duration));
-    new PerformanceObserver(note).observe({ type: "event", durationThreshold: 16, buffered: false });
-  });
-  await openTab(page, "Terminal");
-  const text = "kubectl get pods --all-namespaces --watch";
-  await page.keyboard.type(text, { delay: 100 });
-  await page.waitForTimeout(1000);
-  const slow = await page.evaluate(() => window.__keys);
-  // Keys that were quicker than a picture are not told of.
-  const keys = sorted([...Array(Math.max(0, text.length - slow.length)).fill(8), ...slow]);
-  return `p75 ${at(keys, 0.75)} ms, longest ${at(keys, 1)} ms`;
 }
 
 /** The share of a core that all processes of the browser take. */
@@ -200,10 +183,8 @@ const PARTS = {
   },
   frames: (say) => atEachSlowdown(say, "1,000 Pods change", (slowdown) => rolloutFrameRate(url, slowdown).then(describeFrames)),
   typing: async (say) => {
-    const { page, context } = await filled(url, 100, 5000);
-    await restart(page);
-    say("typing while 5,000 pods are replaced", await typing(page));
-    await context.close();
+    const { p75_ms, longest_ms } = await typingDelay(url);
+    say("typing while 5,000 pods are replaced", `p75 ${p75_ms} ms, longest ${longest_ms} ms`);
   },
   lanes: async (say) => {
     const { page, context } = await filled(url, 3, 1);

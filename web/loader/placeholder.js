@@ -52,7 +52,6 @@ export class Placeholder {
     this.host.classList.add("empty");
     this.host.querySelector("main")?.replaceChildren(.../** @type {NodeListOf<Element>} */ (this.host.querySelectorAll(".arrival")));
     this.host.querySelector(".still-tools")?.remove();
-    this.host.querySelector("header > nav")?.remove();
 
     const kind = /^#(scene|lesson)\//.exec(location.hash)?.[1];
     if (!kind) return;

@@ -90,6 +90,9 @@ pub fn definition(case: &Case) -> (Vec<Metric>, Measure) {
         }
         Frames => (vec![frames, cost("frames, p95", "ms")], frame_rate),
         ManifestFrames => (vec![frames, cost("manifest-frames, p95", "ms")], frame_rate),
+        Typing => (vec![cost("typing, p75", "ms")], |driver, case| {
+            numbers(&driver.interaction(case)?, &["p75_ms"])
+        }),
         SceneFrames => (vec![frames, cost("scene-frames, p95", "ms")], frame_rate),
     }
 }

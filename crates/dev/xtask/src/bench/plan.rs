@@ -66,6 +66,8 @@ pub enum Benchmark {
     Frames,
     /// The same in the Deployment diagram, with the Manifest pane open if the build has one.
     ManifestFrames,
+    /// The time from a key to its picture, during a rolling restart.
+    Typing,
     /// A first visit at 1.6 Mbit/s, until a scene's handle works. Without scenes, until a command does.
     SlowScene,
     /// The same visit, until the scene's picture appears. Without stills, [`Benchmark::SlowScene`].
@@ -82,7 +84,7 @@ pub enum Benchmark {
 
 impl Benchmark {
     /// Every benchmark with its name.
-    pub const ALL: [(&str, Benchmark); 23] = [
+    pub const ALL: [(&str, Benchmark); 24] = [
         ("startup", Benchmark::Startup),
         ("rollout", Benchmark::Rollout),
         ("node-loss", Benchmark::NodeLoss),
@@ -100,6 +102,7 @@ impl Benchmark {
         ("grading", Benchmark::Grading),
         ("frames", Benchmark::Frames),
         ("manifest-frames", Benchmark::ManifestFrames),
+        ("typing", Benchmark::Typing),
         ("slow-scene", Benchmark::SlowScene),
         ("slow-picture", Benchmark::SlowPicture),
         ("slow-chapter", Benchmark::SlowChapter),
@@ -131,7 +134,7 @@ impl Benchmark {
 
     /// Returns whether it uses the whole page in Chromium, instead of only the worker.
     pub fn uses_page(self) -> bool {
-        matches!(self, Benchmark::Frames | Benchmark::ManifestFrames)
+        matches!(self, Benchmark::Frames | Benchmark::ManifestFrames | Benchmark::Typing)
             || Benchmark::WAITS.contains(&self)
             || Benchmark::SCENES.contains(&self)
     }
@@ -189,11 +192,14 @@ pub fn cases(options: &Options) -> Vec<Case> {
         let workload = Workload::Plain;
         let frames =
             Case { benchmark: Benchmark::Frames, workload, nodes: 20, pods: 1_000, slowdown };
+        let typing = Case { benchmark: Benchmark::Typing, nodes: 100, pods: 5_000, ..frames };
         // A wait or a scene brings its own cluster, so it has no size.
         let waits = Benchmark::WAITS.into_iter().chain(Benchmark::SCENES);
-        waits
-            .map(move |benchmark| Case { benchmark, nodes: 0, pods: 0, ..frames })
-            .chain([frames, Case { benchmark: Benchmark::ManifestFrames, ..frames }])
+        waits.map(move |benchmark| Case { benchmark, nodes: 0, pods: 0, ..frames }).chain([
+            frames,
+            Case { benchmark: Benchmark::ManifestFrames, ..frames },
+            typing,
+        ])
     });
 
     scaled
