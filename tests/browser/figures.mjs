@@ -3,7 +3,7 @@
 // `largest`. Only `grading` needs BINARY. Exits with 1 if a benchmark fails, as `limits` does if figures slow scrolling.
 
 import {
-  LOOK_MS, WAIT_MS_MAX, at, closePages, cluster, filled, frameRate, restart, rolloutFrameRate, running, sorted, typingDelay,
+  LOOK_MS, WAIT_MS_MAX, closePages, cluster, filled, frameRate, restart, rolloutFrameRate, running, typingDelay,
 } from "./bench-frames.mjs";
 import { serveArticle } from "./bench-servers.mjs";
 import { Build, WAITS } from "./bench-waits.mjs";
@@ -11,7 +11,7 @@ import { code } from "./code-bench.mjs";
 import { components } from "./component-bench.mjs";
 import { clock, diagram, place } from "./hands.mjs";
 import { largest } from "./largest.mjs";
-import { close, launch, open, openTab, press, type } from "./harness.mjs";
+import { close, launch, open, press, type } from "./harness.mjs";
 
 const [url, binary, ...wanted] = process.argv.slice(2);
 

@@ -235,12 +235,29 @@ test("a panel waits for the page's last module, which is fetched until it arrive
   const page = await context.newPage();
   await page.goto(await baseUrl());
   await waitForOutline(page, "three nodes Ready and three pods of web Running", alive);
-  await openTab(page, "Terminal");
-  await page.locator("#dock-terminal").getByText("Loading…").waitFor();
+  await openTab(page, "Files");
+  await page.locator("#dock-editor").getByText("Loading…").waitFor();
   await page.getByText("Part of Orrery couldn't be downloaded").first().waitFor();
   await context.unrouteAll();
-  await type(page, "kubectl get nodes -o name");
-  await page.locator(".terminal pre", { hasText: "node/node-1" }).waitFor();
+  await page.getByLabel("YAML", { exact: true }).waitFor();
+});
+
+test("the first command says what it waits for, and nothing else downloads before its modules", SPLIT, async () => {
+  const context = await newProfile({ fullLoad: true });
+  let hold;
+  const held = new Promise((resolve) => (hold = resolve));
+  await context.route(/web_scene-/, hold, { times: 1 });
+  const later = [];
+  await context.route(/_rest\d*-|\.woff2$/, (route) => later.push(route.request().url()));
+  context.on("request", (request) => request.resourceType() === "xhr" && /worker_part/.test(request.url()) && later.push(request.url()));
+  const page = await context.newPage();
+  await page.goto(await baseUrl(), { waitUntil: "domcontentloaded" });
+
+  await page.keyboard.type("kubectl get pods\n");
+  await page.locator(".terminal").getByText("Loading the shell and kubectl…").waitFor();
+  assert.deepEqual(later, []);
+  await (await held).continue();
+  await page.locator(".terminal pre", { hasText: /web-.* Running/ }).waitFor();
 });
 
 test("the worker fetches its later modules itself if the background download fails", SPLIT, async () => {

@@ -120,14 +120,14 @@ test("with a keyboard", async (t) => {
     await keyboard.type("cat !$\n");
     await printed(page, "nameserver");
     await keyboard.press("Control+d");
-    await advanceUntil(page, page.locator(".prompt .place"));
+    await advanceUntil(page, page.getByLabel("Command line"));
   });
 
   await t.test("after Stop has ended a session, the prompt takes commands again", async () => {
     await keyboard.type("kubectl exec -it deploy/web -- sh\n");
     await advanceUntil(page, page.locator(".prompt .program"));
     await press(page, "Stop");
-    await advanceUntil(page, page.locator(".prompt .place"));
+    await advanceUntil(page, page.getByLabel("Command line"));
   });
 
   await t.test("typing after a click on the diagram goes to the prompt, which the keyboard can leave", async () => {

@@ -80,19 +80,18 @@ test("after a reload, each tab's command goes on in its place, and can be stoppe
   const opened = await play();
   const { page } = opened;
   await type(page, "sleep 25; kubectl create configmap late; echo done");
-  await press(page, "New terminal");
+  await press(page, "Split terminal");
   await type(page, "i=0; while true; do i=$((i+1)); echo tick $i; sleep 5; done");
   await storedRun(page, ({ text }) => text.includes("tick 1"));
 
   await page.reload();
   await advanceUntil(page, output(page, "tick 2"), { stepSeconds: 1 });
-  assert.equal(await page.locator(".terminal pre").textContent(), "tick 1\ntick 2\n");
+  assert.equal(await page.locator(".shell.open pre").textContent(), "tick 1\ntick 2\n");
   await page.locator("#command").press("Control+c");
   await output(page, "^C").waitFor();
 
-  await press(page, "Terminal 1");
   await advanceUntil(page, output(page, "done"));
-  assert.equal(await page.locator(".terminal .typed").count(), 1);
+  assert.equal(await page.locator(".shell:first-child .typed").count(), 1);
   assert.equal(await page.getByRole("button", { name: "Run command" }).count(), 0);
   assertQuiet(opened);
 });
@@ -101,12 +100,11 @@ test("a shell in a Pod outlasts a crash, and closing its tab ends it", async () 
   const { page } = await play("", { fresh: true });
   await type(page, "kubectl exec -it deployment/web -- sh");
   await advanceUntil(page, page.locator(".prompt .program"));
-  await press(page, "New terminal");
+  await press(page, "Split terminal");
   await type(page, "orrery crash");
   await output(page, "This command ended when the run was reopened.").waitFor();
 
-  await press(page, "Terminal 1");
-  await page.locator(".prompt .program").waitFor();
+  await page.locator(".prompt .program").click();
   await press(page, "Close this terminal");
   await advance(page, 0);
   await storedRun(page, ({ detail }) => !detail.includes("exec"));
