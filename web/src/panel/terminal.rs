@@ -23,7 +23,7 @@ use i18n::t;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::canvas::{focus, use_size};
+use crate::canvas::{focus, found, use_size};
 use crate::deferred;
 use crate::page::{Action, Bus, Page};
 use crate::panel::follow::Follow;
@@ -96,6 +96,13 @@ pub fn Terminal(props: &TerminalProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     use_close_guard(&bus);
     use_redirected_typing();
+
+    // A new tab can open after the focus has gone to the previous one, so keep it with the open tab.
+    use_effect_with(props.screen.open, |_| {
+        if found(".shell:not(.open):focus-within").is_some() {
+            focus("#command");
+        }
+    });
 
     let shell = |(at, elsewhere): (usize, &Labels)| {
         html! {

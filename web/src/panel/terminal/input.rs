@@ -218,7 +218,7 @@ pub fn Input(props: &InputProps) -> Html {
                 placeholder={hint} {oninput} {onkeydown} />
             { prompt.note() }
             if !suggestions.all.is_empty() {
-                <ul class="choices" id="choices" role="listbox" aria-label={t!("web-terminal-completions")}>
+                <ul class="choices" id="choices" role="listbox" tabindex="0" aria-label={t!("web-terminal-completions")}>
                     { for suggestions.all.iter().enumerate().map(|(i, Completion { text, hint })| html! {
                         <li key={i} id={format!("choice-{i}")} role="option" aria-selected={(i == suggestions.at).to_string()}
                             onmousedown={pick(i)}>
