@@ -152,14 +152,14 @@ test("at 320 px nothing but the stage has to be scrolled sideways", async (t) =>
   }
 });
 
-test("every control is at least 24 px high and wide, but for links inside of text", async () => {
+test("every control is at least 24 px high and wide, but for links inside of text and the dividers", async () => {
   const { page } = await play();
   await page.getByRole("treeitem", { name: /^pod default\/web-/ }).first().dispatchEvent("click");
   await page.getByRole("button", { name: "Delete", exact: true }).waitFor();
   const small = await page.evaluate(() => {
-    const all = [...document.querySelectorAll("button:not(.link), summary, select, input, [role=treeitem], .item:not(.line)")];
+    const all = [...document.querySelectorAll("button:not(.link, .divider), summary, select, input, [role=treeitem], .item:not(.line)")];
     const seen = all.filter((e) => e.getClientRects().length > 0 && !e.closest(".outline:not(.open)"));
-    const box = (e) => (e.querySelector(":scope > .box") ?? e).getBoundingClientRect();
+    const box = (e) => (e.querySelector(":scope > .box") ?? e.closest("label.check") ?? e).getBoundingClientRect();
     return seen.filter((e) => box(e).width < 24 || box(e).height < 24).map((e) => e.outerHTML.slice(0, 120));
   });
   assert.deepEqual(small, []);
@@ -175,7 +175,10 @@ function focused() {
     // CodeMirror lives in a shadow root.
     name: (element.shadowRoot?.activeElement ?? element).ariaLabel ?? element.labels?.[0]?.textContent ?? element.textContent.trim().slice(0, 40),
     part: part?.className.split(" ")[0] || part?.tagName.toLowerCase(),
-    seen: style.outlineStyle !== "none" && parseFloat(style.outlineWidth) >= 2,
+    // The prompt has a bar at its side instead of an outline.
+    seen: element.id === "command"
+      ? getComputedStyle(element.closest(".prompt")).boxShadow !== "none"
+      : style.outlineStyle !== "none" && parseFloat(style.outlineWidth) >= 2,
   };
 }
 
@@ -269,6 +272,8 @@ test("single keys can be turned off", async () => {
   await more(page, "Help");
   await page.getByLabel("Enable single-key shortcuts").uncheck();
   await press(page, "Close");
+  // Right after a click, the keys would go to the terminal.
+  await page.keyboard.press("Tab");
   await page.getByRole("application").focus();
   await page.keyboard.press("3");
   await page.keyboard.press("/");

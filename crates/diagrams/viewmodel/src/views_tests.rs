@@ -328,3 +328,20 @@ fn a_system_object_gives_way_to_the_users_unless_it_was_picked() {
         }
     }
 }
+
+#[test]
+fn a_kind_is_lacking_until_it_has_an_object_that_isnt_the_systems() {
+    let mut views = Views::default();
+    for (namespace, name, is_lacking) in [
+        ("default", "kubernetes", true),
+        ("kube-system", "kube-dns", true),
+        ("orrery-examples", "shop", false),
+    ] {
+        let service = object(&format!(
+            r#"{{"apiVersion":"v1","kind":"Service","metadata":{{"name":"{name}","namespace":"{namespace}"}}}}"#
+        ));
+        change(&mut views, Change::Added, service);
+        assert_eq!(views.lacking().contains(&View::Service), is_lacking, "{name}");
+    }
+    assert!(!views.lacking().contains(&View::Cluster));
+}
