@@ -54,5 +54,5 @@ manifests: |
         terminationGracePeriodSeconds: 1
         containers:
         - name: client
-          image: busybox:1.36
+          image: curlimages/curl:8.16.0
           command: [sh, -c, "while true; do wget -q -O /dev/null http://web/; sleep 1; done"]
