@@ -168,3 +168,34 @@ test("on a narrow screen, a handle's field, buttons and command are in view", as
   assert.ok(bubble.x >= canvas.x && bubble.x + bubble.width <= canvas.x + canvas.width, "the bubble is inside the canvas");
   assert.equal(await form.evaluate((element) => element.scrollWidth - element.clientWidth), 0, "nothing sticks out of it");
 });
+
+test("a node shows Cordon while it's pointed at, focused or selected, and a click unfolds its system Pods", async () => {
+  const opened = await play("", { height: 650 });
+  const { page } = opened;
+  const cordons = page.locator(".stage .drawing text:visible", { hasText: "Cordon" });
+  const node = page.locator('.stage [data-key="node/node-2"]');
+  await advanceUntil(page, handle(page, "Cordon node-2"));
+  assert.equal(await cordons.count(), 0);
+
+  await page.locator('.stage [data-key="part/kubelet/node-2"]').hover();
+  await node.getByText("Cordon").waitFor();
+  assert.equal(await cordons.count(), 1);
+  await page.mouse.move(0, 0);
+  await cordons.waitFor({ state: "hidden" });
+
+  await handle(page, "Cordon node-2").focus();
+  await node.getByText("Cordon").waitFor();
+
+  const dns = page.locator('.stage [data-key^="pod/kube-system/coredns"]');
+  assert.equal(await dns.count(), 0);
+  await handle(page, "1 system Pod on node-1").click();
+  await dns.first().waitFor();
+  await page.keyboard.press("Enter");
+  await dns.first().waitFor({ state: "detached" });
+
+  await node.getByText("node-2").click();
+  await page.mouse.move(0, 0);
+  await node.getByText("Cordon").waitFor();
+  assert.deepEqual(await violations(page), []);
+  await assertQuiet(opened);
+});

@@ -14,6 +14,7 @@ mod links;
 mod manifest;
 mod map;
 mod map_guide;
+mod on_demand;
 mod options;
 mod playback;
 mod scale;
@@ -52,6 +53,7 @@ use highlight::HopHighlight;
 use manifest::DrawnDiagram;
 pub use manifest::{DetachedManifest, is_reading_manifest, manifest_button};
 use map::use_map;
+use on_demand::use_on_demand;
 use options::Options;
 use playback::use_playback;
 use scale::{LastScale, Scaled, is_projected};
@@ -136,9 +138,18 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let layout_size = pane.unwrap_or(*size);
     let map = use_map(frame.clone());
     let is_map = props.view == View::Application;
+    let system_choice = use_state(|| None);
+    let shows_system = props.view == View::Cluster
+        && system_choice.unwrap_or_else(|| emphasis::names_system_object(props));
+    let toggle_system =
+        use_callback(shows_system, move |(), shows| system_choice.set(Some(!shows)));
+    let half = props.half.map(|_| props.is_brief);
     let board =
-        use_memo((props.board.clone(), props.half.map(|_| props.is_brief)), |(board, half)| {
+        use_memo((props.board.clone(), half, shows_system), |(board, half, shows_system)| {
             let mut board = board.clone();
+            if *shows_system {
+                Rc::make_mut(&mut board).shows_system = true;
+            }
             if let Some(is_brief) = *half {
                 let board = Rc::make_mut(&mut board);
                 board.is_half = true;
@@ -191,6 +202,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
         frame.clone(),
     );
     let playback = use_playback(scene.decision, emphasis.as_ref().and_then(|it| it.stage.decision));
+    let on_demand = use_on_demand(frame.clone(), scene.clone(), props.selected.clone());
     let high = (scene.h - TOP).max(0.0);
     let overflows = !scene.fits(*size, zoom);
     map::use_retry(&map, is_map);
@@ -278,6 +290,8 @@ pub fn Canvas(props: &CanvasProps) -> Html {
             } else {
                 <div class={classes!("canvas", overflows.then_some("larger"))} ref={&frame} tabindex="0"
                     role="application" {onkeydown} {onwheel} onpointermove={larger.pan().filter(|_| overflows)}
+                    onpointerover={on_demand.onpointerover} onpointerleave={on_demand.onpointerleave}
+                    onfocusin={on_demand.onfocusin} onfocusout={on_demand.onfocusout}
                     aria-label={t!("web-canvas-label", title, question = row.asks.text())}
                     aria-describedby={summary_id}>
                     if let Some(text) = props.waiting {
@@ -300,7 +314,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                         </svg>
                     }
                     <Animations scene={scene.clone()} {zoom} beat={props.board.beat} pulses={props.board.pulses.clone()} />
-                    { deferred::html_in(deferred::SCENE, || html! { <Handles scene={scene.clone()} {zoom} namespace={&props.namespace} has_find={!props.whole} /> }) }
+                    { deferred::html_in(deferred::SCENE, || html! { <Handles scene={scene.clone()} {zoom} namespace={&props.namespace} has_find={!props.whole} {toggle_system} /> }) }
                     if props.spotlight {
                         { deferred::html_in(deferred::SCENE, || html! { <Spotlight scene={scene.clone()} {zoom} selected={props.selected.clone()} /> }) }
                     }

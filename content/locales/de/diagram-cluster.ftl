@@ -42,8 +42,20 @@ plane-no-load-balancer = Kein Load Balancer
 node-label-cordon = Cordon
 node-label-uncordon = Uncordon
 node-label-last-report = Aus, zuletzt Ready
-plane-none-pending = Keine wartenden Pods
-plane-api-server-role = bedient alle Komponenten; greift als Einziger auf etcd zu
+plane-api-server-role = alle Komponenten sprechen mit ihm
+plane-system-pods = { $count ->
+    [one] 1 System-Pod
+   *[other] { $count } System-Pods
+}
+plane-system-services = { $count ->
+    [one] 1 System-Service
+   *[other] { $count } System-Services
+}
+plane-system-short = { $count } System
+plane-system-pods-hide = System-Pods ausblenden
+plane-system-services-hide = System-Services ausblenden
+plane-system-hide = Ausblenden
+plane-system-on-node = { $text } auf { $node }
 
 ## The All nodes grid.
 

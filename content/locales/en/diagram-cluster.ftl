@@ -42,8 +42,20 @@ plane-no-load-balancer = No load balancer
 node-label-cordon = Cordon
 node-label-uncordon = Uncordon
 node-label-last-report = Off, last seen Ready
-plane-none-pending = No unscheduled Pods
-plane-api-server-role = serves the API to all components; the only client of etcd
+plane-api-server-role = every component talks to it
+plane-system-pods = { $count ->
+    [one] 1 system Pod
+   *[other] { $count } system Pods
+}
+plane-system-services = { $count ->
+    [one] 1 system Service
+   *[other] { $count } system Services
+}
+plane-system-short = { $count } system
+plane-system-pods-hide = Hide system Pods
+plane-system-services-hide = Hide system Services
+plane-system-hide = Hide
+plane-system-on-node = { $text } on { $node }
 
 ## The All nodes grid.
 

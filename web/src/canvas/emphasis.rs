@@ -8,6 +8,7 @@ use protocol::model::inside::FRAME;
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::CanvasProps;
 use crate::deferred;
 
 /// Returns the scene to draw, and scrolls `frame` to the stage's parts. `visible_h` is in layout units.
@@ -36,6 +37,12 @@ pub fn use_emphasis(
         }
     });
     emphasized.unwrap_or(scene)
+}
+
+/// Returns whether a scene's stage is about a system Pod or Service, so that it has to be drawn.
+pub fn names_system_object(props: &CanvasProps) -> bool {
+    let Some(emphasis) = &props.emphasis else { return false };
+    deferred::SCENE.run(|| emphasis.names_system_object(&props.board)).unwrap_or_default()
 }
 
 /// Returns whether a board shows a slider's preview, which no stage describes.

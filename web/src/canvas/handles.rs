@@ -42,6 +42,8 @@ pub struct HandlesProps {
     pub namespace: AttrValue,
     /// Whether the subject's name opens the picker, or Find in Present mode.
     pub has_find: bool,
+    /// Called to draw the system Pods and Services, or to only count them again.
+    pub toggle_system: Callback<()>,
 }
 
 /// Renders the buttons, and the preview of one of them.
@@ -55,20 +57,20 @@ pub fn Handles(props: &HandlesProps) -> Html {
     let (w, h) = (props.scene.w * props.zoom, (props.scene.h - TOP).max(0.0) * props.zoom);
 
     let change = use_callback(shown.dispatcher(), |change: Change, shown| shown.dispatch(change));
-    let button = |(id, knob): &(AttrValue, Knob)| {
+    let button = |(id, PlacedKnob { item, knob }): &(AttrValue, PlacedKnob)| {
         if matches!(knob.handle.effect, Effect::Slide { .. }) {
             return html! { <Slider key={id.as_str()} knob={knob.clone()} namespace={&props.namespace} /> };
         }
 
         let is_shown = shown.id.as_ref() == Some(id);
         html! {
-            <HandleButton key={id.as_str()} {id} knob={knob.clone()} {is_shown} change={&change}
+            <HandleButton key={id.as_str()} {id} item={item.clone()} knob={knob.clone()} {is_shown} change={&change}
                 namespace={&props.namespace} />
         }
     };
 
     let shown_knob = knobs.iter().find(|(id, _)| shown.id.as_ref() == Some(id));
-    let preview = shown_knob.map(|(id, knob)| {
+    let preview = shown_knob.map(|(id, PlacedKnob { knob, .. })| {
         let is_editing = shown.is_editing;
         let room = visible_columns(&layer, Area { w, h, x: 0.0, y: 0.0 });
         html! {
@@ -103,7 +105,7 @@ pub fn Handles(props: &HandlesProps) -> Html {
     html! {
         <div class="handles" ref={layer} style={format!("width: {}px; height: {}px", px(w), px(h))}>
             <div>{ name.unwrap_or_default() }</div>
-            <div>{ for props.scene.links.iter().map(|link| links::link(link, props.zoom, &bus)) }</div>
+            <div>{ for props.scene.links.iter().map(|link| links::link(link, props.zoom, &props.toggle_system, &bus)) }</div>
             <div>{ for knobs.iter().map(button) }</div>
             <div>{ preview.unwrap_or_default() }</div>
         </div>
@@ -129,7 +131,7 @@ pub(super) fn keep_activation_keys(event: KeyboardEvent) {
 }
 
 /// Returns a scene's knobs in pixels of the layer, each with an ID that lasts from frame to frame.
-fn in_pixels(scene: &Scene, zoom: f64) -> Vec<(AttrValue, Knob)> {
+fn in_pixels(scene: &Scene, zoom: f64) -> Vec<(AttrValue, PlacedKnob)> {
     let mut used = BTreeSet::new();
     let convert = |PlacedKnob { item, knob }| {
         // A chip's plus turns into a cross, and must keep the focus.
@@ -151,7 +153,7 @@ fn in_pixels(scene: &Scene, zoom: f64) -> Vec<(AttrValue, Knob)> {
             chip: knob.chip.map(|(area, text)| (to_pixels(area, zoom), text)),
             ..knob
         };
-        (id.into(), knob)
+        (id.into(), PlacedKnob { item, knob })
     };
     scene.knobs().into_iter().map(convert).collect()
 }

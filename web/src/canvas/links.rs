@@ -10,20 +10,24 @@ use super::focus;
 use super::handles::{keep_activation_keys, position, to_pixels};
 use crate::page::{Action, Bus, Dialog, DialogAction, StageAction};
 
-/// Renders the button of one link.
-pub fn link(link: &Link, zoom: f64, bus: &Bus) -> Html {
-    let onclick = {
-        let (target, bus) = (link.target.clone(), bus.clone());
-        Callback::from(move |_: MouseEvent| follow(&target, &bus))
+/// Renders the button of one link. A count of system objects calls `toggle_system`.
+pub fn link(link: &Link, zoom: f64, toggle_system: &Callback<()>, bus: &Bus) -> Html {
+    let onclick = match link.target.clone() {
+        LinkTarget::SystemObjects(_) => toggle_system.reform(|_| ()),
+        target => {
+            let bus = bus.clone();
+            Callback::from(move |_: MouseEvent| follow(&target, &bus))
+        }
     };
 
-    // Previous and Next keep the focus from one decision to the next.
-    let key = match &link.target {
-        LinkTarget::Diagram(view, focus) => format!("{view:?} {focus:?} {}", link.label),
-        _ => link.label.clone(),
+    // Previous and Next keep the focus from one decision to the next, and so does a count that unfolds.
+    let (key, item) = match &link.target {
+        LinkTarget::Diagram(view, focus) => (format!("{view:?} {focus:?} {}", link.label), None),
+        LinkTarget::SystemObjects(node) => (format!("system {node}"), Some(node.clone())),
+        _ => (link.label.clone(), None),
     };
     html! {
-        <button {key} type="button" class="subject" style={position(to_pixels(link.area, zoom))}
+        <button {key} type="button" class="subject" style={position(to_pixels(link.area, zoom))} data-of={item}
             aria-label={link.label.clone()} title={link.label.clone()} {onclick} onkeydown={keep_activation_keys} />
     }
 }
@@ -41,5 +45,7 @@ pub fn follow(target: &LinkTarget, bus: &Bus) {
         LinkTarget::Next => bus.send.emit(Command::Decision(DecisionCommand::Next)),
         LinkTarget::Find => open(Dialog::Find),
         LinkTarget::NewCluster => open(Dialog::NewCluster),
+        // The canvas has that state, and no key follows such a link.
+        LinkTarget::SystemObjects(_) => {}
     }
 }

@@ -28,6 +28,10 @@ pub struct Board {
     pub is_half: bool,
     /// Whether a layout may leave out details, and their handles, so that the rest is larger.
     pub is_brief: bool,
+    /// Whether the user or a scene has asked for the system Pods and Services, which are otherwise counted.
+    pub shows_system: bool,
+    /// The namespace that is named above the diagram, if any.
+    pub(crate) namespace: Option<String>,
     /// Whether layouts must not name the cause of a fault.
     pub(crate) hides_causes: bool,
     items: BTreeMap<Rc<str>, Slot>,

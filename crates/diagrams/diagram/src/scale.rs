@@ -12,6 +12,8 @@ use crate::scene::{Folding, Scene, Size};
 
 /// The smallest space that an enlarged layout gets.
 const LAYOUT_MIN: Size = Size { w: 900.0, h: 372.0 };
+/// The same for a pane that is a column, which has height to make up for the width.
+const COLUMN_LAYOUT_MIN: Size = Size { w: 750.0, h: 520.0 };
 /// The same for one of two diagrams, which may shrink to this share of its largest scale.
 const HALF_LAYOUT_MIN: Size = Size { w: 450.0, h: 214.0 };
 const HALF_SCALE_SHARE_MIN: f64 = 0.7;
@@ -21,7 +23,7 @@ pub const PROJECTED_SCALE: f64 = 4.0 / 3.0;
 
 /// Returns the largest scale for a pane, rounded down to a step so that it rarely changes.
 pub fn scale_for(pane: Size) -> f64 {
-    scale_within(pane, LAYOUT_MIN)
+    scale_within(pane, LAYOUT_MIN).max(scale_within(pane, COLUMN_LAYOUT_MIN))
 }
 
 fn scale_within(pane: Size, layout_min: Size) -> f64 {
@@ -111,6 +113,8 @@ mod tests {
     #[test]
     fn a_larger_pane_enlarges_the_diagram() {
         check((390.0, 520.0), 0.0, 1.0);
+        check((764.0, 468.0), 0.0, 1.0);
+        check((870.0, 790.0), 0.0, 1.15);
         check((1202.0, 474.0), 0.0, 1.25);
         check((1800.0, 800.0), 0.0, 2.0);
     }

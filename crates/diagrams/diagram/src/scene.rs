@@ -13,7 +13,7 @@ mod text_fit;
 use std::rc::Rc;
 
 use base::BTreeMap;
-use protocol::{DecisionId, Item, Overflow};
+use protocol::{DecisionId, Item, Key, Overflow};
 
 use crate::area::Area;
 use crate::cells::Cells;
@@ -113,6 +113,8 @@ pub struct Scene {
     pub decision: Option<DecisionId>,
     /// The counts of left-out objects that a caption gives, because there is no room for their buttons.
     pub(crate) caption_counts: Vec<Overflow>,
+    /// The places of counts that stand for the items with these keys.
+    pub(crate) counted_in: Vec<(Area, Vec<Key>)>,
     pub(crate) name_area: Option<Area>,
     /// Whether the layout has a footer, which is the only place that shows a summary's cause.
     pub(crate) has_footer: bool,

@@ -13,9 +13,9 @@ use protocol::StatusIcon;
 
 pub use boxes::{Look, PANEL_RADIUS, REGION_RADIUS};
 pub use cards::Card;
-pub use controls::{CONTROL_H, ChipFill, Control, KNOB_RADIUS, Knob, small_button_width};
+pub use controls::{ASKED, CONTROL_H, ChipFill, Control, KNOB_RADIUS, Knob, small_button_width};
 pub use labels::Heading;
-pub use pods::{PillStyle, is_muted, pill_width, pod_status, short_status};
+pub use pods::{PillStyle, is_muted, is_system, pill_width, pod_status, short_status};
 pub use steel::{Badge, Steel};
 
 use crate::marks::mark_name;

@@ -188,6 +188,8 @@ fn put_knob(out: &mut String, knob: &Knob) {
         Effect::Disabled(_) => ("knob disabled", "line-icon quiet"),
         _ => ("knob", "line-icon accent"),
     };
+    let visibility = if knob.is_on_demand { " on-demand" } else { "" };
+    let (class, icon_class) = (format!("{class}{visibility}"), format!("{icon_class}{visibility}"));
     let (x, y, r) = (knob.area.center_x(), knob.area.center_y(), knob.area.w / 2.0);
     put(out, &Shape::Circle { x, y, r: (r - 0.8).max(0.0), class: class.into() });
 

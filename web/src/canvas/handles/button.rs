@@ -16,6 +16,8 @@ use crate::page::Bus;
 pub struct HandleButtonProps {
     /// Identifies the handle from frame to frame.
     pub id: AttrValue,
+    /// The key of the item that the knob is drawn on.
+    pub item: AttrValue,
     /// The knob, in pixels of the layer.
     pub knob: Knob,
     /// Whether the handle's preview is shown.
@@ -110,6 +112,7 @@ pub fn HandleButton(props: &HandleButtonProps) -> Html {
                 <DraggableChip area={*area} text={text.clone()} preview={&enter} cancel={&leave} remove={activate} />
             }
             <button ref={button} type="button" class={classes!("handle", is_shown.then_some("hot"))} style={position(target)}
+                data-of={&props.item}
                 aria-label={knob.handle.label.clone()} aria-disabled={is_disabled.then_some("true")}
                 aria-describedby={is_shown.then_some(PREVIEW_ID)}
                 onpointerenter={on_hover(&enter)} onpointerleave={on_hover(&leave)}

@@ -7,10 +7,10 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::{Item, Kind, Model};
 
+use super::MARGIN;
 use super::area::children;
 use super::overflow::{MORE_H, count_of, hide, more_rows, unsent};
 use super::pods::PodGrid;
-use super::{MARGIN, TOP};
 use crate::area::{Area, count_fitting};
 use crate::board::Board;
 use crate::marks::glyph_of;
@@ -37,12 +37,12 @@ pub fn object(board: &Board) -> Option<&Rc<Item>> {
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(item) = object(board) else { return scene };
-    let area = Area::inside_margins(size);
+    let area = Area::below_caption(board, size);
     let has_orphans = board.items().any(|other| other.parent.as_ref() == Some(&item.key));
 
     let width = WIDTH_MAX.min(size.w - 2.0 * MARGIN);
     let left = (size.w - width) / 2.0;
-    let top = if has_orphans { area.y } else { TOP + ((size.h - TOP - HEIGHT) / 2.0).max(0.0) };
+    let top = if has_orphans { area.y } else { area.centered(area.w, HEIGHT).y };
     scene.item(item, [left, top, width, HEIGHT, RADIUS], "absent", |painter| {
         painter.rect(0.0, 0.0, width, HEIGHT, RADIUS, "outline-absent");
         painter.text(

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use protocol::{Item, Kind};
 
-use super::TOP;
+use super::{TOP, namespace_caption};
 pub use crate::area::Area;
 use crate::board::Board;
 use crate::scene::{Scene, Size};
@@ -21,12 +21,19 @@ macro_rules! model {
 pub(super) use model;
 
 impl Area {
-    /// Returns the space inside the margins, less what the summary's footer needs.
+    /// Returns the space inside the margins, less what the namespace's caption and the summary's
+    /// footer need.
     pub(super) fn of(board: &Board, size: Size) -> Area {
-        let area = Area::inside_margins(size);
+        let area = Area::below_caption(board, size);
         let footer = Scene::footer_h(&board.answer, area.w);
         let footer = if footer > 0.0 { footer + 2.0 } else { 0.0 };
         Area { h: area.h - footer, ..area }
+    }
+
+    /// Returns the space inside the margins, less what the namespace's caption needs.
+    pub(super) fn below_caption(board: &Board, size: Size) -> Area {
+        let area = Area::inside_margins(size);
+        area.below(area.y + namespace_caption::height(board))
     }
 
     /// Returns the space inside the margins.

@@ -6,6 +6,7 @@ mod network;
 mod nodes;
 mod outside;
 mod plane;
+mod system;
 
 use protocol::{Item, Kind, StatusIcon};
 
@@ -13,11 +14,14 @@ use crate::area::Area;
 use crate::board::Board;
 use crate::scene::{Scene, Size};
 use network::Network;
+use system::SystemFilter;
 
 /// The heights of everything but the nodes, which get the rest.
 struct Dimensions {
     /// The height of the diagram from which these apply.
     from_h: f64,
+    /// Whether the control plane's title is above its components instead of beside them.
+    has_title_above: bool,
     /// The padding inside the control plane, and the gap between its components.
     padding: f64,
     component_h: f64,
@@ -34,31 +38,34 @@ struct Dimensions {
 /// The dimensions, largest first.
 const DIMENSIONS: [Dimensions; 3] = [
     Dimensions {
-        from_h: 440.0,
+        from_h: 420.0,
+        has_title_above: true,
         padding: 10.0,
-        component_h: 48.0,
-        wire_h: 26.0,
-        api_server_h: 34.0,
+        component_h: 50.0,
+        wire_h: 18.0,
+        api_server_h: 44.0,
         gap_h: 14.0,
-        drop_h: 11.0,
-        service_h: 34.0,
+        drop_h: 7.0,
+        service_h: 28.0,
     },
     Dimensions {
         from_h: 330.0,
-        padding: 8.0,
-        component_h: 40.0,
-        wire_h: 18.0,
-        api_server_h: 28.0,
+        has_title_above: false,
+        padding: 7.0,
+        component_h: 38.0,
+        wire_h: 16.0,
+        api_server_h: 40.0,
         gap_h: 8.0,
-        drop_h: 8.0,
-        service_h: 30.0,
+        drop_h: 7.0,
+        service_h: 28.0,
     },
     Dimensions {
         from_h: 0.0,
-        padding: 6.0,
+        has_title_above: false,
+        padding: 5.0,
         component_h: 32.0,
-        wire_h: 16.0,
-        api_server_h: 24.0,
+        wire_h: 14.0,
+        api_server_h: 28.0,
         gap_h: 6.0,
         drop_h: 5.0,
         service_h: 28.0,
@@ -77,11 +84,12 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let dimensions = fitting.unwrap_or(lowest);
 
     let plane = plane::draw(&mut scene, board, api_server, area, dimensions);
-    let network = Network::plan(board, area, dimensions);
+    let system = SystemFilter::of(board);
+    let network = Network::plan(board, system, area, dimensions);
     let below_plane = area.below(plane.area.bottom() + dimensions.gap_h);
     let (_, nodes_area) = below_plane.split_bottom(network.height(), 0.0);
 
-    let nodes = nodes::draw(&mut scene, board, &plane, nodes_area);
+    let nodes = nodes::draw(&mut scene, board, system, &plane, nodes_area);
     let network_area = Area { y: nodes.bottom, h: network.height(), ..area };
     network.draw(&mut scene, &nodes, plane.load_balancer, network_area);
 

@@ -348,8 +348,8 @@ fn draw_title(painter: &mut Painter, set: &ReplicaSet<'_>, row: Area, button: Op
     if let Some(button) = button {
         let has_space = heading.width(40.0) + button.width() + 8.0 <= row.w;
         let button_area;
-        (button_area, text) =
-            row.split_right(button.width().min(if has_space { row.w } else { CONTROL_H }), 6.0);
+        let (width, gap) = if has_space { (row.w, 6.0) } else { (CONTROL_H, 0.0) };
+        (button_area, text) = row.split_right(button.width().min(width), gap);
         painter.control(button_area, &button);
     }
 

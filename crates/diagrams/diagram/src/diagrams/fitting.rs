@@ -8,6 +8,7 @@ use protocol::{Item, Kind, Model};
 use super::severity;
 use crate::area::Area;
 use crate::board::Board;
+use crate::shapes::is_system;
 
 /// Items by position. `None` is a free position.
 pub type Slots<'a> = Vec<Option<&'a Rc<Item>>>;
@@ -26,9 +27,7 @@ pub fn slots<'a>(board: &'a Board, parent: Option<&str>, kinds: &[Kind]) -> Slot
 /// Returns how much an item deserves a position: problems most, system objects least.
 pub fn priority(item: &Item) -> u8 {
     let interest = match &item.model {
-        Model::PlacedPod(pod) if pod.system => 0,
-        Model::PodResources(pod) if pod.system => 0,
-        Model::ClusterService(service) if service.system => 0,
+        _ if is_system(item) => 0,
         Model::Backend(backend) if backend.has_left || backend.is_closed => 2,
         _ => 1,
     };

@@ -21,8 +21,8 @@ use i18n::t;
 use protocol::model::inside::{self as model, FRAME};
 use protocol::{Handle, HandleKind, Item, Model, View};
 
-use super::TOP;
 use super::area::{Area, stand_in_for_hidden};
+use super::{TOP, namespace_caption};
 use crate::board::Board;
 use crate::painter::Shape;
 use crate::painter::n;
@@ -32,12 +32,16 @@ use crate::style::{Ink, T12};
 
 /// The height of the strip and of the row of controls.
 const ROW_H: f64 = 26.0;
+/// The bottom edge of the strip.
+pub const STRIP_BOTTOM: f64 = TOP + 7.0 + ROW_H;
 /// The gap between the strip and the body, which the beam crosses.
 const BEAM_H: f64 = 9.0;
 /// The least height at which the controls get their own row, with the command.
 const TALL_FROM: f64 = 340.0;
 /// The least width at which the controls fit beside the strip.
 const WIDE_FROM: f64 = 520.0;
+/// The least height in a narrow pane, where the stages are one above the other. A lower pane scrolls.
+const STACKED_H_MIN: f64 = 300.0;
 const GAP: f64 = 6.0;
 
 /// The frame of a component's diagram: the strip of components above, and the controls.
@@ -67,8 +71,12 @@ impl<'a> Frame<'a> {
 
         let inside = Area::of(board, size);
         let margin = (inside.x - 12.0).max(0.0);
-        let whole = Area { y: TOP + 7.0, h: inside.h + 10.0, ..inside.inset(-margin) };
-        let (strip, body) = whole.split_top(ROW_H, BEAM_H);
+        let mut whole = inside.padded(-margin, -5.0).below(STRIP_BOTTOM - ROW_H);
+        if whole.w < WIDE_FROM {
+            whole = whole.at_least(STACKED_H_MIN);
+        }
+        // The strip stays in its place when the next decision is in another namespace.
+        let (strip, body) = whole.split_top(ROW_H, BEAM_H + namespace_caption::height(board));
         let is_running = model.components.iter().all(|it| it.view != view || it.is_running);
         let mut frame = Frame { body, is_running, board, item, model, whole, open_chip: None };
 

@@ -24,6 +24,7 @@ mod inside;
 mod job;
 mod labels;
 mod namespace;
+mod namespace_caption;
 mod network_policy;
 mod node;
 mod node_resources;
@@ -104,8 +105,12 @@ pub fn layout(view: View, board: &Board, size: Size) -> Scene {
 
     // These draw each object inside its namespace.
     let shows_namespaces = matches!(view, View::Application | View::Namespace);
-    let distinct = if shows_namespaces { None } else { crate::names::with_distinct_labels(board) };
-    let board = distinct.as_ref().unwrap_or(board);
+    let mut labeled =
+        if shows_namespaces { None } else { crate::names::with_distinct_labels(board) };
+    if let Some(namespace) = namespace_caption::namespace_of(view, board) {
+        labeled.get_or_insert_with(|| board.clone()).namespace = Some(namespace.into());
+    }
+    let board = labeled.as_ref().unwrap_or(board);
 
     let place = if absent::object(board).is_some() { absent::layout } else { place };
     let mut scene = arrange(view, board, size, place);
@@ -140,6 +145,7 @@ fn arrange(view: View, board: &Board, size: Size, place: fn(&Board, Size) -> Sce
     };
     let size = Size { w: size.w.max(least_w), ..size };
     let mut scene = place(board, size);
+    namespace_caption::draw(&mut scene, view, board, size);
     if !view.is_inside() {
         crate::terminating::mark(&mut scene);
     }

@@ -1,50 +1,58 @@
-//! The look of a node in the Cluster and All nodes diagrams: a region with its Pods, on a base with
-//! its name, its status and its Cordon button.
+//! The look of a node in the Cluster and All nodes diagrams: a region with its Pods, and below them
+//! its name, its status and its Cordon button, which appears on demand.
 
 use std::rc::Rc;
 
 use i18n::t;
 use protocol::model::cluster::ClusterNode;
-use protocol::{HandleKind, Item, Model, StatusIcon};
+use protocol::{HandleKind, Item, Kind, Model, StatusIcon};
 
 use super::pods::{PillDemand, Pills, PodGrid};
 use super::severity;
 use crate::area::Area;
+use crate::board::Board;
 use crate::marks::mark_name;
 use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::shapes::{CONTROL_H, Control, Look, PillStyle, REGION_RADIUS, is_muted};
+use crate::shapes::{
+    ASKED, CONTROL_H, Control, Look, PillStyle, REGION_RADIUS, is_muted, small_button_width,
+};
 use crate::style::{Anchor, Ink, T12, T13, T15};
 use crate::text::width_of;
 
 /// The height of a line with only the name and the status, in a node of usual and of minimum size.
 const LINE_H: f64 = 30.0;
 const SMALL_LINE_H: f64 = 22.0;
-/// The height of the header that holds a node's components.
-const HEADER_H: f64 = 24.0;
+/// The height of a base that has space for the status below the name.
+const TWO_LINES_H: f64 = 38.0;
+/// From this height, a node has wider margins and larger components.
+const ROOMY_FROM_H: f64 = 190.0;
+const BUTTON_H: f64 = 26.0;
+/// The widths from which the base has the Cordon button's knob, and also its label.
+const KNOB_FROM_W: f64 = 100.0;
+const LABEL_FROM_W: f64 = 200.0;
+/// The percentage of CPU or memory from which a node shows how much is requested.
+const GAUGES_FROM_PERCENT: u8 = 10;
 /// The distance between the dots of system Pods.
 const DOT_PITCH: f64 = 17.0;
 /// The maximum height of pills that can't have the same size as those on other nodes.
 const UNEVEN_PILL_H: f64 = 46.0;
 /// A narrower node shows its Pods only as dots if it has one row for them.
 const PILLS_FROM_W: f64 = 110.0;
+/// The width that a name and its icon keep beside a problem.
+const NAME_W_MIN: f64 = 72.0;
+/// The width of the icon in a base of two lines, with its gap.
+const ICON_W: f64 = 31.0;
 /// The status that kubectl adds for a cordoned node.
 const CORDONED: &str = "SchedulingDisabled";
-
-/// Where a node's Cordon button is.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum ButtonPlace {
-    BesideName,
-    BelowName,
-    Hidden,
-}
 
 /// The arrangement of a node's box.
 pub struct NodeBox {
     area: Area,
-    button: ButtonPlace,
+    /// The space between the box and its contents.
+    margin: f64,
     base_h: f64,
-    /// The height of the header that the caller draws in.
+    /// The height of the header that the caller draws in, with its margin.
     top_h: f64,
     /// The width that the caller draws in at the right end of the base.
     reserved_w: f64,
@@ -53,83 +61,85 @@ pub struct NodeBox {
 impl NodeBox {
     /// Arranges a node in an area.
     pub fn new(area: Area) -> NodeBox {
-        let (button, base_h) = match (area.w, area.h) {
-            (226.0.., 190.0..) => (ButtonPlace::BesideName, CONTROL_H + 8.0),
-            (226.0.., 140.0..) => (ButtonPlace::BesideName, CONTROL_H + 4.0),
-            (150.0.., 220.0..) => (ButtonPlace::BelowName, LINE_H + CONTROL_H + 6.0),
-            (_, 84.0..) => (ButtonPlace::Hidden, LINE_H),
-            _ => (ButtonPlace::Hidden, SMALL_LINE_H),
+        let base_h = match (area.w, area.h) {
+            (200.0.., 140.0..) => TWO_LINES_H,
+            (_, 84.0..) => LINE_H,
+            _ => SMALL_LINE_H,
         };
-        NodeBox { area, button, base_h, top_h: 0.0, reserved_w: 0.0 }
+        let margin = if area.h >= ROOMY_FROM_H && area.w >= 200.0 { 10.0 } else { 5.0 };
+        NodeBox { area, margin, base_h, top_h: 0.0, reserved_w: 0.0 }
     }
 
-    /// Returns the right end of a header, and keeps the Pods below it. The header spans the node, so
-    /// that what is in it doesn't look like the title of one column of Pods.
-    pub fn reserve_in_header(&mut self, width: f64) -> Area {
-        self.top_h = HEADER_H;
-        let margin = ((self.area.w - width) / 2.0).min(9.0);
-        Area { x: self.area.right() - margin - width, w: width, h: HEADER_H, ..self.area }
+    /// Returns a row across the top of the node, and keeps the Pods below it.
+    pub fn reserve_header(&mut self) -> Area {
+        let h = if self.area.h >= ROOMY_FROM_H { 26.0 } else { 20.0 };
+        self.top_h = self.margin + h;
+        Area { h, ..self.area.padded(self.margin, self.margin) }
     }
 
-    /// Returns the right end of the base, which then has no button.
+    /// Returns the right end of the base.
     pub fn reserve_in_base(&mut self, width: f64) -> Area {
-        (self.button, self.base_h, self.reserved_w) = (ButtonPlace::Hidden, LINE_H, width + 4.0);
+        (self.base_h, self.reserved_w) = (LINE_H, width + 2.0);
         self.area.inset(6.0).split_bottom(LINE_H, 0.0).0.split_right(width, 0.0).0
     }
 
     /// Draws the node, and returns the area for its Pods.
-    pub fn draw(&self, scene: &mut Scene, node: &Rc<Item>) -> Area {
+    pub fn draw(&self, scene: &mut Scene, board: &Board, node: &Rc<Item>) -> Area {
+        // A node is also marked as the subject if it only contains that.
+        let mut pods = board.children(Some(&node.key), Kind::Pod);
+        let is_subject = node.is_subject && pods.all(|pod| !pod.item.is_subject);
+        let class = if is_subject { format!("node {ASKED}") } else { "node".into() };
+
         let Area { x, y, w, h } = self.area;
-        scene.item(node, [x, y, w, h, REGION_RADIUS], "node", |painter| {
+        scene.item(node, [x, y, w, h, REGION_RADIUS], class, |painter| {
             let region = self.area.local();
-            painter.region_with_base(region, self.base_h, look(node));
-            if self.top_h > 0.0 {
-                painter.region_header(region, self.top_h);
-            }
+            painter.region(region, look(node));
             self.draw_base(painter, node, region.split_bottom(self.base_h, 0.0).0);
         });
 
         let (_, above_base) = self.area.split_bottom(self.base_h, 0.0);
-        let padding = match above_base.h {
-            _ if self.top_h > 0.0 => 3.0,
-            150.0.. => 8.0,
-            _ => 4.0,
-        };
-        draw_timers(scene.painter(), node, above_base.below(y + self.top_h).padded(6.0, padding))
+        let pods = above_base.below(y + self.top_h + (self.margin - 1.0).min(8.0));
+        draw_timers(scene.painter(), node, pods.inset(self.margin))
     }
 
     fn draw_base(&self, painter: &mut Painter, node: &Item, base: Area) {
+        let row = base.inset(if base.w < 130.0 { 6.0 } else { self.margin + 4.0 });
+        let mut text = Area { w: row.w - self.reserved_w, ..row };
+
+        // In a narrow base, the status of a node that is down matters more than its button.
         let handle = node.handle(HandleKind::Cordon);
-        let control = cordon_button(node);
-        let field_w = control.width();
-
-        let row = base.inset(if base.w < 130.0 { 6.0 } else { 9.0 });
-        let (field, text) = match self.button {
-            ButtonPlace::BesideName if handle.is_some() => {
-                row.split_right(field_w, if row.w >= 240.0 { 10.0 } else { 2.0 })
-            }
-            ButtonPlace::BelowName if handle.is_some() => {
-                let (text, below) = row.split_top(LINE_H, 0.0);
-                (Area { h: CONTROL_H, ..below }.centered(field_w, CONTROL_H), text)
-            }
-            ButtonPlace::Hidden => {
-                return draw_line(painter, node, Area { w: row.w - self.reserved_w, ..row });
-            }
-            _ => return draw_two_lines(painter, node, row),
+        let problem_w = problem(node).map_or(0.0, |(problem, _)| width_of(problem, T12));
+        let needed_w = problem_w + if self.base_h < TWO_LINES_H { NAME_W_MIN } else { ICON_W };
+        let has_space = match look(node) {
+            Look::Failed => needed_w + BUTTON_H <= text.w,
+            _ => text.w >= KNOB_FROM_W,
         };
+        if handle.is_some() && has_space && self.base_h >= LINE_H {
+            let label = cordon_label(node);
+            let labeled_w = small_button_width(label, BUTTON_H);
+            let has_label = text.w >= LABEL_FROM_W && needed_w + labeled_w <= text.w;
 
-        painter.control(field, &control);
-        match self.button {
-            ButtonPlace::BesideName => draw_two_lines(painter, node, text),
-            _ => draw_line(painter, node, text),
+            let button;
+            (button, text) = text.split_right(if has_label { labeled_w } else { BUTTON_H }, 0.0);
+            let button = button.centered(button.w, BUTTON_H).moved(3.0, 0.0);
+            painter.on_demand(|painter| painter.small_button(button, label, handle));
+        }
+
+        if self.base_h >= TWO_LINES_H {
+            draw_two_lines(painter, node, text);
+        } else {
+            draw_line(painter, node, text);
         }
     }
 }
 
 /// Returns the button that cordons or uncordons a node.
 pub fn cordon_button(node: &Item) -> Control<'_> {
-    let label = if is_cordoned(node) { t!("node-label-uncordon") } else { t!("node-label-cordon") };
-    Control::Button { label, handle: node.handle(HandleKind::Cordon) }
+    Control::Button { label: cordon_label(node), handle: node.handle(HandleKind::Cordon) }
+}
+
+fn cordon_label(node: &Item) -> &'static str {
+    if is_cordoned(node) { t!("node-label-uncordon") } else { t!("node-label-cordon") }
 }
 
 /// Draws a lost node's timers at the bottom of an area, as far as they fit, and returns the rest.
@@ -191,7 +201,6 @@ fn is_cordoned(node: &Item) -> bool {
 /// Draws the icon, the name and the status on one line.
 fn draw_line(painter: &mut Painter, node: &Item, area: Area) {
     const ICON: f64 = 16.0;
-    const NAME_W_MIN: f64 = 90.0;
 
     let y = area.center_y();
     let (icon, text) = area.split_left(ICON, 5.0);
@@ -211,7 +220,7 @@ fn draw_two_lines(painter: &mut Painter, node: &Item, area: Area) {
     const ICON: f64 = 24.0;
 
     let y = area.center_y();
-    let (icon, mut text) = area.split_left(ICON, 7.0);
+    let (icon, mut text) = area.split_left(ICON, ICON_W - ICON);
     let status_w = problem(node).map_or(0.0, |(text, _)| width_of(text, T12));
     if width_of(&node.label, T15.bold()).max(status_w) <= text.w {
         painter.glyph(glyph(node), icon.x, y - ICON / 2.0, ICON);
@@ -221,8 +230,12 @@ fn draw_two_lines(painter: &mut Painter, node: &Item, area: Area) {
 
     let fitting =
         [T15.bold(), T13.bold()].into_iter().find(|it| width_of(&node.label, *it) <= text.w);
-    painter.name((text.x, y - 8.0), text.w, &node.label, fitting.unwrap_or(T12.bold()));
-    draw_status(painter, node, text.centered(text.w, 14.0).moved(0.0, 9.0), Anchor::Left);
+    let status = text.centered(text.w, 14.0).moved(0.0, 8.0);
+    let shapes_before = painter.shapes.len();
+    draw_status(painter, node, status, Anchor::Left);
+
+    let name_y = if painter.shapes.len() > shapes_before { y - 7.5 } else { y };
+    painter.name((text.x, name_y), text.w, &node.label, fitting.unwrap_or(T12.bold()));
 }
 
 /// Draws a node's problem, or else how much it runs, if that fits.
@@ -244,14 +257,21 @@ fn draw_status(painter: &mut Painter, node: &Item, area: Area, anchor: Anchor) {
     }
 }
 
-/// Draws the shares of CPU and memory that are requested, as far as they fit.
+/// Draws the shares of CPU and memory that are requested, as far as they fit and are worth a look.
 fn draw_gauges(painter: &mut Painter, node: &ClusterNode, area: Area, anchor: Anchor) {
     const LABEL_W: f64 = 31.0;
     const BAR_W: (f64, f64) = (18.0, 44.0);
     const GAP: f64 = 6.0;
 
-    let gauges = [("CPU", node.cpu_percent), (t!("plane-memory-short"), node.memory_percent)];
+    if node.cpu_percent.max(node.memory_percent) < GAUGES_FROM_PERCENT {
+        return;
+    }
+
+    let mut gauges = [("CPU", node.cpu_percent), (t!("plane-memory-short"), node.memory_percent)];
     let count = crate::area::count_fitting(area.w, LABEL_W + BAR_W.0, GAP).min(gauges.len());
+    if count == 1 && node.cpu_percent < GAUGES_FROM_PERCENT {
+        gauges.reverse();
+    }
     let w = area.w.min(count as f64 * (LABEL_W + BAR_W.1 + GAP) - GAP);
     let (row, _) =
         if anchor == Anchor::Left { area.split_left(w, 0.0) } else { area.split_right(w, 0.0) };
@@ -286,6 +306,7 @@ pub fn draw_pods<'a>(
     grid.slots = [own.slots.as_slice(), &system.slots].concat();
 
     if let Some(all) = grid.place_whole(area, demand, Pills::WithStatus) {
+        let all = all.start_at(area.y);
         all.draw(scene, &style);
         return all.pills;
     }
@@ -299,11 +320,13 @@ pub fn draw_pods<'a>(
 
     for pills in [Pills::WithStatus, Pills::NameOnly] {
         if let Some(all) = grid.place_whole(area, PillDemand::default(), pills) {
+            let all = all.start_at(area.y);
             all.draw(scene, &style);
             return all.pills;
         }
         for (dots_area, rest) in splits.clone() {
             if let Some(own) = own.place_whole(*rest, PillDemand::default(), pills) {
+                let own = own.start_at(area.y);
                 own.draw(scene, &style);
                 system.place_dots(*dots_area).draw(scene, &style);
                 return own.pills;
@@ -333,7 +356,11 @@ mod tests {
         node.model = Model::ClusterNode(ClusterNode { is_cordoned, ..ClusterNode::default() });
 
         let mut scene = Scene::default();
-        NodeBox::new(Area { w, h, ..Area::default() }).draw(&mut scene, &Rc::new(node));
+        NodeBox::new(Area { w, h, ..Area::default() }).draw(
+            &mut scene,
+            &Board::default(),
+            &Rc::new(node),
+        );
         let markup = crate::svg::markup("", &scene.figure("node-1").unwrap().shapes);
 
         let mut marks = vec!["node-1", "is-warning", CORDONED, "m-lock"];

@@ -256,6 +256,15 @@ impl Placement<'_> {
         self.dot_size > 0.0
     }
 
+    /// Moves the pills up, so that the first row starts at `y` and stays there when Pods are added.
+    pub fn start_at(mut self, y: f64) -> Self {
+        let top = self.pills.iter().map(|(_, pill)| pill.y).fold(f64::MAX, f64::min);
+        for (_, pill) in &mut self.pills {
+            *pill = pill.moved(0.0, y - top);
+        }
+        self
+    }
+
     /// Draws the pills, each in the style that `style` returns, and the dots and the button.
     pub fn draw<'s>(&self, scene: &mut Scene, style: &dyn Fn(&Item) -> PillStyle<'s>) {
         for area in &self.placeholders {

@@ -11,11 +11,15 @@ mod point;
 #[cfg(test)]
 mod tests;
 
-use protocol::{LineChange, PartSelector, StageCard, StageOutline};
+use std::rc::Rc;
 
-use super::{Part, Scene};
+use protocol::{Item, LineChange, PartSelector, StageCard, StageOutline};
+
+use super::{Part, PlacedKnob, Scene};
 use crate::area::Area;
+use crate::board::Board;
 use crate::diagrams::TOP;
+use crate::shapes::{ASKED, is_system};
 use card::Card;
 use geometry::{Obstacles, bounds, is_arrowhead, shared_surface};
 use parts::Found;
@@ -38,6 +42,24 @@ pub struct Emphasis {
 }
 
 impl Emphasis {
+    /// Returns whether the stage is about a system Pod or Service, which needs [`Board::shows_system`].
+    pub fn names_system_object(&self, board: &Board) -> bool {
+        let names = |selector: &PartSelector, item: &Item| match selector {
+            PartSelector::All => false,
+            PartSelector::Item(pattern) => base::glob::matches(pattern, &item.key),
+            PartSelector::Field(field) => base::glob::matches(&field.object, &item.key),
+            PartSelector::Text { within, .. } if base::glob::matches(within, &item.key) => true,
+            PartSelector::Text { words, .. } | PartSelector::BoxAround(words) => {
+                item.label.contains(words)
+            }
+        };
+
+        let stage = &self.stage;
+        let mentioned = stage.sentence.iter().flat_map(|phrase| &phrase.parts);
+        let mut selectors = mentioned.chain(&stage.show).chain(&stage.point);
+        selectors.any(|selector| board.items().any(|item| is_system(item) && names(selector, item)))
+    }
+
     /// Returns the text of the stage's card, for those who can't see the drawing.
     pub fn card_text(&self) -> Option<String> {
         let StageCard::Manifest { file, lines, .. } = self.stage.card.as_ref()? else {
@@ -98,6 +120,7 @@ impl Scene {
         named.extend(point.clone());
 
         let shown = [named.clone(), scene.find_parts(&stage.show)].concat();
+        scene.show_controls(&shown);
         let view = scene.view_around([&shown, &named], visible_h);
         let mut obstacles = Obstacles::new(&scene, &named, &shown);
         let wanted_card = stage.card.as_ref();
@@ -152,6 +175,23 @@ impl Scene {
     /// Returns whether a selector matches anything.
     pub fn has_part(&self, selector: &PartSelector) -> bool {
         !self.find_parts(std::slice::from_ref(selector)).is_empty()
+    }
+
+    /// Makes the on-demand controls visible that are among these parts.
+    fn show_controls(&mut self, parts: &[Found]) {
+        let is_named = |control: Area| parts.iter().any(|it| control.grown(1.0).contains(it.area));
+
+        for PlacedKnob { item, knob } in self.knobs() {
+            if !knob.is_on_demand || !is_named(knob.body.unwrap_or(knob.area)) {
+                continue;
+            }
+            if let Some(Part::Figure(figure)) =
+                self.index.get(&*item).map(|at| &mut self.parts[*at])
+            {
+                let figure = Rc::make_mut(figure);
+                figure.class = format!("{} {ASKED}", figure.class).into();
+            }
+        }
     }
 
     /// Returns what a pane shows after scrolling to each group of parts in turn, no further than needed.

@@ -29,6 +29,9 @@ pub enum LinkTarget {
     Find,
     /// The dialog that creates a cluster.
     NewCluster,
+    /// The same diagram, with its system Pods and Services drawn if they are counted, and vice versa.
+    /// The key is that of the node whose Pods the link counts, and empty for the Services.
+    SystemObjects(Key),
 }
 
 impl Scene {

@@ -109,19 +109,6 @@ impl Painter {
         );
     }
 
-    /// Draws a darker header, `header_h` high, on a region.
-    pub fn region_header(&mut self, region: Area, header_h: f64) {
-        let (header, _) = region.padded(0.5, 0.5).split_top(header_h, 0.0);
-        let radius = REGION_RADIUS - 0.5;
-        let corner = format!("a{radius} {radius} 0 0 1 {radius}");
-        let (side, across) = (n(header.h - radius), n(header.w - 2.0 * radius));
-        let (x, y) = (n(header.x), n(header.bottom()));
-        self.path(
-            format!("M{x} {y}v-{side}{corner} -{radius}h{across}{corner} {radius}v{side}z"),
-            "tray-footer",
-        );
-    }
-
     /// Draws a box inside a Pod or a panel: a container, a file or a variable.
     pub fn inner_box(&mut self, area: Area, look: Look) {
         self.rounded(area, 9.0, &format!("shape-inner {}", look.class()));

@@ -17,6 +17,8 @@ use crate::text::width_of;
 pub const CONTROL_H: f64 = 36.0;
 /// The usual radius of a knob.
 pub const KNOB_RADIUS: f64 = 14.0;
+/// The class of a figure that shows the controls of [`Painter::on_demand`].
+pub const ASKED: &str = "asked";
 
 /// The width that a knob takes at the end of a control.
 const KNOB_W: f64 = CONTROL_H;
@@ -44,6 +46,8 @@ pub struct Knob {
     pub body: Option<Area>,
     /// The chip that the knob removes, with its text. Dragging it off activates the handle.
     pub chip: Option<(Area, String)>,
+    /// Whether it's visible only while its object is pointed at, focused or selected.
+    pub is_on_demand: bool,
 }
 
 /// A value with the handles that change it.
@@ -128,6 +132,20 @@ impl<'a> Control<'a> {
 }
 
 impl Painter {
+    /// Draws controls that are visible only while their figure has the class [`ASKED`].
+    pub fn on_demand(&mut self, draw: impl FnOnce(&mut Painter)) {
+        let first = self.shapes.len();
+        draw(self);
+
+        for shape in &mut self.shapes[first..] {
+            if let Shape::Knob(knob) = shape {
+                knob.is_on_demand = true;
+            } else if let Some(class) = shape.class_mut() {
+                *class = format!("{class} on-demand").trim_start().to_owned().into();
+            }
+        }
+    }
+
     /// Draws a knob by itself, if there is a handle.
     pub fn knob(&mut self, center: Point, radius: f64, handle: Option<&Handle>) {
         self.shapes
@@ -289,6 +307,7 @@ fn knob((x, y): Point, radius: f64, handle: &Handle) -> Knob {
         handle: Rc::new(handle.clone()),
         body: None,
         chip: None,
+        is_on_demand: false,
     }
 }
 

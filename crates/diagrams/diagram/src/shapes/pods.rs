@@ -122,14 +122,19 @@ pub fn short_status(pod: &Item) -> &str {
     }
 }
 
-/// Returns whether a Pod belongs to the system and needs no attention. It's then pale, and has no knob.
-pub fn is_muted(pod: &Item) -> bool {
-    let is_system = match &pod.model {
+/// Returns whether a Pod or a Service belongs to Kubernetes or an add-on.
+pub fn is_system(item: &Item) -> bool {
+    match &item.model {
         Model::PlacedPod(model) => model.system,
         Model::PodResources(model) => model.system,
+        Model::ClusterService(model) => model.system,
         _ => false,
-    };
-    is_system
+    }
+}
+
+/// Returns whether a Pod belongs to the system and needs no attention. It's then pale, and has no knob.
+pub fn is_muted(pod: &Item) -> bool {
+    is_system(pod)
         && pod.state.mark != StatusIcon::Off
         && Look::of_problem(pod.state.mark) == Look::Normal
 }

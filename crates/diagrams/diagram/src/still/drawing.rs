@@ -25,11 +25,11 @@ pub(super) fn parts(scene: &Scene) -> String {
     elements
 }
 
-/// Returns a transparent target over each knob that does something.
+/// Returns a transparent target over each knob that is visible and does something.
 pub(super) fn handles(scene: &Scene) -> String {
     let mut elements = String::new();
     for PlacedKnob { knob, .. } in scene.knobs() {
-        if matches!(knob.handle.effect, Effect::Disabled(_)) {
+        if knob.is_on_demand || matches!(knob.handle.effect, Effect::Disabled(_)) {
             continue;
         }
 

@@ -131,7 +131,7 @@ impl<'a> Viewer<'a> {
     }
 
     fn still(&self, view: View, stage: Option<&StageOutline>) -> Still {
-        let board = self.boards.get(&view).cloned().unwrap_or_default();
+        let mut board = self.boards.get(&view).cloned().unwrap_or_default();
         let command = self
             .command
             .clone()
@@ -139,6 +139,7 @@ impl<'a> Viewer<'a> {
         let output = command.clone().unwrap_or_default().output;
         let emphasis =
             stage.map(|stage| Emphasis { stage: stage.clone(), output, is_finished: true });
+        board.shows_system = emphasis.as_ref().is_some_and(|it| it.names_system_object(&board));
 
         let mut futures = Vec::new();
         if let Some(state) = &self.futures {

@@ -3,6 +3,7 @@
 mod captions;
 mod cells;
 mod chapters;
+mod cluster;
 mod default_cluster;
 mod deletion;
 mod extensions;

@@ -10,17 +10,27 @@ pub struct Pane {
     pub size: Size,
 }
 
-/// Play in a 1366x650 window.
-pub const PLAY: Pane = Pane { name: "play", size: Size { w: 1202.0, h: 474.0 } };
+/// The playground's right column in a 1366x650 window.
+pub const PLAY: Pane = Pane { name: "play", size: Size { w: 764.0, h: 468.0 } };
 
-/// Play, a lesson without and with the editor, Play in a 1920x970 window, and a phone.
-pub const PANES: [Pane; 5] = [
+/// The playground in a 390x664 window.
+pub const PHONE: Pane = Pane { name: "phone", size: Size { w: 390.0, h: 420.0 } };
+
+/// The playground, a lesson without and with the editor, the playground in a 1920x970 window, a
+/// diagram that has the whole window, and a usual and a tall phone.
+pub const PANES: [Pane; 7] = [
     PLAY,
-    Pane { name: "lesson", size: Size { w: 986.0, h: 304.0 } },
-    Pane { name: "editor", size: Size { w: 606.0, h: 304.0 } },
-    Pane { name: "large", size: Size { w: 1736.0, h: 794.0 } },
-    Pane { name: "phone", size: Size { w: 390.0, h: 560.0 } },
+    Pane { name: "lesson", size: Size { w: 986.0, h: 300.0 } },
+    Pane { name: "editor", size: Size { w: 606.0, h: 300.0 } },
+    Pane { name: "large", size: Size { w: 870.0, h: 790.0 } },
+    Pane { name: "window", size: Size { w: 1736.0, h: 794.0 } },
+    PHONE,
+    Pane { name: "tall phone", size: Size { w: 390.0, h: 560.0 } },
 ];
+
+/// The diagrams whose parts, one above the other, need more than the height of [`PHONE`].
+const TALLER_THAN_PHONE: [View; 6] =
+    [View::AllNodes, View::Ingress, View::Etcd, View::Controllers, View::Cloud, View::KubeProxy];
 
 /// The share of a pane's width and height that a drawing must span.
 const SPAN_MIN: (f64, f64) = (0.8, 0.7);
@@ -62,7 +72,10 @@ impl Pane {
                 (span.0 < SPAN_MIN.0 || span.1 < SPAN_MIN.1)
                     .then(|| format!("spans only {span:.2?}")),
             );
-            errors.extend((!scene.fits(self.size, scale)).then(|| "needs scrolling".into()));
+            let may_scroll = self.size == PHONE.size && TALLER_THAN_PHONE.contains(&view);
+            if !scene.fits(self.size, scale) && !may_scroll {
+                errors.push("needs scrolling".into());
+            }
         }
         errors.iter().map(|error| format!("in the {} pane: {error}", self.name)).collect()
     }

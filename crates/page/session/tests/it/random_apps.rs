@@ -15,7 +15,7 @@ use crate::page::{Object, Page};
 use crate::panes::{invalid_sizes, shared_labels};
 
 /// The width and height of the canvas: on a phone, beside the editor, and in two window sizes.
-const SIZES: [(f64, f64); 4] = [(358.0, 420.0), (440.0, 370.0), (918.0, 590.0), (1424.0, 900.0)];
+const SIZES: [(f64, f64); 4] = [(358.0, 420.0), (440.0, 370.0), (764.0, 468.0), (1424.0, 900.0)];
 /// The time in which the Pods start and the control plane notices failed nodes.
 const SETTLE_MS: u64 = 100_000;
 /// The number of objects that each diagram focuses on.
@@ -117,8 +117,7 @@ impl Case {
             };
             let hidden: Vec<&Object> = objects.iter().filter(|object| !is_drawn(object)).collect();
             let want = (hidden.len(), hidden.iter().filter(|object| object.failing).count());
-            let buttons = scene.figures().filter_map(|figure| figure.overflow.as_ref());
-            let buttons = buttons.filter(|more| more.listing.kind == kind);
+            let buttons = scene.counts().filter(|more| more.listing.kind == kind);
             let got = buttons.fold((0, 0), |sum, more| {
                 (sum.0 + more.hidden as usize, sum.1 + more.failing as usize)
             });

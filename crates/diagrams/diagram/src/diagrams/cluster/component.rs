@@ -10,14 +10,16 @@ use super::runs;
 use crate::area::Area;
 use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::style::{Ink, T12, T13, T15, TextStyle};
-use crate::text::{lines, width_of};
+use crate::style::{Ink, T12, T13, T14, T15, T18, TextStyle};
+use crate::text::{fitting_style, lines, width_of};
 
 pub const RADIUS: f64 = 8.0;
 const NAME: TextStyle = T13.bold();
 const SHORT_NAME: TextStyle = T12.bold();
 /// From this height, a box has space for a caption below the name.
 const CAPTION_FROM_H: f64 = 32.0;
+/// From this height, its name is larger.
+const LARGE_FROM_H: f64 = 48.0;
 
 /// How a component is named.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -46,10 +48,13 @@ pub fn width(item: &Item, naming: Naming) -> f64 {
 pub fn draw(scene: &mut Scene, item: &Rc<Item>, area: Area, naming: Naming) {
     scene.item(item, [area.x, area.y, area.w, area.h, RADIUS], "part", |painter| {
         let area = area.local();
-        let [name_color, caption_color] = draw_box(painter, item, area);
+        let [name_color, caption_color] = draw_box(painter, item, area, RADIUS);
         let (x, y, text_w) = (area.center_x(), area.center_y(), area.w - 4.0);
 
         let (name, style) = match naming {
+            Naming::Full if area.h >= LARGE_FROM_H => {
+                (item.label.clone(), fitting_style(&item.label, text_w - 12.0, &[T15.bold(), NAME]))
+            }
             Naming::Full => (item.label.clone(), NAME),
             Naming::Short
                 if width_of(&item.label, SHORT_NAME) <= text_w && is_etcd_member(item) =>
@@ -65,7 +70,7 @@ pub fn draw(scene: &mut Scene, item: &Rc<Item>, area: Area, naming: Naming) {
             return painter.label((x, y + 6.5), text_w, second, style);
         }
 
-        let offset = (area.h * 0.2).clamp(7.0, 9.0);
+        let offset = (area.h * 0.2).clamp(7.0, 10.0);
         let caption = match naming {
             _ if !runs(item) => t!("plane-unplugged"),
             // Some roles wouldn't fit, and the row looks better with none.
@@ -79,35 +84,54 @@ pub fn draw(scene: &mut Scene, item: &Rc<Item>, area: Area, naming: Naming) {
     });
 }
 
-/// Draws the API server as a wide bar, with its role beside its name.
-pub fn draw_api_server(scene: &mut Scene, item: &Rc<Item>, area: Area) {
-    const GAP: f64 = 12.0;
-
-    scene.item(item, [area.x, area.y, area.w, area.h, RADIUS], "part", |painter| {
+/// Draws a kubelet or kube-proxy as a pill with its name.
+pub fn draw_on_node(scene: &mut Scene, item: &Rc<Item>, area: Area) {
+    let radius = area.h / 2.0;
+    scene.item(item, [area.x, area.y, area.w, area.h, radius], "part", |painter| {
         let area = area.local();
-        let [name_color, caption_color] = draw_box(painter, item, area);
-        let style = if area.h >= 28.0 { T15.bold() } else { NAME };
-        let caption = if runs(item) { role(item) } else { t!("plane-unplugged") };
-
-        let name_w = width_of(&item.label, style);
-        let both_w = name_w + GAP + width_of(caption, T12);
-        let text =
-            area.centered(if both_w + 2.0 * GAP <= area.w { both_w } else { name_w }, area.h);
-        let (name, rest) = text.split_left(name_w, GAP);
-        let y = area.center_y();
-        painter.label((name.x, y), name.w, &item.label, style.ink(name_color));
-        painter.label_if_fits((rest.x, y + 0.5), rest.w, caption, T12.ink(caption_color));
+        let [color, _] = draw_box(painter, item, area, radius);
+        let style = if area.h >= 24.0 { NAME } else { SHORT_NAME };
+        let at = (area.center_x(), area.center_y());
+        painter.label(at, area.w - 4.0, &item.label, style.centered().ink(color));
     });
 }
 
+/// Draws the API server as a wide bar, with its role beside its name if both fit in `text_w`. Returns
+/// the width that they take, which doesn't change when it stops.
+pub fn draw_api_server(scene: &mut Scene, item: &Rc<Item>, area: Area, text_w: f64) -> f64 {
+    const GAP: f64 = 12.0;
+
+    let (style, caption_style) = match area.h {
+        44.0.. => (T18.bold(), T14),
+        36.0.. => (T15.bold(), T13),
+        _ => (NAME, T12),
+    };
+    let name_end = GAP + width_of(&item.label, style);
+    let caption_end = |caption| name_end + GAP + width_of(caption, caption_style);
+    let stopped = t!("plane-unplugged");
+    let has_role = caption_end(role(item)) <= text_w;
+    let end = caption_end(if has_role { role(item) } else { stopped });
+
+    scene.item(item, [area.x, area.y, area.w, area.h, RADIUS], "part", |painter| {
+        let [name_color, caption_color] = draw_box(painter, item, area.local(), RADIUS);
+        let y = area.h / 2.0;
+        painter.label((GAP, y), area.w - GAP, &item.label, style.ink(name_color));
+
+        let caption = if runs(item) { role(item) } else { stopped };
+        let x = name_end + GAP;
+        painter.label_if_fits((x, y + 1.0), end - x, caption, caption_style.ink(caption_color));
+    });
+    end
+}
+
 /// Draws the box, and returns the colors of its name and its caption.
-fn draw_box(painter: &mut Painter, item: &Item, area: Area) -> [Ink; 2] {
+fn draw_box(painter: &mut Painter, item: &Item, area: Area, radius: f64) -> [Ink; 2] {
     if !runs(item) {
-        painter.rounded(area, RADIUS, "machine off");
+        painter.rounded(area, radius, "machine off");
         return [Ink::Normal, Ink::Failed];
     }
 
-    painter.rounded(area, RADIUS, if is_leader(item) { "machine leader" } else { "machine" });
+    painter.rounded(area, radius, if is_leader(item) { "machine leader" } else { "machine" });
     [Ink::OnSteel, Ink::OnSteelQuiet]
 }
 

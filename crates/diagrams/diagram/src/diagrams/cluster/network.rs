@@ -7,9 +7,10 @@ use protocol::{EXTERNAL_CLIENT, Item, Kind, Model, StatusIcon};
 
 use super::Dimensions;
 use super::nodes::Nodes;
+use super::system::{SystemCount, SystemFilter};
 use crate::area::{Area, Point, count_fitting};
 use crate::board::Board;
-use crate::diagrams::fitting::{cut, priority, slots};
+use crate::diagrams::fitting::{Slots, cut, priority, slots};
 use crate::diagrams::overflow::{counted_by, hide};
 use crate::diagrams::severity;
 use crate::painter::Painter;
@@ -34,6 +35,11 @@ pub struct Network<'a> {
     clients: Option<&'a Rc<Item>>,
     /// The width of the external clients, including the gap after them.
     clients_w: f64,
+    /// The Services that get a card if there is space, and the count of the system's.
+    services: Slots<'a>,
+    system: Option<SystemCount<'a>>,
+    /// The width of that count, at the right end of the row.
+    system_w: f64,
     /// The grid of Services.
     columns: usize,
     rows: usize,
@@ -48,16 +54,26 @@ struct Uplink<'a> {
 
 impl<'a> Network<'a> {
     /// Plans one row of Services, or more if the diagram's area has height to spare.
-    pub fn plan(board: &'a Board, area: Area, dimensions: &'a Dimensions) -> Network<'a> {
+    pub fn plan(
+        board: &'a Board,
+        filter: SystemFilter<'a>,
+        area: Area,
+        dimensions: &'a Dimensions,
+    ) -> Network<'a> {
         let clients = board.item(EXTERNAL_CLIENT);
         let clients_w = clients.map_or(0.0, |_| if area.is_narrow() { 76.0 } else { 170.0 });
 
         let service_w = if area.is_narrow() { SERVICE_W_NARROW } else { SERVICE_W_MIN };
-        let count = board.capacity(None, Kind::Service).max(1);
-        let columns = count_fitting(area.w - clients_w, service_w, GAP).max(2).min(count);
+        let mut services = slots(board, None, &[Kind::Service]);
+        let system = filter.count(&mut services, None);
+        let system_w = system.as_ref().map_or(0.0, |system| system.width(area.w * 0.25));
+
+        let count = services.len().max(1);
+        let columns =
+            count_fitting(area.w - clients_w - system_w, service_w, GAP).max(2).min(count);
         let rows_max = 1 + ((area.h - 420.0) / 140.0) as usize;
         let rows = count.div_ceil(columns).min(rows_max);
-        Network { board, dimensions, clients, clients_w, columns, rows }
+        Network { board, dimensions, clients, clients_w, services, system, system_w, columns, rows }
     }
 
     /// Returns the total height below the nodes.
@@ -78,10 +94,21 @@ impl<'a> Network<'a> {
         let uplinks = uplinks(nodes, area, y);
         let (clients, services) =
             area.below(y + self.dimensions.drop_h).split_left(self.clients_w, 0.0);
+        let (count, mut services) = services.split_right(self.system_w, GAP);
+        if let Some(system) = &self.system {
+            system.draw(scene, Area { h: self.dimensions.service_h, ..count });
+        }
+        // The cards are centered below the nodes, as far as their neighbors allow.
+        let centered = area.inset(self.clients_w.max(self.system_w + GAP));
+        if self.columns as f64 * (SERVICE_W_MAX + GAP) <= centered.w {
+            services = Area { x: centered.x, w: centered.w, ..services };
+        }
 
         let mut joints = Vec::new();
+        let has_neighbors =
+            uplinks.len() > 1 || self.clients.is_some() || !self.services.is_empty();
         for (index, uplink) in uplinks.iter().enumerate() {
-            if uplink.is_drawn {
+            if uplink.is_drawn && has_neighbors {
                 scene.painter().line(&uplink.points, "wire flush");
                 joints.push(uplink.points[0].0);
             }
@@ -123,7 +150,7 @@ impl<'a> Network<'a> {
         uplinks: &[Uplink<'_>],
     ) -> Vec<f64> {
         let positions = self.columns * self.rows;
-        let mut services = slots(self.board, None, &[Kind::Service]);
+        let mut services = self.services.clone();
         let mut more = counted_by(self.board, "omitted/services", "Service", "");
 
         let is_crowded = more.hidden > 0 || services.iter().flatten().count() > positions;

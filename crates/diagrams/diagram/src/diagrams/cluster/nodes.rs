@@ -6,6 +6,7 @@ use protocol::{Item, Kind, Overflow};
 
 use super::component::{self, Naming};
 use super::plane::Plane;
+use super::system::{COUNT_H, SystemFilter};
 use super::{is_connected, runs, wire_class};
 use crate::area::{Area, Point};
 use crate::board::Board;
@@ -23,16 +24,25 @@ const SMALLEST: (f64, f64) = (100.0, 50.0);
 /// The minimum height of a node that is as wide as a narrow pane.
 const STACKED_H: f64 = 84.0;
 /// The same for three nodes, which would lose their components side by side.
-const THREE_STACKED_H: f64 = 70.0;
+const THREE_STACKED_H: f64 = 62.0;
 /// The space on each side of stacked nodes, for their wires.
 const STACKED_MARGINS: (f64, f64) = (14.0, 22.0);
 /// Up to this many nodes are in one row, however tall that makes them.
 const ONE_ROW_MAX: usize = 4;
-const GAP: f64 = 8.0;
-/// The height of kubelet and kube-proxy, and the gap between them.
+const GAP: f64 = 10.0;
+const STACKED_GAP: f64 = 6.0;
+/// The height of kubelet and kube-proxy in a node's base, and the gap between them.
 const COMPONENT_H: f64 = 20.0;
 const COMPONENT_GAP: f64 = 4.0;
 const COMPONENT_W_MAX: f64 = 76.0;
+/// Limits their width together in a node's header.
+const HEADER_W_MAX: f64 = 240.0;
+/// Below this height and from this width, a node has the count of its system Pods in its header.
+const COUNT_IN_HEADER: (f64, f64) = (190.0, 270.0);
+/// Otherwise, the least height of its Pods at which the count gets a line below them.
+const COUNT_BELOW_FROM_H: f64 = 56.0;
+/// Otherwise, the least width at which the count is beside them. A smaller node has a dot for each.
+const COUNT_BESIDE_FROM_W: f64 = 170.0;
 
 /// The drawn nodes.
 pub struct Nodes<'a> {
@@ -54,8 +64,24 @@ enum Components {
     Hidden,
 }
 
+/// What all nodes have in common.
+#[derive(Clone, Copy)]
+struct NodeStyle<'a> {
+    components: Components,
+    demand: PillDemand,
+    system: SystemFilter<'a>,
+    /// Whether any node has a count of system Pods. All leave a line for it, so that their Pods are alike.
+    has_counts: bool,
+}
+
 /// Draws the nodes in an area, or beyond it if even a few don't fit.
-pub fn draw<'a>(scene: &mut Scene, board: &'a Board, plane: &Plane<'_>, area: Area) -> Nodes<'a> {
+pub fn draw<'a>(
+    scene: &mut Scene,
+    board: &'a Board,
+    system: SystemFilter<'a>,
+    plane: &Plane<'_>,
+    area: Area,
+) -> Nodes<'a> {
     let mut nodes = slots(board, None, &[Kind::Node]);
     let mut hidden = [("omitted/nodes", "Node"), ("omitted/pods", "Pod")]
         .map(|(key, kind)| counted_by(board, key, kind, ""));
@@ -63,8 +89,10 @@ pub fn draw<'a>(scene: &mut Scene, board: &'a Board, plane: &Plane<'_>, area: Ar
 
     let count = nodes.len().max(1);
     let stacked_h = if count == 3 { THREE_STACKED_H } else { STACKED_H };
-    let is_stacked =
-        area.is_narrow() && !has_hidden && count > 1 && count as f64 * (stacked_h + GAP) <= area.h;
+    let is_stacked = area.is_narrow()
+        && !has_hidden
+        && count > 1
+        && count as f64 * (stacked_h + STACKED_GAP) <= area.h;
     let (grid_area, tiles) = match is_stacked {
         true => stack(area, count),
         false => (area, choose_tiles(area, count, has_hidden)),
@@ -76,18 +104,21 @@ pub fn draw<'a>(scene: &mut Scene, board: &'a Board, plane: &Plane<'_>, area: Ar
         true => Components::InHeader,
         false => Components::Hidden,
     };
-    let demand = PillDemand::of_nodes(board, &nodes);
+    let is_drawn = |pod: &Item| board.shows_system || !system.is_countable(pod);
+    let demand = PillDemand::of_nodes(board, &nodes, &is_drawn);
+    let has_counts = board.items().any(|item| item.kind == Kind::Pod && system.is_countable(item));
+    let style = NodeStyle { components, demand, system, has_counts };
 
     let mut boxes = Vec::new();
     for (position, node) in nodes.iter().enumerate() {
         let Some(node) = node else { continue };
         let tile = tiles.area(position, grid_area);
-        draw_node(scene, board, node, tile, components, demand);
+        draw_node(scene, board, node, tile, style);
 
         if is_stacked {
             draw_side_wire(scene, plane, node, tile);
         } else if position < tiles.cols {
-            draw_wires(scene, board, plane, node, tile, components);
+            draw_wire(scene, board, plane, node, tile);
         } else {
             // A wire would cross the nodes above.
             scene.route_only(&plane.api_server.key, &node.key, &from_api_server(plane, tile));
@@ -103,8 +134,8 @@ pub fn draw<'a>(scene: &mut Scene, board: &'a Board, plane: &Plane<'_>, area: Ar
 fn stack(area: Area, count: usize) -> (Area, Tiles) {
     let (left, right) = STACKED_MARGINS;
     let area = Area { x: area.x + left, w: area.w - left - right, ..area };
-    let h = (area.h + GAP) / count as f64 - GAP;
-    (area, Tiles { cols: 1, rows: count, w: area.w, h, gap: GAP })
+    let h = (area.h + STACKED_GAP) / count as f64 - STACKED_GAP;
+    (area, Tiles { cols: 1, rows: count, w: area.w, h, gap: STACKED_GAP })
 }
 
 /// Returns the largest tiles for the nodes. Small nodes are better than hidden ones.
@@ -163,69 +194,71 @@ fn components_of<'a>(board: &'a Board, node: &'a Item) -> impl Iterator<Item = &
 }
 
 /// Draws a node with its components and its Pods.
-fn draw_node(
+fn draw_node<'a>(
     scene: &mut Scene,
-    board: &Board,
-    node: &Rc<Item>,
+    board: &'a Board,
+    node: &'a Rc<Item>,
     tile: Area,
-    components: Components,
-    demand: PillDemand,
+    style: NodeStyle<'a>,
 ) {
-    let is_shown = components != Components::Hidden;
+    let is_shown = style.components != Components::Hidden;
     let shown: Vec<&Rc<Item>> = components_of(board, node).filter(|_| is_shown).collect();
-    let padding = if tile.w >= 250.0 && components == Components::InHeader { 14.0 } else { 3.0 };
     let widths: Vec<f64> = shown
         .iter()
-        .map(|item| component::width(item, Naming::Short).min(COMPONENT_W_MAX) + padding)
+        .map(|item| component::width(item, Naming::Short).min(COMPONENT_W_MAX) + 3.0)
         .collect();
     let row_w = widths.iter().sum::<f64>() + COMPONENT_GAP * (widths.len() as f64 - 1.0);
 
     let mut node_box = NodeBox::new(tile);
-    let row = match components {
-        Components::InBase => node_box.reserve_in_base(row_w),
-        Components::InHeader => node_box.reserve_in_header(row_w),
+    let is_low_and_wide = tile.h < COUNT_IN_HEADER.0 && tile.w >= COUNT_IN_HEADER.1;
+    let mut count_area = None;
+    let row = match style.components {
+        Components::InBase => node_box.reserve_in_base(row_w).centered(row_w, COMPONENT_H),
+        // A low node leaves its height to the Pods.
+        Components::InHeader if style.has_counts && is_low_and_wide => {
+            let (row, rest) = node_box.reserve_header().split_right(row_w + 20.0, 0.0);
+            count_area = Some(rest);
+            row
+        }
+        Components::InHeader => node_box.reserve_header().centered(HEADER_W_MAX, tile.h),
         Components::Hidden => Area::default(),
     };
-    let pods_area = node_box.draw(scene, node);
+    let mut pods_area = node_box.draw(scene, board, node);
 
-    let areas = row.centered(row_w, COMPONENT_H).columns(&widths, COMPONENT_GAP);
-    for (item, area) in shown.iter().zip(areas) {
-        component::draw(scene, item, area, Naming::Short);
+    for (item, area) in shown.iter().zip(row.columns(&widths, COMPONENT_GAP)) {
+        component::draw_on_node(scene, item, area);
     }
 
-    let slots = slots(board, Some(&node.key), &[Kind::Pod]);
+    if count_area.is_none() && style.has_counts && pods_area.h >= COUNT_BELOW_FROM_H {
+        let (line, above) = pods_area.split_bottom(COUNT_H, -2.0);
+        (count_area, pods_area) = (Some(line.moved(0.0, 2.0)), above);
+    }
+    let mut slots = slots(board, Some(&node.key), &[Kind::Pod]);
+    if (count_area.is_some() || pods_area.w >= COUNT_BESIDE_FROM_W)
+        && let Some(count) = style.system.count(&mut slots, Some(node))
+    {
+        let area = count_area.unwrap_or_else(|| {
+            let side;
+            (side, pods_area) = pods_area.split_right(count.width(pods_area.w * 0.25), 0.0);
+            side
+        });
+        count.draw(scene, area.centered(area.w, COUNT_H));
+    }
+
     let grid = PodGrid { slots, unsent: unsent_pods(board, node), ..PodGrid::default() };
-    for (pod, pill) in node::draw_pods(scene, grid, pods_area, demand) {
+    for (pod, pill) in node::draw_pods(scene, grid, pods_area, style.demand) {
         // Requests travel up beside the Pod's column.
         let (x, y) = (pill.x - 3.0, pill.center_y());
         scene.route_only(&node.key, &pod.key, &[(x, tile.bottom()), (x, y), (pill.x + 12.0, y)]);
     }
 }
 
-/// Draws the wires from the API server to a node's components, or else to the node.
-fn draw_wires(
-    scene: &mut Scene,
-    board: &Board,
-    plane: &Plane<'_>,
-    node: &Item,
-    tile: Area,
-    components: Components,
-) {
+/// Draws the wire from the API server to a node, along which pulses reach its components.
+fn draw_wire(scene: &mut Scene, board: &Board, plane: &Plane<'_>, node: &Item, tile: Area) {
     let key = &plane.api_server.key;
-    let is_live = is_reachable(node, plane);
-
-    let mut first = None;
-    for item in components_of(board, node).filter(|_| components == Components::InHeader) {
-        let Some(figure) = scene.figure(&item.key) else { continue };
-        let points = from_api_server(plane, figure.area());
-        scene.way(key, &item.key, &points, wire_class(is_live && runs(item)));
-        first.get_or_insert(points);
-    }
-
-    match first {
-        Some(points) => scene.route_only(key, &node.key, &points),
-        None => scene.way(key, &node.key, &from_api_server(plane, tile), wire_class(is_live)),
-    }
+    let points = from_api_server(plane, tile);
+    let is_live = is_reachable(node, plane) && components_of(board, node).any(|item| runs(item));
+    scene.way(key, &node.key, &points, wire_class(is_live));
 }
 
 /// Draws the wire from the API server to the base of a stacked node.

@@ -63,6 +63,7 @@ pub fn draw_kubectl(
     api_server: &Item,
     places: &Places,
     bar: Area,
+    wire_h: f64,
 ) {
     let Some(kubectl) = board.item(KUBECTL) else { return };
 
@@ -71,9 +72,11 @@ pub fn draw_kubectl(
         let x = bar.x + 6.0;
         (area, vec![(x, area.bottom()), (x, bar.y + 2.0)])
     } else {
-        let area = Area { h: bar.y - places.kubectl.y - 6.0, ..places.kubectl };
-        let (x, y) = (area.center_x(), bar.center_y());
-        (area, vec![(x, area.bottom()), (x, y), (bar.x, y)])
+        // The labels of writes follow the wire, so it stays between the rows of text.
+        let area = Area { h: bar.y - wire_h - places.kubectl.y, ..places.kubectl };
+        let area = area.split_bottom(area.h.min(KUBECTL_W), 0.0).0;
+        let (x, y, end_x) = (area.center_x(), bar.y - wire_h / 2.0, bar.x + 16.0);
+        (area, vec![(x, area.bottom()), (x, y), (end_x, y), (end_x, bar.y)])
     };
     scene.way(KUBECTL, &api_server.key, &points, super::wire_class(runs(api_server)));
 
@@ -90,8 +93,8 @@ pub fn draw_kubectl(
             );
         }
 
-        let (name, above) = area.split_bottom(20.0, 0.0);
-        let size = (above.h - 2.0).min(34.0);
+        let (name, above) = area.split_bottom(16.0, 0.0);
+        let size = (above.h - 2.0).min(30.0);
         painter.icon((area.center_x(), name.y - size / 2.0), size, "k-client");
         painter.label(
             (area.center_x(), name.center_y()),

@@ -1,5 +1,5 @@
-//! The control plane in the cluster diagram: a region with the name of its node, a row of components
-//! with the unscheduled Pods, and the API server below them.
+//! The control plane in the cluster diagram: a region with the name of its node, a row of components,
+//! and below them the API server with the unscheduled Pods.
 
 use std::rc::Rc;
 
@@ -27,9 +27,8 @@ pub const ETCD: &str = "part/etcd";
 /// The components from left to right. The last is next to the cloud provider.
 const ORDER: [Kind; 4] =
     [Kind::ControllerManager, Kind::Scheduler, Kind::Etcd, Kind::CloudControllerManager];
-/// The widths at which the queue of unscheduled Pods shows a dot, and a name.
-const QUEUE_W_MIN: f64 = 26.0;
-const QUEUE_W_NAMED: f64 = 160.0;
+/// The least width of the unscheduled Pods, for which the API server gives up its caption.
+const QUEUE_W_MIN: f64 = 150.0;
 /// The width of the region's title beside the components, and its height above them.
 const TITLE_W: f64 = 122.0;
 const TITLE_H: f64 = 20.0;
@@ -53,29 +52,38 @@ pub fn draw<'a>(
     dimensions: &Dimensions,
 ) -> Plane<'a> {
     let Dimensions { padding, component_h, wire_h, api_server_h, .. } = *dimensions;
-    let title_h = if area.is_narrow() { TITLE_H } else { 0.0 };
-    let height = 2.0 * padding + title_h + component_h + wire_h + api_server_h;
+    let has_title_above = dimensions.has_title_above || area.is_narrow();
+    // The title is in place of most of the top padding.
+    let top_h = if has_title_above { TITLE_H + 5.0 } else { padding };
+    let height = top_h + component_h + wire_h + api_server_h + padding;
     let places = outside::Places::around(board, area, height);
 
     let nodes: Vec<&Rc<Item>> = children(board, Some(CONTROL_PLANE), Kind::Node).collect();
     let look = nodes.iter().map(|node| node::look(node)).find(|look| *look != Look::Normal);
     scene.painter().region(places.plane, look.unwrap_or_default());
 
-    let inner = places.plane.padded(padding, padding);
+    let (_, inner) = places.plane.inset(padding).split_bottom(padding, 0.0);
     let (bar, above) = inner.split_bottom(api_server_h, wire_h);
-    component::draw_api_server(scene, api_server, bar);
+    let caption_end = component::draw_api_server(scene, api_server, bar, bar.w - QUEUE_W_MIN);
+    if let Some(queue) = board.root(Kind::Waiting) {
+        draw_queue(scene, board, &queue.item, bar.split_left(caption_end, 10.0).1);
+    }
 
-    let (title, row) = match area.is_narrow() {
-        // kubectl's wire passes on the left.
-        true => above.split_left(12.0, 0.0).1.split_top(TITLE_H, 0.0),
+    // In a narrow pane, kubectl's wire passes on the left.
+    let (_, above) = above.split_left(if area.is_narrow() { 12.0 } else { 0.0 }, 0.0);
+    let (row, top) = above.split_bottom(component_h, 0.0);
+    let (title, row) = if has_title_above {
+        (top.centered(top.w, TITLE_H), row)
+    } else if nodes.is_empty() && row.is_compact() {
         // A managed control plane has no node to name, so its title may give way.
-        false if nodes.is_empty() && above.is_compact() => above.split_left(0.0, 0.0),
-        false => above.split_left(TITLE_W, 4.0),
+        row.split_left(0.0, 0.0)
+    } else {
+        row.split_left(TITLE_W, 4.0)
     };
     draw_title(scene, board, &nodes, title);
     draw_components(scene, board, api_server, row, dimensions);
 
-    outside::draw_kubectl(scene, board, api_server, &places, bar);
+    outside::draw_kubectl(scene, board, api_server, &places, bar, wire_h);
     let load_balancer = outside::draw_provider(scene, board, &places);
     Plane { area: places.plane, api_server, api_server_area: bar, load_balancer }
 }
@@ -83,10 +91,13 @@ pub fn draw<'a>(
 /// Draws the control plane's node by its name, or several nodes as icons.
 fn draw_title(scene: &mut Scene, board: &Board, nodes: &[&Rc<Item>], area: Area) {
     const ICON: f64 = 16.0;
+    /// The width of a name with its caption beside it.
+    const CAPTIONED_W: f64 = 280.0;
 
     if let ([only], 1) = (nodes, board.capacity(Some(CONTROL_PLANE), Kind::Node)) {
         let status = node::problem(only);
         let caption = status.unwrap_or(("Node", Ink::Quiet));
+        let area = Area { w: area.w.min(CAPTIONED_W), ..area };
         return scene.item(only, [area.x, area.y, area.w, area.h, 6.0], "node", |painter| {
             draw_caption(painter, area.local(), &only.label, caption, node::glyph(only));
         });
@@ -96,7 +107,7 @@ fn draw_title(scene: &mut Scene, board: &Board, nodes: &[&Rc<Item>], area: Area)
     let is_managed = nodes.is_empty() && board.root(Kind::Provider).is_some();
     let caption = if is_managed { t!("plane-managed") } else { "" };
     let (name, icons) = match area.h > TITLE_H {
-        _ if nodes.is_empty() => (area, Area::default()),
+        _ if nodes.is_empty() => (Area { w: area.w.min(CAPTIONED_W), ..area }, Area::default()),
         true => area.split_top(area.h / 2.0, 0.0),
         false => area.split_left(TITLE_W, 4.0),
     };
@@ -154,31 +165,20 @@ fn draw_components(
 ) {
     let components: Vec<&Rc<Item>> =
         ORDER.iter().flat_map(|kind| children(board, None, *kind)).collect();
-    let queue = board.root(Kind::Waiting).map(|slot| &slot.item);
     let gap = if row.is_narrow() { 4.0 } else { dimensions.padding };
 
     let widths = |naming| components.iter().map(move |item| component::width(item, naming));
     let spare_w = |naming| row.w + gap - widths(naming).map(|w| w + gap).sum::<f64>();
-    let naming = if spare_w(Naming::Full) >= QUEUE_W_NAMED { Naming::Full } else { Naming::Short };
+    let naming = if spare_w(Naming::Full) >= 0.0 { Naming::Full } else { Naming::Short };
 
-    // The queue gets spare width first, and then everything grows alike.
-    let queue_w = spare_w(naming).clamp(QUEUE_W_MIN, QUEUE_W_NAMED);
-    let extra_w = ((spare_w(naming) - queue_w) / (components.len() + 1) as f64).max(0.0);
-    let queue_of = |item: &Item| queue.filter(|_| item.kind == Kind::Scheduler);
-    let weight = |(item, w): (&&Rc<Item>, f64)| {
-        w + extra_w + queue_of(item).map_or(0.0, |_| queue_w + extra_w)
-    };
-    let weights: Vec<f64> = components.iter().zip(widths(naming)).map(weight).collect();
+    // The boxes are alike if there is space for that, and otherwise they grow alike.
+    let count = components.len() as f64;
+    let are_alike = widths(naming).all(|w| w + gap <= (row.w + gap) / count);
+    let extra_w = (spare_w(naming) / count).max(0.0);
+    let weights: Vec<f64> =
+        widths(naming).map(|w| if are_alike { 1.0 } else { w + extra_w }).collect();
 
-    for ((item, mut area), weight) in
-        components.iter().zip(row.columns(&weights, gap)).zip(&weights)
-    {
-        if let Some(queue) = queue_of(item) {
-            scene.painter().rounded(area, component::RADIUS, "well");
-            let queue_area;
-            (queue_area, area) = area.split_right((queue_w + extra_w) * area.w / weight, 0.0);
-            draw_queue(scene, board, queue, queue_area);
-        }
+    for (item, area) in components.iter().zip(row.columns(&weights, gap)) {
         draw_wire(scene, item, api_server, area, dimensions.wire_h);
         component::draw(scene, item, area, naming);
     }
@@ -215,25 +215,18 @@ fn draw_plug(painter: &mut Painter, x: f64, top: f64, socket: f64) {
     painter.path(format!("M{} {}h18", n(x - 9.0), n(socket - 1.0)), "plug");
 }
 
-/// Draws the unscheduled Pods beside the scheduler.
+/// Draws the unscheduled Pods on the API server, where they exist only as objects.
 fn draw_queue(scene: &mut Scene, board: &Board, queue: &Rc<Item>, area: Area) {
     let slots = slots(board, Some(&queue.key), &[Kind::Pod]);
     let unsent = counted_by(board, "more/", "Pod", "Pending");
+    let grid = PodGrid { slots, unsent, ..PodGrid::default() };
+    let placement = grid.place_in_row(area.padded(4.0, if area.h > 40.0 { 4.0 } else { 2.0 }));
 
     scene.item(queue, [area.x, area.y, area.w, area.h, component::RADIUS], "lane", |painter| {
-        let area = area.local();
-        painter.rounded(area, component::RADIUS, "hit");
-        if unsent.hidden == 0 && slots.iter().all(Option::is_none) {
-            let center = (area.center_x(), area.center_y());
-            painter.label_if_fits(
-                center,
-                area.w - 8.0,
-                t!("plane-none-pending"),
-                T12.quiet().centered(),
-            );
+        // A dot needs a light background. Otherwise, a click here opens the API server.
+        if !placement.dots.is_empty() {
+            painter.rounded(area.local().padded(2.0, 2.0), component::RADIUS - 2.0, "well");
         }
     });
-
-    let grid = PodGrid { slots, unsent, ..PodGrid::default() };
-    grid.place_in_row(area.padded(4.0, 2.0)).draw(scene, &|_| PillStyle::default());
+    placement.draw(scene, &|_| PillStyle::default());
 }

@@ -19,7 +19,7 @@ const NODES: TileSpec =
 pub fn draw(scene: &mut Scene, board: &Board, area: Area) -> f64 {
     let nodes = slots(board, None, &[Kind::Node]);
     let tiles = NODES.fit(nodes.len(), (area.w, area.h));
-    let demand = PillDemand::of_nodes(board, &nodes);
+    let demand = PillDemand::of_nodes(board, &nodes, &|_| true);
 
     for (position, node) in nodes.iter().enumerate() {
         let Some(node) = node else { continue };
@@ -37,7 +37,7 @@ pub fn draw_node(
     demand: PillDemand,
 ) {
     let listed: protocol::model::cluster::ListedNode = model!(node, ListedNode);
-    let pods_area = NodeBox::new(area).draw(scene, node);
+    let pods_area = NodeBox::new(area).draw(scene, board, node);
 
     let slots = slots(board, Some(&node.key), &[Kind::Pod]);
     let grid = PodGrid { slots, unsent: listed.omitted, ..PodGrid::default() };

@@ -21,7 +21,7 @@ pub const TITLE_H: f64 = 26.0;
 /// Returns a pane's size, made taller if the layout can't fit in it. The page then scrolls.
 pub fn tall_enough(board: &Board, size: Size) -> Size {
     let area = Area::of(board, size);
-    let height_min = if area.w < WIDE_FROM { 536.0 } else { 280.0 };
+    let height_min = if area.w < WIDE_FROM { 536.0 } else { 262.0 };
     Size { h: size.h + (height_min - area.h).max(0.0), ..size }
 }
 

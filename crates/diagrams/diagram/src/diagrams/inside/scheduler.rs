@@ -26,6 +26,8 @@ const PADDING: f64 = 7.0;
 /// The space for the arrow on which a Pod returns to the queue.
 const RETURN_H: f64 = 14.0;
 const WELL_RADIUS: f64 = 9.0;
+/// The least size of the component at which its stages and filters have captions.
+const CAPTIONS_FROM: Size = Size { w: 680.0, h: 260.0 };
 
 /// The steps in which a cycle plays.
 const STEP_POD: usize = 0;
@@ -43,8 +45,10 @@ struct Drawing<'a> {
     cycle: &'a Cycle,
     pod: Option<&'a Rc<Item>>,
     lanes: Vec<(&'a Rc<Item>, &'a Lane)>,
-    /// Whether the stages have captions below their titles.
+    /// Whether there is space for large text.
     is_roomy: bool,
+    /// Whether the stages have captions below their titles.
+    has_captions: bool,
 }
 
 /// Lays out the diagram.
@@ -86,7 +90,8 @@ impl<'a> Drawing<'a> {
 
         let pod = children(board, None, Kind::Pod).next();
         let is_roomy = body.is_roomy();
-        Some(Drawing { board, queue, cycle, pod, lanes, is_roomy })
+        let has_captions = is_roomy || (body.w >= CAPTIONS_FROM.w && body.h >= CAPTIONS_FROM.h);
+        Some(Drawing { board, queue, cycle, pod, lanes, is_roomy, has_captions })
     }
 
     /// Returns the Pods that wait in the queue.
@@ -97,22 +102,20 @@ impl<'a> Drawing<'a> {
     }
 
     fn header_h(&self) -> f64 {
-        if self.is_roomy { 50.0 } else { 28.0 }
+        if self.has_captions { 50.0 } else { 28.0 }
     }
 
     /// Draws a stage's title at the top left of its area. Returns the x where it ends.
     fn title(&self, painter: &mut Painter, area: Area, title: &str) -> f64 {
-        let (y, style) = match self.is_roomy {
-            true => (17.0, T18.bold().ink(Ink::OnSteel)),
-            false => (14.0, T14.bold().ink(Ink::OnSteel)),
-        };
+        let y = if self.has_captions { 17.0 } else { 14.0 };
+        let style = if self.is_roomy { T18 } else { T14 }.bold().ink(Ink::OnSteel);
         painter.label((area.x, area.y + y), area.w, title, style);
         area.x + width_of(title, style)
     }
 
     /// Draws the caption below a stage's title, if there is space for captions.
     fn caption(&self, painter: &mut Painter, area: Area, text: &str) {
-        if self.is_roomy {
+        if self.has_captions {
             painter.label_if_fits(
                 (area.x, area.y + 39.0),
                 area.w,

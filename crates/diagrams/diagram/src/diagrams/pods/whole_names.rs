@@ -9,7 +9,7 @@ use crate::diagrams::fitting::Slots;
 use crate::shapes::pill_width;
 
 /// Limits the height of a pill that is alone in its area.
-const PILL_H_MAX: f64 = 60.0;
+const PILL_H_MAX: f64 = 56.0;
 /// Limits the ratio of a pill's width to its height, unless its name needs more.
 const ASPECT_MAX: f64 = 5.6;
 const NAME_ONLY_W_MIN: f64 = 72.0;
@@ -34,11 +34,16 @@ pub struct PillDemand {
 }
 
 impl PillDemand {
-    /// Returns what the Pods of these nodes need. A terminating Pod resizes only its own neighbors.
-    pub fn of_nodes(board: &Board, nodes: &Slots<'_>) -> PillDemand {
+    /// Returns what the drawn Pods of these nodes need. A terminating Pod resizes only its own neighbors.
+    pub fn of_nodes(
+        board: &Board,
+        nodes: &Slots<'_>,
+        is_drawn: &dyn Fn(&Item) -> bool,
+    ) -> PillDemand {
         let mut demand = PillDemand::default();
         for node in nodes.iter().flatten().filter(|_| nodes.len() <= ALIKE_MAX) {
-            let pods = || board.children(Some(&node.key), Kind::Pod).map(|slot| &*slot.item);
+            let all = || board.children(Some(&node.key), Kind::Pod).map(|slot| &*slot.item);
+            let pods = || all().filter(|pod| is_drawn(pod));
             let staying = pods().filter(|pod| pod.state.mark != StatusIcon::Terminating);
             demand.count = demand.count.max(staying.count());
             demand.width = demand.width.max(widest(&mut pods(), LEVELS[1].h_min));

@@ -223,7 +223,8 @@ impl<'a> Candidate<'a> {
         let widths = placement.pills.iter().map(|(pod, _)| pill_width(pod, pill.h.min(36.0)));
         let chips_w = if chips.below_h() > 0.0 { chips.width } else { 0.0 };
         let needed_w = widths.fold(0.0, f64::max).min(200.0).max(chips_w);
-        let whole = (pill.w / needed_w).clamp(0.05, 1.0);
+        // Even one lost letter costs about as much as the chips.
+        let whole = if pill.w >= needed_w { 1.0 } else { (pill.w / needed_w).clamp(0.05, 0.86) };
 
         // From 36 pixels, a pill has a status and a knob. That matters more than a chip in a Service.
         let status = match (pill.h >= 36.0, self.wants_gutters) {

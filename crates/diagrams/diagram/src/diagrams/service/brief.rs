@@ -8,9 +8,9 @@ use protocol::{Item, Kind, Model, StatusIcon};
 
 use crate::area::{Area, Point, count_fitting};
 use crate::board::Board;
-use crate::diagrams::TOP;
 use crate::diagrams::area::{children, model, stand_in_for_hidden};
 use crate::diagrams::selection::{draw_wire, wire_look};
+use crate::diagrams::{TOP, namespace_caption};
 use crate::marks::glyph_of;
 use crate::scene::{Scene, Size};
 use crate::shapes::{Heading, Look, PANEL_RADIUS, PillStyle, pill_width, pod_status};
@@ -37,7 +37,8 @@ const USUAL_ROWS: usize = 4;
 /// Returns the scene, or `None` if the Service needs the full layout: it has many Pods or none, Pods
 /// that almost match, or endpoints that aren't Pods.
 pub fn layout(board: &Board, service: &Rc<Item>, size: Size) -> Option<Scene> {
-    let area = Area { x: 0.0, y: TOP, w: size.w, h: size.h - TOP }.padded(MARGIN_X, MARGIN_Y);
+    let top = TOP + namespace_caption::height(board);
+    let area = Area { x: 0.0, y: top, w: size.w, h: size.h - top }.padded(MARGIN_X, MARGIN_Y);
     let area = area.at_least(span(USUAL_ROWS, ROW_H_MIN));
 
     let members = children(board, Some(&service.key), Kind::Pod);

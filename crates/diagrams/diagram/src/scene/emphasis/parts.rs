@@ -42,11 +42,15 @@ impl Scene {
         selectors.iter().flat_map(find).collect()
     }
 
+    /// Returns the figures that match a pattern, and the counts of only such items.
     fn find_items(&self, pattern: &str) -> Vec<Found> {
-        self.figures()
-            .filter(|figure| figure.key().is_some_and(|key| base::glob::matches(pattern, key)))
-            .map(|figure| Found::new(figure.area(), figure.r))
-            .collect()
+        let matches = |key: &str| base::glob::matches(pattern, key);
+        let figures = self.figures().filter(|figure| figure.key().is_some_and(matches));
+        let counts = self.counted_in.iter().filter(|(_, keys)| keys.iter().all(|key| matches(key)));
+
+        let mut found: Vec<Found> = figures.map(|it| Found::new(it.area(), it.r)).collect();
+        found.extend(counts.map(|(area, _)| Found::new(*area, RADIUS)));
+        found
     }
 
     fn find_fields(&self, wanted: &Field) -> Vec<Found> {

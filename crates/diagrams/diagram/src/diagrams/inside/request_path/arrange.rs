@@ -58,7 +58,7 @@ struct Line {
 pub fn at_least(size: Size) -> Size {
     // A path is a column, a row below its client, or a row beside it.
     let height_min = match size.w {
-        ..544.0 => 500.0,
+        ..544.0 => 468.0,
         ..900.0 => 340.0,
         _ => 268.0,
     };

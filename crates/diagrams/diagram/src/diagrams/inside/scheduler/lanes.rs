@@ -16,6 +16,8 @@ use crate::style::{Ink, T12, T13, T14, T15, T18, TextStyle};
 use crate::text::{lines, width_of};
 
 const LANE_H_MAX: f64 = 56.0;
+/// The share of the width after the nodes that the filters may take from the scores.
+const FILTER_SHARE_MAX: f64 = 0.55;
 /// The share of a node's bar that stands for its allocatable amount. The rest shows an excess.
 const ALLOCATABLE_SHARE: f64 = 0.88;
 
@@ -101,12 +103,12 @@ impl Stages {
         let nodes_w = (names.fold(0.0, f64::max) + padding).clamp(limits.0, limits.1);
         let (nodes, rest) = area.split_left(nodes_w, if drawing.is_roomy { 10.0 } else { 6.0 });
 
-        let gate_w = |caption: &String| match drawing.is_roomy {
-            true => (width_of(caption, T12) + 10.0).max(44.0),
+        let gate_w = |caption: &String| match drawing.has_captions {
+            true => (width_of(caption, T12) + 8.0).max(40.0),
             false => 24.0,
         };
         let widths: Vec<f64> = drawing.cycle.filters.iter().map(gate_w).collect();
-        let filter_w = (widths.iter().sum::<f64>() + 8.0).min(rest.w * 0.46);
+        let filter_w = (widths.iter().sum::<f64>() + 8.0).min(rest.w * FILTER_SHARE_MAX);
         let filter_w = filter_w.max(if drawing.is_roomy { 84.0 } else { 54.0 });
 
         let (filter, score) = rest.split_left(filter_w, if drawing.is_roomy { 12.0 } else { 8.0 });
@@ -139,7 +141,7 @@ impl Stages {
                     let gate = gate.moved(-self.filter.x, -self.filter.y);
                     let post = gate.below(header_h).padded((gate.w - post_w) / 2.0, 3.0);
                     painter.rounded(Area { h: post.h - 3.0, ..post }, 3.0, "steel-part");
-                    if drawing.is_roomy {
+                    if drawing.has_captions {
                         let at = (gate.center_x(), 39.0);
                         painter.label_if_fits(
                             at,
@@ -159,7 +161,7 @@ impl Stages {
                 6.0,
                 &mut |painter, local| {
                     let title_end = drawing.title(painter, local, &item.label);
-                    let legend = match drawing.is_roomy {
+                    let legend = match drawing.has_captions {
                         true => Area { y: 30.0, h: 18.0, ..local },
                         false => Area { h: 28.0, ..local.split_left(title_end, 10.0).1 },
                     };
