@@ -76,5 +76,5 @@ test("a state that was improvised on a slide can be shared", async () => {
 
   const student = await play(new URL(link).hash);
   await student.page.getByText("The state matches the original.").waitFor();
-  await student.page.getByText("kubectl create configmap improvised").first().waitFor();
+  await student.page.locator(".terminal").getByText("kubectl create configmap improvised").waitFor();
 });

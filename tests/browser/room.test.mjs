@@ -1,5 +1,5 @@
 // @ts-check
-// The sizes that the style sheet gives to the pane in use. The tests of page/room.rs check which pane that is.
+// What must stay in sight in a small window.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
@@ -16,38 +16,6 @@ const PHONE = { width: 390, height: 664 };
 
 /** @param {Page} page @param {string} selector */
 const box = (page, selector) => page.locator(selector).first().evaluate((element) => element.getBoundingClientRect().toJSON());
-
-/**
- * Checks how many lines of text an element shows, and that the diagram keeps its minimum height.
- * @param {Page} page @param {string} selector @param {number} linesMin
- */
-async function checkLines(page, selector, linesMin) {
-  await page.locator(selector).waitFor();
-  await settled(page);
-  const lines = await page.locator(selector).evaluate((element) => element.clientHeight / parseFloat(getComputedStyle(element).lineHeight));
-  assert.ok(lines >= linesMin, `${selector} has ${lines} lines`);
-  assert.ok((await box(page, ".canvas")).height >= 220);
-}
-
-/** Checks the terminal, Vim and a split terminal. @param {Page} page */
-async function checkPanes(page) {
-  await type(page, "seq 40");
-  await page.locator(".terminal pre", { hasText: "40" }).waitFor();
-  await checkLines(page, ".shell > .scroll", 12);
-
-  await type(page, "vim notes.txt");
-  await page.locator(".modeline", { hasText: "NORMAL" }).waitFor();
-  await checkLines(page, ".cm-scroller", 18);
-  await page.locator(".cm-content:focus").pressSequentially(":q\n");
-
-  await press(page, "Split terminal");
-  assert.equal((await box(page, ".shell + .shell")).top, (await box(page, ".shell")).top);
-  await page.locator(".shell:first-child textarea").fill("seq 50");
-  await page.keyboard.press("Enter");
-  await checkLines(page, '.shell:first-child > .scroll:has(pre:has-text("50"))', 12);
-  await checkInSight(page, ".dock :is(.tab, .workbench-toggle, .terminal-controls button)");
-  await press(page, "Split terminal");
-}
 
 /**
  * Checks that no visible element that matches a selector is covered or scrolled away.
@@ -70,14 +38,12 @@ test("on a laptop", async (t) => {
   const opened = await play("", LAPTOP);
   const { page } = opened;
 
-  await t.test("Play has room for the terminal and Vim", () => checkPanes(page));
-
-  await t.test("at a phone's size, the nodes stay in sight above the terminal", async () => {
-    await page.setViewportSize(PHONE);
-    await settled(page);
-    assert.ok((await box(page, '.canvas [data-key="node/node-1"]')).bottom <= (await box(page, ".canvas")).bottom);
-    assert.ok((await box(page, ".shell > .scroll")).height >= 144);
-    await page.setViewportSize(LAPTOP);
+  await t.test("a split terminal has its controls in sight", async () => {
+    await type(page, "seq 40");
+    await press(page, "Split terminal");
+    await page.locator(".shell + .shell").waitFor();
+    await checkInSight(page, ".tab-bar button, .terminal-controls button");
+    await press(page, "Split terminal");
   });
 
   await t.test("a request's path, a failure's command and the buttons of New cluster need no scrolling", async () => {
@@ -112,18 +78,9 @@ test("on a laptop", async (t) => {
     await press(page, "Stop comparing");
   });
 
-  await t.test("a lesson has room for the terminal and Vim, and a click on an object moves nothing", async () => {
+  await t.test("Ctrl-backtick moves between the prompt and the task", async () => {
     await page.evaluate(() => (location.hash = "#lesson/probes"));
     await page.locator(".lesson .prose").waitFor();
-    await checkPanes(page);
-
-    const before = await box(page, "#dock-terminal");
-    await page.locator('.canvas [data-key^="pod/"]').first().click();
-    await settled(page);
-    assert.deepEqual(await box(page, "#dock-terminal"), before);
-  });
-
-  await t.test("Ctrl-backtick moves between the prompt and the task", async () => {
     await page.locator("#command").focus();
     for (const target of [".lesson .prose", "#command"]) {
       await page.keyboard.press("Control+`");

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { door, keys, tabTo } from "./hands.mjs";
+import { diagram, door, keys, tabTo } from "./hands.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, close, open, openTab, play, podsOf, press, type, violations, waitForOutline } from "./harness.mjs";
 
@@ -49,7 +49,7 @@ test("whoever looks at a pupil's cluster comes back to their own with one button
     return page.locator(".branch-list li").count();
   };
   const before = await branches();
-  await press(page, "Deployment");
+  await diagram(page, "Deployment");
   await door(page, "Teach");
   await page.getByLabel("Paste all submission codes here").fill(codes);
   await press(page, "Grade submissions");
@@ -77,7 +77,7 @@ test("whoever looks at a pupil's cluster comes back to their own with one button
   await waitForOutline(page, "the own pod", has("own-"));
   assert.equal(await branches(), before);
   await page.locator(".terminal").getByText("deployment.apps/own scaled").waitFor({ state: "attached" });
-  assert.equal(await page.getByRole("button", { name: "Deployment", exact: true }).first().getAttribute("aria-pressed"), "true");
+  assert.equal(await page.locator(".app").getAttribute("data-show"), "deployment");
   // It goes on.
   const time = () => page.getByLabel("Cluster time").textContent();
   const then = await time();

@@ -1,5 +1,5 @@
 // @ts-check
-// The editor's header: the open files as tabs, Apply, Play or Save, and the file menu.
+// The editor's header: the open files as tabs, Apply, Present or Save, and the file menu.
 import { openSearchPanel } from "@codemirror/search";
 import { button, make } from "./dom.js";
 import { isBinary } from "./folder-files.js";

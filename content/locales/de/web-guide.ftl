@@ -3,7 +3,6 @@
 guide-label = Erste Schritte
 guide-offer = Orrery simuliert Kubernetes. Neu hier?
 guide-read = Leitfaden lesen
-guide-tab = Guide
 guide-summary = Neu bei Kubernetes? Beginne mit { $count } kurzen, illustrierten Kapiteln auf Englisch. Jedes führt zu einer Lektion.
 guide-scene-chapter = Kapitel lesen
 guide-lesson-chapter = Mehr zu diesem Thema im Leitfaden (Englisch)

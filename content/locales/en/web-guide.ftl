@@ -3,7 +3,6 @@
 guide-label = First steps
 guide-offer = Orrery simulates a Kubernetes cluster. New here?
 guide-read = Read the guide
-guide-tab = Guide
 guide-summary = New to Kubernetes? Start with { $count } short, illustrated chapters. Each one leads to a lesson below.
 guide-scene-chapter = Read the chapter
 guide-lesson-chapter = Read about this topic in the guide

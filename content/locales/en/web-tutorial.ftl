@@ -26,7 +26,7 @@ web-tutorial-image = [Image: { $name }]
 ## The course check
 
 web-tutorial-check = Check course
-web-tutorial-check-hint = Play every chapter's commands on a separate cluster, and see what works in Orrery
+web-tutorial-check-hint = Run every chapter's commands on a separate cluster, and see what works in Orrery
 web-tutorial-check-title = Course check
 web-tutorial-check-close = Back to the chapter
 web-tutorial-check-downloading = Downloading the course's files…

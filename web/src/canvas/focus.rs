@@ -21,7 +21,9 @@ thread_local! {
 /// request ends if another one is made, or if the user moves the focus first.
 pub fn focus(selector: &'static str) {
     let _timer = Timeout::new(0, || attempt(RETRIES));
-    PENDING.set(Some(Request { selector, origin: active_element(), _timer }));
+    let origin = active_element();
+    let is_from_dialog = origin.as_ref().is_some_and(|it| it.matches("dialog *").unwrap_or(false));
+    PENDING.set(Some(Request { selector, origin, is_from_dialog, _timer }));
 }
 
 /// Returns the selector of the element that the focus is on its way to.
@@ -37,6 +39,8 @@ struct Request {
     selector: &'static str,
     /// The element that had the focus when the request was made.
     origin: Option<Element>,
+    /// Whether that element was in a dialog, which may have removed it since.
+    is_from_dialog: bool,
     /// Dropping it cancels the next attempt.
     _timer: Timeout,
 }
@@ -46,8 +50,7 @@ impl Request {
         // The browser also moves the focus: to the body when its element disappears, and back to
         // the opener when a dialog closes.
         let active = active_element().filter(|element| element.tag_name() != "BODY");
-        let dialog = self.origin.as_ref().and_then(|origin| origin.closest("dialog").ok()?);
-        active.is_some() && active != self.origin && dialog.is_none()
+        active.is_some() && active != self.origin && !self.is_from_dialog
     }
 }
 

@@ -11,11 +11,6 @@ pub fn contents(class: &'static str) -> Option<Html> {
     is_available().then(|| html! { <a {class} href={GUIDE_FOLDER}>{ t!("guide-read") }</a> })
 }
 
-/// Renders the same link among a phone's tabs.
-pub fn tab() -> Option<Html> {
-    is_available().then(|| html! { <a class="tab" href={GUIDE_FOLDER}>{ t!("guide-tab") }</a> })
-}
-
 /// Renders the link to the guide that `course build` wrote for the course at this address.
 pub fn course_contents(address: &str) -> Option<Html> {
     let course = js::property(&js_sys::global(), "orreryCourseWithGuide").as_string()?;
