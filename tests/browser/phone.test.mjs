@@ -90,13 +90,13 @@ test("on a phone", async (t) => {
     await checkTimeline(page);
   });
 
-  await t.test("the summary of a problem leads to the list", async () => {
+  await t.test("the summary of a problem opens it in Details", async () => {
     await type(page, "kubectl set image deployment/web *=ngnix:1.27");
-    await advanceUntil(page, page.locator(".toolbar > .to-problems"));
-    const isCutOff = await page.locator(".toolbar > p > span").evaluate((span) => span.scrollHeight > span.clientHeight + 2);
+    await advanceUntil(page, page.locator(".says button"));
+    const isCutOff = await page.locator(".says > p span").evaluate((span) => span.scrollHeight > span.clientHeight + 2);
     assert.equal(isCutOff, false);
-    await page.locator(".toolbar > p").click();
-    await page.locator(".problem-card").first().waitFor();
+    await page.locator(".says button").click();
+    await page.locator("#details").getByText("ngnix").first().waitFor();
   });
 
   await t.test("every menu is on the screen", async () => {

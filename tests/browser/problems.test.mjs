@@ -134,5 +134,5 @@ test("an incident doesn't give away its diagnosis", async () => {
   await page.locator(".says").getByText("The summary is hidden in this step.").waitFor();
   await openTab(page, "Details");
   await page.locator(".problems").getByText("Explanations are off in this step").waitFor();
-  assert.equal(await page.locator(".problem-card, .problem-count, .rail .symbol").count(), 0);
+  assert.equal(await page.locator(".problem-card, .problem-count, .view-tabs .symbol").count(), 0);
 });

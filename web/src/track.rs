@@ -285,10 +285,11 @@ mod tests {
     fn filters_match_their_labels() {
         let taken = |line: &LogLine| {
             let all =
-                Filter::ALL.into_iter().filter(|(filter, _)| filter.takes(line, Some("pod/a")));
+                Filter::CHOICES.into_iter().filter(|(filter, _)| filter.takes(line, Some("pod/a")));
             all.map(|(_, words)| words.text()).collect::<Vec<_>>().join(", ")
         };
-        assert_eq!(taken(&line(0, "pod/a", false)), "Everything, Pods, Selected object");
+        assert_eq!(taken(&line(0, "pod/a", false)), "Everything, Pods");
+        assert!(Filter::Selected.takes(&line(0, "pod/a", false), Some("pod/a")));
         assert_eq!(taken(&line(0, "node/a", true)), "Everything, Warnings, Nodes");
         assert_eq!(taken(&line(0, "cronjob/a/b", false)), "Everything, Workloads");
         let done = LogLine { about: None, ..line(0, "", true) };

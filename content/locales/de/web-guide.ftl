@@ -1,7 +1,6 @@
 # Die Einführung beim ersten Besuch und die Schritte eines geteilten Links.
 
 guide-label = Erste Schritte
-guide-offer = Orrery simuliert Kubernetes. Neu hier?
 guide-read = Leitfaden lesen
 guide-summary = Neu bei Kubernetes? Beginne mit { $count } kurzen, illustrierten Kapiteln auf Englisch. Jedes führt zu einer Lektion.
 guide-scene-chapter = Kapitel lesen

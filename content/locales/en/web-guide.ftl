@@ -1,7 +1,6 @@
 # The guide for a first visit and the steps of a shared link.
 
 guide-label = First steps
-guide-offer = Orrery simulates a Kubernetes cluster. New here?
 guide-read = Read the guide
 guide-summary = New to Kubernetes? Start with { $count } short, illustrated chapters. Each one leads to a lesson below.
 guide-scene-chapter = Read the chapter

@@ -163,7 +163,7 @@ impl Tables<'_> {
         columns.extend([
             t!("web-teach-commands"),
             t!("web-teach-missing"),
-            t!("web-teach-cluster"),
+            t!("web-teach-work"),
         ]);
 
         let completed = |step: usize| {
