@@ -197,7 +197,7 @@ test("Present mode runs commands and faults from the keyboard, and Follow's capt
 
 test("the guide offers each of its four steps once", async () => {
   const { page } = await play();
-  const guide = page.locator(".guide");
+  const guide = page.locator(".tour");
   await help(page, "Take the tour");
   await guide.waitFor();
   const before = await page.locator(".stage").boundingBox();

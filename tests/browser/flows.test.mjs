@@ -26,8 +26,9 @@ async function hops(page, next) {
   return captions;
 }
 
-/** A slash opens the terminal. */
+/** A slash leads from the diagram to the prompt. */
 async function toCommand(page) {
+  await toStage(page);
   await keys(page, "/");
   await page.waitForFunction(() => document.activeElement?.id === "command");
 }
@@ -242,7 +243,6 @@ test("everyday tasks, by keyboard", async (t) => {
   });
 
   await t.test("apply, by keyboard", async () => {
-    await toStage(page);
     await toCommand(page);
     await tabTo(page, "Files", { back: true });
     await keys(page, "Enter");

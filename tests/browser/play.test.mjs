@@ -102,7 +102,7 @@ test("the stage is worked by keyboard while it has the focus", async () => {
   await page.keyboard.press(" ");
   await page.getByRole("button", { name: "Resume", exact: true }).waitFor();
   await page.keyboard.press("4");
-  await page.locator("button[aria-pressed=true]", { hasText: "Service" }).waitFor();
+  await page.getByRole("application", { name: /^Service diagram/ }).waitFor();
   await page.keyboard.press("Escape");
   assert.equal(await selected.count(), 0);
 });

@@ -32,7 +32,7 @@ const button = (page, name) => page.getByRole("button", { name, exact: true }).f
 /** The sentence above the diagram, which the worker writes. */
 const summary = (page) => page.locator(".says > p");
 
-test("the More menu switches the page and the worker to German and back", async () => {
+test("Settings switches the page and the worker to German and back", async () => {
   const opened = await play();
   const { page } = opened;
   // The clock stands still, so a new summary shows that the worker sent it again.
@@ -41,10 +41,10 @@ test("the More menu switches the page and the worker to German and back", async 
   await setting(page, "Deutsch");
   await button(page, german["web-header-teach"]).waitFor();
   await summary(page).filter({ hasNotText: before }).waitFor();
-  await button(page, german["web-command-bar-type"]).waitFor();
+  await button(page, german["web-workspace-files"]).waitFor();
   assert.equal(await lang(page), "de");
 
-  await press(page, "English");
+  await setting(page, "English");
   await button(page, english["web-header-teach"]).waitFor();
   await summary(page).filter({ hasText: before }).waitFor();
   assert.equal(await lang(page), "en");
@@ -60,8 +60,8 @@ test("the language chosen in the lesson list survives a reload and reaches the e
   await page.reload();
   await button(page, german["web-header-teach"]).waitFor();
   assert.equal(await lang(page), "de");
-  await press(page, german["web-header-play"]);
-  await openTab(page, german["web-panel-editor"]);
+  await press(page, german["web-header-playground"]);
+  await openTab(page, "Files");
   await press(page, german["editor-menu"]);
   await button(page, german["web-editor-open"]).waitFor();
 });
@@ -87,7 +87,7 @@ test("diagrams have German labels that stay in their boxes", async () => {
   await advance(page, 0);
   const translations = new Set(Object.values(german));
   const onlyEnglish = new Set(Object.values(english).filter((text) => text.includes(" ") && !translations.has(text)));
-  const speed = page.getByLabel(german["web-timeline-speed"], { exact: true });
+  const speed = page.locator("#speed-menu > summary");
   for (const example of ["storage", "race", "shelf", "slow-start"]) {
     await speed.waitFor();
     const before = await page.locator(".stage [role=application]").getAttribute("aria-label");
