@@ -1,5 +1,4 @@
 web-panel-editor = Editor
-web-panel-events = Ereignisse
 web-differences = Unterschiede
 
 web-editor-present = Präsentieren

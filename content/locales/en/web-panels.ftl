@@ -1,5 +1,4 @@
 web-panel-editor = Editor
-web-panel-events = Events
 web-differences = Differences
 
 web-editor-present = Present

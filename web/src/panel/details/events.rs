@@ -192,3 +192,42 @@ fn timeline_checkbox(filter: Filter, bus: &Bus) -> Html {
         </label>
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const POD: &str = "pod/default/web";
+
+    /// Checks the rows at the second 2, newest first. A later row is in parentheses.
+    fn check(selected: Option<&str>, filter: Filter, want: &str) {
+        let mut page = Page { filter, ..Page::default() };
+        page.run.time.at = 2;
+        page.run.side.selected = selected.map(Key::from);
+        for (at, text, about, warning) in [
+            (0, "joined", "node/node-1", false),
+            (1, "created", POD, false),
+            (2, "failed", POD, true),
+            (3, "ready", POD, false),
+        ] {
+            let line = LogLine { at, text: text.into(), about: Some(about.into()), warning };
+            Rc::make_mut(&mut page.run.time.track).note(&line);
+        }
+
+        let log = Log::of(&page);
+        let text =
+            |row: &Row<'_>| if row.is_later { format!("({})", row.text) } else { row.text.into() };
+        assert_eq!(rows(&log, None).iter().map(text).collect::<Vec<_>>().join(" "), want);
+    }
+
+    #[test]
+    fn the_filter_chooses_among_the_events_of_the_cluster() {
+        check(None, Filter::Everything, "(ready) failed created joined");
+        check(None, Filter::Warnings, "failed");
+    }
+
+    #[test]
+    fn a_selection_has_its_own_changes_and_leaves_warnings_to_its_events() {
+        check(Some("pod/default/web#nginx"), Filter::Nodes, "(ready) created");
+    }
+}

@@ -160,11 +160,7 @@ impl Tables<'_> {
             t!("web-teach-quiz"),
             t!("web-time"),
         ]);
-        columns.extend([
-            t!("web-teach-commands"),
-            t!("web-teach-missing"),
-            t!("web-teach-work"),
-        ]);
+        columns.extend([t!("web-teach-commands"), t!("web-teach-missing"), t!("web-teach-work")]);
 
         let completed = |step: usize| {
             rows.iter().filter(|graded| graded.results.get(step) == Some(&StepResult::Done)).count()
