@@ -203,8 +203,7 @@ test("the guide offers each of its four steps once", async () => {
   const before = await page.locator(".stage").boundingBox();
   await guide.getByText("kubectl delete pod").click();
   await guide.getByText("The clock is paused").waitFor();
-  // Follow's caption takes a little height from the bottom, but the diagram stays in place.
-  assert.deepEqual({ ...(await page.locator(".stage").boundingBox()), height: before.height }, before);
+  assert.deepEqual(await page.locator(".stage").boundingBox(), before);
   await page.locator("#end-follow").click();
   await guide.getByText("--replicas=6").click();
   await page.waitForFunction(() => document.querySelector("#speed-menu > summary").textContent === "0.25×");

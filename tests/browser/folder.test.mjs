@@ -130,7 +130,7 @@ test("Export and Assign list the files that a lesson's author used or chose", as
   await drop(page, { ...CHART, "keys/tls.key": "private", "notes.txt": "unread" });
   await page.getByRole("textbox", { name: "Rendered manifests" }).waitFor();
   await door(page, "Teach");
-  await press(page, "Write a lesson");
+  await press(page, "New lesson");
   await page.getByText("Recording step 1").waitFor();
   await page.getByLabel("Step title").fill("Colors");
   await page.getByLabel("Step instructions").fill("Create the ConfigMap `colors` from `app/values.yaml`.");
