@@ -73,6 +73,8 @@ test("one list has the requests of the tab and of the terminal, and a selection 
   await rows.filter({ hasText: "200 OK" }).waitFor({ state: "detached" });
   await rows.click();
   await page.locator(".hops").getByText("dropped").waitFor();
+  const [hop, path] = await Promise.all([".hops > .dropped", ".request-path"].map((selector) => page.locator(selector).boundingBox()));
+  assert.ok(hop.y + hop.height <= path.y + path.height, "the hop that dropped the request is in sight");
   assert.deepEqual(await violations(page), []);
 
   await page.getByLabel("Only api").uncheck();
@@ -119,7 +121,6 @@ test("by keyboard alone: generate YAML, edit it in vim, apply it, expose it and 
     await page.keyboard.insertText(line);
     await keys(page, "Enter");
   };
-  await keys(page, "/");
   await run("kubectl create deployment cafe --image=orbit-cafe/web:1.0 --dry-run=client -o yaml > cafe.yaml; vim cafe.yaml");
   await page.locator(".modeline", { hasText: "NORMAL" }).waitFor();
   await page.locator(".cm-editor.cm-focused .cm-content", { hasText: "kind: Deployment" }).waitFor();

@@ -152,6 +152,6 @@ test("Export and Assign list the files that a lesson's author used or chose", as
   await press(page, "Assign");
   await press(page, "Continue anyway");
   await page.locator("#class-link").waitFor();
-  assert.deepEqual(await listed(page.getByRole("dialog")), expected);
+  assert.deepEqual(await listed(page), expected);
   assertQuiet(opened);
 });

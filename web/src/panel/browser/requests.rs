@@ -4,8 +4,10 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::{FollowCommand, Hop, Key, Outcome, Requests, StatusIcon, Trace};
+use web_sys::Element;
 use yew::prelude::*;
 
+use crate::canvas::found;
 use crate::display::{duration, moment};
 use crate::icon::{self, icon};
 use crate::page::{Action, Bus};
@@ -77,6 +79,19 @@ pub struct RequestPathProps {
 #[component]
 pub fn RequestPath(RequestPathProps { trace, onclose }: &RequestPathProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
+
+    // The hop that dropped a request is usually its last one, which is out of sight.
+    let hops = use_node_ref();
+    {
+        let hops = hops.clone();
+        use_effect_with(trace.id, move |_| {
+            if let Some(hops) = hops.cast::<Element>() {
+                let dropped = found(".hops > .dropped");
+                hops.set_scroll_top(dropped.map_or(0, |hop| hop.offset_top()));
+            }
+        });
+    }
+
     let summary = t!(
         "web-traffic-summary",
         url = trace.url,
@@ -97,7 +112,7 @@ pub fn RequestPath(RequestPathProps { trace, onclose }: &RequestPathProps) -> Ht
                 <button type="button" class="button icon plain" onclick={onclose.reform(|_| ())}
                     aria-label={t!("web-traffic-close")} title={t!("web-traffic-close")}>{ icon(icon::CLOSE) }</button>
             </header>
-            <div key={trace.id} class="scroll" tabindex="0" role="group" aria-label={t!("web-traffic-hops")}>
+            <div ref={hops} class="scroll" tabindex="0" role="group" aria-label={t!("web-traffic-hops")}>
                 <ol class="hops">{ for trace.hops.iter().map(|hop| hop_row(hop, &bus)) }</ol>
                 if !trace.body.is_empty() {
                     <pre>{ &trace.body }</pre>
@@ -128,7 +143,7 @@ fn hop_row(hop: &Hop, bus: &Bus) -> Html {
     };
 
     html! {
-        <li>
+        <li class={classes!((hop.outcome == Outcome::Dropped).then_some("dropped"))}>
             <Symbol {mark} />
             <div>
                 { place }<span class="quiet">{ format!(" {word}, {}", duration(hop.after)) }</span>
