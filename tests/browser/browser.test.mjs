@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { breakIt, diagram, help, keys, present, tabTo } from "./hands.mjs";
-import { assertQuiet, close, open, openTab, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
+import { diagram, help, keys, present, tabTo } from "./hands.mjs";
+import { assertQuiet, close, openTab, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
 
 after(close);
 

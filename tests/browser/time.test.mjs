@@ -133,6 +133,8 @@ test("the events follow the slider, a filter acts on both, and those of one obje
   await select(page, `pod/default/${name}`);
   await page.getByLabel("Only these on the timeline").check();
   await page.waitForFunction((name) => [...document.querySelectorAll(".events li")].every((row) => row.querySelector("small") || row.textContent.includes(name)), name);
+  // Right after a click, a letter would go to the terminal.
+  await keys(page, "Tab");
   await slider(page).focus();
   await advance(page, 0);
   const before = await clock(page);
