@@ -43,10 +43,10 @@ test("on a laptop", async (t) => {
     await press(page, "Split terminal");
     await page.locator(".shell + .shell").waitFor();
     await checkInSight(page, ".tab-bar button, .terminal-controls button");
-    await press(page, "Split terminal");
+    await page.getByRole("button", { name: "Close this terminal" }).last().click();
   });
 
-  await t.test("a request's path, a failure's command and the buttons of New cluster need no scrolling", async () => {
+  await t.test("a request's path, a failure's repair and the buttons of New cluster need no scrolling", async () => {
     await type(page, "kubectl exec deploy/client -- wget -qO- web");
     await advanceUntil(page, page.getByRole("button", { name: "Show the path" }));
     await press(page, "Show the path");
@@ -56,7 +56,8 @@ test("on a laptop", async (t) => {
     const failing = page.locator('[role=treeitem][data-key^="pod/"][aria-label*="ImagePull"]');
     await advanceUntil(page, async () => (await failing.count()) > 0);
     await failing.dispatchEvent("click");
-    await checkInSight(page, '.causes .said:has-text("kubectl set image")');
+    await advanceUntil(page, page.locator("#details").getByRole("button", { name: /^Roll back/ }).first());
+    await checkInSight(page, '#details button.primary:has-text("Roll back")');
 
     await myCluster(page, "New cluster");
     await checkInSight(page, ".form > .end button");
@@ -113,5 +114,6 @@ test("on a phone, the prompt stays above the keyboard", async () => {
   await settled(page);
   assert.ok((await box(page, "#command")).bottom <= 364);
   assert.ok((await box(page, ".shell > .scroll")).height >= 180);
+  await page.locator("#command").fill("kubectl get pods");
   await checkInSight(page, "#command");
 });

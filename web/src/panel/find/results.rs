@@ -208,7 +208,7 @@ mod tests {
     }
 
     #[test]
-    fn a_concept_finds_a_lesson_but_no_incident() {
-        check("cloud controller", &["Load balancers"]);
+    fn a_concept_finds_a_diagram_and_a_lesson_but_no_incident() {
+        check("cloud controller", &["Cloud controller manager", "Load balancers"]);
     }
 }
