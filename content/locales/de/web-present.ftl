@@ -68,3 +68,6 @@ present-slide-count = { $count ->
     [one] 1 Folie
    *[other] { $count } Folien
 }
+
+web-command-bar = Letzter Befehl
+web-command-bar-type = Befehl eingeben

@@ -68,3 +68,6 @@ present-slide-count = { $count ->
     [one] 1 slide
    *[other] { $count } slides
 }
+
+web-command-bar = Last command
+web-command-bar-type = Type a command
