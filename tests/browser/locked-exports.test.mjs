@@ -34,7 +34,7 @@ async function download(page, button) {
   return readFileSync(await file.path(), "utf8");
 }
 
-/** Runs a command, and returns the files of Share and of My clusters. */
+/** Runs a command, and returns the files of Share and of All clusters. */
 async function files(page) {
   await type(page, "kubectl create configmap my-work");
   await autosaved(page, "my-work");

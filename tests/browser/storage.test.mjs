@@ -1,4 +1,4 @@
-// Saved runs: tabs, My clusters, storage that fails, earlier releases' storage, killed tabs and failed downloads.
+// Saved runs: tabs, All clusters, storage that fails, earlier releases' storage, killed tabs and failed downloads.
 //
 // ORRERY_KILLS sets how often the tab is killed (default 3), and ORRERY_SEED chooses the moments.
 

@@ -47,7 +47,7 @@ fn forked() -> Page {
     page
 }
 
-/// Returns the results of Save as file, and of a download from My clusters.
+/// Returns the results of Save as file, and of a download from All clusters.
 fn run_files(page: &mut Page) -> [String; 2] {
     page.send(Command::Time(TimeCommand::Keep));
     let export = LinkCommand::Export(page.fragment.clone(), Box::new(page.stored_files.clone()));

@@ -42,7 +42,7 @@ impl Page {
         (format!("{:?}\n{}", share.origin, share.log), contents)
     }
 
-    /// Returns the share link, the run file and the download from My clusters, as text.
+    /// Returns the share link, the run file and the download from All clusters, as text.
     fn exports(&mut self) -> [String; 3] {
         let (link, _) = self.shared();
         self.send(Command::Link(LinkCommand::Save));

@@ -103,7 +103,7 @@ fn stored_with_file(page: &Page) -> String {
     Report::of(&Share { origin, ..share }, "old").unwrap().write()
 }
 
-/// Returns the results of Save as file, and of Download in My clusters.
+/// Returns the results of Save as file, and of Download in All clusters.
 fn backups(page: &mut Page) -> Vec<String> {
     let stored = [saved(page), stored_with_file(page)];
     let downloads = stored.map(|run| LinkCommand::Export(run, Box::default()));
