@@ -174,12 +174,13 @@ fn replica_sets<'a>(board: &'a Board, deployment: &Item) -> Vec<ReplicaSet<'a>> 
 /// Drops the ReplicaSets for which there is no space. The newest always stays.
 fn keep_fitting(board: &Board, sets: &mut Vec<ReplicaSet<'_>>, body: Area, is_stacked: bool) {
     // Empty ReplicaSets get space only after the Pods have more than their minimum. Up to four
-    // Pods fit in two rows.
+    // Pods fit in two rows, or in one column.
     let has_few_pods = board.items().filter(|item| item.kind == Kind::Pod).count() <= 4;
     let roomy_h = SET_H_MIN * if has_few_pods { 1.5 } else { 2.0 };
+    let roomy_w = SET_W_MIN * if has_few_pods { 1.4 } else { 1.7 };
     let (space, set_min, set_roomy, empty) = match is_stacked {
         true => (body.h, SET_H_MIN, roomy_h, EMPTY_SET_H),
-        false => (body.w, SET_W_MIN, 1.7 * SET_W_MIN, EMPTY_SET_W),
+        false => (body.w, SET_W_MIN, roomy_w, EMPTY_SET_W),
     };
     let active = sets.iter().filter(|set| !set.is_empty).count();
     let spare = space - active as f64 * (set_roomy + GAP);

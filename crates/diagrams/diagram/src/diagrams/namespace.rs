@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::model::namespace::NamespaceContents;
-use protocol::{Handle, HandleKind, Item, Kind, Model, Overflow, Step};
+use protocol::{HandleKind, Item, Kind, Model, Overflow, Step};
 
 use super::area::children;
 use super::header::{Field, Header};
@@ -16,6 +16,9 @@ use crate::area::Area;
 use crate::board::Board;
 use crate::scene::{Folding, Scene, Size};
 use crate::shapes::Control;
+
+/// The width from which the header has space for the knob of Delete.
+const KNOB_FROM_W: f64 = 680.0;
 
 /// Lays out the Namespace diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
@@ -27,9 +30,11 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     });
     let Some((namespace, contents)) = found else { return scene };
 
-    // A lesson's pane has no width to spare for the Delete button.
-    let delete = if area.is_narrow() || area.is_wide() { namespace.delete_handle() } else { None };
-    let header = header(namespace, contents, delete.as_ref());
+    // Between a phone and a wide pane, Delete has only its knob. Beside a lesson's editor, it has no space.
+    let has_label = area.is_narrow() || area.is_wide();
+    let handle = if has_label || area.w >= KNOB_FROM_W { namespace.delete_handle() } else { None };
+    let label = if has_label { t!("namespace-label-delete") } else { "" };
+    let header = header(namespace, contents, Control::Button { label, handle: handle.as_ref() });
 
     let overview = contents.wires.as_ref().and_then(|wires| Overview::of(board, namespace, wires));
     if let Some(mut overview) = overview {
@@ -55,7 +60,7 @@ fn unsent(contents: &NamespaceContents) -> Vec<Overflow> {
 fn header<'a>(
     namespace: &'a Rc<Item>,
     contents: &NamespaceContents,
-    delete: Option<&'a Handle>,
+    delete: Control<'a>,
 ) -> Header<'a> {
     let quota = match contents.pod_quota {
         Some(hard) => Field {
@@ -69,7 +74,6 @@ fn header<'a>(
             Field { label: "", control: Control::Button { label, handle }, path: "" }
         }
     };
-    let delete = Control::Button { label: t!("namespace-label-delete"), handle: delete };
 
     let mut header = Header::new(namespace, "Namespace");
     header.fields = vec![quota, Field { label: "", control: delete, path: "" }];

@@ -30,7 +30,7 @@ const ROOMY_FROM_H: f64 = 190.0;
 const BUTTON_H: f64 = 26.0;
 /// The widths from which the base has the Cordon button's knob, and also its label.
 const KNOB_FROM_W: f64 = 100.0;
-const LABEL_FROM_W: f64 = 200.0;
+const LABEL_FROM_W: f64 = 180.0;
 /// The percentage of CPU or memory from which a node shows how much is requested.
 const GAUGES_FROM_PERCENT: u8 = 10;
 /// The distance between the dots of system Pods.
@@ -41,8 +41,6 @@ const UNEVEN_PILL_H: f64 = 46.0;
 const PILLS_FROM_W: f64 = 110.0;
 /// The width that a name and its icon keep beside a problem.
 const NAME_W_MIN: f64 = 72.0;
-/// The width of the icon in a base of two lines, with its gap.
-const ICON_W: f64 = 31.0;
 /// The status that kubectl adds for a cordoned node.
 const CORDONED: &str = "SchedulingDisabled";
 
@@ -109,7 +107,7 @@ impl NodeBox {
         // In a narrow base, the status of a node that is down matters more than its button.
         let handle = node.handle(HandleKind::Cordon);
         let problem_w = problem(node).map_or(0.0, |(problem, _)| width_of(problem, T12));
-        let needed_w = problem_w + if self.base_h < TWO_LINES_H { NAME_W_MIN } else { ICON_W };
+        let needed_w = problem_w + if self.base_h < TWO_LINES_H { NAME_W_MIN } else { 0.0 };
         let has_space = match look(node) {
             Look::Failed => needed_w + BUTTON_H <= text.w,
             _ => text.w >= KNOB_FROM_W,
@@ -220,7 +218,7 @@ fn draw_two_lines(painter: &mut Painter, node: &Item, area: Area) {
     const ICON: f64 = 24.0;
 
     let y = area.center_y();
-    let (icon, mut text) = area.split_left(ICON, ICON_W - ICON);
+    let (icon, mut text) = area.split_left(ICON, 7.0);
     let status_w = problem(node).map_or(0.0, |(text, _)| width_of(text, T12));
     if width_of(&node.label, T15.bold()).max(status_w) <= text.w {
         painter.glyph(glyph(node), icon.x, y - ICON / 2.0, ICON);

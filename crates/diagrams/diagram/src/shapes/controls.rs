@@ -124,6 +124,7 @@ impl<'a> Control<'a> {
             }
             Control::Caption(text) => width_of(text, CAPTION),
             Control::Button { handle: None, .. } => 0.0,
+            Control::Button { label: "", .. } => KNOB_W,
             Control::Button { label, handle } => {
                 PADDING + width_of(label, BUTTON) + knob_w(handle) + 2.0
             }

@@ -54,7 +54,8 @@ fn system_objects_are_counted_until_they_are_asked_for() {
         // Four Pods and four Services, all of which the table lists.
         assert_eq!(scene.counts().map(|count| count.hidden).sum::<u32>(), 8);
         let left_out = scene.left_out(&board);
-        assert_eq!((left_out.items.len(), left_out.unsent.len()), (8, 0), "{}", pane.name);
+        let listed = left_out.items.iter().filter(|item| !item.namespace.is_empty()).count();
+        assert_eq!((listed, left_out.unsent.len()), (8, 0), "{}", pane.name);
     }
 
     board.shows_system = true;

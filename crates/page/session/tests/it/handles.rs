@@ -21,7 +21,7 @@ mod storage;
 use protocol::{Command, Effect, Handle, HandleKind, Subscription, View};
 
 use crate::page::Page;
-use crate::panes::PLAY;
+use crate::panes::{PLAY, Pane};
 
 /// The time in which Pods start and controllers react.
 const SETTLE_MS: u64 = 15_000;
@@ -65,7 +65,12 @@ impl Demo {
 
     /// Returns the diagram's text, with a space between its lines.
     pub fn drawn_text(&self) -> String {
-        let (scene, _) = PLAY.draw(self.view, &self.page.boards[&self.view]);
+        self.text_in(PLAY)
+    }
+
+    /// Like [`Demo::drawn_text`], in another pane. A wide one has longer captions.
+    pub fn text_in(&self, pane: Pane) -> String {
+        let (scene, _) = pane.draw(self.view, &self.page.boards[&self.view]);
         scene.texts().into_iter().map(|(text, _)| text).collect::<Vec<_>>().join(" ")
     }
 

@@ -11,7 +11,10 @@ pub struct Pane {
 }
 
 /// The playground's right column in a 1366x650 window.
-pub const PLAY: Pane = Pane { name: "play", size: Size { w: 764.0, h: 468.0 } };
+pub const PLAY: Pane = Pane { name: "play", size: Size { w: 764.0, h: 466.0 } };
+
+/// A diagram that has the whole of a 1920x970 window.
+pub const WINDOW: Pane = Pane { name: "window", size: Size { w: 1736.0, h: 794.0 } };
 
 /// The playground in a 390x664 window.
 pub const PHONE: Pane = Pane { name: "phone", size: Size { w: 390.0, h: 420.0 } };
@@ -22,8 +25,8 @@ pub const PANES: [Pane; 7] = [
     PLAY,
     Pane { name: "lesson", size: Size { w: 986.0, h: 300.0 } },
     Pane { name: "editor", size: Size { w: 606.0, h: 300.0 } },
-    Pane { name: "large", size: Size { w: 870.0, h: 790.0 } },
-    Pane { name: "window", size: Size { w: 1736.0, h: 794.0 } },
+    Pane { name: "large", size: Size { w: 805.0, h: 786.0 } },
+    WINDOW,
     PHONE,
     Pane { name: "tall phone", size: Size { w: 390.0, h: 560.0 } },
 ];

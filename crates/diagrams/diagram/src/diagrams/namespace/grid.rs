@@ -25,6 +25,8 @@ use crate::text::width_of;
 const GAP: f64 = 8.0;
 /// From this height of the diagram, the row of other namespaces has two lines.
 const HIGH_ROW_FROM_H: f64 = 340.0;
+/// How far a narrow pane may scroll to make space for the Ingress controller.
+const SCROLL_H_MAX: f64 = 26.0;
 const TILE_W_MIN: f64 = 108.0;
 const TILE_W_MAX: f64 = 230.0;
 const TILE_KINDS: [Kind; 7] = [
@@ -189,19 +191,24 @@ impl<'a> Objects<'a> {
 
         let row_h = ROW_HEIGHTS[usize::from(area.h < HIGH_ROW_FROM_H)];
         let outside = Outside::unwired(self.board, self.namespace);
-        let fits = |frame: &Frame| frame.area.h < area.h + 1.0;
         let (mut frame, mut plan) = divide(&outside, area, row_h);
-        if !fits(&frame) {
+        if frame.area.h >= area.h + 1.0 {
             (frame, plan) = divide(&outside, area, ROW_HEIGHTS[1]);
         }
 
-        // The Ingress controller is only drawn if it fits, and adds nothing to the "+N more" buttons.
+        // The Ingress controller is only drawn if that adds nothing to the "+N more" buttons.
         let entered = Outside::with_entrance(self.board, self.namespace);
         if entered.controller.is_some() {
-            let fitting = [row_h, ROW_HEIGHTS[1]]
+            // It's worth some scrolling only if the diagram is then complete.
+            let is_complete = plan.hidden.iter().all(|count| count.hidden == 0);
+            let scroll_h = if area.is_narrow() && is_complete { SCROLL_H_MAX } else { 0.0 };
+            let tallest = area.at_least(area.h + scroll_h);
+            let fitting = [(area, row_h), (area, ROW_HEIGHTS[1]), (tallest, ROW_HEIGHTS[1])]
                 .into_iter()
-                .map(|row_h| divide(&entered, area, row_h))
-                .find(|(frame, other)| fits(frame) && other.hidden == plan.hidden);
+                .map(|(area, row_h)| divide(&entered, area, row_h))
+                .find(|(frame, other)| {
+                    frame.area.h < tallest.h + 1.0 && other.hidden == plan.hidden
+                });
             if let Some((frame, plan)) = fitting {
                 return Arrangement { outside: entered, frame, plan };
             }

@@ -6,7 +6,7 @@ use super::{Cells, LEVELS, Placement, PodGrid, score};
 use crate::area::{Area, count_fitting};
 use crate::board::Board;
 use crate::diagrams::fitting::Slots;
-use crate::shapes::pill_width;
+use crate::shapes::{is_muted, pill_width};
 
 /// Limits the height of a pill that is alone in its area.
 const PILL_H_MAX: f64 = 56.0;
@@ -54,7 +54,7 @@ impl PillDemand {
 
 impl<'a> PodGrid<'a> {
     /// Centers the Pods in an area, as pills that are small enough for `demand` too. Returns `None` if
-    /// a name would be shortened, or a Pod is missing.
+    /// the name of a user's Pod would be shortened, or a Pod is missing.
     pub fn place_whole(
         &self,
         area: Area,
@@ -73,7 +73,11 @@ impl<'a> PodGrid<'a> {
             return None;
         }
 
-        let mut pods = self.slots.iter().flatten().map(|pod| &***pod);
+        // Some add-ons have very long names, and most of such a name says more than a dot.
+        let may_shorten = |pod: &Item| {
+            is_muted(pod) && area.w >= LEVELS[0].w_min && pill_width(pod, lowest.h_min) > area.w
+        };
+        let mut pods = self.slots.iter().flatten().map(|pod| &***pod).filter(|it| !may_shorten(it));
         let width = widest(&mut pods, lowest.h_min).max(least_w);
         let (cells, gap) = levels.iter().find_map(|level| {
             let candidates = (1..=count_fitting(area.w, width, level.gap).min(count))

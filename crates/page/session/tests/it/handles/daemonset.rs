@@ -3,7 +3,7 @@
 use protocol::{HandleKind, StatusIcon, View};
 
 use super::Demo;
-use crate::panes::{PANES, PLAY};
+use crate::panes::{PANES, WINDOW};
 
 const SET: &str = "echo '{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent}, spec: {\
     selector: {matchLabels: {app: agent}}, template: {metadata: {labels: {app: agent}}, \
@@ -83,7 +83,7 @@ fn the_taint_that_evicts_a_pod_is_large_and_has_its_effect() {
     demo.page.pass(super::SETTLE_MS);
 
     let board = &demo.page.boards[&View::DaemonSet];
-    let (scene, _) = PLAY.draw(View::DaemonSet, board);
+    let (scene, _) = WINDOW.draw(View::DaemonSet, board);
     let texts = scene.texts();
     let (_, taint) = texts.iter().find(|(text, _)| text == "gpu=true:NoExecute").unwrap();
     assert!(taint.w > 180.0, "{taint:?}");

@@ -189,10 +189,10 @@ fn containers_outlive_a_stopped_kubelet() {
     let mut demo = web(PROBED, "");
     demo.inject(HandleKind::Unplug, "kubelet");
     check(&demo, "containers keep running", "1 of 1 container running");
-    assert!(!demo.drawn_text().contains("ago: NotReady"));
+    assert!(!demo.drawn_text().contains("Heartbeat NotReady"));
 
     demo.page.pass(45_000);
-    check(&demo, "containers keep running", "ago: NotReady");
+    check(&demo, "containers keep running", "Heartbeat NotReady");
     demo.inject(HandleKind::Plug, "kubelet");
     check(&demo, "has started web", "readiness");
 }
@@ -214,7 +214,7 @@ fn a_partitioned_kubelet_keeps_working() {
     let cut = Fault::CutLink("node/node-2".into(), "part/kube-apiserver".into());
     demo.page.send(Command::Fault(cut));
     demo.page.pass(60_000);
-    check(&demo, "partitioned", "ago: NotReady");
+    check(&demo, "partitioned", "Heartbeat NotReady");
     assert!(demo.drawn_text().contains("readiness"));
 }
 

@@ -9,7 +9,7 @@ use super::kube_proxy::{WHOAMI, disturb, server_of};
 use super::{assert_fits, random_cluster, seeds};
 use crate::handles::Demo;
 use crate::page::Page;
-use crate::panes::{PANES, Pane};
+use crate::panes::{PANES, Pane, WINDOW};
 
 const VIEW: View = View::RequestPath;
 const DENY_ALL: &str = "echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, \
@@ -184,7 +184,7 @@ fn a_failed_dependency_is_never_folded_away() {
 #[test]
 fn an_ingress_request_is_repaired_and_sent_again_with_the_handles() {
     let mut demo = Demo::of(Page::example("request-path"), VIEW, None);
-    assert!(demo.drawn_text().contains("Last success"));
+    assert!(demo.text_in(WINDOW).contains("Last success"));
     assert_eq!(
         demo.press(HandleKind::Selector, "cart", "app=cart"),
         "kubectl set selector service cart app=cart"

@@ -172,7 +172,7 @@ fn equal_nodes_tie() {
 #[test]
 fn a_single_feasible_node_is_not_scored() {
     let selector = "nodeSelector: {kubernetes.io/hostname: node-2}";
-    check_pod("cpu: 1", selector, "Only node-2 could take the Pod", "no scoring");
+    check_pod("cpu: 1", selector, "Only node-2 could take the Pod", "No scoring");
 }
 
 #[test]

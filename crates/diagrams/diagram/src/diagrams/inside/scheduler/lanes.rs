@@ -97,6 +97,7 @@ impl Stages {
     fn new(drawing: &Drawing<'_>, area: Area) -> Stages {
         let (style, padding, limits) = match drawing.is_roomy {
             true => (T15.bold(), 24.0, (156.0, 210.0)),
+            false if drawing.has_captions => (T12.bold(), 16.0, (116.0, 170.0)),
             false => (T12.bold(), 16.0, (98.0, (area.w * 0.34).max(98.0))),
         };
         let names = drawing.lanes.iter().map(|(item, _)| width_of(&item.label, style));
