@@ -196,6 +196,10 @@ impl<'a> Reviewer<'a> {
         }
 
         self.inventory.add_log(&attachments.entries());
+        if let Some(answer) = &attachments.answer {
+            self.inventory.add_typed(&answer.question);
+            self.inventory.add_typed(&answer.comment);
+        }
         for draft in &attachments.drafts {
             self.inventory.add_file(&draft.path, &draft.text);
         }

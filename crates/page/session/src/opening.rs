@@ -97,6 +97,10 @@ impl Host {
         if let Some(branches) = attachments.branches.take() {
             run.restore_branches(branches);
         }
+        if let Some(answer) = attachments.answer.take() {
+            run.restore_answer(answer);
+        }
+
         // A class link of an early release can have the teacher's commands.
         let is_assigned =
             matches!(start, Start::Student { .. }) || self.classroom.package.is_some();

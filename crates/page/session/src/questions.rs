@@ -12,6 +12,7 @@ use history::BranchId;
 use i18n::t;
 use protocol::{LinkCommand, Message, Remedy, Reply};
 use scenario::{Question, Share, TimelineEvent, remedy};
+use serde::{Deserialize, Serialize};
 
 use crate::run::Run;
 use crate::{Host, downloads, export_review, saving};
@@ -36,6 +37,17 @@ pub struct QuestionThread {
     with: Option<BranchId>,
     /// Whether the side-by-side comparison has been opened.
     compared: bool,
+}
+
+/// A received answer, as a saved run has it. Its commands are on a branch of that run.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct SavedAnswer {
+    pub question: String,
+    pub comment: String,
+    author: String,
+    about: Option<String>,
+    branch: Option<u32>,
 }
 
 impl QuestionThread {
@@ -150,6 +162,39 @@ impl Run {
             recording: self.editor.as_ref().map(|editor| editor.stored.clone()).unwrap_or_default(),
             ..share
         }
+    }
+
+    /// Returns the received answer, once the run has its branch. An open question is part of the link.
+    pub(crate) fn saved_answer(&self) -> Option<SavedAnswer> {
+        let thread = self.question.as_ref().filter(|thread| !thread.compares_next())?;
+        Some(SavedAnswer {
+            question: thread.exchange.asks.to_string(),
+            comment: thread.exchange.says.as_ref()?.to_string(),
+            author: thread.by.to_string(),
+            about: thread.exchange.about.as_deref().map(str::to_owned),
+            branch: thread.with.map(|branch| branch.0),
+        })
+    }
+
+    /// Shows a saved answer again, unless the run's link has one. Call this after restoring the branches.
+    pub(crate) fn restore_answer(&mut self, saved: SavedAnswer) {
+        let exchange = Question {
+            asks: sanitize(&saved.question),
+            about: saved.about.map(Str::from),
+            asked: None,
+            says: Some(sanitize(&saved.comment)),
+        };
+        let with = saved.branch.map(BranchId).filter(|id| self.branch_state(*id).is_some());
+
+        self.question.get_or_insert(QuestionThread {
+            exchange,
+            by: sanitize(&saved.author),
+            at: Instant::START,
+            before: Vec::new(),
+            done: Vec::new(),
+            with,
+            compared: true,
+        });
     }
 
     /// Returns whether this run comes from the answer to a question about the run `asked`.

@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use super::branches::SavedBranches;
 use crate::futures::SavedFutures;
+use crate::questions::SavedAnswer;
 use crate::run::{Run, StartError};
 
 /// The last line of a run file, without which it counts as truncated.
@@ -26,6 +27,9 @@ pub(crate) struct Attachments {
     /// Whether the run was saved while its link opened, so that the terminal had none of its commands yet.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub lacks_transcript: bool,
+    /// The answer that came with the run's link, until the user closes it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub answer: Option<SavedAnswer>,
     /// What the user typed in files that the log lacks. The browser stores its drafts separately.
     pub drafts: Vec<FileDraft>,
     /// The open tutorial, if it's one of those files.
@@ -42,11 +46,12 @@ impl Attachments {
         Attachments { branches, futures: run.saved_futures(), ..Attachments::default() }
     }
 
-    /// Like [`Attachments::of_branches`], with the terminal's output, the bookmarks and the lock.
+    /// Like [`Attachments::of_branches`], with the terminal's output, the bookmarks, an answer and the lock.
     pub fn of(run: &Run, log: &str) -> Attachments {
         Attachments {
             annotations: run.annotations.clone(),
             lacks_transcript: run.pending_transcript.is_some(),
+            answer: run.saved_answer(),
             locked_lesson: run.locked_lesson.clone(),
             ..Attachments::of_branches(run, log)
         }

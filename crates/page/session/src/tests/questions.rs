@@ -84,7 +84,13 @@ fn a_question_is_answered_and_the_asker_sees_the_cluster_with_and_without() {
     let differs = &asker.compared.as_ref().unwrap().differs;
     assert!(differs.iter().any(|difference| difference.title == "Service web"), "{differs:?}");
 
+    asker.send(Command::Time(TimeCommand::Keep));
+    let mut asker = opened(&asker.fragment);
+    let reloaded = asker.question.clone().unwrap();
+    assert_eq!((reloaded.asks, reloaded.answer), (question.asks, question.answer));
+
     asker.send(Command::Time(TimeCommand::Switch(answer.branch.unwrap())));
+    asker.until("the answer's branch is live", |page| Some(page.branches.0) == answer.branch);
     asker.send(Command::Link(LinkCommand::Close));
     asker.run("curl -s http://web/");
     asker.until("it answers", |page| page.terminal.contains("nginx"));
