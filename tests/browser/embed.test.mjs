@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { needsRelease } from "./build.mjs";
 import { advanceUntil } from "./clock.mjs";
-import { settled } from "./hands.mjs";
+import { diagram, settled } from "./hands.mjs";
 import { baseUrl, close, newProfile, play, press, type } from "./harness.mjs";
 
 const EXAMPLES = "web/embed/examples";
@@ -160,7 +160,7 @@ test("a figure is a picture with words until it is touched; then keys are its ow
 
 test("what Share gives for an article is a figure of this cluster, with the diagram that was open", async () => {
   const own = await play();
-  await press(own.page, "Deployment");
+  await diagram(own.page, "Deployment");
   await press(own.page, "Share");
   await press(own.page, "Embed");
   assert.ok((await own.page.locator("#embed-code").inputValue()).length < 1000);
@@ -185,7 +185,7 @@ test("what Share gives for an article is a figure of this cluster, with the diag
 
 test("a preview image shows the diagram at rest", async () => {
   const { page, release } = await play();
-  await press(page, "Cluster");
+  await diagram(page, "Cluster");
   await type(page, "kubectl scale deployment web --replicas=4");
   await advanceUntil(page, async () => (await page.locator('[role=treeitem][data-key^="pod/default/web-"]').count()) === 4);
   await press(page, "Share");
@@ -215,7 +215,7 @@ test("attributes add a terminal with its editor, the timeline and a whole lesson
   await frame.locator(".cm-content").waitFor({ state: "hidden" });
   await frame.locator(".timeline").getByRole("slider").press("ArrowLeft");
   await frame.locator(".bygone").waitFor();
-  const [stage, banner] = await Promise.all([".stage", ".bygone"].map((selector) => frame.locator(selector).boundingBox()));
+  const [stage, banner] = await Promise.all([".stage", ".bygone > .button"].map((selector) => frame.locator(selector).boundingBox()));
   assert.ok(stage.y + stage.height <= banner.y + 1, "the banner doesn't cover the diagram");
 
   await page.evaluate(() => (document.body.innerHTML = `<orrery-cluster live lesson theme="dark" src="#lesson/self-heal"></orrery-cluster>`));

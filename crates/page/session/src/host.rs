@@ -62,6 +62,8 @@ pub struct Host {
     pub(crate) expected: Option<Run>,
     /// Incremented whenever a cluster boots or another branch becomes live.
     pub(crate) boots: u32,
+    /// Whether the page answers each [`protocol::FileMessage::Load`], so that a command can wait for that.
+    pub(crate) has_stored_files: bool,
     /// Commands that wait for the run to open, oldest first.
     pub(crate) waiting: VecDeque<Command>,
 
@@ -113,6 +115,7 @@ impl Host {
             state: RunState::default(),
             expected: None,
             boots: 0,
+            has_stored_files: false,
             waiting: VecDeque::new(),
 
             out: Vec::new(),
@@ -137,7 +140,7 @@ impl Host {
     /// A command that depends on the cluster's state waits until the run has opened. Opening
     /// another run discards the waiting commands.
     pub fn handle(&mut self, command: Command, clock: &dyn Fn() -> f64, memory: &dyn Fn() -> f64) {
-        if self.is_replaying() && needs_open_run(&command) {
+        if (self.is_replaying() && needs_open_run(&command)) || self.needs_files_for(&command) {
             self.waiting.push_back(command);
             let begun = clock();
             while self.is_replaying() && clock() - begun < SLICE_MS {

@@ -20,6 +20,12 @@ use crate::saving::Attachments;
 use crate::{Host, Next};
 
 impl Host {
+    /// Makes the terminal's commands wait until the page has sent a saved run's files.
+    pub fn with_stored_files(mut self) -> Host {
+        self.has_stored_files = true;
+        self
+    }
+
     /// Starts building the default cluster while the page is still loading.
     pub fn expect(&mut self) {
         self.expected = Some(Run::default_cluster());
@@ -70,6 +76,7 @@ impl Host {
         let carried = is_answer.then(|| self.state.workspace.clone());
 
         self.replace_run(run, wall);
+        self.state.expects_files = self.has_stored_files && matches!(start, Start::Share(_));
         self.out.extend(carried.and_then(|carried| self.state.workspace.take_over(carried)));
         self.out.extend(self.state.workspace.open_attached(attachments));
     }
@@ -174,6 +181,14 @@ impl Host {
         self.is_opening() || self.run.as_ref().is_some_and(|run| run.loading.is_some())
     }
 
+    /// Returns whether a command has to wait for the run's stored files. One that was typed before
+    /// the page started can arrive first.
+    pub(crate) fn needs_files_for(&self, command: &Command) -> bool {
+        matches!(command, Command::Terminal(_))
+            && self.state.expects_files
+            && !self.state.workspace.is_restored()
+    }
+
     /// Returns whether the run is on its way to its opening time.
     pub(crate) fn is_opening(&self) -> bool {
         self.state.displayed.following().is_none()
@@ -213,9 +228,10 @@ pub(crate) fn needs_open_run(command: &Command) -> bool {
 mod tests {
     use std::cell::Cell;
 
-    use protocol::{Frame, Subscription, View};
+    use protocol::{FolderFiles, Frame, StoredFiles, Subscription, View};
 
     use super::*;
+    use crate::tests::page::Page;
 
     const SCENARIO: &str = "
 apiVersion: orrery.dev/v1
@@ -277,6 +293,22 @@ manifests: |
     #[test]
     fn a_link_with_an_earlier_command_starts_over() {
         check_preloaded_link(1);
+    }
+
+    #[test]
+    fn an_early_command_waits_for_the_stored_files() {
+        let link = Run::default_cluster().link_to_start();
+        let mut page = Page::open_on(Host::default().with_stored_files(), Start::Share(link));
+        page.run("cat app/a.txt");
+        page.until("the run has opened", |page| !page.host.is_opening());
+        page.pass(200.0);
+
+        let files = vec![("a.txt".into(), "stored".into())];
+        let folders = vec![FolderFiles { name: "app".into(), files }];
+        let stored = StoredFiles { folders, ..StoredFiles::default() };
+        page.send(Command::Files(FileCommand::Restore(page.host.state.run_number, stored)));
+        page.until("the command's end", |page| page.code.is_some());
+        assert_eq!(page.terminal, "stored");
     }
 
     #[test]

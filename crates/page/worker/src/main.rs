@@ -17,7 +17,7 @@ use web_sys::{DedicatedWorkerGlobalScope, MessageChannel, MessageEvent, MessageP
 thread_local! {
     /// The version comes with the data files, so that an edit elsewhere doesn't relink the worker.
     static VERSION: Cell<&'static str> = const { Cell::new("") };
-    static HOST: RefCell<Host> = RefCell::new(Host::new(VERSION.get()).with_downloads());
+    static HOST: RefCell<Host> = RefCell::new(Host::new(VERSION.get()).with_downloads().with_stored_files());
     static RECORD: RefCell<CrashRecord> = RefCell::default();
     static SCHEDULER: RefCell<Option<Scheduler>> = const { RefCell::new(None) };
     static CRASHED: Cell<bool> = const { Cell::new(false) };

@@ -30,6 +30,8 @@ pub(crate) struct RunState {
     pub browser: Browser,
     /// The run's drafts, opened folders and editor tabs.
     pub workspace: Workspace,
+    /// Whether the run may have stored files, for which the terminal's commands wait.
+    pub expects_files: bool,
     /// The reader for a course in one of the opened folders.
     pub tutorial: Tutorial,
 

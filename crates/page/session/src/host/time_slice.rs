@@ -34,7 +34,7 @@ impl Host {
         self.send_scene_status();
         let next = if self.fetch_wanted_files() { Next::Now } else { next };
 
-        if self.is_replaying() {
+        if self.is_replaying() || self.waiting.iter().any(|command| self.needs_files_for(command)) {
             return next;
         }
         self.refuse_early_lines();

@@ -20,6 +20,11 @@ impl Workspace {
         Workspace { run_number, folders_revision, ..Workspace::default() }
     }
 
+    /// Returns whether the stored files have arrived.
+    pub fn is_restored(&self) -> bool {
+        self.is_restored
+    }
+
     /// Adds the stored files to whatever was opened while they loaded. Adds the commands that
     /// need an open run to `waiting`.
     pub(super) fn restore(
