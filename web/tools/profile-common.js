@@ -44,7 +44,7 @@ const OBJECTS = ["node/node-1", "deployment/default/web", "service/default/web",
 const MANIFEST = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: own\nspec:\n  containers:\n  - name: web\n    image: nginx\n";
 const STARTER = readFileSync(new URL("../../crates/page/session/src/workspace/starter.yaml", import.meta.url), "utf8");
 /** The commands that the terminal's welcome offers. */
-const OFFERS = readFileSync(new URL("../loader/welcome.html", import.meta.url), "utf8").match(/(?<=<button[^>]*>)[^<]+/g) ?? [];
+const OFFERS = Array.from(readFileSync(new URL("../loader/welcome.html", import.meta.url), "utf8").matchAll(/<button.*>(.+)<\/button>/g), (match) => match[1]);
 /** The tracks whose lessons and incidents are opened. Every lesson waits for what the first track needs. */
 const TRACKS = ["fundamentals", "workloads", "networking"];
 /** The number of calls during all of this from which a function counts as hot. */
@@ -123,8 +123,8 @@ function useDefaultCluster() {
   for (const hasSnapshot of [true, false]) arrive({ Share: latest.Kept.fragment }, { hasSnapshot }).open("Default");
 }
 
-/** Takes the welcome panel's tour, and applies the editor's first file. */
-function useWelcomePanel() {
+/** Takes the tour, and applies the editor's first file. */
+function useTour() {
   const visitor = arrive("Default", { hasSnapshot: true });
   const { latest } = visitor;
   visitor.sendAndWait({ Inspect: "service/default/web" });
@@ -173,7 +173,7 @@ function profilePlayground() {
   const start = functionsCalled();
 
   for (const line of OFFERS) visitors[0].typeWithAutosave(line);
-  useWelcomePanel();
+  useTour();
   useDefaultCluster();
   return { keys: [""], start, all: functionsCalled(), hot: functionsCalled(HOT_CALLS_MIN) };
 }
