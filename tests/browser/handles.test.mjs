@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
 import { diagram, settled } from "./hands.mjs";
-import { assertQuiet, close, play, type, violations } from "./harness.mjs";
+import { assertQuiet, close, openTab, play, type, violations } from "./harness.mjs";
 
 after(close);
 
@@ -159,6 +159,7 @@ test("on a narrow screen, a handle's field, buttons and command are in view", as
   const { page } = await play();
   await diagram(page, "Deployment");
   await page.setViewportSize({ width: 320, height: 664 });
+  await openTab(page, "Diagram");
   await settled(page);
 
   await handle(page, /image/).click();

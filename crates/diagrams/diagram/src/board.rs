@@ -5,6 +5,8 @@ use std::rc::Rc;
 use base::BTreeMap;
 use protocol::{Answer, Choice, GoalMarker, Grid, Item, Key, Kind, Op, Pulse, View, ViewFrame};
 
+use crate::shapes::is_system;
+
 /// The items of one diagram.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Board {
@@ -257,6 +259,11 @@ impl Board {
             let row = (seat.item.parent.as_deref().map(Rc::from), seat.item.kind);
             if let Some(slots) = self.rows.get_mut(&row) {
                 slots.0[seat.slot] = None;
+
+                // A system Service is only counted, so it had no place that would now be free.
+                if seat.item.kind == Kind::Service && is_system(&seat.item) {
+                    slots.0.pop_if(|last| last.is_none());
+                }
             }
         }
     }

@@ -23,6 +23,9 @@ use crate::text::width_of;
 const SERVICE_W_NARROW: f64 = 88.0;
 const SERVICE_W_MIN: f64 = 116.0;
 const SERVICE_W_MAX: f64 = 230.0;
+/// The width of the count of system Services, in a narrow and in a wide pane.
+const SYSTEM_W_NARROW: f64 = 68.0;
+const SYSTEM_W: f64 = 130.0;
 const SERVICE_RADIUS: f64 = 8.0;
 const GAP: f64 = 6.0;
 /// From this many nodes on, requests between two nodes take no special route.
@@ -66,7 +69,11 @@ impl<'a> Network<'a> {
         let service_w = if area.is_narrow() { SERVICE_W_NARROW } else { SERVICE_W_MIN };
         let mut services = slots(board, None, &[Kind::Service]);
         let system = filter.count(&mut services, None);
-        let system_w = system.as_ref().map_or(0.0, |system| system.width(area.w * 0.25));
+        let system_w = match system {
+            None => 0.0,
+            Some(_) if area.is_narrow() => SYSTEM_W_NARROW,
+            Some(_) => SYSTEM_W,
+        };
 
         let count = services.len().max(1);
         let columns =
@@ -96,6 +103,7 @@ impl<'a> Network<'a> {
             area.below(y + self.dimensions.drop_h).split_left(self.clients_w, 0.0);
         let (count, mut services) = services.split_right(self.system_w, GAP);
         if let Some(system) = &self.system {
+            let (count, _) = count.split_right(system.width(count.w).min(count.w), 0.0);
             system.draw(scene, Area { h: self.dimensions.service_h, ..count });
         }
         // The cards are centered below the nodes, as far as their neighbors allow.

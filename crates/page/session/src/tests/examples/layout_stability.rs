@@ -29,7 +29,7 @@ const MOVES: &[(View, Kind)] = &[
     (View::Deployment, Kind::ReplicaSet),
     // The nodes beside the grid are listed by rank, so that the one with its Pods comes first.
     (View::AllNodes, Kind::Node),
-    // A node's Pods are centered in it, and the system's come last.
+    // A node's Pods share its height, and the system's come last.
     (View::Cluster, Kind::Pod),
     (View::AllNodes, Kind::Pod),
     // Each completion shows its attempts in order.
