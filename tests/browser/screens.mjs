@@ -46,7 +46,9 @@ const SCREENS = {
   deployment: (page) => diagram(page, "Deployment"),
   service: (page) => diagram(page, "Service"),
   editor: (page) => openTab(page, "Files"),
-  terminal: (page) => openTab(page, "Terminal"),
+  browser: (page) => openTab(page, "Browser"),
+  history: (page) => openTab(page, "History"),
+  terminal: (page) => press(page, "Terminal"),
   keys: (page) => more(page, "Help"),
   find: async (page) => {
     await page.keyboard.press("Escape");
@@ -74,10 +76,11 @@ const SCREENS = {
     await press(page, "Stop comparing");
     await present(page);
   },
-  learn: async (page) => {
+  teach: async (page) => {
     await page.keyboard.press("Escape");
-    await press(page, "Learn");
+    await press(page, "Teach");
   },
+  learn: (page) => press(page, "Learn"),
   lesson: async (page) => {
     await page.getByRole("button", { name: /^Self-healing/ }).click();
     await page.locator(".lesson .prose").waitFor();

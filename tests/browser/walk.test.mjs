@@ -93,7 +93,7 @@ test("a random walk finds an exception in the diagram", async () => {
 });
 
 test("a random walk finds a fault in one button, and its seed repeats it", FULL_ONLY, async () => {
-  const share = "header > .button.soft";
+  const share = "header > .button.primary";
   const actions = await check(share, FAULTS.throws);
   assert.equal(actions.at(-1), 'click button "Share"');
   assert.deepEqual(await check(share, FAULTS.throws), actions);
