@@ -7,6 +7,16 @@ use crate::diagrams::in_namespace;
 /// Returns the command for a Pod's most telling log: that of a container that has crashed or failed,
 /// or else of the first that has started. Returns `None` if the Pod has no log.
 pub fn command(pod: &Pod) -> Option<String> {
+    most_telling(pod).map(|container| command_for(pod, container))
+}
+
+/// Returns that command if it shows the log of a run that has crashed.
+pub fn previous_run_command(pod: &Pod) -> Option<String> {
+    let crashed = most_telling(pod).filter(|container| has_crashed(container))?;
+    Some(command_for(pod, crashed))
+}
+
+fn most_telling(pod: &Pod) -> Option<&ContainerStatus> {
     // The kubelet removes the containers of a Pod that it evicts.
     if pod.status.reason == "Evicted" {
         return None;
@@ -14,8 +24,10 @@ pub fn command(pod: &Pod) -> Option<String> {
 
     let statuses = pod.status.container_statuses.iter().chain(&pod.status.init_container_statuses);
     let started = statuses.filter(|status| has_started(status));
-    let container = started.min_by_key(|status| (!has_crashed(status), !has_failed(status)))?;
+    started.min_by_key(|status| (!has_crashed(status), !has_failed(status)))
+}
 
+fn command_for(pod: &Pod, container: &ContainerStatus) -> String {
     let mut line = format!("kubectl logs {}", pod.metadata.name);
     if pod.spec.containers.len() + pod.spec.init_containers.len() > 1 {
         line += &format!(" -c {}", container.name);
@@ -24,7 +36,7 @@ pub fn command(pod: &Pod) -> Option<String> {
     if has_crashed(container) {
         line += " --previous";
     }
-    Some(line)
+    line
 }
 
 fn has_started(status: &ContainerStatus) -> bool {

@@ -163,8 +163,9 @@ impl Problems {
         self.scanned = cx.now;
 
         let Report { mut problems, unsettled, blocked_drains, mut visits } = self.scan(cx);
-        let found = Group::all(&problems).len() as u32;
+        let mut found = None;
         if !self.withheld.is_empty() {
+            found = Some(Group::all(&problems).len() as u32);
             problems.retain(|problem| !self.withholds(cx, problem));
         }
 
@@ -194,7 +195,7 @@ impl Problems {
         let listed = listed.iter().map(|group| self.describe(group)).collect();
         let (assumptions, more_assumptions) = assumptions::notes(cx.facts);
         let by_view = by_view.into_iter().collect();
-        let withheld = found - total;
+        let withheld = found.map_or(0, |found| found - total);
         let unsettled =
             if total == 0 { unsettled.iter().map(impact).collect() } else { Vec::new() };
         let list = ProblemList {

@@ -6,6 +6,7 @@ use i18n::t;
 use protocol::{Answer, Help};
 
 use crate::diagrams::{DiagramContext, in_namespace, marked, query};
+use crate::logs;
 use crate::status::pod_state;
 
 /// Puts the Pod's state into words.
@@ -45,15 +46,10 @@ fn running_init_container(pod: &Pod) -> Option<&ContainerStatus> {
 
 /// Suggests the command that says more about a failing Pod.
 pub fn next_step(pod: &Pod) -> Help {
-    let (name, place) = (&pod.metadata.name, in_namespace(&pod.metadata.namespace));
-    let restarted = pod.statuses().filter(|it| it.restart_count > 0 && !it.ready);
-    match restarted.max_by_key(|container| container.restart_count) {
-        Some(container) => {
-            let line = format!("kubectl logs {name} -c {} --previous{place}", container.name);
-            query(t!("pod-view-previous-logs"), line)
-        }
-        None => {
-            query(t!("shared-view-describe-pod"), format!("kubectl describe pod {name}{place}"))
-        }
+    if let Some(line) = logs::previous_run_command(pod) {
+        return query(t!("pod-view-previous-logs"), line);
     }
+
+    let (name, place) = (&pod.metadata.name, in_namespace(&pod.metadata.namespace));
+    query(t!("shared-view-describe-pod"), format!("kubectl describe pod {name}{place}"))
 }
