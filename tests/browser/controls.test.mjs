@@ -1,7 +1,7 @@
 // Counts the playground's controls, so that they can't multiply unnoticed. Each test prints what it counted.
 //
-// A control is whatever the random walk can use: a button, link, menu, field or slider that is rendered. A control is fixed
-// unless it stands for an entry of a list, such as an object, a line of output or a diagram. Controls with one name count once.
+// A control is a button, link, menu, field or slider that is rendered. It's fixed unless it belongs to an entry of a list, such as
+// a command, a problem or one of the diagrams. Fixed controls with the same name count once.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
@@ -15,9 +15,15 @@ after(close);
 const LAPTOP = { width: 1366, height: 650 };
 
 /** The diagram's shapes and handles, and the object tree, which is their hidden equivalent for screen readers. */
-const DIAGRAM = ".canvas, .stage > .drawn-buttons, .outline";
-/** The lists whose entries come from the cluster, from what the user did, or from the table of diagrams. */
-const ENTRIES = ".terminal pre, .gallery li, .view-tabs, #faults .popup, .history li, .requests li, .facts, .causes";
+const DIAGRAM = ".canvas, .overflows, .outline";
+const ENTRIES = [
+  // Commands, requests, problems, events and actions.
+  ".terminal .scroll, .traces, .hops, .problem-card, .events, .history li",
+  // What the selected object has, and what can be done to it.
+  ".details .facts, .details .causes, .object-actions, #faults .popup, #options .counts",
+  // The values of one choice: a diagram, a speed or a file.
+  ".gallery, .view-tabs, #speed-menu .choice, [role=tab]",
+].join(", ");
 
 /**
  * Returns the names of the rendered controls, except those within `ignored`.
@@ -28,7 +34,12 @@ async function controlNames(page, ignored) {
   await settled(page);
   const controls = await page.evaluate(findControls);
   const isIgnored = await page.evaluate((selector) => globalThis.walkControls.map((element) => Boolean(element.closest(selector))), ignored);
-  return controls.filter(({ index }) => !isIgnored[index]).map(({ name }) => name);
+  // The random walk never leaves the page, so it doesn't list those links.
+  const links = await page.locator('a[href]:not([href^="#"]):visible').evaluateAll(
+    (all, selector) => all.filter((link) => !link.closest(selector)).map((link) => link.textContent),
+    ignored,
+  );
+  return [...controls.filter(({ index }) => !isIgnored[index]).map(({ name }) => name), ...links];
 }
 
 test("the first screen has at most 25 controls, apart from the diagram's handles", async (t) => {
@@ -64,7 +75,9 @@ test("the playground has at most 70 fixed controls outside dialogs", async (t) =
   await select(page, `pod/default/${web(items)[0].name}`);
   await page.locator(".causes").waitFor();
   await collect();
-  for (const title of ["Application", "Service"]) {
+  await select(page, "node/node-1");
+  await collect();
+  for (const title of ["Application", "All nodes", "Service"]) {
     await diagram(page, title);
     await collectWithMenus();
   }

@@ -1,5 +1,5 @@
 // @ts-check
-// The first screen: its few controls, and Find.
+// Find, from the first screen.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
@@ -9,16 +9,6 @@ import { assertQuiet, close, play } from "./harness.mjs";
 after(close);
 
 /** @typedef {import("playwright-core").Page} Page */
-
-const CONTROLS_MAX = 25;
-
-/** Returns the names of the visible controls, without the diagram's handles. Runs in the page. */
-function visibleControls() {
-  const controls = [...document.querySelectorAll("a[href], button, summary, input, select, textarea, [role=slider]")];
-  return controls
-    .filter((control) => control.checkVisibility({ visibilityProperty: true }) && !control.closest(".handles, .overflows, .outline"))
-    .map((control) => control.ariaLabel ?? control.textContent);
-}
 
 /**
  * Waits for a diagram.
@@ -30,12 +20,6 @@ const shown = (page, title) => page.getByRole("application", { name: new RegExp(
 test("the first screen", async (t) => {
   const opened = await play("", { height: 650 });
   const { page } = opened;
-
-  await t.test("shows the whole cluster and at most 25 controls", async () => {
-    await shown(page, "Cluster");
-    const controls = await page.evaluate(visibleControls);
-    assert.ok(controls.length <= CONTROLS_MAX, `${controls.length} controls: ${controls.join(", ")}`);
-  });
 
   await t.test("finds the diagram's objects, a component and a lesson", async () => {
     const field = page.getByRole("dialog").getByRole("combobox");

@@ -120,12 +120,12 @@ test("a divider's size outlasts a reload, and Expand gives the column the window
   await page.getByLabel("Resize terminal").press("ArrowDown");
   await page.mouse.move(usual.width + 1, 300);
   await page.mouse.down();
-  await page.mouse.move(usual.width + 100, 300);
+  await page.mouse.move(700, 300);
   await page.mouse.up();
   await page.reload();
   await openTab(page, "History");
   const resized = await box(page, "#dock-terminal");
-  assert.deepEqual([Math.round(resized.width - usual.width), Math.round(resized.height - usual.height)], [100, -54]);
+  assert.deepEqual([resized.width, Math.round(resized.height - usual.height)], [700, -54]);
 
   await press(page, "Expand");
   assert.equal((await box(page, "#dock-terminal")).width, LAPTOP.width);

@@ -145,14 +145,20 @@ fn Shell(props: &ShellProps) -> Html {
         });
     }
     let last_top = use_mut_ref(|| 0);
+    let last_height = use_mut_ref(|| 0);
     let onscroll = {
         let follows = follows.clone();
         Callback::from(move |event: Event| {
             if let Some(element) = event.target_dyn_into::<Element>() {
                 let top = element.scroll_top();
                 let below = element.scroll_height() - top - element.client_height();
-                // More output can arrive before this event, so only scrolling up stops following.
-                if top < last_top.replace(top) || below < NEAR {
+                let height = element.client_height();
+                let is_resized = ![0, height].contains(&last_height.replace(height));
+                let has_moved_up = top < last_top.replace(top);
+
+                // More output can arrive before this event, and a resize moves the output too. So only
+                // scrolling up stops following.
+                if (has_moved_up && !is_resized) || below < NEAR {
                     *follows.borrow_mut() = below < NEAR;
                 }
             }
