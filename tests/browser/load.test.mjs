@@ -203,28 +203,28 @@ test("a browser that has the offline copy prepares the next scene before it's as
   await context.close();
 });
 
-/** The welcome panel's actions, each with a selector that matches once the worker has answered. */
-const WELCOME_ACTIONS = {
-  "kubectl delete pod": 'button:text-is("Next")',
-  "Take the first lesson": '.lesson :text("Step 1 of")',
-  "Troubleshoot an incident": ".lesson button",
-  "Apply your own YAML": ':text("not in the cluster yet")',
+/** What a new visitor is offered to do first. */
+const FIRST_STEPS = {
+  async "the welcome's commands"(page) {
+    for (const offer of await page.locator(".terminal-welcome button").all()) await offer.click();
+    await page.locator(".terminal pre", { hasText: "node/node-1 drained" }).waitFor();
+  },
+  async "the tour's first steps"(page) {
+    await help(page, "Take the tour");
+    await page.locator(".tour .run").click();
+    await page.locator("#next-hop").waitFor();
+  },
 };
 
-for (const [action, result] of Object.entries(WELCOME_ACTIONS)) {
-  test(`"${action}" works without the worker's unprofiled modules`, SPLIT, async () => {
+for (const [name, perform] of Object.entries(FIRST_STEPS)) {
+  test(`${name} work without the worker's unprofiled modules`, SPLIT, async () => {
     const context = await newProfile({ fullLoad: true, serviceWorkers: "block" });
     await context.route(UNPROFILED, (route) => route.abort());
     const page = await context.newPage();
     await page.goto(await baseUrl());
+    await page.locator("#still").waitFor({ state: "detached" });
 
-    await help(page, "Take the tour");
-    await page.getByText(action).click();
-    await advanceUntil(page, page.locator(result));
-    if (result.startsWith(".lesson")) {
-      await type(page, "kubectl get nodes");
-      await page.locator(".terminal pre", { hasText: "ROLES" }).waitFor();
-    }
+    await perform(page);
     await context.close();
   });
 }

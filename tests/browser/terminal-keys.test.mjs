@@ -31,7 +31,7 @@ test("with a keyboard", async (t) => {
   await t.test("keys wait for a terminal that is slow to appear", async () => {
     await page.locator("#dock-terminal").evaluate((pane) => (pane.inert = true));
     await page.evaluate(() => (globalThis.orreryIsComplete = () => false));
-    await press(page, "Type a command");
+    await press(page, "Terminal");
     await keyboard.type(`${FIRST_COMMAND}\nxl`);
     await page.evaluate(() => {
       const clipboardData = new DataTransfer();

@@ -31,8 +31,8 @@ const SCENE_BUDGET: Budget = Budget { live_kb: 1800, all_kb: Some(2100) };
 const VISITS: [(&str, usize); 4] = [
     // The first screen includes the terminal.
     ("", 1500),
-    // That takes ten seconds at 1.6 Mbit/s.
-    ("kubectl get pods", 1950),
+    // That takes nine seconds at 1.6 Mbit/s.
+    ("kubectl get pods", 1800),
     ("#lesson/self-heal", 3100),
     ("content/examples/service.yaml", 3100),
 ];
