@@ -20,7 +20,9 @@ fn autosave_during_a_link_replay_keeps_the_whole_log() {
     page.run("kubectl create deployment own --image=nginx");
     page.send(Command::Share { from_start: false });
     let log = |fragment: &str| match parse_fragment(fragment) {
-        Ok(Fragment::Share(share)) => share.log,
+        Ok(Fragment::Share(share)) => {
+            crate::saving::Attachments::split(&share.log).unwrap().0.to_string()
+        }
         _ => panic!("no link: {fragment}"),
     };
     let mut host = Host::default();
