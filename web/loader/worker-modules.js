@@ -96,7 +96,9 @@ export class WorkerModules {
       const isStart = command.Boot || (step === 0 && stage === 0);
       const needed = [...(key ? visitOf(this.manifest, key, !isStart).start : []), ...(command.Terminal ? terminalModules : [])];
       const missing = needed.filter((index) => !this.#settled.has(index));
-      if (command.loader || (held === 0 && missing.length === 0)) return post(command);
+      // The worker sends no frame until the last one is acknowledged, so that would freeze the playground's diagram.
+      const mayOvertake = command.loader || (command.Ack && !isInScene);
+      if (mayOvertake || (held === 0 && missing.length === 0)) return post(command);
 
       held++;
       queue = Promise.all([queue, this.load(missing)]).then(() => {
