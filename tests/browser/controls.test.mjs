@@ -6,8 +6,8 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance } from "./clock.mjs";
-import { diagram, select, settled } from "./hands.mjs";
-import { close, openTab, play, type, web } from "./harness.mjs";
+import { diagram, inDetails, select, settled } from "./hands.mjs";
+import { close, openTab, play, type } from "./harness.mjs";
 import { findControls } from "./walk-hooks.mjs";
 
 after(close);
@@ -18,12 +18,14 @@ const LAPTOP = { width: 1366, height: 650 };
 const DIAGRAM = ".canvas, .overflows, .outline";
 const ENTRIES = [
   // Commands, requests, problems, events and actions.
-  ".terminal .scroll, .traces, .hops, .problem-card, .events, .history li",
+  ".terminal .scroll, .traces, .hops, .problem-card, .events li, .history li",
   // What the selected object has, and what can be done to it.
-  ".details .facts, .details .causes, .object-actions, #faults .popup, #options .counts",
+  ".details :is(.facts, .causes, .repairs, .subject-link, .manifest-line, .manifest-defaults, .manifest-end), .object-actions, #faults .popup, #options .counts",
   // The values of one choice: a diagram, a speed or a file.
   ".gallery, .view-tabs, #speed-menu .choice, [role=tab]",
 ].join(", ");
+/** The controls whose label follows the state. */
+const RENAMED = ["#diagrams > summary", "#diagrams select", ".says > p > button", ".hand.play"];
 
 /**
  * Returns the names of the rendered controls, except those within `ignored`.
@@ -33,13 +35,18 @@ const ENTRIES = [
 async function controlNames(page, ignored) {
   await settled(page);
   const controls = await page.evaluate(findControls);
-  const isIgnored = await page.evaluate((selector) => globalThis.walkControls.map((element) => Boolean(element.closest(selector))), ignored);
+  const labels = await page.evaluate(
+    ([ignored, renamed]) => globalThis.walkControls.map((element) => (element.closest(ignored) ? null : (renamed.find((selector) => element.matches(selector)) ?? ""))),
+    [ignored, RENAMED],
+  );
+  const names = controls.filter(({ index }) => labels[index] !== null).map(({ index, name }) => labels[index] || name);
+
   // The random walk never leaves the page, so it doesn't list those links.
   const links = await page.locator('a[href]:not([href^="#"]):visible').evaluateAll(
     (all, selector) => all.filter((link) => !link.closest(selector)).map((link) => link.textContent),
     ignored,
   );
-  return [...controls.filter(({ index }) => !isIgnored[index]).map(({ name }) => name), ...links];
+  return [...names, ...links];
 }
 
 test("the first screen has at most 25 controls, apart from the diagram's handles", async (t) => {
@@ -51,7 +58,7 @@ test("the first screen has at most 25 controls, apart from the diagram's handles
 });
 
 test("the playground has at most 70 fixed controls outside dialogs", async (t) => {
-  const { page, items } = await play("", LAPTOP);
+  const { page } = await play("", LAPTOP);
   const names = new Set();
   const collect = async () => (await controlNames(page, `${DIAGRAM}, ${ENTRIES}`)).forEach((name) => names.add(name.replace(/\s*\d+$/, "")));
   const collectWithMenus = async () => {
@@ -66,14 +73,26 @@ test("the playground has at most 70 fixed controls outside dialogs", async (t) =
   await type(page, "kubectl set image deployment/web '*=ngnix:1.27'");
   await type(page, "kubectl exec deployment/client -- curl -sS web");
   await advance(page, 30);
+  await diagram(page, "Service");
+  await type(page, "sleep 600");
   await collectWithMenus();
+  await page.locator("#command").press("Control+c");
   for (const tab of ["Files", "Browser", "History", "Details"]) {
     await openTab(page, tab);
     await collectWithMenus();
   }
 
-  await select(page, `pod/default/${web(items)[0].name}`);
-  await page.locator(".causes").waitFor();
+  await inDetails(page, "Events");
+  await collect();
+  await page.locator(".problem-card h3 button").first().click();
+  await inDetails(page, "Manifest");
+  await page.locator(".manifest-line", { hasText: "image" }).first().click();
+  await collect();
+  await diagram(page, "Service");
+  await page.locator('.canvas [data-key="service/default/web"]').first().click({ position: { x: 60, y: 20 } });
+  await page.locator("#details").getByRole("button", { name: "Requests" }).waitFor();
+  await collect();
+  await openTab(page, "Browser");
   await collect();
   await select(page, "node/node-1");
   await collect();

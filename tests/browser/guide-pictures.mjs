@@ -19,15 +19,12 @@ export const GUIDE_PICTURES = {
       await run(page, example("browser", "sh"), "created");
       await run(page, "kubectl rollout status statefulset/cafe-db && kubectl rollout status deployment/cafe-api", "successfully rolled out");
 
-      await press(page, "Open workbench");
       await visitCafe(page);
-      await press(page, "Maximize diagram");
     },
   },
   "building-images": {
     async go(page) {
       await resize(page, 650);
-      await maximizeTerminal(page);
       await run(page, example("building-images", "sh"), "site created");
     },
   },
@@ -35,7 +32,6 @@ export const GUIDE_PICTURES = {
     async go(page) {
       await resize(page, 650);
       await run(page, example("components", "sh"), "picky created");
-      await press(page, "Collapse bottom panel");
 
       await select(page, "pod/default/picky");
       await press(page, "Show the scheduler's decision");
@@ -53,7 +49,7 @@ export const GUIDE_PICTURES = {
   extending: {
     async go(page) {
       await resize(page, 650);
-      await edit(page, "count.js", example("extending", "js"));
+      await dropFile(page, "count.js", example("extending", "js"));
       await run(page, example("extending", "sh"), "deleted");
     },
   },
@@ -69,7 +65,6 @@ export const GUIDE_PICTURES = {
     async go(page) {
       await resize(page, 768);
       await run(page, example("helm", "sh"), "Succeeded");
-      await press(page, "Open workbench");
       await visitCafe(page);
     },
   },
@@ -96,7 +91,7 @@ export const GUIDE_PICTURES = {
   "running-code": {
     async go(page) {
       await resize(page, 650);
-      await edit(page, "server.js", example("running-code", "js"));
+      await dropFile(page, "server.js", example("running-code", "js"));
       await run(page, example("running-code", "sh"), "visit 1");
     },
   },
@@ -156,7 +151,7 @@ async function run(page, commands, output) {
 }
 
 /**
- * Writes a new file in the workbench's editor, which keeps the focus.
+ * Writes a new file in the editor, which keeps the focus.
  * @param {Page} page
  * @param {string} name
  * @param {string} text
@@ -164,17 +159,20 @@ async function run(page, commands, output) {
 async function edit(page, name, text) {
   await type(page, `nano ${name}`);
   await advanceUntil(page, page.getByRole("tab", { name }));
-  await press(page, "Open workbench");
   await page.locator(".editor .cm-content").first().fill(text);
   // Long lines have scrolled the editor to the right.
   await page.keyboard.press("Control+Home");
 }
 
-/** @param {Page} page */
-async function maximizeTerminal(page) {
-  await openTab(page, "Terminal");
-  await press(page, "Open workbench");
-  await press(page, "Maximize terminal");
+/**
+ * Opens a file above the terminal, whose place nano would take.
+ * @param {Page} page
+ * @param {string} name
+ * @param {string} text
+ */
+async function dropFile(page, name, text) {
+  await drop(page, { [name]: text });
+  await advanceUntil(page, page.getByRole("tab", { name }));
 }
 
 /**

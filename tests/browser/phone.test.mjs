@@ -93,10 +93,10 @@ test("on a phone", async (t) => {
   await t.test("the summary of a problem opens it in Details", async () => {
     await type(page, "kubectl set image deployment/web *=ngnix:1.27");
     await openTab(page, "Diagram");
-    await advanceUntil(page, page.locator(".says button"));
+    await advanceUntil(page, page.locator(".says > p > button"));
     const isCutOff = await page.locator(".says > p span").evaluate((span) => span.scrollHeight > span.clientHeight + 2);
     assert.equal(isCutOff, false);
-    await page.locator(".says button").click();
+    await page.locator(".says > p > button").click();
     await page.locator("#details").getByText("ngnix").first().waitFor();
   });
 

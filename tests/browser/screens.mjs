@@ -70,7 +70,7 @@ const SCREENS = {
     await type(page, "kubectl scale deployment web --replicas=5");
     await openTab(page, "History");
     await press(page, "Compare");
-    await page.locator(".differs").waitFor();
+    await page.locator(".desk > .differs").waitFor();
   },
   present: async (page) => {
     await press(page, "Stop comparing");

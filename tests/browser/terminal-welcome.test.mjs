@@ -60,7 +60,7 @@ test("every offered command works, and the welcome scrolls away with the output"
   await type(page, "seq 50");
   await printed(page, "50");
   assert.ok((await box(page, ".terminal-welcome")).y < 0);
-  await press(page, "Clear");
+  await page.locator("#command").press("Control+l");
   await page.locator(".terminal-welcome").waitFor({ state: "detached" });
   assertQuiet(opened);
 });

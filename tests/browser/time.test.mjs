@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance } from "./clock.mjs";
-import { autosaved, clock, inDetails, keys, place, select, setSpeed, setting, tabTo, transitionsEnded } from "./hands.mjs";
+import { autosaved, clock, find, inDetails, keys, place, select, setSpeed, setting, tabTo, transitionsEnded } from "./hands.mjs";
 import { faults } from "./layout.mjs";
 import { assertQuiet, close, openTab, play, press, type, violations, waitForOutline, web } from "./harness.mjs";
 
@@ -109,8 +109,7 @@ test("the speed menu and its keys change the speed, and a step back or a bookmar
 
   await openTab(page, "History");
   await press(page, "Add bookmark");
-  await menu.locator("summary").click();
-  await press(page, "Step back");
+  await find(page, "Previous event");
   await bygone(page).waitFor();
   assert.deepEqual(await violations(page), []);
   await press(page, "Back to now");

@@ -17,7 +17,6 @@ web-details-go-to-time = Zu diesem Zeitpunkt springen
 web-details-back = Zurück zu den Problemen
 web-details-manifest = Manifest
 web-details-requests = Anfragen
-web-details-hide = Ausblenden
 web-details-tried = An einer Kopie des Clusters erfolgreich erprobt.
 
 web-problems = Probleme

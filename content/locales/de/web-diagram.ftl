@@ -46,7 +46,6 @@ web-canvas-replaying = Wird nachgespielt…
 web-canvas-zoom-out = Verkleinern
 web-canvas-zoom-fit = Einpassen
 web-canvas-zoom-in = Vergrößern
-web-canvas-zoom-reset = Zoom zurücksetzen
 web-canvas-cards = Karten
 web-canvas-cards-auto = Automatisch
 web-canvas-cards-standard = Standard

@@ -20,7 +20,6 @@ web-details-go-to-time = Go to this time
 web-details-back = Back to the problems
 web-details-manifest = Manifest
 web-details-requests = Requests
-web-details-hide = Hide
 web-details-tried = Tried successfully on a copy of the cluster.
 
 ## The problems

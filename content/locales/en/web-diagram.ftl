@@ -46,7 +46,6 @@ web-canvas-replaying = Replaying…
 web-canvas-zoom-out = Zoom out
 web-canvas-zoom-fit = Zoom to fit
 web-canvas-zoom-in = Zoom in
-web-canvas-zoom-reset = Reset the zoom
 web-canvas-cards = Cards
 web-canvas-cards-auto = Automatic
 web-canvas-cards-standard = Standard

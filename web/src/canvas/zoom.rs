@@ -126,9 +126,7 @@ impl Zoom {
         html! {
             <div class="zoom" role="group" aria-label={t!("web-canvas-zoom")}>
                 { button(t!("web-canvas-zoom-out"), MINUS, step(-1)) }
-                <button type="button" title={t!("web-canvas-zoom-reset")} onclick={step(0)}>
-                    { format!("{}%", (self.times * 100.0).round() as u32) }
-                </button>
+                <span>{ format!("{}%", (self.times * 100.0).round() as u32) }</span>
                 { button(t!("web-canvas-zoom-in"), PLUS, step(1)) }
                 { button(t!("web-canvas-zoom-fit"), FIT, fit) }
             </div>

@@ -123,7 +123,7 @@ mod tests {
         page.open_run(None, None);
         page.show(View::Service);
         page.apply_side(SideAction::Problems);
-        page.apply_side(SideAction::ShowManifest(true));
+        page.apply_side(SideAction::ShowManifest);
         page.receive(Message::Manifest(Box::default()));
         page
     }

@@ -13,7 +13,7 @@ use protocol::{
     TutorialCommand,
 };
 
-use super::{Activity, Guest, Page, Phase, ShareState};
+use super::{Activity, Arrangement, Guest, Page, Phase, ShareState};
 use crate::run_address::LESSON;
 
 /// What fills the page.
@@ -394,7 +394,8 @@ impl Page {
         if before == Screen::Teach && self.dialogs.open.is_none() {
             self.dialogs.share = ShareState::default();
         }
-        if screen == Screen::Learn {
+        // A larger window has the text beside the other panes.
+        if screen == Screen::Learn && self.arrangement() == Arrangement::Phone {
             self.layout.begin_reading();
         }
     }

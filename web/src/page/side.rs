@@ -52,10 +52,10 @@ pub enum SideAction {
     Problems,
     /// Closes Details and clears the selection.
     Close,
-    /// Unfolds or folds the manifest.
-    ShowManifest(bool),
-    /// Unfolds or folds the cluster's events.
-    ShowEvents(bool),
+    /// Unfolds the manifest, until Details closes or returns to the problems.
+    ShowManifest,
+    /// Unfolds the cluster's events, until Details closes.
+    ShowEvents,
     /// Opens the tour for a first visit, from its beginning if it has ended.
     StartTour,
     /// Records progress through the tour for a first visit.
@@ -76,11 +76,11 @@ impl Page {
                 self.layout.close_details();
                 self.select(None);
                 self.run.side.shows_manifest = false;
+                self.run.side.shows_events = false;
                 self.tour.close();
             }
-            SideAction::ShowManifest(is_open) => self.run.side.shows_manifest = is_open,
-            SideAction::ShowEvents(_) if self.run.side.selected.is_some() => {}
-            SideAction::ShowEvents(is_open) => self.run.side.shows_events = is_open,
+            SideAction::ShowManifest => self.run.side.shows_manifest = true,
+            SideAction::ShowEvents => self.run.side.shows_events |= self.run.side.selected.is_none(),
             SideAction::StartTour => {
                 self.select(None);
                 self.tour.open();

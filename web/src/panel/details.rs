@@ -143,7 +143,7 @@ fn overview(props: &DetailsProps, bus: &Bus) -> (Heading, Html) {
     let links = html! {
         <div class="section-links">
             if let Some((key, title)) = &props.subject {
-                { facts::link(title, Some(key), bus) }
+                <span class="subject-link">{ facts::link(title, Some(key), bus) }</span>
             }
             if props.manifest.is_some() {
                 { Section::Manifest.link(bus) }

@@ -1,13 +1,12 @@
-//! The timeline's menu of speeds and single steps.
+//! The timeline's menu of speeds.
 
 use i18n::t;
-use protocol::{Clock, Command, Speed, TimeCommand};
+use protocol::{Clock, Command, Speed};
 use yew::prelude::*;
 
 use crate::app::close_menus;
 use crate::canvas::focus_now;
 use crate::display::{self, SPEEDS};
-use crate::keys::Playback;
 use crate::page::Bus;
 
 /// Properties of [`SpeedMenu`].
@@ -19,7 +18,7 @@ pub struct SpeedMenuProps {
     pub enabled: bool,
 }
 
-/// Renders the menu. It stays open after a step, because one step is rarely enough.
+/// Renders the menu.
 #[component]
 pub fn SpeedMenu(props: &SpeedMenuProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -37,26 +36,12 @@ pub fn SpeedMenu(props: &SpeedMenuProps) -> Html {
                 {disabled} {onclick}>{ display::speed(speed) }</button>
         }
     };
-    let step_row = |label: &'static str,
-                    hint: &'static str,
-                    key: &'static str,
-                    command: Command| {
-        let onclick = bus.send.reform(move |_: MouseEvent| command.clone());
-        html! {
-            <li><button type="button" title={hint} {disabled} {onclick}>{ label }<kbd aria-hidden="true">{ key }</kbd></button></li>
-        }
-    };
 
     let current = display::speed(props.speed);
     html! {
         <details class="menu speed" id="speed-menu">
             <summary class="more" aria-label={t!("web-timeline-speed-menu", speed = current)}>{ current }</summary>
             <div class="popup up">
-                <ul>
-                    { step_row(t!("web-timeline-step"), t!("web-timeline-step-hint"), ".", Playback::Step.command(false)) }
-                    { step_row(t!("web-timeline-back"), t!("web-timeline-back-hint"), ",", Playback::Back.command(false)) }
-                    { step_row(t!("web-timeline-timer"), t!("web-timeline-timer-hint"), "", Command::Time(TimeCommand::Timer)) }
-                </ul>
                 <div class="choice" role="group" aria-label={t!("web-timeline-speed")}>{ for SPEEDS.map(speed_button) }</div>
             </div>
         </details>

@@ -82,9 +82,7 @@ pub fn Events(props: &EventsProps) -> Html {
 
     let controls = match props.inspection {
         Some(_) => timeline_checkbox(props.log.filter, &bus),
-        None => {
-            html! { <>{ filter_menu(props.log.filter, &bus) }{ Section::Events.hide_button(&bus) }</> }
-        }
+        None => filter_menu(props.log.filter, &bus),
     };
     html! {
         <div class="events">

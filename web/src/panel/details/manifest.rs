@@ -43,12 +43,9 @@ pub fn ManifestSection(props: &ManifestSectionProps) -> Html {
         <div class="manifest-section">
             { Section::Manifest.heading(Html::default()) }
             { lines }
-            <div class="manifest-end">
-                if let Some(text) = managed_fields {
-                    <details><summary class="more">{ "managedFields" }</summary><pre class="said">{ text }</pre></details>
-                }
-                { Section::Manifest.hide_button(&bus) }
-            </div>
+            if let Some(text) = managed_fields {
+                <details class="manifest-end"><summary class="more">{ "managedFields" }</summary><pre class="said">{ text }</pre></details>
+            }
         </div>
     }
 }

@@ -33,11 +33,11 @@ impl Section {
         }
     }
 
-    /// Returns the action that unfolds or folds the section, unless it's always there.
-    fn unfold(self, is_open: bool) -> Option<Action> {
+    /// Returns the action that unfolds the section, unless it's always there.
+    fn unfold(self) -> Option<Action> {
         match self {
-            Section::Manifest => Some(Action::Side(SideAction::ShowManifest(is_open))),
-            Section::Events => Some(Action::Side(SideAction::ShowEvents(is_open))),
+            Section::Manifest => Some(Action::Side(SideAction::ShowManifest)),
+            Section::Events => Some(Action::Side(SideAction::ShowEvents)),
             Section::Logs => None,
         }
     }
@@ -46,7 +46,7 @@ impl Section {
     pub fn link(self, bus: &Bus) -> Html {
         let act = bus.act.clone();
         let onclick = move |_| {
-            if let Some(action) = self.unfold(true) {
+            if let Some(action) = self.unfold() {
                 act.emit(action);
             }
             focus(self.selector());
@@ -63,18 +63,6 @@ impl Section {
                 { controls }
             </div>
         }
-    }
-
-    /// Renders the button that folds the section.
-    pub fn hide_button(self, bus: &Bus) -> Html {
-        let act = bus.act.clone();
-        let onclick = move |_| {
-            if let Some(action) = self.unfold(false) {
-                act.emit(action);
-            }
-            focus(DETAILS);
-        };
-        html! { <button type="button" class="button plain" {onclick}>{ t!("web-details-hide") }</button> }
     }
 
     /// Scrolls the page, and nothing around it, until the section is at its top.

@@ -12,6 +12,7 @@ use crate::page::{
     Action, Activity, Dialog, DialogAction, LayoutAction, Page, PresentAction, Screen, Tab,
 };
 use crate::panel::picker::Destination;
+use crate::panel::terminal::TerminalAction;
 use crate::panel::{author, guide_links, present, tab_bar};
 use crate::query;
 use crate::theme::Theme;
@@ -186,6 +187,10 @@ fn tabs(table: &mut Table) {
         let open = Action::Layout(LayoutAction::Open(tab));
         table.add(tab_bar::title(tab), keywords, Target::Action(open));
     }
+
+    table.group = t!("web-terminal");
+    let clear = Action::Terminal(TerminalAction::Clear);
+    table.add(t!("web-terminal-clear"), "", Target::Action(clear));
 }
 
 fn diagrams(table: &mut Table) {

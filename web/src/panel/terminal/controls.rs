@@ -56,7 +56,6 @@ pub fn Controls(props: &ControlsProps) -> Html {
             if *at == screen.open {
                 if !tab.entries.is_empty() {
                     <CopyOutput tab={tab.clone()} />
-                    <button type="button" onclick={act(TerminalAction::Clear, &bus)}>{ t!("web-terminal-clear") }</button>
                 }
                 if screen.tabs.len() > screen.shown().len() {
                     { tab_buttons(screen, &bus) }
