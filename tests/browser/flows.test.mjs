@@ -189,8 +189,8 @@ test("everyday tasks, by keyboard", async (t) => {
     await page.keyboard.type(`${MISSPELLED}\n`);
     await page.getByText("service/web patched").waitFor();
     await toStage(page);
-    // Down leads to the middle of the five Services, and web is the first.
-    for (const key of [...Array(10).fill("ArrowDown"), "ArrowLeft", "ArrowLeft"]) {
+    // The Service is at the bottom of the diagram.
+    for (const key of Array(10).fill("ArrowDown")) {
       await keys(page, key);
       await settled(page);
     }

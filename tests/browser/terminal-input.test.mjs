@@ -34,3 +34,11 @@ test("read gets the next line, and a hidden one is never displayed", async () =>
   assert.doesNotMatch(await page.evaluate(() => localStorage.getItem("orrery.history") ?? ""), /swordfish/);
   assertQuiet(opened);
 });
+
+test("a manifest that is pasted at an empty prompt is applied, and not run as commands", async () => {
+  const { page } = await play();
+  await page.evaluate(() => navigator.clipboard.writeText("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: pasted}\n"));
+  await page.locator("#command").press("ControlOrMeta+v");
+  await page.getByText("configmap/pasted created").first().waitFor();
+  assert.equal(await page.locator("#command").inputValue(), "");
+});

@@ -174,7 +174,8 @@ fn read_file(bus: &Bus, file: &File, onread: impl FnOnce(Option<Vec<u8>>) + 'sta
     let _ = reader.read_as_array_buffer(file);
 }
 
-fn open_text(bus: &Bus, event: &Event, property: &str) {
+/// Opens the text in the event's `DataTransfer` property of this name.
+pub fn open_text(bus: &Bus, event: &Event, property: &str) {
     if let Some(text) = text_of(event, property) {
         bus.send.emit(Command::Import { name: String::new(), bytes: text.into_bytes() });
     }

@@ -80,7 +80,9 @@ impl Page {
                 self.tour.close();
             }
             SideAction::ShowManifest => self.run.side.shows_manifest = true,
-            SideAction::ShowEvents => self.run.side.shows_events |= self.run.side.selected.is_none(),
+            SideAction::ShowEvents => {
+                self.run.side.shows_events |= self.run.side.selected.is_none()
+            }
             SideAction::StartTour => {
                 self.select(None);
                 self.tour.open();

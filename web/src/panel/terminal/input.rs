@@ -7,12 +7,15 @@ use std::rc::Rc;
 use base::shell_lines::LineScanner;
 use i18n::t;
 use protocol::Completion;
+use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::early_input::{Queue, use_queued_commands};
 use super::screen::Choices;
 use super::scroll_into_view;
 use crate::canvas::{focus, found};
+use crate::import;
+use crate::page::Bus;
 use crate::prompt::{Field, Prompt, PromptOptions, Reader, key_press, use_prompt};
 use crate::readline::{History, KeyPress, Line};
 use crate::storage::storage;
@@ -152,6 +155,7 @@ struct TabState {
 /// Renders the input field and its suggestions.
 #[component]
 pub fn Input(props: &InputProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
     let prompt = use_prompt(props.prompt_options(false));
     use_unfinished_line(props, &prompt);
     use_queued_commands(&prompt, &props.queue, props.is_busy);
@@ -197,6 +201,18 @@ pub fn Input(props: &InputProps) -> Html {
             event.prevent_default();
         }
     };
+    // The prompt has the focus from the start, so it gets the manifests that are pasted on the page.
+    let onpaste = {
+        let is_workstation = props.reads.is_none();
+        move |event: Event| {
+            let is_empty = event.target_unchecked_into::<HtmlTextAreaElement>().value().is_empty();
+            let text = import::text_of(&event, "clipboardData").unwrap_or_default();
+            if is_workstation && is_empty && starts_like_manifest(&text) {
+                event.prevent_default();
+                import::open_text(&bus, &event, "clipboardData");
+            }
+        }
+    };
     let pick = |at: usize| {
         let (suggestions, prompt) = (suggestions.clone(), prompt.clone());
         Callback::from(move |event: MouseEvent| {
@@ -215,7 +231,7 @@ pub fn Input(props: &InputProps) -> Html {
             <textarea id={props.id} ref={prompt.node.clone()} rows="1" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false"
                 aria-description={t!("web-terminal-keys")}
                 aria-controls={marked.clone().map(|_| "choices")} aria-activedescendant={marked}
-                placeholder={hint} {oninput} {onkeydown} />
+                placeholder={hint} {oninput} {onkeydown} {onpaste} />
             { prompt.note() }
             if !suggestions.all.is_empty() {
                 <ul class="choices" id="choices" role="listbox" tabindex="0" aria-label={t!("web-terminal-completions")}>
@@ -367,9 +383,24 @@ pub(super) fn is_unfinished(text: &str) -> bool {
     scanner.is_continued() || !ends.is_empty()
 }
 
+/// Returns whether a text starts with a field that every manifest has, which no command does.
+fn starts_like_manifest(text: &str) -> bool {
+    let mut lines = text.lines().map(str::trim);
+    let first = lines.find(|line| !line.is_empty() && !line.starts_with('#') && *line != "---");
+    first.is_some_and(|line| line.starts_with("apiVersion:") || line.starts_with("kind:"))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn tells_a_manifest_from_a_command_that_contains_one() {
+        assert!(starts_like_manifest("# web.yaml\r\n---\r\napiVersion: v1\r\nkind: Pod"));
+        assert!(starts_like_manifest("\n  kind: Pod"));
+        assert!(!starts_like_manifest("kubectl apply -f - <<EOF\napiVersion: v1\nEOF"));
+        assert!(!starts_like_manifest("kind create cluster"));
+    }
 
     #[test]
     fn a_redirection_is_not_a_placeholder() {
