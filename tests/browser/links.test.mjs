@@ -83,6 +83,8 @@ test("a question is answered and the answer taken over, by keyboard", async () =
     await found.press("Enter");
   };
   const fill = async (field, text) => {
+    // The link has arrived in the open dialog, which must not have cost it the focus.
+    assert.equal(await field.page().locator("dialog button:focus", { hasText: "Copy" }).count(), 1);
     await field.focus();
     await field.page().keyboard.type(text);
     await field.press("Enter");
@@ -93,6 +95,7 @@ test("a question is answered and the answer taken over, by keyboard", async () =
   await tabTo(page, "Use this version");
   await keys(page, "Enter");
   await answered.waitFor({ state: "detached" });
+  await page.locator("#command:focus").waitFor();
 });
 
 const copied = (items) => podsOf(items, "shop").filter(({ status }) => status === "Running").length === 2;

@@ -27,6 +27,8 @@ use requests::{RequestList, RequestPath, involves, name_of};
 const RELOAD_MS: u32 = 1_000;
 const DEMO_COMMAND: &str = "kubectl apply -f https://orrery.example/orbit-cafe.yaml";
 const DEMO_URL: &str = "http://cafe";
+/// Takes the focus from a button that the page replaces. The address would open a phone's keyboard.
+const RELOAD_BUTTON: &str = ".browser-bar > button";
 
 #[wasm_bindgen]
 extern "C" {
@@ -284,11 +286,16 @@ fn empty(props: &BrowserProps, bus: &Bus) -> Html {
     let urls = [&props.lesson_url, &props.subject_url, &props.state.suggested_url];
     let offer = urls.into_iter().find_map(Option::clone).map(|url| {
         let label = t!("browser-open", url = url.as_str());
-        button("button primary", label, bus, Rc::new(move |bus| open(bus, &url)))
+        let load = move |bus: &Bus| {
+            open(bus, &url);
+            focus_now(RELOAD_BUTTON);
+        };
+        button("button primary", label, bus, Rc::new(load))
     });
     let demo = |bus: &Bus| {
         bus.run.emit(DEMO_COMMAND.into());
         bus.perform(&protocol::UserAction::Open(DEMO_URL.into()));
+        focus_now(RELOAD_BUTTON);
     };
     html! {
         <div class="browser-message">

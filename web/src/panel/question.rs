@@ -6,8 +6,9 @@ use i18n::t;
 use protocol::{Command, LinkCommand, Look, Question, Reply, TimeCommand};
 use yew::prelude::*;
 
+use crate::canvas::focus;
 use crate::icon::{self, icon};
-use crate::page::{Action, Bus, LayoutAction, Tab};
+use crate::page::{Action, Bus, LayoutAction, Tab, WindowSize, window_size};
 use crate::panel::share::answer;
 use crate::track::Track;
 
@@ -46,7 +47,8 @@ pub fn QuestionCard(props: &QuestionCardProps) -> Html {
         }
     });
 
-    let close = bus.send.reform(|_| Command::Link(LinkCommand::Close));
+    let send = bus.send.clone();
+    let close = move |_: MouseEvent| close_card(&send);
     let answering = bus.clone();
     html! {
         <section class="link-question" aria-label={label}>
@@ -71,6 +73,13 @@ pub fn QuestionCard(props: &QuestionCardProps) -> Html {
             </div>
         </section>
     }
+}
+
+/// Closes the card, and passes its focus to the terminal below it.
+fn close_card(send: &Callback<Command>) {
+    send.emit(Command::Link(LinkCommand::Close));
+    // On a phone, the prompt would open the keyboard.
+    focus(if window_size() == WindowSize::Phone { ".shell.open > .scroll" } else { "#command" });
 }
 
 /// Formats an answer's comment and author.
@@ -108,7 +117,7 @@ fn sides(reply: &Reply, props: &QuestionCardProps, bus: &Bus) -> Html {
         let send = bus.send.clone();
         Callback::from(move |_: MouseEvent| {
             send.emit(Command::Time(TimeCommand::Switch(branch)));
-            send.emit(Command::Link(LinkCommand::Close));
+            close_card(&send);
         })
     };
     let with = !props.is_comparing && shown == Some(branch);

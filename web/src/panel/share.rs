@@ -187,12 +187,15 @@ fn Link(props: &LinkProps) -> Html {
                     <div class="linkrow">
                         <input id={link.as_ref().map(|_| "share-link")} class="field" aria-label={t!("web-share-link")} readonly=true
                             {placeholder} value={shown.as_ref().map(Cleared::value).unwrap_or_default()} />
-                        <button type="submit" class="button primary">{ t!("web-copy") }</button>
+                        <button type="submit" class="button primary" autofocus=true>{ t!("web-copy") }</button>
                     </div>
                     <p class="note copy-status" role="status">{ status }</p>
                 }
                 { props.children.clone() }
-                { for shown.as_ref().map(|link| warning(link)) }
+                // With `for`, the number of children would change, and Yew would replace the focused one.
+                if let Some(link) = &shown {
+                    { warning(link) }
+                }
             </form>
             <Folds share={share.clone()} link={shown} {is_too_long} {is_current} {gate} view={props.view} has_lesson={props.has_lesson} />
         </div>
