@@ -6,6 +6,7 @@ import { Annotation, Compartment, EditorState } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
 import { Banner } from "./banner.js";
 import { callouts, showCallouts } from "./callouts.js";
+import { keepCursorInView } from "./cursor-in-view.js";
 import { changeTo, textLike, textWithLastEnding, withoutLastEnding } from "./document.js";
 import { make } from "./dom.js";
 import { basics, commonKeys, manifestSupport, searchPhrases } from "./extensions.js";
@@ -19,7 +20,7 @@ import { asking, offsetOf } from "./model.js";
 import { Programs } from "./programs.js";
 import { replaceLines } from "./replace-lines.js";
 import { isSystemFile } from "./system-files.js";
-import { releaseTab } from "./tab-focus.js";
+import { explainTab, releaseTab } from "./tab-focus.js";
 import { Tree } from "./tree.js";
 // @ts-expect-error The bundler imports style sheets as text.
 import style from "./editor.css";
@@ -111,6 +112,8 @@ export class Editor {
     this.root.append(this.header.dom, this.banner.dom, make("div", { className: "body" }, panes), this.rendering.status, this.programs.line);
 
     releaseTab(this.view);
+    explainTab(this.view, () => this.message("web-editor-keys"));
+    keepCursorInView(this.view);
     // The page focuses the host, whose negative tab index would make Tab skip everything inside it.
     host.removeAttribute("tabindex");
     host.focus = () => this.view.focus();

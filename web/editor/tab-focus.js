@@ -1,5 +1,9 @@
 // @ts-check
 // Keeps the editor from trapping the keyboard. Tab indents while the user is editing, and moves focus otherwise.
+import { make } from "./dom.js";
+
+/** How long the hint about leaving the editor stays. */
+const HINT_MS = 5000;
 
 /**
  * Makes Tab move focus from when the editor is entered, or Escape is pressed, until the next other key or click.
@@ -16,4 +20,30 @@ export function releaseTab(view) {
     if (key !== "Tab" && key !== "Shift") view.setTabFocusMode(key === "Escape");
   };
   view.dom.addEventListener("keydown", onKey, { capture: true });
+}
+
+/**
+ * Briefly shows how to leave the editor, at the first Tab that it keeps after it got the focus.
+ * @param {import("@codemirror/view").EditorView} view
+ * @param {() => string} text
+ */
+export function explainTab(view, text) {
+  // A screen reader has the same text as the editor's description.
+  const hint = make("p", { className: "tab-hint", hidden: true, ariaHidden: "true" });
+  view.dom.append(hint);
+
+  /** Set from the first Tab until the focus leaves. @type {ReturnType<typeof setTimeout> | undefined} */
+  let timer;
+  view.contentDOM.addEventListener("blur", () => {
+    clearTimeout(timer);
+    timer = undefined;
+    hint.hidden = true;
+  });
+  view.contentDOM.addEventListener("keydown", ({ key, defaultPrevented }) => {
+    if (key !== "Tab" || !defaultPrevented || timer !== undefined) return;
+
+    hint.textContent = text();
+    hint.hidden = false;
+    timer = setTimeout(() => (hint.hidden = true), HINT_MS);
+  });
 }
