@@ -5,6 +5,9 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// Moves focus to the previous or next button in the list when an arrow key is pressed.
+///
+/// The list is the ancestor with `data-roving`, or else the nearest list element. From a tab stop
+/// that contains buttons, Down leads to the first of them.
 pub fn move_focus(event: KeyboardEvent) {
     let back = match event.key().as_str() {
         "ArrowUp" | "ArrowLeft" => true,
@@ -12,10 +15,18 @@ pub fn move_focus(event: KeyboardEvent) {
         _ => return,
     };
     let Some(button) = event.target_dyn_into::<Element>() else { return };
-    let list = button.closest("ol, pre, dl").ok().flatten();
+    let closest = |selector| button.closest(selector).ok().flatten();
+    let list = closest("[data-roving]").or_else(|| closest("ol, pre, dl"));
     let Some(all) = list.and_then(|list| list.query_selector_all("button").ok()) else { return };
     let at = (0..all.length()).find(|at| all.item(*at).as_ref() == Some(button.as_ref()));
-    let next = at.and_then(|at| if back { at.checked_sub(1) } else { Some(at + 1) });
+    let next = match at {
+        Some(at) if back => at.checked_sub(1),
+        Some(at) => Some(at + 1),
+        None if event.key() == "ArrowDown" => {
+            (0..all.length()).find(|at| button.contains(all.item(*at).as_ref()))
+        }
+        None => None,
+    };
     if let Some(next) = next.and_then(|at| all.item(at)?.dyn_into::<HtmlElement>().ok()) {
         event.prevent_default();
         // Focusing a button can't fail.

@@ -298,7 +298,7 @@ const SHOWN: usize = 6;
 /// Renders a command and its output.
 #[component]
 fn CommandOutput(props: &CommandOutputProps) -> Html {
-    crate::language::use_language();
+    let bus = use_context::<Bus>().expect("the app provides the bus");
     let more = use_state(|| SHOWN);
     let entry = &props.entry;
     if entry.is_note {
@@ -319,15 +319,21 @@ fn CommandOutput(props: &CommandOutputProps) -> Html {
 
     let mut tables = TableFinder::default();
     let mut has_table = false;
+    let mut has_links = false;
     let mut blocks = Vec::new();
     for (i, block) in entry.blocks.iter().enumerate().skip(hidden) {
         let in_table = tables.classify(&block.pieces);
         has_table |= in_table.contains(&true);
+        has_links |= block.pieces.iter().any(|piece| piece.link.is_some());
         blocks.push(html! { <Rows key={entry.dropped / BLOCK_ROWS + i} block={block.clone()} {in_table} /> });
     }
 
+    // The arrow keys reach the links, from Follow if it's there. A table needs the focus to scroll.
+    let has_follow = entry.follow.is_some() && props.elsewhere.is_none() && !bus.diagnosis.is_off();
+    let is_tab_stop = has_table || (has_links && !has_follow);
+
     html! {
-        <div class={classes!(props.elsewhere.map(|_| "elsewhere"))}>
+        <div class={classes!(props.elsewhere.map(|_| "elsewhere"))} data-roving="" onkeydown={move_focus}>
             <div class={classes!("typed", entry.echo.then_some("echo"))}>
                 if entry.echo { { format!("# {} ", t!("web-terminal-equivalent")) } } else { { "$ " } }
                 { &entry.line }
@@ -343,7 +349,7 @@ fn CommandOutput(props: &CommandOutputProps) -> Html {
                 <div class="quiet">{ t!("web-terminal-dropped", rows = entry.dropped) }</div>
             }
             if !entry.blocks.is_empty() {
-                <pre onkeydown={Callback::from(move_focus)} tabindex={has_table.then_some("0")}
+                <pre tabindex={is_tab_stop.then_some("0")}
                     class={classes!(has_failed.then_some("failed"), has_table.then_some("columns"))}>
                     { for blocks }
                 </pre>

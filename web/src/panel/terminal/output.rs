@@ -95,7 +95,7 @@ fn linked(piece: &Piece, bus: Option<&Bus>) -> Html {
 
     let key = link.key.clone();
     let onclick = bus.act.reform(move |_: MouseEvent| Action::Select(Some(key.clone())));
-    html! { <button type="button" class="link" {onclick}>{ &piece.text }</button> }
+    html! { <button type="button" class="link" tabindex="-1" {onclick}>{ &piece.text }</button> }
 }
 
 #[cfg(test)]

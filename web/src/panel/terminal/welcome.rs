@@ -10,6 +10,7 @@ use super::input::remember;
 use crate::canvas::focus;
 use crate::page::{Bus, WindowSize, window_size};
 use crate::panel::guide_links;
+use crate::roving_tabindex::move_focus;
 
 /// Has `{id}` for each message. The style sheet shows only the first of its links.
 const TEMPLATE: &str = include_str!("../../../loader/welcome.html");
@@ -33,7 +34,7 @@ pub fn Welcome() -> Html {
             focus("#command");
         }
     });
-    html! { <div {onclick}>{ (*content).clone() }</div> }
+    html! { <div data-roving="" {onclick} onkeydown={move_focus}>{ (*content).clone() }</div> }
 }
 
 fn markup(has_guide: bool) -> String {
