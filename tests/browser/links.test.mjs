@@ -7,7 +7,7 @@ import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
 import { autosaved, keys, tabTo, toStage, transitionsEnded } from "./hands.mjs";
-import { alive, assertQuiet, close, open, play, podsOf, press, type, waitForOutline } from "./harness.mjs";
+import { alive, apply, assertQuiet, close, editorText, open, openTab, play, podsOf, press, type, waitForOutline } from "./harness.mjs";
 import { faults } from "./layout.mjs";
 
 after(close);
@@ -223,4 +223,31 @@ test("opening a link with slow programs can be canceled", async () => {
   await waitForOutline(page, "the default cluster runs", alive);
   assert.notEqual(fragment(page.url()), link.trim());
   await context.close();
+});
+
+test("the recipient has the manifest that the sender applied, and a problem's Edit goes to its field", async () => {
+  const manifest = [
+    "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: shop\n",
+    "apiVersion: v1\nkind: Service\nmetadata:\n  name: shop\nspec:\n  selector:\n    app: web\n  ports:\n    - port: 80\n      targetPort: 3000\n",
+  ].join("---\n");
+  const sender = await play();
+  await apply(sender.page, manifest);
+  await advanceUntil(sender.page, sender.page.locator(".tab-bar .problem-count"), { stepSeconds: 2 });
+  await press(sender.page, "Share");
+  const link = await linkOf(sender.page);
+  await press(sender.page, "Contents");
+  await sender.page.getByText("The recipient gets each manifest as you applied it").waitFor();
+  await sender.release();
+
+  const recipient = await open(fragment(link));
+  const { page } = recipient;
+  await advanceUntil(page, page.locator(".tab-bar .problem-count"), { stepSeconds: 2 });
+  await openTab(page, "Files");
+  await page.locator(".editor").getByText("shop.yaml").waitFor();
+  assert.equal(await editorText(page), manifest);
+
+  await openTab(page, "Details");
+  await press(page, "Edit (Service shop)");
+  await page.locator(".editor .cm-activeLine", { hasText: "targetPort: 3000" }).waitFor();
+  assertQuiet(recipient);
 });

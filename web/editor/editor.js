@@ -38,7 +38,7 @@ const CHANGE_MARGIN_PX = 100;
  * `ShownFile` and `FileView` in `crates/model/protocol/src/files.rs`, and `ScriptState` in `web/src/panel/editor.rs`.
  * @typedef {{path: string, text: string, saved?: string, has_conflict?: boolean, is_locked?: boolean, is_markdown?: boolean, download?: string, folder?: string,
  *   is_scene?: boolean, program?: {vim: boolean, command?: number, rc?: string, commands?: string[]}, callouts?: import("./callouts.js").Callout[]}} ShownFile
- * @typedef {{tabs: {path: string, is_edited: boolean}[], file?: ShownFile, revision: number, last_edit: number}} FileView
+ * @typedef {{tabs: {path: string, is_edited: boolean}[], file?: ShownFile, revision: number, last_edit: number, cursor?: {number: number, line: number}}} FileView
  * @typedef {{files: FileView, run: number, problems: import("./mistakes.js").Problem[], language: string, cursor?: {number: number, line: number}}} PageState
  */
 
@@ -87,6 +87,8 @@ export class Editor {
   problems = "[]";
   /** The number of the last cursor request that was followed. */
   cursorRequest = 0;
+  /** The same for the worker's requests, which it numbers anew in each run. */
+  objectCursorRequest = 0;
 
   /** @param {PageLink} link */
   constructor(link) {
@@ -165,6 +167,12 @@ export class Editor {
     if (state.cursor && state.cursor.number !== this.cursorRequest) {
       this.cursorRequest = state.cursor.number;
       this.goTo(state.cursor.line, 1, "center");
+    }
+
+    if (isOtherRun) this.objectCursorRequest = 0;
+    if (state.files.cursor && state.files.cursor.number !== this.objectCursorRequest) {
+      this.objectCursorRequest = state.files.cursor.number;
+      this.goTo(state.files.cursor.line, 1, "center");
     }
 
     if (this.takesFocus && file.path) {

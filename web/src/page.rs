@@ -49,7 +49,7 @@ pub use author::AuthorState;
 pub use bus::Bus;
 pub use class::ClassState;
 pub use dialog::{Dialog, DialogAction, DialogState, ShareState};
-pub use files::{Applied, CursorRequest, Draft, EditorState};
+pub use files::{Applied, Draft, EditorState};
 pub use layout::{Arrangement, Column, LayoutAction, LayoutState, Tab};
 pub use learn::LearnState;
 pub use lecture::{Deck, LectureState, Move, Position, SceneRun, Slide};

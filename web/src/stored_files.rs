@@ -6,6 +6,7 @@ use wasm_bindgen::closure::Closure;
 use yew::Callback;
 
 use crate::autosave::Autosave;
+use crate::query::is_figure;
 use crate::saved_runs::call;
 
 /// Loads or stores what a message from the worker asks for.
@@ -37,7 +38,9 @@ pub fn handle(message: &FileMessage, autosave: &Autosave, reply: &Callback<FileC
 }
 
 fn load(run_number: u32, autosave: &Autosave, reply: &Callback<FileCommand>) {
-    let restore = reply.reform(move |stored| FileCommand::Restore(run_number, stored));
+    let restore = reply.reform(move |stored| {
+        FileCommand::Restore(run_number, StoredFiles { is_for_figure: is_figure(), ..stored })
+    });
     let on_loaded = {
         let autosave = autosave.clone();
         let restore = restore.clone();

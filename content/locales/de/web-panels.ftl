@@ -133,6 +133,7 @@ web-traffic-totals = Clients haben { $all ->
     [one] 1 Anfrage
    *[other] { $all } Anfragen
 } gesendet; fehlgeschlagen: { $lost }.
+web-traffic-dry-runs = Auto-Reloads sind Probeläufe und zählen hier nicht.
 web-traffic-requests = Anfragen
 web-traffic-path = Weg der Anfrage
 web-traffic-empty = Öffne eine Adresse oder führe curl im Terminal aus. Ein Klick auf die Anfrage zeigt dann hier ihren Weg.

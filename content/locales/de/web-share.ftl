@@ -26,6 +26,7 @@ web-share-other-files = { $count ->
     [one] 1 weitere Datei
    *[other] { $count } weitere Dateien
 }
+web-share-applied = Der Empfänger erhält jedes Manifest so, wie du es im Editor angewendet hast, aber nach seinem ersten Objekt benannt.
 web-share-inputs = { $count ->
     [one] 1 Zeile, die du in ein laufendes Programm eingegeben hast, wird geteilt, auch wenn sie ein verborgenes Passwort ist.
    *[other] { $count } Zeilen, die du in laufende Programme eingegeben hast, werden geteilt, auch verborgene Passwörter.

@@ -133,6 +133,7 @@ web-traffic-totals = Clients have sent { $all ->
     [one] 1 request
    *[other] { $all } requests
 }; { $lost } failed.
+web-traffic-dry-runs = Auto-reloads are dry runs, and aren't listed or counted.
 web-traffic-requests = Requests
 web-traffic-path = Request path
 web-traffic-empty = Open an address, or run curl in the terminal. Then click the request here to see its path.

@@ -26,6 +26,7 @@ web-share-other-files = { $count ->
     [one] 1 other file
    *[other] { $count } other files
 }
+web-share-applied = The recipient gets each manifest as you applied it in Files, but named after its first object.
 web-share-inputs = { $count ->
     [one] 1 line that you typed into a running program is shared, even if it's a password that the terminal hid.
    *[other] { $count } lines that you typed into running programs are shared, even passwords that the terminal hid.

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{AppliedLine, FileMessage, FileView, Problem};
+use protocol::{AppliedLine, CursorRequest, FileMessage, FileView, Problem};
 use yew::AttrValue;
 
 use super::{Notice, Page, Tab};
@@ -27,15 +27,6 @@ impl EditorState {
         let has_arrived = *self.files.file.as_ref()?.text == *self.draft.text;
         has_arrived.then_some(CursorRequest { number: self.draft.number, line })
     }
-}
-
-/// A request to move the editor's cursor, which the editor follows once.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
-pub struct CursorRequest {
-    /// The number of the draft that makes the request.
-    pub number: u32,
-    /// The line, counted from 1.
-    pub line: u32,
 }
 
 /// Text to load into the editor.

@@ -9,8 +9,8 @@ use std::rc::Rc;
 use gloo_timers::callback::Interval;
 use i18n::t;
 use protocol::{
-    BrowserCommand, Choice, Command, EXTERNAL_CLIENT, FollowCommand, Key, Requests, TextElement,
-    TextNode, Trace, WebPage,
+    BrowserCommand, Choice, Command, EXTERNAL_CLIENT, FollowCommand, Key, Micros, Requests,
+    TextElement, TextNode, Trace, WebPage,
 };
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlInputElement};
@@ -21,7 +21,7 @@ use crate::field::Field;
 use crate::page::{Action, Bus};
 use crate::panel::follow::Follow;
 use crate::select::Select;
-use requests::{RequestList, RequestPath, involves, name_of};
+use requests::{RequestList, RequestPath, is_listed, name_of};
 
 /// The interval of auto-reload, in wall-clock milliseconds.
 const RELOAD_MS: u32 = 1_000;
@@ -58,6 +58,8 @@ pub struct BrowserProps {
     pub lesson_url: Option<AttrValue>,
     /// The requests from this tab and from the terminal, newest first.
     pub traces: Rc<VecDeque<Rc<Trace>>>,
+    /// The displayed time, if it's in the past. Later requests aren't listed.
+    pub rewound_to: Option<Micros>,
     /// The counts of all requests.
     pub requests: Requests,
     /// The selected Service or Pod, to which the list can be limited.
@@ -115,7 +117,7 @@ pub fn Browser(props: &BrowserProps) -> Html {
     }
 
     let limit = props.subject.as_ref().filter(|_| *is_limited);
-    let listed = props.traces.iter().filter(|trace| limit.is_none_or(|key| involves(trace, key)));
+    let listed = props.traces.iter().filter(|trace| is_listed(trace, limit, props.rewound_to));
     let traces: Vec<_> = listed.cloned().collect();
     let selected = match *shown {
         Shown::Request(id) => traces.iter().find(|trace| trace.id == id).cloned(),
@@ -159,6 +161,9 @@ pub fn Browser(props: &BrowserProps) -> Html {
                     <p class="quiet traces">{ t!("web-traffic-empty") }</p>
                 } else {
                     <RequestList {traces} selected={selected_id} {onselect} />
+                }
+                if page.is_some() {
+                    <p class="quiet request-note">{ t!("web-traffic-dry-runs") }</p>
                 }
             </section>
         </div>

@@ -9,7 +9,8 @@ use gloo_timers::callback::Timeout;
 use i18n::t;
 use js_sys::{Array, Function, Reflect};
 use protocol::{
-    AppliedLine, AuthorCommand, Command, FileCommand, FileView, FollowCommand, Problem,
+    AppliedLine, AuthorCommand, Command, CursorRequest, FileCommand, FileView, FollowCommand,
+    Problem,
 };
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::closure::Closure;
@@ -17,9 +18,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
 
 use crate::canvas::focus;
-use crate::page::{
-    Action, Applied, Bus, CursorRequest, Draft, LayoutAction, Notice, Tab, ToastAction,
-};
+use crate::page::{Action, Applied, Bus, Draft, LayoutAction, Notice, Tab, ToastAction};
 use crate::panel::follow::Follow;
 use crate::panel::tutorial;
 use crate::prompt::KeyRow;

@@ -18,6 +18,9 @@ pub fn review_contents(review: &Review) -> Html {
     html! {
         <>
             { review.contents.as_ref().map(link_contents).unwrap_or_default() }
+            if review.has_applied_manifests {
+                <p class="note">{ t!("web-share-applied") }</p>
+            }
             if review.lacks_lesson {
                 <p class="note">{ t!("web-gate-lacks-lesson") }</p>
             }

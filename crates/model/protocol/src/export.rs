@@ -76,6 +76,8 @@ pub struct Review {
     pub left_out: Vec<String>,
     /// Whether it has an applied text of unknown origin, which may be from one of those files after all.
     pub has_untraced_text: bool,
+    /// Whether it's a link or a shared file with manifests that were applied from the editor.
+    pub has_applied_manifests: bool,
     /// Whether it lacks its lesson's file, because that is locked.
     pub lacks_lesson: bool,
     /// The paths of the files that the user can take out of a link, sorted.

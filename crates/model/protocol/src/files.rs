@@ -73,6 +73,8 @@ pub enum FileCommand {
     MakeChange(u32),
     /// Shows the file with an object's manifest, and adds one if there is none.
     OpenObject(crate::Key),
+    /// Like [`FileCommand::OpenObject`], with the cursor on the field that makes the object fail.
+    OpenProblem(crate::Key),
     /// Asks for the [`FileMessage::SceneLink`] of a scene file. An invalid one gets its errors.
     LinkScene(String),
 }
@@ -105,6 +107,17 @@ pub struct FileView {
     pub revision: u32,
     /// The number of the last [`FileCommand::Edit`] that this view includes.
     pub last_edit: u32,
+    /// Where the object that was last opened is in the file in front.
+    pub cursor: Option<CursorRequest>,
+}
+
+/// A request to move the editor's cursor, which the editor follows once.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CursorRequest {
+    /// Tells the request from the previous one of the same sender.
+    pub number: u32,
+    /// The line, counted from 1.
+    pub line: u32,
 }
 
 /// An open file.
@@ -168,6 +181,8 @@ pub struct StoredFiles {
     pub legacy_files: Vec<(String, String)>,
     /// The folder that an earlier release stored without a run.
     pub legacy_folder: Option<FolderFiles>,
+    /// Whether the page is a figure, whose diagram an open file would cover. This isn't stored.
+    pub is_for_figure: bool,
 }
 
 /// The tabs and drafts of a run. Browsers store this, so its fields must stay readable.

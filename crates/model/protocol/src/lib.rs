@@ -71,8 +71,8 @@ pub use example::Example;
 pub use export::{Export, LinkChoices, LinkContents, Review};
 pub use field::Field;
 pub use files::{
-    Callout, EditorState, FileCommand, FileDraft, FileMessage, FileTab, FileView, FolderFiles,
-    SceneBookmark, ShownFile, StoredFiles,
+    Callout, CursorRequest, EditorState, FileCommand, FileDraft, FileMessage, FileTab, FileView,
+    FolderFiles, SceneBookmark, ShownFile, StoredFiles,
 };
 pub use follow::{FollowCommand, FollowState, Stop, StopInside};
 pub use futures::{FutureSide, Futures, FuturesCommand};

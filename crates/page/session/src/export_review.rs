@@ -129,6 +129,8 @@ impl<'a> Reviewer<'a> {
             self.add_replayed_output(run, &log, &choices.removed);
         }
 
+        self.review.has_applied_manifests =
+            log.iter().any(|entry| matches!(entry.command, Input::Apply(_)));
         self.review.removable = remove_files(&mut log, &choices.removed);
         if choices.removed.iter().any(|path| self.review.removable.contains(path)) {
             // The run will differ. Its outcomes still tell the recipient which commands do.

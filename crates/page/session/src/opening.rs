@@ -160,6 +160,10 @@ impl Host {
     /// Hands the run over to the user, once it has reached its opening time.
     pub(crate) fn finish_opening(&mut self, wall: f64) {
         let Some(run) = &mut self.run else { return };
+        // An answer link leaves this branch before the files are ready.
+        if run.pending_transcript.is_some() {
+            self.state.workspace.link_log = Some(run.live().log().to_vec());
+        }
         self.out.extend(run.take_transcript());
         self.out.extend(run.finish_opening());
         if std::mem::take(&mut run.pause_on_open) {

@@ -13,6 +13,7 @@
 //! user's own files, it gets only what [`private_files`] allows. The browser stores the other two
 //! layers beside the run.
 
+mod applied_manifests;
 mod commands;
 mod editor_requests;
 mod export;
@@ -36,7 +37,7 @@ use cluster::Cluster;
 use helm::Files;
 use history::BranchId;
 use i18n::t;
-use protocol::{EditorProgram, EditorState, FileDraft, FileTab};
+use protocol::{CursorRequest, EditorProgram, EditorState, FileDraft, FileTab};
 
 use crate::feed::micros;
 use crate::folder::Folder;
@@ -75,6 +76,12 @@ pub(crate) struct Workspace {
     generated: BTreeMap<String, String>,
     /// The matching file that [`Workspace::open_object`] last opened, by the object's key.
     matched: BTreeMap<String, String>,
+    /// The file in which an object was last opened, and the object's place in it.
+    cursor: Option<(String, CursorRequest)>,
+    /// The log of the link that the run came from, until its applied manifests are among the files.
+    pub link_log: Option<Vec<cluster::Entry>>,
+    /// Whether the page is a figure, which doesn't open those manifests.
+    is_for_figure: bool,
     last_edit: u32,
     sent: view::Sent,
 }

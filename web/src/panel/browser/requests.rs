@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{FollowCommand, Hop, Key, Outcome, Requests, StatusIcon, Trace};
+use protocol::{FollowCommand, Hop, Key, Micros, Outcome, Requests, StatusIcon, Trace};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -14,8 +14,13 @@ use crate::page::{Action, Bus};
 use crate::panel::follow::Follow;
 use crate::status_icon::Symbol;
 
+/// Returns whether a request was sent by the displayed time, and involves the object that limits the list.
+pub fn is_listed(trace: &Trace, limit: Option<&Key>, rewound_to: Option<Micros>) -> bool {
+    rewound_to.is_none_or(|now| trace.at <= now) && limit.is_none_or(|key| involves(trace, key))
+}
+
 /// Returns whether an object sent a request, or the request came to it.
-pub fn involves(trace: &Trace, key: &Key) -> bool {
+fn involves(trace: &Trace, key: &Key) -> bool {
     trace.from == *key
         || trace.services.contains(key)
         || trace.hops.iter().any(|hop| hop.key.as_ref() == Some(key))
@@ -163,7 +168,7 @@ fn hop_row(hop: &Hop, bus: &Bus) -> Html {
 mod tests {
     use super::*;
 
-    fn check(key: &str, expected: bool) {
+    fn request(at: Micros) -> Trace {
         let arrival = Hop {
             after: 0,
             place: "web-1".into(),
@@ -172,9 +177,9 @@ mod tests {
             outcome: Outcome::Passed,
             rules: Vec::new(),
         };
-        let trace = Trace {
+        Trace {
             id: 1,
-            at: 0,
+            at,
             from: "pod/default/client".into(),
             url: "http://web/".into(),
             ok: true,
@@ -183,8 +188,18 @@ mod tests {
             took: 0,
             hops: vec![arrival],
             services: vec!["service/default/web".into()],
-        };
-        assert_eq!(involves(&trace, &key.into()), expected, "{key}");
+        }
+    }
+
+    fn check(key: &str, expected: bool) {
+        assert_eq!(is_listed(&request(0), Some(&key.into()), None), expected, "{key}");
+    }
+
+    #[test]
+    fn a_rewind_hides_later_requests() {
+        assert!(!is_listed(&request(121), None, Some(104)));
+        assert!(is_listed(&request(104), None, Some(104)));
+        assert!(is_listed(&request(121), None, None));
     }
 
     #[test]

@@ -96,7 +96,7 @@ fn next_steps(problem: &ClusterProblem, bus: &Bus) -> Html {
 
     let (send, key) = (bus.send.clone(), problem.key.clone());
     let edit = bus.act.reform(move |_| {
-        send.emit(Command::Files(FileCommand::OpenObject(key.clone())));
+        send.emit(Command::Files(FileCommand::OpenProblem(key.clone())));
         focus(".editor .rich");
         Action::Layout(LayoutAction::Reveal(Tab::Files))
     });

@@ -67,6 +67,32 @@ fn a_workload_that_is_still_starting_is_named() {
 }
 
 #[test]
+fn a_failing_probe_is_listed_although_a_pod_of_the_previous_revision_is_pending() {
+    let manifest = |memory: &str| {
+        format!(
+            "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: httpbin}}\nspec:\n  \
+             selector: {{matchLabels: {{app: httpbin}}}}\n  template:\n    \
+             metadata: {{labels: {{app: httpbin}}}}\n    spec:\n      containers:\n      \
+             - name: httpbin\n        image: mccutchen/go-httpbin\n        \
+             resources: {{requests: {{memory: {memory}}}}}\n        \
+             readinessProbe: {{httpGet: {{path: /status/503, port: 8080}}}}\n"
+        )
+    };
+    let mut page = running();
+    page.send(Command::Apply { yaml: manifest("64Gi") });
+    page.until("a problem", |page| page.problems.total > 0);
+
+    // The rollout keeps the old Pod until the new one is ready, and that one still has time to start.
+    page.send(Command::Apply { yaml: manifest("64Mi") });
+    let text = output(&mut page, "sleep 15; kubectl get pods -l app=httpbin; problems");
+    assert!(text.contains("Pending") && text.contains("Running"), "{text}");
+    assert!(text.contains("their desired state:\n  - Deployment httpbin"), "{text}");
+
+    let text = output(&mut page, "sleep 30; problems");
+    assert!(text.contains("readiness probe") && text.contains("503"), "{text}");
+}
+
+#[test]
 fn every_way_of_calling_it_prints_the_pages_list() {
     let mut page = broken(BAD_IMAGE);
     for call in CALLS {

@@ -34,7 +34,12 @@ impl Host {
                 }
             }
             FileCommand::OpenObject(key) => {
-                if let Some(notice) = workspace.open_object(&key, run) {
+                if let Some(notice) = workspace.open_object(&key, &[], run) {
+                    self.notice(&notice);
+                }
+            }
+            FileCommand::OpenProblem(key) => {
+                if let Some(notice) = workspace.open_problem(&key, run) {
                     self.notice(&notice);
                 }
             }

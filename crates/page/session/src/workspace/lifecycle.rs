@@ -37,6 +37,7 @@ impl Workspace {
             return;
         }
         self.is_restored = true;
+        self.is_for_figure = stored.is_for_figure;
         self.sent.editor.clone_from(&stored.editor);
         self.folders.extend(stored.folders.into_iter().map(Folder::from));
         self.restore_downloaded_files(stored.downloads);

@@ -1,25 +1,58 @@
 //! Finds or adds the file in which the user edits a live object.
 
+use api::json::text_at;
 use base::Str;
-use diagnosis::FieldRef;
+use diagnosis::{FieldRef, Path};
 use editor::{Authored, ListingSource};
 use i18n::t;
+use protocol::CursorRequest;
 
 use super::Workspace;
 use crate::run::Run;
 
 impl Workspace {
+    /// Opens an object's file at the field that makes the object fail, if that is known.
+    #[inline(never)]
+    pub(super) fn open_problem(&mut self, key: &str, run: &Run) -> Option<String> {
+        let place = FieldRef::read(&run.cluster, key, "").ok()?;
+        let chain = diagnosis::findings(&run.cluster, &place);
+        let inputs = diagnosis::root_failure(&chain).map_or(&[][..], |failure| &failure.inputs);
+
+        let mut fields = Vec::new();
+        for input in inputs {
+            if input.is_of(place.kind, &place.key) {
+                fields.push(input.path.clone());
+            } else if input.kind.kind == "Pod" {
+                fields.push(Path::default().field("spec").field("template").then(&input.path));
+            }
+        }
+        self.open_object(key, &fields, run)
+    }
+
+    /// Opens an object's file, with the cursor on the first of `fields` that the file has, or else on
+    /// the object's first line. Returns the notice of [`Workspace::open_file_of`].
+    #[inline(never)]
+    pub(super) fn open_object(&mut self, key: &str, fields: &[Path], run: &Run) -> Option<String> {
+        let place = FieldRef::read(&run.cluster, key, "").ok()?;
+        let notice = self.open_file_of(key, &place, run);
+
+        let path = self.editor.front.clone();
+        if let Some(line) = self.read(&path, run).and_then(|text| line_of(&text, &place, fields)) {
+            let number = self.cursor.as_ref().map_or(1, |(_, last)| last.number + 1);
+            self.cursor = Some((path, CursorRequest { number, line: line as u32 }));
+        }
+        notice
+    }
+
     /// Opens the file that matches an object, or else the one named after it. That one is brought up to
     /// date unless the user's text would be lost, in which case this returns a notice.
-    #[inline(never)]
-    pub(super) fn open_object(&mut self, key: &str, run: &Run) -> Option<String> {
-        let place = FieldRef::read(&run.cluster, key, "").ok()?;
+    fn open_file_of(&mut self, key: &str, place: &FieldRef, run: &Run) -> Option<String> {
         let object = Authored::of(&place.get(&run.cluster)?);
         let source = ListingSource {
             current: Some(object.clone()),
             other: Some(object.clone()),
             is_preview: false,
-            files: self.files_naming(&place, run),
+            files: self.files_naming(place, run),
             hides_values: false,
         };
         let listing = source.list();
@@ -33,7 +66,7 @@ impl Workspace {
         // A file that has stopped matching stays the object's file, because it can have unapplied edits.
         let path = match self.matched.get(key) {
             Some(path) if source.files.iter().any(|(it, _)| it.as_str() == path) => path.clone(),
-            _ => file_name(&place),
+            _ => file_name(place),
         };
         let Some(existing) = self.read(&path, run) else {
             self.add(&path, text.clone(), run);
@@ -62,6 +95,23 @@ impl Workspace {
         yaml.filter(|(_, text)| text.contains(place.kind.kind) && text.contains(&*place.key.name))
             .collect()
     }
+}
+
+/// Returns the line of the first of an object's `fields` that `text` has, or else the object's first line.
+fn line_of(text: &str, place: &FieldRef, fields: &[Path]) -> Option<usize> {
+    let documents = manifest::parse(text).ok()?;
+    let document = documents.iter().find(|document| {
+        let namespace = text_at(&document.value, &["metadata", "namespace"]);
+        text_at(&document.value, &["kind"]) == place.kind.kind
+            && text_at(&document.value, &["metadata", "name"]) == place.key.name.as_str()
+            && (namespace.is_empty() || namespace == place.key.namespace.as_str())
+    })?;
+
+    let located = fields.iter().find_map(|field| {
+        let path = field.by_index(&document.value)?;
+        document.locate(&path.to_string()).filter(|located| located.exact)
+    });
+    Some(located.map_or(document.line(), |located| located.mark().line))
 }
 
 /// Returns `service-web.yaml`, or `service-web_shop.yaml` in the namespace `shop`.

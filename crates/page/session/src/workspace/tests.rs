@@ -595,6 +595,34 @@ fn an_object_has_one_file_that_follows_it_unless_edits_would_be_lost() {
     assert!(text.contains("coat: third") && text.contains("green"), "{text}");
 }
 
+/// Applies a file with one mistake, and checks the line to which an Edit of `key` moves the cursor.
+fn check_cursor(mistake: [&str; 2], edit: fn(String) -> FileCommand, key: &str, expected: &str) {
+    const SHOP: &str = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: shop}\nspec:\n  \
+        selector: {matchLabels: {app: shop}}\n  template:\n    metadata: {labels: {app: shop}}\n    \
+        spec:\n      containers:\n      - name: shop\n        image: nginx\n---\n\
+        apiVersion: v1\nkind: Service\nmetadata: {name: shop}\nspec:\n  selector: {app: shop}\n  \
+        ports:\n  - port: 80\n    targetPort: 80\n";
+    let mut page = scenario();
+    let text = SHOP.replace(mistake[0], mistake[1]);
+    page.file(FileCommand::Add { name: String::new(), text });
+    page.prints("kubectl apply -f shop.yaml");
+    page.until("a problem", |page| page.problems.total > 0);
+
+    page.file(edit(key.into()));
+    let line = page.files.cursor.unwrap().line as usize;
+    assert_eq!(page.front().path, "shop.yaml");
+    assert_eq!(page.front().text.lines().nth(line - 1).unwrap().trim(), expected);
+}
+
+#[test]
+fn a_problems_edit_goes_to_the_field_and_an_objects_edit_to_the_object() {
+    let (service, deployment) = ("service/default/shop", "deployment/default/shop");
+    let port = ["targetPort: 80", "targetPort: 3000"];
+    check_cursor(port, FileCommand::OpenProblem, service, "targetPort: 3000");
+    check_cursor(port, FileCommand::OpenObject, service, "apiVersion: v1");
+    check_cursor(["nginx", "ngnix"], FileCommand::OpenProblem, deployment, "image: ngnix");
+}
+
 #[test]
 fn edit_returns_to_the_users_unapplied_edits_after_the_object_has_changed() {
     let edit = FileCommand::OpenObject("configmap/default/paint".into());

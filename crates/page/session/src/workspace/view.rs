@@ -21,6 +21,8 @@ pub(super) struct Sent {
     disk: Files,
     /// The length of the log when `editor` was sent.
     log_length: usize,
+    /// The length of the log when a link's manifests were opened, while they aren't stored.
+    pub unstored_since: Option<usize>,
     /// Whether the view shouldn't wait for the next periodic refresh.
     pub is_outdated: bool,
 }
@@ -47,6 +49,11 @@ impl Workspace {
     pub fn update_view(&mut self, run: &Run, lesson: Option<&LessonState>) -> Option<Message> {
         self.reconcile(run);
         self.follow_repositories(run);
+        if let Some(log) = self.link_log.take()
+            && !self.is_for_figure
+        {
+            self.open_applied_manifests(&log, run);
+        }
         if run.suspended.is_none() {
             self.follow_waiting_commands(run);
             lesson.into_iter().for_each(|lesson| self.follow_step(lesson, run));
@@ -63,12 +70,14 @@ impl Workspace {
     /// Returns the tabs and drafts to store, if they have changed since the last call.
     pub fn take_editor_change(&mut self, run: &Run) -> Option<EditorChange> {
         let editor = self.stored_editor();
-        if editor == self.sent.editor {
+        let log_length = run.live().log().len();
+        let is_due = self.sent.unstored_since.is_some_and(|length| length != log_length);
+        if editor == self.sent.editor && !is_due {
             return None;
         }
-        self.sent.editor.clone_from(&editor);
 
-        let log_length = run.live().log().len();
+        self.sent.editor.clone_from(&editor);
+        self.sent.unstored_since = None;
         Some(EditorChange {
             message: Message::Files(FileMessage::StoreEditor(editor)),
             has_log_changed: std::mem::replace(&mut self.sent.log_length, log_length) != log_length,
@@ -86,7 +95,9 @@ impl Workspace {
         let has_changed = disk != self.sent.disk || self.stored_editor() != self.sent.editor;
         self.sent.disk = disk;
 
+        let cursor = self.cursor.as_ref().filter(|(path, _)| *path == self.editor.front);
         FileView {
+            cursor: cursor.map(|(_, cursor)| *cursor),
             tabs: self.editor.tabs.clone(),
             file: Some(self.front(run)),
             revision: self.sent.view.revision.wrapping_add(has_changed.into()),
