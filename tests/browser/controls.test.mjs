@@ -60,7 +60,7 @@ test("the first screen has at most 25 controls, apart from the diagram's handles
 test("the playground has at most 70 fixed controls outside dialogs", async (t) => {
   const { page } = await play("", LAPTOP);
   const names = new Set();
-  const collect = async () => (await controlNames(page, `${DIAGRAM}, ${ENTRIES}`)).forEach((name) => names.add(name.replace(/\s*\d+$/, "")));
+  const collect = async () => (await controlNames(page, `${DIAGRAM}, ${ENTRIES}`)).forEach((name) => names.add(name.replace(/\s*\d+$| Deployment web$/, "")));
   const collectWithMenus = async () => {
     await collect();
     for (const menu of await page.locator("details.menu > summary:visible").all()) {

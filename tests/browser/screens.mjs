@@ -77,7 +77,7 @@ const SCREENS = {
     await present(page);
   },
   teach: async (page) => {
-    await page.keyboard.press("Escape");
+    await page.goBack();
     await press(page, "Teach");
   },
   learn: (page) => press(page, "Learn"),

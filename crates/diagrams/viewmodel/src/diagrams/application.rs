@@ -17,8 +17,8 @@ mod services;
 pub(super) mod wiring;
 pub(super) mod workloads;
 
-use base::{BTreeMap, Instant, Str};
-use diagnosis::problems::Target;
+use base::{BTreeMap, BTreeSet, Instant, Str};
+use diagnosis::problems::{Group, Target};
 use diagnosis::verdict::PodCounts;
 use i18n::t;
 use protocol::model::application::{MapItem, Role, needs_tiles};
@@ -215,10 +215,13 @@ fn items(cx: &DiagramContext<'_>, mut nodes: Vec<Node>, mut wiring: Option<Wirin
         sums.overflow.failing += failing;
     }
 
-    for problem in cx.problems.all() {
-        if let Target::Object(object) = &problem.target
-            && let Some(slot) = namespaces.get(object.namespace().as_str())
-        {
+    // Details lists the problems that have one cause as one.
+    for group in Group::all(cx.problems.all()) {
+        let slots = group.problems().filter_map(|problem| match &problem.target {
+            Target::Object(object) => namespaces.get(object.namespace().as_str()).copied(),
+            _ => None,
+        });
+        for slot in &slots.collect::<BTreeSet<usize>>() {
             totals[*slot].problems += 1;
         }
     }

@@ -14,6 +14,7 @@ type BoardCheck = fn(State<'_>, View, &Board) -> Check;
 pub const CHECKS: &[(&str, BoardCheck)] = &[
     ("the summary is the problem", summary_is_problem),
     ("a card with a problem is marked", cards_are_marked),
+    ("a namespace counts only listed problems", namespaces_count_listed_problems),
     ("Pods and nodes have the Cluster diagram's icons", icons_agree),
     ("a working arrow has an endpoint", arrows_have_endpoints),
     ("Pods by status", status_counts),
@@ -46,6 +47,16 @@ fn cards_are_marked(state: State<'_>, _: View, board: &Board) -> Check {
         if let Some(problem) = problems.find(|problem| problem.key == item.key) {
             let title = Text::parse(&problem.title).english;
             ensure(card.problem.is_some(), format_args!("Problems lists {}: {title}", item.key))?;
+        }
+    }
+    Ok(())
+}
+
+fn namespaces_count_listed_problems(state: State<'_>, _: View, board: &Board) -> Check {
+    let total = state.shown.problems.total;
+    for item in board.items() {
+        if let Model::Application(MapItem::Namespace { failing, .. }) = item.model {
+            ensure(failing <= total, format_args!("{} has {failing} of {total}", item.key))?;
         }
     }
     Ok(())
