@@ -37,20 +37,19 @@ fn expect(page: &mut Page, line: &str, want: &str) {
     assert_eq!(layout_errors("", page.view, &page.board), [""; 0]);
 }
 
-/// Asserts at every size that `key` is drawn, and that the drawn items of `kind` and the "+N more"
-/// label add up to `total`.
+/// Asserts at every size that `key` is drawn, and that the drawn items of `kind` and their
+/// counts add up to `total`.
 fn assert_drawn(page: &Page, key: &str, kind: Kind, total: usize) {
     for size in SIZES {
         let scene = layout(page.view, &page.board, size);
         let drawn: Vec<&Item> =
             scene.items().map(|item| &**item).filter(|item| item.kind == kind).collect();
         assert!(drawn.iter().any(|item| item.key == key), "{key} isn't drawn at {}", size.w);
-        let buttons = scene.figures().filter_map(|figure| figure.overflow.as_ref());
         let name = format!("{kind:?}");
         let counts = |more: &&protocol::Overflow| {
             page.view == protocol::View::NetworkPolicies || more.listing.kind == name
         };
-        let hidden: u32 = buttons.filter(counts).map(|more| more.hidden).sum();
+        let hidden: u32 = scene.counts().filter(counts).map(|more| more.hidden).sum();
         assert_eq!(drawn.len() + hidden as usize, total, "at {}", size.w);
     }
 }
