@@ -7,6 +7,7 @@ import { createServer } from "node:http";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { needsRelease } from "./build.mjs";
+import { advanceUntil } from "./clock.mjs";
 import { autosaved } from "./hands.mjs";
 import { baseUrl, close, newProfile, open, openTab, play, press, type, violations } from "./harness.mjs";
 import { lessonFile } from "./lesson-files.mjs";
@@ -71,7 +72,8 @@ for (const { name, line, output } of NEEDED_FILES) {
 
     await reload(page);
     await type(page, `kubectl get configmap mine -o name && ${line}`);
-    await printed(page, output);
+    // The command is entered while the run still opens, so it starts after the time that an input gets.
+    await advanceUntil(page, page.locator(".terminal pre", { hasText: output }));
   });
 }
 
