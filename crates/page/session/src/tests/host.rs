@@ -19,11 +19,12 @@ fn autosave_during_a_link_replay_keeps_the_whole_log() {
     let mut page = Page::open(Start::Default);
     page.run("kubectl create deployment own --image=nginx");
     page.send(Command::Share { from_start: false });
-    let log = |fragment: &str| match parse_fragment(fragment) {
-        Ok(Fragment::Share(share)) => {
-            crate::saving::Attachments::split(&share.log).unwrap().0.to_string()
+    let log = |fragment: &str| {
+        let (link, _) = crate::saving::Attachments::split(fragment).unwrap();
+        match parse_fragment(&link) {
+            Ok(Fragment::Share(share)) => share.log,
+            _ => panic!("no link: {fragment}"),
         }
-        _ => panic!("no link: {fragment}"),
     };
     let mut host = Host::default();
     let start = Start::Share(page.fragment.clone());

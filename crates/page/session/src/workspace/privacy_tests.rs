@@ -68,7 +68,13 @@ fn check(line: &str, output: &str, expected: &[&str]) {
 
     let (_, contents) = page.shared();
     let expected: Vec<String> = expected.iter().map(|path| format!("app/{path}")).collect();
-    assert_eq!([contents.credentials, contents.files].concat(), expected, "{line}");
+    let mut places = [contents.credentials, contents.files].concat();
+
+    // The link's replay prints a password again, so the review names the output too.
+    let output_place = places.iter().position(|place| place == "The terminal's output");
+    assert_eq!(output_place.is_some(), output.contains("DB_PASS"), "{line}");
+    places.retain(|place| place != "The terminal's output");
+    assert_eq!(places, expected, "{line}");
 }
 
 #[test]
