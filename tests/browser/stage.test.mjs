@@ -136,7 +136,7 @@ test("a drawing is made larger, dragged, and fits again", async () => {
   await page.mouse.up();
   assert.equal(await frame.evaluate((frame) => frame.scrollLeft), before + 100);
   assert.equal(await page.locator(".drawing .ring").count(), 0, "a drag selects nothing");
-  await diagramOption(page, "200%");
+  await diagramOption(page, "Zoom to fit");
   await keys(page, "Escape");
   await times(1);
   await page.mouse.move(1000, 300);

@@ -35,10 +35,10 @@ test("read gets the next line, and a hidden one is never displayed", async () =>
   assertQuiet(opened);
 });
 
-test("a manifest that is pasted at an empty prompt is applied, and not run as commands", async () => {
+test("a manifest that is pasted at an empty prompt opens in Files", async () => {
   const { page } = await play();
   await page.evaluate(() => navigator.clipboard.writeText("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: pasted}\n"));
   await page.locator("#command").press("ControlOrMeta+v");
-  await page.getByText("configmap/pasted created").first().waitFor();
+  await page.locator("#dock-editor .cm-line", { hasText: "name: pasted" }).waitFor();
   assert.equal(await page.locator("#command").inputValue(), "");
 });
