@@ -1,7 +1,6 @@
 // @ts-check
 // Find, from the first screen.
 
-import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { diagram, keys, more } from "./hands.mjs";
 import { assertQuiet, close, play } from "./harness.mjs";

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { present } from "./hands.mjs";
-import { assertQuiet, close, play, press, type } from "./harness.mjs";
+import { assertQuiet, close, play, type } from "./harness.mjs";
 
 after(close);
 

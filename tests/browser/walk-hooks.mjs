@@ -93,7 +93,7 @@ export function findControls() {
   const KINDS = {
     prompt: "#command, #present-command",
     select: "select",
-    slider: "input[type=range], [role=slider], [role=separator][tabindex], .divider",
+    slider: "input[type=range], [role=slider], [role=separator][tabindex], button.divider",
     field: "textarea, [contenteditable=true], input:not([type=checkbox], [type=radio], [type=file], [type=submit])",
     handle: ".handles button",
     shape: ".drawing [data-key]",

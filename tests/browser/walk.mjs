@@ -56,7 +56,7 @@ const MESSAGES = readMessages();
 /** The names of the controls that lead toward the playground, the most direct first. */
 const EXITS = [
   ...["web-visit-back", "web-author-back", "web-follow-exit", "web-exam-end"],
-  ...["web-header-playground", "web-header-learn"],
+  ...["web-header-playground", "web-header-learn", "web-header-teach"],
 ].flatMap((id) => MESSAGES.get(id));
 
 /** Returns the first line of every message in each language, by ID. */

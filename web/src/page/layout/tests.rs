@@ -1,3 +1,5 @@
+//! Which panes each arrangement shows, and what may change that.
+
 use protocol::{Futures, ProblemList, TimeMessage};
 
 use super::Tab::{Browser, Details, Diagram, Files, History, Terminal, Text};
