@@ -20,6 +20,7 @@ export const GUIDE_PICTURES = {
       await run(page, "kubectl rollout status statefulset/cafe-db && kubectl rollout status deployment/cafe-api", "successfully rolled out");
 
       await visitCafe(page);
+      await diagram(page, "Service");
     },
   },
   "building-images": {
