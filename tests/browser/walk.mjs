@@ -243,11 +243,18 @@ class Walk {
     const click = ({ x, y }) => page.mouse.click(x, y);
     const [right, down] = ["x", "y"].map((axis) => Math.round((2 * this.#random(label + axis) - 1) * DRAG_PIXELS_MAX));
     const drag = async ({ x, y }) => {
+      // Playwright's own drag waits for a script in every frame, and the Browser tab's frame runs none.
+      const devtools = await page.context().newCDPSession(page);
+      const send = (type, share) =>
+        devtools.send("Input.dispatchMouseEvent", { type, x: x + share * right, y: y + share * down, button: "left", buttons: type === "mouseReleased" ? 0 : 1, clickCount: 1 });
+
       await page.mouse.move(x, y);
-      await page.mouse.down();
-      await page.mouse.move(x + right, y + down, { steps: 2 });
+      await send("mousePressed", 0);
+      await send("mouseMoved", 0.5);
+      await send("mouseMoved", 1);
       await this.settle();
-      await page.mouse.up();
+      await send("mouseReleased", 1);
+      await devtools.detach();
     };
     const enter = (text) => async (target) => {
       await click(target);

@@ -148,7 +148,7 @@ fn node_and_route_items(
     let world = inside.cx.world;
     let nodes = t!("cloud-nodes", count = world.count("Node"));
     let mut items = vec![
-        controller("node", t!("cloud-node-controller"), Role::Node),
+        controller("node", t!("cloud-controller-of-nodes"), Role::Node),
         objects("nodes", &nodes, Role::Node, t!("cloud-node-fields")),
     ];
 
