@@ -56,6 +56,7 @@ async function askAndAnswer(use, fill) {
   const back = await open(fragment(answer));
   const answered = back.page.getByRole("region", { name: "Answer", exact: true });
   await answered.getByText("A typo in the selector.").waitFor();
+  await back.page.getByText("Commands of the answer").waitFor();
   assert.match(await back.page.locator(".terminal").innerText(), /Commands of the answer\s+\$ kubectl/);
   await back.page.locator(".twin").waitFor();
   assertQuiet(back);
