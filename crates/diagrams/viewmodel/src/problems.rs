@@ -1,4 +1,4 @@
-//! Keeps the Problems panel, the summaries and the picker's marks up to date with what
+//! Keeps the list of problems, the summaries and the picker's marks up to date with what
 //! `diagnosis` finds.
 //!
 //! Ready Pods cost nothing, because only the others are tracked. Large scans are spaced out, and

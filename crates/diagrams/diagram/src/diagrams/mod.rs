@@ -115,7 +115,7 @@ pub fn layout(view: View, board: &Board, size: Size) -> Scene {
     let place = if absent::object(board).is_some() { absent::layout } else { place };
     let mut scene = arrange(view, board, size, place);
 
-    // Problems has the cause too, so it gives way if that keeps the diagram from scrolling.
+    // Details has the cause too, so it gives way if that keeps the diagram from scrolling.
     if scene.h > size.h && scene.has_footer && !board.answer.why.is_empty() {
         let mut brief = board.clone();
         std::rc::Rc::make_mut(&mut brief.answer).why.clear();

@@ -12,7 +12,7 @@ use crate::style::T12;
 use crate::text::width_of;
 
 /// The height that the caption takes from a layout.
-pub const CAPTION_H: f64 = 14.0;
+const CAPTION_H: f64 = 14.0;
 const ICON: f64 = 13.0;
 const GAP: f64 = 5.0;
 

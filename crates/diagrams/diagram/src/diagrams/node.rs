@@ -18,7 +18,7 @@ use crate::shapes::{
     ASKED, CONTROL_H, Control, Look, PillStyle, REGION_RADIUS, is_muted, small_button_width,
 };
 use crate::style::{Anchor, Ink, T12, T13, T15};
-use crate::text::width_of;
+use crate::text::{fitting_style, width_of};
 
 /// The height of a line with only the name and the status, in a node of usual and of minimum size.
 const LINE_H: f64 = 30.0;
@@ -26,7 +26,7 @@ const SMALL_LINE_H: f64 = 22.0;
 /// The height of a base that has space for the status below the name.
 const TWO_LINES_H: f64 = 38.0;
 /// From this height, a node has wider margins and larger components.
-const ROOMY_FROM_H: f64 = 190.0;
+pub const ROOMY_FROM_H: f64 = 190.0;
 const BUTTON_H: f64 = 26.0;
 /// The widths from which the base has the Cordon button's knob, and also its label.
 const KNOB_FROM_W: f64 = 100.0;
@@ -226,14 +226,13 @@ fn draw_two_lines(painter: &mut Painter, node: &Item, area: Area) {
         text = area;
     }
 
-    let fitting =
-        [T15.bold(), T13.bold()].into_iter().find(|it| width_of(&node.label, *it) <= text.w);
     let status = text.centered(text.w, 14.0).moved(0.0, 8.0);
     let shapes_before = painter.shapes.len();
     draw_status(painter, node, status, Anchor::Left);
 
     let name_y = if painter.shapes.len() > shapes_before { y - 7.5 } else { y };
-    painter.name((text.x, name_y), text.w, &node.label, fitting.unwrap_or(T12.bold()));
+    let style = fitting_style(&node.label, text.w, &[T15.bold(), T13.bold(), T12.bold()]);
+    painter.name((text.x, name_y), text.w, &node.label, style);
 }
 
 /// Draws a node's problem, or else how much it runs, if that fits.

@@ -132,11 +132,12 @@ pub fn is_system(item: &Item) -> bool {
     }
 }
 
-/// Returns whether a Pod belongs to the system and needs no attention. It's then pale, and has no knob.
-pub fn is_muted(pod: &Item) -> bool {
-    is_system(pod)
-        && pod.state.mark != StatusIcon::Off
-        && Look::of_problem(pod.state.mark) == Look::Normal
+/// Returns whether a Pod or a Service belongs to the system and needs no attention. Such a Pod is
+/// pale, and has no knob.
+pub fn is_muted(item: &Item) -> bool {
+    is_system(item)
+        && item.state.mark != StatusIcon::Off
+        && Look::of_problem(item.state.mark) == Look::Normal
 }
 
 fn is_leaving(pod: &Item) -> bool {

@@ -221,8 +221,8 @@ fn items(cx: &DiagramContext<'_>, mut nodes: Vec<Node>, mut wiring: Option<Wirin
             Target::Object(object) => namespaces.get(object.namespace().as_str()).copied(),
             _ => None,
         });
-        for slot in &slots.collect::<BTreeSet<usize>>() {
-            totals[*slot].problems += 1;
+        for slot in slots.collect::<BTreeSet<usize>>() {
+            totals[slot].problems += 1;
         }
     }
 

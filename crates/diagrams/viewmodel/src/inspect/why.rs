@@ -1,4 +1,4 @@
-//! The inspector's Why? tab: describes an object's state, and adds what `diagnosis` found.
+//! Describes an object's state for Details, and adds what `diagnosis` found.
 
 mod states;
 mod workloads;

@@ -38,8 +38,9 @@ pub struct Network<'a> {
     clients: Option<&'a Rc<Item>>,
     /// The width of the external clients, including the gap after them.
     clients_w: f64,
-    /// The Services that get a card if there is space, and the count of the system's.
+    /// The Services that get a card if there is space.
     services: Slots<'a>,
+    /// The count of the system Services.
     system: Option<SystemCount<'a>>,
     /// The width of that count, at the right end of the row.
     system_w: f64,

@@ -35,13 +35,13 @@ const STACKED_GAP: f64 = 6.0;
 const COMPONENT_H: f64 = 20.0;
 const COMPONENT_GAP: f64 = 4.0;
 const COMPONENT_W_MAX: f64 = 76.0;
-/// Limits their width together in a node's header.
+/// The greatest width of both together, in a node's header.
 const HEADER_W_MAX: f64 = 240.0;
-/// Below this height and from this width, a node has the count of its system Pods in its header.
-const COUNT_IN_HEADER: (f64, f64) = (190.0, 270.0);
-/// Otherwise, the least height of its Pods at which the count gets a line below them.
+/// The width from which a low node has the count of its system Pods in its header.
+const COUNT_IN_HEADER_FROM_W: f64 = 270.0;
+/// The height of a node's Pods from which that count can have a line below them.
 const COUNT_BELOW_FROM_H: f64 = 56.0;
-/// Otherwise, the least width at which the count is beside them. A smaller node has a dot for each.
+/// Their width from which it can be beside them. A node with no place for it has a dot for each Pod.
 const COUNT_BESIDE_FROM_W: f64 = 170.0;
 
 /// The drawn nodes.
@@ -104,8 +104,7 @@ pub fn draw<'a>(
         true => Components::InHeader,
         false => Components::Hidden,
     };
-    let is_drawn = |pod: &Item| board.shows_system || !system.is_countable(pod);
-    let demand = PillDemand::of_nodes(board, &nodes, &is_drawn);
+    let demand = PillDemand::of_nodes(board, &nodes, &|pod| system.is_drawn(pod));
     let has_counts = board.items().any(|item| item.kind == Kind::Pod && system.is_countable(item));
     let style = NodeStyle { components, demand, system, has_counts };
 
@@ -210,7 +209,7 @@ fn draw_node<'a>(
     let row_w = widths.iter().sum::<f64>() + COMPONENT_GAP * (widths.len() as f64 - 1.0);
 
     let mut node_box = NodeBox::new(tile);
-    let is_low_and_wide = tile.h < COUNT_IN_HEADER.0 && tile.w >= COUNT_IN_HEADER.1;
+    let is_low_and_wide = tile.h < node::ROOMY_FROM_H && tile.w >= COUNT_IN_HEADER_FROM_W;
     let mut count_area = None;
     let row = match style.components {
         Components::InBase => node_box.reserve_in_base(row_w).centered(row_w, COMPONENT_H),

@@ -48,13 +48,16 @@ impl<'a> SystemFilter<'a> {
         is_muted(item) && !is_asked_for
     }
 
+    /// Returns whether an object is drawn, instead of only counted.
+    pub fn is_drawn(self, item: &Item) -> bool {
+        self.shows_all || !self.is_countable(item)
+    }
+
     /// Removes the objects that are only counted from the Pods of a node, or from the Services.
     pub fn count(self, slots: &mut Slots<'a>, node: Option<&'a Item>) -> Option<SystemCount<'a>> {
         let items = slots.iter().flatten().map(|item| &***item);
         let objects: Vec<&Item> = items.filter(|item| self.is_countable(item)).collect();
-        if !self.shows_all {
-            slots.retain(|slot| slot.is_none_or(|item| !self.is_countable(item)));
-        }
+        slots.retain(|slot| slot.is_none_or(|item| self.is_drawn(item)));
         (!objects.is_empty()).then_some(SystemCount { node, objects, are_drawn: self.shows_all })
     }
 }
