@@ -58,9 +58,28 @@ pub struct Frame<'a> {
     open_chip: Option<Area>,
 }
 
+/// Where a frame has its controls.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Controls {
+    /// In a row below the body, unless the pane is low and wide.
+    InRowIfPossible,
+    /// Beside the strip, which leaves that row to the body.
+    BesideStrip,
+}
+
 impl<'a> Frame<'a> {
     /// Draws the strip and the controls.
     pub fn new(scene: &mut Scene, view: View, board: &'a Board, size: Size) -> Frame<'a> {
+        Frame::with_controls(scene, view, board, size, Controls::InRowIfPossible)
+    }
+
+    fn with_controls(
+        scene: &mut Scene,
+        view: View,
+        board: &'a Board,
+        size: Size,
+        controls: Controls,
+    ) -> Frame<'a> {
         let item = board.item(FRAME);
         let model = match item.map(|item| &item.model) {
             Some(Model::Frame(model)) => (**model).clone(),
@@ -80,7 +99,8 @@ impl<'a> Frame<'a> {
         let is_running = model.components.iter().all(|it| it.view != view || it.is_running);
         let mut frame = Frame { body, is_running, board, item, model, whole, open_chip: None };
 
-        let strip = if whole.h >= TALL_FROM || whole.w < WIDE_FROM {
+        let suits_row = whole.h >= TALL_FROM || whole.w < WIDE_FROM;
+        let strip = if controls == Controls::InRowIfPossible && suits_row {
             let (row, body) = body.split_bottom(ROW_H, GAP);
             frame.body = body;
             frame.draw_control_row(scene, row);

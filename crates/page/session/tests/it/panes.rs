@@ -32,8 +32,11 @@ pub const PANES: [Pane; 7] = [
 ];
 
 /// The diagrams whose parts, one above the other, need more than the height of [`PHONE`].
-const TALLER_THAN_PHONE: [View; 6] =
-    [View::AllNodes, View::Ingress, View::Etcd, View::Controllers, View::Cloud, View::KubeProxy];
+const TALLER_THAN_PHONE: [View; 5] =
+    [View::AllNodes, View::Ingress, View::Controllers, View::Cloud, View::KubeProxy];
+
+/// How many times as high as that pane they may be, so that one swipe reaches their end.
+const PHONE_HEIGHTS_MAX: f64 = 1.5;
 
 /// The share of a pane's width and height that a drawing must span.
 const SPAN_MIN: (f64, f64) = (0.8, 0.7);
@@ -75,9 +78,13 @@ impl Pane {
                 (span.0 < SPAN_MIN.0 || span.1 < SPAN_MIN.1)
                     .then(|| format!("spans only {span:.2?}")),
             );
-            let may_scroll = self.size == PHONE.size && TALLER_THAN_PHONE.contains(&view);
-            if !scene.fits(self.size, scale) && !may_scroll {
-                errors.push("needs scrolling".into());
+
+            let mut space = self.size;
+            if self.size == PHONE.size && TALLER_THAN_PHONE.contains(&view) {
+                space.h *= PHONE_HEIGHTS_MAX;
+            }
+            if !scene.fits(space, scale) {
+                errors.push(format!("needs scrolling beyond {}x{}", space.w, space.h));
             }
         }
         errors.iter().map(|error| format!("in the {} pane: {error}", self.name)).collect()

@@ -13,9 +13,10 @@ use protocol::{HandleKind, Item, Model, StatusIcon, View};
 
 use self::grid::Grid;
 use super::wrapped::{draw_lines, height_of, wrap};
-use super::{Frame, WIDE_FROM};
+use super::{Controls, Frame, GAP, ROW_H, WIDE_FROM};
 use crate::area::Area;
 use crate::board::Board;
+use crate::diagrams::TOP;
 use crate::scene::{Scene, Size};
 use crate::shapes::{ChipFill, Look, Steel};
 use crate::style::{Ink, T12, T13, T15, T18};
@@ -25,6 +26,7 @@ const BAR_H: f64 = 32.0;
 /// The space between etcd and the API server, which the watch events cross.
 const WATCH_H: f64 = 26.0;
 const PADDING: f64 = 8.0;
+const TIGHT_PADDING: f64 = 4.0;
 /// The least height in which two members fit above each other.
 const MEMBERS_H_MIN: f64 = 160.0;
 
@@ -34,6 +36,14 @@ const APPEND_STEP: usize = 2;
 const STORED_STEP: usize = 4;
 const COMMIT_STEP: usize = 6;
 const WATCH_STEP: usize = 8;
+
+/// How closely the parts are packed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Spacing {
+    Usual,
+    /// With less padding and no row of controls, so that the members and the keys fit a phone.
+    Tight,
+}
 
 /// The diagram's items, each with its model.
 #[derive(Default)]
@@ -83,7 +93,12 @@ impl<'a> Parts<'a> {
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let parts = Parts::of(board);
-    let frame = Frame::new(&mut scene, View::Etcd, board, size_for_members(board, &parts, size));
+    let (size, spacing) = fit_members(board, &parts, size);
+    let (controls, padding) = match spacing {
+        Spacing::Usual => (Controls::InRowIfPossible, PADDING),
+        Spacing::Tight => (Controls::BesideStrip, TIGHT_PADDING),
+    };
+    let frame = Frame::with_controls(&mut scene, View::Etcd, board, size, controls);
     let is_narrow = frame.is_narrow();
 
     let (bar, component) =
@@ -96,7 +111,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         scene.painter().rounded(component.padded(-2.5, -2.5), 15.0, "etcd-down");
     }
 
-    let inside = component.padded(PADDING, PADDING);
+    let inside = component.padded(padding, padding);
     let (panel, table) = match (is_narrow, parts.members.is_empty()) {
         (true, false) if inside.h >= 340.0 => inside.split_top(176.0, 4.0),
         (true, false) => inside.split_top(MEMBERS_H_MIN, 4.0),
@@ -107,12 +122,12 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         }
         (false, true) => inside.split_right((inside.w * 0.19).max(128.0), PADDING),
     };
-    let grid = Grid::new(table, &parts);
+    let grid = Grid::new(table, component.bottom(), &parts);
     grid.draw(&mut scene, board, &parts);
 
     let write_x = match board.item(QUORUM) {
         _ if panel.h == 0.0 => None,
-        Some(quorum) => Some(raft::draw(&mut scene, &parts, quorum, panel, !is_narrow)),
+        Some(quorum) => Some(raft::draw(&mut scene, &parts, quorum, panel, !is_narrow, spacing)),
         None => draw_write_panel(&mut scene, &parts, panel),
     };
     if let Some(api_server) = board.item(API_SERVER) {
@@ -140,18 +155,31 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     frame.finish(scene)
 }
 
-/// Returns a pane's size, made taller if the members can't fit above the keys. The page then scrolls.
-fn size_for_members(board: &Board, parts: &Parts<'_>, size: Size) -> Size {
+/// Returns the size and the spacing with which the members fit above the keys. If that size is taller
+/// than the pane, the page scrolls.
+fn fit_members(board: &Board, parts: &Parts<'_>, size: Size) -> (Size, Spacing) {
     /// The height of the frame, the API server and the grid's header.
     const REST_H: f64 = 186.0;
+    const TIGHT_REST_H: f64 = REST_H - ROW_H - GAP - 2.0 * (PADDING - TIGHT_PADDING);
     const KEY_H_MIN: f64 = 24.0;
+    const TIGHT_KEY_H_MIN: f64 = 22.0;
 
     let area = Area::of(board, size);
     if parts.members.is_empty() || area.w >= WIDE_FROM {
-        return size;
+        return (size, Spacing::Usual);
     }
-    let keys_h = KEY_H_MIN * parts.rows.len().max(3) as f64;
-    Size { h: size.h + (MEMBERS_H_MIN + keys_h + REST_H - area.h).max(0.0), ..size }
+
+    let keys = parts.rows.len().max(3) as f64;
+
+    // From the height of the guide's figure, the row of controls is at least partly in view.
+    let is_low = size.h - TOP < crate::still::NARROW.h;
+    let tight_h = MEMBERS_H_MIN + keys * TIGHT_KEY_H_MIN + TIGHT_REST_H;
+    if is_low && tight_h <= area.h {
+        return (size, Spacing::Tight);
+    }
+
+    let usual_h = MEMBERS_H_MIN + keys * KEY_H_MIN + REST_H;
+    (Size { h: size.h + (usual_h - area.h).max(0.0), ..size }, Spacing::Usual)
 }
 
 /// Draws who made the shown write and what it changed, for an etcd without Raft. Returns the x of the

@@ -29,11 +29,13 @@ pub struct Grid {
     keys: Area,
     columns: Vec<Area>,
     row_h: f64,
+    /// The bottom edge of etcd, where the lines of the revisions end.
+    edge_y: f64,
 }
 
 impl Grid {
     /// Divides an area. Fewer than five revisions take the last columns.
-    pub(super) fn new(area: Area, parts: &Parts<'_>) -> Grid {
+    pub(super) fn new(area: Area, edge_y: f64, parts: &Parts<'_>) -> Grid {
         let (header, below) = area.split_top((area.h * 0.14).clamp(22.0, 32.0), 2.0);
         let keys_w = (area.w * 0.29).clamp(122.0, 200.0);
         let (keys, _) = below.split_left(keys_w, 0.0);
@@ -44,7 +46,7 @@ impl Grid {
         columns.drain(..COLUMNS - parts.revisions.len().clamp(1, COLUMNS));
 
         let row_h = (keys.h / parts.rows.len().max(1) as f64).min(ROW_H_MAX);
-        Grid { header, keys, columns, row_h }
+        Grid { header, keys, columns, row_h, edge_y }
     }
 
     /// Returns a column, with its header.
@@ -132,7 +134,7 @@ impl Grid {
                 .painter()
                 .at_step(COMMIT_STEP, |painter| painter.rounded(column, 9.0, "shown-revision"));
         } else {
-            scene.painter().down(below.center_x(), below.y, below.bottom() + 8.0, "revision-line");
+            scene.painter().down(below.center_x(), below.y, self.edge_y, "revision-line");
         }
         if revision.follows_gap {
             let (x, y) = (n(header.x - 4.0), n(header.center_y() + 7.0));

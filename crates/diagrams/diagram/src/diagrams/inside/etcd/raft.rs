@@ -6,7 +6,7 @@ use i18n::t;
 use protocol::model::inside::etcd::{Member, Part};
 use protocol::{Effect, Fault, HandleKind, Item};
 
-use super::{APPEND_STEP, COMMIT_STEP, Parts, STORED_STEP, WRITE_STEP, part_of};
+use super::{APPEND_STEP, COMMIT_STEP, Parts, STORED_STEP, Spacing, WRITE_STEP, part_of};
 use crate::area::{Area, Point};
 use crate::diagrams::inside::wrapped::{draw_lines, height_of, wrap};
 use crate::painter::Painter;
@@ -37,6 +37,7 @@ pub(super) fn draw(
     quorum: &Rc<Item>,
     panel: Area,
     has_entry: bool,
+    spacing: Spacing,
 ) -> f64 {
     scene.painter().steel_well(panel);
     let inside = panel.padded(6.0, 4.0);
@@ -88,12 +89,12 @@ pub(super) fn draw(
             draw_link(scene.painter(), source, target, *member, contact.has_stored);
         }
         scene.object(item, area, 10.0, &mut |painter, area| match has_circles {
-            true => draw_circle(painter, item, *member, area, radius, is_first),
+            true => draw_circle(painter, item, *member, area, radius, is_first, spacing),
             false => draw_row(painter, item, *member, area),
         });
     }
     scene.object(first, cell, 10.0, &mut |painter, area| {
-        draw_circle(painter, first, contact, area, radius, true)
+        draw_circle(painter, first, contact, area, radius, true, spacing)
     });
 
     let is_met = matches!(part_of(quorum), Some(Part::Quorum(quorum)) if quorum.is_met);
@@ -216,6 +217,7 @@ fn draw_circle(
     area: Area,
     radius: f64,
     has_role_above: bool,
+    spacing: Spacing,
 ) {
     let (role, rest) =
         if has_role_above { area.split_top(ROLE_H, 0.0) } else { area.split_bottom(ROLE_H, 0.0) };
@@ -230,7 +232,9 @@ fn draw_circle(
     painter.label((x, y - radius * 0.32), 2.0 * radius - 8.0, &item.label, style);
     draw_switch(painter, item, member, (x, y + radius * 0.32));
     if member.has_stored {
-        let at = (x + radius * 0.78, y - radius * 0.68);
+        // The name fills the smallest circle, so the badge is farther out.
+        let (right, up) = if spacing == Spacing::Tight { (0.88, 0.78) } else { (0.78, 0.68) };
+        let at = (x + radius * right, y - radius * up);
         painter.at_step(STORED_STEP, |painter| painter.badge(at, 9.0, Badge::Passed));
     }
 
