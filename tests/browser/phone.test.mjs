@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
-import { drop, help, select, settled } from "./hands.mjs";
+import { diagram, drop, help, select, settled } from "./hands.mjs";
 import { assertQuiet, close, open, openTab, play, press, type, violations, web } from "./harness.mjs";
 
 after(close);
@@ -145,6 +145,24 @@ test("on a phone, the command in a task's summary runs, and the diagram shows th
   await advanceUntil(page, page.locator(".terminal pre", { hasText: "scaled" }));
   await openTab(page, "Diagram");
   await checkWithin(page, '.canvas text:text-is("current")', ".canvas");
+  assertQuiet(opened);
+});
+
+test("on a phone, an arrow shows that a diagram continues below, until its end is in view", async () => {
+  const opened = await play("", PHONE);
+  const { page } = opened;
+  const canvas = page.locator(".stage .canvas");
+  const hasArrow = () => canvas.evaluate((element) => getComputedStyle(element, "::after").content !== "none");
+  await openTab(page, "Diagram");
+  await settled(page);
+  assert.equal(await hasArrow(), false);
+
+  await diagram(page, "Controller manager");
+  await advanceUntil(page, hasArrow);
+
+  await canvas.evaluate((element) => element.scrollTo(0, element.scrollHeight));
+  await page.locator(".stage .canvas:not(.has-more)").waitFor();
+  assert.equal(await hasArrow(), false);
   assertQuiet(opened);
 });
 

@@ -14,6 +14,7 @@ mod links;
 mod manifest;
 mod map;
 mod map_guide;
+mod more_below;
 mod on_demand;
 mod options;
 mod playback;
@@ -205,6 +206,9 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let on_demand = use_on_demand(frame.clone(), scene.clone(), props.selected.clone());
     let high = (scene.h - TOP).max(0.0);
     let overflows = !scene.fits(*size, zoom);
+    // A scene scrolls to what it talks about by itself.
+    let excess_h = if props.is_scene || *as_table { 0.0 } else { high * zoom - size.h };
+    let (has_more, onscroll) = more_below::use_more_below(frame.clone(), excess_h);
     map::use_retry(&map, is_map);
     let fit = {
         let (larger, map, scale) = (larger.clone(), map.clone(), drawn.scale * pane_scale);
@@ -288,8 +292,8 @@ pub fn Canvas(props: &CanvasProps) -> Html {
             if *as_table {
                 { deferred::panel(|| html! { <Table scene={scene.clone()} board={is_map.then(|| (*board).clone())} left_out={left_out.clone()} {title} sentence={sentence.to_owned()} selected={props.selected.clone()} {select} /> }) }
             } else {
-                <div class={classes!("canvas", overflows.then_some("larger"))} ref={&frame} tabindex="0"
-                    role="application" {onkeydown} {onwheel} onpointermove={larger.pan().filter(|_| overflows)}
+                <div class={classes!("canvas", overflows.then_some("larger"), has_more.then_some("has-more"))} ref={&frame} tabindex="0"
+                    role="application" {onkeydown} {onwheel} {onscroll} onpointermove={larger.pan().filter(|_| overflows)}
                     onpointerover={on_demand.onpointerover} onpointerleave={on_demand.onpointerleave}
                     onfocusin={on_demand.onfocusin} onfocusout={on_demand.onfocusout}
                     aria-label={t!("web-canvas-label", title, question = row.asks.text())}
