@@ -121,6 +121,13 @@ mod tests {
     }
 
     #[test]
+    fn the_early_prompt_knows_the_size_of_a_desktop() {
+        let query =
+            format!("(min-width: {PANES_WIDTH_MIN}px) and (min-height: {PANES_HEIGHT_MIN}px)");
+        assert!(include_str!("../../loader/early-prompt.js").contains(&query));
+    }
+
+    #[test]
     fn the_height_of_the_earlier_bottom_panel_becomes_the_terminals() {
         check(
             &[("dock", "open"), ("inspector", "folded"), ("dock-height", "300")],
