@@ -29,6 +29,7 @@ injected-process-killed = Der Prozess in { $namespace }/{ $pod } wurde beendet.
 
 transcript-start = Befehle, die zu diesem Cluster geführt haben
 transcript-answer = Befehle der Antwort
+transcript-request = Anfrage an { $url } (Client: { $client })
 transcript-end = Ende der wiederholten Befehle
 transcript-commands-left-out = { $count ->
     [one] 1 früherer Befehl lief auch, wird aber nicht angezeigt

@@ -29,6 +29,7 @@ injected-process-killed = The process in { $namespace }/{ $pod } was killed.
 
 transcript-start = Commands that led to this cluster
 transcript-answer = Commands of the answer
+transcript-request = Request to { $url } (client: { $client })
 transcript-end = End of the replayed commands
 transcript-commands-left-out = { $count ->
     [one] 1 earlier command ran too, but isn't shown

@@ -15,7 +15,7 @@ use api::core::v1::{Pod, Service};
 use api::selector::Selector;
 use api::{Key as ObjectKey, Kind as _, Object};
 use base::Instant;
-use cluster::Cluster;
+use cluster::{Cluster, Command as Input};
 use i18n::t;
 use network::{HttpResponse, Trace};
 use protocol::{BrowserCommand, Key, Message, UserAction, WebPage};
@@ -97,6 +97,11 @@ impl Host {
     }
 }
 
+/// Says who requested a URL. `from` is the network's name of the sender.
+pub(crate) fn describe_request(from: &str, url: &str) -> String {
+    t!("transcript-request", url, client = client::label(&client::key_of_sender(from)))
+}
+
 /// Returns the address of the user's Service that most likely serves a web page: one that is exposed
 /// outside the cluster, or else one on port 80.
 fn suggested_url(cluster: &Cluster) -> Option<String> {
@@ -121,6 +126,21 @@ fn suggested_url(cluster: &Cluster) -> Option<String> {
 }
 
 impl Browser {
+    /// Returns the tab as the log's last request left it, for a run that has just been replayed.
+    pub(crate) fn after_replay(cluster: &Cluster) -> Browser {
+        let last = cluster.log().iter().rev().find_map(|entry| match &entry.command {
+            Input::Request { from, url } => {
+                Some((client::key_of_sender(from), Url::parse(url, None)?))
+            }
+            _ => None,
+        });
+        let Some((client, url)) = last else { return Browser::default() };
+
+        let is_automatic = client::route(cluster, "", &url).from == client;
+        let client = if is_automatic { Key::default() } else { client };
+        Browser { url: Some(url), client, ..Browser::default() }
+    }
+
     /// Requests the current URL, following redirects. Returns `None` if there is no URL.
     fn load(&mut self, context: &mut CommandContext<'_>, is_real: bool) -> Option<WebPage> {
         let mut url = self.url.clone()?;

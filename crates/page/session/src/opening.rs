@@ -13,6 +13,7 @@ use protocol::{
 };
 use scenario::{Share, catalog};
 
+use crate::browser::Browser;
 use crate::host::CommandContext;
 use crate::playback::Playback;
 use crate::run::{Run, StartError};
@@ -163,6 +164,7 @@ impl Host {
         // An answer link leaves this branch before the files are ready.
         if run.pending_transcript.is_some() {
             self.state.workspace.link_log = Some(run.live().log().to_vec());
+            self.state.browser = Browser::after_replay(&run.cluster);
         }
         self.out.extend(run.take_transcript());
         self.out.extend(run.finish_opening());

@@ -13,9 +13,9 @@ use protocol::{Message, ReplayedCommand, ReplayedEntry, TerminalMessage};
 use crate::feed::micros;
 use crate::outputs::{COMMAND_BYTES_MAX, Output};
 use crate::run::Run;
-use crate::{actions, faults, terminal};
+use crate::{actions, browser, faults, terminal};
 
-/// Maximum number of commands and faults. The page's scrollback has room for as many again.
+/// Maximum number of commands and notes. The page's scrollback has room for as many again.
 const ENTRIES_MAX: usize = 100;
 /// Maximum size of the commands and their output. The page saves that much whole, with its links.
 const BYTES_MAX: usize = 64 << 10;
@@ -78,8 +78,8 @@ impl Run {
         let mut bytes = 0;
 
         for &index in listed.iter().rev().take(ENTRIES_MAX) {
-            if let Input::Fault(fault) = &self.cluster.log()[index].command {
-                entries.push((index, ReplayedEntry::Note(faults::describe(fault))));
+            if let Some(note) = note_about(&self.cluster.log()[index].command) {
+                entries.push((index, ReplayedEntry::Note(note)));
                 continue;
             }
 
@@ -130,7 +130,19 @@ impl Run {
 }
 
 fn is_listed(entry: &Entry) -> bool {
-    matches!(entry.command, Input::Terminal(_) | Input::Apply(_) | Input::Fault(_))
+    matches!(
+        entry.command,
+        Input::Terminal(_) | Input::Apply(_) | Input::Fault(_) | Input::Request { .. }
+    )
+}
+
+/// Describes an input that has no command line.
+fn note_about(input: &Input) -> Option<String> {
+    match input {
+        Input::Fault(fault) => Some(faults::describe(fault)),
+        Input::Request { from, url } => Some(browser::describe_request(from, url)),
+        _ => None,
+    }
 }
 
 /// Cuts off the end of a command that has a long here-document.

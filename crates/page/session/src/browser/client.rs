@@ -110,6 +110,15 @@ fn pod_key(pod: &Object) -> Key {
     key_of(Pod::INFO, &ObjectKey::of(pod.meta()))
 }
 
+/// Converts the network's name of a sender to a key, as the reverse of [`crate::host::sender`].
+pub fn key_of_sender(sender: &str) -> Key {
+    match sender {
+        "" => EXTERNAL_CLIENT.into(),
+        pod if pod.contains('/') => format!("pod/{pod}"),
+        node => format!("node/{node}"),
+    }
+}
+
 /// Lists the Pods that the user can choose. Includes the `chosen` one, even if it no longer exists.
 pub fn choices(cluster: &Cluster, chosen: &str) -> Vec<Choice> {
     let pods = senders(cluster, "");

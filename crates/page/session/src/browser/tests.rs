@@ -297,3 +297,25 @@ fn a_page_from_guest_code_loads_and_reloads() {
     page.assert_shows(&["200 OK", "sum 3"]);
     assert_eq!(page.visit("late").body.as_deref(), Some("sum 3"));
 }
+
+#[test]
+fn a_link_opens_the_senders_last_page_from_the_same_client() {
+    let mut sender = running();
+    let first = sender.visit("http://web");
+    sender.browse(BrowserCommand::Client(EXTERNAL_CLIENT.into()));
+    let seen = sender.visit("http://web/menu");
+    sender.send(Command::Share { from_start: false });
+
+    let mut recipient = Page::open(Start::Share(sender.fragment.clone()));
+    recipient.until("the run has opened", |page| !page.host.is_opening());
+    let page = recipient.browse(BrowserCommand::Refresh).expect("the link has a page");
+
+    assert!(!seen.ok, "only a Pod can resolve the name");
+    assert_eq!((page.url, page.client, page.status), (seen.url, seen.client, seen.status));
+
+    let notes = format!(
+        "# Request to http://web/ (client: {})\n# Request to http://web/menu (client: Outside the cluster)\n",
+        first.client
+    );
+    assert!(recipient.transcript().contains(&notes), "{}", recipient.transcript());
+}
