@@ -17,7 +17,7 @@ web-details-go-to-time = Zu diesem Zeitpunkt springen
 web-details-back = Zurück zu den Problemen
 web-details-manifest = Manifest
 web-details-requests = Anfragen
-web-details-tried = An einer Kopie des Clusters erfolgreich erprobt.
+web-details-tried = An einer Kopie des Clusters erprobt. Eine Korrektur ändert deine Dateien nicht.
 
 web-problems = Probleme
 web-problems-count = { $total ->

@@ -20,7 +20,7 @@ web-details-go-to-time = Go to this time
 web-details-back = Back to the problems
 web-details-manifest = Manifest
 web-details-requests = Requests
-web-details-tried = Tried successfully on a copy of the cluster.
+web-details-tried = Tried on a copy of the cluster. A fix doesn't change your files.
 
 ## The problems
 web-problems = Problems
