@@ -32,7 +32,7 @@ use crate::probe::Probed;
 use crate::registry::ImageRegistry;
 use disks::exchange;
 
-pub use disks::{Disks, HOST};
+pub use disks::{Disks, HOST, disk_of, share_of};
 
 /// The allocation or release of a Pod IP address.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -15,6 +15,7 @@ use super::container::Settings;
 use crate::cgroup::Cgroup;
 use crate::container::neighbors::Neighbor;
 use crate::kernel::{self, Kernel};
+use crate::registry::{Image, Reference};
 use crate::resolve::ImageContext;
 
 /// The base OS of an image.
@@ -36,8 +37,38 @@ fn systems() -> &'static [System] {
 
 /// Returns the index of an image's base OS, for use with [`at`].
 pub fn system_of(image_context: &ImageContext) -> usize {
-    let named = image_context.image.base.or_else(|| bases::of_name(&image_context.name));
-    named.unwrap_or_else(|| bases::of_tag(&image_context.tag))
+    base_of(&image_context.image, &image_context.name, &image_context.tag)
+}
+
+fn base_of(image: &Image, name: &str, tag: &str) -> usize {
+    image.base.or_else(|| bases::of_name(name)).unwrap_or_else(|| bases::of_tag(tag))
+}
+
+/// Returns the known files of an image, without those that a running container generates.
+pub fn image_files(image: &Image, reference: &Reference) -> Tree {
+    let mut tree = Tree::new();
+    if image.shell && !image.open {
+        let (name, tag) = match &image.built {
+            Some(built) => (built.base_name.as_str(), built.base_tag.as_str()),
+            None => (base::path::base_name(reference.short()), &*reference.tag),
+        };
+        tree = at(base_of(image, name, tag)).files.clone();
+    }
+
+    for path in image.directories.iter().map(|path| &path[1..]).chain([""]) {
+        tree.insert(path.into(), Node::new(Kind::Dir, 0o755));
+    }
+    let server = image.programs.first().and_then(|program| program.server.as_deref());
+    if let Some((path, text)) = server.and_then(welcome_page).filter(|(_, text)| !text.is_empty()) {
+        tree.insert(path.trim_start_matches('/').into(), Node::file(text));
+    }
+    for (path, text) in image.files.iter() {
+        tree.insert(path.trim_start_matches('/').into(), Node::file(text.clone()));
+    }
+
+    tree.extend(image.built_files());
+    tree.retain(|_, node| node.kind != Kind::Gone);
+    tree
 }
 
 /// Returns the base OS with the given index.
@@ -276,8 +307,7 @@ impl<'a> RootFs<'a> {
         );
         for mount in &self.set.mounts {
             let flags = if mount.read_only { "ro" } else { "rw" };
-            let [device, kind] =
-                if mount.memory { ["tmpfs", "tmpfs"] } else { ["/dev/vda1", "ext4"] };
+            let Some((device, kind)) = mount.file_system() else { continue };
             table += &format!("{device} {} {kind} {flags},relatime 0 0\n", mount.path);
         }
         table

@@ -1,5 +1,5 @@
-//! Says what the simulator does with each field of Pods, workloads, Services, Ingresses, volumes and
-//! claims. It has no upstream counterpart.
+//! Says what the simulator does with each field of Pods, workloads, Services, Ingresses and the
+//! storage kinds. It has no upstream counterpart.
 //!
 //! `field_support/table.txt` has a row for every field, which a test enforces. So the binary needs
 //! only the exceptions: any other field of these kinds is simulated.
@@ -22,7 +22,7 @@ pub enum Support {
     NoEffect,
     /// Setting it records an assumption.
     Assumption {
-        /// The values that record none, separated by spaces.
+        /// The values, or a map's keys, that record none, separated by spaces.
         unless: &'static str,
     },
 }
@@ -46,15 +46,22 @@ pub fn of(kind: &KindInfo, names: &[&str]) -> Option<Support> {
     Some(Support::Simulated)
 }
 
-/// Returns the paths of the fields in an object's spec that are reported as an assumption, such as
+/// Returns the paths of an object's fields that are reported as an assumption, such as
 /// `spec.volumes[0].iscsi`.
 pub fn assumed_fields(object: &Object) -> Vec<String> {
     let mut paths = Vec::new();
-    if is_covered(object.info())
-        && let Some(index) = object.info().schema.index_of("spec")
-    {
-        collect(object.resource().field(index), &mut paths);
-        paths.iter_mut().for_each(|path| path.insert_str(0, "spec"));
+    if !is_covered(object.info()) {
+        return paths;
+    }
+
+    let schema = object.info().schema;
+    for (index, field) in schema.fields.iter().enumerate() {
+        if !matches!(field.name, "metadata" | "status") {
+            collect_field(schema, field.name, object.resource().field(index), &mut paths);
+        }
+    }
+    for path in &mut paths {
+        path.remove(0);
     }
     paths
 }
@@ -75,6 +82,7 @@ pub(crate) fn is_reporting(kind: &KindInfo) -> bool {
         (kind.group, kind.kind),
         ("", "PersistentVolume" | "PersistentVolumeClaim" | "Pod" | "Service")
             | ("networking.k8s.io", "Ingress")
+            | ("storage.k8s.io", _)
     )
 }
 
@@ -106,25 +114,29 @@ fn collect(value: &dyn Shaped, paths: &mut Vec<String>) {
         Look::Record(record) => {
             let schema = record.schema();
             for (index, field) in schema.fields.iter().enumerate() {
-                let inner = record.field(index);
-                if inner.is_zero() {
-                    continue;
-                }
-
-                let start = paths.len();
-                match exception(schema, field.name) {
-                    None => collect(inner, paths),
-                    Some(Support::Assumption { unless }) if !is_exempt(inner, unless) => {
-                        paths.push(String::new());
-                    }
-                    Some(_) => {}
-                }
-                for path in &mut paths[start..] {
-                    path.insert_str(0, &format!(".{}", field.name));
-                }
+                collect_field(schema, field.name, record.field(index), paths);
             }
         }
         _ => {}
+    }
+}
+
+/// Adds a field if it's assumed, or else the assumed fields in it. Each path starts with a dot.
+fn collect_field(schema: &Schema, name: &str, value: &dyn Shaped, paths: &mut Vec<String>) {
+    if value.is_zero() {
+        return;
+    }
+
+    let start = paths.len();
+    match exception(schema, name) {
+        None => collect(value, paths),
+        Some(Support::Assumption { unless }) if !is_exempt(value, unless) => {
+            paths.push(String::new());
+        }
+        Some(_) => {}
+    }
+    for path in &mut paths[start..] {
+        path.insert_str(0, &format!(".{name}"));
     }
 }
 
@@ -135,6 +147,7 @@ fn is_exempt(value: &dyn Shaped, unless: &str) -> bool {
         Look::Set(inner) => is_exempt(inner, unless),
         Look::Bool(is_on) => is_listed(if is_on { "true" } else { "false" }),
         Look::Str(text) => text.is_empty() || is_listed(text.as_str()),
+        Look::Map(map) => (0..map.count()).all(|index| is_listed(map.entry(index).0)),
         _ => value.is_zero(),
     }
 }

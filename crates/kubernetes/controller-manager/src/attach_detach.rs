@@ -6,6 +6,7 @@
 //! Known deviations:
 //! - Only CSI volumes are attached. In-tree volumes aren't migrated to CSI.
 //! - If the driver fails a detach, the controller waits instead of restarting the operation.
+//! - An attach operation times out only if its driver isn't installed.
 
 use api::core::v1::{AttachedVolume, Node, PersistentVolume, PersistentVolumeClaim, Pod};
 use api::evidence::{Input, Outcome, Topic};
@@ -20,11 +21,14 @@ use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile, Reconciled};
 use sha2::{Digest, Sha256};
 use std::sync::Arc;
 
+use crate::csi::Driver;
 use crate::taints::OUT_OF_SERVICE;
 use crate::volume_protection::claims_of;
 
 /// How long to wait for a NotReady node to unmount a volume before force-detaching it.
 const UNMOUNT_MAX: Duration = Duration::mins(6);
+/// How long an attach operation waits for the driver's attacher.
+const ATTACH_TIMEOUT: Duration = Duration::mins(2);
 /// The retry delay when an object isn't in the caches yet.
 const RECHECK: Duration = Duration::secs(2);
 
@@ -133,7 +137,9 @@ impl Reconcile for AttachDetach {
             outcome.merge(
                 match attachments.iter().find(|attachment| volume_name(attachment) == Some(volume))
                 {
-                    Some(attachment) => self.keep(attachment, desired, &mut attached, &mut plan),
+                    Some(attachment) => {
+                        self.keep(cx, attachment, desired, &mut attached, &mut plan)
+                    }
                     None => self.attach(cx, node, desired, &mut plan),
                 },
             );
@@ -239,6 +245,7 @@ impl AttachDetach {
     /// confirms.
     fn keep(
         &mut self,
+        cx: &Cx<'_>,
         attachment: &VolumeAttachment,
         desired: &DesiredVolume<'_>,
         attached: &mut Vec<Str>,
@@ -268,10 +275,48 @@ impl AttachDetach {
             attached.extend(unique_name(desired.volume));
             return Outcome::DONE;
         }
+
+        self.report_timeout(cx, attachment, desired, plan);
         desired.waits_for(
             Input::of(attachment, "status.attached"),
             "The volume isn't attached to the node yet",
         )
+    }
+
+    /// Reports each [`ATTACH_TIMEOUT`] that passes while an attachment's driver isn't installed.
+    fn report_timeout(
+        &mut self,
+        cx: &Cx<'_>,
+        attachment: &VolumeAttachment,
+        desired: &DesiredVolume<'_>,
+        plan: &mut Plan,
+    ) {
+        let Some(csi) = &desired.volume.spec.csi else { return };
+        let Some(created) = attachment.metadata.creation_timestamp.map(Time::instant) else {
+            return;
+        };
+        if Driver::named(cx, &csi.driver).is_some()
+            || !cx.caches.compat.has(compat::Change::VolumeFields)
+        {
+            return;
+        }
+
+        let timeouts = cx.now.since(created).0 / ATTACH_TIMEOUT.0;
+        let last_timeout = created + Duration(timeouts * ATTACH_TIMEOUT.0);
+        plan.again(last_timeout + ATTACH_TIMEOUT - cx.now);
+
+        let time = Some(Time::from(last_timeout));
+        if timeouts > 0 && self.failed.insert(attachment.metadata.name.clone(), time) != Some(time)
+        {
+            let text = format!(
+                "AttachVolume.Attach failed for volume {:?} : timed out waiting for external-attacher \
+                 of {} CSI driver to attach volume {}",
+                &*desired.volume.metadata.name, csi.driver, csi.volume_handle
+            );
+            for pod in &desired.pods {
+                plan.event(*pod, "Warning", "FailedAttachVolume", text.clone());
+            }
+        }
     }
 
     fn attach(

@@ -58,12 +58,13 @@ impl Reconcile for EphemeralVolumes {
                 // Names can collide: Pod `a-b` with volume `c`, and Pod `a` with volume `b-c`.
                 Some(existing) => {
                     let message = format!(
-                        "PVC {:?} was not created for pod {:?} (pod is not owner)",
-                        &*existing.metadata.name, &*pod.metadata.name
+                        "ephemeral volume {}: PVC {} was not created for pod {key} (pod is not owner)",
+                        volume.name,
+                        Key::of(&existing.metadata)
                     );
                     let owners = Input::of(existing, "metadata.ownerReferences");
-                    outcome.merge(Outcome::refused_by(pod, owners, "ClaimConflict", &message));
-                    plan.event(pod, "Warning", "ClaimConflict", message);
+                    outcome.merge(Outcome::refused_by(pod, owners, "FailedBinding", &message));
+                    plan.event(pod, "Warning", "FailedBinding", message);
                     plan.again_with_backoff();
                 }
             }
@@ -120,6 +121,6 @@ mod tests {
         let runner = Runner::new("kcm", vec![Box::new(EphemeralVolumes)]);
         let mut bench = Bench::new(runner, [pod().into(), foreign.into()]);
         assert_eq!(bench.take_log(), "");
-        assert!(bench.take_events().contains("ClaimConflict"));
+        assert!(bench.take_events().contains("FailedBinding"));
     }
 }

@@ -17,7 +17,6 @@ use api::{Map, Quantity};
 
 use crate::refs::{Known, Name, References};
 use crate::worker::container;
-use runtime::registry::ImageRegistry;
 use shell::Env;
 
 /// The data needed to resolve downward API and object references.
@@ -32,8 +31,6 @@ pub(crate) struct Source<'a> {
     pub config: &'a crate::NodeConfig,
     /// The node's container runtime.
     pub machine: &'a runtime::machine::Machine,
-    /// The available images.
-    pub images: &'a ImageRegistry,
 }
 
 /// Returns the objects that the environment variables of a Pod's containers refer to.

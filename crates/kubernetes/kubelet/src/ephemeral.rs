@@ -70,6 +70,7 @@ fn to_container(ephemeral: &EphemeralContainer) -> Container {
         env_from: ephemeral.env_from.clone(),
         working_dir: ephemeral.working_dir.clone(),
         volume_mounts: ephemeral.volume_mounts.clone(),
+        volume_devices: ephemeral.volume_devices.clone(),
         security_context: ephemeral.security_context.clone(),
         stdin: ephemeral.stdin,
         stdin_once: ephemeral.stdin_once,

@@ -1,7 +1,9 @@
 //! Records the inputs behind the kubelet's decisions not to start, to kill or to evict something.
 
 use api::core::v1::{ConfigMap, Container, Probe, Secret};
-use api::evidence::{Detail, Ending, Evidence, Origin, ProbeFailure, ProbeKind, PullError, Topic};
+use api::evidence::{
+    Detail, Ending, Evidence, Input, Origin, ProbeFailure, ProbeKind, PullError, Topic,
+};
 use api::object::Key;
 use base::{Duration, Instant, Str, lit};
 use runtime::probe::Kind;
@@ -96,7 +98,7 @@ impl Kubelet {
         self.agent.evidence.last_mut().map(|(_, evidence)| evidence)
     }
 
-    /// Records why a container's image isn't available.
+    /// Records why the next image that a container needs isn't available.
     pub(crate) fn record_pull(
         &mut self,
         uid: &Str,
@@ -111,7 +113,8 @@ impl Kubelet {
 
         // Credentials decide if the registry would serve the same image with them.
         let registry = &self.machine.image_registry;
-        let text = &worker.spec(index).image;
+        let needed = self.needed_image(uid, index);
+        let text = &needed.name;
         let image = runtime::Reference::parse(text).ok().filter(|_| error == PullError::Denied);
         let locked = image.filter(|image| registry.refusal(text, image, Some(true)).is_none());
         let origin = locked.as_ref().filter(|_| !lacks_secret).map(|image| {
@@ -132,6 +135,10 @@ impl Kubelet {
             return;
         };
         evidence.with_detail(Detail::Pull(error));
+        if let Some(volume) = &needed.volume {
+            let field = if error == PullError::NeverPull { "pullPolicy" } else { "reference" };
+            evidence.inputs = vec![evidence.own(&format!("spec.volumes[{volume}].image.{field}"))];
+        }
         suspect_all(evidence, secrets);
 
         let secrets = evidence.own("spec.imagePullSecrets");
@@ -259,7 +266,7 @@ impl Kubelet {
 
     /// Records that a volume can't be mounted.
     pub(crate) fn record_mount(&mut self, uid: &Str, failed: &FailedVolume) {
-        let FailedVolume { name: volume, error } = failed;
+        let FailedVolume { name: volume, error, .. } = failed;
         let Some(worker) = self.agent.workers.get(uid) else { return };
         let Some(spec) = worker.pod.spec.volumes.iter().find(|spec| spec.name == *volume) else {
             return;
@@ -279,6 +286,9 @@ impl Kubelet {
             self.decided(uid, None, Topic::Volume, ("FailedMount", &error.message), &field)
         {
             evidence.with_detail(error.detail.clone());
+            if let Some(input) = &error.input {
+                evidence.inputs.insert(0, Input::clone(input));
+            }
             suspect_all(evidence, references);
         }
     }

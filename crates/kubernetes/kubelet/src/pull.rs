@@ -18,9 +18,25 @@ use client::decision::StepDetail;
 use crate::kubelet::{Kubelet, PendingRequest};
 use crate::progress::StepReport;
 use crate::refs::{Known, Name};
+use crate::volumes::mounted_images;
 use crate::worker::{Backoff, Job};
 use images::fill::{self, fill};
 use runtime::registry::{Reference, hex};
+
+/// An image that has to be on the node before a container can start.
+pub(crate) struct NeededImage {
+    pub name: Str,
+    policy: Str,
+    /// The name of the image volume, or `None` for the container's own image.
+    pub volume: Option<Str>,
+}
+
+impl NeededImage {
+    /// Returns the container that the image manager's Events are about. A volume's are about the Pod.
+    fn subject(&self, index: usize) -> Option<usize> {
+        self.volume.is_none().then_some(index)
+    }
+}
 
 /// Returns a Pod's `imagePullSecrets`.
 pub(crate) fn secrets(pod: &Pod) -> impl Iterator<Item = Name> {
@@ -37,6 +53,45 @@ fn has_credentials(secret: &Secret, registry: &str) -> bool {
 }
 
 impl Kubelet {
+    /// Returns the next image that a container needs: those of its image volumes, and then its own.
+    pub(crate) fn needed_image(&self, uid: &Str, index: usize) -> NeededImage {
+        let worker = &self.agent.workers[uid];
+        let pulled = worker.containers[index].pulled_volumes;
+
+        if self.machine.compat.has(compat::Change::VolumeFields)
+            && let Some((position, image)) = mounted_images(&worker.pod, index).nth(pulled)
+        {
+            let volume = Some(worker.pod.spec.volumes[position].name.clone());
+            let (name, policy) = (image.reference.clone(), image.pull_policy.clone());
+            return NeededImage { name, policy, volume };
+        }
+
+        let spec = worker.spec(index);
+        NeededImage {
+            name: spec.image.clone(),
+            policy: spec.image_pull_policy.clone(),
+            volume: None,
+        }
+    }
+
+    /// Continues a container's start once an image is on the node. Returns `false` if it failed.
+    fn image_present(
+        &mut self,
+        uid: &Str,
+        index: usize,
+        needed: &NeededImage,
+        reference: &Reference,
+    ) -> bool {
+        if needed.volume.is_none() {
+            return self.prepared(uid, index, reference);
+        }
+
+        if let Some(worker) = self.agent.workers.get_mut(uid) {
+            worker.containers[index].pulled_volumes += 1;
+        }
+        self.ensure_image(uid, index)
+    }
+
     /// Returns whether a Pod has credentials for a registry, or `None` if it has no pull secrets.
     /// If `report` is set, missing Secrets produce an Event.
     fn credentials(&mut self, uid: &Str, registry: &str, report: bool) -> Option<bool> {
@@ -128,21 +183,21 @@ impl Kubelet {
         }
     }
 
-    /// Ensures that the image is on the node, pulling it if needed. Returns `false` if the
-    /// container failed to start.
+    /// Ensures that a container's next image is on the node, pulling it if needed. Returns `false`
+    /// if the container failed to start.
     pub(crate) fn ensure_image(&mut self, uid: &Str, index: usize) -> bool {
-        let spec = self.agent.workers[uid].spec(index);
-        let image = spec.image.clone();
-        let policy = spec.image_pull_policy.clone();
+        let needed = self.needed_image(uid, index);
+        let image = &needed.name;
+        let subject = needed.subject(index);
 
-        let reference = match Reference::parse(&image) {
+        let reference = match Reference::parse(image) {
             Ok(reference) => reference,
             Err(why) => {
                 let text = format!(
                     "Failed to apply default image tag \"{image}\": couldn't parse image name \"{image}\": {why}"
                 );
-                self.pod_event(uid, Some(index), "Warning", "InspectFailed", text.clone());
-                self.pull_event(uid, index, ("Warning", "Failed"), "Error: InvalidImageName");
+                self.pod_event(uid, subject, "Warning", "InspectFailed", text.clone());
+                self.pull_event(uid, Some(index), ("Warning", "Failed"), "Error: InvalidImageName");
                 self.pull_failed(uid, index, PullError::InvalidName, text);
                 return false;
             }
@@ -150,7 +205,7 @@ impl Kubelet {
 
         self.credentials(uid, &reference.registry, true);
         let present = self.has_image(&reference);
-        let must_pull = match policy.as_str() {
+        let must_pull = match needed.policy.as_str() {
             "Always" => true,
             "Never" => false,
             _ => !present,
@@ -162,32 +217,32 @@ impl Kubelet {
             );
             let detail = StepDetail::ImagePresent;
             let report = StepReport::normal("Pulled", text.into(), detail);
-            self.detailed_event(uid, Some(index), report);
-            return self.prepared(uid, index, &reference);
+            self.detailed_event(uid, subject, report);
+            return self.image_present(uid, index, &needed, &reference);
         }
         if !must_pull {
             let text =
                 format!("Container image \"{image}\" is not present with pull policy of Never");
-            self.pod_event(uid, Some(index), "Warning", "ErrImageNeverPull", text.clone());
-            self.pull_event(uid, index, ("Warning", "Failed"), "Error: ErrImageNeverPull");
+            self.pod_event(uid, subject, "Warning", "ErrImageNeverPull", text.clone());
+            self.pull_event(uid, Some(index), ("Warning", "Failed"), "Error: ErrImageNeverPull");
             self.pull_failed(uid, index, PullError::NeverPull, text);
             return false;
         }
 
-        self.begin_pull(uid, index, image, &reference, present)
+        self.begin_pull(uid, index, &needed, &reference, present)
     }
 
     /// Records an Event about an image that can't be pulled.
     fn pull_event(
         &mut self,
         uid: &str,
-        index: usize,
+        index: Option<usize>,
         (type_, reason): (&'static str, &'static str),
         message: &str,
     ) {
         let detail = StepDetail::ImageUnavailable;
         let report = StepReport { type_, reason, message: message.into(), detail };
-        self.detailed_event(uid, Some(index), report);
+        self.detailed_event(uid, index, report);
     }
 
     /// Leaves a container waiting because its image isn't available.
@@ -205,11 +260,13 @@ impl Kubelet {
         &mut self,
         uid: &Str,
         index: usize,
-        image: Str,
+        needed: &NeededImage,
         reference: &Reference,
         present: bool,
     ) -> bool {
         let now = self.now;
+        let image = &needed.name;
+        let subject = needed.subject(index);
 
         // A failed pull shows as ErrImagePull, and a sync during the following delay as
         // ImagePullBackOff. That is why the two alternate.
@@ -219,15 +276,15 @@ impl Kubelet {
         {
             let text = format!("Back-off pulling image \"{image}\"");
             let message = format!("{text}: ErrImagePull: {last_error}");
-            self.pull_event(uid, index, ("Normal", "BackOff"), &text);
-            self.pull_event(uid, index, ("Warning", "Failed"), "Error: ImagePullBackOff");
+            self.pull_event(uid, subject, ("Normal", "BackOff"), &text);
+            self.pull_event(uid, Some(index), ("Warning", "Failed"), "Error: ImagePullBackOff");
             self.set_waiting(uid, index, base::lit!("ImagePullBackOff"), message.into());
             return false;
         }
 
         self.pod_event(
             uid,
-            Some(index),
+            subject,
             "Normal",
             "Pulling",
             base::intern(&format!("Pulling image \"{image}\"")),
@@ -240,7 +297,7 @@ impl Kubelet {
         let refused = self
             .machine
             .image_registry
-            .refusal_with(&image, reference, has_access, self.machine.compat)
+            .refusal_with(image, reference, has_access, self.machine.compat)
             .is_some();
         let duration = match (refused, present) {
             (true, _) => Duration::millis(self.rng.between(700, 1_400)).min(duration * 4),
@@ -268,7 +325,9 @@ impl Kubelet {
     /// Handles a completed or failed pull.
     pub(crate) fn pulled(&mut self, uid: &Str, index: usize) {
         let now = self.now;
-        let image = self.agent.workers[uid].spec(index).image.clone();
+        let needed = self.needed_image(uid, index);
+        let image = needed.name.clone();
+        let subject = needed.subject(index);
         let Ok(reference) = Reference::parse(&image) else { return self.start_next(uid) };
         let times = self.agent.pull_times.remove(&(uid.clone(), index));
         let (duration, waited) = times.unwrap_or((Duration::ZERO, Duration::ZERO));
@@ -281,8 +340,8 @@ impl Kubelet {
             self.machine.compat,
         ) {
             let text = format!("Failed to pull image \"{image}\": {why}");
-            self.pull_event(uid, index, ("Warning", "Failed"), &text);
-            self.pull_event(uid, index, ("Warning", "Failed"), "Error: ErrImagePull");
+            self.pull_event(uid, subject, ("Warning", "Failed"), &text);
+            self.pull_event(uid, Some(index), ("Warning", "Failed"), "Error: ErrImagePull");
             if let Some(worker) = self.agent.workers.get_mut(uid) {
                 let old = worker.containers[index].pull.as_deref().map(|(backoff, _)| *backoff);
                 let next = Backoff::next(old, now, now);
@@ -306,12 +365,12 @@ impl Kubelet {
         let text = format!(
             "Successfully pulled image \"{image}\" in {duration} ({waited} including waiting). Image size: {size} bytes."
         );
-        self.pod_event(uid, Some(index), "Normal", "Pulled", text);
+        self.pod_event(uid, subject, "Normal", "Pulled", text);
 
         if let Some(worker) = self.agent.workers.get_mut(uid) {
             worker.containers[index].pull = None;
         }
-        if !self.prepared(uid, index, &reference) {
+        if !self.image_present(uid, index, &needed, &reference) {
             self.start_next(uid);
         }
     }

@@ -103,6 +103,11 @@ impl References {
         }
     }
 
+    /// Returns whether an object has been fetched at or after a time.
+    pub fn is_newer(&self, name: &Name, time: Instant) -> bool {
+        self.known.get(name).is_some_and(|(_, fetched_at)| *fetched_at >= time)
+    }
+
     /// Returns whether any PersistentVolume has been fetched.
     pub fn has_volumes(&self) -> bool {
         self.known.keys().any(|name| matches!(name, Name::Volume(_)))
@@ -124,8 +129,8 @@ impl References {
             // again. The exception is the root CA that all Pods mount.
             let is_per_pod = match name {
                 Name::ConfigMap(key) => key.name != "kube-root-ca.crt",
-                Name::Secret(_) | Name::Claim(_) | Name::Volume(_) => true,
-                Name::Driver(_) | Name::Services(_) => false,
+                Name::Secret(_) | Name::Claim(_) | Name::Volume(_) | Name::Driver(_) => true,
+                Name::Services(_) => false,
             };
             if is_per_pod && *fetched_at < since {
                 return false;

@@ -111,7 +111,7 @@ impl Kubelet {
 
         let env =
             env::environment(&source, index).map_err(|why| (ConfigError::Environment, why))?;
-        volumes::check_mounts(source.pod, index, &env).map_err(|why| (ConfigError::Mounts, why))?;
+        volumes::check_mounts(&source, index, &env).map_err(|why| (ConfigError::Mounts, why))?;
         Description::of(source.pod, spec).map_err(|why| (ConfigError::Description, why))?;
         self.check_user(uid, index).map_err(|why| (ConfigError::User, why))
     }
@@ -210,7 +210,7 @@ impl Kubelet {
             system: rootfs::system_of(&image_context),
             folder: image_context.folder.clone(),
             image_context,
-            mounts: volumes::mounts(pod, index, &env, &self.agent.refs, &self.config),
+            mounts: volumes::mounts(&self.source(uid), index, &env),
             env: Arc::new(env),
             user: shell::files::User { dropped, ..user },
             capabilities,
@@ -255,7 +255,7 @@ impl Kubelet {
 
         self.apply_fs_group(uid);
         self.assume_ownership(uid, index, &settings);
-        self.pin_mounts(uid, &mut settings.mounts);
+        self.pin_mounts(uid, index, &mut settings.mounts);
         self.machine.merge_mounts(uid, &mut settings.mounts);
         let cpu_share = self.machine.cpu_share(&settings);
         settings.locked = self.machine.locked_dirs(uid, &settings.mounts);
@@ -346,6 +346,7 @@ impl Kubelet {
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };
         let record = &mut worker.containers[index];
         record.waiting = None;
+        record.pulled_volumes = 0;
         record.unhealthy = None;
         record.force_restart = false;
         record.stopping = None;

@@ -154,7 +154,7 @@ impl Kubelet {
         // A PVC names its PersistentVolume, which names its CSIDriver, so fetching can take several
         // rounds.
         let mut indirect_references = attach::indirect_references(&worker.pod, &self.agent.refs);
-        indirect_references.retain(|name| self.agent.refs.get(name).is_none());
+        indirect_references.retain(|name| !self.agent.refs.is_newer(name, worker.start_time));
         if self.fetch(uid, indirect_references) {
             self.mount(uid);
         }
@@ -197,13 +197,13 @@ impl Kubelet {
             self.record_mount(uid, volume);
         }
 
-        let (claims, others): (Vec<_>, Vec<_>) =
-            failed.into_iter().partition(|volume| volume.error.is_about_claim);
-        for volumes::FailedVolume { name, error } in &others {
-            let why = &error.message;
-            let text = format!("MountVolume.SetUp failed for volume \"{name}\" : {why}");
+        for text in failed.iter().filter_map(volumes::FailedVolume::event) {
             self.pod_event(uid, None, "Warning", "FailedMount", text);
         }
+
+        let is_about_claim =
+            |volume: &volumes::FailedVolume| volume.error.operation == volumes::Operation::Process;
+        let (claims, others): (Vec<_>, Vec<_>) = failed.into_iter().partition(is_about_claim);
         if claims.is_empty() {
             let names: Vec<Str> = others.into_iter().map(|volume| volume.name).collect();
             return self.mount_failed(uid, &names, &[]);
@@ -259,7 +259,6 @@ impl Kubelet {
             pod_ip: sandbox.and_then(|pod| pod.ip),
             volumes: sandbox.map(|pod| pod.volumes.as_slice()).unwrap_or_default(),
             host: self.machine.disk(volumes::HOST).cloned(),
-            images: &self.machine.image_registry,
         }
     }
 

@@ -5,14 +5,17 @@
 //! Known deviations:
 //! - Attached volumes mount instantly, and CSI node plugins are not called.
 //! - ConfigMap and similar files are regular files, not symlinks into a versioned directory.
-//! - No NFS server is contacted. Each PersistentVolume, and each inline NFS server and path, is a
-//!   simulated disk.
-//! - The size of a memory-backed `emptyDir` isn't capped at the Pod's memory limit. Its files count
-//!   toward the memory of the container instance that wrote them.
+//! - No NFS server is contacted. Each server and path is a simulated disk.
+//! - The files of a memory-backed `emptyDir` count toward the memory of the container instance that
+//!   wrote them.
 
+mod block;
 mod host_path;
+mod image;
 mod local;
+mod mounts;
 mod ownership;
+mod persistent;
 
 use std::sync::Arc;
 
@@ -20,29 +23,33 @@ use api::core::v1::{
     ConfigMap, Container, DownwardAPIVolumeFile, KeyToPath, PersistentVolume,
     PersistentVolumeClaim, Pod, Secret, Volume as Spec, VolumeProjection,
 };
-use api::evidence::Detail;
+use api::evidence::{Detail, Input};
 use api::object::Key;
 use base::{BTreeMap, BTreeSet, List, Str};
-use shell::files::{Kind, Mount, Node, Tree};
+use shell::files::{Kind, Node, Tree};
 
-use crate::NodeConfig;
 use crate::env::{Source, field_value, resource_value, text};
 use crate::kubelet::Kubelet;
 use crate::refs::{Known, Name, References};
 use crate::worker::container;
 use runtime::Disks;
-use runtime::registry::Reference;
+use runtime::machine::{disk_of, share_of};
 use runtime::tokens::marker;
 
 /// The contents of a Pod's volumes and the name of the disk behind each. The name is empty for
 /// ephemeral volumes.
 pub(crate) type Contents = (Vec<Arc<Tree>>, Vec<Str>);
 
+pub(crate) use image::mounted_images;
+pub(crate) use mounts::{check_mounts, mounts};
+pub(crate) use persistent::is_unbound;
 pub(crate) use runtime::machine::HOST;
 
 /// A volume that can't be set up.
 pub(crate) struct FailedVolume {
     pub name: Str,
+    /// The name that Events use: that of its PersistentVolume, if it has one.
+    pub spec_name: Str,
     pub error: VolumeError,
 }
 
@@ -50,13 +57,45 @@ pub(crate) struct FailedVolume {
 pub(crate) struct VolumeError {
     pub message: String,
     pub detail: Detail,
-    /// Whether the volume's PVC is missing or unbound, so that no mount was attempted.
-    pub is_about_claim: bool,
+    pub operation: Operation,
+    /// The deciding field, if it isn't one of the Pod's.
+    pub input: Option<Box<Input>>,
+}
+
+/// The operation of the volume manager that fails, which decides how the failure is reported.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Operation {
+    /// Finding the PersistentVolume of a PVC. No mount is attempted.
+    Process,
+    /// Finding the plugin for a raw block device. That records no Event.
+    FindMapper,
+    NewMounter,
+    MountDevice,
+    SetUp,
+}
+
+impl FailedVolume {
+    /// Returns the message of this volume's own `FailedMount` Event, if it gets one.
+    pub fn event(&self) -> Option<String> {
+        let operation = match self.error.operation {
+            Operation::Process | Operation::FindMapper => return None,
+            Operation::NewMounter => "NewMounter initialization",
+            Operation::MountDevice => "MountDevice",
+            Operation::SetUp => "SetUp",
+        };
+        let (name, why) = (&self.spec_name, &self.error.message);
+        Some(format!("MountVolume.{operation} failed for volume \"{name}\" : {why}"))
+    }
 }
 
 impl VolumeError {
     fn new(message: String, detail: Detail) -> VolumeError {
-        VolumeError { message, detail, is_about_claim: false }
+        VolumeError { message, detail, operation: Operation::SetUp, input: None }
+    }
+
+    /// Creates the error of an operation that a field of another object decides.
+    fn caused_by(input: Input, operation: Operation, message: String) -> VolumeError {
+        VolumeError { operation, input: Some(Box::new(input)), ..message.into() }
     }
 }
 
@@ -137,15 +176,18 @@ pub(crate) fn contents(source: &Source<'_>) -> Result<Contents, Vec<FailedVolume
     let mut volumes = Vec::new();
     let mut disks = Vec::new();
     let mut failed = Vec::new();
-    let context = source.pod.spec.security_context.as_deref();
-    let group = context.and_then(|context| context.fs_group).map(|group| group as u32);
 
     for spec in &source.pod.spec.volumes {
+        let persistent = persistent_volume(source.pod, spec, source.refs);
+        let is_kubelets = spec.empty_dir.is_some() || is_generated(spec);
+        let group = ownership::fs_group(source.pod).filter(|_| is_kubelets);
+
         let mut volume = VolumeBuilder { tree: Tree::new(), mode: 0o644, group };
         if let Err(error) = fill(source, spec, &mut volume)
             && is_used(source.pod, spec)
         {
-            failed.push(FailedVolume { name: spec.name.clone(), error });
+            let spec_name = persistent.map_or(&spec.name, |volume| &volume.metadata.name).clone();
+            failed.push(FailedVolume { name: spec.name.clone(), spec_name, error });
         }
 
         // With `fsGroup`, the volume's root belongs to that group and has the setgid bit.
@@ -154,9 +196,7 @@ pub(crate) fn contents(source: &Source<'_>) -> Result<Contents, Vec<FailedVolume
             None => Node::new(Kind::Dir, 0o777),
         };
         volume.tree.insert(Str::new(), root);
-        if let Some(disk) =
-            persistent_volume(source.pod, spec, source.refs).and_then(ownership::formatted)
-        {
+        if let Some(disk) = persistent.and_then(block::formatted) {
             volume.tree = disk;
         }
 
@@ -194,13 +234,6 @@ fn host_directory<'a>(pod: &'a Pod, spec: &'a Spec, refs: &'a References) -> Opt
     volume.spec.host_path.as_ref().map(|host| &host.path)
 }
 
-/// Returns the host directory of a PVC's volume, if a provisioner created it.
-fn provisioned_directory<'a>(pod: &Pod, spec: &Spec, refs: &'a References) -> Option<&'a Str> {
-    let volume = persistent_volume(pod, spec, refs)?;
-    let is_dynamic = volume.metadata.annotations.contains_key("pv.kubernetes.io/provisioned-by");
-    volume.spec.host_path.as_ref().filter(|_| is_dynamic).map(|host| &host.path)
-}
-
 /// Returns the PersistentVolume behind a volume's PVC.
 fn persistent_volume<'a>(
     pod: &Pod,
@@ -217,27 +250,21 @@ fn disk(source: &Source<'_>, spec: &Spec) -> Str {
         return HOST.into();
     }
     if let Some(nfs) = &spec.nfs {
-        return format!("nfs:{}:{}", nfs.server, nfs.path.trim_end_matches('/')).into();
+        return share_of(nfs);
     }
-    let Some(name) = claim(source.pod, spec) else { return Str::new() };
-    let key = Key::new(source.pod.metadata.namespace.clone(), name);
-    let volume = source.refs.object::<PersistentVolumeClaim>(&Name::Claim(key.clone()));
-    let volume = volume.map(|claim| claim.spec.volume_name.clone()).unwrap_or_default();
-    if volume.is_empty() { format!("claim:{key}").into() } else { volume }
-}
+    if let Some(volume) = persistent_volume(source.pod, spec, source.refs) {
+        return disk_of(volume);
+    }
 
-/// Fills an image volume with the image's files.
-fn image(source: &Source<'_>, reference: &str, out: &mut VolumeBuilder) {
-    let Ok(reference) = Reference::parse(reference) else { return };
-    for (path, text) in source.images.find(&reference).files.iter() {
-        out.put(&path.trim_start_matches('/').into(), text.clone(), None);
-    }
+    let Some(name) = claim(source.pod, spec) else { return Str::new() };
+    format!("claim:{}/{name}", source.pod.metadata.namespace).into()
 }
 
 fn fill(source: &Source<'_>, spec: &Spec, out: &mut VolumeBuilder) -> Result<(), VolumeError> {
     let key = |name: &Str| Key::new(source.pod.metadata.namespace.clone(), name.clone());
     out.mode = default_mode(spec).map_or(0o644, |mode| mode as u16);
 
+    persistent::check(source, spec)?;
     if let Some(host) = &spec.host_path {
         host_path::check(&host_files(source), host)?;
     }
@@ -248,9 +275,6 @@ fn fill(source: &Source<'_>, spec: &Spec, out: &mut VolumeBuilder) -> Result<(),
     }
     local::check(source, spec)?;
 
-    if let Some(volume) = &spec.image {
-        image(source, &volume.reference, out);
-    }
     if let Some(volume) = &spec.config_map {
         config_map(
             source,
@@ -273,9 +297,6 @@ fn fill(source: &Source<'_>, spec: &Spec, out: &mut VolumeBuilder) -> Result<(),
         downward(source, &volume.items, out)?;
     }
 
-    if let Some(name) = claim(source.pod, spec) {
-        check_claim(source, &key(&name))?;
-    }
     for part in spec.projected.iter().flat_map(|volume| volume.sources.iter()) {
         projected(source, part, out)?;
     }
@@ -289,41 +310,6 @@ fn default_mode(spec: &Spec) -> Option<i32> {
     let downward_api = spec.downward_api.as_ref().and_then(|volume| volume.default_mode);
     let projected = spec.projected.as_ref().and_then(|volume| volume.default_mode);
     config_map.or(secret).or(downward_api).or(projected)
-}
-
-/// Fails unless the PVC exists and is bound.
-fn check_claim(source: &Source<'_>, key: &Key) -> Result<(), VolumeError> {
-    let name = Name::Claim(key.clone());
-    let why = match source.refs.get(&name) {
-        Some(Known::Found(_)) if source.refs.object(&name).is_some_and(is_unbound) => {
-            "PVC is not bound".into()
-        }
-        Some(Known::Found(_)) => String::new(),
-        Some(Known::Failed(message)) => {
-            format!("failed to fetch PVC from API server: {message}")
-        }
-        _ => format!(
-            "failed to fetch PVC from API server: persistentvolumeclaims \"{}\" not found",
-            key.name
-        ),
-    };
-
-    if !why.is_empty() {
-        let message = format!("error processing PVC {}/{}: {why}", key.namespace, key.name);
-        let is_missing = matches!(source.refs.get(&name), Some(Known::Missing));
-        let detail = if is_missing { name.missing(None) } else { Detail::None };
-        return Err(VolumeError { message, detail, is_about_claim: true });
-    }
-    Ok(())
-}
-
-/// Returns whether a PVC has no volume. Setting `volumeName` only asks for one.
-pub(crate) fn is_unbound(claim: &PersistentVolumeClaim) -> bool {
-    // The scheduler goes by the annotation, which is written just before the phase.
-    let is_completed = claim.metadata.annotations.contains_key("pv.kubernetes.io/bind-completed");
-    claim.spec.volume_name.is_empty()
-        || claim.status.phase == "Lost"
-        || claim.status.phase == "Pending" && !is_completed
 }
 
 fn projected(
@@ -360,7 +346,14 @@ fn projected(
             &projection.audience,
             projection.expiration_seconds.unwrap_or(3_600),
         );
-        out.put(&projection.path, token, None);
+
+        // The token is private if the kubelet knows who needs it.
+        let user = ownership::common_user(source.pod);
+        let is_private = user.is_some() || out.group.is_some();
+        out.put(&projection.path, token, is_private.then_some(0o600));
+        if let Some((uid, file)) = user.zip(out.tree.get_mut(&projection.path)) {
+            file.uid = uid;
+        }
     }
     Ok(())
 }
@@ -452,96 +445,6 @@ fn downward(
     Ok(())
 }
 
-/// Validates a container's `subPath` and `subPathExpr`: they must stay inside the volume and use
-/// only defined variables.
-pub(crate) fn check_mounts(pod: &Pod, index: usize, env: &shell::Env) -> Result<(), String> {
-    for mount in container(pod, index).volume_mounts.iter() {
-        let missing = std::cell::RefCell::new(Vec::new());
-        let path = match mount.sub_path_expr.is_empty() {
-            true => mount.sub_path.to_string(),
-            false => api::expansion::expand(&mount.sub_path_expr, |name| {
-                let found = env.get(name).map(Str::as_str);
-                if found.is_none() {
-                    missing.borrow_mut().push(name.to_string());
-                }
-                found
-            }),
-        };
-
-        let missing = missing.into_inner();
-        if !missing.is_empty() {
-            return Err(format!("missing value for {:?}", missing.join(", ")));
-        }
-        if path.starts_with('/') {
-            return Err(format!("error SubPath `{path}` must not be an absolute path"));
-        }
-        if path.split('/').any(|part| part == "..") {
-            return Err(format!("unable to provision SubPath `{path}`: must not contain '..'"));
-        }
-    }
-    Ok(())
-}
-
-/// Resolves a container's volume mounts.
-pub(crate) fn mounts(
-    pod: &Pod,
-    index: usize,
-    env: &shell::Env,
-    refs: &References,
-    config: &NodeConfig,
-) -> Vec<Mount> {
-    let volume_index = |name: &Str| pod.spec.volumes.iter().position(|volume| volume.name == *name);
-    let resolve = |mount: &api::core::v1::VolumeMount| {
-        let expanded =
-            api::expansion::expand(&mount.sub_path_expr, |name| env.get(name).map(Str::as_str));
-        let sub_path = if expanded.is_empty() { mount.sub_path.clone() } else { expanded.into() };
-        let volume = volume_index(&mount.name)?;
-        let spec = &pod.spec.volumes[volume];
-
-        // All `hostPath` volumes share the node's filesystem, so the host directory is part of the
-        // subpath.
-        let sub_path = match host_directory(pod, spec, refs) {
-            Some(directory) => {
-                let path = format!("{directory}/{sub_path}");
-                path.trim_matches('/').into()
-            }
-            None => sub_path,
-        };
-
-        Some(Mount {
-            path: mount.mount_path.trim_end_matches('/').into(),
-            volume,
-            sub_path,
-            read_only: mount.read_only || is_read_only(spec),
-            memory: in_memory(spec),
-            capacity: tmpfs_size(spec, config),
-        })
-    };
-
-    container(pod, index).volume_mounts.iter().filter_map(resolve).collect()
-}
-
-/// Returns the size of a memory-backed `emptyDir` in bytes: its `sizeLimit`, or the node's memory.
-fn tmpfs_size(spec: &Spec, config: &NodeConfig) -> Option<u64> {
-    let empty_dir = spec.empty_dir.as_ref().filter(|dir| dir.medium == "Memory")?;
-    let limit = empty_dir.size_limit.as_ref().map(|limit| limit.value()).filter(|limit| *limit > 0);
-    Some(limit.unwrap_or(i64::MAX).min(config.memory.value()) as u64)
-}
-
-/// Returns whether a volume is backed by tmpfs.
-fn in_memory(spec: &Spec) -> bool {
-    let is_memory_medium = spec.empty_dir.as_ref().is_some_and(|dir| dir.medium == "Memory");
-    is_memory_medium
-        || spec.secret.is_some()
-        || spec.projected.is_some()
-        || spec.downward_api.is_some()
-}
-
-/// Returns whether a volume is always read-only for containers.
-fn is_read_only(spec: &Spec) -> bool {
-    is_generated(spec) || spec.image.is_some()
-}
-
 /// Returns whether a volume's source sets `readOnly`, which overrides that of its mounts.
 fn has_read_only_source(spec: &Spec) -> bool {
     spec.persistent_volume_claim.as_ref().is_some_and(|claim| claim.read_only)
@@ -575,64 +478,5 @@ impl Kubelet {
     /// Sets a ServiceAccount's UID, for use in tokens.
     pub fn set_account_uid(&mut self, account: Key, uid: Str) {
         self.machine.issuer.accounts.insert(account, uid);
-    }
-
-    /// Creates the `subPath` directories of a new container. A `subPath` mount of a ConfigMap or
-    /// similar volume gets a snapshot that never updates. Also applies the `readOnly` of a volume's source.
-    pub(crate) fn pin_mounts(&mut self, uid: &Str, mounts: &mut [Mount]) {
-        let Some(worker) = self.agent.workers.get(uid) else { return };
-        let pod = worker.pod.clone();
-
-        if self.machine.compat.has(compat::Change::ReadOnlySources) {
-            for mount in mounts.iter_mut() {
-                mount.read_only |=
-                    pod.spec.volumes.get(mount.volume).is_some_and(has_read_only_source);
-            }
-        }
-        self.mount_local(uid, &pod, mounts);
-
-        for mount in mounts.iter_mut().filter(|mount| !mount.sub_path.is_empty()) {
-            let spec = &pod.spec.volumes[mount.volume];
-            if is_read_only(spec) {
-                // Snapshots are stored after the Pod's volumes, where a refresh doesn't reach them.
-                let Some(sandbox) = self.machine.pod_mut(uid) else { return };
-                let snapshot = sandbox.volumes.get(mount.volume).cloned().unwrap_or_default();
-                let existing = sandbox
-                    .volumes
-                    .iter()
-                    .skip(pod.spec.volumes.len())
-                    .position(|v| Arc::ptr_eq(v, &snapshot));
-                mount.volume = pod.spec.volumes.len()
-                    + existing.unwrap_or_else(|| {
-                        sandbox.volumes.push(snapshot);
-                        sandbox.disks.push(Str::new());
-                        sandbox.volumes.len() - 1 - pod.spec.volumes.len()
-                    });
-                continue;
-            }
-
-            let is_file = spec
-                .host_path
-                .as_ref()
-                .is_some_and(|host| host.type_.as_deref() == Some("FileOrCreate"));
-            let provisioned = provisioned_directory(&pod, spec, &self.agent.refs).cloned();
-            let Some(tree) = self.machine.volume(uid, mount.volume) else { continue };
-
-            // A provisioner's directory is writable by every user, and subpaths inherit that.
-            if let Some(directory) = provisioned {
-                for path in [Str::from(directory.trim_matches('/')), mount.sub_path.clone()] {
-                    if !tree.contains_key(&path) {
-                        Arc::make_mut(tree).insert(path, Node::new(Kind::Dir, 0o777));
-                    }
-                }
-            }
-
-            if !tree.contains_key(&mount.sub_path) {
-                let root = tree.get("").cloned().unwrap_or(Node::new(Kind::Dir, 0o755));
-                let kind = if is_file { Kind::File(Str::new(), 0) } else { Kind::Dir };
-                let mode = if spec.host_path.is_some() { 0o755 } else { root.mode };
-                Arc::make_mut(tree).insert(mount.sub_path.clone(), Node { kind, mode, ..root });
-            }
-        }
     }
 }

@@ -109,7 +109,7 @@ pub enum Job {
     Mounting,
     /// Creating the sandbox.
     Sandbox,
-    /// Pulling a container's image.
+    /// Pulling a container's image, or that of a volume that it mounts.
     Pulling(usize),
     /// Creating and starting a container.
     Starting(usize),
@@ -126,6 +126,8 @@ pub(crate) struct ContainerRecord {
     pub restart: Option<Backoff>,
     /// The image pull backoff and the last pull error.
     pub pull: Option<Box<(Backoff, Str)>>,
+    /// How many of its image volumes have been pulled for its next start.
+    pub pulled_volumes: usize,
     /// The container's probes.
     pub probes: Vec<Prober>,
     /// Whether the container is running and has passed its startup probe, if any.

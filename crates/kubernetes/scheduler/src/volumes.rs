@@ -12,6 +12,7 @@ use api::node_fit::fits_term;
 use api::object::Key;
 use api::selector::Selector;
 use api::storage::v1::{CSIDriver, CSINode, CSIStorageCapacity, StorageClass};
+use api::volume_fit;
 use base::{BTreeMap, HashMap, Str};
 
 /// The annotation that names the node to provision a PVC's volume for.
@@ -169,13 +170,10 @@ impl Volumes {
         node: &Node,
         taken: &[Str],
     ) -> Option<Arc<PersistentVolume>> {
-        let requested =
-            claim.spec.resources.requests.get("storage").map_or(0, |quantity| quantity.value());
         let selector = claim.spec.selector.as_deref().map(Selector::of).transpose().ok()?;
         let size = |volume: &PersistentVolume| {
             volume.spec.capacity.get("storage").map_or(0, |quantity| quantity.value())
         };
-        let mode = |mode: &Option<Str>| mode.clone().unwrap_or("Filesystem".into());
 
         let fits = |volume: &&Arc<PersistentVolume>| {
             let spec = &volume.spec;
@@ -192,10 +190,7 @@ impl Volumes {
                 && !taken.contains(&volume.metadata.name)
                 && volume.metadata.deletion_timestamp.is_none()
                 && (is_reserved || matches!(volume.status.phase.as_str(), "" | "Available"))
-                && volume.class_name() == claim.class_name()
-                && mode(&spec.volume_mode) == mode(&claim.spec.volume_mode)
-                && claim.spec.access_modes.iter().all(|m| spec.access_modes.contains(m))
-                && size(volume) >= requested
+                && volume_fit::fits(claim, volume).is_ok()
                 && selector
                     .as_ref()
                     .is_none_or(|selector| selector.matches(|key| volume.metadata.labels.text(key)))

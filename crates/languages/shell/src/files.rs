@@ -4,6 +4,7 @@
 //! Known deviations:
 //! - Only the permissions of a file and its parent directory are checked, not those of other
 //!   ancestors.
+//! - No file is sparse, and directories and the file system itself take no space.
 //! - A file stores at most 8 MiB in the terminal and 1 MiB in a container. A larger write fails. In a container, a file
 //!   that outgrows the limit through appends, such as a log, loses its oldest lines, which still count toward its size.
 
@@ -49,8 +50,39 @@ pub struct Mount {
     pub read_only: bool,
     /// Whether the volume is backed by memory (tmpfs) instead of the disk.
     pub memory: bool,
-    /// The size in bytes of a writable tmpfs. Other volumes share the disk's free space.
+    /// The size in bytes of a writable tmpfs or a block device. Other volumes share the free space of
+    /// the node's disk.
     pub capacity: Option<u64>,
+    /// The volume's device, unless it's in memory or on the node's disk.
+    pub device: Option<Arc<Device>>,
+}
+
+/// A block device or a network share.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Device {
+    /// The name that `df` shows, such as `/dev/sdb`.
+    pub name: Str,
+    /// The type of its file system, or `None` for a raw block device.
+    pub file_system: Option<Str>,
+}
+
+impl Mount {
+    /// Returns the device and the type of the file system, or `None` for a raw block device.
+    pub fn file_system(&self) -> Option<(&str, &str)> {
+        match &self.device {
+            Some(device) => Some((&device.name, device.file_system.as_deref()?)),
+            None if self.memory => Some(("tmpfs", "tmpfs")),
+            None => Some(("/dev/vda1", "ext4")),
+        }
+    }
+}
+
+/// The bits of a [`Node::mode`] that make a file a block device (`S_IFBLK`).
+pub const BLOCK_DEVICE: u16 = 0o060_000;
+
+/// Returns whether a node is a block device.
+pub fn is_block_device(node: &Node) -> bool {
+    node.mode & 0o170_000 == BLOCK_DEVICE
 }
 
 /// A directory that a process has as its root, after `chroot` or a remote login.

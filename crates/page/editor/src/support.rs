@@ -53,7 +53,7 @@ spec:
     spec:
       hostUsers: true
       securityContext:
-        fsGroupChangePolicy: Always
+        seLinuxChangePolicy: Recursive
       volumes:
       - name: data
         iscsi:

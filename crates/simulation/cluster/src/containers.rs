@@ -11,6 +11,7 @@ use controller_manager::local_path_provisioner::reclaimed_directory;
 use controller_manager::volume_binder::awaits_recycling;
 use network::Segment;
 use runtime::Machine;
+use runtime::machine::disk_of;
 use shell::report::ErrorReport;
 use terminal::workstation;
 
@@ -94,17 +95,20 @@ impl Cluster {
         self.disks.get(name).map(|tree| &**tree)
     }
 
-    /// Returns the total size of the files on a disk in bytes, or `None` if no Pod has used it.
-    pub fn stored_on(&self, disk: &str) -> Option<u64> {
-        let Some(content) = self.disks.get(disk) else { return self.stored_on_node(disk) };
+    /// Returns the total size of a PersistentVolume's files in bytes, or `None` if no Pod has used it.
+    pub fn stored_on(&self, name: &str) -> Option<u64> {
+        let object = self.server.get(PersistentVolume::INFO, "", name)?;
+        let volume = object.get::<PersistentVolume>()?;
+        let Some(content) = self.disks.get(&disk_of(volume)) else {
+            return self.stored_on_node(volume);
+        };
+
         let files = content.values().filter(|node| node.text().is_some());
         Some(files.map(|file| file.size()).sum())
     }
 
     /// Returns the total size of the files in a local provisioner's volume.
-    fn stored_on_node(&self, name: &str) -> Option<u64> {
-        let object = self.server.get(PersistentVolume::INFO, "", name)?;
-        let volume = object.get::<PersistentVolume>()?;
+    fn stored_on_node(&self, volume: &PersistentVolume) -> Option<u64> {
         let node = volume.metadata.annotations.get("local.path.provisioner/selected-node")?;
         let Body::Kubelet(kubelet) = &self.process(ComponentKind::Kubelet, node)?.body else {
             return None;
@@ -117,17 +121,30 @@ impl Cluster {
         tree.contains_key(directory).then(|| files.map(|(_, file)| file.size()).sum())
     }
 
-    /// Removes the files of a volume that is recycled, or that the local provisioner has deleted, as a
-    /// helper Pod would.
-    pub(crate) fn remove_reclaimed_files(&mut self, event: &WatchEvent) {
+    /// Does on the nodes what helper Pods and CSI node plugins do after a PersistentVolume has changed.
+    pub(crate) fn update_volume_on_nodes(&mut self, event: &WatchEvent) {
         let Some(volume) = event.object.get::<PersistentVolume>() else { return };
+        self.remove_reclaimed_files(volume, event.change);
+
+        let may_have_grown = event.change == Change::Modified && volume.spec.csi.is_some();
+        if may_have_grown && self.disks.contains_key(&disk_of(volume)) {
+            for process in self.processes.iter_mut() {
+                if let Body::Kubelet(kubelet) = &mut process.body {
+                    kubelet.expand_file_system(&event.object);
+                }
+            }
+        }
+    }
+
+    /// Removes the files of a volume that is recycled, or that the local provisioner has deleted.
+    fn remove_reclaimed_files(&mut self, volume: &PersistentVolume, change: Change) {
         if !self.config.compat.has(compat::Change::VolumeReclaim) {
             return;
         }
 
         if awaits_recycling(volume) {
             self.scrub(volume);
-        } else if event.change == Change::Deleted
+        } else if change == Change::Deleted
             && let Some((node, directory)) = reclaimed_directory(volume)
             && let Some(pid) = self.nodes.pid(node)
         {
@@ -145,7 +162,7 @@ impl Cluster {
                 }
             }
         } else if volume.spec.nfs.is_some()
-            && let Some(files) = self.disks.get_mut(&volume.metadata.name)
+            && let Some(files) = self.disks.get_mut(&disk_of(volume))
         {
             Arc::make_mut(files).retain(|path, _| path.is_empty());
         }

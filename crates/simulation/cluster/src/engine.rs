@@ -434,7 +434,7 @@ impl Cluster {
         for (watch, event) in events {
             match self.watches.route(watch) {
                 Some(Route::Process(pid, watch_index)) => {
-                    self.remove_reclaimed_files(&event);
+                    self.update_volume_on_nodes(&event);
                     self.post(pid, watch_index, event);
                 }
                 Some(Route::External) => self.watches.buffer(watch, event),

@@ -189,12 +189,7 @@ pub fn files_on(
     volume: &PersistentVolume,
     node: &str,
 ) -> Option<Vec<DiskEntry>> {
-    let share = volume
-        .spec
-        .nfs
-        .as_ref()
-        .map(|nfs| format!("nfs:{}:{}", nfs.server, nfs.path.trim_end_matches('/')));
-    if let Some(tree) = cluster.disk(share.as_deref().unwrap_or(&volume.metadata.name)) {
+    if let Some(tree) = cluster.disk(&runtime::machine::disk_of(volume)) {
         return Some(entries(tree, ""));
     }
 

@@ -85,6 +85,9 @@ changes! {
     EarlyTimeline since R7,
     /// The terminal has the command `problems`, so a line that calls it no longer fails.
     ProblemsCommand since R7,
+    /// A disk has a size, an image volume is pulled, and a volume's mode, driver and `fsGroup`
+    /// policies apply.
+    VolumeFields since R7,
 }
 
 const _: () = assert!(Change::ALL.len() <= u64::BITS as usize, "`Compat` has a bit per change");

@@ -133,6 +133,7 @@ impl Launch {
             read_only,
             memory: false,
             capacity: None,
+            device: None,
         });
         self.volumes.push(Arc::new(contents.clone()));
         self.disks.push(name.into());

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use api::core::v1::{NFSVolumeSource, PersistentVolume};
 use base::{BTreeMap, Str};
 use shell::files::{Mount, Tree, clean};
 
@@ -14,6 +15,20 @@ pub const HOST: &str = "host:";
 
 /// Disk contents by disk name.
 pub type Disks = BTreeMap<Str, Arc<Tree>>;
+
+/// Returns the name of a PersistentVolume's disk. Volumes with the same source have the same disk.
+pub fn disk_of(volume: &PersistentVolume) -> Str {
+    match (&volume.spec.csi, &volume.spec.nfs) {
+        (Some(csi), _) => format!("csi:{}:{}", csi.driver, csi.volume_handle).into(),
+        (None, Some(nfs)) => share_of(nfs),
+        (None, None) => volume.metadata.name.clone(),
+    }
+}
+
+/// Returns the name of an NFS share's disk.
+pub fn share_of(nfs: &NFSVolumeSource) -> Str {
+    format!("nfs:{}:{}", nfs.server, nfs.path.trim_end_matches('/')).into()
+}
 
 impl Machine {
     /// Returns whether any cluster disks are attached to the node.
@@ -46,6 +61,24 @@ impl Machine {
             }
         }
         changed
+    }
+
+    /// Sets the capacity of a disk in the containers that mount it. Returns the UIDs of their Pods.
+    pub fn resize_disk(&mut self, name: &Str, bytes: u64) -> Vec<Str> {
+        let users = self.pods.iter().filter(|(_, pod)| pod.disks.contains(name));
+        let uids: Vec<Str> = users.map(|(uid, _)| uid.clone()).collect();
+
+        for uid in &uids {
+            let Some(Sandbox { disks, slots, .. }) = self.pods.get_mut(uid) else { continue };
+            for container in slots.iter_mut().filter_map(|slot| slot.current.as_deref_mut()) {
+                for mount in &mut Arc::make_mut(&mut container.set).mounts {
+                    if disks.get(mount.volume) == Some(name) && mount.capacity.is_some() {
+                        mount.capacity = Some(bytes);
+                    }
+                }
+            }
+        }
+        uids
     }
 
     /// Points the mounts of volumes that share a disk, such as `hostPath` volumes, to the first one.

@@ -200,8 +200,15 @@ mod tests {
     #[test]
     fn mounted_and_generated_paths_are_not_image_paths() {
         let (path, sub_path) = ("/etc/nginx/conf.d".into(), "".into());
-        let mounts =
-            [Mount { path, volume: 0, sub_path, read_only: true, memory: false, capacity: None }];
+        let mounts = [Mount {
+            path,
+            volume: 0,
+            sub_path,
+            read_only: true,
+            memory: false,
+            capacity: None,
+            device: None,
+        }];
         let mut tree = shell::files::Tree::default();
         let files = Files { mounts: &mounts, ..Files::of(&mut tree, base::Instant::START) };
         assert!(is_image_path("/etc/nginx/nginx.conf", &files));

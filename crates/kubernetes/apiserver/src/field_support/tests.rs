@@ -86,8 +86,24 @@ fn sample(ty: Ty, unless: &str) -> Json {
             value.set(field.name, "other");
             value
         }
+        Ty::Map(_) => map_with("other"),
         _ => Json::str("other"),
     }
+}
+
+/// Returns the value that a word after `unless` stands for.
+fn exempt(ty: Ty, word: &str) -> Json {
+    match ty {
+        Ty::Bool => Json::Bool(word == "true"),
+        Ty::Map(_) => map_with(word),
+        _ => Json::str(word),
+    }
+}
+
+fn map_with(key: &str) -> Json {
+    let mut map = Json::object();
+    map.set(key, "other");
+    map
 }
 
 /// Stores an object without validating it, and returns the messages of its assumptions.
@@ -121,21 +137,21 @@ fn every_row_has_a_field() {
 #[test]
 fn every_assumption_row_is_recorded_unless_its_value_is_exempt() {
     let mut places = places();
-    places.retain(|place| is_reporting(place.kind) && place.path[0].name == "spec");
+    places.retain(|place| is_reporting(place.kind) && place.path[0].name != "status");
 
     for (name, support) in rows().iter() {
         let Support::Assumption { unless } = *support else { continue };
         assert!(places.iter().any(|place| place.name == *name), "no kind reports {name}");
 
         for place in places.iter().filter(|place| place.name == *name) {
-            let messages = recorded(place.object(sample(place.path.last().unwrap().ty, unless)));
-            let ending = format!(": {}.", place.names()[1..].join("."));
+            let ty = place.path.last().unwrap().ty;
+            let messages = recorded(place.object(sample(ty, unless)));
+            let ending = format!(": {}.", place.names().join(".").trim_start_matches("spec."));
             assert_eq!(messages.len(), 1, "{name}");
             assert!(messages[0].replace("[0]", "").ends_with(&ending), "{name}: {messages:?}");
 
             for word in unless.split_whitespace() {
-                let value = word.parse().map_or_else(|_| Json::str(word), Json::Bool);
-                assert!(recorded(place.object(value)).is_empty(), "{name}: {word}");
+                assert!(recorded(place.object(exempt(ty, word))).is_empty(), "{name}: {word}");
             }
         }
     }

@@ -14,7 +14,7 @@ use api::core::v1::{
 };
 use api::evidence::{Input, Outcome, Topic};
 use api::object::{Key, Kind, KindInfo};
-use api::storage::v1::{CSIDriver, CSINode, StorageClass, VolumeAttachment};
+use api::storage::v1::{CSIDriver, CSINode, StorageClass, VolumeAttachment, VolumeAttributesClass};
 use base::{BTreeSet, Str, list, lit};
 use client::cloud::{CloudAnswer, CloudRequest, DiskInfo, DiskSpec};
 use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile, Reconciled};
@@ -50,6 +50,7 @@ impl Reconcile for CsiProvisioner {
             CSINode::INFO,
             Node::INFO,
             VolumeAttachment::INFO,
+            VolumeAttributesClass::INFO,
         ]
     }
 
@@ -115,6 +116,13 @@ impl CsiProvisioner {
         };
         if let Some(refusal) = provision_request.refusal(cx, name) {
             return refusal;
+        }
+        if let Some(error) = attributes_class_error(cx, claim, name) {
+            provision_request.announce(&mut plan);
+            provision_request.fail(&error, &mut plan);
+            plan.again_with_backoff();
+            let field = "spec.volumeAttributesClassName";
+            return plan.ends(Outcome::refused(claim, field, "ProvisioningFailed", &error));
         }
 
         if driver.is_cloud_backed() {
@@ -186,6 +194,27 @@ impl CsiProvisioner {
             plan.update(new);
         }
         plan.done()
+    }
+}
+
+/// Returns the error if a claim's VolumeAttributesClass is missing, or is for another driver.
+fn attributes_class_error(
+    cx: &Cx<'_>,
+    claim: &PersistentVolumeClaim,
+    driver: &str,
+) -> Option<String> {
+    let name = claim.spec.volume_attributes_class_name.as_deref().unwrap_or_default();
+    if name.is_empty() || !cx.caches.compat.has(compat::Change::VolumeFields) {
+        return None;
+    }
+
+    match cx.all::<VolumeAttributesClass>().named("", name) {
+        None => Some(format!("volumeattributesclasses.storage.k8s.io \"{name}\" not found")),
+        Some(class) if class.driver_name != driver => Some(format!(
+            "VAC {name} referenced in PVC is for driver {} which does not match driver name {driver}",
+            class.driver_name
+        )),
+        Some(_) => None,
     }
 }
 

@@ -1,65 +1,139 @@
-//! The filesystem of a new block device, and the change of ownership that `fsGroup` asks for.
+//! Decides who owns a volume's files: applies `fsGroup`, as `fsGroupChangePolicy` and a CSIDriver's
+//! `fsGroupPolicy` allow.
 //!
-//! Upstream: `pkg/volume/volume_linux.go`.
+//! Upstream: `pkg/volume/volume_linux.go`, `pkg/volume/csi/csi_mounter.go` and
+//! `pkg/volume/local/local.go`.
+//!
+//! Known deviations:
+//! - The change takes no time, and isn't repeated when the kubelet restarts.
 
 use std::sync::Arc;
 
-use api::core::v1::PersistentVolume;
+use api::core::v1::{PersistentVolume, Pod, Volume};
+use api::storage::v1::CSIDriver;
 use base::Str;
 use runtime::container::Settings;
 use runtime::registry::ASSUMED_USER;
-use shell::files::{Kind, Node, Tree};
+use shell::files::{Kind, Node, Tree, below};
 
-use super::persistent_volume;
+use super::{block, has_read_only_source, local, persistent_volume};
 use crate::kubelet::Kubelet;
+use crate::refs::{Name, References};
 use crate::worker::container;
 
-/// Parts of the names of CSI drivers that serve directories, not block devices.
-const FILE_DRIVERS: [&str; 6] = ["nfs", "efs", "file", "smb", "hostpath", "cephfs"];
+/// The permissions that the owner and the group get on a file.
+const FILE_MODE: u16 = 0o660;
+/// Those on a directory, with the setgid bit.
+const DIRECTORY_MODE: u16 = 0o2770;
 
-/// Returns the freshly formatted filesystem of a volume, if it is a block device.
-pub(super) fn formatted(volume: &PersistentVolume) -> Option<Tree> {
-    let csi = volume.spec.csi.as_ref()?;
-    let is_shared = volume.spec.access_modes.iter().any(|mode| mode == "ReadWriteMany");
-    if is_shared || FILE_DRIVERS.iter().any(|part| csi.driver.contains(part)) {
-        return None;
-    }
+/// Returns a Pod's `fsGroup`.
+pub(super) fn fs_group(pod: &Pod) -> Option<u32> {
+    Some(pod.spec.security_context.as_ref()?.fs_group? as u32)
+}
 
-    let mut tree = Tree::new();
-    tree.insert(Str::new(), Node::new(Kind::Dir, 0o755));
-    if csi.fs_type != "xfs" {
-        tree.insert(base::lit!("lost+found"), Node::new(Kind::Dir, 0o700));
+/// Returns the `runAsUser` of a Pod's containers, if all have the same one.
+pub(super) fn common_user(pod: &Pod) -> Option<u32> {
+    let default = pod.spec.security_context.as_ref().and_then(|context| context.run_as_user);
+    let mut users = pod.spec.init_containers.iter().chain(&pod.spec.containers).map(|spec| {
+        spec.security_context.as_ref().and_then(|context| context.run_as_user).or(default)
+    });
+
+    let first = users.next()??;
+    users.all(|user| user == Some(first)).then_some(first as u32)
+}
+
+/// Returns whether a volume's CSI driver lets the kubelet apply `fsGroup`.
+fn driver_allows_change(volume: &PersistentVolume, refs: &References) -> bool {
+    let Some(csi) = &volume.spec.csi else { return false };
+    let driver = refs.object::<CSIDriver>(&Name::Driver(csi.driver.clone()));
+
+    match driver.and_then(|driver| driver.spec.fs_group_policy.as_deref()) {
+        Some("None") => false,
+        Some("File") => true,
+        _ => {
+            let mut modes = volume.spec.access_modes.iter();
+            !csi.fs_type.is_empty() && modes.any(|mode| mode.starts_with("ReadWriteOnce"))
+        }
     }
-    Some(tree)
+}
+
+/// Gives a group access to the directory `root` and to everything in it.
+fn change_group(tree: &mut Tree, root: &str, group: u32) {
+    let inside = if root.is_empty() { String::new() } else { format!("{root}/") };
+    let mut paths: Vec<String> =
+        below(tree, &inside).map(|(rest, _)| format!("{inside}{rest}")).collect();
+    paths.push(root.into());
+    tree.entry(root.into()).or_insert(Node::new(Kind::Dir, 0o755));
+
+    for path in paths {
+        let Some(node) = tree.get_mut(path.as_str()) else { continue };
+        node.gid = group;
+        node.mode |= if node.is_dir() { DIRECTORY_MODE } else { FILE_MODE };
+    }
 }
 
 impl Kubelet {
-    /// Gives the Pod's `fsGroup` access to everything on its block devices, unless it has that already.
+    /// Applies a Pod's `fsGroup` to its PersistentVolumes, before the first container of a sandbox starts.
     pub(crate) fn apply_fs_group(&mut self, uid: &Str) {
         let Some(pod) = self.agent.workers.get(uid).map(|worker| worker.pod.clone()) else {
             return;
         };
-        let Some(group) = pod.spec.security_context.as_ref().and_then(|context| context.fs_group)
-        else {
+        let Some((group, sandbox)) = fs_group(&pod).zip(self.machine.pod(uid)) else { return };
+        let mut containers = sandbox.slots.iter().filter_map(|slot| slot.current.as_deref());
+        if containers.any(|container| container.started >= sandbox.created) {
             return;
-        };
+        }
+
+        let context = pod.spec.security_context.as_deref();
+        let policy = context.and_then(|context| context.fs_group_change_policy.as_deref());
+        let trusts_root = policy == Some("OnRootMismatch")
+            || !self.machine.compat.has(compat::Change::VolumeFields);
+        let has_access =
+            |root: &Node| root.gid == group && root.mode & DIRECTORY_MODE == DIRECTORY_MODE;
 
         for (index, spec) in pod.spec.volumes.iter().enumerate() {
-            let is_block =
-                persistent_volume(&pod, spec, &self.agent.refs).and_then(formatted).is_some();
-            let Some(tree) = self.machine.volume(uid, index).filter(|_| is_block) else { continue };
-            if tree
-                .get("")
-                .is_some_and(|root| root.gid == group as u32 && root.mode & 0o2070 == 0o2070)
-            {
-                continue;
-            }
-
-            for node in Arc::make_mut(tree).values_mut() {
-                node.gid = group as u32;
-                node.mode |= if node.is_dir() { 0o2770 } else { 0o660 };
+            let Some(root) = self.root_to_change(uid, &pod, index, spec) else { continue };
+            let Some(tree) = self.machine.volume(uid, index) else { continue };
+            if !trusts_root || !tree.get(root.as_str()).is_some_and(has_access) {
+                change_group(Arc::make_mut(tree), &root, group);
             }
         }
+    }
+
+    /// Returns a volume's root directory on its disk, if `fsGroup` applies to the volume.
+    fn root_to_change(&self, uid: &Str, pod: &Pod, index: usize, spec: &Volume) -> Option<String> {
+        let refs = &self.agent.refs;
+        let volume = persistent_volume(pod, spec, refs)?;
+        let local_root = self.local_root(uid, pod, index);
+        if !self.machine.compat.has(compat::Change::VolumeFields) {
+            return local_root.or_else(|| block::is_formatted(volume).then(String::new));
+        }
+
+        if has_read_only_source(spec) || block::is_raw(volume) || !super::is_used(pod, spec) {
+            return None;
+        }
+        if local_root.is_some() {
+            // Only the first Pod that mounts a local volume changes its files.
+            return local_root.filter(|_| !self.is_mounted_by_another_pod(uid, volume));
+        }
+        (local::is_device(volume) || driver_allows_change(volume, refs)).then(String::new)
+    }
+
+    fn is_mounted_by_another_pod(&self, uid: &Str, volume: &PersistentVolume) -> bool {
+        let uses_volume = |pod: &Pod| {
+            let volumes = pod.spec.volumes.iter();
+            let mut volumes =
+                volumes.filter_map(|spec| persistent_volume(pod, spec, &self.agent.refs));
+            volumes.any(|other| other.metadata.name == volume.metadata.name)
+        };
+
+        self.machine.pods().any(|(other, sandbox)| {
+            let has_started = sandbox.slots.iter().any(|slot| slot.current.is_some());
+            other != uid
+                && sandbox.ready
+                && has_started
+                && self.agent.workers.get(other).is_some_and(|worker| uses_volume(&worker.pod))
+        })
     }
 
     /// Lets a container whose user is only a guess write to its block devices, and records that.
@@ -85,7 +159,7 @@ impl Kubelet {
         for mount in settings.mounts.iter().filter(|mount| !mount.read_only) {
             let Some(spec) = pod.spec.volumes.get(mount.volume) else { continue };
             let is_block =
-                persistent_volume(&pod, spec, &self.agent.refs).and_then(formatted).is_some();
+                persistent_volume(&pod, spec, &self.agent.refs).is_some_and(block::is_formatted);
             let Some(tree) = self.machine.volume(uid, mount.volume).filter(|_| is_block) else {
                 continue;
             };

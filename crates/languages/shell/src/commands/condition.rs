@@ -109,7 +109,8 @@ fn file_test(op: &str, path: &str, process: &Process, world: &World<'_>) -> bool
     let user = world.files.user;
     match op {
         "-e" => true,
-        "-f" => !node.is_dir(),
+        "-b" => crate::files::is_block_device(&node),
+        "-f" => !node.is_dir() && !crate::files::is_block_device(&node),
         "-d" => node.is_dir(),
         "-s" => node.size() > 0,
         "-r" => user.may(&node, READ),

@@ -141,12 +141,12 @@ impl Transfer<'_> {
         }
     }
 
-    /// A move needs no space, although it copies first, unless it goes into another tmpfs.
+    /// A move needs no space, although it copies first, unless it goes into another volume with a size.
     fn needs_space(&self, cx: &Cx<'_, '_>) -> bool {
         let volume =
             |path| cx.world.files.mounted(path).map(|(mount, _)| (mount.volume, mount.capacity));
-        let is_into_tmpfs = matches!(volume(&self.target), Some((_, Some(_))));
-        !self.is_move || is_into_tmpfs && volume(&self.source) != volume(&self.target)
+        let has_own_size = matches!(volume(&self.target), Some((_, Some(_))));
+        !self.is_move || has_own_size && volume(&self.source) != volume(&self.target)
     }
 
     /// Copies the source's nodes. A move then removes the source, unless a file was skipped.

@@ -46,7 +46,7 @@ pub(super) fn dd(cx: &mut Cx<'_, '_>) -> Step {
     };
 
     let bytes_max = count.map_or(u64::MAX, |count| count.saturating_mul(block_bytes));
-    let total_bytes = if is_endless { bytes_max } else { bytes_max.min(text.len() as u64) };
+    let mut total_bytes = if is_endless { bytes_max } else { bytes_max.min(text.len() as u64) };
     let copied = text.get(..total_bytes.min(text.len() as u64) as usize).unwrap_or(&text);
 
     let mut status = 0;
@@ -55,10 +55,15 @@ pub(super) fn dd(cx: &mut Cx<'_, '_>) -> Step {
         Some(path) => {
             let absolute = cx.path(path);
             let unstored_bytes = total_bytes - copied.len() as u64;
+            let old = cx.world.files.node(&absolute);
             if let Err(error) = cx.world.files.write_more(&absolute, copied, unstored_bytes, false)
             {
                 cx.err = format!("dd: error writing '{path}': {error}\n");
                 status = 1;
+
+                let written =
+                    cx.world.files.node(&absolute).filter(|new| Some(new) != old.as_ref());
+                total_bytes = written.map_or(0, |node| node.size());
             }
         }
         None if is_endless => match zeros(cx, total_bytes) {

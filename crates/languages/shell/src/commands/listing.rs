@@ -5,7 +5,7 @@ use base::Duration;
 use super::date::format_time;
 use super::disk::{Follow, walk};
 use super::{Cx, Step};
-use crate::files::{EXECUTE, Files, Kind, MISSING, Node, READ, WRITE, size};
+use crate::files::{EXECUTE, Files, Kind, MISSING, Node, READ, WRITE, is_block_device, size};
 use crate::process::Handle;
 use crate::report::ErrorKind;
 
@@ -23,6 +23,7 @@ pub(super) fn format_mode(node: &Node) -> String {
     let mut text = String::from(match node.kind {
         Kind::Dir => 'd',
         Kind::Link(_) => 'l',
+        _ if is_block_device(node) => 'b',
         _ => '-',
     });
 
@@ -240,13 +241,14 @@ fn format_status(cx: &Cx<'_, '_>, path: &str, node: &Node) -> String {
     let kind = match node.kind {
         Kind::Dir => "directory",
         Kind::Link(_) => "symbolic link",
+        _ if is_block_device(node) => "block special file",
         _ => "regular file",
     };
 
     let format = cx.options.value('c').unwrap_or(STAT_FORMAT);
     format
-        .replace("%04a", &format!("{:04o}", node.mode))
-        .replace("%a", &format!("{:o}", node.mode))
+        .replace("%04a", &format!("{:04o}", node.mode & 0o7777))
+        .replace("%a", &format!("{:o}", node.mode & 0o7777))
         .replace("%A", &format_mode(node))
         .replace("%n", path)
         .replace("%s", &node.size().to_string())
@@ -318,8 +320,8 @@ fn format_usage(cx: &Cx<'_, '_>, bytes: u64) -> String {
 }
 
 /// A mounted file system, as `df` lists it. Sizes are in bytes.
-struct FileSystem {
-    device: &'static str,
+struct FileSystem<'a> {
+    device: &'a str,
     used: u64,
     free: u64,
     mount_point: String,
@@ -354,8 +356,11 @@ pub(super) fn df(cx: &mut Cx<'_, '_>) -> Step {
     Step::Done(0)
 }
 
-fn file_systems(files: &Files<'_>) -> Vec<FileSystem> {
-    let volume_bytes: u64 = files.volumes.iter().map(|tree| size(tree)).sum();
+fn file_systems<'a>(files: &'a Files<'_>) -> Vec<FileSystem<'a>> {
+    let has_own_size =
+        |index| files.mounts.iter().any(|mount| mount.volume == index && mount.capacity.is_some());
+    let on_disk = files.volumes.iter().enumerate().filter(|(index, _)| !has_own_size(*index));
+    let volume_bytes: u64 = on_disk.map(|(_, tree)| size(tree)).sum();
     let used = size(files.own) + volume_bytes + DISK_USED_BYTES;
     let mut rows = vec![
         FileSystem { device: "overlay", used, free: files.free, mount_point: "/".into() },
@@ -364,10 +369,10 @@ fn file_systems(files: &Files<'_>) -> Vec<FileSystem> {
 
     // The mounts below `/proc` are those of other processes.
     for mount in files.mounts.iter().filter(|mount| !mount.path.starts_with("/proc/")) {
-        let device = if mount.memory { "tmpfs" } else { "/dev/vda1" };
+        let Some((device, _)) = mount.file_system() else { continue };
         let mut row =
             FileSystem { device, used, free: files.free, mount_point: mount.path.to_string() };
-        if let Some((capacity, free)) = mount.capacity.zip(files.tmpfs_free(mount)) {
+        if let Some((capacity, free)) = mount.capacity.zip(files.volume_free(mount)) {
             row.used = capacity - free;
             row.free = free;
         }

@@ -13,6 +13,7 @@ fn check(uid: u32, act: impl FnOnce(&mut Files<'_>)) {
         read_only,
         memory: false,
         capacity: None,
+        device: None,
     };
     let mut tree = Tree::new();
     tree.insert("tmp".into(), Node::new(Kind::Dir, 0o1777));

@@ -37,10 +37,20 @@ impl Files<'_> {
         let released = old.as_ref().filter(|node| !add && !node.is_dir()).map_or(0, Node::size);
         let is_whole = self.below.keeps_whole_files();
         let charged = if is_whole && more <= UNCHARGED_BYTES_MAX { 0 } else { more };
-        let needed = charged.saturating_add(base::bytes::len(text) as u64);
-        let tmpfs_free = self.mounted(&path).and_then(|(mount, _)| self.tmpfs_free(mount));
-        let free = tmpfs_free.unwrap_or(self.free).saturating_add(released).checked_sub(needed);
-        let free = free.filter(|_| path != "/dev/full").ok_or(FULL)?;
+        let text_bytes = base::bytes::len(text) as u64;
+        let volume_free = self.mounted(&path).and_then(|(mount, _)| self.volume_free(mount));
+        let available = volume_free.unwrap_or(self.free).saturating_add(released);
+        let Some(free) = available.checked_sub(charged.saturating_add(text_bytes)) else {
+            // A large write fills its volume before it fails.
+            if volume_free.is_some() && text_bytes <= available {
+                self.store(&path, text, available - text_bytes, add)?;
+            }
+            return Err(FULL);
+        };
+        if path == "/dev/full" {
+            return Err(FULL);
+        }
+
         let kept = old.as_ref().and_then(Node::text).filter(|_| add).map_or(0, |old| old.len());
         let fits = if is_whole {
             kept + text.len() <= WHOLE_FILE_BYTES_MAX
@@ -75,7 +85,7 @@ impl Files<'_> {
         node.kind = Kind::File(full.into(), counted);
         node.time = self.now;
         self.put(&path, node)?;
-        if tmpfs_free.is_none() {
+        if volume_free.is_none() {
             self.free = free;
         }
         Ok(())
@@ -89,14 +99,21 @@ impl Files<'_> {
     }
 
     /// Returns the free bytes of a mount with a [`Mount::capacity`].
-    pub fn tmpfs_free(&self, mount: &Mount) -> Option<u64> {
+    pub fn volume_free(&self, mount: &Mount) -> Option<u64> {
         Some(mount.capacity?.saturating_sub(size(self.volumes.get(mount.volume)?)))
     }
 
-    /// Returns the bytes stored in the mounted volumes that have a [`Mount::capacity`].
+    /// Returns the free bytes of a mount with a [`Mount::capacity`].
+    #[deprecated(note = "use `Files::volume_free`")]
+    pub fn tmpfs_free(&self, mount: &Mount) -> Option<u64> {
+        self.volume_free(mount)
+    }
+
+    /// Returns the bytes stored in the writable volumes that are backed by memory.
     pub fn tmpfs_used(&self) -> u64 {
         let is_tmpfs = |index| {
-            self.mounts.iter().any(|mount| mount.volume == index && mount.capacity.is_some())
+            let mut mounts = self.mounts.iter();
+            mounts.any(|mount| mount.volume == index && mount.memory && mount.capacity.is_some())
         };
         let volumes = self.volumes.iter().enumerate().filter(|(index, _)| is_tmpfs(*index));
         volumes.map(|(_, tree)| size(tree)).sum()

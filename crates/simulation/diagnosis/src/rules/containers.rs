@@ -375,11 +375,14 @@ impl<'a> ContainerRef<'a> {
             return finding.superseded().because(&self.field(&flaw.field)).caused_by(cause);
         }
 
+        let is_of_volume = |input: &api::evidence::Input| input.field.starts_with("spec.volumes[");
         match evidence.detail.clone() {
             _ if evidence.reason == "OOMKilled" => {
                 let limit = self.spec.resources.limits.get("memory").cloned();
                 finding.caused_by(Cause::OomKilled { limit })
             }
+            // The hints and repairs for a pull are about the container's own image.
+            Detail::Pull(_) if evidence.inputs.iter().any(is_of_volume) => finding,
             Detail::Pull(error) => {
                 finding.caused_by(Cause::ImagePull { image: self.spec.image.clone(), error })
             }

@@ -145,5 +145,13 @@ pub(crate) fn log_in(
 
 fn mount(path: &str, volume: usize) -> Mount {
     let sub_path = path.trim_start_matches('/').into();
-    Mount { path: path.into(), volume, sub_path, read_only: false, memory: false, capacity: None }
+    Mount {
+        path: path.into(),
+        volume,
+        sub_path,
+        read_only: false,
+        memory: false,
+        capacity: None,
+        device: None,
+    }
 }
