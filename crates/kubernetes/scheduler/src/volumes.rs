@@ -7,7 +7,9 @@
 
 use std::sync::Arc;
 
-use api::core::v1::{Node, PersistentVolume, PersistentVolumeClaim, PodSpec, Volume};
+use api::core::v1::{
+    Node, NodeSelectorTerm, PersistentVolume, PersistentVolumeClaim, PodSpec, Volume,
+};
 use api::node_fit::fits_term;
 use api::object::Key;
 use api::selector::Selector;
@@ -92,12 +94,16 @@ pub fn is_bound(claim: &PersistentVolumeClaim) -> bool {
 pub fn reaches(volume: &PersistentVolume, node: &Node) -> bool {
     let required =
         volume.spec.node_affinity.as_ref().and_then(|affinity| affinity.required.as_ref());
-    required.is_none_or(|selector| {
-        selector
-            .node_selector_terms
-            .iter()
-            .any(|term| fits_term(term, &node.metadata.labels, &node.metadata.name))
-    })
+
+    // Upstream compares only the node's labels, so every node satisfies `matchFields`.
+    let fits = |term: &NodeSelectorTerm| {
+        if term.match_fields.is_empty() {
+            return fits_term(term, &node.metadata.labels, "");
+        }
+        let labels_only = NodeSelectorTerm { match_fields: Default::default(), ..term.clone() };
+        term.match_expressions.is_empty() || fits_term(&labels_only, &node.metadata.labels, "")
+    };
+    required.is_none_or(|selector| selector.node_selector_terms.iter().any(fits))
 }
 
 impl Volumes {

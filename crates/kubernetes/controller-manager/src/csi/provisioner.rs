@@ -29,6 +29,7 @@ use crate::provisioning::{
 const FINALIZER: &str = "external-provisioner.volume.kubernetes.io/finalizer";
 const GIB: i64 = 1 << 30;
 const FS_TYPE: &str = "csi.storage.k8s.io/fstype";
+const LEGACY_FS_TYPE: &str = "fsType";
 
 /// The provisioner. Keys without a namespace are volumes, others claims.
 #[derive(Clone, Default)]
@@ -362,7 +363,9 @@ fn volume(
     }
 
     let is_block = spec.volume_mode.as_deref() == Some("Block");
-    let fs_type = provision_request.class.parameters.get(FS_TYPE).cloned().unwrap_or(lit!("ext4"));
+    let parameters = &provision_request.class.parameters;
+    let fs_type = parameters.get(FS_TYPE).or(parameters.get(LEGACY_FS_TYPE));
+    let fs_type = fs_type.cloned().unwrap_or(lit!("ext4"));
     let mut attributes = api::Map::new();
     let identity = format!("1767225600000-8081-{}", driver.name());
     attributes.insert("storage.kubernetes.io/csiProvisionerIdentity", identity.into());

@@ -3,6 +3,7 @@
 use base::Duration;
 
 use super::{Cx, Step};
+use crate::process::Handle;
 
 pub(super) fn cat(cx: &mut Cx<'_, '_>) -> Step {
     let paths = cx.operands_or("-");
@@ -17,6 +18,13 @@ pub(super) fn cat(cx: &mut Cx<'_, '_>) -> Step {
         return Step::More;
     }
 
+    if let [path] = &paths[..]
+        && is_endless(path)
+        && writes_to_sized_volume(cx)
+    {
+        return super::output::zeros(cx, u64::MAX);
+    }
+
     for path in &paths {
         match cx.load(path) {
             _ if is_stdin(path) => cx.out.push_str(&std::mem::take(&mut cx.running.input)),
@@ -28,7 +36,7 @@ pub(super) fn cat(cx: &mut Cx<'_, '_>) -> Step {
             Err(error) => cx.err += &format!("cat: can't open '{path}': {error}\n"),
         }
 
-        if matches!(path.as_str(), "/dev/zero" | "/dev/urandom") {
+        if is_endless(path) {
             return Step::Again(Duration::ZERO);
         }
     }
@@ -37,6 +45,16 @@ pub(super) fn cat(cx: &mut Cx<'_, '_>) -> Step {
         cx.out = formatted(cx, &cx.out);
     }
     cx.ended()
+}
+
+fn is_endless(path: &str) -> bool {
+    matches!(path, "/dev/zero" | "/dev/urandom")
+}
+
+/// Returns whether the output goes to a volume that an endless input would soon fill.
+fn writes_to_sized_volume(cx: &Cx<'_, '_>) -> bool {
+    let Handle::File(path, None) = cx.process.stream(1) else { return false };
+    cx.world.files.mounted(&path).is_some_and(|(mount, _)| mount.capacity.is_some())
 }
 
 /// Numbers lines, squeezes blank ones and shows invisible characters, as the options ask.

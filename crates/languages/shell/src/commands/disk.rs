@@ -5,6 +5,7 @@ use base::path::base_name;
 use super::{Cx, Step, random_stream};
 use crate::files::{Kind, MISSING, Node, Why};
 use crate::guess::Basis;
+use crate::report::ErrorKind;
 
 /// Runs an operation on each path and reports the failures.
 fn each(
@@ -430,6 +431,14 @@ pub(super) fn truncate(cx: &mut Cx<'_, '_>) -> Step {
     };
     let paths = cx.plain();
     each(cx, &paths, |cx, path| {
+        let files = &cx.world.files;
+        let free = files.mounted(path).and_then(|(mount, _)| files.volume_free(mount));
+        let growth = wanted.saturating_sub(files.node(path).map_or(0, |node| node.size()));
+        if cx.name == "truncate" && free.is_some_and(|free| growth > free) {
+            cx.report(ErrorKind::NotSimulated);
+            return Err("a sparse file that is larger than the free space isn't simulated");
+        }
+
         let old = cx.world.files.read(path).unwrap_or_default();
         let kept = old.get(..wanted.min(old.len() as u64) as usize).unwrap_or_default();
         cx.world.files.write_more(path, kept, wanted - kept.len() as u64, false)

@@ -375,10 +375,20 @@ fn file_systems<'a>(files: &'a Files<'_>) -> Vec<FileSystem<'a>> {
         if let Some((capacity, free)) = mount.capacity.zip(files.volume_free(mount)) {
             row.used = capacity - free;
             row.free = free;
+        } else if mount.memory {
+            row.used = files.volumes.get(mount.volume).map_or(0, |tree| size(tree));
+            row.free = memory_total(files).saturating_sub(row.used);
         }
         rows.push(row);
     }
     rows
+}
+
+/// Returns the machine's memory in bytes, which is the size of a tmpfs without a limit.
+fn memory_total(files: &Files<'_>) -> u64 {
+    let info = files.read("/proc/meminfo").unwrap_or_default();
+    let kib = info.split_whitespace().nth(1).and_then(|word| word.parse::<u64>().ok());
+    kib.unwrap_or(0) << 10
 }
 
 /// Implements `mount`, which only lists: all file systems, or with `-t` those of some types.

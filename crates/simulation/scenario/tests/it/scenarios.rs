@@ -2,6 +2,8 @@
 //!
 //! `UPDATE_EXPECT=1` rewrites them. `SCENARIO=name` runs only one.
 
+mod storage_fields;
+
 use crate::scripts;
 
 #[test]
