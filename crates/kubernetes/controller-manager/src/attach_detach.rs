@@ -314,6 +314,8 @@ impl AttachDetach {
                 &*desired.volume.metadata.name, csi.driver, csi.volume_handle
             );
             for pod in &desired.pods {
+                plan.decided(*pod, Topic::Volume, "FailedAttachVolume", &text)
+                    .input(Input::of(desired.volume, "spec.csi.driver"));
                 plan.event(*pod, "Warning", "FailedAttachVolume", text.clone());
             }
         }
