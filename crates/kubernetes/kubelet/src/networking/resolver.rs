@@ -22,6 +22,8 @@ use crate::kubelet::Kubelet;
 const SEARCH_MAX: usize = 32;
 /// The maximum number of nameservers.
 const SERVERS_MAX: usize = 3;
+/// The value of `ndots` in a file without that option.
+const DEFAULT_NDOTS: u8 = 1;
 /// The standard localhost entries of a hosts file.
 const LOCAL: &str = "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nfe00::0\tip6-localnet\n\
                      fe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n";
@@ -86,7 +88,7 @@ impl Kubelet {
 
 /// Returns the node's own resolver configuration, which doesn't use cluster DNS.
 pub fn node_resolver() -> ResolvConf {
-    ResolvConf { servers: vec![GATEWAY], search: [].into(), ndots: 1 }
+    ResolvConf { servers: vec![GATEWAY], search: [].into(), ndots: DEFAULT_NDOTS }
 }
 
 /// Builds the resolver configuration for a Pod's `dnsPolicy` and `dnsConfig`, from the cluster's
@@ -106,7 +108,7 @@ fn resolv_conf(
     };
 
     let mut conf = match policy {
-        "None" => ResolvConf { servers: Vec::new(), search: [].into(), ndots: 1 },
+        "None" => ResolvConf { servers: Vec::new(), search: [].into(), ndots: DEFAULT_NDOTS },
         "ClusterFirst" | "ClusterFirstWithHostNet" if !servers.is_empty() => {
             let search = search_domains(namespace, domain, &node.search);
             ResolvConf { servers: servers.to_vec(), search, ndots: 5 }
@@ -121,7 +123,7 @@ fn resolv_conf(
         let mut search = conf.search.to_vec();
         search.extend(dns_config.searches.iter().cloned());
         conf.search = unique(search, SEARCH_MAX).into();
-        let ndots = dns_config.options.iter().find(|option| option.name == "ndots");
+        let ndots = dns_config.options.iter().rfind(|option| option.name == "ndots");
         conf.ndots = ndots.and_then(|o| o.value.parse().ok()).unwrap_or(conf.ndots);
     }
 
@@ -167,18 +169,26 @@ fn unique<T: PartialEq>(items: Vec<T>, limit: usize) -> Vec<T> {
     kept
 }
 
-/// Renders `/etc/resolv.conf`, including options that the simulated resolver ignores.
+/// Renders `/etc/resolv.conf`, with every option of `dnsConfig` as it is written there.
 fn text_of(conf: &ResolvConf, spec: &PodSpec) -> String {
-    let mut text = conf.to_string();
-    let dns_options = spec.dns_config.iter().flat_map(|dns_config| &dns_config.options);
-    for option in dns_options.filter(|option| option.name != "ndots") {
-        let has_options = text.lines().last().is_some_and(|line| line.starts_with("options "));
-        match has_options {
-            true => drop(text.pop()),
-            false => text.push_str("options"),
-        }
+    let mut options = Vec::new();
+    if conf.ndots != DEFAULT_NDOTS {
+        options.push(("ndots", format!("ndots:{}", conf.ndots)));
+    }
+    for option in spec.dns_config.iter().flat_map(|dns_config| &dns_config.options) {
+        let name = option.name.as_str();
         let colon = if option.value.is_empty() { "" } else { ":" };
-        let _ = writeln!(text, " {}{colon}{}", option.name, option.value);
+        let word = format!("{name}{colon}{}", option.value);
+        match options.iter_mut().find(|(known, _)| *known == name) {
+            Some((_, earlier)) => *earlier = word,
+            None => options.push((name, word)),
+        }
+    }
+
+    let mut text = ResolvConf { ndots: DEFAULT_NDOTS, ..conf.clone() }.to_string();
+    if !options.is_empty() {
+        let words: Vec<String> = options.into_iter().map(|(_, word)| word).collect();
+        let _ = writeln!(text, "options {}", words.join(" "));
     }
     text
 }
