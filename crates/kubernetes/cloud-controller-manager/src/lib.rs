@@ -45,7 +45,7 @@ pub fn controllers(options: &Options) -> Vec<Box<dyn Reconcile>> {
     let mut all: Vec<Box<dyn Reconcile>> = vec![
         Box::new(node::CloudNodes),
         Box::new(node_lifecycle::CloudNodeLifecycle),
-        Box::new(service::Services::default()),
+        Box::new(service::Services::new(options.provider)),
     ];
     if options.provider.model().has_routes() {
         all.push(Box::new(route::Routes::default()));

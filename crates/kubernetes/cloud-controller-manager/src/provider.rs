@@ -94,6 +94,12 @@ pub trait Model: Sync + std::fmt::Debug {
     /// Validates a load balancer request and returns the load balancer's behavior.
     fn balancer(&self, spec: &BalancerSpec, rng: &mut Rng) -> Result<BalancerBehavior, CloudError>;
 
+    /// Returns whether the real provider acts on a Service's annotation, but this model doesn't.
+    fn ignores_annotation(&self, name: &str, value: &str) -> bool {
+        let _ = (name, value);
+        false
+    }
+
     /// Returns the disk types and limits.
     fn disks(&self) -> &'static Disks;
 

@@ -21,6 +21,7 @@ use base::{BTreeMap, Duration, Str};
 use client::cloud::{BalancerAddress, CloudAnswer, CloudRequest};
 use client::{Cx, Delta, Enqueue, EventSpec, Plan, Reconcile, Reconciled};
 
+use crate::Provider;
 use crate::nodes::{TO_BE_DELETED, is_tainted};
 
 /// The finalizer that keeps a Service until its load balancer is deleted.
@@ -35,6 +36,7 @@ const NAMED_MAX: usize = 20;
 /// The service controller.
 #[derive(Clone, Default)]
 pub struct Services {
+    provider: Provider,
     /// The backend nodes last sent for each Service's load balancer.
     synced_nodes: BTreeMap<Key, Arc<[Str]>>,
     /// The pending events about Service changes.
@@ -51,7 +53,7 @@ impl Reconcile for Services {
     }
 
     fn reset(&mut self) {
-        *self = Services::default();
+        *self = Services::new(self.provider);
     }
 
     fn workers(&self) -> usize {
@@ -129,13 +131,20 @@ impl Reconcile for Services {
                 self.synced_nodes.remove(key);
                 clean_up(service, found.is_some())
             }
-            CloudAnswer::Balancer(Some(address)) => ensured(service, &address),
+            CloudAnswer::Balancer(Some(address)) => {
+                ensured(service, &address, self.unread_annotations(service))
+            }
             _ => Reconciled::done(),
         }
     }
 }
 
 impl Services {
+    /// Creates the controller for a provider's load balancers.
+    pub fn new(provider: Provider) -> Services {
+        Services { provider, ..Services::default() }
+    }
+
     fn ensure(&mut self, cx: &Cx<'_>, key: &Key, service: &Service, plan: &mut Plan) {
         plan.event(service, "Normal", "EnsuringLoadBalancer", "Ensuring load balancer");
         if !has_finalizer(service) {
@@ -149,6 +158,14 @@ impl Services {
         let failed = sync_failed(service, "failed to ensure load balancer");
         let spec = Box::new(spec::of(service, nodes));
         plan.ask(CloudRequest::EnsureBalancer(spec)).on_failure(failed);
+    }
+
+    /// Returns the assumption about the annotations that only the real provider acts on.
+    fn unread_annotations(&self, service: &Service) -> Option<String> {
+        let model = self.provider.model();
+        let annotations = service.metadata.annotations.iter();
+        let unread = annotations.filter(|(name, value)| model.ignores_annotation(name, value));
+        api::unread::message(&unread.map(|(name, _)| name.to_string()).collect::<Vec<_>>())
     }
 
     /// Updates the load balancer's backend nodes if they have changed.
@@ -186,8 +203,11 @@ fn updated(service: &Service, nodes: usize) -> Reconciled {
 }
 
 /// Returns the writes to make once the load balancer exists.
-fn ensured(service: &Service, address: &BalancerAddress) -> Reconciled {
+fn ensured(service: &Service, address: &BalancerAddress, assumption: Option<String>) -> Reconciled {
     let mut plan = Plan::settled();
+    if let Some(message) = assumption {
+        plan.assume(service, message);
+    }
     plan.event(service, "Normal", "EnsuredLoadBalancer", "Ensured load balancer");
     let ingress = LoadBalancerIngress {
         hostname: address.hostname.clone(),

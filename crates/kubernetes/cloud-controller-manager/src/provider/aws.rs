@@ -4,7 +4,8 @@
 //! - There is one region, with on-demand prices. Only the `aws` platform names nodes after their
 //!   private DNS names.
 //! - Load balancers are Classic, or Network with the annotation `aws-load-balancer-type: nlb`.
-//!   Internal load balancers and TLS listeners get no special handling.
+//!   A Service reports the other annotations, such as those for internal load balancers and TLS
+//!   listeners, as unread inputs.
 //! - Account quotas (instances, routes per table) aren't enforced.
 
 use api::Map;
@@ -20,6 +21,7 @@ use crate::cloud::Machine;
 pub struct Aws;
 
 const REGION: &str = "us-east-1";
+const ANNOTATION_PREFIX: &str = "service.beta.kubernetes.io/aws-";
 const BALANCER_TYPE: &str = "service.beta.kubernetes.io/aws-load-balancer-type";
 
 static TYPES: [MachineType; 14] = [
@@ -152,6 +154,10 @@ impl Model for Aws {
             passes: if is_nlb { 3 } else { 2 },
             fails: if is_nlb { 3 } else { 6 },
         })
+    }
+
+    fn ignores_annotation(&self, name: &str, value: &str) -> bool {
+        name.starts_with(ANNOTATION_PREFIX) && (name, value) != (BALANCER_TYPE, "nlb")
     }
 
     fn disks(&self) -> &'static Disks {

@@ -3,7 +3,9 @@
 //!
 //! Simulates the APIs that digitalocean-cloud-controller-manager uses. Known deviations:
 //! - There is one region, and account limits aren't enforced.
-//! - Load balancers are regional, and forward only TCP and UDP.
+//! - Load balancers are regional, and forward only TCP and UDP. A Service reports every annotation
+//!   but the one for the hostname as an unread input. That includes the PROXY protocol, which sets
+//!   `ipMode`, but adds no header.
 
 use api::core::v1::NodeAddress;
 use base::{Duration, Rng, Str, lit};
@@ -16,6 +18,7 @@ use crate::cloud::Machine;
 #[derive(Debug)]
 pub struct DigitalOcean;
 
+const ANNOTATION_PREFIX: &str = "service.beta.kubernetes.io/do-";
 const PROXY_PROTOCOL: &str = "service.beta.kubernetes.io/do-loadbalancer-enable-proxy-protocol";
 const HOSTNAME: &str = "service.beta.kubernetes.io/do-loadbalancer-hostname";
 
@@ -111,6 +114,10 @@ impl Model for DigitalOcean {
             passes: 5,
             fails: 3,
         })
+    }
+
+    fn ignores_annotation(&self, name: &str, _: &str) -> bool {
+        name.starts_with(ANNOTATION_PREFIX) && name != HOSTNAME
     }
 
     fn disks(&self) -> &'static Disks {
