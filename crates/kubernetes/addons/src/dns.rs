@@ -3,14 +3,16 @@
 //! Known deviations:
 //! - Answers aren't cached, so a change is visible as soon as its watch event arrives.
 //! - `pods verified` acts like `pods insecure`. `endpoint_pod_names`, zone transfers and
-//!   multi-cluster Services aren't supported.
-//! - Without that ConfigMap, the Pods answer as kubeadm configures them, whatever file they mount.
+//!   multi-cluster Services aren't supported. The ConfigMap reports them as unread inputs.
+//! - The Pods follow that ConfigMap, or else kubeadm's defaults, whatever file they mount. A Pod that
+//!   doesn't mount it records an assumption.
 //! - A reverse lookup of an endpoint's address scans all EndpointSlices.
 
 pub mod name;
 mod origin;
 mod plugins;
 mod replicas;
+mod unread;
 pub mod zone;
 
 use std::sync::Arc;
@@ -183,7 +185,7 @@ impl Dns {
             return;
         }
         let corefile = map.data.get("Corefile").and_then(|text| Corefile::parse("", text).ok());
-        let unread = corefile.as_ref().map(plugins::unread).unwrap_or_default();
+        let unread = corefile.as_ref().map(unread::inputs).unwrap_or_default();
         if let Some(message) = api::unread::message(&unread) {
             self.recorder.record(now, &EventSpec::assumption(map, message), trigger);
         }

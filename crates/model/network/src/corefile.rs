@@ -5,6 +5,7 @@
 //! Known deviations:
 //! - Snippets and `import` aren't expanded, and neither are environment variables.
 //! - Of all plugins, only `forward` has its arguments validated.
+//! - Cluster DNS reports what relies on either as unread inputs.
 
 use core::net::{IpAddr, SocketAddr};
 

@@ -5,6 +5,7 @@
 //! - `hosts` reads only the entries in its block, and has no PTR records.
 //! - `forward` reaches the nodes' resolver, public resolvers and a scenario's external hosts, which
 //!   all know the same names. A query to any other address fails at once instead of timing out.
+//! - The ConfigMap reports the rules and options that rely on the first two as unread inputs.
 
 use base::Str;
 use base::posix_regex::Regex;
@@ -21,38 +22,6 @@ const HOSTS_TTL: u32 = 3_600;
 const KUBERNETES_TTL: u32 = 5;
 /// The maximum number of ExternalName Services that one query follows through the chain.
 const ALIASES_MAX: u8 = 8;
-
-/// Returns the plugins of a Corefile, and their options, that the [`Chain`] doesn't read.
-pub(super) fn unread(corefile: &Corefile) -> Vec<String> {
-    let mut unread: Vec<String> = corefile.ignored_plugins().iter().map(Str::to_string).collect();
-
-    for plugin in corefile.servers.iter().flat_map(|server| &server.plugins) {
-        let args: Vec<&str> = plugin.args.iter().map(Str::as_str).collect();
-        match (plugin.name.as_str(), &args[..]) {
-            ("hosts", [file, ..]) => unread.push(format!("hosts {file}")),
-            ("rewrite", ["stop" | "continue", field, ..] | [field, ..])
-                if !matches!(*field, "name" | "stop" | "continue") =>
-            {
-                unread.push(format!("rewrite {field}"));
-            }
-            _ => {}
-        }
-
-        for option in &plugin.options {
-            let words: Vec<&str> = option.iter().map(Str::as_str).collect();
-            match (plugin.name.as_str(), &words[..]) {
-                ("kubernetes", ["pods", "insecure" | "disabled"])
-                | ("kubernetes", ["fallthrough" | "namespaces" | "ttl", ..])
-                | ("forward", ["except" | "max_concurrent", ..]) => {}
-                (name @ ("kubernetes" | "forward"), [option, ..]) => {
-                    unread.push(format!("{name} {option}"));
-                }
-                _ => {}
-            }
-        }
-    }
-    unread
-}
 
 /// One CoreDNS process, answering one query.
 #[derive(Clone, Copy)]
