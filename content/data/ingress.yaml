@@ -75,6 +75,7 @@ spec:
         - --watch-ingress-without-class=true
         - --configmap=$(POD_NAMESPACE)/ingress-nginx-controller
         - PUBLISH
+        - --validating-webhook=:8443 # admission
         env:
         - name: POD_NAME
           valueFrom: {fieldRef: {fieldPath: metadata.name}}
@@ -83,6 +84,8 @@ spec:
         ports:
         - {name: http, containerPort: 80, hostPort: 80, protocol: TCP}
         - {name: https, containerPort: 443, hostPort: 443, protocol: TCP}
+        - {name: webhook, containerPort: 8443, protocol: TCP} # admission
+        startupProbe: {httpGet: {path: /healthz, port: 10254}, periodSeconds: 1, failureThreshold: 60} # admission
         resources:
           requests: {cpu: 100m, memory: 90Mi}
 ---

@@ -13,6 +13,9 @@
 # loadBalancer  What gives LoadBalancer Services an address without a cloud: `nodes` or `localhost`.
 # ports         The ports of localhost that reach a node. A tool publishes only those that it's asked to.
 # terminal      `node` if the terminal is a shell on the control plane node.
+# differs       Where the real platform fails and Orrery doesn't, so that a run can record an assumption:
+#               `networkPolicies` (not enforced), `kubeletCertificates` (self-signed, which metrics-server
+#               rejects) and `traefik` (the ingress controller, which has no admission webhook).
 # manifests     More objects that the cluster starts with.
 
 minikube:
@@ -23,6 +26,7 @@ minikube:
   workers: {count: 0, name: "{name}-m{nn}", first: 2}
   addons: [dns, storage]
   storageClass: {name: standard, provisioner: k8s.io/minikube-hostpath, volumeBindingMode: Immediate}
+  differs: [networkPolicies]
 
 kind:
   name: kind
@@ -32,6 +36,7 @@ kind:
   workers: {count: 0, name: "{name}-worker{n>1}", first: 1}
   addons: [dns, storage]
   ports: ["80:80", "443:443", "30000-32767:30000-32767"]
+  differs: [kubeletCertificates]
 
 k3d:
   name: k3s-default
@@ -44,6 +49,7 @@ k3d:
   storageClass: {name: local-path, provisioner: rancher.io/local-path, volumeBindingMode: WaitForFirstConsumer}
   loadBalancer: nodes
   ports: ["80:80", "443:443", "30000-32767:30000-32767"]
+  differs: [traefik]
   manifests:
   # ingress-nginx stands in for Traefik.
   - {apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {name: traefik}, spec: {controller: k8s.io/ingress-nginx}}
@@ -58,6 +64,7 @@ docker-desktop:
   storageClass: {name: hostpath, provisioner: docker.io/hostpath, volumeBindingMode: Immediate}
   loadBalancer: localhost
   ports: ["30000-32767:30000-32767"]
+  differs: [networkPolicies, kubeletCertificates]
 
 kubeadm:
   name: kubernetes
@@ -69,6 +76,7 @@ kubeadm:
   workers: {count: 3, name: "node{n}", first: 2}
   addons: [dns]
   terminal: node
+  differs: [kubeletCertificates]
 
 aws:
   name: orrery
@@ -77,6 +85,7 @@ aws:
   workers: {count: 3, name: "ip-{ip}.ec2.internal"}
   provider: aws
   addons: [dns, metrics]
+  differs: [networkPolicies]
 
 digitalocean:
   name: orrery

@@ -481,11 +481,9 @@ steps:
     text: The rule applies only to blog.example
     why: No Ingress has a rule for that host.
   hints:
-  - when: {script: "kubectl get ingress blog && kubectl get ingress blog -n blog"}
-    text: "Two Ingresses now claim `blog.example`, and the older one wins. Delete the one in `default`."
   - {after: 90s, text: "What does the Backends column show? `kubectl describe ingress blog`{run}"}
   - {after: 150s, text: "Compare the namespaces: `kubectl get ingresses,services -A`{run}"}
-  - {after: 240s, text: "An Ingress can only refer to Services in its own namespace. Delete it, set `metadata.namespace`, and apply it again."}
+  - {after: 240s, text: "An Ingress can only refer to Services in its own namespace. Delete it first, because the controller rejects a second Ingress for the same host and path. Then set `metadata.namespace`, and apply it again."}
   solution:
   - kubectl apply -f blog-app.yaml
   - kubectl delete ingress blog --ignore-not-found
@@ -508,7 +506,7 @@ steps:
   alternatives:
   - [kubectl apply -f blog-app.yaml, kubectl apply -n blog -f blog-ingress.yaml]
   wrong:
-  - {run: "kubectl apply -f blog-app.yaml -f blog-ingress.yaml; sleep 5; kubectl apply -n blog -f blog-ingress.yaml", hint: Two Ingresses}
+  - {run: "kubectl apply -f blog-app.yaml -f blog-ingress.yaml; sleep 5; kubectl apply -n blog -f blog-ingress.yaml", rejected: true}
   accepted:
   - {change: change Ingress/blog metadata.name, reason: The text doesn't name the Ingress.}
 - name: cafe

@@ -14,4 +14,4 @@ example-quota = Das Beispiel fügt einen Namespace mit drei Pods und einer Resou
 example-rbac = Das Beispiel fügt einen ServiceAccount, eine Role zum Lesen von Pods und ein RoleBinding hinzu, in einem eigenen Namespace.
 example-labels-nodes = Der Befehl setzt zuerst das Label an den Nodes.
 example-installs-metrics = Diesem Cluster fehlt metrics-server, daher installiert der Befehl ihn zuerst.
-example-installs-ingress = Diesem Cluster fehlt der Controller ingress-nginx, daher installiert der Befehl ihn zuerst.
+example-installs-ingress = Diesem Cluster fehlt der Controller ingress-nginx, daher installiert der Befehl auch ihn.

@@ -16,4 +16,4 @@ example-quota = The example adds a namespace with three Pods and a ResourceQuota
 example-rbac = The example adds a ServiceAccount, a Role that can read Pods and a RoleBinding, in their own namespace.
 example-labels-nodes = The command labels the nodes first.
 example-installs-metrics = This cluster has no metrics-server, so the command installs it first.
-example-installs-ingress = This cluster doesn't have the ingress-nginx controller, so the command installs it first.
+example-installs-ingress = This cluster doesn't have the ingress-nginx controller, so the command installs it too.

@@ -177,7 +177,8 @@ fn readme(scenario: &Scenario, documents: &[Document]) -> String {
     for addon in &scenario.cluster.addons {
         text.push_str(match addon {
             Addon::Ingress => {
-                "kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/kind/deploy.yaml\n"
+                "kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/kind/deploy.yaml\n\
+                 kubectl rollout status -n ingress-nginx deployment/ingress-nginx-controller\n"
             }
             Addon::Metrics => {
                 "kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml\n"

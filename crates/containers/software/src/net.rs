@@ -140,6 +140,8 @@ pub fn apply_resolver_edits(call: &mut Call, files: &Files<'_>) {
     if let (To::Name(name), Some(text)) = (&call.to, changed("/etc/hosts"))
         && let Some(ip) = in_hosts_file(&text, name).first()
     {
+        // TLS still asks for the name.
+        call.server_name.get_or_insert(name.clone());
         call.to = To::Ip(*ip);
     }
     call.resolver = changed("/etc/resolv.conf").map(|text| ResolvConf::parse(&text).into());

@@ -130,8 +130,9 @@ fn adapt_ingress(example: &mut Example, world: &World) {
     }
 
     if world.get::<IngressClass>(&Key::new("", "nginx")).is_none() {
-        let command = format!("kubectl apply -f {INGRESS_NGINX_URL}");
-        prepend(example, &command, t!("example-installs-ingress"));
+        // The Ingress comes first, because the webhook would block it until the controller is ready.
+        example.command += &format!(" && kubectl apply -f {INGRESS_NGINX_URL}");
+        example.description += &format!(" {}", t!("example-installs-ingress"));
     }
 }
 

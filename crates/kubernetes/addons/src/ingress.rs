@@ -1,13 +1,17 @@
 //! The ingress controller, modeled on ingress-nginx: routes external HTTP requests to Services.
 //!
 //! Known deviations:
-//! - Only the annotations listed in [`annotations`] are supported, and only `ssl-redirect` in the
-//!   controller's ConfigMap. Each Ingress reports the rest as unread inputs.
+//! - Only the annotations listed in [`annotations`] are supported, and only `ssl-redirect` and the
+//!   [`admission`] rules in the controller's ConfigMap. Each Ingress reports the rest as unread inputs.
+//! - An Ingress that got past the webhook is served even if it breaks those rules, which is recorded
+//!   as an assumption.
 //! - External clients don't trust certificates from Secrets, whoever signed them, unless given
 //!   `curl --cacert`.
 //! - All replicas share one round-robin counter.
 
+pub mod admission;
 pub mod annotations;
+mod assumptions;
 pub mod auth;
 mod cache;
 pub mod canary;
@@ -153,14 +157,23 @@ impl IngressController {
     /// Returns the certificate for an SNI name: the Ingress's or Gateway's if it covers the name,
     /// and otherwise the default.
     pub fn certificate(&self, server_name: &str) -> &Arc<Certificate> {
-        let host_cert =
-            self.routes.secret(server_name).or_else(|| self.gateways.secret(server_name));
-        let host_cert = host_cert.and_then(|key| self.certificates.get(key));
-        let default = || self.certificates.get(self.config.default_certificate.as_ref()?);
-        host_cert
-            .filter(|host_cert| host_cert.is_for(server_name))
-            .or_else(default)
-            .unwrap_or(&self.fallback)
+        let secret = self.certificate_secret(server_name);
+        secret.and_then(|key| self.certificates.get(key)).unwrap_or(&self.fallback)
+    }
+
+    /// Returns the chain that [`Self::certificate`] starts, as PEM, unless it's the controller's own.
+    pub fn certificate_chain(&self, server_name: &str) -> Option<&[u8]> {
+        let secret = self.secrets.get(self.certificate_secret(server_name)?)?;
+        Some(&secret.data.get("tls.crt")?.0[..])
+    }
+
+    fn certificate_secret(&self, server_name: &str) -> Option<&Key> {
+        let is_for_host =
+            |key: &&Key| self.certificates.get(*key).is_some_and(|it| it.is_for(server_name));
+        let is_valid = |key: &&Key| self.certificates.get(*key).is_some();
+
+        let own = self.routes.secret(server_name).or_else(|| self.gateways.secret(server_name));
+        own.filter(is_for_host).or(self.config.default_certificate.as_ref().filter(is_valid))
     }
 
     /// Handles a request that arrived at port 80 or 443 of one of the controller's Pods.
@@ -355,6 +368,10 @@ impl IngressController {
                 self.gateways.namespace_changed(key.name, labels, trigger);
             }
             _ => {
+                if !is_deleted && let Some(message) = gateway::unread::assumption(&object) {
+                    let assumption = EventSpec::assumption(object.resource(), message);
+                    self.recorder.record(now, &assumption, trigger);
+                }
                 let event = WatchEvent { change, object, revision };
                 self.gateways.apply(watch - BUILTIN_WATCHES, event);
             }
@@ -420,6 +437,7 @@ impl IngressController {
     ) {
         self.secrets.remove(&key);
         self.certificates.remove(&key);
+        self.gateways.references_changed(trigger);
         let Some(secret) = secret else { return };
         if let Some(certificate) = certificate::of_secret(&secret) {
             self.certificates.insert(key.clone(), Arc::new(certificate));
@@ -433,30 +451,6 @@ impl IngressController {
         };
         for ingress in self.ingresses.values().filter(uses_secret).cloned().collect::<Vec<_>>() {
             self.report_assumptions(now, &ingress, trigger);
-        }
-    }
-
-    /// Reports the settings of an Ingress that a real controller would act on, unlike this one.
-    fn report_assumptions(&mut self, now: Instant, ingress: &Ingress, trigger: Trigger) {
-        if !self.is_ours(ingress) {
-            return;
-        }
-
-        let annotations = Annotations(&ingress.metadata);
-        let has_cache = cache::validity(annotations).is_some();
-        let mut unread = annotations.unread();
-        unread.retain(|name| {
-            !has_cache || !name.ends_with("/proxy-buffering") && !name.ends_with(cache::SNIPPET)
-        });
-        unread.extend(self.config.unread.iter().cloned());
-        let ignored = api::unread::message(&unread).into_iter();
-        let ignored = ignored.chain(has_cache.then(|| cache::ASSUMPTION.to_string()));
-
-        let auth = BasicAuth::new(annotations).and_then(|auth| {
-            auth.assumption(self.secrets.get(auth.secret.as_ref()?)?).map(str::to_owned)
-        });
-        for message in ignored.chain(auth) {
-            self.recorder.record(now, &EventSpec::assumption(ingress, message), trigger);
         }
     }
 

@@ -3,6 +3,8 @@
 //! Known deviations:
 //! - All nodes see a policy change at the same time, and Pod label changes immediately.
 //! - Kubernetes leaves ICMP to the network plugin. Here only a rule without ports allows a ping.
+//! - A Pod reaches its own node whatever its egress rules say, apart from the API server. Network
+//!   plugins differ in that, so a connection that relies on it records an assumption.
 
 pub mod origin;
 mod rules;

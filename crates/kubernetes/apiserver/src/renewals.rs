@@ -14,7 +14,7 @@ impl ApiServer {
         let is_current = |stored: Object| stored.meta().resource_version == meta.resource_version;
 
         is_plain
-            && self.dynamic.is_empty()
+            && !self.dynamic.may_match(Lease::INFO)
             && self.expiry.is_compacting()
             && self.get(Lease::INFO, &meta.namespace, &meta.name).is_some_and(is_current)
     }

@@ -527,7 +527,8 @@ impl Journey {
             Trust::Public => certificate.fault(host, world.now, false),
             Trust::Given => {
                 let bundle = self.call.authorities.as_ref();
-                let trusts = bundle.is_none_or(|pem| world.site.is_issued_by(&arrival.place, pem));
+                let trusts =
+                    bundle.is_none_or(|pem| world.site.is_issued_by(&arrival.place, greeted, pem));
                 certificate.fault(host, world.now, trusts)
             }
         };

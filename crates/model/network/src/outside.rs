@@ -5,7 +5,9 @@
 //!
 //! Known deviations:
 //! - Nonexistent names such as `nosuch.wikipedia.org` resolve too. Only the reserved `example.*`
-//!   domains match the real world.
+//!   domains match the real world. A Pod that reaches such a host records an assumption.
+//! - A host answers a request for any other name too, which records an assumption on the
+//!   ExternalName Service that led there.
 //! - Addresses are derived from names, in the benchmarking range 198.18.0.0/15.
 
 use core::net::{IpAddr, Ipv4Addr, SocketAddr};
@@ -27,6 +29,10 @@ const PUBLIC: &str = " com org net edu gov int mil info biz io dev app ai co me 
 const SECOND: &str = " co com org net ac gov edu ";
 /// Reserved domains, whose only subdomain is `www`.
 const RESERVED: [&str; 3] = ["example.com", "example.org", "example.net"];
+/// Hosts that are known to exist, with or without `www`. Tutorials test connections with them.
+const WELL_KNOWN: &str = "example.com example.org example.net google.com github.com api.github.com \
+    raw.githubusercontent.com kubernetes.io k8s.io wikipedia.org httpbin.org deb.debian.org \
+    dl-cdn.alpinelinux.org registry.npmjs.org pypi.org";
 /// Public DNS resolvers.
 const SERVERS: [[u8; 4]; 5] =
     [[1, 1, 1, 1], [1, 0, 0, 1], [8, 8, 8, 8], [8, 8, 4, 4], [9, 9, 9, 9]];
@@ -87,6 +93,40 @@ impl Outside {
     pub fn defined(&self, name: &str) -> Option<IpAddr> {
         let name = name.trim_end_matches('.');
         self.hosts.iter().find(|host| host.name.eq_ignore_ascii_case(name)).map(Host::ip)
+    }
+
+    /// Returns whether the server at an address goes by a name, and so has a certificate for it.
+    /// Of the addresses themselves, only those of the public resolvers are such names.
+    pub fn is_own_name(&self, ip: IpAddr, name: &str) -> bool {
+        if name.parse() == Ok(ip) {
+            return SERVERS.iter().any(|server| ip == IpAddr::from(*server));
+        }
+
+        let name = name.trim_end_matches('.').to_ascii_lowercase();
+        match self.defined(&name) {
+            Some(address) => address == ip,
+            None => is_public(&name) && derived_address(&name) == ip,
+        }
+    }
+
+    /// Returns the name of the scenario's host at an address.
+    pub fn defined_name(&self, ip: IpAddr) -> Option<&Str> {
+        self.hosts.iter().find(|host| host.ip() == ip).map(|host| &host.name)
+    }
+
+    /// Returns whether the simulator only guesses that there is a server at an address.
+    pub fn is_guessed(&self, ip: IpAddr) -> bool {
+        let is_at_address = |name: &str| {
+            derived_address(name) == ip || derived_address(&["www.", name].concat()) == ip
+        };
+        invented().contains(ip)
+            && self.defined_name(ip).is_none()
+            && !WELL_KNOWN.split(' ').any(is_at_address)
+    }
+
+    /// Returns whether a server accepts TCP connections at an address.
+    pub fn listens(&self, at: SocketAddr) -> bool {
+        matches!(self.serve(at, Protocol::Tcp, &Payload::Connect), Reply::Respond { .. })
     }
 
     /// Returns whether the address is a public DNS resolver or the nodes' resolver.

@@ -209,10 +209,10 @@ pub trait Environment {
         false
     }
 
-    /// Returns whether one of the CAs in a PEM bundle vouches for the certificate of the server at
-    /// `place`.
-    fn is_issued_by(&self, place: &Place, authorities: &str) -> bool {
-        let _ = (place, authorities);
+    /// Returns whether one of the CAs in a PEM bundle vouches for the certificate that the server at
+    /// `place` presents for `server_name`.
+    fn is_issued_by(&self, place: &Place, server_name: &str, authorities: &str) -> bool {
+        let _ = (place, server_name, authorities);
         true
     }
 

@@ -6,7 +6,6 @@ use api::Quantity;
 use apiserver::ApiServer;
 use base::{BTreeMap, Rng, Shared, Str};
 use client::Elector;
-use cloud_controller_manager::LocalBalancer;
 use network::{Fabric, IpAddr, Ipv4Addr, NodeLocation};
 use sim::Queue;
 use terminal::workstation;
@@ -25,7 +24,6 @@ use crate::{Cloud, Cluster};
 const DNS_MANIFEST: &str = "dns.yaml";
 const CONTROL_PLANE_TOLERATION: &str =
     "- {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}";
-const INGRESS_MANIFEST: &str = "ingress.yaml";
 /// The CRDs must be applied before the GatewayClass.
 const GATEWAY_MANIFESTS: [&str; 2] = ["gateway.yaml", "gateway-class.yaml"];
 /// The standard metrics-server install manifest.
@@ -143,7 +141,7 @@ impl Cluster {
             self.start_dns();
         }
         if enabled.ingress || enabled.gateway {
-            self.run(&Command::Apply(ingress_manifest(&self.config).into()));
+            self.install_ingress();
         }
 
         if enabled.storage {
@@ -284,21 +282,6 @@ impl Cluster {
         self.start(pid);
         pid
     }
-}
-
-/// Returns the ingress controller's manifest. It's exposed through a load balancer if the cluster
-/// always has those, and through a node port otherwise.
-pub(crate) fn ingress_manifest(config: &Config) -> String {
-    let has_balancers = config.provider != Provider::None
-        || matches!(
-            config.platform.balancer,
-            Some(LocalBalancer::Nodes | LocalBalancer::Localhost)
-        );
-    let (type_, publish) = match has_balancers {
-        true => ("LoadBalancer", "--publish-service=$(POD_NAMESPACE)/ingress-nginx-controller"),
-        false => ("NodePort", "--report-node-internal-ip-address"),
-    };
-    assets::text(INGRESS_MANIFEST).replace("SERVICE_TYPE", type_).replace("PUBLISH", publish)
 }
 
 fn image_registry(config: &Config) -> runtime::ImageRegistry {

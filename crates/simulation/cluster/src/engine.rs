@@ -252,7 +252,7 @@ impl Cluster {
 
     /// Executes a component's API request and sends the response.
     pub(crate) fn execute_request(&mut self, from: Pid, epoch: u32, id: u64, request: Request) {
-        let (reply, waited) = if self.server.has_webhooks() {
+        let (reply, waited) = if self.server.has_webhooks(request.kind) {
             let mut admission = self.parked.begin_admission();
             let Some(reply) = self.submit_typed(&mut admission, &request) else {
                 let request = Box::new(request);
@@ -454,13 +454,20 @@ impl Cluster {
         let refusals = self.server.take_evidence();
         self.evidence.keep(self.now, &self.server, refusals);
 
-        let is_config_map_written =
-            self.trace.new_writes(&self.server).any(|write| write.kind.kind == "ConfigMap");
+        let mut is_config_map_written = false;
+        let mut is_rbac_written = false;
+        for write in self.trace.new_writes(&self.server) {
+            is_config_map_written |= write.kind.kind == "ConfigMap";
+            is_rbac_written |= matches!(write.kind.kind, "ClusterRole" | "ClusterRoleBinding");
+        }
         self.note_writes();
         self.set_server_wake();
 
         if is_config_map_written {
             self.reconfigure_ingress();
+        }
+        if is_rbac_written {
+            self.check_addons();
         }
     }
 

@@ -7,7 +7,8 @@
 //! Known deviations:
 //! - The scrape interval is always 15 seconds. All reachable kubelets respond at the same instant.
 //! - NetworkPolicies are evaluated at each scrape, even for connections that would still be open.
-//! - metrics-server works without egress to the API server, which is recorded as an assumption.
+//! - metrics-server works without access to the API server, and trusts every kubelet's certificate.
+//!   Both are recorded as assumptions.
 //! - A node's usage is the sum of its running containers plus a constant system overhead.
 
 use std::sync::Arc;

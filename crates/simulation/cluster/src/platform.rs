@@ -5,6 +5,7 @@
 //! - All platforms run the same Kubernetes version, network plugin and node addresses, and lack their
 //!   own system Pods, such as `kindnet` and `aws-node`.
 //! - ingress-nginx stands in for k3d's Traefik.
+//! - A run records an assumption if it relies on one of the differences that its preset lists.
 
 mod preset;
 mod replace;
@@ -86,6 +87,11 @@ impl Platform {
     /// Returns whether the cluster belongs to this preset, and so to the tool of the same name.
     pub(crate) fn is(&self, preset: &str) -> bool {
         self.preset.is_some_and(|own| own.name() == preset)
+    }
+
+    /// Returns whether the real platform differs in a way that `platforms.yaml` lists.
+    pub(crate) fn differs_in(&self, name: &str) -> bool {
+        self.preset.is_some_and(|preset| preset.differs_in(name))
     }
 
     /// Returns whether the control plane node is tainted in a cluster with this many workers.

@@ -61,6 +61,7 @@ impl Cluster {
         if let Some(pending) = self.pending_manifests.take() {
             self.resume_timeline(&pending.waiting);
         }
+        self.register_ingress_webhook();
         result
     }
 

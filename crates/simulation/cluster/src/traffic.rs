@@ -1,14 +1,17 @@
 //! Sends requests over the cluster network, through each node's iptables rules to the destination
 //! server.
 
+mod addon_assumptions;
 mod batch;
 mod causes;
 mod clients;
 mod dry_run;
 mod exchanges;
+mod external_hosts;
 mod hosts;
 mod ingress_hosts;
 mod ingress_pods;
+mod ingress_webhook;
 mod pod_api;
 mod policy_checks;
 mod records;
@@ -16,6 +19,7 @@ mod resolver;
 mod system_pods;
 mod trace;
 
+use addons::Addon;
 use api::Kind as _;
 use api::core::v1::Pod;
 use base::{Rng, Str};
@@ -52,6 +56,8 @@ pub(crate) struct Traffic {
     observations: causes::Observations,
     pub requests: records::RequestLog,
     pub system_pods: system_pods::SystemPods,
+    /// Whether the `ingress` add-on's ValidatingWebhookConfiguration is yet to be created.
+    is_ingress_webhook_pending: bool,
     pub conntrack: ConntrackState,
     rng: Rng,
 }
@@ -65,6 +71,7 @@ impl Traffic {
             observations: Default::default(),
             requests: Default::default(),
             system_pods: Default::default(),
+            is_ingress_webhook_pending: false,
             conntrack: Default::default(),
             rng: Rng::stream(seed, "network"),
         }
@@ -75,6 +82,7 @@ impl Traffic {
         self.polled.disconnect();
         self.observations = Default::default();
         self.system_pods = Default::default();
+        self.is_ingress_webhook_pending = false;
         self.conntrack = Default::default();
     }
 
@@ -136,8 +144,8 @@ impl Cluster {
                 Body::Proxy(component) => proxy = Some(component),
                 Body::Dns(component) => dns = Some(&mut **component).filter(|_| is_running),
                 Body::Addon(component) => match &mut **component {
-                    addons::Addon::Policies(component) => policies = Some(component),
-                    addons::Addon::Ingress(component) => {
+                    Addon::Policies(component) => policies = Some(component),
+                    Addon::Ingress(component) => {
                         ingress = Some(&mut **component).filter(|_| is_running)
                     }
                 },
@@ -158,12 +166,14 @@ impl Cluster {
             disks,
             docker,
             rescheduled: Vec::new(),
+            assumed: Vec::new(),
         };
         let tables = conntrack.with_proxy(proxy, self.now);
         let mut tables = Powered { tables, nodes: &self.nodes, fabric: &self.fabric };
         let result = act(&mut all_hosts, &mut tables, &mut rng);
 
-        let hosts::Hosts { disks, quota, local_programs, docker, rescheduled, .. } = all_hosts;
+        let hosts::Hosts { disks, quota, local_programs, docker, rescheduled, assumed, .. } =
+            all_hosts;
         self.workstation.docker = docker;
         self.disks = disks;
         self.quota = quota;
@@ -179,6 +189,9 @@ impl Cluster {
             } else if self.processes[pid].running || self.hosts_code(pid) {
                 self.wake_at(pid, Some(self.now));
             }
+        }
+        for (object, message) in assumed {
+            self.assume(&object, message);
         }
         result
     }
@@ -216,6 +229,12 @@ impl Cluster {
         let is_host_pod = matches!(&origin, Origin::Node(node) if node != from);
         let pod = is_host_pod.then(|| self.pod_named(from)).flatten();
         Some(Call { from: origin, host_pod: pod.map(|pod| pod.meta().uid.clone()), ..call })
+    }
+
+    /// Returns the Pod with an IP address.
+    fn pod_object(&self, ip: IpAddr) -> Option<api::Object> {
+        let site = self.fabric.pod_at(ip)?;
+        self.server.get(Pod::INFO, &site.namespace, &site.name)
     }
 
     fn pod_named(&self, name: &str) -> Option<api::Object> {
@@ -260,6 +279,8 @@ impl Cluster {
 
     /// Records a request from a Pod or an external client.
     fn record_one(&mut self, trace: &Trace, from: &Origin) {
+        self.note_external_host(trace, from);
+
         let from = match from {
             Origin::Outside(_) => None,
             Origin::Pod(ip) => {
@@ -291,7 +312,11 @@ impl Cluster {
             Body::Proxy(proxy) => return self.traffic.conntrack.forget(&proxy.take_synced()),
             // The controller watches EndpointSlices, so it gets an input when its Pods' readiness changes.
             Body::Addon(_) if process.component == ComponentKind::Ingress => {
-                return self.reconfigure_ingress();
+                self.reconfigure_ingress();
+                return self.register_ingress_webhook();
+            }
+            Body::Addon(addon) if matches!(&**addon, Addon::Policies(all) if !all.is_empty()) => {
+                return self.check_addons();
             }
             _ => return,
         };
@@ -326,6 +351,7 @@ impl Cluster {
             SystemPod::Ingress => self.start_ingress(),
             SystemPod::Metrics => self.metrics_server.start(self.now, &mut self.queue),
         }
+        self.check_addon_pod(ip, addon);
     }
 
     /// Unregisters a Pod that released its IP address.

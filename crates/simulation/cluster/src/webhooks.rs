@@ -57,7 +57,7 @@ impl Cluster {
     ) -> Option<R> {
         self.pause_skipping();
 
-        admission.calls.sends_reviews = self.has_run_code;
+        admission.calls.sends_reviews = self.has_run_code || self.reviews_ingresses();
         while !admission.is_waiting() {
             std::mem::swap(self.server.webhook_calls(), &mut admission.calls);
             let response = submit(&mut self.server);
@@ -137,7 +137,8 @@ impl Cluster {
         trace: &Trace,
     ) {
         let Some(call) = admission.waiting.remove(&number) else { return };
-        let result = result_of(&call, trace);
+        let has_run = trace.has_waited() || self.note_ingress_review(&call, trace);
+        let result = result_of(&call, trace, has_run);
 
         // The status code means nothing if the webhook's program doesn't run.
         match result {
@@ -220,14 +221,14 @@ impl Cluster {
     }
 }
 
-/// Interprets the trace of a webhook call.
-fn result_of(call: &WebhookCall, trace: &Trace) -> WebhookResult {
+/// Interprets the trace of a webhook call. `has_run` says whether the server has read the review.
+fn result_of(call: &WebhookCall, trace: &Trace, has_run: bool) -> WebhookResult {
     if trace.latency >= call.timeout {
         return WebhookResult::Failed("context deadline exceeded".into());
     }
     match (client_error(trace), trace.http()) {
         (Some(reason), _) => WebhookResult::Failed(reason),
-        (None, Some(response)) if trace.has_waited() => {
+        (None, Some(response)) if has_run => {
             WebhookResult::Response(crate::proxy::api_response(response))
         }
         (None, _) => WebhookResult::Reachable,

@@ -85,6 +85,9 @@ changes! {
     EarlyTimeline since R7,
     /// The terminal has the command `problems`, so a line that calls it no longer fails.
     ProblemsCommand since R7,
+    /// ingress-nginx is installed with its admission webhook, which rejects some Ingresses. For a
+    /// scenario's add-on, the run's first command decides whether this applies.
+    IngressWebhook since R7,
 }
 
 const _: () = assert!(Change::ALL.len() <= u64::BITS as usize, "`Compat` has a bit per change");

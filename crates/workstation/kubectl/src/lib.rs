@@ -37,7 +37,7 @@ pub use complete::{Choices, Completion, command_start, complete};
 pub use download::DownloadError;
 pub use home::{ChartRepository, Home, Port};
 pub use kustomize::standalone::kustomize;
-pub use load::{example, example_text};
+pub use load::{IngressManifest, example, example_text};
 pub use resource::kind_named;
 pub use server::{Headers, Response, Server};
 pub use session::{Call, Program, Progress, Session};

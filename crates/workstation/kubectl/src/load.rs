@@ -4,8 +4,10 @@
 //! - The URLs of well-known examples aren't fetched, but resolve to an equivalent bundled manifest.
 
 mod examples;
+mod ingress_manifest;
 
 pub use examples::example;
+pub use ingress_manifest::IngressManifest;
 
 use api::Json;
 use api::selector::Selector;
@@ -121,13 +123,17 @@ fn read_files(cx: &mut Cx<'_>, args: &Args, paths: &[&str]) -> Result<Vec<Source
 }
 
 /// Returns the bundled manifests for a URL, with their placeholders filled in.
-pub fn example_text(url: &str) -> Option<String> {
-    example(url).map(|text| for_provider(text, url))
+pub fn example_text(url: &str, compat: compat::Compat) -> Option<String> {
+    let text = example(url)?;
+    if text != assets::text(ingress_manifest::CONTROLLER_FILE) {
+        return Some(text.into());
+    }
+    Some(IngressManifest::at(url, compat.has(compat::Change::IngressWebhook)).text())
 }
 
 /// Returns the manifests at a URL. A bundled one comes first, so that it works offline.
 pub(crate) fn read_url(cx: &mut Cx<'_>, url: &str) -> Result<String> {
-    if let Some(text) = example_text(url) {
+    if let Some(text) = example_text(url, cx.server.compat()) {
         return Ok(text);
     }
 
@@ -156,17 +162,6 @@ fn read_directory(cx: &mut Cx<'_>, path: &str, recursive: bool) -> Result<Vec<So
         }
     }
     Ok(files)
-}
-
-/// Fills in the ingress controller's manifest, which is published once for each kind of cluster.
-fn for_provider(manifest: &str, url: &str) -> String {
-    let (type_, publish) = match url.contains("/baremetal/") || url.contains("/kind/") {
-        true => ("NodePort", "--report-node-internal-ip-address"),
-        false => ("LoadBalancer", "--publish-service=$(POD_NAMESPACE)/ingress-nginx-controller"),
-    };
-    manifest
-        .replace("type: SERVICE_TYPE", &format!("type: {type_}"))
-        .replace("- PUBLISH", &format!("- {publish}"))
 }
 
 /// Adds a document's object, or those in its `items`, to `objects`.

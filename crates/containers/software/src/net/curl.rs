@@ -64,6 +64,8 @@ pub struct Curl {
     /// The data that `-G` and `--url-query` append to each URL.
     query: Option<String>,
     trust: Trust,
+    /// The contents of the file that `--cacert` names.
+    authorities: Option<Str>,
     /// The `--resolve` entries, each as `name:port:address`.
     resolve: Vec<String>,
     /// The `--connect-to` entries, each as `host:port:host:port`.
@@ -153,6 +155,9 @@ pub(super) fn start(
         } else if option == "rate" {
             let usage = "curl: option --rate: is badly used here\n";
             curl.every = parse_rate(value).ok_or_else(|| Output::error(usage, 2))?;
+        } else if option == "cacert" {
+            curl.authorities = Some(files.read(value).unwrap_or_default().into());
+            curl.set(option, value);
         } else if option == "interface" {
             curl.source = Some(bind(value, invocation.from)?);
         } else if let ("url-query", Some(encoded)) = (option.as_str(), value.strip_prefix('+')) {
@@ -409,6 +414,7 @@ impl Curl {
         made.reply_timeout = Some(self.limits.reply_timeout());
         if url.tls {
             made.trust = self.trust;
+            made.authorities.clone_from(&self.authorities);
         }
         if let Some(address) = self.resolve.iter().find_map(|text| {
             let (name, rest) = text.split_once(':')?;

@@ -104,7 +104,7 @@ impl HttpClient {
         files: &mut dyn ClientFiles,
     ) -> Result<(HttpClient, Box<Call>), Output> {
         match name {
-            "wget" => wget::start(invocation),
+            "wget" => wget::start(invocation, files),
             _ => curl::start(invocation, files),
         }
     }

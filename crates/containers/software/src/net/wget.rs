@@ -27,6 +27,8 @@ pub struct Wget {
     headers: Vec<(Str, Str)>,
     body: Option<String>,
     trust: Trust,
+    /// The contents of the file that `--ca-certificate` names.
+    authorities: Option<Str>,
     pub(super) limits: TimeLimits,
     /// The output file (`-O`), or `-` for stdout.
     file: Option<String>,
@@ -38,7 +40,10 @@ pub struct Wget {
 }
 
 /// Parses the command line and builds the first request.
-pub(super) fn start(invocation: &Invocation<'_>) -> Result<(HttpClient, Box<Call>), Output> {
+pub(super) fn start(
+    invocation: &Invocation<'_>,
+    files: &mut dyn ClientFiles,
+) -> Result<(HttpClient, Box<Call>), Output> {
     let options = shell::parse_options("wget", OPTIONS, invocation.args)
         .map_err(|usage| Output::not_simulated(usage, 2))?;
 
@@ -62,7 +67,10 @@ pub(super) fn start(invocation: &Invocation<'_>) -> Result<(HttpClient, Box<Call
             "header" => wget.headers.extend(header(&value)),
             "post-data" => wget.body = Some(value),
             "no-check-certificate" => wget.trust = Trust::AnyCertificate,
-            "ca-certificate" => wget.trust = Trust::Given,
+            "ca-certificate" => {
+                wget.trust = Trust::Given;
+                wget.authorities = Some(files.read(&value).unwrap_or_default().into());
+            }
             _ => {}
         }
     }
@@ -103,6 +111,7 @@ impl Wget {
         let wait_seconds = self.limits.total.unwrap_or(900.0);
         let mut call = call(self.from?, &self.url.host, self.url.port, payload, wait_seconds);
         call.trust = self.trust;
+        call.authorities.clone_from(&self.authorities);
         Some(call)
     }
 

@@ -2,8 +2,9 @@
 
 use api::meta::v1::ObjectMeta;
 use base::{Duration, Str};
+use network::Cidr;
 
-const PREFIX: &str = "nginx.ingress.kubernetes.io/";
+pub(super) const PREFIX: &str = "nginx.ingress.kubernetes.io/";
 /// The annotations that have an effect, without their prefix.
 const SUPPORTED: &str = "allowlist-source-range app-root auth-realm auth-secret auth-secret-type \
     auth-type backend-protocol canary canary-by-cookie canary-by-header canary-by-header-pattern \
@@ -40,15 +41,36 @@ pub fn field(name: &str) -> Str {
     format!("metadata.annotations[{PREFIX}{name}]").into()
 }
 
-impl Annotations<'_> {
+/// Parses an item of a list of source ranges: a CIDR, or a single address.
+pub(super) fn parse_range(text: &str) -> Option<Cidr> {
+    let text = text.trim();
+    text.parse().ok().or_else(|| text.parse().ok().map(Cidr::host))
+}
+
+impl<'a> Annotations<'a> {
+    /// Lists the names and values.
+    pub fn all(self) -> impl Iterator<Item = (&'a str, &'a Str)> {
+        let annotations = self.0.annotations.iter();
+        annotations.filter_map(|(name, value)| Some((name.strip_prefix(PREFIX)?, value)))
+    }
+
+    /// Parses a boolean as Go does.
+    pub(super) fn parse_flag(text: &str) -> Option<bool> {
+        match text {
+            "1" | "t" | "T" | "true" | "True" | "TRUE" => Some(true),
+            "0" | "f" | "F" | "false" | "False" | "FALSE" => Some(false),
+            _ => None,
+        }
+    }
+
     /// Returns the value of an annotation.
     pub fn text(self, name: &str) -> Option<Str> {
         self.0.annotations.get(&format!("{PREFIX}{name}")).cloned()
     }
 
-    /// Returns the value of a boolean annotation.
+    /// Returns the value of a boolean annotation. An invalid one leaves the default.
     pub fn flag(self, name: &str) -> Option<bool> {
-        self.text(name).map(|value| value == "true")
+        Annotations::parse_flag(&self.text(name)?)
     }
 
     /// Returns the value of a numeric annotation.

@@ -17,7 +17,7 @@ use super::{IngressController, respond};
 pub(super) const SNIPPET: &str = "configuration-snippet";
 /// What an Ingress with a cache reports.
 pub(super) const ASSUMPTION: &str = "The simulator follows only proxy_cache and proxy_cache_valid in the annotation \
-    configuration-snippet. It assumes that the controller allows snippets and defines the cache zone.";
+    configuration-snippet. It assumes that the controller defines the cache zone.";
 /// The most responses that are kept.
 const ENTRIES_MAX: usize = 256;
 

@@ -3,6 +3,8 @@
 use api::Key;
 use base::{Str, lit};
 
+use super::admission::Rules;
+
 /// Settings of the controller.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
@@ -24,6 +26,12 @@ pub struct Config {
     pub default_backend: Option<Key>,
     /// The ConfigMap with further settings.
     pub config_map: Option<Key>,
+    /// The port of the admission webhook, if the controller serves one.
+    pub webhook_port: Option<u16>,
+    /// What the controller accepts in an Ingress.
+    pub rules: Rules,
+    /// Whether the controller stands in for Traefik.
+    pub is_traefik: bool,
     /// The flags and the keys of that ConfigMap that have no effect.
     pub unread: Vec<String>,
 }
@@ -49,6 +57,9 @@ impl Default for Config {
             wildcard_domain: None,
             default_backend: None,
             config_map: None,
+            webhook_port: None,
+            rules: Rules::default(),
+            is_traefik: false,
             unread: Vec::new(),
         }
     }
@@ -58,11 +69,13 @@ impl Config {
     /// Parses the arguments of a controller container in `namespace`, whose replicas run on the nodes
     /// at `node_ips`. Other flags are noted as unread.
     pub fn of_args<'a>(
+        image: &str,
         args: impl Iterator<Item = &'a Str>,
         namespace: &str,
         node_ips: Vec<Str>,
     ) -> Config {
-        let mut config = Config { publish: Publish::Addresses(node_ips), ..Config::default() };
+        let publish = Publish::Addresses(node_ips);
+        let mut config = Config { publish, rules: Rules::of_image(image), ..Config::default() };
         let mut args = args.peekable();
         while let Some(arg) = args.next() {
             let Some(flag) = arg.strip_prefix("--") else { continue };
@@ -86,6 +99,10 @@ impl Config {
                 "default-ssl-certificate" => config.default_certificate = key(),
                 "default-backend-service" => config.default_backend = key(),
                 "configmap" => config.config_map = key(),
+                "validating-webhook" => {
+                    config.webhook_port = value.rsplit(':').next().and_then(|it| it.parse().ok())
+                }
+                "enable-annotation-validation" => config.rules.checks_values = value == "true",
                 "report-node-internal-ip-address" if value == "true" => {}
                 // These don't concern routing, and the usual manifests have them.
                 "election-id" | "enable-metrics" | "v" => {}
@@ -95,6 +112,15 @@ impl Config {
         }
         config
     }
+
+    /// Applies a key of the controller's ConfigMap, or notes it as unread.
+    pub fn set(&mut self, key: &str, value: &str) {
+        if key == "ssl-redirect" {
+            self.ssl_redirect = value != "false";
+        } else if !self.rules.set(key, value) {
+            self.unread.push(format!("{key} in the controller's ConfigMap"));
+        }
+    }
 }
 
 #[cfg(test)]
@@ -103,7 +129,10 @@ mod tests {
 
     fn check(args: &[&str], want: Config) {
         let args: Vec<Str> = args.iter().map(|arg| Str::from(*arg)).collect();
-        assert_eq!(Config::of_args(args.iter(), "edge", vec![lit!("172.18.0.11")]), want);
+        assert_eq!(
+            Config::of_args("controller", args.iter(), "edge", vec![lit!("172.18.0.11")]),
+            want
+        );
     }
 
     #[test]

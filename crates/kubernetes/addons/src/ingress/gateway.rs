@@ -4,11 +4,13 @@
 //! - Gateways share the ingress controller's Pods and address, so they listen only on ports 80 and
 //!   443.
 //! - Filters other than RequestHeaderModifier, RequestRedirect and URLRewrite are ignored.
+//! - An object records those ports and filters, and the other fields in `unread.rs`, as an assumption.
 
 pub mod filter;
 pub mod references;
 pub mod status;
 pub mod table;
+pub(super) mod unread;
 
 use std::sync::Arc;
 
@@ -127,7 +129,7 @@ impl Gateways {
         misses
     }
 
-    /// Handles a change of a Service or namespace, which may resolve or break references.
+    /// Handles a change of a Service, Secret or namespace, which may resolve or break references.
     pub(super) fn references_changed(&mut self, trigger: Trigger) {
         if self.all(GATEWAY).next().is_some() {
             self.stale = Some(trigger);
@@ -216,8 +218,12 @@ impl IngressController {
         };
         let grants: Vec<ObjectView<'_>> =
             known.all(GRANT).map(|(_, grant)| object_view(grant)).collect();
-        let references =
-            References { has_port: &has_port, namespaces: &known.namespaces, grants: &grants };
+        let references = References {
+            has_port: &has_port,
+            has_secret: &|key| self.secrets.get(key).is_some(),
+            namespaces: &known.namespaces,
+            grants: &grants,
+        };
         let table = Table::new(&gateways, &routes, references);
 
         let rule_id = |rule: &Rule| (rule.route.clone(), rule.number);

@@ -8,7 +8,7 @@ use base::{BTreeMap, Str};
 use network::refusal::FOUND_MAX;
 use network::{Cidr, Mismatch, Miss};
 
-use super::annotations::{Annotations, NextUpstream};
+use super::annotations::{Annotations, NextUpstream, parse_range};
 use super::auth::BasicAuth;
 use super::canary::Canary;
 use super::refusals::rule;
@@ -370,7 +370,7 @@ fn default_route(ingress: &Ingress, backend: &IngressBackend) -> Option<Route> {
     let ranges = annotation("whitelist-source-range")
         .or(annotation("allowlist-source-range"))
         .unwrap_or_default();
-    let ranges = ranges.split(',').filter_map(|range| range.trim().parse().ok());
+    let ranges = ranges.split(',').filter_map(parse_range);
 
     Some(Route {
         regular: rewrite.is_some() || flag("use-regex") == Some(true),

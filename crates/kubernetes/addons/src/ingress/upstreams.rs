@@ -70,6 +70,11 @@ impl IngressController {
         Some((To::Ip(at.ip()), at.port()))
     }
 
+    /// Returns whether nginx knows of a ready endpoint of a Service.
+    pub fn has_endpoint(&self, service: Key) -> bool {
+        !self.endpoints(&Backend::first_port(service)).is_empty()
+    }
+
     /// Returns a backend's ready endpoints, in order.
     fn endpoints(&self, backend: &Backend) -> Vec<SocketAddr> {
         let mut found = Vec::new();

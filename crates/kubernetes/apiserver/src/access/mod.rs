@@ -88,6 +88,15 @@ pub fn unauthorized() -> Refusal {
     failure(401, "Unauthorized", "Unauthorized")
 }
 
+impl ApiServer {
+    /// Returns whether RBAC lets a ServiceAccount list a kind in all namespaces.
+    pub fn lets_account_list(&self, namespace: &str, name: &str, kind: &api::KindInfo) -> bool {
+        let action =
+            Action { verb: "list", group: kind.group, resource: kind.plural, ..Action::default() };
+        self.decide(&account_user(namespace, name), &action).allowed
+    }
+}
+
 /// Returns the user of a ServiceAccount.
 pub(crate) fn account_user(namespace: &str, name: &str) -> UserInfo {
     let mut groups = account_groups(namespace);

@@ -95,7 +95,7 @@ fn validate(
     old: Option<&Object>,
     new: &Object,
 ) -> Result<(), Refusal> {
-    if !server.has_dynamic_admission(write) {
+    if !server.has_dynamic_admission(write, row.info) {
         return Ok(());
     }
     let request = Attributes::new(write, row, old, Some(new));
@@ -318,7 +318,7 @@ pub(crate) fn validate_delete(
     server.report_stage(Stage::MutatingAdmission, row.info, lifecycle)?;
     write.warnings.extend(crate::access::lockout_warning(old));
 
-    if server.has_dynamic_admission(write) {
+    if server.has_dynamic_admission(write, row.info) {
         let request = Attributes::new(write, row, Some(old), None);
         server.admit_dynamically(write, request)?;
     }

@@ -114,7 +114,7 @@ pub(super) fn admit(
     connect: &Connect,
     forward: &Forward,
 ) -> Result<(), Refusal> {
-    if !server.has_dynamic_admission(&write) {
+    if !server.has_dynamic_admission(&write, row.info) {
         return Ok(());
     }
 

@@ -46,7 +46,7 @@ pub(crate) fn answer(
     mut verb: Verb,
 ) -> Reply {
     if let Verb::Create(object) = &mut verb
-        && server.has_dynamic_admission(write)
+        && server.has_dynamic_admission(write, row.info)
     {
         let mut request = Attributes::new(write, row, None, Some(object));
         request.namespace = namespace.into();

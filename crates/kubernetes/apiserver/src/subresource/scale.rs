@@ -75,7 +75,7 @@ pub(super) fn update(
 
     // Policies and webhooks see the Scale, not the object behind it.
     let mut replicas = scale.spec.replicas;
-    if server.has_dynamic_admission(write) {
+    if server.has_dynamic_admission(write, row.info) {
         let before = scale_of(&old);
         let after = Object::new(Scale { spec: scale.spec.clone(), ..before.clone() });
         let request = Attributes::new(write, row, Some(&Object::new(before)), Some(&after));

@@ -2,7 +2,8 @@
 //!
 //! Known deviations:
 //! - It can't write files, read a kubeconfig or read from a terminal.
-//! - The network path to the API server is checked once, when the command starts.
+//! - The network path to the API server is checked once, when the command starts. A real kubectl keeps
+//!   that one connection too, but would notice a partition.
 
 use apiserver::http::HttpRequest;
 use base::{Duration, Str};

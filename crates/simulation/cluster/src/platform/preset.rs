@@ -53,6 +53,11 @@ impl Preset {
         self.fields.list("addons").iter().any(|addon| addon.as_str() == Some(name))
     }
 
+    /// Returns whether its `differs` list has this name.
+    pub(super) fn differs_in(&self, name: &str) -> bool {
+        self.fields.list("differs").iter().any(|listed| listed.as_str() == Some(name))
+    }
+
     /// Returns whether the control plane runs as static Pods.
     pub fn has_static_pods(&self) -> bool {
         self.fields.is("controlPlane.staticPods")

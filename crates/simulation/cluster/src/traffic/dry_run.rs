@@ -98,6 +98,7 @@ impl Cluster {
             local_programs: self.workstation.local_programs.clone(),
             docker: self.workstation.docker.clone(),
             rescheduled: Vec::new(),
+            assumed: Vec::new(),
         };
         let mut conntrack = ConntrackState::default();
         let tables = conntrack.with_proxy(proxy, self.now);

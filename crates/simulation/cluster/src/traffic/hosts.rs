@@ -36,6 +36,9 @@ pub(super) const API_PORT: u16 = 6443;
 /// The validity period of the certificates issued by the cluster CA at startup.
 const CERTIFICATE_VALIDITY: Duration = Duration::secs(365 * 24 * 3600);
 
+const OWN_NODE_ASSUMPTION: &str = "This Pod connected to its own node, although no egress rule allows \
+    that. The simulator always lets a Pod reach its node, but network plugins such as Calico and Cilium don't.";
+
 /// The read-only cluster state needed to handle requests.
 pub(super) struct ClusterView<'a> {
     pub now: Instant,
@@ -63,6 +66,8 @@ pub(super) struct Hosts<'a> {
     pub docker: Option<base::Shared<docker::Engine>>,
     /// The kubelets that have to wake up after the requests that they handled.
     pub rescheduled: Vec<Pid>,
+    /// The assumptions that the requests relied on, each with the object that it's about.
+    pub assumed: Vec<(Object, &'static str)>,
 }
 
 /// The kubelets of all nodes.
@@ -126,7 +131,7 @@ impl Hosts<'_> {
         self.server.get(Pod::INFO, &site.namespace, &site.name)
     }
 
-    fn kubelet(&self, node: &str) -> Option<&kubelet::Kubelet> {
+    pub fn kubelet(&self, node: &str) -> Option<&kubelet::Kubelet> {
         self.kubelets.get(self.nodes.pid(node)? - self.first)
     }
 
@@ -343,7 +348,7 @@ impl Environment for Hosts<'_> {
             return local.answer(place, client, payload);
         }
         if place.node.is_empty() {
-            return self.outside.serve(place.at, place.protocol, payload);
+            return self.answer_outside(place, payload);
         }
         if let Some(reply) = self.answer_locally(place, client, payload) {
             return reply;
@@ -390,6 +395,13 @@ impl Environment for Hosts<'_> {
                 return Reply::NotListening;
             }
             return dry_run_reply(&handler, is_local, payload);
+        }
+
+        if let Some(reply) = self.answer_as_ingress_webhook(place, client, payload, now) {
+            return reply;
+        }
+        if place.pod.is_none() && matches!(place.at.port(), 80 | 443) {
+            self.note_host_network_controller(place);
         }
 
         let ask = |all_hosts: &mut Self, place: &Place, payload: &Payload| {
@@ -501,17 +513,19 @@ impl Environment for Hosts<'_> {
             _ => None,
         };
 
-        // Traffic between a Pod and its own node, or from a Pod to itself, is always allowed.
+        // Traffic from a Pod's own node, or from the Pod itself, is always allowed.
         let is_exempt = match (&sender, &place.pod) {
             (None, None) => true,
             (None, Some(_)) => *from == Origin::Node(place.node.clone()),
-            (Some((_, site)), None) => site.node == place.node,
+            (Some(_), None) => false,
             (Some((ip, _)), Some(_)) => *ip == place.at.ip(),
         };
         if is_exempt {
             return Ok(None);
         }
 
+        let is_to_own_node =
+            place.pod.is_none() && sender.is_some_and(|(_, site)| site.node == place.node);
         let sender = sender.and_then(|(ip, _)| Some((ip, self.pod(ip)?)));
         let receiver = place.pod.as_ref().and_then(|_| self.pod(place.at.ip()));
         let pod = sender.as_ref().and_then(|(_, object)| object.get());
@@ -523,21 +537,44 @@ impl Environment for Hosts<'_> {
             port: place.at.port(),
             protocol: place.protocol,
         };
-        self.policies.as_deref_mut().map_or(Ok(None), |policies| policies.admits(&connection))
+        let verdict = self.policies.as_deref_mut().map_or(Ok(None), |it| it.admits(&connection));
+
+        // A Pod also reaches its own node. That leaves out the API server, so that a policy has the
+        // same effect on it wherever the Pod runs.
+        if is_to_own_node && !self.is_api_server(place) {
+            if let (Err(_), Some((_, pod))) = (verdict, sender) {
+                self.assumed.push((pod, OWN_NODE_ASSUMPTION));
+            }
+            return Ok(None);
+        }
+        verdict
     }
 
     fn lacks_tls(&self, place: &Place) -> bool {
+        if is_external(place) {
+            return place.at.port() == 80 && self.outside.listens(place.at);
+        }
         self.handler_at(place).is_some_and(|handler| handler.certificate.is_none())
             || self.kubelet(&place.node).is_some_and(|it| it.runtime().is_plain_port(place.at))
     }
 
-    fn is_issued_by(&self, place: &Place, authorities: &str) -> bool {
+    fn is_issued_by(&self, place: &Place, server_name: &str, authorities: &str) -> bool {
         let trusted = pki::Certificate::all_of_pem(authorities.as_bytes());
         if self.is_api_server(place) {
             return trusted.iter().any(|root| root.is_cluster_signed && root.is_authority);
         }
 
-        // Only guest code presents a certificate with a signature to check.
+        if let Some(controller) =
+            self.ingress.as_deref().filter(|_| self.is_ingress_controller(place))
+        {
+            let chain = controller.certificate_chain(server_name).unwrap_or_default();
+            return pki::Certificate::is_chain_trusted(
+                &pki::Certificate::all_of_pem(chain),
+                &trusted,
+            );
+        }
+
+        // Of other servers, only guest code presents a certificate with a signature to check.
         let chain = self.handler_at(place).and_then(|handler| handler.certificate);
         let chain = pki::Certificate::all_of_pem(chain.unwrap_or_default().as_bytes());
         chain.is_empty() || pki::Certificate::is_chain_trusted(&chain, &trusted)
@@ -548,10 +585,14 @@ impl Environment for Hosts<'_> {
             let service = self.server.options().service_range.api_server();
             return Some(Arc::new(api_server_certificate(service)));
         }
-        if place.node.is_empty() {
-            let name =
-                if server_name.is_empty() { place.at.ip().to_string() } else { server_name.into() };
-            return Some(Arc::new(public_certificate(name.into(), self.now)));
+        let asked = || match server_name {
+            "" => Str::from(place.at.ip().to_string()),
+            name => Str::from(name),
+        };
+        if is_external(place) {
+            let name = self.external_name(place.at.ip(), asked());
+            let listens = self.outside.listens(place.at);
+            return listens.then(|| Arc::new(public_certificate(name, self.now)));
         }
         if let Some(controller) =
             self.ingress.as_deref().filter(|_| self.is_ingress_controller(place))
@@ -564,15 +605,18 @@ impl Environment for Hosts<'_> {
         }
         // The simulator doesn't know whether a Pod's server uses TLS, so guess from the port.
         let speaks = matches!(place.at.port(), 443 | 6443 | 8443 | 9443 | 10250);
-        let name =
-            if server_name.is_empty() { place.at.ip().to_string() } else { server_name.into() };
-        speaks.then(|| Arc::new(self_signed_certificate(name.into(), self.now)))
+        speaks.then(|| Arc::new(self_signed_certificate(asked(), self.now)))
     }
 }
 
 /// Returns whether a place is the `localhost` of the user's machine.
 fn is_terminal(place: &Place) -> bool {
     place.node.is_empty() && place.at.ip().is_loopback()
+}
+
+/// Returns whether a place is a host on the internet.
+fn is_external(place: &Place) -> bool {
+    place.node.is_empty() && !place.at.ip().is_loopback()
 }
 
 /// Returns as much of a handler's reply as is known without running it.

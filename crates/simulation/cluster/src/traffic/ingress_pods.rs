@@ -2,7 +2,8 @@
 //!
 //! Known deviations:
 //! - There is only one ingress controller. If several workloads run its image, all Pods serve the
-//!   oldest workload's configuration.
+//!   oldest workload's configuration, and the others record an assumption.
+//! - A Pod with `hostNetwork` routes nothing. It records an assumption when it gets a request.
 //! - During a rollout, all Pods use the flags of the newest ready one.
 //! - The published addresses change at once, where ingress-nginx updates them every 60 seconds.
 
@@ -12,12 +13,16 @@ use api::apps::v1::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
 use api::core::v1::{ConfigMap, Pod};
 use api::{Key, Kind as _, Object};
 use client::Input;
-use network::IpAddr;
+use network::{IpAddr, Place};
 
+use super::hosts::Hosts;
 use super::system_pods::{INGRESS_IMAGE, SystemPod};
 use crate::Cluster;
 use crate::faults::ComponentKind;
 use crate::process::{Body, Pid};
+
+const HOST_NETWORK: &str = "The simulator doesn't route requests through an ingress controller that has \
+    hostNetwork, so this Pod answers them itself, whatever the Ingresses say. Use hostPort instead.";
 
 impl Cluster {
     /// Returns whether an address belongs to one of the ingress controller's Pods.
@@ -32,11 +37,15 @@ impl Cluster {
 
     /// Returns the Service that an Ingress rule routes a host and path to.
     pub fn ingress_backend(&self, host: &str, path: &str) -> Option<Key> {
+        Some(self.ingress_controller()?.routes().find(host, path)?.backend.service)
+    }
+
+    pub(super) fn ingress_controller(&self) -> Option<&IngressController> {
         let Body::Addon(addon) = &self.process(ComponentKind::Ingress, "")?.body else {
             return None;
         };
         let Addon::Ingress(controller) = &**addon else { return None };
-        Some(controller.routes().find(host, path)?.backend.service)
+        Some(controller)
     }
 
     /// Starts the controller when a Pod appears, unless it is running.
@@ -101,8 +110,13 @@ impl Cluster {
         let mut containers = newest.spec.containers.iter();
         let container = containers.find(|container| container.image.contains(INGRESS_IMAGE))?;
         let args = container.command.iter().chain(&container.args);
-        let mut config = Config::of_args(args, &newest.metadata.namespace, node_ips);
+        let mut config =
+            Config::of_args(&container.image, args, &newest.metadata.namespace, node_ips);
         config.wildcard_domain = self.config.wildcard_domain.clone();
+        // The published manifest, which replaces the stand-in, has the webhook's flag.
+        config.is_traefik = self.config.parts.ingress
+            && self.config.platform.differs_in("traefik")
+            && config.webhook_port.is_none();
         self.apply_ingress_settings(&mut config);
         Some(config)
     }
@@ -116,23 +130,15 @@ impl Cluster {
         };
 
         for (name, value) in map.data.iter() {
-            match name.as_str() {
-                "ssl-redirect" => config.ssl_redirect = *value != "false",
-                // Snippets are reported themselves.
-                "allow-snippet-annotations" => {}
-                _ => config.unread.push(format!("{name} in the controller's ConfigMap")),
-            }
+            config.set(name, value);
         }
     }
 
     /// Returns the Pods of the oldest workload that runs the controller's image.
-    fn oldest_ingress_replicas(&self) -> Vec<Object> {
+    pub(super) fn oldest_ingress_replicas(&self) -> Vec<Object> {
         let mut pods = Vec::new();
         for ip in self.ingress_controller_ips() {
-            let Some(site) = self.fabric.pod_at(ip) else { continue };
-            let Some(pod) = self.server.get(Pod::INFO, &site.namespace, &site.name) else {
-                continue;
-            };
+            let Some(pod) = self.pod_object(ip) else { continue };
             let workload = self.workload_of(pod.clone());
             pods.push(((workload.meta().creation_timestamp, Key::of(workload.meta())), pod));
         }
@@ -153,6 +159,20 @@ impl Cluster {
 
         let owner = owner_of(&pod).unwrap_or(pod);
         owner_of(&owner).unwrap_or(owner)
+    }
+}
+
+impl Hosts<'_> {
+    /// Records an assumption if a request to a node's port goes to a controller in the host network.
+    pub(super) fn note_host_network_controller(&mut self, place: &Place) {
+        if let Some(kubelet) = self.kubelet(&place.node)
+            && let Some(uid) = super::host_pod_at(kubelet, place)
+            && let Some(sandbox) = kubelet.runtime().pod(uid)
+            && let Some(object) = self.server.get(Pod::INFO, &sandbox.namespace, &sandbox.name)
+            && object.get::<Pod>().and_then(SystemPod::of) == Some(SystemPod::Ingress)
+        {
+            self.assumed.push((object, HOST_NETWORK));
+        }
     }
 }
 

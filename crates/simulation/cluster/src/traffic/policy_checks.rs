@@ -1,10 +1,10 @@
 //! Applies NetworkPolicies to the control plane's connections that aren't sent as requests: from the API
-//! server to metrics-server, and from metrics-server to the kubelets.
+//! server to metrics-server, from metrics-server to the kubelets, and from add-ons to the API server.
 
 use addons::Addon;
 use api::Kind as _;
 use api::apiregistration::v1::APIService;
-use api::core::v1::{Endpoints, Pod, Service};
+use api::core::v1::{Endpoints, Service};
 use apiserver::bootstrap::ADDRESS;
 use base::{Duration, Str};
 use network::{
@@ -18,10 +18,6 @@ use crate::{Body, Cluster, ComponentKind};
 
 /// The APIService that metrics-server registers.
 const METRICS_API: &str = "v1beta1.metrics.k8s.io";
-
-const API_EGRESS_ASSUMPTION: &str = "A NetworkPolicy denies metrics-server's egress to the API server. \
-    The simulator assumes that metrics-server keeps working, but a real one can't connect again. Allow \
-    egress to TCP port 6443.";
 
 /// The connections of metrics-server that NetworkPolicies deny.
 #[derive(Default)]
@@ -39,6 +35,12 @@ impl Cluster {
         (self.has_policies() && self.denial(&from, api_server_ip(), to).is_some()).then_some(from)
     }
 
+    /// Returns whether NetworkPolicies deny a Pod's connections to the API server.
+    pub(super) fn denies_egress_to_api_server(&mut self, ip: IpAddr) -> bool {
+        let api_server = SocketAddr::new(api_server_ip(), API_PORT);
+        self.has_policies() && self.denial(&Origin::Pod(ip), ip, api_server).is_some()
+    }
+
     fn api_server_host(&self) -> Origin {
         match self.nodes.contains(self.control_plane()) {
             true => Origin::Node(self.control_plane().clone()),
@@ -47,7 +49,6 @@ impl Cluster {
     }
 
     /// Evaluates the connections of metrics-server, and notes the denied ones as failed requests.
-    /// Records an assumption if it can't connect to the API server, which has no effect here.
     pub(crate) fn check_metrics_connections(&mut self) -> MetricsDenials {
         self.failures.begin_scrape();
         if !self.has_policies() {
@@ -73,15 +74,6 @@ impl Cluster {
             {
                 let pod = api::Key::new(location.namespace.clone(), location.name.clone());
                 self.failures.note_denial(self.now, Some(pod), kubelet, &trace);
-            }
-
-            if self
-                .denial(&Origin::Pod(ip), ip, SocketAddr::new(api_server_ip(), API_PORT))
-                .is_some()
-                && let Some(location) = self.fabric.pod_at(ip)
-                && let Some(pod) = self.server.get(Pod::INFO, &location.namespace, &location.name)
-            {
-                self.assume(&pod, API_EGRESS_ASSUMPTION);
             }
         }
         MetricsDenials { backends, nodes }
@@ -123,7 +115,7 @@ impl Cluster {
         endpoints.map(|endpoints| endpoints.ready_addresses(&|_| true)).unwrap_or_default()
     }
 
-    fn has_policies(&self) -> bool {
+    pub(super) fn has_policies(&self) -> bool {
         self.process(ComponentKind::Policies, "").is_some_and(|process| match &process.body {
             Body::Addon(addon) => matches!(&**addon, Addon::Policies(all) if !all.is_empty()),
             _ => false,

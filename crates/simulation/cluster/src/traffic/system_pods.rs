@@ -57,6 +57,10 @@ impl SystemPods {
         self.0.iter().filter(move |(_, pod)| **pod == addon).map(|(ip, _)| *ip)
     }
 
+    pub fn all(&self) -> impl Iterator<Item = (IpAddr, SystemPod)> {
+        self.0.iter().map(|(ip, addon)| (*ip, *addon))
+    }
+
     /// Returns whether an add-on has a Pod.
     pub fn has_any(&self, addon: SystemPod) -> bool {
         self.ips(addon).next().is_some()

@@ -78,7 +78,7 @@ impl PlatformAccess for Cluster {
 
     fn addon_manifest(&self, addon: Addon) -> String {
         match addon {
-            Addon::Ingress => boot::ingress_manifest(&self.config),
+            Addon::Ingress => self.ingress_manifest(self.config.compat).text(),
             Addon::Metrics => assets::text(boot::METRICS_MANIFEST).into(),
             Addon::Storage => self.config.platform.storage_class.manifest(self.cloud.is_none()),
         }

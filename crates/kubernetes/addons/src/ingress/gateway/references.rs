@@ -1,4 +1,4 @@
-//! Resolves what Gateways and HTTPRoutes refer to: Services, namespaces and ReferenceGrants.
+//! Resolves what Gateways and HTTPRoutes refer to: Services, Secrets, namespaces and ReferenceGrants.
 
 use api::json::Json;
 use api::selector::Selector;
@@ -13,6 +13,8 @@ use super::{GROUP, text};
 pub struct References<'a> {
     /// Checks whether a Service has a port.
     pub has_port: &'a dyn Fn(&Key, u16) -> bool,
+    /// Checks whether a Secret exists.
+    pub has_secret: &'a dyn Fn(&Key) -> bool,
     /// The labels of each namespace.
     pub namespaces: &'a BTreeMap<Str, Map<Str>>,
     /// All ReferenceGrants.

@@ -111,7 +111,8 @@ pub fn of_gateway(
 fn of_listener(context: &StatusContext<'_>, listener: &Listener) -> Json {
     // A listener with an unresolved reference is accepted, but not programmed.
     let problem = listener.problem.as_ref();
-    let unresolved = problem.filter(|(reason, _)| *reason == "RefNotPermitted");
+    let unresolved = problem
+        .filter(|(reason, _)| matches!(*reason, "RefNotPermitted" | "InvalidCertificateRef"));
     let rejection = problem.filter(|_| unresolved.is_none());
     let conditions = [
         Condition::new("Accepted", "The listener is accepted", rejection),

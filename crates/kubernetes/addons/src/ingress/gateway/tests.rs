@@ -37,7 +37,12 @@ fn table(routes: &[&str]) -> Table {
     Table::new(
         &[ObjectView { meta: &fixture, spec: &spec }],
         &routes,
-        References { has_port: &has_port, namespaces: &BTreeMap::new(), grants: &[] },
+        References {
+            has_port: &has_port,
+            has_secret: &|_| true,
+            namespaces: &BTreeMap::new(),
+            grants: &[],
+        },
     )
 }
 

@@ -14,6 +14,8 @@ use super::webhook_rules;
 pub(crate) struct Config {
     pub(super) mutating: Phase,
     pub(super) validating: Phase,
+    /// The resources that the webhooks' rules name, so that requests for others skip them cheaply.
+    webhook_resources: Vec<Str>,
 }
 
 /// The configuration of the mutating or the validating phase.
@@ -101,8 +103,16 @@ fn field(json: &Json, key: &str) -> Json {
 }
 
 impl Config {
-    pub(crate) fn is_empty(&self) -> bool {
-        !self.mutates() && self.validating.is_idle()
+    /// Returns whether a policy or a webhook might match a request for a kind.
+    pub(crate) fn may_match(&self, kind: &KindInfo) -> bool {
+        let has_policies =
+            !self.mutating.bindings.is_empty() || !self.validating.bindings.is_empty();
+        has_policies || self.may_call_webhook(kind)
+    }
+
+    /// Returns whether a webhook might match a request for a kind.
+    pub(super) fn may_call_webhook(&self, kind: &KindInfo) -> bool {
+        self.webhook_resources.iter().any(|resource| *resource == "*" || *resource == kind.plural)
     }
 
     /// Returns whether any mutating policy is bound or any mutating webhook is configured.
@@ -133,6 +143,12 @@ impl Config {
                 phase.webhooks.insert(name.clone(), webhooks.collect());
             }
         }
+
+        let configurations =
+            self.mutating.webhooks.values().chain(self.validating.webhooks.values());
+        let webhooks = configurations.flat_map(|webhooks| webhooks.iter());
+        self.webhook_resources =
+            webhooks.flat_map(|webhook| webhook.matcher.resources()).map(Str::from).collect();
     }
 }
 

@@ -46,6 +46,12 @@ impl Matcher {
         Matcher { rules: self.rules.filter(|rules| !rules.is_empty()), ..self }
     }
 
+    /// Lists the resources that the rules name, without their subresources. `*` stands for all.
+    pub(super) fn resources(&self) -> impl Iterator<Item = &str> {
+        let listed = self.rules.iter().flatten().flat_map(|rule| items(rule, "resources"));
+        listed.filter_map(|resource| resource.as_str()?.split('/').next())
+    }
+
     /// Returns the version of the resource in which the request matches, if it does.
     pub(super) fn matches(
         &self,

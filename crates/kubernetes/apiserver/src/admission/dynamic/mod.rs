@@ -20,7 +20,7 @@ mod webhook;
 mod webhook_client;
 pub(crate) mod webhook_rules;
 
-use api::Object;
+use api::{KindInfo, Object};
 use base::Str;
 
 use super::plugins::Plugin;
@@ -50,9 +50,9 @@ fn is_due(
 }
 
 impl ApiServer {
-    /// Returns whether a request has to pass dynamic admission.
-    pub(crate) fn has_dynamic_admission(&self, write: &Write) -> bool {
-        write.is_request && !self.dynamic.is_empty()
+    /// Returns whether a request for a kind has to pass dynamic admission.
+    pub(crate) fn has_dynamic_admission(&self, write: &Write, kind: &KindInfo) -> bool {
+        write.is_request && self.dynamic.may_match(kind)
     }
 
     /// Runs the mutating policies and then the mutating webhooks.

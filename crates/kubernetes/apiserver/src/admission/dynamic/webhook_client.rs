@@ -6,7 +6,7 @@
 //! fails before it stores anything. The host then makes the call and submits the request again.
 
 use api::core::v1::Service;
-use api::{Json, Kind, Object};
+use api::{Json, Kind, KindInfo, Object};
 use base::{BTreeMap, Duration, Str};
 
 use super::config::text;
@@ -57,7 +57,7 @@ pub struct WebhookCalls {
     pub finished: Vec<(WebhookCall, WebhookResult)>,
     /// The calls that the request is waiting for, which run in parallel.
     pub wanted: Vec<WebhookCall>,
-    /// Whether calls carry a review. Only a cluster that runs guest code needs them.
+    /// Whether calls carry a review. Only guest code and the ingress controller read them.
     pub sends_reviews: bool,
     /// The UID and name that an earlier submission gave to the new object.
     pub(crate) created: Option<(Str, Str)>,
@@ -110,12 +110,10 @@ impl WebhookCalls {
 }
 
 impl ApiServer {
-    /// Returns whether a request might need a webhook call.
-    pub fn has_webhooks(&self) -> bool {
+    /// Returns whether a request for a kind might need a webhook call.
+    pub fn has_webhooks(&self, kind: &KindInfo) -> bool {
         let converts = self.definitions.values().any(|defined| defined.converts_by_webhook());
-        converts
-            || !self.dynamic.mutating.webhooks.is_empty()
-            || !self.dynamic.validating.webhooks.is_empty()
+        converts || self.dynamic.may_call_webhook(kind)
     }
 
     /// Returns the webhook calls of the current request. The host resets them after each request.

@@ -22,7 +22,7 @@ pub(super) fn request(cx: &mut Cx<'_>, client: &HttpClient, call: &Call) -> Resu
         Some(Err(DownloadError::Status(status))) if client.rejects_errors() => {
             return Ok(trace(status, Str::new()));
         }
-        Some(Err(error)) => match kubectl::example_text(&url) {
+        Some(Err(error)) => match kubectl::example_text(&url, cx.server.compat()) {
             Some(text) if !matches!(error, DownloadError::Status(_)) => {
                 let note = "# This is Orrery's offline stand-in for the example, not a download.";
                 return Ok(trace(200, format!("{note}\n{text}").into()));
