@@ -51,11 +51,11 @@ fn system_objects_are_counted_until_they_are_asked_for() {
         assert_eq!(pane.errors(View::Cluster, &board), [""; 0]);
         assert_eq!(system_pods(&scene), [""; 0], "{}", pane.name);
 
-        // Four Pods and four Services, all of which the table lists.
-        assert_eq!(scene.counts().map(|count| count.hidden).sum::<u32>(), 8);
+        // Four Pods and five Services, all of which the table lists.
+        assert_eq!(scene.counts().map(|count| count.hidden).sum::<u32>(), 9);
         let left_out = scene.left_out(&board);
         let listed = left_out.items.iter().filter(|item| !item.namespace.is_empty()).count();
-        assert_eq!((listed, left_out.unsent.len()), (8, 0), "{}", pane.name);
+        assert_eq!((listed, left_out.unsent.len()), (9, 0), "{}", pane.name);
     }
 
     board.shows_system = true;
@@ -84,7 +84,7 @@ fn a_stage_can_name_system_objects_or_hide_their_count() {
     assert!(stage(&part("pod/kube-system/coredns-*"), &[]).names_system_object(&board));
     assert!(!stage(&part("pod/default/*"), &part("service/*")).names_system_object(&board));
 
-    let has_count = |scene: &Scene| scene.texts().iter().any(|it| it.0 == "4 system Services");
+    let has_count = |scene: &Scene| scene.texts().iter().any(|it| it.0 == "5 system Services");
     let scene = draw(&board);
     assert!(has_count(&scene));
     assert!(!has_count(&scene.emphasize(&stage(&[], &part("service/*")), PLAY.size.h).scene));

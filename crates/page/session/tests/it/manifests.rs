@@ -252,6 +252,8 @@ fn check_copy(page: &mut Page, key: &str) {
         assert_eq!(before.at(path), after.at(path), "{text}");
     }
 
+    // Two Ingresses can't have the same host and path.
+    let text = text.replace("host: ", "host: copy.");
     let mut copy = manifest::parse(&text).unwrap().remove(0).value;
     copy.entry("metadata").set("name", "copy");
     run(&copy.to_string(), "create --dry-run=server");

@@ -116,6 +116,28 @@ fn a_node_fails_during_a_skipped_period() {
 }
 
 #[test]
+fn only_a_webhook_for_leases_prevents_skipping() {
+    let parts = Components { ingress: true, ..config(1).parts };
+    let mut pair = Pair::new(Config { parts, ..config(1) });
+
+    pair.run_for(Duration::secs(300));
+    let skipped = pair.skipped.renewals_skipped();
+    assert!(skipped > 200, "{skipped}");
+
+    let rule = "{operations: [UPDATE], apiGroups: ['*'], apiVersions: ['*'], resources: [leases]}";
+    let patch =
+        format!("webhooks: [{{name: validate.nginx.ingress.kubernetes.io, rules: [{rule}]}}]");
+    let line = format!(
+        "kubectl patch validatingwebhookconfiguration ingress-nginx-admission -p \"{patch}\""
+    );
+    pair.command(Command::Terminal(line.into()));
+    let skipped = pair.skipped.renewals_skipped();
+    pair.run_for(Duration::secs(60));
+    assert_eq!(pair.skipped.renewals_skipped(), skipped);
+    pair.compare();
+}
+
+#[test]
 fn random_commands_and_faults_interrupt_skipping() {
     let seeds = if std::env::var_os("ORRERY_FULL").is_some() { 60 } else { 4 };
     for seed in 0..seeds {

@@ -47,6 +47,8 @@ fn an_ingress_whose_host_is_taken_names_the_one_that_gets_the_requests() {
     page.change("kubectl create namespace prod", 1);
     page.change("kubectl create deployment web -n prod --image=nginx:1.27", 1);
     page.change("kubectl expose deployment web -n prod --port=80", 10);
+    // The webhook would reject the second Ingress.
+    page.change("kubectl delete validatingwebhookconfiguration ingress-nginx-admission", 1);
     page.change(&apply(&ingress("name: shop, namespace: prod", "web")), 20);
 
     for replicas in [1, 0] {
