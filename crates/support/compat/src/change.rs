@@ -88,6 +88,9 @@ changes! {
     /// A disk has a size, an image volume is pulled, and a volume's mode, driver and `fsGroup`
     /// policies apply.
     VolumeFields since R7,
+    /// ingress-nginx is installed with its admission webhook, which rejects some Ingresses. For a
+    /// scenario's add-on, the run's first command decides whether this applies.
+    IngressWebhook since R7,
 }
 
 const _: () = assert!(Change::ALL.len() <= u64::BITS as usize, "`Compat` has a bit per change");

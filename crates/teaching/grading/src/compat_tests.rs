@@ -47,6 +47,7 @@ const BEFORE_CHANGES: &[&str] = &[
     include_str!("../../../../tests/compat/d3f79be5/change-submissions.txt"),
     include_str!("../../../../tests/compat/d3f79be5/problems-submission.txt"),
     include_str!("../../../../tests/compat/d3f79be5/volume-fields-submission.txt"),
+    include_str!("../../../../tests/compat/d3f79be5/ingress-webhook-submission.txt"),
 ];
 
 fn grade(code: &str) -> Graded {
