@@ -15,6 +15,7 @@ mod format;
 mod lex;
 mod number;
 mod parse;
+mod reads;
 #[cfg(test)]
 mod tests;
 mod value;
@@ -28,6 +29,7 @@ pub use builtins::index;
 pub use duration::{go_duration, parse_duration};
 pub use execute::{Executor, Library, OUTPUT_BYTES_MAX};
 pub use format::{quote, sprintf};
+pub use reads::Reads;
 pub use value::{Dict, Value};
 
 /// A set of named templates that can call each other.

@@ -7,6 +7,8 @@ use std::rc::Rc;
 use api::Json;
 use base::{BTreeMap, Str, ToolError};
 
+use crate::reads::{Observer, Reads};
+
 /// The limits for walking a value, which can share its parts and even contain itself.
 const DEPTH_MAX: usize = 100;
 const NODES_MAX: usize = 2_000_000;
@@ -39,42 +41,70 @@ pub struct Items(Vec<Value>);
 
 /// A reference to a map. Clones share their entries.
 #[derive(Clone, Default)]
-pub struct Dict(Rc<RefCell<BTreeMap<Str, Value>>>);
+pub struct Dict {
+    entries: Rc<RefCell<BTreeMap<Str, Value>>>,
+    observer: Option<Rc<Observer>>,
+}
 
 impl Dict {
+    /// Returns a reference to the same map that records what is read through it, at every depth.
+    pub fn observed(&self, reads: &Reads) -> Dict {
+        self.with_observer(Observer::new(reads))
+    }
+
+    /// Returns whether this reference records its reads.
+    pub fn is_observed(&self) -> bool {
+        self.observer.is_some()
+    }
+
+    fn with_observer(&self, observer: Observer) -> Dict {
+        Dict { entries: self.entries.clone(), observer: Some(Rc::new(observer)) }
+    }
+
     /// Returns the value of a key.
     pub fn get(&self, key: &str) -> Option<Value> {
-        self.0.borrow().get(key).cloned()
+        let value = self.entries.borrow().get(key).cloned();
+        let Some(observer) = &self.observer else { return value };
+
+        // To reach a map isn't yet to use any of its entries.
+        if let Some(Value::Map(inner)) = &value {
+            return Some(Value::Map(inner.with_observer(observer.below(key))));
+        }
+        observer.below(key).record();
+        value
     }
 
     /// Sets the value of a key.
     pub fn set(&self, key: impl Into<Str>, value: impl Into<Value>) {
-        self.0.borrow_mut().insert(key.into(), value.into());
+        self.entries.borrow_mut().insert(key.into(), value.into());
     }
 
     /// Removes a key.
     pub fn remove(&self, key: &str) {
-        self.0.borrow_mut().remove(key);
+        self.entries.borrow_mut().remove(key);
     }
 
     /// Returns whether there are no entries.
     pub fn is_empty(&self) -> bool {
-        self.0.borrow().is_empty()
+        self.entries.borrow().is_empty()
     }
 
     /// Returns whether both refer to the same map.
     pub fn is_same(&self, other: &Dict) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
+        Rc::ptr_eq(&self.entries, &other.entries)
     }
 
     /// Returns the entries, sorted by key.
     pub fn entries(&self) -> Vec<(Str, Value)> {
-        self.0.borrow().iter().map(|(key, value)| (key.clone(), value.clone())).collect()
+        if let Some(observer) = &self.observer {
+            observer.record();
+        }
+        self.entries.borrow().iter().map(|(key, value)| (key.clone(), value.clone())).collect()
     }
 
     /// Moves the values into `into` if this is the last reference.
     fn release(&mut self, into: &mut Vec<Value>) {
-        if let Some(entries) = Rc::get_mut(&mut self.0) {
+        if let Some(entries) = Rc::get_mut(&mut self.entries) {
             into.extend(std::mem::take(entries.get_mut()).into_values());
         }
     }
@@ -166,7 +196,7 @@ impl Value {
         match self.plain() {
             Value::Str(text) => Some(base::bytes::len(text)),
             Value::List(items) => Some(items.0.len()),
-            Value::Map(dict) => Some(dict.0.borrow().len()),
+            Value::Map(dict) => Some(dict.entries.borrow().len()),
             _ => None,
         }
     }
@@ -207,7 +237,7 @@ impl Value {
                 && match value.plain() {
                     Value::List(items) => items.0.iter().all(&mut child_fits),
                     Value::Map(dict) => {
-                        dict.0.borrow().values().all(|child| fits(child, depth + 1, budget))
+                        dict.entries.borrow().values().all(|child| fits(child, depth + 1, budget))
                     }
                     _ => true,
                 }
@@ -234,11 +264,7 @@ impl Value {
                 Value::Str(text) => Json::Str(text.clone()),
                 Value::List(items) => Json::Array(items.0.iter().map(convert).collect()),
                 Value::Map(dict) => Json::Object(
-                    dict.0
-                        .borrow()
-                        .iter()
-                        .map(|(key, value)| (key.clone(), convert(value)))
-                        .collect(),
+                    dict.entries().into_iter().map(|(key, value)| (key, convert(&value))).collect(),
                 ),
                 Value::Typed(_, inner) => convert(inner),
             }
