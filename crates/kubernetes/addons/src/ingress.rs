@@ -188,7 +188,9 @@ impl IngressController {
         let host = request.hostname();
         let path = request.bare_path().into();
         self.routing = Some(Routing { host: host.into(), path, ..Routing::default() });
-        if let Some(routed) = self.through_gateway(request, client) {
+        if self.config.gateway_service.is_none()
+            && let Some(routed) = self.through_gateway(request, client)
+        {
             return routed;
         }
 

@@ -323,7 +323,7 @@ impl Cluster {
                     dns.pod_added(ip);
                 }
             }
-            SystemPod::Ingress => self.start_ingress(),
+            SystemPod::Ingress | SystemPod::Gateway => self.start_ingress(),
             SystemPod::Metrics => self.metrics_server.start(self.now, &mut self.queue),
         }
     }
@@ -333,7 +333,7 @@ impl Cluster {
         self.fabric.remove_pod(ip);
         match self.traffic.remove_pod(ip) {
             Some(SystemPod::Dns) if let Some(dns) = self.processes.dns_mut() => dns.pod_removed(ip),
-            Some(SystemPod::Ingress) => self.ingress_pod_removed(),
+            Some(SystemPod::Ingress | SystemPod::Gateway) => self.ingress_pod_removed(),
             _ => {}
         }
     }

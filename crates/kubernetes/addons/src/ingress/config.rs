@@ -22,6 +22,8 @@ pub struct Config {
     pub wildcard_domain: Option<Str>,
     /// The Service for requests that match no rule.
     pub default_backend: Option<Key>,
+    /// The Service of the Pods that serve Gateways, if those aren't the ones that serve Ingresses.
+    pub gateway_service: Option<Key>,
     /// The ConfigMap with further settings.
     pub config_map: Option<Key>,
     /// The flags and the keys of that ConfigMap that have no effect.
@@ -48,6 +50,7 @@ impl Default for Config {
             default_certificate: None,
             wildcard_domain: None,
             default_backend: None,
+            gateway_service: None,
             config_map: None,
             unread: Vec::new(),
         }

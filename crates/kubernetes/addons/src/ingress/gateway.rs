@@ -1,8 +1,8 @@
-//! A Gateway API controller (standard channel, v1) that runs in the ingress controller's Pods.
+//! A Gateway API controller (standard channel, v1) that runs in the ingress controller's Pods, or in
+//! those of the stand-in for NGINX Gateway Fabric's chart.
 //!
 //! Known deviations:
-//! - Gateways share the ingress controller's Pods and address, so they listen only on ports 80 and
-//!   443.
+//! - All Gateways share those Pods and their address, so they listen only on ports 80 and 443.
 //! - Filters other than RequestHeaderModifier, RequestRedirect and URLRewrite are ignored.
 
 pub mod filter;
@@ -13,14 +13,15 @@ pub mod table;
 use std::sync::Arc;
 
 use api::json::Json;
+use api::networking::v1::IngressLoadBalancerIngress;
 use api::wire::{Cause, Change, Request, Trigger, WatchEvent, WatchSpec};
 use api::{Decode, Key, KindInfo, Map, Object};
 use base::{BTreeMap, Instant, Str, lit};
 use client::Outbox;
-use network::{HttpRequest, IpAddr, Mismatch, Miss, Refusal};
+use network::{HttpRequest, IpAddr, Mismatch, Miss, Refusal, Reply, Routing};
 
 use super::refusals::{self, Routed, refuse};
-use super::{Backend, IngressController, RETRY_AFTER, page, redirect};
+use super::{Backend, IngressController, RETRY_AFTER, page, redirect, service_addresses};
 use references::References;
 use status::Addresses;
 use table::{ObjectView, Rule, Table};
@@ -173,6 +174,33 @@ impl Gateways {
 }
 
 impl IngressController {
+    /// Handles a request that arrived at port 80 or 443 of a Pod that serves only Gateways.
+    pub fn answer_for_gateways(
+        &mut self,
+        port: u16,
+        request: &HttpRequest,
+        client: IpAddr,
+    ) -> Reply {
+        // The wrong scheme is refused before any routing.
+        if request.tls != (port == 443) {
+            return self.answer_on(port, request, client);
+        }
+
+        self.refusal = None;
+        let host = request.hostname().into();
+        self.routing =
+            Some(Routing { host, path: request.bare_path().into(), ..Routing::default() });
+        let routed = self.through_gateway(request, client);
+        let routed = routed.unwrap_or_else(|| refuse(page::error(404), self.no_rule(request)));
+        self.reply(routed)
+    }
+
+    /// Returns the addresses at which the Gateways are reached.
+    fn gateway_addresses(&self) -> Vec<IngressLoadBalancerIngress> {
+        let Some(key) = &self.config.gateway_service else { return self.published() };
+        self.services.get(key).map(|service| service_addresses(service)).unwrap_or_default()
+    }
+
     /// Routes a request by HTTPRoute. Returns `None` if no rule matches.
     pub(super) fn through_gateway(
         &mut self,
@@ -234,7 +262,7 @@ impl IngressController {
         }
         let Some(trigger) = self.gateways.status_dirty.take() else { return };
         let addresses: Addresses =
-            self.published()
+            self.gateway_addresses()
                 .into_iter()
                 .map(|address| {
                     if address.ip.is_empty() {

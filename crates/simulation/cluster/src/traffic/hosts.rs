@@ -266,7 +266,8 @@ impl Hosts<'_> {
 
     fn is_ingress_controller(&self, place: &Place) -> bool {
         let system_pod = self.system_pods.get(place.at.ip());
-        system_pod == Some(SystemPod::Ingress) && matches!(place.at.port(), 80 | 443)
+        matches!(system_pod, Some(SystemPod::Ingress | SystemPod::Gateway))
+            && matches!(place.at.port(), 80 | 443)
     }
 }
 
@@ -418,9 +419,16 @@ impl Environment for Hosts<'_> {
         self.charge_cpu(place, INGRESS_REQUEST_COST);
         let mut http_port = place.clone();
         http_port.at.set_port(80);
+        let system_pod = self.system_pods.get(place.at.ip());
         match (ask(self, &http_port, &Payload::Connect), &mut self.ingress) {
             (Reply::Respond { .. }, Some(controller)) => {
-                let reply = controller.answer_on(place.at.port(), request, client);
+                let port = place.at.port();
+                let reply = match system_pod {
+                    Some(SystemPod::Gateway) => {
+                        controller.answer_for_gateways(port, request, client)
+                    }
+                    _ => controller.answer_on(port, request, client),
+                };
                 let reply = controller.through_cache(reply, request, now);
                 if let Some(refusal) = controller.refusal().cloned() {
                     self.log_refusal(place, client, request, &refusal);

@@ -11,10 +11,11 @@ use addons::{Addon, IngressController};
 use api::apps::v1::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
 use api::core::v1::{ConfigMap, Pod};
 use api::{Key, Kind as _, Object};
+use base::Str;
 use client::Input;
 use network::IpAddr;
 
-use super::system_pods::{INGRESS_IMAGE, SystemPod};
+use super::system_pods::{GATEWAY_IMAGE, INGRESS_IMAGE, SystemPod};
 use crate::Cluster;
 use crate::faults::ComponentKind;
 use crate::process::{Body, Pid};
@@ -22,12 +23,21 @@ use crate::process::{Body, Pid};
 impl Cluster {
     /// Returns whether an address belongs to one of the ingress controller's Pods.
     pub fn is_ingress_controller(&self, ip: IpAddr) -> bool {
-        self.traffic.system_pods.get(ip) == Some(SystemPod::Ingress)
+        matches!(self.traffic.system_pods.get(ip), Some(SystemPod::Ingress | SystemPod::Gateway))
     }
 
     /// Returns the addresses of the ingress controller's Pods.
     pub fn ingress_controller_ips(&self) -> Vec<IpAddr> {
         self.traffic.system_pods.ips(SystemPod::Ingress).collect()
+    }
+
+    /// Returns the addresses of the Pods that serve a kind of object, such as Ingress or HTTPRoute.
+    pub fn router_ips(&self, kind: &str) -> Vec<IpAddr> {
+        let pods = &self.traffic.system_pods;
+        if !kind.starts_with("Ingress") && pods.has_any(SystemPod::Gateway) {
+            return pods.ips(SystemPod::Gateway).collect();
+        }
+        self.ingress_controller_ips()
     }
 
     /// Returns the Service that an Ingress rule routes a host and path to.
@@ -56,7 +66,7 @@ impl Cluster {
     /// Stops the controller with its last Pod.
     pub(super) fn ingress_pod_removed(&mut self) {
         match self.ingress_pid() {
-            Some(pid) if self.ingress_controller_ips().is_empty() => self.stop(pid),
+            Some(pid) if self.router_ips("Gateway").is_empty() => self.stop(pid),
             _ => self.reconfigure_ingress(),
         }
     }
@@ -83,6 +93,26 @@ impl Cluster {
     }
 
     fn ingress_config(&self) -> Option<Config> {
+        let Some(service) = self.gateway_service() else { return self.config_for_ingresses() };
+
+        // No IngressClass can have an empty controller.
+        let without_ingresses =
+            Config { controller: Str::new(), class: Str::new(), ..Config::default() };
+        let config = self.config_for_ingresses().unwrap_or(without_ingresses);
+        Some(Config { gateway_service: Some(service), ..config })
+    }
+
+    /// Returns the Service that the Pods which serve only Gateways name in their `--service`.
+    fn gateway_service(&self) -> Option<Key> {
+        let site = self.fabric.pod_at(self.traffic.system_pods.ips(SystemPod::Gateway).next()?)?;
+        let object = self.server.get(Pod::INFO, &site.namespace, &site.name)?;
+        let mut containers = object.get::<Pod>()?.spec.containers.iter();
+        let container = containers.find(|container| container.image.contains(GATEWAY_IMAGE))?;
+        let name = container.args.iter().find_map(|arg| arg.strip_prefix("--service="))?;
+        Some(Key::new(site.namespace.clone(), name))
+    }
+
+    fn config_for_ingresses(&self) -> Option<Config> {
         let objects = self.oldest_ingress_replicas();
         let mut pods: Vec<&Pod> = objects.iter().filter_map(Object::get).collect();
         // A rollout that is stuck must not take over from the Pods that still serve.

@@ -12,6 +12,8 @@ use network::IpAddr;
 const DNS_LABEL: &str = "k8s-app";
 /// The substring that identifies ingress controller images.
 pub(super) const INGRESS_IMAGE: &str = "ingress-nginx/controller";
+/// The substring that identifies the image in the stand-in for NGINX Gateway Fabric's chart.
+pub(super) const GATEWAY_IMAGE: &str = "orrery.example/gateway-controller";
 /// The substring that identifies metrics-server images.
 const METRICS_IMAGE: &str = "metrics-server";
 
@@ -22,6 +24,8 @@ pub(crate) enum SystemPod {
     Dns,
     /// The ingress controller.
     Ingress,
+    /// The part of the ingress controller that serves Gateways, in Pods of its own.
+    Gateway,
     /// The metrics server.
     Metrics,
 }
@@ -37,6 +41,8 @@ impl SystemPod {
             Some(SystemPod::Dns)
         } else if runs(INGRESS_IMAGE) {
             Some(SystemPod::Ingress)
+        } else if runs(GATEWAY_IMAGE) {
+            Some(SystemPod::Gateway)
         } else {
             runs(METRICS_IMAGE).then_some(SystemPod::Metrics)
         }

@@ -56,7 +56,7 @@ pub fn dependent_pods(cluster: &Cluster, object: &Object) -> Vec<Object> {
             pods_where(namespace, &|pod| uses_storage(cluster, pod, object))
         }
         "Gateway" | "GatewayClass" | "IngressClass" => {
-            let controllers = cluster.ingress_controller_ips();
+            let controllers = cluster.router_ips(object.info().kind);
             pods_where("", &|pod| {
                 pod.status.pod_ip.parse().is_ok_and(|ip| controllers.contains(&ip))
             })

@@ -324,7 +324,7 @@ fn blocked(
     slices: &[Object],
     port_name: &str,
 ) -> Option<Finding> {
-    let controller = *cluster.ingress_controller_ips().first()?;
+    let controller = *cluster.router_ips(router.info().kind).first()?;
     let (address, _) = services::endpoint(slices, port_name)?;
 
     let to = To::Ip(address.ip());
