@@ -74,6 +74,12 @@ pub(crate) fn build(
     path: &str,
     restriction: LoadRestriction,
 ) -> Result<Vec<Json>> {
+    if let Some(text) = crate::load::example_kustomization(path)
+        && cx.server.folder(path).is_empty()
+    {
+        return folder::parse(text, path);
+    }
+
     let mut limits = Limits::new(restriction);
     let mut folder = Folder::root(cx, path, &mut limits);
     let kustomization = read_kustomization(&mut folder)?;

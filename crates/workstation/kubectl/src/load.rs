@@ -6,6 +6,7 @@
 mod examples;
 
 pub use examples::example;
+pub(crate) use examples::example_kustomization;
 
 use api::Json;
 use api::selector::Selector;
@@ -208,6 +209,9 @@ fn resolve(cx: &mut Cx<'_>, args: &Args, mut value: Json, source: &str) -> Resul
     let version = value.text("apiVersion");
     let kind = value.text("kind");
     let Some(kind) = custom::of_object(cx, version, kind) else {
+        if let Some(note) = examples::missing_kind_note(version, kind) {
+            cx.warn_of_gap(&note);
+        }
         return fail_with(
             ErrorKind::UnknownKind { api_version: version.into(), kind: kind.into() },
             format!(

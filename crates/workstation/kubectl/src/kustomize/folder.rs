@@ -156,7 +156,7 @@ fn remote_text(cx: &mut Cx<'_>, name: &str) -> Result<String> {
     if is_url && is_file {
         return load::read_url(cx, name);
     }
-    if let Some(text) = load::example(name) {
+    if let Some(text) = load::example_kustomization(name).or_else(|| load::example(name)) {
         return Ok(text.into());
     }
 

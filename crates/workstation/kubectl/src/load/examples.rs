@@ -6,10 +6,19 @@ const ADD_ONS: &[(&str, &str)] = &[
     ("gateway-api/releases/download/*/standard-install.yaml", "gateway.yaml"),
     ("gateway-api/releases/latest/download/standard-install.yaml", "gateway.yaml"),
     ("gateway-api/releases/download/*/experimental-install.yaml", "gateway.yaml"),
+    ("gateway-api/releases/latest/download/experimental-install.yaml", "gateway.yaml"),
     ("ingress-nginx/*/deploy/static/provider/*/deploy.yaml", "ingress.yaml"),
     ("metrics-server/releases/latest/download/components.yaml", "metrics.yaml"),
     ("metrics-server/releases/download/*/components.yaml", "metrics.yaml"),
     ("metrics-server/releases/latest/download/high-availability-1.21+.yaml", "metrics.yaml"),
+];
+
+/// The same for what the kustomizations in Git repositories build.
+const KUSTOMIZATIONS: &[(&str, &str)] = &[
+    ("github.com/kubernetes-sigs/gateway-api/config/crd", "gateway.yaml"),
+    ("github.com/kubernetes-sigs/gateway-api/config/crd/experimental", "gateway.yaml"),
+    ("github.com/*/nginx-gateway-fabric/config/crd/gateway-api/standard", "gateway.yaml"),
+    ("github.com/*/nginx-gateway-fabric/config/crd/gateway-api/experimental", "gateway.yaml"),
 ];
 
 /// More URL endings for manifests in `content/manifests/`.
@@ -18,6 +27,19 @@ const ALIASES: &[(&str, &str)] = &[
     ("admin/namespace-dev.json", "admin/namespace-dev.yaml"),
     ("admin/namespace-prod.json", "admin/namespace-prod.yaml"),
 ];
+
+/// The kinds of the Gateway API that `gateway.yaml` lacks.
+const MISSING_GATEWAY_KINDS: [&str; 6] =
+    ["BackendTLSPolicy", "GRPCRoute", "ListenerSet", "TCPRoute", "TLSRoute", "UDPRoute"];
+
+/// Explains an unknown kind, if a real add-on defines it and its stand-in doesn't.
+pub(super) fn missing_kind_note(api_version: &str, kind: &str) -> Option<String> {
+    let is_missing = api_version.starts_with("gateway.networking.k8s.io/")
+        && MISSING_GATEWAY_KINDS.contains(&kind);
+    is_missing.then(|| {
+        format!("{kind} isn't simulated, so Orrery's version of the Gateway API's CRDs lacks it")
+    })
+}
 
 /// Returns the bundled stand-in for the manifest at a URL: an example from the Kubernetes
 /// documentation (under any of its URLs) or a popular add-on.
@@ -29,6 +51,13 @@ pub fn example(url: &str) -> Option<&'static str> {
 
     let url = look_up(ALIASES.iter().copied(), url).unwrap_or(url);
     look_up(assets::folder("manifests"), url)
+}
+
+/// Returns the bundled stand-in for the objects of a remote kustomization.
+pub(crate) fn example_kustomization(address: &str) -> Option<&'static str> {
+    // Kustomize also allows `.git` and a double slash between the repository and the directory.
+    let address = address.split('?').next()?.replace(".git/", "/").replace("//", "/");
+    look_up(KUSTOMIZATIONS.iter().copied(), address.trim_end_matches('/')).map(assets::text)
 }
 
 /// Returns the value of the first row whose key the URL ends with. `*` matches any one segment.
@@ -68,6 +97,16 @@ mod tests {
                 );
             }
         }
+    }
+
+    #[test]
+    fn a_kustomization_is_known_by_its_whole_address() {
+        let is_known = |address| example_kustomization(address).is_some();
+
+        assert!(is_known("https://github.com/kubernetes-sigs/gateway-api/config/crd/?ref=v1.0.0"));
+        assert!(is_known("github.com/kubernetes-sigs/gateway-api.git//config/crd/experimental"));
+        assert!(!is_known("gateway-api/config/crd"));
+        assert!(!is_known("github.com/example/gateway-api/config/crd"));
     }
 
     /// Saved runs record only the URL, and their later commands name the objects.
