@@ -13,6 +13,7 @@ mod chart;
 mod coalesce;
 mod functions;
 mod ignore;
+pub mod index;
 mod manifests;
 mod pattern;
 pub mod release;
@@ -20,6 +21,7 @@ mod render;
 pub mod repository;
 mod schema;
 pub mod semver;
+pub mod stand_in;
 #[cfg(test)]
 mod tests;
 mod values;

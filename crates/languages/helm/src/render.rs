@@ -7,6 +7,7 @@ use gotemplate::{Dict, Executor, Library as _, Templates, Value};
 use crate::functions::{FILES, Functions};
 use crate::manifests::{self, Manifest};
 use crate::semver::Version;
+use crate::stand_in::{Notice, Observation};
 use crate::{Capabilities, Chart, Error, Values, coalesce, items, schema, text};
 
 const HOOK_EVENTS: &str = "pre-install post-install pre-delete post-delete pre-upgrade \
@@ -75,6 +76,8 @@ pub struct Rendered {
     pub crds: Vec<(Str, Str)>,
     /// The rendered `NOTES.txt`.
     pub notes: String,
+    /// What the user has to know about each stand-in among the chart and its subcharts.
+    pub stand_ins: Vec<Notice>,
 }
 
 impl Rendered {
@@ -162,12 +165,16 @@ pub fn render(chart: &Chart, values: &Values, options: &Options<'_>) -> Result<R
     ]);
     let functions = Functions::new(options);
     let shared = [("Release", release), ("Capabilities", functions.capabilities())];
-    let mut sources = Sources { shared, templates: Vec::new() };
+    let mut sources = Sources { shared, templates: Vec::new(), stand_ins: Vec::new() };
     sources.add(&chart, chart.name(), values);
 
     let mut rendered = Rendered { crds: crd_files(&chart, chart.name()), ..Rendered::default() };
     let notes = format!("{}/templates/NOTES.txt", chart.name());
-    for (path, output) in execute(sources.templates, &functions)? {
+    let outputs = execute(sources.templates, &functions)?;
+    for observation in &sources.stand_ins {
+        rendered.stand_ins.push(observation.notice(&outputs)?);
+    }
+    for (path, output) in outputs {
         if path == notes {
             rendered.notes = output;
         } else if !path.ends_with("NOTES.txt") {
@@ -210,11 +217,20 @@ struct Source {
 struct Sources {
     shared: [(&'static str, Value); 2],
     templates: Vec<Source>,
+    stand_ins: Vec<Observation>,
 }
 
 impl Sources {
     /// Adds a chart, and returns the object that its templates see as `.`.
-    fn add(&mut self, chart: &Chart, chart_path: &str, values: Dict) -> Dict {
+    fn add(&mut self, chart: &Chart, chart_path: &str, mut values: Dict) -> Dict {
+        // The subcharts of a stand-in count as part of it.
+        if !values.is_observed()
+            && let Some(observation) = Observation::start(chart, chart_path, &values)
+        {
+            values = observation.observed_values();
+            self.stand_ins.push(observation);
+        }
+
         let scope = Dict::default();
         let subcharts = Dict::default();
         let files = chart.files.iter().map(|(path, text)| (path.clone(), text.clone().into()));

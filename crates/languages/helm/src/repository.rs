@@ -1,12 +1,15 @@
 //! The built-in chart repository and the starter chart, from `content/charts/`.
 
+use base::Str;
+
 use crate::Files;
 
 /// The address of the built-in repository.
 pub const URL: &str = "https://charts.orrery.example";
 
-/// Returns the files in a chart's folder, on top of those of the folder that its `.base` names.
-fn read_chart(folder: &str) -> Files {
+/// Returns the files in a chart's folder, on top of those of the folder that its `.base` names. A
+/// file whose name ends with `+` continues the base's file.
+pub(crate) fn read_chart(folder: &str) -> Files {
     let chart_files = || {
         assets::folder("charts")
             .filter_map(|(path, text)| Some((path.strip_prefix(folder)?.strip_prefix('/')?, text)))
@@ -15,13 +18,25 @@ fn read_chart(folder: &str) -> Files {
     let base = chart_files().find(|(path, _)| *path == ".base");
     let mut files = base.map(|(_, base)| read_chart(base.trim())).unwrap_or_default();
     for (path, text) in chart_files().filter(|(path, _)| *path != ".base") {
-        files.insert(path.into(), text.into());
+        match path.strip_suffix('+') {
+            Some(path) => {
+                let start = files.get(path).map_or("", Str::as_str);
+                let whole = format!("{start}{text}");
+                files.insert(path.into(), whole.into())
+            }
+            None => files.insert(path.into(), text.into()),
+        };
     }
     files
 }
 
-fn named(mut files: Files, name: &str) -> Files {
-    files.values_mut().for_each(|text| *text = text.replace("<CHARTNAME>", name).into());
+/// Replaces a placeholder in all files.
+pub(crate) fn fill_in(files: &mut Files, placeholder: &str, value: &str) {
+    files.values_mut().for_each(|text| *text = text.replace(placeholder, value).into());
+}
+
+pub(crate) fn named(mut files: Files, name: &str) -> Files {
+    fill_in(&mut files, "<CHARTNAME>", name);
     files
 }
 

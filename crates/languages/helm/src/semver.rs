@@ -50,6 +50,12 @@ impl Version {
             .then_with(|| identifiers(self).cmp(identifiers(other)))
     }
 
+    /// Returns the first version that a range names, such as 1.2.0 for `~1.2.x`.
+    pub fn first_in(range: &str) -> Option<Version> {
+        let alternative = range.split("||").next()?;
+        Some(terms(alternative)?.swap_remove(0).bound)
+    }
+
     /// Returns whether the version is in a range such as `>=1.2 <2 || ~3.1`.
     pub fn satisfies(&self, range: &str) -> Result<bool, String> {
         let mut found = false;

@@ -85,6 +85,10 @@ changes! {
     EarlyTimeline since R7,
     /// The terminal has the command `problems`, so a line that calls it no longer fails.
     ProblemsCommand since R7,
+    /// Helm answers for well-known repositories and registries with stand-ins, instead of a download.
+    StandInCharts since R7,
+    /// Helm reads each object's metadata before it records a revision.
+    HelmMetadata since R7,
 }
 
 const _: () = assert!(Change::ALL.len() <= u64::BITS as usize, "`Compat` has a bit per change");

@@ -34,6 +34,9 @@ pub trait Server {
     /// Records what a command has put together for a Secret, which it may never send.
     fn note_secret(&mut self, _entries: Vec<SecretEntry>) {}
 
+    /// Records an assumption that the command has made about an object, if that exists.
+    fn assume(&mut self, _kind: &'static api::KindInfo, _key: &api::Key, _message: &str) {}
+
     /// Opens a watch and returns its ID. The query must include `watch=true`.
     fn watch(&mut self, path_and_query: &str, headers: Headers<'_>) -> Result<u64, Response>;
 

@@ -126,6 +126,10 @@ impl ApiAccess for Cluster {
         self.secret_values.writes.add(entries);
     }
 
+    fn note_assumption(&mut self, object: &Object, message: &str) {
+        self.assume(object, message);
+    }
+
     fn take_api_result(&mut self, id: ParkedId) -> Option<ApiResult> {
         let result = self.parked.take_result(parked::ParkedId(id.0))?;
         Some(result.map_err(kubectl_response))

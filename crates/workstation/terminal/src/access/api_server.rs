@@ -60,6 +60,9 @@ pub trait ApiAccess {
     /// See [`kubectl::Server::note_secret`].
     fn note_secret(&mut self, entries: Vec<SecretEntry>);
 
+    /// Records an assumption that a command has made about an object.
+    fn note_assumption(&mut self, object: &Object, message: &str);
+
     /// Removes the result of a parked request, if it has arrived.
     fn take_api_result(&mut self, id: ParkedId) -> Option<ApiResult>;
 

@@ -1,19 +1,21 @@
 //! `helm`, following Helm 4.2. The `helm` crate renders charts, and this module talks to the cluster.
 //!
 //! Known deviations:
-//! - There are no registries, plugins or post-renderers.
+//! - There are no plugins or post-renderers, and a registry has only the [`stand_ins`].
 //! - Objects are always applied on the server side, and releases are always stored in Secrets.
 //! - Waiting polls twice a second instead of watching.
 
 mod charts;
 mod flags;
 mod hooks;
+mod index;
 mod needed_files;
 mod objects;
 mod operation;
 mod prepare;
 mod releases;
 mod repositories;
+mod stand_ins;
 mod storage;
 
 use api::Json;
@@ -55,7 +57,7 @@ const SUBCOMMANDS: &[Subcommand] = subcommands! {
     "list ls" "" "list releases" LIST releases::list;
     "package" "PATH [...]" "package a chart directory into a chart archive" PACKAGE charts::package;
     "pull fetch" "CHART" "copy a chart from a repository" PACKAGE charts::pull;
-    "repo" "add|list|remove|update [NAME] [URL] [...]" "manage chart repositories" REPO repo;
+    "repo" "add|index|list|remove|update [NAME|DIR] [URL] [...]" "manage chart repositories" REPO repo;
     "rollback" "RELEASE [REVISION]" "roll back a release to a previous revision" CHANGE |_, args| Operation::start(Action::Rollback, args);
     "search" "repo|hub [KEYWORD...]" "search for a keyword in charts" SEARCH repositories::search;
     "show inspect" "all|chart|crds|readme|values CHART" "show information about a chart" PACKAGE charts::show;
@@ -176,6 +178,8 @@ fn repo(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             Ok(Outcome::Done)
         }
         [choice, _, _, _, ..] if choice == "add" => fail("\"helm repo add\" requires 2 arguments"),
+        [choice, folder] if choice == "index" => index::write(cx, args, folder),
+        [choice, ..] if choice == "index" => fail("\"helm repo index\" requires 1 argument"),
         _ => repositories::repo(cx, args),
     }
 }

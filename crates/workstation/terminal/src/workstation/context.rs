@@ -162,6 +162,12 @@ impl kubectl::Server for KubectlContext<'_, '_> {
         self.cluster.note_secret(entries);
     }
 
+    fn assume(&mut self, kind: &'static api::KindInfo, key: &api::Key, message: &str) {
+        if let Some(object) = self.cluster.get_object(kind, &key.namespace, &key.name) {
+            self.cluster.note_assumption(&object, message);
+        }
+    }
+
     fn watch(&mut self, path: &str, headers: Headers<'_>) -> Result<u64, Response> {
         let request = self.request("GET", path, headers);
         if let Some(response) = self.withheld(&request) {

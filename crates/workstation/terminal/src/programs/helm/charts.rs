@@ -28,7 +28,7 @@ fn locate(cx: &mut Cx<'_>, args: &Args, reference: &str) -> Result<Files> {
     let version = args.text("version");
     match (args.text("repo"), reference.split_once('/')) {
         (Some(url), _) => repositories::find(cx, url, reference, version),
-        _ if reference.contains("://") => repositories::fetch(cx, reference),
+        _ if reference.contains("://") => repositories::fetch(cx, reference, version),
         (_, Some((repo, name))) if !matches!(repo, "" | "." | "..") => {
             repositories::find(cx, &format!("@{repo}"), name, version)
         }
@@ -38,7 +38,17 @@ fn locate(cx: &mut Cx<'_>, args: &Args, reference: &str) -> Result<Files> {
 
 /// Loads a chart, given as a folder, an archive or `REPOSITORY/NAME`.
 pub fn load(cx: &mut Cx<'_>, args: &Args, reference: &str) -> Result<Chart> {
-    Chart::load(&locate_for_rendering(cx, args, reference)?).map_err(plain)
+    let files = locate_for_rendering(cx, args, reference)?;
+    open(cx, &files)
+}
+
+/// Loads a chart from its files, and says so if it's a stand-in.
+fn open(cx: &mut Cx<'_>, files: &Files) -> Result<Chart> {
+    let chart = Chart::load(files).map_err(plain)?;
+    if let Some(introduction) = helm::stand_in::introduction(&chart) {
+        cx.warn(&introduction);
+    }
+    Ok(chart)
 }
 
 fn is_folder(cx: &mut Cx<'_>, args: &Args, reference: &str) -> bool {
@@ -122,7 +132,7 @@ fn write_folder(cx: &mut Cx<'_>, folder: &str, files: &Files) -> Result<()> {
 
 /// Writes `NAME-VERSION.tgz` to a folder, and returns its path.
 fn write_archive(cx: &mut Cx<'_>, folder: &str, files: &Files) -> Result<String> {
-    let chart = Chart::load(files).map_err(plain)?;
+    let chart = open(cx, files)?;
     let path = format!("{folder}/{}-{}.tgz", chart.name(), chart.field("version"));
     write(cx, &path, &bytes::text(&archive::pack(chart.name(), files))).map(|()| path)
 }
@@ -166,7 +176,7 @@ pub fn pull(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         Some(path) => format!("{folder}/{path}"),
         None => folder.into(),
     };
-    let target = format!("{parent}/{}", Chart::load(&files).map_err(plain)?.name());
+    let target = format!("{parent}/{}", open(cx, &files)?.name());
 
     if !args.is("untar") {
         write_archive(cx, folder, &files)?;
@@ -187,7 +197,7 @@ pub fn show(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         found.map(|(_, text)| text.as_str()).collect::<Vec<_>>().join("---\n")
     };
     let parts = [
-        ("chart", manifest::to_yaml(&Chart::load(&files).map_err(plain)?.metadata)),
+        ("chart", manifest::to_yaml(&open(cx, &files)?.metadata)),
         ("values", matching(|path| path == "values.yaml")),
         ("readme", matching(|path| matches!(path, "readme.md" | "readme.txt" | "readme"))),
         ("crds", matching(|path| path.starts_with("crds/"))),

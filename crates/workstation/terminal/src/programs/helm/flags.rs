@@ -140,8 +140,14 @@ pub const PACKAGE: &[Flag] = &[
     text("version"),
 ];
 
-pub const REPO: &[Flag] =
-    &[switch("force-update"), switch("no-headers"), text("output").short('o')];
+pub const REPO: &[Flag] = &[
+    switch("force-update"),
+    switch("json"),
+    text("merge"),
+    switch("no-headers"),
+    text("output").short('o'),
+    text("url"),
+];
 
 pub const SEARCH: &[Flag] =
     &[switch("devel"), text("output").short('o'), text("version"), switch("versions").short('l')];

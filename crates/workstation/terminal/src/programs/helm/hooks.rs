@@ -86,10 +86,15 @@ impl HookRun {
 /// Returns the object of the hook at a position in the release's `hooks`.
 pub fn load(cx: &mut Cx<'_>, release: &Release, at: usize) -> Result<Loaded> {
     let hook = &release.0.list("hooks")[at];
-    match release::objects(hook.text("manifest")).pop() {
-        Some(object) => objects::resolve(cx, object),
-        None => fail(format!("the hook in {} has no object", hook.text("path"))),
-    }
+    let path = hook.text("path");
+    let Some(object) = release::objects(hook.text("manifest")).pop() else {
+        return fail(format!("the hook in {path} has no object"));
+    };
+
+    objects::check_metadata(cx, &object).map_err(|why| {
+        why.with_prefix(&format!("unable to build kubernetes object for deleting hook {path}"))
+    })?;
+    objects::resolve(cx, object)
 }
 
 fn record(release: &mut Release, at: usize, mut run: Json, phase: &str) {

@@ -2,7 +2,9 @@
 //!
 //! Readiness follows the `kstatus` library, which Helm 4 uses for `--wait`.
 
-use api::Json;
+use api::core::v1::Namespace;
+use api::{Decode, Json, Kind as _, Object};
+use compat::Change;
 use helm::release::Release;
 use kubectl::custom;
 use kubectl::cx::{APPLY, Cx};
@@ -21,6 +23,23 @@ const OWNERSHIP: [(&str, &str); 3] = [
 
 fn ownership(release: &Release) -> impl Iterator<Item = ((&str, &str), &str)> {
     OWNERSHIP.into_iter().zip(["Helm", release.name(), release.namespace()])
+}
+
+/// Fails if a field of an object's metadata has the wrong type, as a number in a label does. Helm
+/// decodes the metadata itself, and leaves the other fields to the API server.
+pub fn check_metadata(cx: &Cx<'_>, manifest: &Json) -> Result<()> {
+    if !cx.server.compat().has(Change::HelmMetadata) {
+        return Ok(());
+    }
+
+    // Every kind has the same metadata.
+    let metadata = object([("metadata", manifest.look("metadata").clone())]);
+    let mut decode = Decode::new();
+    Object::decode(Namespace::INFO, metadata, &mut decode);
+    match decode.error {
+        Some(error) => fail(format!("unable to decode \"\": {error}")),
+        None => Ok(()),
+    }
 }
 
 /// Finds an object's kind, and puts it in the current namespace unless it names another.

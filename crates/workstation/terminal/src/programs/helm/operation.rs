@@ -14,6 +14,7 @@ use kubectl::json_ext::{JsonExt, put};
 
 use super::hooks::{self, HookRun};
 use super::objects::{self, Goal};
+use super::stand_ins::Assumptions;
 use super::{Outcome, as_helm_error, plain, prepare, releases, storage};
 
 const POLL_INTERVAL: Duration = Duration::millis(500);
@@ -56,6 +57,8 @@ pub struct Operation {
     history: Vec<Release>,
     /// The revision that is being worked on, once it has been stored.
     release: Option<Release>,
+    /// What its stand-ins assume, until it has been applied.
+    assumptions: Vec<Assumptions>,
     timeout: Duration,
     /// When the current step times out.
     deadline: Option<Instant>,
@@ -73,6 +76,7 @@ impl Operation {
             steps: vec![Step::Plan],
             history: Vec::new(),
             release: None,
+            assumptions: Vec::new(),
             timeout: args
                 .duration("timeout")?
                 .unwrap_or(TIMEOUT_DEFAULT)
@@ -98,6 +102,9 @@ impl Operation {
             (Step::Apply, Some(release)) => {
                 let previous = plan::replaced(&self.history, self.action);
                 apply(cx, release, previous, self.args.is("force-conflicts"))?;
+                for assumptions in std::mem::take(&mut self.assumptions) {
+                    assumptions.record(cx)?;
+                }
             }
             (Step::Delete, Some(release)) => delete(cx, release)?,
             (Step::Wait, Some(release)) => {
@@ -210,6 +217,7 @@ impl Operation {
     /// Records a failure. Returns it, unless steps were queued that undo the change first.
     fn failed(&mut self, cx: &mut Cx<'_>, step: &Step, mut failure: Failure) -> Result<()> {
         self.steps.clear();
+        self.assumptions.clear();
         let Some(mut release) = self.release.take() else { return Err(failure) };
         if let Step::Hooks(run) = step {
             failure = run.abort(cx, &mut release, failure);

@@ -12,6 +12,7 @@ use kubectl::failure::{Failure, Result, fail, missing_file};
 use kubectl::flags::Args;
 use kubectl::json_ext::{JsonExt, object};
 
+use super::stand_ins::{self, Assumptions};
 use super::{Outcome, charts, objects, plain, print, word};
 
 /// Reads `-f` and the `--set` family, in Helm's order of precedence.
@@ -86,6 +87,7 @@ pub fn template(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         _ => helm::render(&chart, &values, &options).map_err(render_failure)?,
     };
     note_manifests(cx, &rendered);
+    stand_ins::warn(cx, &rendered);
     rendered
         .hooks
         .retain(|hook| !(args.is("no-hooks") || args.is("skip-tests") && hook.runs_at("test")));
@@ -186,13 +188,13 @@ pub fn install_crds(cx: &mut Cx<'_>, args: &Args) -> Result<Option<String>> {
     Ok(waits_for)
 }
 
-/// Renders a revision. `current` is the one that it upgrades, if any.
+/// Renders a revision, and returns it with what its stand-ins assume. `current` is the one that it upgrades, if any.
 pub fn release(
     cx: &mut Cx<'_>,
     args: &Args,
     (name, revision): (&str, i64),
     current: Option<&Release>,
-) -> Result<Release> {
+) -> Result<(Release, Vec<Assumptions>)> {
     let mut chart = charts::load(cx, args, chart_argument(args))?;
     let (mut values, namespace) = (values(cx, args)?, cx.place.namespace.clone());
     let reuses = args.is("reuse-values")
@@ -209,14 +211,17 @@ pub fn release(
         Options { revision, is_upgrade: current.is_some(), ..options(cx, args, name, &namespace)? };
     let rendered = render_in_cluster(cx, &chart, &values, options)?;
     note_manifests(cx, &rendered);
+    stand_ins::warn(cx, &rendered);
+
     let mut release = Release::new(&chart, &values, &rendered);
     release.0.set("name", name);
     release.0.set("namespace", namespace);
     release.0.set("version", revision);
-    check_objects(cx, args, &release, current).map(|()| release)
+    check_objects(cx, args, &release, current)?;
+    Ok((release, Assumptions::of(&rendered)))
 }
 
-/// Fails if a kind is unknown, or if a new object would replace one of another owner.
+/// Fails if an object has malformed metadata or an unknown kind, or would replace one of another owner.
 fn check_objects(
     cx: &mut Cx<'_>,
     args: &Args,
@@ -224,11 +229,16 @@ fn check_objects(
     current: Option<&Release>,
 ) -> Result<()> {
     let owned = current.map(|current| objects::of_release(cx, current)).unwrap_or_default();
-    let unknown =
-        |why: Failure| why.with_prefix("unable to build kubernetes objects from release manifest");
+    let unusable = |why: Failure| match current {
+        Some(_) => why,
+        None => why.with_prefix("unable to build kubernetes objects from release manifest"),
+    };
     let action = if current.is_some() { "update" } else { "install" };
     for object in release.objects() {
-        let loaded = objects::resolve(cx, object).map_err(unknown)?;
+        if args.text("dry-run") != Some("client") {
+            objects::check_metadata(cx, &object).map_err(unusable)?;
+        }
+        let loaded = objects::resolve(cx, object).map_err(unusable)?;
         if !args.is("take-ownership") && !owned.iter().any(|old| objects::is_same(old, &loaded)) {
             objects::check_owner(cx, &loaded, release)
                 .map_err(|why| why.with_prefix(&format!("unable to continue with {action}")))?;

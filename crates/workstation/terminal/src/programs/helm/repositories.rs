@@ -1,13 +1,15 @@
 //! `helm repo` and `helm search`, and the charts of repositories.
 //!
 //! Known deviations:
-//! - There are no OCI registries or credentials, and Artifact Hub can't be searched.
+//! - The only charts in OCI registries are the [`stand_ins`].
+//! - There are no credentials, and Artifact Hub can't be searched.
 //! - A chart's digest and provenance aren't checked.
 
 use api::Json;
 use base::{Str, Url, bytes};
 use helm::repository::{self, URL};
 use helm::semver::Version;
+use helm::stand_in::{Repository, StandIn};
 use helm::{Chart, Files, archive};
 use kubectl::ChartRepository;
 use kubectl::cx::Cx;
@@ -16,7 +18,7 @@ use kubectl::flags::Args;
 use kubectl::json_ext::{JsonExt, scalar};
 use kubectl::report::ErrorKind;
 
-use super::{Outcome, plain, print, print_table, unknown_choice, word};
+use super::{Outcome, plain, print, print_table, stand_ins, unknown_choice, word};
 
 /// A version of a chart in a repository.
 struct IndexEntry {
@@ -83,8 +85,13 @@ fn add(cx: &mut Cx<'_>, name: &str, url: &str, is_forced: bool) -> Result<Outcom
         Some(_) => fail(format!(
             "repository name ({name}) already exists, please specify a different name"
         )),
+        None if is_registry(url) && stand_ins::at(cx, url).is_some() => fail(format!(
+            "looks like {url:?} is not a valid chart repository or cannot be reached: an OCI \
+             registry has no index. Install from it directly, with `helm install NAME {url}/CHART`"
+        )),
         None => {
             let repository = load(cx, name, url)?;
+            warn_of_stand_ins(cx, &repository);
             cx.home.repositories.retain(|known| known.name != name);
             cx.home.repositories.push(repository);
             print(cx, &format!("{name:?} has been added to your repositories\n"))
@@ -97,11 +104,29 @@ fn named(cx: &Cx<'_>, name: &str) -> Option<ChartRepository> {
     cx.home.repositories.iter().find(|known| known.name == name).cloned()
 }
 
-/// Downloads a repository's index.
+fn is_registry(url: &str) -> bool {
+    Url::parse(url).scheme == Some("oci")
+}
+
+/// Returns the stand-ins that answer for a repository. An old run may have its real index instead.
+fn stand_ins_of(repository: &ChartRepository) -> Option<Repository> {
+    if !repository.index.is_empty() {
+        return None;
+    }
+    Repository::at(&repository.url)
+}
+
+fn warn_of_stand_ins(cx: &mut Cx<'_>, repository: &ChartRepository) {
+    if let Some(charts) = stand_ins_of(repository) {
+        cx.warn(&format!("The simulator {}.", stand_ins::contents(charts, &repository.url)));
+    }
+}
+
+/// Downloads a repository's index, unless the simulator has charts of its own for it.
 fn load(cx: &mut Cx<'_>, name: &str, url: &str) -> Result<ChartRepository> {
     let url = url.trim_end_matches('/');
     let mut repository = ChartRepository { name: name.into(), url: url.into(), index: Str::new() };
-    if url == URL {
+    if url == URL || stand_ins::at(cx, url).is_some() {
         return Ok(repository);
     }
 
@@ -115,11 +140,11 @@ fn load(cx: &mut Cx<'_>, name: &str, url: &str) -> Result<ChartRepository> {
 }
 
 fn download(cx: &mut Cx<'_>, url: &str) -> Result<Str> {
-    if Url::parse(url).scheme == Some("oci") {
+    if is_registry(url) {
         // `helm repo add` quotes the message in an error of its own.
-        let note = "the simulator has no OCI registries; pull the chart yourself and drop its \
-                    archive on the page";
-        cx.report_gap_note(note);
+        let note =
+            format!("the simulator can't download from OCI registries; {}", stand_ins::ADVICE);
+        cx.report_gap_note(&note);
         return not_simulated(note);
     }
     cx.download(url).map_err(plain)
@@ -129,6 +154,9 @@ fn download(cx: &mut Cx<'_>, url: &str) -> Result<Str> {
 fn entries(repository: &ChartRepository) -> Result<Vec<IndexEntry>> {
     if repository.url == URL {
         return repository::entries().into_iter().map(built_in_entry).collect();
+    }
+    if let Some(charts) = stand_ins_of(repository) {
+        return Ok(charts.charts().flat_map(stand_in_entries).collect());
     }
 
     let documents = manifest::parse(&repository.index).unwrap_or_default();
@@ -169,6 +197,17 @@ fn built_in_entry(entry: repository::Entry) -> Result<IndexEntry> {
     })
 }
 
+fn stand_in_entries(stand_in: StandIn) -> impl Iterator<Item = IndexEntry> {
+    let chart = Chart::load(&stand_in.files(None).unwrap_or_default()).unwrap_or_default();
+    stand_in.versions().map(move |known| IndexEntry {
+        name: stand_in.name.into(),
+        version: known.version.into(),
+        app_version: known.app_version.into(),
+        description: chart.field("description").into(),
+        source: ChartSource::Url(format!("{}:{}", stand_in.address(), known.version)),
+    })
+}
+
 /// Returns whether a chart's version is in a range. Without one, only prereleases aren't.
 fn is_in_range(entry: &IndexEntry, range: Option<&str>) -> bool {
     let version = Version::parse(&entry.version).unwrap_or_default();
@@ -185,6 +224,10 @@ pub fn find(cx: &mut Cx<'_>, url: &str, name: &str, range: Option<&str>) -> Resu
         None => load(cx, "", url)?,
     };
 
+    if let Some(charts) = stand_ins_of(&repository) {
+        return stand_ins::find(charts, &repository.url, name, range);
+    }
+
     let mut entries = entries(&repository)?.into_iter();
     let Some(entry) = entries.find(|entry| entry.name == name && is_in_range(entry, range)) else {
         return fail(format!(
@@ -195,12 +238,28 @@ pub fn find(cx: &mut Cx<'_>, url: &str, name: &str, range: Option<&str>) -> Resu
     };
     match entry.source {
         ChartSource::BuiltIn(files) => Ok(files),
-        ChartSource::Url(url) => fetch(cx, &url),
+        ChartSource::Url(url) => fetch(cx, &url, None),
     }
 }
 
-/// Downloads the chart archive at a URL.
-pub fn fetch(cx: &mut Cx<'_>, url: &str) -> Result<Files> {
+/// Returns the chart archive at a URL. In a registry, a tag or else `range` selects the version.
+pub fn fetch(cx: &mut Cx<'_>, url: &str, range: Option<&str>) -> Result<Files> {
+    if is_registry(url)
+        && let Some((registry, reference)) = url.rsplit_once('/')
+        && let Some(charts) = stand_ins::at(cx, registry)
+    {
+        return match reference.split_once(':') {
+            _ if reference.contains('@') => {
+                not_simulated("the simulator knows no chart by its digest; use --version instead")
+            }
+            Some((_, tag)) if let Some(range) = range.filter(|range| *range != tag) => {
+                fail(format!("chart reference and version mismatch: {range} is not {tag}"))
+            }
+            Some((name, tag)) => stand_ins::find(charts, registry, name, Some(tag)),
+            None => stand_ins::find(charts, registry, reference, range),
+        };
+    }
+
     let packed =
         download(cx, url).map_err(|why| why.with_prefix(&format!("failed to fetch {url}")))?;
     archive::unpack(&bytes::bytes(&packed)).map_err(plain)
@@ -228,7 +287,8 @@ pub fn search(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 
     let keywords = args.words[1..].join(" ").to_lowercase();
     let mut rows = Vec::new();
-    for repository in &cx.home.repositories {
+    for repository in &cx.home.repositories.clone() {
+        warn_of_stand_ins(cx, repository);
         let mut entries = entries(repository)?;
         entries.retain(|entry| is_in_range(entry, args.text("version")));
         entries.dedup_by(|a, b| a.name == b.name && !args.is("versions"));

@@ -55,6 +55,6 @@ fn every_real_flag_is_accepted_or_refused_as_unsupported() {
 
     refused_commands
         .retain(|command| !command.starts_with("plugin ") && !command.starts_with("registry "));
-    assert_eq!(refused_commands, ["env", "plugin", "push", "registry", "repo index", "verify"]);
-    assert_eq!(counts, Counts { implemented: 185, ignored: 84, refused: 110 });
+    assert_eq!(refused_commands, ["env", "plugin", "push", "registry", "verify"]);
+    assert_eq!(counts, Counts { implemented: 188, ignored: 84, refused: 110 });
 }

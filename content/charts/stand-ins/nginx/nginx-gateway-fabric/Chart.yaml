@@ -1,0 +1,7 @@
+apiVersion: v2
+name: <CHARTNAME>
+version: <VERSION>
+appVersion: "<VERSION>"
+annotations:
+  orrery.dev/stand-in-for: <ADDRESS>
+description: Orrery's stand-in for the chart of NGINX Gateway Fabric, a Gateway API controller

@@ -1,0 +1,97 @@
+//! Finds the charts that stand in for well-known ones, and tells the user about them.
+
+use api::{Json, Key};
+use compat::Change;
+use helm::stand_in::{Notice, Repository};
+use helm::{Files, Rendered};
+use kubectl::cx::Cx;
+use kubectl::failure::{Result, not_simulated};
+
+use super::objects;
+
+/// How to get a chart that the simulator can't provide.
+pub const ADVICE: &str = "pull the chart yourself and drop its archive on the page";
+
+/// Returns the stand-ins for the repository or registry at an address.
+pub fn at(cx: &Cx<'_>, url: &str) -> Option<Repository> {
+    if !cx.server.compat().has(Change::StandInCharts) {
+        return None;
+    }
+    Repository::at(url)
+}
+
+/// Says which of a repository's charts the simulator has.
+pub fn contents(repository: Repository, url: &str) -> String {
+    let names: Vec<&str> = repository.charts().map(|chart| chart.name).collect();
+    format!("doesn't download from {url}, and has its own stand-ins only for {}", names.join(", "))
+}
+
+/// Returns the stand-in for a chart of the repository at `url`, in a version that is in a range.
+pub fn find(repository: Repository, url: &str, name: &str, range: Option<&str>) -> Result<Files> {
+    let Some(stand_in) = repository.chart(name) else {
+        let contents = contents(repository, url);
+        return not_simulated(format!("the simulator {contents}; to use {name}, {ADVICE}"));
+    };
+
+    match stand_in.files(range) {
+        Some(files) => Ok(files),
+        None => not_simulated(format!(
+            "the simulator knows no version of {name} that matches {}. The newest that it knows is {}",
+            range.unwrap_or_default(),
+            stand_in.versions().next().map_or("", |newest| newest.version)
+        )),
+    }
+}
+
+/// Says how each stand-in in a rendered chart differs from the real one.
+pub fn warn(cx: &mut Cx<'_>, rendered: &Rendered) {
+    for Notice { introduction, differences, ignored_values, .. } in &rendered.stand_ins {
+        cx.warn(introduction);
+        for difference in differences {
+            cx.warn(difference);
+        }
+        if !ignored_values.is_empty() {
+            let list = api::unread::list(ignored_values);
+            cx.warn(&format!("The stand-in ignores these values: {list}."));
+        }
+    }
+}
+
+/// What is assumed about a stand-in's main workload, because it isn't the real chart's.
+#[derive(Clone, Debug)]
+pub struct Assumptions {
+    workload: Json,
+    messages: Vec<String>,
+}
+
+impl Assumptions {
+    /// Returns those of each stand-in in a rendered chart.
+    pub fn of(rendered: &Rendered) -> Vec<Assumptions> {
+        let mut all = Vec::new();
+        for notice in &rendered.stand_ins {
+            let workload = rendered.manifests.iter().find(|manifest| {
+                manifest.source.starts_with(&notice.source_prefix)
+                    && matches!(manifest.kind(), "Deployment" | "StatefulSet")
+            });
+            let Some(workload) = workload else { continue };
+
+            let values = notice.ignored_values.iter();
+            let unread: Vec<String> = values.map(|path| format!("the Helm value {path}")).collect();
+            let mut messages = vec![notice.introduction.clone()];
+            messages.extend(notice.differences.iter().cloned());
+            messages.extend(api::unread::message(&unread));
+            all.push(Assumptions { workload: workload.object.clone(), messages });
+        }
+        all
+    }
+
+    /// Records them. Applying the workload withdraws them, so that comes first.
+    pub fn record(&self, cx: &mut Cx<'_>) -> Result<()> {
+        let workload = objects::resolve(cx, self.workload.clone())?;
+        let key = Key::new(workload.namespace.as_str(), workload.name.as_str());
+        for message in &self.messages {
+            cx.server.assume(workload.kind.0, &key, message);
+        }
+        Ok(())
+    }
+}
