@@ -1,3 +1,5 @@
+//! Checks the choice of versions, the notices, and the charts in `content/charts/stand-ins/`.
+
 use api::Json;
 use base::Str;
 

@@ -3,6 +3,7 @@
 //! Known deviations:
 //! - There is only one ingress controller. If several workloads run its image, all Pods serve the
 //!   oldest workload's configuration.
+//! - If several workloads run the Gateway controller, all Gateways get the address of one of them.
 //! - During a rollout, all Pods use the flags of the newest ready one.
 //! - The published addresses change at once, where ingress-nginx updates them every 60 seconds.
 
