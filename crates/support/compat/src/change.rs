@@ -91,6 +91,10 @@ changes! {
     /// ingress-nginx is installed with its admission webhook, which rejects some Ingresses. For a
     /// scenario's add-on, the run's first command decides whether this applies.
     IngressWebhook since R7,
+    /// Helm answers for well-known repositories and registries with stand-ins, instead of a download.
+    StandInCharts since R7,
+    /// Helm reads each object's metadata before it records a revision.
+    HelmMetadata since R7,
 }
 
 const _: () = assert!(Change::ALL.len() <= u64::BITS as usize, "`Compat` has a bit per change");

@@ -45,6 +45,7 @@ const BEFORE_CHANGES: &[&str] = &[
     include_str!("../../../../tests/compat/6a373d20/change-submissions.txt"),
     include_str!("../../../../tests/compat/f14bd5c7/change-submissions.txt"),
     include_str!("../../../../tests/compat/d3f79be5/change-submissions.txt"),
+    include_str!("../../../../tests/compat/d3f79be5/helm-submissions.txt"),
     include_str!("../../../../tests/compat/d3f79be5/problems-submission.txt"),
     include_str!("../../../../tests/compat/d3f79be5/volume-fields-submission.txt"),
     include_str!("../../../../tests/compat/d3f79be5/ingress-webhook-submission.txt"),
