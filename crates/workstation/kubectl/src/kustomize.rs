@@ -3,7 +3,7 @@
 //! Known deviations:
 //! - The fields in [`UNSUPPORTED_FIELDS`] are errors, and so are plugins other than the built-in
 //!   generators and transformers.
-//! - The only remote resources are the bundled examples.
+//! - A remote resource has to be a file. No Git repository is cloned.
 //! - Files are read as YAML 1.1, like other manifests, so an unquoted `yes` or `N` is a boolean.
 //! - A patch keeps fields without a value, which Kustomize drops.
 //! - Deprecated fields cause no warning.
@@ -75,7 +75,7 @@ pub(crate) fn build(
     restriction: LoadRestriction,
 ) -> Result<Vec<Json>> {
     let mut limits = Limits::new(restriction);
-    let mut folder = Folder::root(cx, path, &mut limits);
+    let mut folder = Folder::root(cx, path, &mut limits)?;
     let kustomization = read_kustomization(&mut folder)?;
     let mut accumulator = Accumulator::default();
     accumulator.run(&mut folder, &kustomization)?;

@@ -49,8 +49,11 @@ pub(super) struct Folder<'a, 'b> {
 }
 
 impl<'a, 'b> Folder<'a, 'b> {
-    pub fn root(cx: &'a mut Cx<'b>, path: &str, limits: &'a mut Limits) -> Folder<'a, 'b> {
-        Folder { cx, path: path.into(), depth: 0, limits }
+    pub fn root(cx: &'a mut Cx<'b>, path: &str, limits: &'a mut Limits) -> Result<Folder<'a, 'b>> {
+        if is_remote(path) && cx.server.folder(path).is_empty() {
+            return refuse_remote(cx, path);
+        }
+        Ok(Folder { cx, path: path.into(), depth: 0, limits })
     }
 
     /// Returns the changes that apply to the run's latest command.
@@ -63,6 +66,10 @@ impl<'a, 'b> Folder<'a, 'b> {
         if self.depth == DEPTH_MAX {
             return fail(format!("accumulating resources: cycle detected at '{entry}'"));
         }
+        if is_remote(entry) && !self.is_directory(entry) {
+            return refuse_remote(self.cx, entry);
+        }
+
         let path = self.resolve(entry);
         Ok(Folder { cx: self.cx, path, depth: self.depth + 1, limits: self.limits })
     }
@@ -143,8 +150,7 @@ impl<'a, 'b> Folder<'a, 'b> {
 
 /// Returns the manifests at a URL, or explains why a path that isn't a file can't be read.
 fn remote_text(cx: &mut Cx<'_>, name: &str) -> Result<String> {
-    let is_url = name.contains("://");
-    if !is_url && !name.starts_with("github.com/") && !name.starts_with("git@") {
+    if !is_remote(name) {
         return missing_file(
             name,
             format!("accumulating resources from '{name}': no such file or directory"),
@@ -152,18 +158,30 @@ fn remote_text(cx: &mut Cx<'_>, name: &str) -> Result<String> {
     }
 
     // Any other address is a directory of a git repository.
-    let is_file = [".yaml", ".yml", ".json"].iter().any(|extension| name.ends_with(extension));
-    if is_url && is_file {
+    let path = name.split('?').next().unwrap_or(name);
+    let is_file = [".yaml", ".yml", ".json"].iter().any(|extension| path.ends_with(extension));
+    if name.contains("://") && is_file {
         return load::read_url(cx, name);
     }
     if let Some(text) = load::example(name) {
         return Ok(text.into());
     }
+    refuse_remote(cx, name)
+}
 
-    let advice = "get it with git clone, and list its local path instead";
+/// Returns whether Kustomize takes a path for an address: a URL, `USER@HOST:PATH`, or one on GitHub.
+fn is_remote(path: &str) -> bool {
+    let Some((host, _)) = path.split_once(['/', ':']) else { return false };
+    path.contains("://") || host.contains('@') || host.eq_ignore_ascii_case("github.com")
+}
+
+/// Fails on a directory of a Git repository, which the real Kustomize clones.
+fn refuse_remote<T>(cx: &mut Cx<'_>, address: &str) -> Result<T> {
+    let advice = "get the repository with git clone, and use the directory's local path instead";
     cx.report_download_note(advice);
     not_simulated(format!(
-        "the remote resource '{name}' is not supported in the simulator; {advice}"
+        "the remote kustomization '{address}' is not supported in the simulator, whose Kustomize \
+         doesn't clone repositories; {advice}"
     ))
 }
 

@@ -222,7 +222,7 @@ fn tells_unsupported_features_from_mistakes() {
         "helmCharts: [{name: a}]",
         "the kustomization field \"helmCharts\" is not supported",
     );
-    check_error("- github.com/a/b//c", "the remote resource 'github.com/a/b//c' is not supported");
+    check_error("- github.com/a/b//c", "the remote kustomization 'github.com/a/b//c' is not");
     check_error("resource: []", "invalid Kustomization: json: unknown field \"resource\"");
     check_error(
         "- web.yaml",
