@@ -4,7 +4,7 @@
 //!
 //! Known deviations:
 //! - Every key looks like a 2048-bit RSA key and has no passphrase.
-//! - `req` doesn't print its prompts, and reads the answers only from piped input.
+//! - `req` doesn't print its prompts for piped answers, and drops a request's extra attributes.
 //! - Only the subject, alternative names and `CA:TRUE` are read from a configuration file, in any
 //!   section.
 //! - `-text` omits key and signature values, and unsupported extensions.
@@ -20,6 +20,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
 pub use error::OpensslError;
+pub use make::{QUESTIONS, Question};
 pub use show::date;
 
 /// The environment of an `openssl` command.

@@ -5,6 +5,8 @@
 //! - Printed certificates are regenerated from the names and dates that the simulator stores.
 //! - With `-CAfile`, every issuer is trusted and the file is not read.
 
+mod questions;
+
 use std::cell::Cell;
 
 use base::{Instant, Rng};
@@ -61,13 +63,19 @@ fn on_files(args: &[&str], ask: &Ask<'_>, files: &mut Files<'_>) -> ToolStart {
     let made = match made {
         _ if lacks_input.get() => return ToolStart::Reads,
         Ok(made) => made,
+        Err(OpensslError::NoAnswers) if !ask.piped => {
+            let script = questions::script(ask.words);
+            return script.map_or_else(|why| fails(format!("{why}\n"), 1), ToolStart::Runs);
+        }
         Err(error) => {
             let message = error.to_string();
             return match error {
                 OpensslError::MissingFile(path) => {
                     ToolStart::Fails(ErrorKind::MissingFile(path.into()), message, 1)
                 }
-                OpensslError::NotSimulated(_) => not_simulated(message, 1),
+                OpensslError::NoAnswers | OpensslError::NotSimulated(_) => {
+                    not_simulated(message, 1)
+                }
                 OpensslError::Other(_) => fails(message, 1),
             };
         }

@@ -7,6 +7,8 @@ use std::fmt;
 pub enum OpensslError {
     /// The file at this path, as it was typed, can't be read.
     MissingFile(String),
+    /// `req` needs the answers to its [questions](super::QUESTIONS) on stdin.
+    NoAnswers,
     /// The real tool would have worked.
     NotSimulated(&'static str),
     /// Any other cause, with its message.
@@ -19,6 +21,10 @@ impl fmt::Display for OpensslError {
             OpensslError::MissingFile(path) => {
                 writeln!(f, "Can't open \"{path}\" for reading, No such file or directory")
             }
+            OpensslError::NoAnswers => f.write_str(
+                "req: only the page's terminal can ask for the subject; set it with \
+                 -subj \"/CN=example.com\", or pipe in one answer per line\n",
+            ),
             OpensslError::NotSimulated(message) => f.write_str(message),
             OpensslError::Other(message) => f.write_str(message),
         }

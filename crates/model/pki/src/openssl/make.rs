@@ -12,6 +12,31 @@ const DAYS: i64 = 30;
 const DAYS_MAX: i64 = 365_000;
 const DAY: i64 = 86_400;
 
+/// A part of the subject that `req` asks for.
+pub struct Question {
+    /// The attribute's short name, such as `CN`.
+    pub field: &'static str,
+    /// The prompt, without the default.
+    pub text: &'static str,
+    /// The value of an empty answer.
+    pub default: &'static str,
+}
+
+const fn question(field: &'static str, text: &'static str, default: &'static str) -> Question {
+    Question { field, text, default }
+}
+
+/// The questions of OpenSSL's standard configuration, in order.
+pub const QUESTIONS: [Question; 7] = [
+    question("C", "Country Name (2 letter code)", "AU"),
+    question("ST", "State or Province Name (full name)", "Some-State"),
+    question("L", "Locality Name (eg, city)", ""),
+    question("O", "Organization Name (eg, company)", "Internet Widgits Pty Ltd"),
+    question("OU", "Organizational Unit Name (eg, section)", ""),
+    question("CN", "Common Name (e.g. server FQDN or YOUR name)", ""),
+    question("emailAddress", "Email Address", ""),
+];
+
 /// Generates a key and writes it to the command's output.
 pub(super) fn key(call: &mut Call<'_>) -> Result<Key, OpensslError> {
     let key = Key::from_seed(&call.random_bytes(32));
@@ -30,15 +55,13 @@ pub(super) fn req(call: &mut Call<'_>) -> Result<(), OpensslError> {
         Some(text) => Name::parse(text.strip_prefix('/').ok_or(SUBJECT)?.split('/')),
         None => Name::parse(config.lines()),
     };
-    let subject = match subject.0.is_empty() && !call.has("subj") {
-        true => prompted(call)?,
-        false => subject,
-    };
     let names = names(&config)?;
     let key = match call.has("key") {
         true => call.load("key", "private key", Key::of_pem)?,
         false => key(call)?,
     };
+    let is_given = !subject.0.is_empty() || call.has("subj");
+    let subject = if is_given { subject } else { prompted(call)? };
     let request = Request::new(subject, &key, names);
     if call.has("x509") {
         // OpenSSL's default configuration creates a CA certificate.
@@ -50,20 +73,11 @@ pub(super) fn req(call: &mut Call<'_>) -> Result<(), OpensslError> {
 /// Builds the subject from the answers to `req`'s prompts. An empty line takes the default of
 /// OpenSSL's standard configuration, and a dot omits the field.
 fn prompted(call: &Call<'_>) -> Result<Name, OpensslError> {
-    const PROMPTS: [(&str, &str); 7] = [
-        ("C", "AU"),
-        ("ST", "Some-State"),
-        ("L", ""),
-        ("O", "Internet Widgits Pty Ltd"),
-        ("OU", ""),
-        ("CN", ""),
-        ("emailAddress", ""),
-    ];
-    let input = if call.has("batch") { "\n".repeat(PROMPTS.len()) } else { call.read("-")? };
+    let input = if call.has("batch") { "\n".repeat(QUESTIONS.len()) } else { call.read("-")? };
     let mut answers = input.lines();
     let mut subject = Name::default();
-    for (field, default) in PROMPTS {
-        let answer = answers.next().ok_or(OpensslError::NotSimulated(NO_ANSWERS))?;
+    for Question { field, default, .. } in QUESTIONS {
+        let answer = answers.next().ok_or(OpensslError::NoAnswers)?;
         let value = if answer.is_empty() { default } else { answer };
         if !matches!(value, "" | ".") {
             subject.0.push((field, value.to_owned()));
@@ -76,8 +90,6 @@ fn prompted(call: &Call<'_>) -> Result<Name, OpensslError> {
     }
 }
 
-const NO_ANSWERS: &str = "req: the simulator can't prompt for the subject; set it with \
-    -subj \"/CN=example.com\", or pipe in one answer per line\n";
 const SUBJECT: &str = "req: subject name is expected to be in the format \
     /type0=value0/type1=value1/type2=... where characters may be escaped by \\.\n";
 

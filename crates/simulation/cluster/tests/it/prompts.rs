@@ -270,3 +270,24 @@ fn exam_setup_works_as_typed() {
 fn top_exits_after_its_iterations() {
     terminal().prints("{ top -n1; top -n 2 -d 1; } | grep -c ^Mem", "3");
 }
+
+#[test]
+fn openssl_asks_for_the_subject() {
+    let line = "openssl req -new -nodes -newkey rsa:2048 -keyout k | openssl req -noout -subject";
+    let mut user = User::start(&terminal(), line);
+
+    user.sees("Country Name (2 letter code) [AU]:").types("DEU").sees("String too long");
+    for (answer, next) in [
+        ("DE", "State or Province Name"),
+        (".", "Locality Name"),
+        ("", "Organization Name"),
+        ("it's $dev", "Organizational Unit Name"),
+        ("", "Common Name"),
+        ("ann", "Email Address"),
+        ("", "A challenge password"),
+        ("", "An optional company name"),
+    ] {
+        user.types(answer).sees(next);
+    }
+    user.types("").sees("subject=C = DE, O = it's $dev, CN = ann");
+}

@@ -39,6 +39,7 @@ pub(super) fn run(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
             }
             ProgramAction::Ends { after, out: output.out, err: output.err, status: output.status }
         }
+        ToolStart::Runs(script) if *name == "openssl" => ProgramAction::Runs(script, Vec::new()),
         ToolStart::Listens(_) | ToolStart::Runs(_) => {
             let reason = "the terminal cannot accept connections; run the listener in a Pod";
             failed(format!("{name}: {reason}\n"), 1)
