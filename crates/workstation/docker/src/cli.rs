@@ -7,8 +7,10 @@ pub mod flags;
 pub mod format;
 mod images;
 mod inspect;
+mod networks;
 mod registry;
 mod run;
+mod volumes;
 
 use base::{Duration, Str};
 use shell::ProgramAction;
@@ -74,7 +76,13 @@ const SUBCOMMANDS: &[Subcommand] = &[
     subcommand("image prune", "", "a,all f,force", images::prune),
     subcommand("builder prune|buildx prune", "", "a,all f,force", images::prune_cache),
     subcommand("system prune", "", "a,all f,force", images::prune_all),
-    subcommand("network create|volume create", "NAME", "~d,driver=", containers::declare),
+    subcommand("network create", "NETWORK", "subnet= ~d,driver= ~gateway= ~ip-range=", networks::create),
+    subcommand("network rm|network remove", "NETWORK...", "f,force", networks::remove),
+    subcommand("volume create", "[VOLUME]", "~d,driver=", volumes::create),
+    subcommand("volume ls|volume list", "", "q,quiet format=", volumes::list),
+    subcommand("volume inspect", "VOLUME...", "f,format=", volumes::inspect),
+    subcommand("volume rm|volume remove", "VOLUME...", "f,force", volumes::remove),
+    subcommand("volume prune", "", "a,all f,force", volumes::prune),
     subcommand("version|info|--version|-v|buildx version", "", "", version),
     subcommand("buildx create|buildx use|buildx inspect|buildx ls|buildx rm", "[NAME]", "~use ~bootstrap ~name= ~driver= ~platform=", builders),
 ];

@@ -13,6 +13,8 @@ use crate::{Error, Result};
 
 /// The address of the user's machine in the containers' network.
 pub const GATEWAY: IpAddr = IpAddr::V4(Ipv4Addr::new(172, 17, 0, 1));
+/// The prefix length of that network.
+pub(crate) const SUBNET_BITS: u8 = 16;
 /// The most containers, running or not.
 const CONTAINERS_MAX: usize = 50;
 
@@ -23,6 +25,8 @@ pub struct Containers {
     pub machine: Machine,
     pub(crate) all: Vec<LocalContainer>,
     pub(crate) sessions: Vec<Session>,
+    pub(crate) volumes: Vec<Volume>,
+    pub(crate) networks: Vec<Network>,
     pub(crate) rng: Rng,
     /// The [daemon](crate::Invocation::daemon) of the current command.
     pub(crate) daemon: Option<Str>,
@@ -38,10 +42,33 @@ pub(crate) struct LocalContainer {
     pub launch: Arc<Launch>,
     pub created: Instant,
     pub ports: Vec<PublishedPort>,
+    /// The name or ID that `--network` gave.
+    pub network: Option<Str>,
     /// Whether it's removed when it exits.
     pub is_temporary: bool,
     /// When it gets SIGKILL, after `docker stop`.
     pub deadline: Option<Instant>,
+}
+
+/// A named volume.
+#[derive(Clone)]
+pub(crate) struct Volume {
+    pub name: Str,
+    /// The node whose daemon has it, or `None` for the user's machine.
+    pub node: Option<Str>,
+    pub created: Instant,
+    /// The runtime's disk with its files. A later volume of the same name gets another.
+    pub disk: Str,
+}
+
+/// A network of `docker network create`.
+#[derive(Clone)]
+pub(crate) struct Network {
+    pub id: Str,
+    pub name: Str,
+    /// The node whose daemon has it, or `None` for the user's machine.
+    pub node: Option<Str>,
+    pub subnets: Vec<Cidr>,
 }
 
 /// A TCP port of the user's machine, or of a node, that leads to a container.
@@ -54,7 +81,7 @@ pub(crate) struct PublishedPort {
 /// Creates a runtime with Docker's default network.
 pub(crate) fn machine(registry: Arc<ImageRegistry>, seed: u64) -> Machine {
     let mut machine = Machine::new(registry, GATEWAY, Rng::stream(seed, "docker runtime"));
-    machine.set_pod_cidr(Cidr::new(GATEWAY, 16));
+    machine.set_pod_cidr(Cidr::new(GATEWAY, SUBNET_BITS));
     machine
 }
 
@@ -76,6 +103,8 @@ impl Containers {
             machine: machine(registry, seed),
             all: Vec::new(),
             sessions: Vec::new(),
+            volumes: Vec::new(),
+            networks: Vec::new(),
             rng: Rng::stream(seed, "docker"),
             daemon: None,
         }
@@ -140,8 +169,10 @@ impl Containers {
         due.iter().for_each(|id| self.remove(id, now));
     }
 
-    /// Removes the containers that run on a node.
+    /// Removes the containers, volumes and networks that are on a node.
     pub fn remove_from_nodes(&mut self, now: Instant) {
+        self.volumes.retain(|volume| volume.node.is_none());
+        self.networks.retain(|network| network.node.is_none());
         for container in self.all.clone() {
             if container.node.is_some() {
                 self.remove(&container.id, now);

@@ -115,6 +115,10 @@ impl Launch {
         &self.settings.image_context.image
     }
 
+    pub fn mounts_disk(&self, disk: &Str) -> bool {
+        self.disks.contains(disk)
+    }
+
     pub fn command_line(&self) -> String {
         self.image().command_line(&self.command, &self.args).join(" ")
     }

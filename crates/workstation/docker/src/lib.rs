@@ -6,7 +6,9 @@
 //! - A base image is one layer. IDs and digests aren't SHA-256 sums of the contents.
 //! - `HEALTHCHECK` and `STOPSIGNAL` appear only in the history, and all images are `linux/amd64`.
 //! - Every registry exists, accepts any login, and is reachable from the nodes.
-//! - All containers share one network, in which they find each other by name.
+//! - All containers share one network, in which they find each other by name. A network of the user's
+//!   only takes up its name and its subnet.
+//! - A volume without a name belongs to its container, and isn't listed.
 //! - A bind mount is a copy, and a container's stderr is merged into its stdout.
 //! - Ctrl-C kills the container of `run` or the process of `exec`, instead of sending SIGINT.
 

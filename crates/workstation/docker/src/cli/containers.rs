@@ -321,9 +321,3 @@ pub fn prune(command: &mut Command<'_, '_>, _: &Args) -> Result<()> {
     }
     Ok(())
 }
-
-pub fn declare(command: &mut Command<'_, '_>, args: &Args) -> Result<()> {
-    command.note("In Orrery, all containers share one network, and a volume is created when it's first mounted.");
-    command.print(&args.operands[0]);
-    Ok(())
-}

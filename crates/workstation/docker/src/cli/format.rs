@@ -40,6 +40,14 @@ pub fn table(
     Ok(Tabs::get().align(&render(template.trim_start(), &records)?))
 }
 
+/// Prints the result of `inspect`: a JSON array, or the template of `--format` for each document.
+pub fn documents(documents: Vec<Json>, args: &Args) -> Result<String> {
+    match args.text("format") {
+        Some(template) => render(template, &documents),
+        None => Ok(Json::from(documents).pretty().trim_end().to_owned() + "\n"),
+    }
+}
+
 /// Renders a template once for each record, on a line of its own.
 pub fn render(template: &str, records: &[Json]) -> Result<String> {
     let template = if template == "json" { "{{json .}}" } else { template };

@@ -185,6 +185,7 @@ pub fn prune_cache(command: &mut Command<'_, '_>, _: &Args) -> Result<()> {
 
 pub fn prune_all(command: &mut Command<'_, '_>, args: &Args) -> Result<()> {
     containers::prune(command, args)?;
+    super::networks::prune(command);
     prune(command, args)?;
     prune_cache(command, args)
 }

@@ -31,10 +31,7 @@ fn inspect(command: &mut Command<'_, '_>, args: &Args, has_containers: bool) -> 
         });
     }
 
-    command.out = match args.text("format") {
-        Some(template) => format::render(template, &documents)?,
-        None => Json::from(documents).pretty().trim_end().to_owned() + "\n",
-    };
+    command.out = format::documents(documents, args)?;
     Ok(())
 }
 

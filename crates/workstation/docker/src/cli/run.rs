@@ -8,7 +8,7 @@ use runtime::{ExecIo, Image};
 use shell::Env;
 
 use super::flags::field;
-use super::{Args, Command, containers, registry};
+use super::{Args, Command, containers, registry, volumes};
 use crate::build::source::{Source, empty_directory};
 use crate::build::users;
 use crate::containers::{LocalContainer, PublishedPort};
@@ -95,6 +95,7 @@ fn create_container(command: &mut Command<'_, '_>, args: &Args) -> Result<Str> {
         launch: Arc::new(launch),
         created: command.call.now,
         ports,
+        network: args.text("network").or(args.text("net")).map(Str::from),
         is_temporary: args.is("rm"),
         deadline: None,
     })?;
@@ -275,7 +276,9 @@ fn add_mount(
     }
 
     let is_read_only = field(options, &["ro", "readonly"]) == Some("true");
-    launch.mount(target, &contents, if is_bind { "" } else { source }, is_read_only);
+    let is_named = !is_bind && !source.is_empty();
+    let disk = if is_named { volumes::find_or_create(command, source).disk } else { Str::new() };
+    launch.mount(target, &contents, &disk, is_read_only);
     Ok(())
 }
 
