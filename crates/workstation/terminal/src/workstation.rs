@@ -54,8 +54,6 @@ pub struct Workstation {
     pub printed: Vec<TerminalOutput>,
     /// The commands that have run.
     pub invocations: InvocationLog,
-    /// The cluster that `minikube profile NAME` has selected.
-    pub(crate) minikube_profile: Option<Str>,
     /// The container engine, once a command has used it.
     pub docker: Option<Shared<docker::Engine>>,
     docker_wake: Option<(Instant, sim::Ticket)>,

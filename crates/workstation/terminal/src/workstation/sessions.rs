@@ -319,7 +319,6 @@ impl Workstation {
         has_same_shell
             && own.tree == others.tree
             && self.provided_files == other.provided_files
-            && self.minikube_profile == other.minikube_profile
             && jobs[0] == jobs[1]
             && repositories.eq(other_repositories)
             && images.eq(other_images)

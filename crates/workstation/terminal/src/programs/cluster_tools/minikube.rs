@@ -5,9 +5,10 @@
 //!   publishes Services on 127.0.0.1.
 //! - `service` prints the URL and doesn't open it.
 //! - `dashboard` installs nothing and returns at once. The page shows its Resources table instead.
-//! - `profile` doesn't write the selected cluster to `~/.minikube`.
+//! - Of the settings of `config`, only `profile` has an effect.
 
 mod addons;
+mod config;
 mod logs;
 mod services;
 
@@ -32,6 +33,10 @@ const TOOL: Tool = Tool {
         Subcommand { words: "status", flags: &[], run: status },
         Subcommand { words: "profile list", flags: &[], run: list_profiles },
         Subcommand { words: "profile", flags: &[], run: select_profile },
+        Subcommand { words: "config set", flags: &[], run: config::set },
+        Subcommand { words: "config get", flags: &[], run: config::get },
+        Subcommand { words: "config unset", flags: &[], run: config::unset },
+        Subcommand { words: "config view", flags: &[], run: config::view },
         Subcommand { words: "dashboard", flags: DASHBOARD_FLAGS, run: dashboard },
         Subcommand { words: "logs", flags: logs::FLAGS, run: logs::run },
         Subcommand { words: "update-context", flags: &[], run: update_context },
@@ -97,7 +102,7 @@ pub(crate) fn run(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
 /// Returns the name of the cluster that a command is for.
 fn profile(call: &Invocation<'_, '_>, args: &Args) -> Str {
     let chosen = args.text("profile").map(Str::from).or_else(|| call.variable("MINIKUBE_PROFILE"));
-    let chosen = chosen.or_else(|| call.cluster.workstation().minikube_profile.clone());
+    let chosen = chosen.or_else(|| config::selected_profile(call));
     chosen.unwrap_or_else(|| call.default_name().into())
 }
 
@@ -165,7 +170,9 @@ fn delete(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
         false => vec![profile(call, args)],
     };
     call.delete_all(&names, None)?;
-    call.cluster.workstation_mut().minikube_profile.take_if(|name| names.contains(name));
+    if config::selected_profile(call).is_some_and(|name| names.contains(&name)) {
+        config::store(call, config::PROFILE, None)?;
+    }
 
     let line = |name: &Str| format!("* Removed all traces of the \"{name}\" cluster.\n");
     call.print_deleted(names.iter().map(line).collect())
@@ -225,7 +232,7 @@ fn select_profile(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramA
             "X profile \"{name}\" not found\n* Create it with `minikube start -p {name}`.\n"
         ));
     }
-    call.cluster.workstation_mut().minikube_profile = Some(name.into());
+    config::store(call, config::PROFILE, Some(name.into()))?;
     call.print(format!("* minikube profile was successfully set to {name}\n"))
 }
 
