@@ -15,7 +15,7 @@ seed: 1
 view: {diagram: inside-scheduler}
 timeline:
 - at: 15s
-  run: "echo '{apiVersion: v1, kind: Pod, metadata: {name: report, labels: {orrery.dev/demo: scheduler}}, spec: {containers: [{name: report, image: \"nginx:1.27\", resources: {requests: {cpu: 1500m, memory: 1Gi}}}]}}' | kubectl replace --force -f -"
+  run: "echo '{apiVersion: v1, kind: Pod, metadata: {name: report, labels: {orrery.dev/demo: scheduler}}, spec: {terminationGracePeriodSeconds: 0, containers: [{name: report, image: \"nginx:1.27\", resources: {requests: {cpu: 1500m, memory: 1Gi}}}]}}' | kubectl replace --force -f -"
 manifests: |
   apiVersion: v1
   kind: Pod

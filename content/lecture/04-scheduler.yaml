@@ -101,7 +101,7 @@ scene:
       - expect: {kind: Pod, spec: {nodeName: node-2, containers: [{resources: {requests: {cpu: 2500m}}}]}}
       solution:
       - |-
-        echo '{apiVersion: v1, kind: Pod, metadata: {name: report, labels: {orrery.dev/demo: scheduler}}, spec: {containers: [{name: report, image: "nginx:1.27", resources: {requests: {cpu: 2500m, memory: 1Gi}}}]}}' | kubectl replace --force -f -
+        echo '{apiVersion: v1, kind: Pod, metadata: {name: report, labels: {orrery.dev/demo: scheduler}}, spec: {terminationGracePeriodSeconds: 0, containers: [{name: report, image: "nginx:1.27", resources: {requests: {cpu: 2500m, memory: 1Gi}}}]}}' | kubectl replace --force -f -
   steps:
   - name: Score
     text: A new Pod fits on every node, and the emptiest one scores highest.

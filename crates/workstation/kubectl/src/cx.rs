@@ -177,6 +177,13 @@ impl<'a> Cx<'a> {
         }
     }
 
+    /// Prints a warning as klog does. `source` is the Go file that logs it upstream.
+    pub(crate) fn log_warning(&mut self, source: &str, text: &str) {
+        let warning = format!("{} {text}\n", verbose::klog_header('W', self.now, source));
+        self.eprint(&warning);
+        self.report(Report::Warning(warning));
+    }
+
     /// Like [`Cx::warn`], for a gap in the simulator.
     pub(crate) fn warn_of_gap(&mut self, text: &str) {
         self.warn(text);
@@ -327,7 +334,7 @@ impl<'a> Cx<'a> {
     }
 
     /// Adds the change-cause annotation to a request body if `--record` is set.
-    fn recorded(&self, path: &str, body: &Json) -> Json {
+    pub(crate) fn recorded(&self, path: &str, body: &Json) -> Json {
         let mut body = body.clone();
         let path = path.split('?').next().unwrap_or(path);
         let is_object =
@@ -336,6 +343,16 @@ impl<'a> Cx<'a> {
             body.entry("metadata").entry("annotations").set(CAUSE, cause);
         }
         body
+    }
+
+    /// Adds the change-cause annotation in a request of its own, if `--record` is set and the object
+    /// doesn't have it yet. Returns the object as it is afterwards.
+    pub(crate) fn record_cause(&mut self, path: &str, object: Json) -> Json {
+        if self.recorded(path, &object) == object {
+            return object;
+        }
+        // The change itself has succeeded, so upstream ignores an error too.
+        self.patch(path, MERGE, &Json::object()).unwrap_or(object)
     }
 
     /// Sends a request with a raw body.

@@ -187,12 +187,9 @@ impl Args {
         Args { words, ..self.clone() }
     }
 
-    /// Returns the command line as `--record` stores it: arguments first, then flags sorted by
-    /// name.
+    /// Returns the command line as `--record` stores it: arguments first, and then the flags.
     pub fn line(&self) -> String {
-        let mut flags: Vec<String> =
-            self.flags.iter().map(|(name, value)| format!("--{name}={value}")).collect();
-        base::sort::naturally(&mut flags);
+        let flags = self.flags.iter().map(|(name, value)| format!("--{name}={value}")).collect();
         let words = [vec!["kubectl".into(), self.command.clone()], self.words.clone(), flags];
         words.concat().join(" ")
     }

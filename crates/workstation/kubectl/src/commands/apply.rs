@@ -4,13 +4,15 @@
 //! - No `edit-last-applied`.
 //! - `--force` doesn't restore the old object if the new one is rejected too.
 
+mod server_side;
+
 use api::Json;
 use api::patch;
 
 use super::recreate::Recreation;
 use super::{Command, Outcome, get, prune};
 use crate::custom;
-use crate::cx::{APPLY, Cx, JSON, MERGE, STRATEGIC};
+use crate::cx::{Cx, JSON, MERGE, STRATEGIC};
 use crate::failure::{Failure, Result, fail, fail_with};
 use crate::flags::{Args, Flag, optional, switch, text};
 use crate::json_ext::JsonExt;
@@ -58,20 +60,6 @@ const FLAGS: &[Flag] = &[
 /// The annotation in which client-side apply stores the applied manifest.
 pub(crate) const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
-/// What kubectl prints after the conflicts of a server-side apply.
-const CONFLICT_ADVICE: &str = "\
-Please review the fields above--they currently have other managers. Here
-are the ways you can resolve this warning:
-* If you intend to manage all of these fields, please re-run the apply
-  command with the `--force-conflicts` flag.
-* If you do not intend to manage all of the fields, please edit your
-  manifest to remove references to the fields that should keep their
-  current managers.
-* You may co-own fields by updating your manifest to match the existing
-  value; in this case, you'll become the manager if the other manager(s)
-  stop managing the field (remove it from their configuration).
-See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts";
-
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     match args.words.split_first() {
         Some((sub, names)) if sub == "view-last-applied" => return view(cx, args, names),
@@ -103,12 +91,17 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     }
 
     let validation = load::validation(args)?;
-    let (objects, mut failures) = load::load(cx, args)?;
+    let (mut objects, mut failures) = load::load(cx, args)?;
+    for loaded in &mut objects {
+        // The cause counts as a part of the manifest, so it's also in the last-applied annotation.
+        loaded.object = cx.recorded(&loaded.collection(), &loaded.object);
+    }
+
     let mut recreation = Recreation::new(cx, args, "kubectl-client-side-apply", "configured")?;
     let mut applied = Vec::new();
     for loaded in &objects {
         let outcome = if args.is("server-side") {
-            server_side(cx, args, loaded, dry_run, validation)
+            server_side::apply(cx, args, loaded, dry_run, validation)
         } else {
             client_side(cx, args, loaded, dry_run, validation)
         };
@@ -164,55 +157,46 @@ fn set_last_applied(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let (objects, mut failures) = load::load(cx, args)?;
 
     for loaded in &objects {
-        let (bare, _) = remembered(&loaded.object);
-        let mut patch = Json::object();
-        patch.entry("metadata").entry("annotations").set(LAST_APPLIED, format!("{bare}\n"));
-
-        let path = resource::with_query(&loaded.path()?, &[("dryRun", dry_run.query())]);
-        let changed = cx.get(&loaded.path()?).and_then(|current| {
-            let is_new = current.look("metadata.annotations").get(LAST_APPLIED).is_none();
-            if is_new && !args.is("create-annotation") {
-                return fail(format!(
-                    "no last-applied-configuration annotation found on resource: {}, to create the \
-                     annotation, run the command with --create-annotation",
-                    loaded.name
-                ));
+        let result = match replace_last_applied(cx, args, loaded, dry_run) {
+            Ok(Some(object)) => cx.print_change(&format, &object, Change::Configured, dry_run),
+            Ok(None) => {
+                cx.print(&format!("set-last-applied {}: no changes required.\n", loaded.name));
+                Ok(())
             }
-            if dry_run == DryRun::Client { Ok(current) } else { cx.patch(&path, MERGE, &patch) }
-        });
-
-        let result = changed
-            .and_then(|object| cx.print_change(&format, &object, Change::Configured, dry_run));
+            Err(failure) => Err(failure),
+        };
         failures.extend(result.err());
     }
     get::end(cx, failures)
 }
 
-/// Applies one object on the server, and returns the result.
-fn server_side(
+/// Stores a manifest in its object's annotation. Returns the object, unless it had that already.
+fn replace_last_applied(
     cx: &mut Cx<'_>,
     args: &Args,
     loaded: &Loaded,
     dry_run: DryRun,
-    validation: &str,
-) -> Result<(Json, Change)> {
-    let path = resource::with_query(
-        &loaded.path()?,
-        &[
-            ("fieldManager", args.text("field-manager").unwrap_or("kubectl")),
-            ("fieldValidation", validation),
-            ("force", if args.is("force-conflicts") { "true" } else { "false" }),
-            ("dryRun", dry_run.query()),
-        ],
-    );
-
-    match cx.patch(&path, APPLY, &loaded.object) {
-        Ok(object) => Ok((object, Change::ServerSideApplied)),
-        Err(failure) if failure.is("Conflict") => {
-            fail_with(failure.kind(), format!("{}\n{CONFLICT_ADVICE}", failure.message()))
-        }
-        Err(failure) => Err(failure),
+) -> Result<Option<Json>> {
+    let current = cx.get(&loaded.path()?)?;
+    if last_applied_text(&current).is_none() && !args.is("create-annotation") {
+        return fail(format!(
+            "no last-applied-configuration annotation found on resource: {}, to create the \
+             annotation, run the command with --create-annotation",
+            loaded.name
+        ));
     }
+    if last_applied(&current).as_ref() == Some(&loaded.object) {
+        return Ok(None);
+    }
+    if dry_run == DryRun::Client {
+        return Ok(Some(current));
+    }
+
+    let manifest = loaded.object.clone().sorted();
+    let mut patch = Json::object();
+    patch.entry("metadata").entry("annotations").set(LAST_APPLIED, format!("{manifest}\n"));
+    let path = resource::with_query(&loaded.path()?, &[("dryRun", dry_run.query())]);
+    cx.patch(&path, MERGE, &patch).map(Some)
 }
 
 /// Creates or patches one object, and returns the result.
@@ -239,7 +223,7 @@ fn client_side(
         Err(failure) => return Err(failure),
     };
 
-    if last_applied_text(&current).is_none() && dry_run != DryRun::Client {
+    if last_applied_text(&current).is_none() {
         cx.warn(&format!(
             "resource {} is missing the {LAST_APPLIED} annotation which is required by kubectl \
              apply. kubectl apply should only be used on resources created declaratively by either \
@@ -255,7 +239,8 @@ fn client_side(
         return Ok((current, Change::Unchanged));
     }
     if dry_run == DryRun::Client {
-        return Ok((current, Change::Configured));
+        let patched = super::patch::locally(loaded.kind, current, patch_type(loaded), patch)?;
+        return Ok((patched, Change::Configured));
     }
 
     let query =

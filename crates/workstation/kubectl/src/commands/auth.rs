@@ -161,19 +161,8 @@ fn list(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         text.push_str("Resources\tNon-Resource URLs\tResource Names\tVerbs\n");
     }
 
-    let mut lines = crate::describe::rules(answer.list("status.resourceRules"));
-    // Each non-resource URL gets its own row.
-    let mut urls = Vec::new();
-    for rule in answer.list("status.nonResourceRules") {
-        for url in rule.list("nonResourceURLs") {
-            let mut url_rule = rule.clone();
-            url_rule.set("nonResourceURLs", Json::Array(vec![url.clone()]));
-            urls.push(url_rule);
-        }
-    }
-
-    lines.extend(crate::describe::rules(&urls));
-    lines.iter().for_each(|line| text.push_str(&format!("{line}\n")));
+    let rules = [answer.list("status.resourceRules"), answer.list("status.nonResourceRules")];
+    text.extend(crate::describe::rules(&rules.concat()).into_iter().map(|line| line + "\n"));
     cx.print(&Tabs::get().align(&text));
     Ok(Outcome::Done)
 }
@@ -182,6 +171,7 @@ fn whoami(cx: &mut Cx<'_>, format: &Format) -> Result<Outcome> {
     let review = object([
         ("apiVersion", "authentication.k8s.io/v1".into()),
         ("kind", "SelfSubjectReview".into()),
+        ("status", object([("userInfo", Json::object())])),
     ]);
     let answer = cx.post("/apis/authentication.k8s.io/v1/selfsubjectreviews", &review)?;
 

@@ -1,6 +1,7 @@
 //! `kubectl certificate`: approves or denies CertificateSigningRequests.
 
 use api::Json;
+use api::time::Time;
 
 use super::{Command, Outcome, get};
 use crate::cx::Cx;
@@ -27,6 +28,8 @@ pub(crate) const COMMAND: Command = Command {
 struct Decision {
     /// The type of the condition.
     condition: &'static str,
+    /// The type of the condition that rules this decision out.
+    opposite: &'static str,
     reason: &'static str,
     verb: &'static str,
     past_tense: &'static str,
@@ -34,13 +37,19 @@ struct Decision {
 
 const APPROVE: Decision = Decision {
     condition: "Approved",
+    opposite: "Denied",
     reason: "KubectlApprove",
     verb: "approve",
     past_tense: "approved",
 };
 
-const DENY: Decision =
-    Decision { condition: "Denied", reason: "KubectlDeny", verb: "deny", past_tense: "denied" };
+const DENY: Decision = Decision {
+    condition: "Denied",
+    opposite: "Approved",
+    reason: "KubectlDeny",
+    verb: "deny",
+    past_tense: "denied",
+};
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let Some((subcommand, names)) = args.words.split_first() else {
@@ -83,26 +92,28 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 /// Adds the Approved or Denied condition to a request, unless it already has it.
 fn decide(cx: &mut Cx<'_>, args: &Args, path: &str, decision: &Decision) -> Result<Json> {
     let mut request = cx.get(path)?;
-    let conditions = request.list("status.conditions");
-    let is_decided =
-        conditions.iter().any(|condition| condition.text("type") == decision.condition);
-    if is_decided && !args.is("force") {
-        return Ok(request);
+    let mut conditions = request.list("status.conditions").to_vec();
+    let has = |wanted: &str| conditions.iter().any(|condition| condition.text("type") == wanted);
+    if has(decision.opposite) {
+        let name = request.text("metadata.name");
+        return fail(format!(
+            "certificate signing request {name:?} is already {}",
+            decision.opposite
+        ));
     }
 
-    let message =
-        format!("This CSR was {} by kubectl certificate {}.", decision.past_tense, decision.verb);
-    let condition = object([
-        ("type", decision.condition.into()),
-        ("status", "True".into()),
-        ("reason", decision.reason.into()),
-        ("message", message.into()),
-    ]);
-
-    let conditions = request.entry("status").entry("conditions");
-    match conditions.as_array_mut() {
-        Some(conditions) => conditions.push(condition),
-        None => *conditions = Json::Array(vec![condition]),
+    if !has(decision.condition) {
+        let Decision { past_tense, verb, .. } = decision;
+        conditions.push(object([
+            ("type", decision.condition.into()),
+            ("status", "True".into()),
+            ("reason", decision.reason.into()),
+            ("message", format!("This CSR was {past_tense} by kubectl certificate {verb}.").into()),
+            ("lastUpdateTime", Time::from(cx.now).to_string().into()),
+        ]));
+        request.entry("status").set("conditions", Json::Array(conditions));
+    } else if !args.is("force") {
+        return Ok(request);
     }
     cx.put(&format!("{path}/approval"), &request)
 }

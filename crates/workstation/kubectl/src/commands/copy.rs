@@ -128,9 +128,7 @@ fn stream_target(cx: &mut Cx<'_>, args: &Args, pod: &str) -> Result<StreamTarget
     };
     let pod = exec::pod(cx, pod)?;
 
-    // For this command, an unknown container is reported as a server error.
-    let container = logs::chosen(cx, &pod, args.text("container"), false)
-        .map_err(|failure| Failure::status(400, "BadRequest", &failure.message()))?;
+    let container = logs::chosen(cx, &pod, args.text("container"), false)?;
 
     let text = |path: &str| pod.text(path).to_string();
     Ok(StreamTarget {

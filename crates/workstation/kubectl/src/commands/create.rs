@@ -144,7 +144,7 @@ fn generate(cx: &mut Cx<'_>, args: &Args, generator: &str) -> Result<Generated> 
             (plain("v1", "ServiceAccount", name()?), "failed to create serviceaccount:")
         }
         "deployment" | "deploy" | "dep" => {
-            (workload::deployment(args, name()?)?, "failed to create deployment:")
+            (workload::deployment(cx, args, name()?)?, "failed to create deployment:")
         }
         "job" => (workload::job(cx, args, name()?)?, "failed to create job:"),
         "cronjob" | "cj" => (workload::cron_job(args, name()?)?, "failed to create cronjob:"),
@@ -205,18 +205,25 @@ pub(crate) fn submit(
     let Some(kind) = kind else { return fail("the generator made an unknown kind") };
 
     cx.note_manifest(&manifest);
-    apply::save_config(args, &mut manifest);
     let namespace = cx.place.namespace.clone();
-    if kind.namespaced && (dry_run != DryRun::Client || args.has("namespace")) {
+    if kind.namespaced && args.has("namespace") {
         put(&mut manifest, "metadata.namespace", namespace.as_str());
+    }
+    if args.is("save-config") {
+        let last_applied = format!("{}\n", output::typed(kind, &manifest));
+        manifest.entry("metadata").entry("annotations").set(apply::LAST_APPLIED, last_applied);
     }
     if dry_run == DryRun::Client {
         return Ok(output::typed(kind, &manifest));
     }
 
+    // `run`, `expose` and `autoscale` have no `--validate`.
+    let validation = if args.command == "create" { load::validation(args)? } else { "" };
     let manager = args.text("field-manager").unwrap_or(manager);
-    let validation = load::validation(args)?;
     let collection = resource::collection(&kind, &namespace);
+    if kind.namespaced {
+        put(&mut manifest, "metadata.namespace", namespace.as_str());
+    }
     apply::create(cx, &collection, &manifest, manager, dry_run, validation)
 }
 

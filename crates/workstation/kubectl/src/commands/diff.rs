@@ -10,6 +10,7 @@ use super::{Command, Outcome, apply};
 use crate::cx::{APPLY, Cx};
 use crate::failure::{Failure, Result, fail_with};
 use crate::flags::{Args, Flag, switch, text};
+use crate::json_ext::JsonExt;
 use crate::load::{self, Loaded};
 use crate::report::ErrorKind;
 use crate::resource;
@@ -96,17 +97,19 @@ fn merged(cx: &mut Cx<'_>, args: &Args, loaded: &Loaded, live: Option<&Json>) ->
 
     let query =
         [("dryRun", "All"), ("fieldManager", manager.unwrap_or("kubectl-client-side-apply"))];
-    let (_, applied) = apply::remembered(&loaded.object);
     let Some(live) = live else {
-        return cx.post(&resource::with_query(&loaded.collection(), &query), &applied);
+        return cx.post(&resource::with_query(&loaded.collection(), &query), &loaded.object);
     };
 
+    // The last-applied annotation stays as it is, so that the diff doesn't repeat the manifest.
+    let (manifest, _) = apply::remembered(&loaded.object);
     let original = apply::last_applied(live).unwrap_or_else(Json::object);
-    let patch = apply::three_way(loaded, original, &applied, live)?;
+    let mut patch = apply::three_way(loaded, original, &manifest, live)?;
     if patch.fields().is_empty() {
         return Ok(live.clone());
     }
 
+    patch.entry("metadata").set("resourceVersion", live.text("metadata.resourceVersion"));
     let path = resource::with_query(&loaded.path()?, &query);
     cx.patch(&path, apply::patch_type(loaded), &patch)
 }

@@ -96,7 +96,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         queue.push(NodeDrain { node, pods: plan.evictions });
     }
 
-    if dry_run != DryRun::No {
+    if dry_run == DryRun::Client {
         for NodeDrain { node, pods } in &queue {
             for pod in pods {
                 let note = dry_run.note("");
@@ -112,8 +112,12 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     if let Some(seconds) = args.int("grace-period")?.filter(|seconds| *seconds >= 0) {
         options.set("gracePeriodSeconds", seconds);
     }
+    if dry_run == DryRun::Server {
+        options.set("dryRun", Json::Array(vec![dry_run.query().into()]));
+    }
     Ok(Outcome::Follow(Box::new(Draining {
         queue,
+        dry_run,
         options,
         deletes: args.is("disable-eviction"),
         timeout,
@@ -216,6 +220,7 @@ const RETRY: Duration = Duration::secs(5);
 #[derive(Clone, Debug)]
 struct Draining {
     queue: Vec<NodeDrain>,
+    dry_run: DryRun,
     options: Json,
     deletes: bool,
     timeout: Option<Duration>,
@@ -245,7 +250,7 @@ impl Follow for Draining {
             self.retry_at = None;
             let errors = std::mem::take(&mut self.errors);
             if errors.is_empty() {
-                cx.print(&format!("node/{node} drained\n"));
+                cx.print(&format!("node/{node} {}\n", self.dry_run.note("drained")));
             } else {
                 let failed = FailedDrain { node, errors };
                 cx.print(&undrained(&failed));
@@ -274,6 +279,10 @@ impl Draining {
     fn remaining(&mut self, cx: &mut Cx<'_>, pods: Vec<Eviction>) -> Result<Vec<Eviction>> {
         let mut remaining = Vec::new();
         for pod in pods {
+            if pod.granted && self.dry_run == DryRun::Server {
+                continue;
+            }
+
             if pod.granted && is_gone(cx, &pod)? {
                 let verb = if self.deletes { "deleted" } else { "evicted" };
                 cx.print(&format!("pod/{} {verb}\n", pod.name));
@@ -301,7 +310,8 @@ impl Draining {
         let is_late = self.is_late(cx.now);
         for pod in pods.iter_mut().filter(|pod| !pod.granted) {
             if !self.deletes {
-                cx.print(&format!("evicting pod {}/{}\n", pod.namespace, pod.name));
+                let note = self.dry_run.note("");
+                cx.print(&format!("evicting pod {}/{}{note}\n", pod.namespace, pod.name));
             }
             let Eviction { name, namespace, .. } = &*pod;
             if is_late {

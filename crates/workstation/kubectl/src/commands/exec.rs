@@ -100,9 +100,7 @@ fn stream_target(cx: &mut Cx<'_>, args: &Args, word: &str, action: &str) -> Resu
         ));
     }
 
-    // For this command, an unknown container is reported as a server error.
-    let container = logs::chosen(cx, &pod, args.text("container"), args.is("quiet"))
-        .map_err(|failure| Failure::status(400, "BadRequest", &failure.message()))?;
+    let container = logs::chosen(cx, &pod, args.text("container"), args.is("quiet"))?;
     let input = Input::of(args.is("stdin"), args.stdin.as_ref());
     let mut tty = args.is("tty");
     if tty && input != Input::Terminal {

@@ -65,8 +65,8 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 fn service(args: &Args, kind: &str, source: &Json) -> Result<Json> {
     let name = args.text("name").unwrap_or(source.text("metadata.name"));
     let selector = selector(args, kind, source)?;
-    let ports = exposed_ports(args, kind, source)?;
-    if ports.is_empty() {
+    let ports = service_ports(args, &declared_ports(kind, source))?;
+    if ports.is_empty() && args.text("cluster-ip") != Some("None") {
         return fail("couldn't find port via --port flag or introspection");
     }
 
@@ -78,7 +78,9 @@ fn service(args: &Args, kind: &str, source: &Json) -> Result<Json> {
     if !labels.fields().is_empty() {
         put(&mut service, "metadata.labels", labels);
     }
-    put(&mut service, "spec.ports", service_ports(args, &ports));
+    if !ports.is_empty() {
+        put(&mut service, "spec.ports", Json::Array(ports));
+    }
     put(&mut service, "spec.selector", selector);
 
     for (flag, field) in [
@@ -97,55 +99,76 @@ fn service(args: &Args, kind: &str, source: &Json) -> Result<Json> {
     Ok(service)
 }
 
-struct ExposedPort<'a> {
+struct DeclaredPort<'a> {
     number: i64,
     protocol: &'a str,
 }
 
-/// Returns the ports of `--port`, or else those that the object declares.
-fn exposed_ports<'a>(args: &'a Args, kind: &str, source: &'a Json) -> Result<Vec<ExposedPort<'a>>> {
-    if let Some(ports) = args.text("port") {
-        let protocol = args.text("protocol").unwrap_or("TCP");
-        let parse = |text: &str| match text.parse() {
-            Ok(number) => Ok(ExposedPort { number, protocol }),
-            Err(_) => fail(format!("strconv.Atoi: parsing \"{text}\": invalid syntax")),
-        };
-        return ports.split(',').map(parse).collect();
-    }
-
+/// Returns the ports of a Service, or of the containers of a Pod or workload.
+fn declared_ports<'a>(kind: &str, source: &'a Json) -> Vec<DeclaredPort<'a>> {
     let port_owners = match kind {
         "Service" => std::slice::from_ref(source.look("spec")),
         "Pod" => source.list("spec.containers"),
         _ => source.list("spec.template.spec.containers"),
     };
-    let ports = port_owners.iter().flat_map(|owner| owner.list("ports")).map(|port| ExposedPort {
+    let ports = port_owners.iter().flat_map(|owner| owner.list("ports")).map(|port| DeclaredPort {
         // A container's port has the first field, and a Service's the second.
         number: port.int("containerPort").max(port.int("port")),
         protocol: port.look("protocol").as_str().unwrap_or("TCP"),
     });
-    Ok(ports.collect())
+    ports.collect()
 }
 
-/// Builds `spec.ports`.
-fn service_ports(args: &Args, exposed: &[ExposedPort<'_>]) -> Json {
+/// Returns the numbers of `--port`, or else each declared one.
+fn port_numbers(args: &Args, declared: &[DeclaredPort<'_>]) -> Result<Vec<i64>> {
+    if let Some(list) = args.text("port") {
+        let parse = |text: &str| {
+            text.parse()
+                .or_else(|_| fail(format!("strconv.Atoi: parsing \"{text}\": invalid syntax")))
+        };
+        return list.split(',').map(parse).collect();
+    }
+
+    let mut numbers = Vec::new();
+    for port in declared {
+        if !numbers.contains(&port.number) {
+            numbers.push(port.number);
+        }
+    }
+    Ok(numbers)
+}
+
+/// Builds `spec.ports`. Without `--protocol`, a number gets each protocol that it's declared with.
+fn service_ports(args: &Args, declared: &[DeclaredPort<'_>]) -> Result<Vec<Json>> {
+    let numbers = port_numbers(args, declared)?;
     let target_port = args
         .text("target-port")
         .map(|text| text.parse::<i64>().map_or_else(|_| Json::from(text), Json::from));
 
     let mut ports = Vec::new();
-    for (index, &ExposedPort { number, protocol }) in exposed.iter().enumerate() {
-        let mut port = object([
-            ("port", number.into()),
-            ("protocol", protocol.into()),
-            ("targetPort", target_port.clone().unwrap_or(Json::Int(number))),
-        ]);
-        // A Service with several ports must name them.
-        if exposed.len() > 1 {
-            port.set("name", format!("port-{}", index + 1));
+    for (index, &number) in numbers.iter().enumerate() {
+        let matching = declared.iter().filter(|port| port.number == number);
+        let mut protocols: Vec<&str> = matching.map(|port| port.protocol).collect();
+        if protocols.is_empty() || args.has("protocol") {
+            protocols = vec![args.text("protocol").unwrap_or("TCP")];
         }
-        ports.push(port);
+
+        for &protocol in &protocols {
+            let mut port = object([
+                ("port", number.into()),
+                ("protocol", protocol.into()),
+                ("targetPort", target_port.clone().unwrap_or(Json::Int(number))),
+            ]);
+            // A Service with several ports must name them.
+            if protocols.len() > 1 {
+                port.set("name", format!("port-{}-{}", index + 1, protocol.to_ascii_lowercase()));
+            } else if numbers.len() > 1 {
+                port.set("name", format!("port-{}", index + 1));
+            }
+            ports.push(port);
+        }
     }
-    Json::Array(ports)
+    Ok(ports)
 }
 
 fn selector(args: &Args, kind: &str, source: &Json) -> Result<Json> {

@@ -1,13 +1,13 @@
 //! `kubectl label` and `kubectl annotate`.
 
-use api::Json;
+use api::{Json, names};
 
 use super::selected::{Selected, selected};
 use super::{Command, Outcome, get};
 use crate::cx::{Cx, MERGE};
 use crate::failure::{Failure, Result, fail, usage};
 use crate::flags::{Args, Flag, optional, switch, text};
-use crate::json_ext::{JsonExt, object};
+use crate::json_ext::JsonExt;
 use crate::load::DryRun;
 use crate::resource;
 use crate::text::output::{self, Format};
@@ -53,8 +53,26 @@ struct Wording {
     field: &'static str,
     set: &'static str,
     removed: &'static str,
+    set_and_removed: &'static str,
     same: &'static str,
     manager: &'static str,
+}
+
+impl Wording {
+    fn is_label(&self) -> bool {
+        self.field == "labels"
+    }
+
+    /// Returns the word that reports a merge patch of the labels or annotations.
+    fn result(&self, patch: &Json) -> &'static str {
+        let removals = patch.fields().iter().filter(|(_, value)| value.is_null()).count();
+        match patch.fields().len() {
+            0 => self.same,
+            _ if removals == 0 => self.set,
+            all if removals == all => self.removed,
+            _ => self.set_and_removed,
+        }
+    }
 }
 
 static WORDS_OF_LABEL: Wording = Wording {
@@ -63,6 +81,7 @@ static WORDS_OF_LABEL: Wording = Wording {
     field: "labels",
     set: "labeled",
     removed: "unlabeled",
+    set_and_removed: "modified",
     same: "not labeled",
     manager: "kubectl-label",
 };
@@ -73,6 +92,7 @@ static WORDS_OF_ANNOTATE: Wording = Wording {
     field: "annotations",
     set: "annotated",
     removed: "annotated",
+    set_and_removed: "annotated",
     same: "annotated",
     manager: "kubectl-annotate",
 };
@@ -94,6 +114,9 @@ fn run(cx: &mut Cx<'_>, args: &Args, wording: &Wording) -> Result<Outcome> {
     if let Some(word) = changes.iter().find(|word| !is_change(word)) {
         return usage(wording.command, &format!("unexpected argument: {word}"));
     }
+    if wording.is_label() {
+        check_label_values(changes)?;
+    }
 
     let format = Format::of(args)?;
     let dry_run = DryRun::of(args)?;
@@ -107,6 +130,17 @@ fn run(cx: &mut Cx<'_>, args: &Args, wording: &Wording) -> Result<Outcome> {
         }
     }
     get::end(cx, failures)
+}
+
+fn check_label_values(changes: &[String]) -> Result<()> {
+    for change in changes {
+        let Some((_, value)) = change.split_once('=') else { continue };
+        let errors = names::label_value(value);
+        if !errors.is_empty() {
+            return fail(format!("invalid label value: {change:?}: {}", errors.join(";")));
+        }
+    }
+    Ok(())
 }
 
 fn update(
@@ -128,19 +162,18 @@ fn update(
     }
 
     let patch = patch_of(cx, args, &existing, changes, wording)?;
-    let result = if patch.fields().is_empty() {
-        wording.same
-    } else if sets_a_value(&existing, changes) {
-        wording.set
-    } else {
-        wording.removed
-    };
-    let mut body = object([("metadata", object([(wording.field, patch.clone())]))]);
+    let result = wording.result(&patch);
+    let is_unchanged = patch.fields().is_empty();
+    let mut body = Json::object();
+    if !is_unchanged {
+        body.entry("metadata").set(wording.field, patch);
+    }
     if let Some(version) = args.text("resource-version") {
         body.entry("metadata").set("resourceVersion", version);
     }
 
-    let changed = if patch.fields().is_empty() {
+    // `annotate` sends even an empty patch.
+    let changed = if is_unchanged && wording.is_label() {
         current
     } else if dry_run == DryRun::Client || args.is("local") {
         api::patch::merge::apply(current, &body)
@@ -153,12 +186,6 @@ fn update(
     let text = output::changed(format, &changed, &dry_run.note(result))?;
     cx.print(&text);
     Ok(())
-}
-
-/// Returns whether any `KEY=VALUE` argument differs from the existing entries.
-fn sets_a_value(existing: &Json, changes: &[String]) -> bool {
-    let mut pairs = changes.iter().filter_map(|change| change.split_once('='));
-    pairs.any(|(key, value)| existing.get(key).and_then(Json::as_str) != Some(value))
 }
 
 /// Builds the merge patch for `KEY=VALUE` and `KEY-` arguments, without those that change nothing.
@@ -176,7 +203,8 @@ fn patch_of(
             let key = change.trim_end_matches('-');
             match existing.get(key) {
                 Some(_) => patch.set(key, Json::Null),
-                None => cx.print(&format!("{} \"{key}\" not found.\n", wording.noun)),
+                None if wording.is_label() => cx.print(&format!("label \"{key}\" not found.\n")),
+                None => {}
             }
             continue;
         };

@@ -257,10 +257,11 @@ pub(crate) fn chosen(
         }
     }
 
+    let list = descriptions.join(", ");
     if let Some(name) = requested {
         if !names.contains(&name) {
             return fail(format!(
-                "container {name} is not valid for pod {}",
+                "container {name} is not valid for pod {} out of: {list}",
                 pod.text("metadata.name")
             ));
         }
@@ -270,7 +271,6 @@ pub(crate) fn chosen(
     let chosen = default_container(pod);
     let is_annotated = pod.look("metadata.annotations").get(DEFAULT_CONTAINER).is_some();
     if names.len() > 1 && !is_annotated && !quiet {
-        let list = descriptions.join(", ");
         cx.eprint(&format!("Defaulted container \"{chosen}\" out of: {list}\n"));
     }
     Ok(chosen)

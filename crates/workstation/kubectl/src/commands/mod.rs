@@ -9,6 +9,7 @@ mod copy;
 mod create;
 mod debug;
 mod delete;
+mod deprecated;
 mod describe;
 mod diff;
 mod discover;
@@ -179,8 +180,9 @@ pub fn reads_input(words: &[String]) -> bool {
     let apart = |pair: &[String]| matches!(pair[0].as_str(), "-f" | "--filename") && pair[1] == "-";
     let before_dashes = words.split(|word| word == "--").next().unwrap_or_default();
     let streams = |word: &String| {
-        matches!(word.as_str(), "--stdin" | "-i" | "-it" | "-ti")
-            || word == "--from-file=/dev/stdin"
+        let letters = word.strip_prefix('-').unwrap_or_default();
+        letters.contains('i') && letters.chars().all(|letter| "iqt".contains(letter))
+            || matches!(word.as_str(), "--stdin" | "--from-file=/dev/stdin")
     };
     before_dashes.iter().any(|word| joined(word) || streams(word)) || words.windows(2).any(apart)
 }
@@ -216,8 +218,8 @@ fn kubectl(cx: &mut Cx<'_>, words: &[String], call: &Call) -> Result<Outcome> {
         |name: &str| call.env.iter().rfind(|(key, value)| key == name && !value.is_empty());
     let editor = variable("KUBE_EDITOR").or(variable("EDITOR"));
     cx.place.editor = editor.map_or("vi", |(_, editor)| editor).into();
+    deprecated::warn(cx, &args);
     if args.is("record") {
-        cx.eprint("Flag --record has been deprecated, --record will be removed in the future\n");
         cx.place.cause = Some(args.line());
     }
     let outcome = (command.run)(cx, &args)?;

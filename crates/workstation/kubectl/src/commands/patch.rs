@@ -50,9 +50,9 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         match patch.apply(cx, args, selected, dry_run) {
             Ok(Patched { before, after }) => {
                 cx.note_manifest(&after);
-                let is_unchanged = before == after && dry_run == DryRun::No;
-                let result = if is_unchanged { "patched (no change)" } else { "patched" };
-                let text = output::changed(&format, &after, &dry_run.note(result))?;
+                // Unlike other commands, this doesn't say that it was a dry run.
+                let result = if before == after { "patched (no change)" } else { "patched" };
+                let text = output::changed(&format, &after, result)?;
                 cx.print(&text);
             }
             Err(failure) => failures.push(failure),
@@ -105,12 +105,16 @@ impl Patch {
         }
 
         let after = if dry_run == DryRun::Client || args.is("local") {
-            locally(kind, before.clone(), self.content_type, &self.body)?
+            let Ok(patch) = Json::parse(self.body.as_bytes()) else {
+                return fail("unable to parse the patch");
+            };
+            locally(kind, before.clone(), self.content_type, patch)?
         } else {
             let manager = args.text("field-manager").unwrap_or("kubectl-patch");
             let query = [("fieldManager", manager), ("dryRun", dry_run.query())];
             let path = resource::with_query(&path, &query);
-            cx.send("PATCH", &path, self.content_type, self.body.as_bytes())?
+            let patched = cx.send("PATCH", &path, self.content_type, self.body.as_bytes())?;
+            cx.record_cause(&path, patched)
         };
         Ok(Patched { before, after })
     }
@@ -135,10 +139,7 @@ fn patch_text(cx: &mut Cx<'_>, args: &Args) -> Result<String> {
 }
 
 /// Applies a patch on the client, without contacting the server.
-fn locally(kind: Kind, object: Json, content_type: &str, body: &str) -> Result<Json> {
-    let Ok(patch) = Json::parse(body.as_bytes()) else {
-        return fail("unable to parse the patch");
-    };
+pub(super) fn locally(kind: Kind, object: Json, content_type: &str, patch: Json) -> Result<Json> {
     let patched = match content_type {
         JSON_PATCH => patch::json_patch::apply(&object, &patch),
         STRATEGIC if !custom::is_custom(kind) => {

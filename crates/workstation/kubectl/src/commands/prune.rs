@@ -54,6 +54,12 @@ pub(super) fn check(args: &Args) -> Result<()> {
 /// Returns the kinds to prune: those in `--prune-allowlist`, or the default ones.
 fn kinds(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<Kind>> {
     if !args.has("prune-allowlist") {
+        cx.log_warning(
+            "prune.go",
+            "Deprecated: kubectl apply will no longer prune non-namespaced resources by default when \
+             used with the --namespace flag in a future release. To preserve the current behaviour, \
+             list the resources you want to target explicitly in the --prune-allowlist flag.",
+        );
         return Ok(KINDS.map(resource::known).to_vec());
     }
 

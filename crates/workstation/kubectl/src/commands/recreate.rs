@@ -47,10 +47,12 @@ impl Recreation {
 
     /// Deletes the object of a manifest, and queues its creation. Returns whether it existed.
     pub fn delete(&mut self, cx: &mut Cx<'_>, manifest: Loaded) -> Result<bool> {
-        let options = object([
-            ("gracePeriodSeconds", self.args.int("grace-period")?.unwrap_or(0).max(0).into()),
-            ("propagationPolicy", delete::propagation(&self.args)?.into()),
-        ]);
+        let mut options = object([("propagationPolicy", delete::propagation(&self.args)?.into())]);
+        if let Some(seconds) = self.args.int("grace-period")?.filter(|seconds| *seconds >= 0) {
+            // `replace` has no immediate deletion.
+            let seconds_min = i64::from(self.args.command == "replace");
+            options.set("gracePeriodSeconds", seconds.max(seconds_min));
+        }
         let response = match cx.delete(&manifest.path()?, &options) {
             Err(failure) if failure.is_not_found() => Json::Null,
             response => response?,

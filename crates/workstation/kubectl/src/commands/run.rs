@@ -1,6 +1,7 @@
 //! `kubectl run`.
 
-use api::{Json, patch};
+use api::object::Object;
+use api::{Decode, Json, patch};
 
 use super::create::{plain, submit};
 use super::stream::{Attached, Input, StreamTarget};
@@ -191,7 +192,12 @@ pub(super) fn overridden(manifest: Json, kind: &str, args: &Args) -> Result<Json
         "strategic" => patch::strategic::apply(manifest, overrides, resource::known(kind).schema),
         other => return fail(format!("invalid override type: {other}")),
     };
-    patched.or_else(|error| fail(error.to_string()))
+    let patched = patched.or_else(|error| fail(error.to_string()))?;
+
+    // Decoding drops unknown fields without a word.
+    let mut decode = Decode::new();
+    let decoded = Object::decode(resource::known(kind).0, patched, &mut decode);
+    decode.error.map_or_else(|| Ok(decoded.to_json()), fail)
 }
 
 fn exposed(cx: &mut Cx<'_>, args: &Args, name: &str, dry_run: DryRun) -> Result<Json> {
@@ -199,6 +205,9 @@ fn exposed(cx: &mut Cx<'_>, args: &Args, name: &str, dry_run: DryRun) -> Result<
     let mut service = plain("v1", "Service", name);
     let port =
         object([("port", port.into()), ("protocol", "TCP".into()), ("targetPort", port.into())]);
+    if args.has("labels") {
+        put(&mut service, "metadata.labels", labels(args, name)?);
+    }
     put(&mut service, "spec.ports", Json::Array(vec![port]));
     put(&mut service, "spec.selector", labels(args, name)?);
     submit(cx, args, service, dry_run, "kubectl-run")

@@ -1,12 +1,13 @@
 //! `kubectl scale`.
 
+use api::Json;
 use base::{Duration, Instant};
 
 use super::{Command, Follow, Outcome, Pause, get};
 use crate::cx::{Cx, MERGE};
 use crate::failure::{Result, fail, not_simulated};
 use crate::flags::{Args, Flag, optional, switch, text};
-use crate::json_ext::{JsonExt, object};
+use crate::json_ext::{JsonExt, object, put};
 use crate::load::{self, DryRun, Loaded};
 use crate::resource::{self, Target};
 use crate::text::output::{self, Format};
@@ -125,27 +126,42 @@ fn scale(
     format: &Format,
 ) -> Result<String> {
     let name = target.name.as_deref().unwrap_or("");
-    let namespace = cx.place.namespace.clone();
-    let current = cx.object(&target.kind, &namespace, name)?;
+    let path = resource::path(&target.kind, &cx.place.namespace, name)?;
+    let mut workload = cx.get(&path)?;
 
-    if let Some(expected) = args.int("current-replicas")?.filter(|count| *count >= 0) {
-        let actual = current.int("spec.replicas");
-        if actual != expected {
-            return fail(format!("Expected replicas to be {expected}, was {actual}"));
+    if dry_run != DryRun::Client {
+        let query = [("dryRun", dry_run.query())];
+        let scale_path = resource::with_query(&format!("{path}/scale"), &query);
+        if args.has("current-replicas") || args.has("resource-version") {
+            // An update carries the version that was checked, so nothing can come in between.
+            let mut scale = cx.get(&format!("{path}/scale"))?;
+            check_preconditions(args, &scale)?;
+            put(&mut scale, "spec.replicas", replicas);
+            cx.put(&scale_path, &scale)?;
+        } else {
+            let patch = object([("spec", object([("replicas", replicas.into())]))]);
+            cx.patch(&scale_path, MERGE, &patch)?;
         }
+        workload = cx.record_cause(&resource::with_query(&path, &query), workload);
     }
-    let version = current.text("metadata.resourceVersion");
+
+    put(&mut workload, "spec.replicas", replicas);
+    output::changed(format, &workload, &dry_run.note("scaled"))
+}
+
+/// Compares a `Scale` with `--current-replicas` and `--resource-version`.
+fn check_preconditions(args: &Args, scale: &Json) -> Result<()> {
+    let actual = scale.int("spec.replicas");
+    let expected = args.int("current-replicas")?.filter(|count| *count >= 0);
+    if let Some(expected) = expected.filter(|expected| *expected != actual) {
+        return fail(format!("Expected replicas to be {expected}, was {actual}"));
+    }
+
+    let version = scale.text("metadata.resourceVersion");
     if let Some(expected) = args.text("resource-version").filter(|expected| *expected != version) {
         return fail(format!("Expected resource version to be {expected}, was {version}"));
     }
-
-    if dry_run != DryRun::Client {
-        let path = resource::path(&target.kind, &namespace, name)? + "/scale";
-        let path = resource::with_query(&path, &[("dryRun", dry_run.query())]);
-        let patch = object([("spec", object([("replicas", replicas.into())]))]);
-        cx.patch(&path, MERGE, &patch)?;
-    }
-    output::changed(format, &current, &dry_run.note("scaled"))
+    Ok(())
 }
 
 /// Returns a command's targets by name, resolving selectors and `--all`. With files, also switches to their namespace.

@@ -103,12 +103,16 @@ fn each(cx: &mut Cx<'_>, args: &Args, wording: &Wording, change: &Change<'_>) ->
         let mut after = before.clone();
         let failures_before = failures.len();
         change(cx, kind, &mut after, &mut failures);
+
+        // As Go values, quantities are canonical and an empty list is absent.
+        let before = output::typed(kind, &before);
+        let after = output::typed(kind, &after);
         if after == before && (!wording.always || failures.len() > failures_before) {
             continue;
         }
 
         let result = if is_local || dry_run == DryRun::Client {
-            Ok(output::typed(kind, &after))
+            Ok(after)
         } else {
             let manager = args.text("field-manager").unwrap_or("kubectl-set");
             let query = [("fieldManager", manager), ("dryRun", dry_run.query())];

@@ -4,6 +4,7 @@
 //! - Ctrl-C ends a TTY session at a prompt, or when it's pressed twice. The page has no other way to
 //!   stop a command. `run` and `attach` also end if Ctrl-C doesn't lead to a prompt, because simulated
 //!   programs have no signal handlers, without which PID 1 ignores SIGINT.
+//! - `run --rm` deletes a Pod that has ended at once, instead of waiting for the kubelet to report that.
 
 use api::Json;
 use base::{Duration, Instant};

@@ -7,7 +7,7 @@ use crate::cx::{Cx, STRATEGIC};
 use crate::failure::{Result, fail, usage};
 use crate::flags::{Args, Flag, optional, switch, text};
 use crate::json_ext::{JsonExt, object};
-use crate::load::DryRun;
+use crate::load::{self, DryRun};
 use crate::resource;
 use crate::text::output::{self, Format};
 
@@ -86,9 +86,8 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     for target in targets {
         let name = target.name.as_deref().unwrap_or("");
         match update(cx, args, name, &changes, dry_run) {
-            Ok((node, result)) => {
-                cx.print(&output::changed(&format, &node, &dry_run.note(result))?)
-            }
+            // Unlike other commands, this doesn't say that it was a dry run.
+            Ok((node, result)) => cx.print(&output::changed(&format, &node, result)?),
             Err(failure) => failures.push(failure),
         }
     }
@@ -155,12 +154,16 @@ fn update(
         api::patch::merge::apply(node, &patch).or_else(|error| fail(error.to_string()))?
     } else {
         let manager = args.text("field-manager").unwrap_or("kubectl-taint");
-        let query = [("fieldManager", manager), ("dryRun", dry_run.query())];
+        let query = [
+            ("fieldManager", manager),
+            ("fieldValidation", load::validation(args)?),
+            ("dryRun", dry_run.query()),
+        ];
         cx.patch(&resource::with_query(&path, &query), STRATEGIC, &patch)?
     };
 
     let result = match (add.is_empty(), remove.is_empty()) {
-        _ if !clashes.is_empty() => "modified",
+        _ if args.is("overwrite") => "modified",
         (false, false) => "modified",
         (true, _) => "untainted",
         _ => "tainted",

@@ -133,7 +133,6 @@ fn system(info: &Json, sheet: &mut Describer) {
         ("Architecture", "architecture"),
         ("Container Runtime Version", "containerRuntimeVersion"),
         ("Kubelet Version", "kubeletVersion"),
-        ("Kube-Proxy Version", "kubeProxyVersion"),
     ] {
         sheet.field(1, title, info.text(key));
     }

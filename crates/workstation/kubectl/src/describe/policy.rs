@@ -110,36 +110,68 @@ pub(super) fn role(object: &Json, sheet: &mut Describer) {
     rules(object.list("rules")).iter().for_each(|line| sheet.line(1, line));
 }
 
-/// Formats RBAC rules as sorted rows of resources, non-resource URLs, resource names and verbs.
-pub(crate) fn rules(rules: &[Json]) -> Vec<String> {
-    let list = |rule: &Json, key: &str| {
-        format!("[{}]", rule.list(key).iter().map(scalar).collect::<Vec<_>>().join(" "))
-    };
-    let mut lines = Vec::new();
-    for rule in rules {
-        let rest = format!(
-            "{}\t{}\t{}",
-            list(rule, "nonResourceURLs"),
-            list(rule, "resourceNames"),
-            list(rule, "verbs")
-        );
+/// What an RBAC rule allows on one resource, object or URL.
+#[derive(Clone, Copy, Default, PartialEq)]
+struct RuleTarget<'a> {
+    group: &'a str,
+    resource: &'a str,
+    name: &'a str,
+    url: &'a str,
+}
 
-        if rule.list("resources").is_empty() {
-            lines.push(format!("\t{rest}"));
-        }
-        for resource in rule.list("resources").iter().map(scalar) {
-            for group in rule.list("apiGroups").iter().map(scalar) {
-                let full_name = match (group.is_empty(), resource.split_once('/')) {
-                    (true, _) => resource.clone(),
-                    (false, Some((name, subresource))) => format!("{name}.{group}/{subresource}"),
-                    (false, None) => format!("{resource}.{group}"),
-                };
-                lines.push(format!("{full_name}\t{rest}"));
+/// Formats RBAC rules as rows of resources, non-resource URLs, resource names and verbs.
+///
+/// Each resource or object gets one row with all of its verbs, and each URL one row per verb. As
+/// upstream, the rows are sorted by their verbs first.
+pub(crate) fn rules(rules: &[Json]) -> Vec<String> {
+    let mut rows: Vec<(RuleTarget<'_>, Vec<&str>)> = Vec::new();
+    for rule in rules {
+        for target in targets_of(rule) {
+            for verb in strings(rule, "verbs") {
+                match rows.iter_mut().find(|(other, _)| *other == target && target.url.is_empty()) {
+                    Some((_, verbs)) if verbs.contains(&verb) => {}
+                    Some((_, verbs)) => verbs.push(verb),
+                    None => rows.push((target, vec![verb])),
+                }
             }
         }
     }
-    base::sort::naturally(&mut lines);
-    lines
+
+    let mut lines = Vec::new();
+    for (RuleTarget { group, resource, name, url }, verbs) in rows {
+        let verbs = verbs.join(" ");
+        let full_name = match resource.split_once('/') {
+            _ if group.is_empty() => resource.into(),
+            Some((resource, subresource)) => format!("{resource}.{group}/{subresource}"),
+            None => format!("{resource}.{group}"),
+        };
+        let sort_key = format!("[{verbs}][{group}][{resource}][{name}][{url}]");
+        lines.push((sort_key, format!("{full_name}\t[{url}]\t[{name}]\t[{verbs}]")));
+    }
+    base::sort::by(&mut lines, |a, b| a.0.cmp(&b.0));
+    lines.into_iter().map(|(_, line)| line).collect()
+}
+
+fn targets_of(rule: &Json) -> Vec<RuleTarget<'_>> {
+    let mut names = strings(rule, "resourceNames");
+    if names.is_empty() {
+        names.push("");
+    }
+
+    let mut targets = Vec::new();
+    for group in strings(rule, "apiGroups") {
+        for resource in strings(rule, "resources") {
+            targets.extend(names.iter().map(|name| RuleTarget { group, resource, name, url: "" }));
+        }
+    }
+    for url in strings(rule, "nonResourceURLs") {
+        targets.push(RuleTarget { url, ..RuleTarget::default() });
+    }
+    targets
+}
+
+fn strings<'a>(rule: &'a Json, field: &str) -> Vec<&'a str> {
+    rule.list(field).iter().filter_map(Json::as_str).collect()
 }
 
 pub(super) fn binding(object: &Json, sheet: &mut Describer) {

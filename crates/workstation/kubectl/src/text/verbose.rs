@@ -30,7 +30,7 @@ pub(crate) fn log_lines(
     request: &LoggedRequest<'_>,
     response: &Response,
 ) -> String {
-    let head = format!("I{} 1 round_trippers.go]", shell::commands::date(now, "%m%d %T.%6N"));
+    let head = klog_header('I', now, "round_trippers.go");
     let target = format!("verb=\"{}\" url=\"{SERVER}{}\"", request.method, request.path);
     let logs_bodies = level > FROM + 1;
 
@@ -67,6 +67,11 @@ pub(crate) fn log_lines(
         out += &body_lines(&head, "Response", &response.body, level);
     }
     out
+}
+
+/// Formats the start of a line of klog: its severity, time, process ID and source file.
+pub(crate) fn klog_header(severity: char, now: Instant, source: &str) -> String {
+    format!("{severity}{} 1 {source}]", shell::commands::date(now, "%m%d %T.%6N"))
 }
 
 /// Formats a header with Go's capitalization, and without credentials.

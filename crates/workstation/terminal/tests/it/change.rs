@@ -218,6 +218,7 @@ kind: ConfigMap
 metadata: {name: a, labels: {of: us}}
 EOF
 configmap/a unchanged
+W0101 00:01:00.000000 1 prune.go] Deprecated: kubectl apply will no longer prune non-namespaced resources by default when used with the --namespace flag in a future release. To preserve the current behaviour, list the resources you want to target explicitly in the --prune-allowlist flag.
 configmap/b pruned
 Warning: v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice
 $ kubectl get configmaps -l of=us -o name

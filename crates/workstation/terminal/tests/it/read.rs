@@ -223,7 +223,7 @@ $ kubectl logs p -c b --timestamps
 $ kubectl logs -l app=x -c a --prefix
 [pod/p/a] log of default/p
 $ kubectl logs p -c z
-error: container z is not valid for pod p
+error: container z is not valid for pod p out of: a, b, setup (init)
 (exit 1)
 $ kubectl logs -f p -c a
 log of default/p"#,

@@ -50,6 +50,9 @@ pub(super) fn disruption_budget(cx: &Cx<'_>, args: &Args, name: &str) -> Result<
     let value = value.parse::<i64>().map_or_else(|_| Json::from(value), Json::from);
     put(&mut budget, &format!("spec.{field}"), value);
     put(&mut budget, "spec.selector", label_selector(selector)?);
+    for counter in ["currentHealthy", "desiredHealthy", "disruptionsAllowed", "expectedPods"] {
+        budget.entry("status").set(counter, 0_i64);
+    }
     Ok(budget)
 }
 

@@ -94,7 +94,7 @@ pub(super) fn ingress(args: &Args, name: &str) -> Result<Json> {
     }
     let rules = rules.into_iter().map(IngressRule::parse).collect::<Result<Vec<_>>>()?;
 
-    let tls: Vec<Json> = rules.iter().filter_map(IngressRule::tls).collect();
+    let tls = tls_by_secret(&rules);
     if !tls.is_empty() {
         put(&mut ingress, "spec.tls", Json::Array(tls));
     }
@@ -139,19 +139,37 @@ impl<'a> IngressRule<'a> {
         ]);
         Ok(IngressRule { host, path, tls_secret })
     }
+}
 
-    /// Returns the rule's entry of `spec.tls`, if it has one.
-    fn tls(&self) -> Option<Json> {
-        let secret = self.tls_secret?;
+/// Builds `spec.tls`, with one entry for all hosts of a Secret. A host's first rule with TLS counts.
+fn tls_by_secret(rules: &[IngressRule<'_>]) -> Vec<Json> {
+    let mut entries: Vec<Json> = Vec::new();
+    let mut seen_hosts = Vec::new();
+    for IngressRule { host, tls_secret, .. } in rules {
+        let Some(secret) = *tls_secret else { continue };
+        if seen_hosts.contains(host) {
+            continue;
+        }
+        seen_hosts.push(host);
+
+        if let Some(entry) = entries.iter_mut().find(|entry| entry.text("secretName") == secret) {
+            let hosts = [entry.list("hosts"), &[Json::from(*host)]].concat();
+            entry.set("hosts", Json::Array(hosts));
+            continue;
+        }
+
         let mut entry = Json::object();
-        if !self.host.is_empty() {
-            entry.set("hosts", Json::Array(vec![self.host.into()]));
+        if !host.is_empty() {
+            entry.set("hosts", Json::Array(vec![Json::from(*host)]));
         }
         if !secret.is_empty() {
             entry.set("secretName", secret);
         }
-        Some(entry)
+        if !entry.fields().is_empty() {
+            entries.push(entry);
+        }
     }
+    entries
 }
 
 /// Builds `spec.rules`, with one rule for all paths of a host.

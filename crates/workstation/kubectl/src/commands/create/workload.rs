@@ -1,6 +1,7 @@
 //! `kubectl create` generators for Deployments, Jobs and CronJobs.
 
 use api::Json;
+use base::Rng;
 
 use super::plain;
 use crate::cx::Cx;
@@ -10,7 +11,7 @@ use crate::json_ext::{JsonExt, object, put, texts};
 use crate::resource;
 
 /// Generates the object for `create deployment`.
-pub(super) fn deployment(args: &Args, name: &str) -> Result<Json> {
+pub(super) fn deployment(cx: &Cx<'_>, args: &Args, name: &str) -> Result<Json> {
     let images = args.all("image");
     let images: Vec<&str> = images.iter().flat_map(|list| list.split(',')).collect();
     if images.is_empty() || images.iter().any(|image| image.is_empty()) {
@@ -21,10 +22,11 @@ pub(super) fn deployment(args: &Args, name: &str) -> Result<Json> {
         return fail("cannot specify multiple --image options and command");
     }
 
+    let mut rng = Rng::stream(cx.now.0 as u64, name);
     let mut containers = Vec::new();
     for image in images {
         let mut container =
-            object([("image", image.into()), ("name", container_name(image).into())]);
+            object([("image", image.into()), ("name", container_name(image, &mut rng).into())]);
         if !command.is_empty() {
             container.set("command", texts(command.iter().map(String::as_str)));
         }
@@ -53,15 +55,18 @@ pub(super) fn deployment(args: &Args, name: &str) -> Result<Json> {
     Ok(deployment)
 }
 
-/// Derives a container name from an image: the last path segment, without tag or digest.
-pub(crate) fn container_name(image: &str) -> String {
+/// Derives a container name from an image: the last path segment, without tag or digest. One that
+/// needs a character replaced also gets a random suffix.
+fn container_name(image: &str, rng: &mut Rng) -> String {
     let last = image.rsplit('/').next().unwrap_or(image);
     let name = last.split(['@', ':']).next().unwrap_or(last);
     let clean: String = name
         .chars()
         .map(|c| if c.is_ascii_alphanumeric() || c == '-' { c.to_ascii_lowercase() } else { '-' })
         .collect();
-    clean.trim_matches('-').to_string()
+
+    let clean = clean.trim_matches('-');
+    if name.contains(['_', '.']) { format!("{clean}-{}", rng.suffix(5)) } else { clean.into() }
 }
 
 /// Generates the object for `create job`.

@@ -231,7 +231,7 @@ fn roll_back(
     }
 
     if dry_run != DryRun::Client {
-        let query = [("fieldManager", "kubectl-rollout"), ("dryRun", dry_run.query())];
+        let query = [("dryRun", dry_run.query())];
         let path = resource::with_query(&resource::path(&target.kind, &namespace, name)?, &query);
         let (content_type, patch) = match target.kind.kind {
             "Deployment" => (JSON_PATCH, deployment_patch(&workload, revision)),

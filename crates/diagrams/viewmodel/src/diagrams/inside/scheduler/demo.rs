@@ -35,10 +35,12 @@ pub fn slider(cluster: &Cluster) -> Handle {
         value: format!("{milli}m"),
         label: format!("{} CPU", short_cores(milli as u64)),
     };
+
+    // Without a grace period, the next Pod doesn't have to wait for this one.
     let cpu = Handle::INPUT;
     let manifest = format!(
         "{{apiVersion: v1, kind: Pod, metadata: {{name: {name}, labels: {{{LABEL}: scheduler}}}}, \
-         spec: {{containers: [{{name: report, image: \"nginx:1.27\", \
+         spec: {{terminationGracePeriodSeconds: 0, containers: [{{name: report, image: \"nginx:1.27\", \
          resources: {{requests: {{cpu: {cpu}, memory: 1Gi}}}}}}]}}}}"
     );
 
