@@ -59,6 +59,14 @@ impl Host {
         }))
     }
 
+    /// Changes the speed from now on.
+    #[cfg(test)]
+    pub fn set_speed(&mut self, speed: f64) {
+        self.speed = speed;
+        self.virtual_start = self.cluster.now();
+        self.wall_start = WallInstant::now();
+    }
+
     /// Returns the virtual time that corresponds to the current wall-clock time.
     fn due(&self) -> Instant {
         let micros = self.wall_start.elapsed().as_secs_f64() * 1e6 * self.speed;

@@ -5,6 +5,8 @@ mod certificates;
 mod host;
 mod http;
 mod identity;
+#[cfg(test)]
+mod real_kubectl;
 mod spdy;
 mod streams;
 

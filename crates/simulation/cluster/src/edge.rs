@@ -52,6 +52,16 @@ impl Cluster {
         }
     }
 
+    /// Starts to keep the HTTP requests that reach the API server, from the terminal and from outside.
+    pub fn record_http_requests(&mut self) {
+        self.inputs.http_requests = Some(Vec::new());
+    }
+
+    /// Returns the requests since [`Cluster::record_http_requests`].
+    pub fn recorded_http_requests(&self) -> &[HttpRequest] {
+        self.inputs.http_requests.as_deref().unwrap_or_default()
+    }
+
     /// Handles a request without logging it or waiting for etcd.
     pub(crate) fn http_unlogged(&mut self, request: &HttpRequest) -> Result<HttpAnswer, ParkedId> {
         match self.refused_by_store(request) {
@@ -62,6 +72,7 @@ impl Cluster {
 
     /// Passes a request directly to the API server, and parks it if it waits for guest code.
     pub(crate) fn http_now(&mut self, request: &HttpRequest) -> Result<HttpAnswer, ParkedId> {
+        self.inputs.note_http_request(request);
         let mut admission = self.parked.begin_admission();
         let answer = self.submit_http(&mut admission, request);
         answer.ok_or_else(|| self.park(ApiRequest::Http(Box::new(request.clone())), admission))

@@ -1,5 +1,6 @@
 //! The input log: all external commands of a run, with their numbers, outcomes and effects.
 
+use apiserver::http::HttpRequest;
 use base::{Instant, Shared};
 
 use crate::effects::Effects;
@@ -16,6 +17,8 @@ pub(crate) struct InputLog {
     omitted: Option<u32>,
     pub outcomes: Outcomes,
     pub effects: Effects,
+    /// The HTTP requests to the API server, while a test records them. They aren't replayed.
+    pub http_requests: Option<Vec<HttpRequest>>,
 }
 
 impl InputLog {
@@ -28,6 +31,13 @@ impl InputLog {
         self.entries.push(Entry { at, command });
         self.current += 1;
         self.current
+    }
+
+    /// Keeps a copy of a request, if requests are recorded.
+    pub fn note_http_request(&mut self, request: &HttpRequest) {
+        if let Some(requests) = &mut self.http_requests {
+            requests.push(request.clone());
+        }
     }
 
     /// Returns the outcome of each entry.

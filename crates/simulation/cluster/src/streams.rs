@@ -178,6 +178,7 @@ impl Cluster {
             return Ok(Err(response));
         }
 
+        self.inputs.note_http_request(request);
         let mut admission = self.parked.begin_admission();
         let result = self.submit_stream(&mut admission, request);
         result.ok_or_else(|| self.park(ApiRequest::Stream(Box::new(request.clone())), admission))
