@@ -11,13 +11,23 @@ use crate::library::{net, time, url};
 
 /// Returns whether a string has a format. Unknown formats accept anything, as upstream.
 pub fn is_valid(format: &str, text: &str) -> bool {
+    check(format, text).unwrap_or(true)
+}
+
+/// Returns whether Kubernetes knows a string format.
+pub fn is_known(format: &str) -> bool {
+    check(format, "").is_some()
+}
+
+/// Returns whether a string has a format, or `None` if the format is unknown.
+fn check(format: &str, text: &str) -> Option<bool> {
     let matches = |pattern: &str| go_regex::matches(pattern, text) == Ok(true);
     let uuid = |version: &str, variant: &str| {
         matches(&format!(
             "(?i)^[0-9a-f]{{8}}-?[0-9a-f]{{4}}-?{version}[0-9a-f]{{3}}-?{variant}[0-9a-f]{{3}}-?[0-9a-f]{{12}}$"
         ))
     };
-    match format.replace('-', "").as_str() {
+    Some(match format.replace('-', "").as_str() {
         "byte" | "date" | "datetime" | "duration" => decode(format, text).is_some(),
         "uri" => url::Url::parse(text).is_ok(),
         "email" => matches(r#"^([^<>@]*<)?([^\s@<>(),;:"]+|"[^"]*")@[^\s@<>(),;:"]+>?$"#),
@@ -51,8 +61,9 @@ pub fn is_valid(format: &str, text: &str) -> bool {
         ),
         "k8sshortname" => names::dns1123_label(text).is_empty(),
         "k8slongname" => names::dns1123_subdomain(text).is_empty(),
-        _ => true,
-    }
+        "password" => true,
+        _ => return None,
+    })
 }
 
 /// Converts a string of the format `byte`, `date`, `date-time` or `duration` to its CEL value.

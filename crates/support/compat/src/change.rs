@@ -85,6 +85,9 @@ changes! {
     EarlyTimeline since R7,
     /// The terminal has the command `problems`, so a line that calls it no longer fails.
     ProblemsCommand since R7,
+    /// The API server refuses ambiguous IP addresses and CIDRs, a Pod's own `overhead`, and invalid
+    /// values in the fields of recent feature gates.
+    StrictValidation since R7,
 }
 
 const _: () = assert!(Change::ALL.len() <= u64::BITS as usize, "`Compat` has a bit per change");

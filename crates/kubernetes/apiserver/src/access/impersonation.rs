@@ -2,6 +2,10 @@
 //! separately.
 //!
 //! Upstream: `staging/src/k8s.io/apiserver/pkg/endpoints/filters/impersonation/impersonation.go`.
+//!
+//! Known deviations:
+//! - Only the verb `impersonate` counts. The verbs of ConstrainedImpersonation, such as
+//!   `impersonate:user-info`, allow nothing.
 
 use api::authentication::v1::UserInfo;
 use base::{Str, lit};

@@ -189,6 +189,9 @@ pub(crate) fn validate_create(
     if row.info.namespaced && !is_cached && server.admits(Plugin::PodSecurity) {
         write.warnings.extend(pod_security::validate(server, object)?);
     }
+    if !is_cached && server.admits(Plugin::RuntimeClass) {
+        runtime_class::validate(server, object)?;
+    }
     if let Some(namespace) =
         object.get::<Namespace>().filter(|_| server.admits(Plugin::PodSecurity))
     {

@@ -109,7 +109,7 @@ pub(super) fn answer(
     }
 
     let mut write = write_of(now, request, query, subresource)?;
-    write.warnings.extend(crate::validation::deprecation(row.info).map(String::from));
+    write.warnings.extend(crate::validation::warnings::deprecation(row.info).map(String::from));
     write.warnings.extend(row.custom.and_then(|custom| custom.deprecation.clone()));
     write.user = Arc::new(user);
     let typed = typed(server, request, row, path, query, subresource, &mut write)?;

@@ -130,7 +130,19 @@ fn merge_label_keys(pod: &mut Pod) {
     }
 }
 
-const APPARMOR: &str = "container.apparmor.security.beta.kubernetes.io/";
+/// The prefix of the deprecated annotation that sets a container's AppArmor profile.
+pub(crate) const APPARMOR: &str = "container.apparmor.security.beta.kubernetes.io/";
+
+/// Returns the profile that an AppArmor annotation's value stands for.
+pub(crate) fn annotated_profile(text: &str) -> Option<AppArmorProfile> {
+    let (type_, localhost_profile) = match text.strip_prefix("localhost/") {
+        Some(name) => (lit!("Localhost"), Some(Str::from(name))),
+        None if text == "runtime/default" => (lit!("RuntimeDefault"), None),
+        None if text == "unconfined" => (lit!("Unconfined"), None),
+        None => return None,
+    };
+    Some(AppArmorProfile { type_, localhost_profile })
+}
 
 /// Converts the deprecated AppArmor annotations to fields.
 fn settle_apparmor(pod: &mut Pod) {
@@ -142,17 +154,9 @@ fn settle_apparmor(pod: &mut Pod) {
     let annotations = pod.metadata.annotations.clone();
     let spec = pod.spec.edit();
     for container in spec.containers.iter_mut().chain(&mut spec.init_containers) {
-        let Some(text) = annotations.text(&format!("{APPARMOR}{}", container.name)) else {
-            continue;
-        };
-        let (type_, local) = match text.strip_prefix("localhost/") {
-            Some(name) => (lit!("Localhost"), Some(Str::from(name))),
-            None if text == "runtime/default" => (lit!("RuntimeDefault"), None),
-            None if text == "unconfined" => (lit!("Unconfined"), None),
-            None => continue,
-        };
+        let text = annotations.text(&format!("{APPARMOR}{}", container.name));
+        let Some(profile) = text.and_then(annotated_profile) else { continue };
         let context = container.security_context.get_or_insert_default();
-        let profile = AppArmorProfile { type_, localhost_profile: local };
         if context.app_armor_profile.is_none() {
             context.app_armor_profile = Some(Box::new(profile));
         }

@@ -11,6 +11,8 @@ mod schema;
 mod selectable_fields;
 mod structural;
 
+pub(super) use schema::sub_schema;
+
 use api::apiextensions::v1::*;
 use api::{Object, names};
 use base::{HashSet, Str};

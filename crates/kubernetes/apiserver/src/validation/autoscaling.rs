@@ -246,4 +246,9 @@ fn rules(e: &mut Errors, rules: Option<&HPAScalingRules>, at: &Path) {
             e.invalid(&at.child("periodSeconds"), &policy.period_seconds, why);
         }
     }
+    if let Some(tolerance) = &rules.tolerance
+        && e.is_strict()
+    {
+        e.amount(&at.child("tolerance"), tolerance);
+    }
 }

@@ -4,7 +4,7 @@ use api::codec::{Map, Shaped, Value};
 use api::int_or_string::IntOrString;
 use api::names::{Complaint, ValidationErrors};
 use api::selector::quote;
-use api::{Quantity, names};
+use api::{Object, Quantity, names};
 use base::Str;
 
 use super::Ctx;
@@ -38,6 +38,9 @@ pub struct Errors {
     list: Vec<FieldError>,
     /// The request that is being validated, for the rules that depend on it.
     pub cx: Ctx,
+    /// The stored object, in an update. Some rules let it keep a value that they would refuse in a
+    /// new object, which upstream calls ratcheting.
+    pub old: Option<Object>,
 }
 
 /// A value that can appear in an error message.
@@ -124,7 +127,12 @@ pub fn json_list(list: &[Str]) -> Raw {
 impl Errors {
     /// Creates an empty list for a request.
     pub fn new(cx: &Ctx) -> Errors {
-        Errors { list: Vec::new(), cx: *cx }
+        Errors { list: Vec::new(), cx: *cx, old: None }
+    }
+
+    /// Returns whether the rules of [`compat::Change::StrictValidation`] apply.
+    pub fn is_strict(&self) -> bool {
+        self.cx.compat.has(compat::Change::StrictValidation)
     }
 
     /// Returns the collected errors.

@@ -226,14 +226,12 @@ fn other_kinds(e: &mut Errors, new: &Object, old: &Object) {
     } else if let (Some(new), Some(old)) = both!(CSINode) {
         for driver in new.spec.drivers.iter() {
             let before = old.spec.drivers.iter().find(|before| before.name == driver.name);
-            // The volume limit may be set later if it was unknown.
+            // Only the volume limit may change.
             let same = before.is_none_or(|before| {
-                let mut before = before.clone();
-                before.allocatable = driver.allocatable.clone();
-                before == *driver
+                before.node_id == driver.node_id && before.topology_keys == driver.topology_keys
             });
             if !same {
-                e.invalid(&Path::root("CSINodeDriver"), &driver_shown(driver), IMMUTABLE);
+                e.invalid(&at.child("drivers"), &driver_shown(driver), IMMUTABLE);
             }
         }
     } else if let (Some(new), Some(old)) = both!(VolumeAttributesClass) {
@@ -248,16 +246,12 @@ fn other_kinds(e: &mut Errors, new: &Object, old: &Object) {
     }
 }
 
-/// Formats a CSINode driver with the field names of upstream's internal type.
+/// Formats a CSINode driver with the field names of upstream's internal type, and no limit.
 fn driver_shown(driver: &CSINodeDriver) -> Raw {
     let keys: Vec<String> =
         driver.topology_keys.iter().map(|key| api::selector::quote(key)).collect();
-    let count = driver.allocatable.as_ref().map_or("null".into(), |limits| {
-        let count = limits.count.map_or("null".into(), |count| count.to_string());
-        format!("{{\"Count\":{count}}}")
-    });
     Raw(format!(
-        "{{\"Name\":{},\"NodeID\":{},\"TopologyKeys\":[{}],\"Allocatable\":{count}}}",
+        "{{\"Name\":{},\"NodeID\":{},\"TopologyKeys\":[{}],\"Allocatable\":null}}",
         api::selector::quote(&driver.name),
         api::selector::quote(&driver.node_id),
         keys.join(",")
@@ -360,7 +354,9 @@ fn job_template(e: &mut Errors, spec: &JobSpec, was: &JobSpec, old: &Job, at: &P
 
     let new = &spec.template.spec;
     let mut allowed = was.template.spec.clone();
-    allowed.affinity = new.affinity.clone();
+    if !e.is_strict() || pod_affinities(new) == pod_affinities(&allowed) {
+        allowed.affinity = new.affinity.clone();
+    }
     allowed.node_selector = new.node_selector.clone();
     allowed.tolerations = new.tolerations.clone();
     allowed.scheduling_gates = new.scheduling_gates.clone();
@@ -371,6 +367,11 @@ fn job_template(e: &mut Errors, spec: &JobSpec, was: &JobSpec, old: &Job, at: &P
         container.resources = changed.resources.clone();
     }
     e.immutable(&at.child("template").child("spec"), new, &allowed);
+}
+
+/// Returns the parts of a Pod's affinity that depend on other Pods, which a Job can never change.
+fn pod_affinities(spec: &PodSpec) -> Affinity {
+    Affinity { node_affinity: None, ..spec.affinity.as_deref().cloned().unwrap_or_default() }
 }
 
 fn service(e: &mut Errors, new: &Service, old: &Service) {
@@ -500,72 +501,4 @@ fn storage_class(e: &mut Errors, new: &StorageClass, old: &StorageClass) {
     }
     let at = Path::root("volumeBindingMode");
     e.immutable(&at, &new.volume_binding_mode, &old.volume_binding_mode);
-}
-
-/// Validates a status update.
-pub fn status(e: &mut Errors, new: &Object, old: &Object) {
-    let at = Path::root("status");
-    if let Some(deployment) = new.get::<Deployment>() {
-        let status = &deployment.status;
-        counts(
-            e,
-            &at,
-            &[
-                ("replicas", status.replicas),
-                ("updatedReplicas", status.updated_replicas),
-                ("readyReplicas", status.ready_replicas),
-                ("availableReplicas", status.available_replicas),
-                ("unavailableReplicas", status.unavailable_replicas),
-            ],
-        );
-        at_most(e, &at, "updatedReplicas", status.updated_replicas, status.replicas);
-        at_most(e, &at, "readyReplicas", status.ready_replicas, status.replicas);
-        at_most(e, &at, "availableReplicas", status.available_replicas, status.replicas);
-        if status.available_replicas > status.ready_replicas {
-            let why = "cannot be greater than readyReplicas";
-            e.invalid(&at.child("availableReplicas"), &status.available_replicas, why);
-        }
-        let collisions = |object: &Object| {
-            object.get::<Deployment>().and_then(|deployment| deployment.status.collision_count)
-        };
-        if let Some(before) = collisions(old)
-            && collisions(new).is_none_or(|now| now < before)
-        {
-            let now = collisions(new).unwrap_or_default();
-            e.invalid(&at.child("collisionCount"), &now, "cannot be decremented");
-        }
-    } else if let Some(set) = new.get::<ReplicaSet>() {
-        let status = &set.status;
-        counts(
-            e,
-            &at,
-            &[
-                ("replicas", status.replicas),
-                ("fullyLabeledReplicas", status.fully_labeled_replicas),
-                ("readyReplicas", status.ready_replicas),
-                ("availableReplicas", status.available_replicas),
-            ],
-        );
-        at_most(e, &at, "fullyLabeledReplicas", status.fully_labeled_replicas, status.replicas);
-        at_most(e, &at, "readyReplicas", status.ready_replicas, status.replicas);
-        at_most(e, &at, "availableReplicas", status.available_replicas, status.replicas);
-    } else if let (Some(new), Some(old)) = (new.get::<ResourceClaim>(), old.get()) {
-        super::resource::status(e, new, old);
-    } else if let (Some(new), Some(old)) = (new.get::<Job>(), old.get()) {
-        super::batch::job_status(e, new, old);
-    } else if let Some(node) = new.get::<Node>() {
-        super::core::node_status(e, node);
-    }
-}
-
-fn counts(e: &mut Errors, at: &Path, counts: &[(&str, i32)]) {
-    for (name, count) in counts {
-        e.not_negative(&at.child(name), (*count).into());
-    }
-}
-
-fn at_most(e: &mut Errors, at: &Path, name: &str, count: i32, replicas: i32) {
-    if count > replicas {
-        e.invalid(&at.child(name), &count, "cannot be greater than status.replicas");
-    }
 }

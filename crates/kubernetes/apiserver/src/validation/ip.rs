@@ -1,53 +1,110 @@
 //! Validates IP addresses and CIDRs.
+//!
+//! Follows `util/validation/ip.go` of apimachinery, with StrictIPCIDRValidation on. Every field
+//! refuses a value that programs read in different ways. Newer fields also require the canonical
+//! spelling. Where an update may keep a stored value, the caller skips the check.
 
 use core::net::IpAddr;
+
+use api::names::{self, Cidr, ValidationErrors};
+use api::selector::quote;
 
 use super::check::Errors;
 use super::path::Path;
 
-/// The message for an invalid IP address.
-pub const ADDRESS: &str = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)";
-const RANGE: &str = "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)";
-
-/// Parses an IP address. Leading zeros are accepted, as in upstream's legacy fields.
-pub fn parse(text: &str) -> Option<IpAddr> {
-    if let Ok(address) = text.parse() {
-        return Some(address);
+/// Validates an IP address, and returns whether it's valid.
+pub fn address(e: &mut Errors, at: &Path, text: &str) -> bool {
+    let mut complaints = names::ip(text);
+    if complaints.is_empty() && e.is_strict() {
+        complaints.extend(address_ambiguity(text).map(Into::into));
     }
-    let parts: Vec<&str> = text.split('.').collect();
-    let plain: Option<Vec<u8>> = parts.iter().map(|part| part.parse().ok()).collect();
-    let bytes: [u8; 4] = plain?.try_into().ok()?;
-    Some(IpAddr::from(bytes))
+    report(e, at, text, complaints)
 }
 
-/// Parses a CIDR into its address and prefix length.
-pub fn parse_range(text: &str) -> Option<(IpAddr, u32)> {
+/// Validates a CIDR, and returns whether it's valid.
+pub fn range(e: &mut Errors, at: &Path, text: &str) -> bool {
+    let mut complaints = names::cidr(text);
+    if let Some(range) = parse_range(text)
+        && e.is_strict()
+    {
+        if let Some(fault) = range_spelling(text) {
+            complaints.push(fault.into());
+        } else if range.addr != range.network() {
+            complaints.push("must not have bits set beyond the prefix length".into());
+        }
+    }
+    report(e, at, text, complaints)
+}
+
+/// Like [`address`], for a field that requires the canonical spelling.
+pub fn canonical_address(e: &mut Errors, at: &Path, text: &str) -> bool {
+    address(e, at, text)
+        && names::parse_ip(text).is_some_and(|ip| is_spelled(e, at, text, &ip.to_string()))
+}
+
+/// Like [`range`], for a field that requires the canonical spelling.
+pub fn canonical_range(e: &mut Errors, at: &Path, text: &str) -> bool {
+    range(e, at, text)
+        && parse_range(text).is_some_and(|range| is_spelled(e, at, text, &canonical_text(range)))
+}
+
+fn is_spelled(e: &mut Errors, at: &Path, text: &str, canonical: &str) -> bool {
+    let is_valid = text == canonical || !e.is_strict();
+    if !is_valid {
+        e.invalid(at, text, &format!("must be in canonical form ({})", quote(canonical)));
+    }
+    is_valid
+}
+
+fn report(e: &mut Errors, at: &Path, text: &str, complaints: ValidationErrors) -> bool {
+    let is_valid = complaints.is_empty();
+    e.complaints(at, text, complaints);
+    is_valid
+}
+
+/// Says why an address that parses is ambiguous. For example, C reads `010.0.0.1` as octal.
+pub fn address_ambiguity(text: &str) -> Option<&'static str> {
+    match text.parse::<IpAddr>() {
+        Err(_) => Some("must not have leading 0s"),
+        Ok(ip) if ip != ip.to_canonical() => Some("must not be an IPv4-mapped IPv6 address"),
+        Ok(_) => None,
+    }
+}
+
+/// Says why the spelling of a CIDR that parses is ambiguous.
+pub fn range_spelling(text: &str) -> Option<&'static str> {
     let (address, length) = text.split_once('/')?;
-    let (address, length) = (parse(address)?, length.parse().ok()?);
-    (length <= if address.is_ipv4() { 32 } else { 128 }).then_some((address, length))
+    let is_padded = length.len() > 1 && length.starts_with('0');
+    match address.parse::<IpAddr>() {
+        Ok(ip) if !is_padded => {
+            (ip != ip.to_canonical()).then_some("must not have an IPv4-mapped IPv6 address")
+        }
+        _ => Some("must not have leading 0s in IP or prefix length"),
+    }
 }
 
-/// Parses an IP address, reporting an error if it is invalid.
-pub fn address(e: &mut Errors, at: &Path, text: &str) -> Option<IpAddr> {
-    let found = parse(text);
-    if found.is_none() {
-        e.invalid(at, text, ADDRESS);
+/// Parses a CIDR. A block of IPv4-mapped addresses counts as IPv4, as in Go.
+pub fn parse_range(text: &str) -> Option<Cidr> {
+    const MAPPED_PREFIX_BITS: u8 = 96;
+
+    let range = names::parse_cidr(text)?;
+    let addr = range.addr.to_canonical();
+    if addr != range.addr && range.prefix >= MAPPED_PREFIX_BITS {
+        return Some(Cidr { addr, prefix: range.prefix - MAPPED_PREFIX_BITS });
     }
-    found
+    Some(range)
 }
 
-/// Parses a CIDR, reporting an error if it is invalid.
-pub fn range(e: &mut Errors, at: &Path, text: &str) -> Option<(IpAddr, u32)> {
-    let found = parse_range(text);
-    if found.is_none() {
-        e.invalid(at, text, RANGE);
-    }
-    found
+/// Formats a CIDR without its host bits.
+pub fn canonical_text(range: Cidr) -> String {
+    format!("{}/{}", range.network(), range.prefix)
 }
 
 /// Rejects special addresses, such as loopback, that cannot be endpoints.
 pub fn not_special(e: &mut Errors, at: &Path, text: &str) {
-    let Some(address) = parse(text) else { return };
+    let Some(address) = names::parse_ip(text) else {
+        return e.invalid(at, text, "must be a valid IP address");
+    };
     let link_local = match address {
         IpAddr::V4(v4) => v4.is_link_local(),
         IpAddr::V6(v6) => (v6.segments()[0] & 0xffc0) == 0xfe80,
@@ -69,17 +126,4 @@ pub fn not_special(e: &mut Errors, at: &Path, text: &str) {
         let why = "may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)";
         e.invalid(at, text, why);
     }
-}
-
-/// Returns whether `inner` is a strict subset of `outer`.
-pub fn strictly_inside(inner: (IpAddr, u32), outer: (IpAddr, u32)) -> bool {
-    let (bits, other) = match (inner.0, outer.0) {
-        (IpAddr::V4(a), IpAddr::V4(b)) => {
-            (u128::from(u32::from(a)) << 96, u128::from(u32::from(b)) << 96)
-        }
-        (IpAddr::V6(a), IpAddr::V6(b)) => (u128::from(a), u128::from(b)),
-        _ => return false,
-    };
-    let mask = if outer.1 == 0 { 0 } else { u128::MAX << (128 - outer.1) };
-    inner.1 > outer.1 && bits & mask == other & mask
 }

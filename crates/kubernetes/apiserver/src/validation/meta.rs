@@ -11,6 +11,7 @@ use api::names;
 use base::{List, Str};
 
 use super::check::{Errors, Raw, json};
+use super::ip;
 use super::path::Path;
 
 /// The naming rule of a kind.
@@ -91,12 +92,12 @@ fn name_at(e: &mut Errors, at: &Path, name: &str, rule: &Names, prefix: bool) {
         }
         Names::Label => names::dns1123_label(&masked),
         Names::PathSegment => names::path_segment(name, prefix),
-        Names::Address if name.parse::<core::net::IpAddr>().is_err() => {
-            vec![super::ip::ADDRESS.into()]
+        Names::Address => {
+            ip::canonical_address(e, at, name);
+            return;
         }
         Names::Event if prefix => Vec::new(),
         Names::Event => names::dns1123_subdomain(&masked),
-        Names::Address => Vec::new(),
     };
     e.complaints(at, name, complaints);
 }
@@ -174,11 +175,15 @@ fn finalizers(e: &mut Errors, finalizers: &List<Str>, at: &Path) {
 
 /// Checks that a finalizer is a standard one or has a domain prefix.
 pub fn finalizer_name(e: &mut Errors, finalizer: &str, at: &Path) {
-    let known = ["kubernetes", "orphan", "foregroundDeletion"].contains(&finalizer);
-    if !finalizer.contains('/') && !known {
+    if is_reserved_finalizer(finalizer) {
         let why = "name is neither a standard finalizer name nor is it fully qualified";
         e.invalid(at, finalizer, why);
     }
+}
+
+/// Returns whether a finalizer has no domain prefix, although it isn't a standard one.
+pub fn is_reserved_finalizer(name: &str) -> bool {
+    !name.contains('/') && !["kubernetes", "orphan", "foregroundDeletion"].contains(&name)
 }
 
 /// Validates the metadata of an update.

@@ -3,7 +3,18 @@
 //! Follows Kubernetes' validation in its messages and their order. All errors of an object are
 //! reported together.
 //!
-//! Known deviations: see each group's file.
+//! The rules are those of the feature gates that are on by default.
+//!
+//! Known deviations, besides those in each group's file:
+//! - The fields of feature gates that are off are kept, where Kubernetes drops them. A Pod's
+//!   `schedulingGroup`, `stopSignal`, `clusterTrustBundle` and `podCertificate` record an assumption.
+//!   A device's list attributes and `nodeAllocatableResourceMappings`, and a CSIDriver's
+//!   `preventPodSchedulingIfMissing` don't. Only a StatefulSet's `maxUnavailable` is dropped.
+//! - Some recent status fields aren't checked: a Pod's `allocatedResourcesStatus` and
+//!   `extendedResourceClaimStatus`, an allocated device's `shareID`, and a VolumeAttachment's
+//!   `errorCode`.
+//! - Writing a ResourceClaim's status needs no permission on `resourceclaims/binding` or
+//!   `resourceclaims/driver` (DRAResourceClaimGranularStatusAuthorization).
 
 mod admissionregistration;
 mod apiextensions;
@@ -25,8 +36,9 @@ mod rbac;
 mod resource;
 mod selector;
 mod small;
+mod status;
 mod storage;
-mod warn;
+pub(crate) mod warnings;
 mod webhook;
 
 use api::Object;
@@ -73,13 +85,14 @@ pub fn embedded_metadata(metadata: &ObjectMeta, at: &str) -> Vec<FieldError> {
 /// Validates an update from `old` to `new` through `cx.subresource`.
 pub fn update(new: &Object, old: &Object, cx: &Ctx) -> Vec<FieldError> {
     let mut errors = Errors::new(cx);
+    errors.old = Some(old.clone());
     meta::update(&mut errors, new, old);
     if let (Some(new), Some(old)) = (new.get::<Event>(), old.get::<Event>()) {
         core::events::update(&mut errors, new, old);
         return errors.take();
     }
     match cx.subresource {
-        Subresource::Status | Subresource::Approval => immutable::status(&mut errors, new, old),
+        Subresource::Status | Subresource::Approval => status::update(&mut errors, new, old),
         _ => {
             immutable::before(&mut errors, new, old);
             if immutable::is_frozen(new) {
@@ -101,14 +114,6 @@ pub fn metadata(object: &Object, _: &Ctx) -> Vec<FieldError> {
     meta::create(&mut errors, object);
     errors.take()
 }
-
-/// Returns the `Warning` headers for a write, in upstream's order.
-pub fn warnings(new: &Object, old: Option<&Object>) -> Vec<String> {
-    warn::warnings(new, old)
-}
-
-/// The warning sent with every request for a deprecated kind.
-pub use warn::deprecation;
 
 /// Validates an object according to its kind, excluding its metadata.
 fn validate_kind(errors: &mut Errors, object: &Object) {

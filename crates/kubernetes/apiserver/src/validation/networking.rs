@@ -9,10 +9,14 @@ use api::core::v1::TypedLocalObjectReference;
 use api::int_or_string::IntOrString;
 use api::names;
 use api::networking::v1::*;
+use base::{HashSet, Str};
 
 use super::check::{Errors, Raw, json_list};
 use super::path::Path;
 use super::{ip, selector};
+
+/// The annotation that named an Ingress's class before `ingressClassName` did.
+pub const CLASS_ANNOTATION: &str = "kubernetes.io/ingress.class";
 
 /// Validates an object according to its kind, excluding its metadata.
 pub fn validate(e: &mut Errors, object: &Object) {
@@ -32,7 +36,7 @@ pub fn validate(e: &mut Errors, object: &Object) {
             e.invalid(&Path::root("spec"), &json_list(&cidr.spec.cidrs), why);
         }
         for (i, range) in cidr.spec.cidrs.iter().enumerate() {
-            ip::range(e, &list.index(i), range);
+            ip::canonical_range(e, &list.index(i), range);
         }
     } else if let Some(address) = object.get::<IPAddress>() {
         let (parent, at) = (&address.spec.parent_ref, Path::root("spec.parentRef"));
@@ -71,13 +75,12 @@ fn ingress(e: &mut Errors, ingress: &Ingress) {
     if let Some(class) = &spec.ingress_class_name {
         e.subdomain(&at.child("ingressClassName"), class);
     }
-    let key = "kubernetes.io/ingress.class";
     if let (Some(note), Some(class)) =
-        (ingress.metadata.annotations.get(key), &spec.ingress_class_name)
+        (ingress.metadata.annotations.get(CLASS_ANNOTATION), &spec.ingress_class_name)
         && note != class
     {
         let why = "must match `ingressClassName` when both are specified";
-        e.invalid(&Path::root("annotations").child(key), note, why);
+        e.invalid(&Path::root("annotations").child(CLASS_ANNOTATION), note, why);
     }
 }
 
@@ -91,7 +94,7 @@ fn host(e: &mut Errors, host: &str, at: &Path) {
 
 fn rule(e: &mut Errors, rule: &IngressRule, at: &Path) {
     if !rule.host.is_empty() {
-        if ip::parse(&rule.host).is_some() {
+        if names::parse_ip(&rule.host).is_some() {
             let why = "must be a DNS name, not an IP address";
             e.invalid(&at.child("host"), &rule.host, why);
         }
@@ -222,6 +225,7 @@ fn class(e: &mut Errors, spec: &IngressClassSpec) {
 
 fn policy(e: &mut Errors, spec: &NetworkPolicySpec) {
     let at = Path::root("spec");
+    let stored = stored_ranges(e.old.as_ref());
     selector::check(e, &at.child("podSelector"), &spec.pod_selector);
     for (i, rule) in spec.ingress.iter().enumerate() {
         let at = at.child("ingress");
@@ -230,7 +234,7 @@ fn policy(e: &mut Errors, spec: &NetworkPolicySpec) {
             policy_port(e, port, &at.child("ports").index(j));
         }
         for (j, peer) in rule.from.iter().enumerate() {
-            self::peer(e, peer, &at.child("from").index(j));
+            self::peer(e, peer, &stored, &at.child("from").index(j));
         }
     }
     for (i, rule) in spec.egress.iter().enumerate() {
@@ -240,7 +244,7 @@ fn policy(e: &mut Errors, spec: &NetworkPolicySpec) {
             policy_port(e, port, &at.child("ports").index(j));
         }
         for (j, peer) in rule.to.iter().enumerate() {
-            self::peer(e, peer, &at.child("to").index(j));
+            self::peer(e, peer, &stored, &at.child("to").index(j));
         }
     }
     let types = at.child("policyTypes");
@@ -281,7 +285,7 @@ fn policy_port(e: &mut Errors, port: &NetworkPolicyPort, at: &Path) {
     }
 }
 
-fn peer(e: &mut Errors, peer: &NetworkPolicyPeer, at: &Path) {
+fn peer(e: &mut Errors, peer: &NetworkPolicyPeer, stored: &HashSet<Str>, at: &Path) {
     let mut peers = 0;
     if let Some(pods) = &peer.pod_selector {
         peers += 1;
@@ -293,7 +297,7 @@ fn peer(e: &mut Errors, peer: &NetworkPolicyPeer, at: &Path) {
     }
     if let Some(block) = &peer.ip_block {
         peers += 1;
-        self::block(e, block, &at.child("ipBlock"));
+        self::block(e, block, stored, &at.child("ipBlock"));
     }
     if peers == 0 {
         e.required(at, "must specify a peer");
@@ -302,18 +306,55 @@ fn peer(e: &mut Errors, peer: &NetworkPolicyPeer, at: &Path) {
     }
 }
 
-fn block(e: &mut Errors, block: &IPBlock, at: &Path) {
+fn block(e: &mut Errors, block: &IPBlock, stored: &HashSet<Str>, at: &Path) {
     if block.cidr.is_empty() {
         e.required(&at.child("cidr"), "");
         return;
     }
-    let Some(whole) = ip::range(e, &at.child("cidr"), &block.cidr) else { return };
+    if !stored.contains(&block.cidr) {
+        ip::range(e, &at.child("cidr"), &block.cidr);
+    }
+    let Some(whole) = ip::parse_range(&block.cidr) else { return };
+
+    let list = at.child("except");
     for (i, except) in block.except.iter().enumerate() {
-        let at = at.child("except");
-        if let Some(part) = ip::range(e, &at.index(i), except)
-            && !ip::strictly_inside(part, whole)
+        if !stored.contains(except) {
+            ip::range(e, &list.index(i), except);
+        }
+        if let Some(part) = ip::parse_range(except)
+            && (part.prefix <= whole.prefix || !whole.contains(part.addr))
         {
-            e.invalid(&at.index(i), except, "must be a strict subset of `cidr`");
+            e.invalid(&list.index(i), except, "must be a strict subset of `cidr`");
         }
     }
+}
+
+/// Returns the CIDRs of the stored policy, which an update may use even if they're no longer valid.
+fn stored_ranges(old: Option<&Object>) -> HashSet<Str> {
+    let mut ranges = HashSet::default();
+    if let Some(policy) = old.and_then(Object::get::<NetworkPolicy>) {
+        for (_, block) in ip_blocks(&policy.spec) {
+            ranges.insert(block.cidr.clone());
+            ranges.extend(block.except.iter().cloned());
+        }
+    }
+    ranges
+}
+
+/// Returns each `ipBlock` of a policy, with its path.
+pub fn ip_blocks(spec: &NetworkPolicySpec) -> Vec<(String, &IPBlock)> {
+    let ingress = spec.ingress.iter().enumerate();
+    let ingress = ingress.map(|(i, rule)| (format!("spec.ingress[{i}].from"), &rule.from));
+    let egress = spec.egress.iter().enumerate();
+    let egress = egress.map(|(i, rule)| (format!("spec.egress[{i}].to"), &rule.to));
+
+    let mut blocks = Vec::new();
+    for (list, peers) in ingress.chain(egress) {
+        for (i, peer) in peers.iter().enumerate() {
+            if let Some(block) = peer.ip_block.as_deref() {
+                blocks.push((format!("{list}[{i}].ipBlock"), block));
+            }
+        }
+    }
+    blocks
 }

@@ -5,16 +5,18 @@
 //!
 //! Known deviations:
 //! - CEL expressions are checked for their length only.
-//! - The request policies of capacities are not checked.
+//! - In a capacity's `validRange`, a missing `min` counts as 0, and a `step` of 0 is refused as
+//!   dividing nothing.
 
 use api::resource::v1::*;
 use api::{Json, Object, names};
 use base::{HashSet, List, Str};
 
-use super::check::{Errors, Raw, json};
+use super::check::{Errors, Raw, json, json_list};
 use super::core::{resources, scheduling, volume};
 use super::path::Path;
 
+mod capacity;
 mod slice;
 
 const LIST_MAX: usize = 32;
@@ -231,6 +233,34 @@ fn tolerations(e: &mut Errors, list: &List<DeviceToleration>, at: &Path) {
     );
 }
 
+/// Validates the conditions that a Pod waits for before it binds, and those that end the wait.
+fn bindings(e: &mut Errors, conditions: &[Str], failures: &[Str], at: &Path) {
+    const CONDITIONS: &str = "bindingConditions";
+    const FAILURES: &str = "bindingFailureConditions";
+    if !e.is_strict() {
+        return;
+    }
+
+    for (field, list) in [(CONDITIONS, conditions), (FAILURES, failures)] {
+        let name = |condition: &Str| Some(condition.clone());
+        each(e, list, 4, &at.child(field), name, |e, condition, at| e.qualified(at, condition));
+    }
+    for (i, failure) in failures.iter().enumerate() {
+        if conditions.contains(failure) {
+            let why = format!("{FAILURES} must not overlap with {CONDITIONS}");
+            e.invalid(&at.child(FAILURES).index(i), failure, &why);
+        }
+    }
+
+    let (missing, given) = match (conditions, failures) {
+        ([], [_, ..]) => (CONDITIONS, FAILURES),
+        ([_, ..], []) => (FAILURES, CONDITIONS),
+        _ => return,
+    };
+    let why = format!("{missing} are required to use {given}");
+    e.invalid(&at.child(missing), &json_list(&[]), &why);
+}
+
 /// Validates references to requests: `request` or `request/subrequest`.
 fn references(e: &mut Errors, list: &List<Str>, claim: &DeviceClaim, at: &Path) {
     let list_at = at.child("requests");
@@ -357,6 +387,7 @@ fn allocation(e: &mut Errors, allocated: &AllocationResult, claim: &DeviceClaim,
             pool_name(e, &result.pool, &at.child("pool"));
             e.label_name(&at.child("device"), &result.device);
             tolerations(e, &result.tolerations, &at.child("tolerations"));
+            bindings(e, &result.binding_conditions, &result.binding_failure_conditions, at);
         },
     );
     let list = at.child("devices.config");

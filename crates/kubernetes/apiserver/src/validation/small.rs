@@ -42,8 +42,12 @@ fn slice(e: &mut Errors, slice: &EndpointSlice) {
         e.too_many(&list, slice.endpoints.len(), 1000);
         return;
     }
-    for (i, endpoint) in slice.endpoints.iter().enumerate() {
-        self::endpoint(e, endpoint, &slice.address_type, &list.index(i));
+    // An update may keep endpoints that are no longer valid, but only all of them.
+    let stored = e.old.as_ref().and_then(Object::get::<EndpointSlice>);
+    if stored.is_none_or(|old| old.endpoints != slice.endpoints) {
+        for (i, endpoint) in slice.endpoints.iter().enumerate() {
+            self::endpoint(e, endpoint, &slice.address_type, &list.index(i));
+        }
     }
     let list = Path::root("ports");
     if slice.ports.len() > 100 {
@@ -87,10 +91,13 @@ fn endpoint(e: &mut Errors, endpoint: &Endpoint, kind: &str, at: &Path) {
         let at = list.index(i);
         match kind {
             "IPv4" | "IPv6" => {
-                let Some(found) = ip::address(e, &at, address) else { continue };
-                if found.is_ipv4() != (kind == "IPv4") {
-                    let why = format!("must be an {kind} address");
-                    e.invalid(&at, address, &why);
+                let is_ipv4 = kind == "IPv4";
+                let check = if is_ipv4 { ip::address } else { ip::canonical_address };
+                if !check(e, &at, address) {
+                    continue;
+                }
+                if names::parse_ip(address).is_some_and(|ip| ip.is_ipv4() != is_ipv4) {
+                    e.invalid(&list, address, &format!("must be an {kind} address"));
                 }
                 ip::not_special(e, &at, address);
             }

@@ -130,6 +130,22 @@ fn driver(e: &mut Errors, driver: &CSIDriver) {
         let at = at.child("volumeLifecycleModes");
         e.one_of_if(&at, Some(mode), &["Ephemeral", "Persistent"]);
     }
+    if !e.is_strict() {
+        return;
+    }
+
+    if let Some(seconds) = spec.node_allocatable_update_period_seconds
+        && seconds < 10
+    {
+        let why = "must be greater than or equal to 10 seconds";
+        e.invalid(&at.child("nodeAllocatableUpdatePeriodSeconds"), &seconds, why);
+    }
+    if let Some(flag) = spec.service_account_token_in_secrets
+        && spec.token_requests.is_empty()
+    {
+        let why = "serviceAccountTokenInSecrets is set but no tokenRequests are specified";
+        e.invalid(&at.child("serviceAccountTokenInSecrets"), &flag, why);
+    }
 }
 
 fn node(e: &mut Errors, node: &CSINode) {

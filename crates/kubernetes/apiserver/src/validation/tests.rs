@@ -1,5 +1,7 @@
 //! Tests of validation errors and their messages.
 
+mod strict;
+
 use api::wire::Subresource;
 use api::{Decode, Json, KINDS, Object};
 use base::Instant;
@@ -28,6 +30,16 @@ fn object(text: &str) -> Object {
     object.edit().meta_mut().uid = "u".into();
     defaults::apply(&mut object);
     object
+}
+
+/// Like `object`, for YAML in which the `apiVersion` is optional.
+pub(super) fn from_yaml(text: &str) -> Object {
+    let mut json = manifest::parse(text).expect("YAML").remove(0).value;
+    if json.get("apiVersion").is_none() {
+        let version = version_of(json.get("kind").and_then(Json::as_str).expect("a kind"));
+        json.set("apiVersion", version.as_str());
+    }
+    object(&json.to_string())
 }
 
 fn told(errors: &[super::FieldError]) -> String {
@@ -316,21 +328,6 @@ fn crd_schemas_must_be_structural() {
 }
 
 #[test]
-fn warns_about_duplicate_port_names() {
-    let text = pod(
-        r#"{"containers":[{"name":"c","image":"i","ports":[{"name":"a","containerPort":1}]},{"name":"d","image":"i","ports":[{"name":"a","containerPort":2}]}]}"#,
-    );
-    let warnings = super::warnings(&object(&text), None);
-    assert_eq!(
-        warnings,
-        [
-            "spec.containers[1].ports[0]: duplicate port name \"a\" with spec.containers[0].ports[0], \
-          services and probes that select ports by name will use spec.containers[0].ports[0]"
-        ]
-    );
-}
-
-#[test]
 fn immutable_storage_and_network_fields_cannot_change() {
     let check = |kind: &str, old: &str, new: &str, expected: &str| {
         let of = |rest: &str| {
@@ -369,7 +366,7 @@ fn immutable_storage_and_network_fields_cannot_change() {
         "CSINode",
         &node("n", 1),
         &node("m", 1),
-        r#"CSINodeDriver: Invalid value: {"Name":"d","NodeID":"m","TopologyKeys":[],"Allocatable":{"Count":1}}: field is immutable"#,
+        r#"spec.drivers: Invalid value: {"Name":"d","NodeID":"m","TopologyKeys":[],"Allocatable":null}: field is immutable"#,
     );
 }
 

@@ -14,6 +14,7 @@ use crate::errors::{self, Refusal};
 use crate::object_fields;
 use crate::registry::{self, Row};
 use crate::stages::{Check, Stage};
+use crate::validation::warnings;
 use crate::{ApiServer, Write, admission, defaults, storage, validation};
 
 /// The longest prefix of a generated name; five random characters follow.
@@ -156,6 +157,9 @@ impl ApiServer {
         if has_status && row.resets_status {
             object_fields::clear_field(object, "status");
         }
+        if write.is_http {
+            write.warnings.extend(warnings::apparmor_annotations(object));
+        }
         (row.prepare_create)(object, &write.cx());
         Ok(())
     }
@@ -201,7 +205,7 @@ impl ApiServer {
         };
         self.conclude_validation(row, object, &field_errors)?;
         if write.is_http {
-            write.warnings.extend(validation::warnings(object, None));
+            write.warnings.extend(warnings::of_write(object, None, write.subresource));
         }
 
         let storable = self.check_storable(write, row, object);

@@ -14,6 +14,7 @@ use crate::errors::{self, Refusal};
 use crate::object_fields;
 use crate::registry::Row;
 use crate::stages::{Check, Stage};
+use crate::validation::warnings;
 use crate::{ApiServer, Write, admission, defaults, validation};
 
 impl ApiServer {
@@ -159,7 +160,7 @@ impl ApiServer {
         self.conclude_validation(row, new, &field_errors)?;
 
         if write.is_http {
-            write.warnings.extend(validation::warnings(new, Some(old)));
+            write.warnings.extend(warnings::of_write(new, Some(old), write.subresource));
         }
         self.usage.check(Some(old), new)?;
         let admitted = admission::validate_update(self, write, row, old, new);

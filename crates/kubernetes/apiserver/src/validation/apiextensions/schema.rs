@@ -333,7 +333,7 @@ fn rules(e: &mut Errors, schema: &JSONSchemaProps, at: &Path) {
 }
 
 /// Decodes a subschema that is stored as JSON.
-pub(super) fn sub_schema(json: &Json) -> Option<JSONSchemaProps> {
+pub fn sub_schema(json: &Json) -> Option<JSONSchemaProps> {
     if !json.is_object() {
         return None;
     }

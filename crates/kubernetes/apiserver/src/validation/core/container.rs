@@ -6,11 +6,12 @@
 
 use api::codec::Value;
 use api::core::v1::{
-    Container, ContainerPort, EphemeralContainer, PodSpec, VolumeDevice, VolumeMount,
+    Container, ContainerPort, EphemeralContainer, Pod, PodSpec, VolumeDevice, VolumeMount,
 };
 use api::{Decode, names};
 use base::{HashSet, Str};
 
+use super::template::template_of;
 use super::volume::{Volumes, no_backsteps, relative_path};
 use super::{env, probe, resources, security};
 use crate::validation::check::Errors;
@@ -67,7 +68,33 @@ pub fn init_containers(e: &mut Errors, spec: &PodSpec, volumes: &Volumes, list: 
             e.forbidden(&at.child(name), why);
         }
         resize_policy(e, container, spec, &at);
+        init_resize_policy(e, container, &at);
     }
+}
+
+/// An init container can't be restarted for a resize, unless the stored object has such a policy.
+fn init_resize_policy(e: &mut Errors, container: &Container, at: &Path) {
+    let stored = e.old.as_ref().and_then(|old| match old.get::<Pod>() {
+        Some(pod) => Some(&pod.spec.init_containers),
+        None => Some(&template_of(old)?.0.spec.init_containers),
+    });
+    if !e.is_strict() || stored.is_some_and(|stored| stored.iter().any(is_restarted_init)) {
+        return;
+    }
+
+    for (i, policy) in container.resize_policy.iter().enumerate() {
+        if policy.restart_policy == "RestartContainer" {
+            let why = "must not be set to 'RestartContainer' for non-sidecar initContainers";
+            let list = at.child("resizePolicy");
+            e.invalid(&list.index(i).child("restartPolicy"), &policy.restart_policy, why);
+        }
+    }
+}
+
+/// Returns whether an init container is no sidecar, but asks to be restarted for a resize.
+pub fn is_restarted_init(container: &Container) -> bool {
+    let mut policies = container.resize_policy.iter();
+    !container.is_sidecar() && policies.any(|policy| policy.restart_policy == "RestartContainer")
 }
 
 /// Validates ephemeral containers.
@@ -94,6 +121,8 @@ pub fn ephemeral_containers(e: &mut Errors, spec: &PodSpec, volumes: &Volumes, l
             ("lifecycle", ephemeral.lifecycle.is_some()),
             ("resources", !ephemeral.resources.is_zero()),
             ("resizePolicy", !ephemeral.resize_policy.is_empty()),
+            ("restartPolicy", e.is_strict() && ephemeral.restart_policy.is_some()),
+            ("restartPolicyRules", e.is_strict() && !ephemeral.restart_policy_rules.is_empty()),
         ];
         for (name, _) in not_allowed.into_iter().filter(|(_, set)| *set) {
             e.forbidden(&at.child(name), "cannot be set for an Ephemeral Container");
@@ -113,7 +142,7 @@ pub fn ephemeral_containers(e: &mut Errors, spec: &PodSpec, volumes: &Volumes, l
 }
 
 /// Converts an ephemeral container to a Container, which has the same fields.
-fn as_container(ephemeral: &EphemeralContainer) -> Container {
+pub fn as_container(ephemeral: &EphemeralContainer) -> Container {
     let mut container = Container::default();
     container.take(ephemeral.to_json(), &mut Decode::new());
     container
@@ -299,9 +328,9 @@ fn devices(
 fn resize_policy(e: &mut Errors, container: &Container, spec: &PodSpec, at: &Path) {
     let at = at.child("resizePolicy");
     let mut seen = HashSet::default();
-    for policy in container.resize_policy.iter() {
+    for (i, policy) in container.resize_policy.iter().enumerate() {
         if !seen.insert(&policy.resource_name) {
-            e.duplicate(&at, &policy.resource_name);
+            e.duplicate(&at.index(i), &policy.resource_name);
         }
         match policy.resource_name.as_str() {
             "cpu" | "memory" => {}
@@ -314,7 +343,7 @@ fn resize_policy(e: &mut Errors, container: &Container, spec: &PodSpec, at: &Pat
             other => e.unsupported(&at, other, &["NotRequired", "RestartContainer"]),
         }
         if spec.restart_policy == "Never" && policy.restart_policy != "NotRequired" {
-            let why = "must be 'NotRequired' when `restartPolicy` is 'Never'";
+            let why = "must be 'NotRequired' when pod `restartPolicy` is 'Never'";
             e.invalid(&at, &policy.restart_policy, why);
         }
     }

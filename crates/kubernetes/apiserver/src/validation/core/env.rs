@@ -7,7 +7,7 @@
 use api::core::v1::{EnvFromSource, EnvVar, ObjectFieldSelector, PodSpec, ResourceFieldSelector};
 use api::names;
 
-use super::volume::local_path;
+use super::volume::backsteps;
 use crate::validation::check::Errors;
 use crate::validation::path::Path;
 
@@ -91,6 +91,11 @@ fn value_from(e: &mut Errors, var: &EnvVar, at: &Path) {
     if let Some(key) = &from.file_key_ref {
         sources += 1;
         let at = at.child("fileKeyRef");
+        if key.key.is_empty() {
+            e.required(&at.child("key"), "");
+        } else {
+            e.complaints(&at.child("key"), &key.key, names::env_var_name(&key.key));
+        }
         if key.volume_name.is_empty() {
             e.required(&at.child("volumeName"), "");
         } else {
@@ -99,12 +104,7 @@ fn value_from(e: &mut Errors, var: &EnvVar, at: &Path) {
         if key.path.is_empty() {
             e.required(&at.child("path"), "");
         } else {
-            local_path(e, &key.path, &at.child("path"));
-        }
-        if key.key.is_empty() {
-            e.required(&at.child("key"), "");
-        } else {
-            e.complaints(&at.child("key"), &key.key, names::env_var_name(&key.key));
+            backsteps(e, &key.path, &at.child("path"));
         }
     }
     if sources == 0 {

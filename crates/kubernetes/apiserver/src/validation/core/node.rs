@@ -5,8 +5,9 @@
 //! Known deviations: none.
 
 use api::core::v1::{Node, Taint};
-use api::names;
-use base::HashSet;
+use api::selector::quote;
+use api::{Object, names};
+use base::{HashSet, Str};
 
 use super::{resources, scheduling};
 use crate::validation::check::Errors;
@@ -40,6 +41,47 @@ pub fn status(e: &mut Errors, node: &Node) {
             e.duplicate(&at.index(i), &crate::validation::check::json(address));
         }
     }
+
+    // Every heartbeat repeats the list.
+    let features = &node.status.declared_features;
+    let stored = e.old.as_ref().and_then(Object::get::<Node>);
+    if e.is_strict() && stored.is_none_or(|old| old.status.declared_features != *features) {
+        declared_features(e, features, &at.child("declaredFeatures"));
+    }
+}
+
+fn declared_features(e: &mut Errors, features: &[Str], list: &Path) {
+    const LENGTH_MAX: usize = 253;
+
+    for (i, feature) in features.iter().enumerate() {
+        let prefix = format!("invalid feature name {}", quote(feature));
+        if feature.len() > LENGTH_MAX {
+            let why = format!("{prefix}: must be no more than {LENGTH_MAX} characters");
+            e.invalid(&list.index(i), feature, &why);
+        } else if !is_feature_name(feature) {
+            let why = format!(
+                "{prefix}: must start with an UpperCamelCase segment, with subsequent segments \
+                 separated by '/' (e.g., MyFeature or MyFeature/mySubFeature), and contain only \
+                 alphanumeric characters and slashes"
+            );
+            e.invalid(&list.index(i), feature, &why);
+        }
+
+        let Some(next) = features.get(i + 1) else { continue };
+        if next == feature {
+            e.duplicate(&list.index(i + 1), next);
+        } else if next < feature {
+            e.invalid(&list.index(i + 1), next, "list must be sorted alphabetically");
+        }
+    }
+}
+
+fn is_feature_name(name: &str) -> bool {
+    let is_segment = |segment: &str| {
+        segment.starts_with(|first: char| first.is_ascii_alphabetic())
+            && segment.bytes().all(|byte| byte.is_ascii_alphanumeric())
+    };
+    name.starts_with(|first: char| first.is_ascii_uppercase()) && name.split('/').all(is_segment)
 }
 
 fn taints(e: &mut Errors, taints: &[Taint], list: &Path) {

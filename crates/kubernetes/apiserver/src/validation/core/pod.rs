@@ -12,11 +12,10 @@ use api::names;
 use base::HashSet;
 
 use super::{container, env, resources, scheduling, security, volume};
+use crate::registry::pod::APPARMOR;
 use crate::validation::check::Errors;
 use crate::validation::ip;
 use crate::validation::path::Path;
-
-const APPARMOR: &str = "container.apparmor.security.beta.kubernetes.io/";
 
 /// Validates a Pod, excluding its metadata.
 pub fn pod(e: &mut Errors, pod: &Pod) {
@@ -301,14 +300,14 @@ fn names_of(e: &mut Errors, spec: &PodSpec, at: &Path) {
 fn hostname_override(e: &mut Errors, spec: &PodSpec, at: &Path) {
     let Some(name) = &spec.hostname_override else { return };
     let at = at.child("hostnameOverride");
-    e.subdomain(&at, name);
-    if name.len() > 64 {
-        e.too_long(&at, 64);
+    if spec.set_hostname_as_fqdn == Some(true) {
+        e.forbidden(&at, "may not be specified when setHostnameAsFQDN is true");
     }
     if spec.host_network {
         e.forbidden(&at, "may not be specified when hostNetwork is true");
     }
-    if spec.set_hostname_as_fqdn == Some(true) {
-        e.forbidden(&at, "may not be specified when setHostnameAsFQDN is true");
+    if name.len() > 64 {
+        e.too_long(&at, 64);
     }
+    e.subdomain(&at, name);
 }

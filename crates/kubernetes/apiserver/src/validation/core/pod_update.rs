@@ -10,6 +10,7 @@ use api::core::v1::{Container, Pod, PodSpec, ResourceRequirements};
 use api::wire::Subresource;
 use base::{List, Str};
 
+use super::container::is_restarted_init;
 use crate::validation::check::{Errors, Raw, json};
 use crate::validation::path::Path;
 use api::qos;
@@ -261,30 +262,57 @@ fn resize(e: &mut Errors, new: &Pod, old: &Pod, at: &Path) {
         return;
     }
 
+    only_cpu_and_memory(e, spec, was, at);
+}
+
+fn only_cpu_and_memory(e: &mut Errors, spec: &PodSpec, was: &PodSpec, at: &Path) {
+    let errors_before = e.len();
     let mut masked = spec.clone();
-    for (list, before) in [
-        (&mut masked.containers, &was.containers),
-        (&mut masked.init_containers, &was.init_containers),
-    ] {
-        for (container, before) in list.iter_mut().zip(before.iter()) {
-            for name in ["cpu", "memory"] {
-                for (now, before) in [
-                    (&mut container.resources.limits, &before.resources.limits),
-                    (&mut container.resources.requests, &before.resources.requests),
-                ] {
-                    match before.get(name) {
-                        Some(amount) => drop(now.insert(name, amount.clone())),
-                        None => drop(now.remove(name)),
-                    }
-                }
-            }
-            container.resize_policy = before.resize_policy.clone();
-        }
+
+    let stored = was.resources.as_deref().cloned().unwrap_or_default();
+    let mut resources = spec.resources.as_deref().cloned().unwrap_or_default();
+    keep_cpu_and_memory(&mut resources, &stored);
+    if resources != stored && e.is_strict() {
+        e.forbidden(at, "only cpu and memory resources are mutable at pod-level");
     }
     masked.resources = was.resources.clone();
-    if masked != *was {
-        let why =
-            format!("only cpu and memory resources are mutable\n{}", changed_fields(&masked, was));
-        e.forbidden(at, &why);
+
+    let containers = masked.containers.iter_mut().zip(was.containers.iter());
+    let init_containers = masked.init_containers.iter_mut().zip(was.init_containers.iter());
+    for (container, before) in containers.chain(init_containers) {
+        keep_cpu_and_memory(&mut container.resources, &before.resources);
+        container.resize_policy = before.resize_policy.clone();
+    }
+
+    let list = at.child("initContainers");
+    for (i, (resized, before)) in spec.init_containers.iter().zip(&was.init_containers).enumerate()
+    {
+        if masked.init_containers[i] != *before {
+            let why = "only cpu and memory resources for init or sidecar containers are mutable";
+            e.forbidden(&list.index(i), why);
+        }
+        if resized != before && is_restarted_init(before) && e.is_strict() {
+            let why = "non-sidecar init containers with a resize policy of RestartContainer cannot \
+                       be resized";
+            e.forbidden(&list.index(i), why);
+        }
+    }
+
+    if e.len() == errors_before && masked != *was {
+        e.forbidden(at, "only cpu and memory resources are mutable");
+    }
+}
+
+/// Undoes the changes to CPU and memory, so that only the others remain.
+fn keep_cpu_and_memory(resources: &mut ResourceRequirements, was: &ResourceRequirements) {
+    for (amounts, before) in
+        [(&mut resources.limits, &was.limits), (&mut resources.requests, &was.requests)]
+    {
+        for name in ["cpu", "memory"] {
+            match before.get(name) {
+                Some(amount) => drop(amounts.insert(name, amount.clone())),
+                None => drop(amounts.remove(name)),
+            }
+        }
     }
 }

@@ -2,8 +2,11 @@
 //!
 //! Follows `ValidateService` and `ValidateEndpoints`.
 //!
-//! Known deviations: none.
+//! Known deviations:
+//! - The annotation with a load balancer's source ranges isn't checked in an update that leaves the
+//!   spec unchanged.
 
+use api::Object;
 use api::core::v1::{EndpointAddress, EndpointPort, Endpoints, Service, ServicePort, ServiceSpec};
 use base::HashSet;
 
@@ -14,6 +17,7 @@ use crate::validation::path::Path;
 const TYPES: &[&str] = &["ClusterIP", "ExternalName", "LoadBalancer", "NodePort"];
 const PROTOCOLS: &[&str] = &["SCTP", "TCP", "UDP"];
 const KUBELET_PORT: i32 = 10_250;
+const SOURCE_RANGES: &str = "service.beta.kubernetes.io/load-balancer-source-ranges";
 
 /// Returns whether the Service is headless.
 pub fn is_headless(spec: &ServiceSpec) -> bool {
@@ -23,6 +27,8 @@ pub fn is_headless(spec: &ServiceSpec) -> bool {
 /// Validates a Service, excluding its metadata.
 pub fn service(e: &mut Errors, service: &Service) {
     let (spec, at) = (&service.spec, Path::root("spec"));
+    // An update may keep addresses that are no longer valid.
+    let old = e.old.as_ref().and_then(Object::get::<Service>).cloned().unwrap_or_default();
     let headless = is_headless(spec);
     if spec.ports.is_empty() && !headless && spec.type_ != "ExternalName" {
         e.required(&at.child("ports"), "");
@@ -44,15 +50,16 @@ pub fn service(e: &mut Errors, service: &Service) {
     }
     e.labels(&at.child("selector"), &spec.selector);
     affinity(e, spec, &at);
-    addresses(e, service, &at);
+    addresses(e, spec, &old.spec, &at);
     for (i, address) in spec.external_ips.iter().enumerate() {
         let at = at.child("externalIPs");
-        if ip::address(e, &at.index(i), address).is_some() {
+        if old.spec.external_ips.contains(address) || ip::address(e, &at.index(i), address) {
             ip::not_special(e, &at.index(i), address);
         }
     }
     e.one_of(&at.child("type"), &spec.type_, TYPES);
     ports_once(e, spec, &ports);
+    source_ranges(e, service, &old, &at);
     outside(e, spec, &at);
 }
 
@@ -134,8 +141,7 @@ fn affinity(e: &mut Errors, spec: &ServiceSpec, at: &Path) {
 }
 
 /// Validates cluster IPs and IP families.
-fn addresses(e: &mut Errors, service: &Service, at: &Path) {
-    let spec = &service.spec;
+fn addresses(e: &mut Errors, spec: &ServiceSpec, old: &ServiceSpec, at: &Path) {
     if spec.type_ == "ExternalName" {
         return;
     }
@@ -168,7 +174,7 @@ fn addresses(e: &mut Errors, service: &Service, at: &Path) {
                 let why = "must specify a valid IP address";
                 e.invalid(&list.index(i), address, why);
             }
-        } else {
+        } else if !old.cluster_ips.contains(address) {
             ip::address(e, &list.index(i), address);
         }
     }
@@ -217,18 +223,43 @@ fn ports_once(e: &mut Errors, spec: &ServiceSpec, list: &Path) {
     }
 }
 
-/// Validates the fields for external traffic.
-fn outside(e: &mut Errors, spec: &ServiceSpec, at: &Path) {
-    let balanced = spec.type_ == "LoadBalancer";
-    let ranges = at.child("loadBalancerSourceRanges");
-    if !spec.load_balancer_source_ranges.is_empty() {
-        if !balanced {
-            e.forbidden(&ranges, "may only be used when `type` is 'LoadBalancer'");
+/// Validates a load balancer's allowed clients, from the field or else from the annotation.
+fn source_ranges(e: &mut Errors, service: &Service, old: &Service, at: &Path) {
+    const ONLY_BALANCED: &str = "may only be used when `type` is 'LoadBalancer'";
+    let is_balanced = service.spec.type_ == "LoadBalancer";
+    let ranges = &service.spec.load_balancer_source_ranges;
+
+    if !ranges.is_empty() {
+        // Upstream's path has this capital letter.
+        let list = at.child("LoadBalancerSourceRanges");
+        if !is_balanced {
+            e.forbidden(&list, ONLY_BALANCED);
         }
-        for (i, range) in spec.load_balancer_source_ranges.iter().enumerate() {
-            ip::range(e, &ranges.index(i), range.trim());
+        let stored = &old.spec.load_balancer_source_ranges;
+        for (i, range) in ranges.iter().map(|range| range.trim()).enumerate() {
+            if !stored.iter().any(|stored| stored.trim() == range) {
+                ip::range(e, &list.index(i), range);
+            }
+        }
+    } else if let Some(text) = service.metadata.annotations.text(SOURCE_RANGES)
+        && e.is_strict()
+    {
+        let annotations = Path::root("metadata.annotations");
+        let at = annotations.key(SOURCE_RANGES);
+        if !is_balanced {
+            e.forbidden(&at, ONLY_BALANCED);
+        }
+        if !text.trim().is_empty() && old.metadata.annotations.text(SOURCE_RANGES) != Some(text) {
+            for range in text.split(',') {
+                ip::range(e, &at, range.trim());
+            }
         }
     }
+}
+
+/// Validates the other fields for external traffic.
+fn outside(e: &mut Errors, spec: &ServiceSpec, at: &Path) {
+    let balanced = spec.type_ == "LoadBalancer";
     if spec.allocate_load_balancer_node_ports.is_some() && !balanced {
         let why = "may only be used when `type` is 'LoadBalancer'";
         e.forbidden(&at.child("allocateLoadBalancerNodePorts"), why);
@@ -302,15 +333,14 @@ pub fn endpoints(e: &mut Errors, endpoints: &Endpoints) {
 }
 
 fn endpoint(e: &mut Errors, address: &EndpointAddress, at: &Path) {
-    if ip::address(e, &at.child("ip"), &address.ip).is_some() {
-        ip::not_special(e, &at.child("ip"), &address.ip);
-    }
+    ip::address(e, &at.child("ip"), &address.ip);
     if !address.hostname.is_empty() {
         e.label_name(&at.child("hostname"), &address.hostname);
     }
     if let Some(node) = &address.node_name {
         e.subdomain(&at.child("nodeName"), node);
     }
+    ip::not_special(e, &at.child("ip"), &address.ip);
 }
 
 fn endpoint_port(e: &mut Errors, port: &EndpointPort, named: bool, at: &Path) {

@@ -4,8 +4,11 @@
 //!
 //! Known deviations: none.
 
+use api::Object;
+use api::apps::v1::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
+use api::batch::v1::{CronJob, Job};
 use api::codec::{Map, Value};
-use api::core::v1::{PodTemplateSpec, ReplicationController};
+use api::core::v1::{PodTemplate, PodTemplateSpec, ReplicationController};
 use api::meta::v1::LabelSelector;
 use api::selector::Selector;
 use base::Str;
@@ -88,4 +91,27 @@ pub fn replication_controller(e: &mut Errors, controller: &ReplicationController
     );
     pod_template(e, &spec.template, &template);
     runs_always(e, &spec.template, "ReplicationController", &template);
+}
+
+/// Returns an object's Pod template, and the prefix of its fields' paths.
+pub fn template_of(object: &Object) -> Option<(&PodTemplateSpec, &'static str)> {
+    const IN_SPEC: &str = "spec.template.";
+
+    if let Some(deployment) = object.get::<Deployment>() {
+        Some((&deployment.spec.template, IN_SPEC))
+    } else if let Some(set) = object.get::<ReplicaSet>() {
+        Some((&set.spec.template, IN_SPEC))
+    } else if let Some(set) = object.get::<StatefulSet>() {
+        Some((&set.spec.template, IN_SPEC))
+    } else if let Some(set) = object.get::<DaemonSet>() {
+        Some((&set.spec.template, IN_SPEC))
+    } else if let Some(controller) = object.get::<ReplicationController>() {
+        Some((&controller.spec.template, IN_SPEC))
+    } else if let Some(job) = object.get::<Job>() {
+        Some((&job.spec.template, IN_SPEC))
+    } else if let Some(cron_job) = object.get::<CronJob>() {
+        Some((&cron_job.spec.job_template.spec.template, "spec.jobTemplate.spec.template."))
+    } else {
+        Some((&object.get::<PodTemplate>()?.template, "template."))
+    }
 }

@@ -39,7 +39,7 @@ pub fn volumes<'a>(
     for (i, volume) in volumes.iter().enumerate() {
         let at = list.index(i);
         let before = e.len();
-        sources(e, volume, &at);
+        sources(e, volume, meta.is_some(), &at);
         if volume.name.is_empty() {
             e.required(&at.child("name"), "");
         } else {
@@ -86,7 +86,7 @@ impl Count {
     }
 }
 
-fn sources(e: &mut Errors, volume: &Volume, at: &Path) {
+fn sources(e: &mut Errors, volume: &Volume, is_pod: bool, at: &Path) {
     let mut count = Count::new();
     if let Some(dir) = &volume.empty_dir
         && count.is_first(e, &at.child("emptyDir"))
@@ -167,7 +167,8 @@ fn sources(e: &mut Errors, volume: &Volume, at: &Path) {
         && count.is_first(e, &at.child("image"))
     {
         let at = at.child("image");
-        if image.reference.is_empty() {
+        // Admission may fill in the reference that a template leaves out.
+        if is_pod && image.reference.is_empty() {
             e.required(&at.child("reference"), "");
         }
         let policies = ["Always", "IfNotPresent", "Never"];

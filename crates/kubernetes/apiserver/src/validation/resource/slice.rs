@@ -6,7 +6,7 @@ use api::resource::v1::*;
 use super::super::check::{Errors, Raw, json};
 use super::super::core::scheduling;
 use super::super::path::Path;
-use super::{EFFECTS, device_name, each, pool_name, volume};
+use super::{EFFECTS, bindings, capacity, device_name, each, pool_name, volume};
 
 const VALUE_MAX: usize = 64;
 const ENTRIES_MAX: usize = 32;
@@ -130,8 +130,12 @@ fn device(e: &mut Errors, device: &Device, apart: bool, at: &Path) {
     for (name, capacity) in device.capacity.iter() {
         let at = list.key(name);
         device_name(e, name, &at);
-        if capacity.request_policy.is_some() && device.allow_multiple_allocations != Some(true) {
-            e.forbidden(&at.child("requestPolicy"), "allowMultipleAllocations must be true");
+        let Some(policy) = &capacity.request_policy else { continue };
+        let at = at.child("requestPolicy");
+        if device.allow_multiple_allocations != Some(true) {
+            e.forbidden(&at, "allowMultipleAllocations must be true");
+        } else if e.is_strict() {
+            capacity::policy(e, policy, &capacity.value, &at);
         }
     }
     each(
@@ -158,6 +162,7 @@ fn device(e: &mut Errors, device: &Device, apart: bool, at: &Path) {
         },
     );
     device_node_selection(e, device, apart, at);
+    bindings(e, &device.binding_conditions, &device.binding_failure_conditions, at);
 }
 
 /// Checks that a device selects nodes only if its slice sets `perDeviceNodeSelection`.
