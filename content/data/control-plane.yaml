@@ -61,7 +61,7 @@ metadata:
 spec:
   containers:
   - name: kube-apiserver
-    image: registry.k8s.io/kube-apiserver:v1.36.2
+    image: registry.k8s.io/kube-apiserver:KUBERNETES_VERSION
     imagePullPolicy: IfNotPresent
     command:
     - kube-apiserver
@@ -106,7 +106,7 @@ metadata:
 spec:
   containers:
   - name: kube-controller-manager
-    image: registry.k8s.io/kube-controller-manager:v1.36.2
+    image: registry.k8s.io/kube-controller-manager:KUBERNETES_VERSION
     imagePullPolicy: IfNotPresent
     command:
     - kube-controller-manager
@@ -145,7 +145,7 @@ metadata:
 spec:
   containers:
   - name: kube-scheduler
-    image: registry.k8s.io/kube-scheduler:v1.36.2
+    image: registry.k8s.io/kube-scheduler:KUBERNETES_VERSION
     imagePullPolicy: IfNotPresent
     command:
     - kube-scheduler

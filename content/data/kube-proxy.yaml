@@ -42,7 +42,7 @@ spec:
       - {operator: Exists}
       containers:
       - name: kube-proxy
-        image: registry.k8s.io/kube-proxy:v1.36.2
+        image: registry.k8s.io/kube-proxy:KUBERNETES_VERSION
         command: [/usr/local/bin/kube-proxy, --config=/var/lib/kube-proxy/config.conf, --hostname-override=$(NODE_NAME)]
         env:
         - name: NODE_NAME

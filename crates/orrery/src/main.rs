@@ -26,12 +26,18 @@ use std::process::ExitCode;
 use anyhow::Result;
 use clap::{Parser, Subcommand};
 
-/// A Kubernetes v1.36 simulator. Serve its API to kubectl, run scenarios and validate lessons.
 #[derive(Parser)]
-#[command(name = "orrery", version = version::VERSION)]
+#[command(name = "orrery", version = version::VERSION, about = about())]
 struct Cli {
     #[command(subcommand)]
     command: Command,
+}
+
+fn about() -> String {
+    format!(
+        "A Kubernetes {} simulator. Serve its API to kubectl, run scenarios and validate lessons",
+        api::version::SHORT
+    )
 }
 
 #[derive(Subcommand)]

@@ -109,7 +109,10 @@ struct Rendering {
 }
 
 fn render(command: &mut Command, case: &Case) -> Result<Rendering> {
-    command.args(["template", "demo"]).args(&case.args).args(["--kube-version", "1.36.0"]);
+    command
+        .args(["template", "demo"])
+        .args(&case.args)
+        .args(["--kube-version", crate::kubernetes::FULL]);
     let start = Instant::now();
     let ran = command.output().with_context(|| format!("running {:?}", command.get_program()))?;
     let text = |bytes| String::from_utf8_lossy(bytes).into_owned();

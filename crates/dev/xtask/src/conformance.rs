@@ -159,7 +159,9 @@ impl Options {
             }
         }
 
-        options.suite = suite.context("missing --suite PATH, the e2e.test of Kubernetes v1.36")?;
+        options.suite = suite.with_context(|| {
+            format!("missing --suite PATH, the e2e.test of Kubernetes {}", crate::kubernetes::SHORT)
+        })?;
         ensure!(options.groups > 0, "--groups must be at least 1");
         ensure!(options.minutes_max > 0, "--minutes must be at least 1");
         ensure!(process::find(&["kubectl"]).is_some(), "the suite needs kubectl on PATH");

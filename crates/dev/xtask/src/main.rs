@@ -10,6 +10,8 @@ mod compiler;
 mod conformance;
 mod fuzz;
 mod golden;
+#[path = "../../../model/api/src/version.rs"]
+mod kubernetes;
 mod licenses;
 mod lint;
 mod native;
@@ -193,7 +195,7 @@ const COMMANDS: &[Command] = &[
         options: "--suite PATH [--only TEXT]… [--tests FILE] [--orrery FILE] [--groups N] [--minutes N] [--no-repeat] [--out DIR] [--update]",
         about: "run Kubernetes' conformance suite against `orrery serve`",
         details: &[
-            ("--suite PATH", "the e2e.test of Kubernetes v1.36"),
+            ("--suite PATH", "the e2e.test of the simulated Kubernetes version"),
             ("--only TEXT", "run only the tests whose names contain TEXT; can be repeated"),
             (
                 "--tests FILE",
@@ -258,13 +260,14 @@ const COMMANDS: &[Command] = &[
     },
     Command {
         name: "codegen",
-        options: "OPENAPI_JSON [--out DIR]",
+        options: "[OPENAPI_JSON [--pin]] [--out DIR]",
         about: "generate the API types and schema tables from an OpenAPI v2 document",
         details: &[
-            ("OPENAPI_JSON", "the output of `kubectl get --raw /openapi/v2`"),
+            ("OPENAPI_JSON", "use this document instead of the pinned one"),
+            ("--pin", "also replace the pinned document with an extract of this one"),
             ("--out DIR", "write to DIR instead of the `api` crate"),
         ],
-        run: run_codegen,
+        run: codegen::run,
     },
     Command {
         name: "protobuf",
@@ -346,22 +349,6 @@ impl Command {
 fn two_columns(rows: &[(&str, &str)]) -> String {
     let width = rows.iter().map(|(term, _)| term.chars().count()).max().unwrap_or(0);
     rows.iter().map(|(term, description)| format!("  {term:width$}  {description}\n")).collect()
-}
-
-fn run_codegen(mut args: lexopt::Parser) -> Result<()> {
-    let mut document = None;
-    let mut out = process::root().join("crates/model/api/src/generated");
-    while let Some(arg) = args.next()? {
-        match arg {
-            Long("out") => out = args.value()?.into(),
-            Value(path) if document.is_none() => document = Some(path),
-            other => return Err(other.unexpected().into()),
-        }
-    }
-    let Some(document) = document else {
-        bail!("missing OPENAPI_JSON; get one with `kubectl get --raw /openapi/v2`")
-    };
-    codegen::run(document.as_ref(), &out)
 }
 
 #[cfg(test)]

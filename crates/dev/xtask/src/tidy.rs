@@ -4,6 +4,7 @@ mod files;
 mod layers;
 mod predicates;
 mod sources;
+mod version;
 
 use anyhow::{Result, bail};
 
@@ -37,6 +38,7 @@ pub fn check(paths: Option<Vec<String>>) -> Result<()> {
         count += 1;
         let Ok(text) = String::from_utf8(content) else { continue }; // an image
         problems.extend(files::check(&path, &text));
+        problems.extend(version::check(&path, &text));
         if path.ends_with(".rs") {
             problems.extend(sources::check(&path, &text));
             problems.extend(predicates::check(&path, &text));

@@ -108,7 +108,7 @@ impl NodeConfig {
             arch: base::lit!("amd64"),
             os_image: base::lit!("Debian GNU/Linux 12 (bookworm)"),
             kernel: base::lit!("6.1.0-generic"),
-            kubelet_version: base::lit!("v1.36.2"),
+            kubelet_version: base::intern(api::version::FULL),
             runtime_version: base::lit!("containerd://2.1.4"),
             cluster_dns: vec!["10.96.0.10".parse().expect("a constant address")],
             ignored_settings: Vec::new(),

@@ -34,7 +34,8 @@ impl Default for Capabilities {
         for (group, versions) in BUILT_IN.split(',').filter_map(|entry| entry.split_once(' ')) {
             api_versions.extend(versions.split(' ').map(|name| format!("{group}/{name}").into()));
         }
-        Capabilities { kube_version: "v1.36.0".into(), api_versions }
+        // Helm knows only the minor version of its client library.
+        Capabilities { kube_version: format!("{}.0", api::version::SHORT), api_versions }
     }
 }
 

@@ -42,6 +42,7 @@ mod service;
 pub mod time;
 pub mod unread;
 pub mod usage;
+pub mod version;
 pub mod volume_fit;
 pub mod well_known;
 pub mod wire;

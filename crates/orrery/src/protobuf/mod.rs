@@ -7,7 +7,7 @@
 //! Known deviations:
 //! - Responses are JSON, which all of these clients accept. The exception is the OpenAPI document
 //!   ([`openapi`]).
-//! - Seven fields added in v1.36 have no number here and are dropped. `cargo xtask protobuf` lists
+//! - Ten fields added in v1.36 have no number here and are dropped. `cargo xtask protobuf` lists
 //!   them.
 
 pub mod openapi;

@@ -131,7 +131,7 @@ impl Host {
         self.lecture.enter(&run, &mut self.views, &mut self.out);
 
         self.out.push(Message::Ready {
-            version: "v1.36".into(),
+            version: api::version::SHORT.into(),
             seed: run.seed.to_string(),
             lessons: catalog::cards(),
             show: run.show.clone(),

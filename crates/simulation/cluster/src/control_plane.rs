@@ -96,7 +96,7 @@ impl Cluster {
             }
         }
         self.create_etcd_directory(pid);
-        self.run(&crate::Command::Apply(assets::text("kube-proxy.yaml").into()));
+        self.run(&crate::Command::Apply(with_version("kube-proxy.yaml").into()));
     }
 
     /// Records that the components keep running although their node has lost power.
@@ -182,8 +182,13 @@ impl Cluster {
 fn manifests() -> impl Iterator<Item = (&'static str, &'static str)> {
     static ALL: OnceLock<String> = OnceLock::new();
     let text = ALL
-        .get_or_init(|| assets::text(MANIFESTS).replace("ADDRESS", apiserver::bootstrap::ADDRESS));
+        .get_or_init(|| with_version(MANIFESTS).replace("ADDRESS", apiserver::bootstrap::ADDRESS));
     STATIC_PODS.iter().flat_map(|(_, names)| names.iter().copied()).zip(text.split("---\n"))
+}
+
+/// Returns a data file with the simulated version as the tag of its images.
+fn with_version(name: &str) -> String {
+    assets::text(name).replace("KUBERNETES_VERSION", api::version::FULL)
 }
 
 pub(crate) fn file(name: &str) -> String {

@@ -47,7 +47,6 @@ pub const EMITTED: &[&str] = &[
     "ResourceFieldSelector.divisor",
     "TokenReviewStatus.user",
     "Event.source",
-    "VolumeClaimTemplate.metadata",
     "Event.deprecatedSource",
     "CustomResourceDefinitionStatus.acceptedNames",
     "ResourceClaimSpec.devices",

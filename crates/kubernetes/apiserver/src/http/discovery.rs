@@ -1,6 +1,7 @@
 //! API discovery: lists the served groups, versions and resources.
 
 use api::Json;
+use api::version::MINOR;
 use api::wire::Subresource;
 
 use super::{Content, HttpRequest, connect, negotiate};
@@ -62,12 +63,12 @@ fn object(fields: Vec<(&str, Json)>) -> Json {
 pub(super) fn version() -> Content {
     Content::Json(object(vec![
         ("major", "1".into()),
-        ("minor", "36".into()),
+        ("minor", MINOR.to_string().into()),
         ("emulationMajor", "1".into()),
-        ("emulationMinor", "36".into()),
+        ("emulationMinor", MINOR.to_string().into()),
         ("minCompatibilityMajor", "1".into()),
-        ("minCompatibilityMinor", "35".into()),
-        ("gitVersion", "v1.36.2".into()),
+        ("minCompatibilityMinor", (MINOR - 1).to_string().into()),
+        ("gitVersion", api::version::FULL.into()),
         ("gitCommit", "0000000000000000000000000000000000000000".into()),
         ("gitTreeState", "clean".into()),
         ("buildDate", "2026-01-01T00:00:00Z".into()),

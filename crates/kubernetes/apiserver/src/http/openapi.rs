@@ -70,7 +70,7 @@ pub(super) fn digest(content: &[u8]) -> String {
 }
 
 fn info() -> Json {
-    object(vec![("title", "Kubernetes".into()), ("version", "v1.36.2".into())])
+    object(vec![("title", "Kubernetes".into()), ("version", api::version::FULL.into())])
 }
 
 fn version2(server: &ApiServer) -> Json {

@@ -8,6 +8,8 @@
 //! - A redirect counts as a success without being followed if it changes the port or the scheme, or
 //!   if the probe sets `host`, is passed on to another server or is answered by guest code.
 
+use std::sync::LazyLock;
+
 use api::core::v1::{Container, HTTPGetAction, Probe};
 use api::evidence::ProbeFailure;
 use api::int_or_string::IntOrString;
@@ -21,6 +23,9 @@ use runtime::probe::Kind;
 
 use super::{ProbeError, ProbeResult};
 use crate::kubelet::Kubelet;
+
+static USER_AGENT: LazyLock<base::Str> =
+    LazyLock::new(|| format!("kube-probe/1.{}", api::version::MINOR).into());
 
 /// The most redirects that a probe follows.
 const REDIRECTS_MAX: usize = 10;
@@ -392,7 +397,7 @@ fn request(http: &HTTPGetAction, host: &str) -> HttpRequest {
     };
     let mut request = HttpRequest::get(host, path);
     request.tls = http.scheme == "HTTPS";
-    request.headers.push((base::lit!("User-Agent"), base::lit!("kube-probe/1.36")));
+    request.headers.push((base::lit!("User-Agent"), USER_AGENT.clone()));
 
     for header in &http.http_headers {
         if header.name.eq_ignore_ascii_case("host") {

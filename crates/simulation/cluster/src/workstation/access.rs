@@ -192,7 +192,7 @@ pub(crate) fn with_kubectl_headers(
     request: HttpRequest,
     headers: kubectl::Headers<'_>,
 ) -> HttpRequest {
-    let request = request.header("user-agent", "kubectl/v1.36.2");
+    let request = request.header("user-agent", &format!("kubectl/{}", api::version::FULL));
     headers.iter().fold(request, |request, (name, value)| request.header(name, value))
 }
 

@@ -91,14 +91,14 @@ fn completion(_: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 }
 
 /// The kubectl version that this crate simulates.
-const CLIENT: &str = "v1.36.2";
+const CLIENT: &str = api::version::FULL;
 const KUSTOMIZE: &str = "v5.8.1";
 
 fn version(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let client = crate::json_ext::object([
         ("gitVersion", CLIENT.into()),
         ("major", "1".into()),
-        ("minor", "36".into()),
+        ("minor", api::version::MINOR.to_string().into()),
     ]);
     let server = if args.is("client") { None } else { Some(cx.get("/version")?) };
 

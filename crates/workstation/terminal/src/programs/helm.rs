@@ -217,7 +217,10 @@ fn version(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         true => print(cx, &format!("{version}\n")),
         false => print(
             cx,
-            &format!("version.BuildInfo{{Version:{version:?}, KubeClientVersion:\"v1.36\"}}\n"),
+            &format!(
+                "version.BuildInfo{{Version:{version:?}, KubeClientVersion:{:?}}}\n",
+                api::version::SHORT
+            ),
         ),
     }
 }
