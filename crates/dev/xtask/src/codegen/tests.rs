@@ -73,12 +73,12 @@ fn every_table_has_the_pinned_fields() {
 fn check_named(type_name: &str, expected: &str) {
     let mut document = pinned();
     let definition = &mut document["definitions"][format!("io.k8s.api.core.v1.{type_name}")];
-    definition["properties"]["planted"] = json!({"type": "string"});
+    definition["properties"]["sampleField"] = json!({"type": "string"});
 
     // During an upgrade, there are also edits for real fields.
     let mut edits = tables::edits(definitions(&document));
     edits.retain(|edit| {
-        [".planted", "new fields", "REVISED_FOR"].iter().any(|it| edit.contains(it))
+        [".sampleField", "new fields", "REVISED_FOR"].iter().any(|it| edit.contains(it))
     });
     let named: BTreeSet<&str> = edits.iter().filter_map(|edit| edit.split(':').next()).collect();
     assert_eq!(named, expected.split_whitespace().collect());
