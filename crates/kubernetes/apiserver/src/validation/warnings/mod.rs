@@ -7,6 +7,7 @@
 //!   damaged certificate or key, or for a key that belongs to another certificate.
 //! - The warnings about a map's keys are in key order, where upstream's order is random.
 //! - An update of a ReplicationController warns about its new template. Upstream uses the old one.
+//! - Endpoints and EndpointSlices get their warnings even if they have a controller's label.
 //! - There is no warning about the paths of `clusterTrustBundle` and `podCertificate` sources,
 //!   whose feature gates are off.
 
