@@ -95,6 +95,9 @@ changes! {
     StandInCharts since R7,
     /// Helm reads each object's metadata before it records a revision.
     HelmMetadata since R7,
+    /// The API server refuses ambiguous IP addresses and CIDRs, a Pod's own `overhead`, and invalid
+    /// values in the fields of recent feature gates.
+    StrictValidation since R7,
 }
 
 const _: () = assert!(Change::ALL.len() <= u64::BITS as usize, "`Compat` has a bit per change");
